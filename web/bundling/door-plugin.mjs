@@ -15,7 +15,8 @@ export const doorPlugin = (pkg) => ({
     }
     plugin.onLoad({ filter: /.*/, namespace: 'wasm-door' }, async ({ path }) => {
       const glue = await build({
-        entryPoints: [path],
+        // Leaves out the default export, an asynchronous loader that the page does not use.
+        stdin: { contents: `export * from ${JSON.stringify(path)};`, resolveDir: pkg },
         bundle: true,
         format: 'iife',
         globalName: 'glue',
