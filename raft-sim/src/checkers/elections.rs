@@ -119,14 +119,15 @@ impl Checkers {
         before: Index,
         (matched, next): (Index, Index),
     ) -> Check {
-        let text = if matched < before {
+        let fell_without_loss = matched < before && self.ghosts[at(follower)].lost_entries_in < term;
+        let text = if fell_without_loss {
             format!("{id} knew {follower} to hold all up to index {before}, and takes it back to {matched}.")
         } else if next <= matched {
             format!("{id} knows {follower} to hold all up to index {matched}, and would send it index {next} next.")
         } else {
             return Ok(());
         };
-        let (low, high) = if matched < before { (matched, before) } else { (next, matched) };
+        let (low, high) = if fell_without_loss { (matched, before) } else { (next, matched) };
         Violation::new(Property::IndexesNeverFall, now, text, &[id, follower], &[low, high], &[term])
     }
 }

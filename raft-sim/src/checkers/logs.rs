@@ -16,6 +16,10 @@ impl Checkers {
             return Ok(());
         }
         let ghost = &mut self.ghosts[at(server)];
+        let (acknowledged_in, index) = ghost.acknowledged;
+        if index > log.base().index && log.term_at(index) != ghost.log.term(index, &self.chain) {
+            ghost.lost_entries_in = acknowledged_in;
+        }
         ghost.log = OwnLog::default();
         ghost.applied = log.base().index;
         ghost.committed = log.base().index;

@@ -72,6 +72,10 @@ struct Ghost {
     /// Of all its lives: the latest term in which it sent a message, and the vote that it gave last.
     spoke: Term,
     vote: (Term, Option<ServerId>),
+    /// The latest term in which it acknowledged entries, and the highest index acknowledged in that term.
+    acknowledged: (Term, Index),
+    /// The latest term of which a restart lost acknowledged entries. Leaders up to that term may lower its matchIndex.
+    lost_entries_in: Term,
     /// The last entry of the log on its disk.
     on_disk: EntryId,
     /// What it was started with for the beginning of its log.
@@ -91,11 +95,19 @@ impl Ghost {
             applied: Index::ZERO,
             spoke: Term::ZERO,
             vote: (Term::ZERO, None),
+            acknowledged: (Term::ZERO, Index::ZERO),
+            lost_entries_in: Term::ZERO,
             on_disk: EntryId::START,
             base: first.clone(),
             first,
             configurations: Vec::new(),
         }
+    }
+
+    /// Records that the server acknowledged its log up to `index` in `term`.
+    #[inline]
+    fn record_acknowledgement(&mut self, term: Term, index: Index) {
+        self.acknowledged = self.acknowledged.max((term, index));
     }
 
     /// Its server has the latest configuration of its log in this piece of memory: so it is known again.

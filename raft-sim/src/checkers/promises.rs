@@ -46,11 +46,14 @@ impl Checkers {
         if !self.on {
             return Ok(());
         }
-        let ghost = &self.ghosts[at(message.from)];
+        let ghost = &mut self.ghosts[at(message.from)];
         let term = message.term;
         let acknowledged = match Promise::of(message) {
             Promise::Nothing => Index::ZERO,
-            Promise::Log(index) => index,
+            Promise::Log(index) => {
+                ghost.record_acknowledgement(term, index);
+                index
+            }
             Promise::Vote(_) => Index(u64::MAX),
         };
         // Nearly always it is one more of the term that the server and its disk are in, and promises what is there.

@@ -62,7 +62,7 @@ impl Checkers {
     /// A leader knows a follower's log to match its own up to an index, and sends another next; `before`: up to where it
     /// matched until now.
     pub(crate) fn told_progress(
-        &self,
+        &mut self,
         now: Time,
         leader: ServerId,
         follower: ServerId,
@@ -70,6 +70,8 @@ impl Checkers {
         knows: (Index, Index),
     ) -> Check {
         let term = self.ghosts[at(leader)].term;
+        // A trace without `send` lines shows acknowledgements only here.
+        self.ghosts[at(follower)].record_acknowledgement(term, knows.0);
         self.knows(now, (leader, term), follower, before, knows)
     }
 
@@ -125,7 +127,10 @@ impl Checkers {
     ) -> Check {
         let promise = match (vote, matched) {
             (Some(candidate), _) => Promise::Vote(candidate),
-            (None, Some(index)) => Promise::Log(index),
+            (None, Some(index)) => {
+                self.ghosts[at(server)].record_acknowledgement(term, index);
+                Promise::Log(index)
+            }
             (None, None) => Promise::Nothing,
         };
         self.promised(now, server, term, promise, disk)
