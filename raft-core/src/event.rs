@@ -379,6 +379,16 @@ pub enum Event {
         /// Why.
         reason: ReadFailure,
     },
+    /// A follower no longer holds an entry that it acknowledged: its disk lost writes, or was edited or replaced.
+    ///
+    /// The leader resets matchIndex to zero and backs up nextIndex ([`Event::FollowerConflicts`] follows). This restores
+    /// replication, but Raft's safety assumes stable storage: treat the event as an alarm.
+    FollowerLostEntries {
+        /// The follower.
+        follower: ServerId,
+        /// The highest index that it had acknowledged.
+        match_index_before: Index,
+    },
 }
 
 /// Why another configuration is in force.
@@ -601,6 +611,7 @@ impl Event {
             | Self::EntriesRemoved { .. }
             | Self::AppendRefused { .. }
             | Self::FollowerMatches { .. }
+            | Self::FollowerLostEntries { .. }
             | Self::FollowerConflicts { .. } => "P§5.3",
             Self::Committed { reason, .. } => match reason {
                 CommitReason::QuorumHolds { .. } => "P§5.4.2",

@@ -73,6 +73,7 @@ fn every_decision_names_the_section_that_it_rests_on() {
         ("P§5.3", Event::AppendAccepted { leader: S1, prev: E, carried: 1, appended: 1, match_index: I }),
         ("P§5.3", Event::EntriesRemoved { first: E, last: I, leaders_term: T }),
         ("P§5.3", Event::FollowerMatches { follower: S1, match_index: I }),
+        ("P§5.3", Event::FollowerLostEntries { follower: S1, match_index_before: I }),
         (
             "P§5.3",
             Event::FollowerConflicts {

@@ -83,6 +83,7 @@ export const DECIDED: readonly ({ readonly kind: string } & Fields)[] = [
   { kind: 'append_refused', leader: 2, reason: { because: 'log_too_short', prev: id, last_index: 1 } },
   { kind: 'append_refused', leader: 2, reason: { because: 'other_term', prev: id, own_term: 3 } },
   { kind: 'follower_matches', follower: 2, match_index: 3 },
+  { kind: 'follower_lost_entries', follower: 2, match_index_before: 3 },
   { kind: 'follower_conflicts', follower: 2, prev_log_index: 3, conflict_term: null, next_index_before: 4, next_index: 2 },
   { kind: 'committed', from: 1, to: 2, reason: { because: 'leader_committed', leader_commit: 2, verified: 2 } },
   { kind: 'commit_withheld', entry: id, current_term: 3 },

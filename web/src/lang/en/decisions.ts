@@ -117,6 +117,7 @@ export const DECISIONS = spoken('decisions', {
     return `${me} refuses entries from ${s(event['leader'])}: ${why[reason.because] ?? reason.because}.`;
   },
   follower_matches: (me: string, event: Fields) => `${me} learns that ${s(event['follower'])}'s log agrees with its own up to index ${n(event['match_index'])}.`,
+  follower_lost_entries: (me: string, event: Fields) => `${me} learns that ${s(event['follower'])}'s disk lost entries: it had acknowledged up to index ${n(event['match_index_before'])}. ${me} resets matchIndex and sends them again.`,
   follower_conflicts: (me: string, event: Fields) => `${me} goes back with ${s(event['follower'])}, whose log differs at index ${n(event['prev_log_index'])}: nextIndex from ${n(event['next_index_before'])} to ${n(event['next_index'])}.`,
   committed: (me: string, event: Fields) => {
     const reason = because(event);
