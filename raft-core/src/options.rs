@@ -31,6 +31,9 @@ pub struct Options {
     pub noop_on_election: bool,
     /// Whether a server asks, before it enters a new term, whether it could win it (D§9.6). One that was cut off then
     /// comes back without disturbing anyone.
+    ///
+    /// **Warning:** enable [`check_quorum`](Self::check_quorum) too. Otherwise a leader that reaches only a minority never
+    /// steps down, and its followers refuse every Pre-Vote. A partial partition can then block all commits until it heals.
     pub pre_vote: bool,
     /// Whether a leader that has not heard from a quorum for an election timeout steps down, and whether servers that
     /// hear from a leader disregard requests for votes (D§6.2, D§4.2.3). Each needs the other: servers must not hold on

@@ -71,7 +71,8 @@ pub struct WorldOptions {
     pub snapshot_every: u64,
     /// Whether a new leader begins its term with an entry that carries nothing (P§8, D§6.4).
     pub noop_on_election: bool,
-    /// Whether a server asks whether it could win before it enters a new term (D§9.6).
+    /// Whether a server asks whether it could win before it enters a new term (D§9.6). Warning: set `check_quorum` too.
+    /// With Pre-Vote alone, a leader that reaches only a minority can block all elections and commits.
     pub pre_vote: bool,
     /// Whether leaders without a quorum step down, and servers hold on to a leader that they hear from (D§6.2).
     pub check_quorum: bool,

@@ -372,7 +372,7 @@ export interface WorldOptions {
   /** How many entries a server applies since its last snapshot before it takes one by itself; 0: it never does. */
   snapshot_every: number;
   noop_on_election: boolean;
-  /** A server asks whether it could win before it enters a new term (thesis §9.6). */
+  /** A server asks whether it could win before it enters a new term (thesis §9.6). Set `check_quorum` too, or a partial partition can block all commits. */
   pre_vote: boolean;
   /** A leader without a quorum steps down, and servers hold on to a leader that they hear from (thesis §6.2). */
   check_quorum: boolean;

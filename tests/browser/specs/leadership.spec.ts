@@ -67,3 +67,15 @@ test('each rule that Raft rests on has a switch: without it the run starts anew,
   expect((await playground.call((element) => element.scenario())).options?.rules_off).toEqual([]);
   await expect(playground.violationCard).toHaveCount(0);
 });
+
+test('the Pre-Vote switch warns until CheckQuorum is on', async ({ playground, page }) => {
+  await page.getByRole('button', { name: /^Rules/ }).click();
+  const preVote = page.getByRole('checkbox', { name: /^Pre-Vote/ });
+  await expect(preVote).toHaveAccessibleDescription(/Switch CheckQuorum on too/);
+  await expect(page.locator('.option-warning')).toHaveCount(0);
+  await preVote.check();
+  await expect(page.locator('.option-warning')).toBeVisible();
+  await page.getByRole('checkbox', { name: /^CheckQuorum/ }).check();
+  await expect(preVote).not.toHaveAccessibleDescription(/CheckQuorum/);
+  expect((await playground.call((element) => element.scenario())).options).toMatchObject({ pre_vote: true, check_quorum: true });
+});

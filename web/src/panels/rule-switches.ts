@@ -20,7 +20,8 @@ export function ruleSwitches(options: Options, change: (options: Options) => voi
       const barred = option === 'lease_reads' && options.check_quorum !== true;
       // A lease without what it rests on is no run.
       const besides = (on: boolean): Options => (option === 'check_quorum' && !on ? { lease_reads: false } : {});
-      return toggle(option, name, options[option] === true, html`${barred ? words.leaseNeeds : tells}`, section, (on) => change({ [option]: on, ...besides(on) }), at === 0, barred);
+      const warning = option === 'pre_vote' ? preVoteWarning(options) : nothing;
+      return toggle(option, name, options[option] === true, html`${barred ? words.leaseNeeds : tells}${warning}`, section, (on) => change({ [option]: on, ...besides(on) }), at === 0, barred);
     })}
     ${ON_BY_DEFAULT.map((option) => {
       const { name, tells, section } = FEATURES.switches[option];
@@ -63,6 +64,12 @@ export function ruleSwitches(options: Options, change: (options: Options) => voi
         })}
       </details>`;
     })}`;
+}
+
+/** Shown while CheckQuorum is off, and highlighted once Pre-Vote is on without it. */
+function preVoteWarning(options: Options): TemplateResult | typeof nothing {
+  if (options.check_quorum) return nothing;
+  return html`${WORDS.sign.gap}<span class=${options.pre_vote ? 'option-warning' : ''}>${SWITCHES.preVoteAlone}</span>`;
 }
 
 /** A field for a number. What cannot be is said by the browser, and the field shows what holds. */

@@ -21,6 +21,7 @@ export const SWITCHES = spoken('switches', {
       section: 'P§5.3',
     },
   },
+  preVoteAlone: 'Without CheckQuorum, a leader that reaches only a minority can block all elections and commits. Switch CheckQuorum on too.',
   leaseNeeds: 'Switch CheckQuorum on first: a lease rests on servers that hold on to their leader.',
   snapshots: ['Snapshot every', 'entries'],
   snapshotsTell: 'A server that has applied so many since its last snapshot takes another, and drops the log up to there; 0: only when told to.',
