@@ -22,7 +22,7 @@ impl World {
     /// # Errors
     /// Says why it cannot be done or would change nothing; the world is then as it was.
     pub fn apply(&mut self, input: Input) -> Result<(), InputError> {
-        if self.violation().is_some() {
+        if self.is_stopped() {
             return Err(InputError::Stopped);
         }
         if self.inputs() >= Scenario::INPUTS_MAX {
@@ -64,9 +64,9 @@ impl World {
             }
             Input::LeaveJoint { server } => self.hand_to_leader(input, server, CoreInput::LeaveJoint),
             Input::Propose { ref value, server: Some(server) } => self.propose(input, server, value),
-            Input::Propose { ref value, server: None } => self.enqueue(input, Wish::to_write(value.clone())),
+            Input::Propose { ref value, server: None } => self.enqueue(input, Wish::to_write(self.now, value.clone())),
             Input::Read { ref key, server: Some(server) } => self.read(input, server, key),
-            Input::Read { ref key, server: None } => self.enqueue(input, Wish::to_read(key)),
+            Input::Read { ref key, server: None } => self.enqueue(input, Wish::to_read(self.now, key)),
             Input::Cut { from, to } => self.set_cut(input, from, to, true),
             Input::Uncut { from, to } => self.set_cut(input, from, to, false),
             Input::Partition { ref groups } => self.partition(input, groups),

@@ -2,6 +2,7 @@
 //! no answer comes (P§8, D§6.2).
 
 use std::collections::VecDeque;
+use std::hash::{Hash, Hasher};
 
 use raft_core::{Index, ServerId, Term, Time};
 
@@ -22,18 +23,26 @@ pub(crate) const DIRECT: u32 = 0;
 pub(crate) const PERSON: u32 = 1;
 
 /// What a client wants, as an operation's text has it.
-#[derive(Clone, Hash, Debug)]
+#[derive(Clone, Debug)]
 pub(crate) struct Wish {
     pub(crate) text: String,
+    made_at: Time,
+}
+
+impl Hash for Wish {
+    /// Omits the time, which is only reported and does not affect the run.
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        self.text.hash(state);
+    }
 }
 
 impl Wish {
-    pub(crate) const fn to_write(text: String) -> Self {
-        Self { text }
+    pub(crate) const fn to_write(made_at: Time, text: String) -> Self {
+        Self { text, made_at }
     }
 
-    pub(crate) fn to_read(key: &str) -> Self {
-        Self { text: format!("{key}?{READ_MARK}") }
+    pub(crate) fn to_read(made_at: Time, key: &str) -> Self {
+        Self { text: format!("{key}?{READ_MARK}"), made_at }
     }
 
     /// The key that it is to read, if it is.
@@ -81,7 +90,11 @@ pub(crate) struct Client {
 impl Client {
     /// What waits, in order; what is under way first.
     pub(crate) fn waiting(&self) -> impl Iterator<Item = &str> {
-        self.under_way.iter().map(|under_way| &under_way.wish).chain(&self.waiting).map(Wish::shown)
+        self.requests().map(Wish::shown)
+    }
+
+    fn requests(&self) -> impl Iterator<Item = &Wish> {
+        self.under_way.iter().map(|under_way| &under_way.wish).chain(&self.waiting)
     }
 }
 
@@ -254,6 +267,11 @@ impl Clients {
     pub(crate) fn under_way(&self) -> impl Iterator<Item = (u32, u64)> {
         let under_way = |(client, at): (u32, &Client)| Some((client, at.under_way.as_ref()?.sequence));
         (PERSON..).zip(&self.list).filter_map(under_way)
+    }
+
+    /// The times at which the requests in progress and the queued requests were made.
+    pub(crate) fn request_times(&self) -> impl Iterator<Item = Time> {
+        self.list.iter().flat_map(Client::requests).map(|request| request.made_at)
     }
 
     /// Whether a client waits for the answer to this operation.

@@ -22,8 +22,8 @@ pub(crate) struct PendingRead {
     /// The furthest index that any client had been answered about when it was asked for: what it must see.
     answered: Index,
     /// The client that waits for it, and for which of its operations.
-    client: u32,
-    asked: Asked,
+    pub(crate) client: u32,
+    pub(crate) asked: Asked,
 }
 
 impl World {
@@ -64,11 +64,11 @@ impl World {
             }
         };
         let wish = if chance(options.client_reads_ppm, &address(purpose::CLIENT_READS)) {
-            Wish::to_read(&key)
+            Wish::to_read(self.now, &key)
         } else if chance(options.client_appends_ppm, &address(purpose::CLIENT_APPENDS)) {
-            Wish::to_write(format!("{key}+=;{value}"))
+            Wish::to_write(self.now, format!("{key}+=;{value}"))
         } else {
-            Wish::to_write(format!("{key}={value}"))
+            Wish::to_write(self.now, format!("{key}={value}"))
         };
         self.clients.enqueue(client, wish);
         self.client_begins(client);

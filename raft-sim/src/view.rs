@@ -25,10 +25,16 @@ impl World {
         self.events
     }
 
-    /// The property that is violated, if one is. The run has stopped there.
+    /// The property that is violated, if one is. By default the run stops there.
     #[must_use]
     pub const fn violation(&self) -> Option<&Violation> {
         self.violation.as_ref()
+    }
+
+    /// Whether a violation has stopped the run. See [`continue_after_violation`](Self::continue_after_violation).
+    #[must_use]
+    pub const fn is_stopped(&self) -> bool {
+        self.violation.is_some() && self.stops_at_violation
     }
 
     /// How the check of what clients were answered stands.
@@ -107,6 +113,12 @@ impl World {
     #[must_use]
     pub const fn leader_changes(&self) -> u64 {
         self.leader_changes
+    }
+
+    /// Number of elections that were won during the run.
+    #[must_use]
+    pub const fn elections_won(&self) -> u64 {
+        self.elections_won
     }
 
     /// How often any server's commit index rose.

@@ -28,6 +28,7 @@ use crate::short_map::ShortMap;
 use crate::stage::Stage;
 use crate::started::{Started, seed_of_life};
 use crate::store::Store;
+use crate::unfinished::Refusals;
 
 /// A run being lived.
 ///
@@ -46,6 +47,7 @@ pub struct World {
     pub(crate) planned_done: usize,
     /// All inputs that were applied, planned or not, each with its exact place.
     pub(crate) applied: Arc<Vec<TimedInput>>,
+    pub(crate) refusals: Refusals,
 
     pub(crate) now: Time,
     /// How many events have happened at this very microsecond.
@@ -68,7 +70,10 @@ pub struct World {
     /// What clients were answered, and whether it can be explained.
     pub(crate) history: ClientHistory,
     pub(crate) violation: Option<Violation>,
+    pub(crate) stops_at_violation: bool,
     pub(crate) leader_changes: u64,
+    /// Not part of the fingerprint: nothing in the run depends on it.
+    pub(crate) elections_won: u64,
     pub(crate) commits: u64,
 
     pub(crate) journal: Journal,
@@ -107,7 +112,7 @@ pub struct Advanced {
     pub steps: u64,
     /// Whether the whole span has passed. Otherwise the world stands at its latest event.
     pub reached: bool,
-    /// Whether a property is violated; nothing happens any more then.
+    /// Whether a violation has stopped the run; nothing happens any more then.
     pub violation: bool,
 }
 
@@ -142,6 +147,7 @@ impl World {
             planned: Arc::new(in_order(&inputs)),
             planned_done: 0,
             applied: Arc::default(),
+            refusals: Refusals::default(),
             now: Time::ZERO,
             events_at_now: 0,
             events: 0,
@@ -157,7 +163,9 @@ impl World {
             violation: None,
             #[cfg(test)]
             breach: None,
+            stops_at_violation: true,
             leader_changes: 0,
+            elections_won: 0,
             commits: 0,
             journal: Journal::new(),
             ended: Ended::default(),
@@ -198,7 +206,7 @@ impl World {
         let until = self.now.plus(duration_us).min(LAST_MOMENT);
         let mut steps = 0;
         let mut reached = false;
-        while self.violation.is_none() {
+        while !self.is_stopped() {
             if steps == max_steps && self.next_moment().is_some_and(|next| next <= until) {
                 break;
             }
@@ -209,19 +217,19 @@ impl World {
             }
             steps += 1;
         }
-        Advanced { steps, reached, violation: self.violation.is_some() }
+        Advanced { steps, reached, violation: self.is_stopped() }
     }
 
     /// Lets the very next thing happen: an event, or inputs of the scenario whose time comes before it. False when
-    /// nothing is left to happen, or a property is violated.
+    /// nothing is left to happen, or a violation has stopped the run.
     pub fn step_event(&mut self) -> bool {
-        self.violation.is_none() && self.happen_next(LAST_MOMENT)
+        !self.is_stopped() && self.happen_next(LAST_MOMENT)
     }
 
     /// When something happens next, of what is known by now.
     #[must_use]
     pub fn next_event_at(&self) -> Option<Time> {
-        if self.violation.is_some() { None } else { self.next_moment() }
+        if self.is_stopped() { None } else { self.next_moment() }
     }
 
     /// The scenario that is being lived, with every input that was applied, each at its exact place, and those whose
@@ -234,7 +242,7 @@ impl World {
 
     /// How many inputs the scenario holds by now.
     pub(crate) fn inputs(&self) -> usize {
-        self.applied.len() + self.planned.len() - self.planned_done
+        self.applied.len() + self.inputs_not_reached()
     }
 
     /// Whether what happens is recorded, as it is at first. It makes no difference to the run, and without it the run
@@ -249,6 +257,18 @@ impl World {
     /// be switched on again, as they would have missed what was meanwhile.
     pub const fn without_checkers(&mut self) {
         self.checkers.switch_off();
+    }
+
+    /// Lets the run continue after a violation, to show its consequences. May be called before or after the violation.
+    ///
+    /// [`violation`](Self::violation) keeps the first violation. No later one is reported, because the checkers assume that
+    /// all properties have held so far. This setting is not part of the scenario or the fingerprint.
+    pub fn continue_after_violation(&mut self) {
+        self.stops_at_violation = false;
+        if self.violation.is_some() {
+            self.without_checkers();
+            self.apply_planned();
+        }
     }
 
     /// 64 bits that stand for the whole state: two worlds with the same fingerprint at the same place live on alike.
@@ -312,7 +332,7 @@ impl World {
 
     /// Applies the scenario's inputs whose place this is.
     pub(crate) fn apply_planned(&mut self) {
-        while self.violation.is_none()
+        while !self.is_stopped()
             && let Some(timed) = self.planned.get(self.planned_done)
             && Time(timed.at_us) <= self.now
             && (timed.after_events <= self.events_at_now || self.queue.next().is_none_or(|(at, _)| at > self.now))
@@ -320,7 +340,9 @@ impl World {
             let input = timed.input.clone();
             self.planned_done += 1;
             if let Err(refused) = self.act(&input) {
-                self.journal.note(self.now, || Happening::InputRefused { input, why: refused.to_string() });
+                let why = refused.to_string();
+                self.refusals.add(self.now, &input, &why);
+                self.journal.note(self.now, || Happening::InputRefused { input, why });
             }
         }
     }
@@ -469,7 +491,7 @@ impl World {
     fn compact_if_due(&mut self, node: usize) {
         let every = self.options.snapshot_every;
         let is_due = |server: &Server| every > 0 && server.last_applied().since(server.log().base().index) >= every;
-        if self.violation.is_none()
+        if !self.is_stopped()
             && self.nodes[node].server().is_some_and(is_due)
             && let Some(compact) = self.nodes[node].compact()
         {
@@ -482,6 +504,7 @@ impl World {
         let Some(server) = &self.nodes[node].server else { return };
         let (leads, same_term) = (server.is_leader(), server.current_term() == before.term);
         self.leader_changes += u64::from(before.leads != leads || (leads && !same_term));
+        self.elections_won += u64::from(leads && !(before.leads && same_term));
         self.commits += u64::from(server.commit_index() > before.commit_index);
         #[cfg(feature = "trace")]
         {
@@ -544,6 +567,9 @@ impl World {
         {
             self.journal.note(self.now, || Happening::Violated { property: violation.property });
             self.violation = Some(*violation);
+            if !self.stops_at_violation {
+                self.without_checkers();
+            }
         }
     }
 

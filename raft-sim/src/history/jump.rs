@@ -36,7 +36,7 @@ impl Mark {
     /// A number that is another after such a record than before.
     fn count(self, world: &World) -> u64 {
         match self {
-            Self::Leader => world.leader_changes(),
+            Self::Leader => world.elections_won(),
             Self::Commit => world.commits(),
             Self::Violation => world.violation().is_some().into(),
             Self::Input => world.applied.len() as u64,
