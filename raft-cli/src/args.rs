@@ -11,6 +11,8 @@ use raft_core::Rule;
 use raft_sim::explore::{Goal, On, Shares, SmallWorld};
 use raft_sim::plans::Plan;
 
+use crate::output::escape;
+
 /// The exit code when a property is violated, or progress that was owed was not made.
 pub(crate) const EXIT_FAILS: u8 = 1;
 /// The exit code when there is no verdict.
@@ -24,8 +26,18 @@ pub(crate) struct Args {
     pub(crate) task: Task,
 }
 
+impl Args {
+    /// Parses the command line. Error messages quote arguments, so they are produced from an escaped copy.
+    pub(crate) fn parse_or_exit() -> Self {
+        Self::try_parse().unwrap_or_else(|error| {
+            let escaped = std::env::args_os().map(|argument| escape(argument.display()));
+            Self::try_parse_from(escaped).err().unwrap_or_else(|| clap::Error::new(error.kind())).exit()
+        })
+    }
+}
+
 const EXIT_CODES: &str = "Exit codes: 0 all properties hold, 1 one does not, 2 there is no verdict (wrong arguments, \
-    unreadable files).";
+    unreadable files, output closed before a violation was found).";
 
 #[derive(Subcommand, Debug)]
 pub(crate) enum Task {
@@ -411,6 +423,9 @@ pub(crate) struct Run {
     /// how the run ends to the standard error.
     #[arg(long, value_name = "FILE")]
     pub(crate) trace: Option<PathBuf>,
+    /// Continue after a violation to show its consequences. Later events are not checked.
+    #[arg(long)]
+    pub(crate) continue_after_violation: bool,
     /// Prints one line of JSON instead.
     #[arg(long)]
     pub(crate) json: bool,
@@ -446,6 +461,9 @@ pub(crate) struct Show {
     /// As what.
     #[arg(long, value_enum, default_value_t = As::Text)]
     pub(crate) r#as: As,
+    /// Continue after a violation to show its consequences. Later events are not checked.
+    #[arg(long)]
+    pub(crate) continue_after_violation: bool,
     /// Draws every decision, timers included, rather than those that change something.
     #[arg(long)]
     pub(crate) all: bool,
@@ -455,7 +473,7 @@ pub(crate) struct Show {
 pub(crate) enum As {
     /// Lanes of characters, one event a line.
     Text,
-    /// A sequence diagram in Mermaid's language.
+    /// A sequence diagram in Mermaid's language, trimmed to the latest 50,000 characters.
     Mermaid,
 }
 

@@ -19,6 +19,10 @@ pub(crate) enum Error {
 }
 
 impl Error {
+    pub(crate) fn is_closed_pipe(&self) -> bool {
+        matches!(self, Self::Output(error) if error.kind() == io::ErrorKind::BrokenPipe)
+    }
+
     pub(crate) fn unreadable(path: impl Into<PathBuf>, why: impl ToString) -> Self {
         Self::Unreadable { path: path.into(), why: why.to_string() }
     }

@@ -9,6 +9,7 @@ use serde::Serialize;
 use crate::args::Exhaust;
 use crate::error::Error;
 use crate::explore::{tell_story, write_scenario};
+use crate::output::note;
 use crate::parallel::in_parallel;
 use crate::progress::progress;
 use crate::{Verdict, write_line};
@@ -42,7 +43,7 @@ impl Line {
 
     fn tell(&self) {
         let Self { depth, all, unique, bytes, ms, per_second, .. } = self;
-        eprintln!(
+        note!(
             "{depth} steps: {all} states, {unique} different, {ms} ms, {per_second} states/s, {} bytes a different state",
             bytes / (*unique).max(1)
         );
@@ -120,8 +121,8 @@ fn tell(
         ..Line::of(&tally, since)
     };
     match ended {
-        Ended::Memory => eprintln!("ended: more than {} bytes of memory", args.memory),
-        Ended::Time => eprintln!("ended: the time is over"),
+        Ended::Memory => note!("ended: more than {} bytes of memory", args.memory),
+        Ended::Time => note!("ended: the time is over"),
         Ended::Violation | Ended::Depth | Ended::Nothing => {}
     }
     line.tell();

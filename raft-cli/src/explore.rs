@@ -11,6 +11,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::args::{Explore, Shrink, shares_of};
 use crate::error::Error;
+use crate::output::note;
 use crate::parallel::in_parallel;
 use crate::progress::progress;
 use crate::{Verdict, load, write_line};
@@ -71,14 +72,17 @@ pub(crate) fn explore(args: &Explore, out: &mut impl Write) -> Result<Verdict, E
                 };
                 if args.json || args.out.is_some() {
                     write_line(written, &line).map_err(Stop::Failed)?;
-                    written.flush()?;
                 }
                 let found = !line.found.is_empty();
                 sum.add(line);
+                written.flush()?;
                 if found && !args.all { Err(Stop::Found) } else { Ok(()) }
             },
         );
-        if let Err(Stop::Failed(error)) = ended {
+        // A find stands even if the reader has closed the pipe.
+        if let Err(Stop::Failed(error)) = ended
+            && !(error.is_closed_pipe() && sum.first_find().is_some())
+        {
             return Err(error);
         }
     }
@@ -208,16 +212,16 @@ impl Sum {
             let (epochs, finds) = by_strategy.entry(&line.strategy).or_default();
             (*epochs, *finds) = (*epochs + 1, *finds + line.found.values().sum::<u64>());
         }
-        eprintln!("{} epochs, {runs} runs, {actions} steps", self.epochs.len());
+        note!("{} epochs, {runs} runs, {actions} steps", self.epochs.len());
         for (strategy, (epochs, finds)) in by_strategy {
-            eprintln!("  {strategy}: {epochs} epochs, {finds} finds");
+            note!("  {strategy}: {epochs} epochs, {finds} finds");
         }
         for (property, count) in found {
-            eprintln!("{count} times {property}");
+            note!("{count} times {property}");
         }
         let missing = args.epochs.clone().filter(|epoch| !self.epochs.contains_key(epoch)).count();
         if !args.merge.is_empty() && missing > 0 {
-            eprintln!("{missing} epochs are missing");
+            note!("{missing} epochs are missing");
         }
     }
 }
@@ -228,11 +232,11 @@ pub(crate) fn shrink(args: &Shrink, out: &mut impl Write) -> Result<Verdict, Err
     let before = scenario.inputs.len();
     let shortened = shorten(&scenario, args.until).map_err(|why| Error::Scenario(why.to_string()))?;
     let Some(property) = shortened.property else {
-        eprintln!("nothing is violated within {} ms: nothing to make shorter", args.until / 1_000);
+        note!("nothing is violated within {} ms: nothing to make shorter", args.until / 1_000);
         return Ok(Verdict::Holds);
     };
     let after = shortened.scenario.inputs.len();
-    eprintln!("{property}: {before} inputs before, {after} now, {} runs", shortened.replays);
+    note!("{property}: {before} inputs before, {after} now, {} runs", shortened.replays);
     match &args.out {
         Some(path) => write_scenario(path, &shortened.scenario)?,
         None => {

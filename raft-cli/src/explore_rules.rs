@@ -57,7 +57,7 @@ pub(crate) fn explore_rules(args: &ExploreRules, out: &mut impl Write) -> Result
     let mut verdict = Verdict::Holds;
     let mut done: Vec<Searched> = Vec::new();
     let mut turn = rules.iter();
-    in_parallel(
+    let ended = in_parallel(
         args.jobs,
         &wanted,
         |&(rule, seed)| search(args, rule, seed).map_err(|why| Error::Scenario(why.to_string())),
@@ -78,8 +78,8 @@ pub(crate) fn explore_rules(args: &ExploreRules, out: &mut impl Write) -> Result
             }
             Ok::<_, Error>(())
         },
-    )?;
-    Ok(verdict)
+    );
+    verdict.after(ended)
 }
 
 fn search(args: &ExploreRules, rule: Rule, seed: u64) -> Result<Searched, ScenarioError> {

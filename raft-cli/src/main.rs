@@ -2,6 +2,7 @@
 //!
 //! - [`args`] is the command line, [`error`] what can go wrong, said with its facts.
 //! - [`load`] reads scenarios, [`run`] lives one, and writes its trace; [`check`] checks anybody's trace.
+//! - [`diagnosis`] reports what a run did not do, and why. [`output`] escapes all output and handles closed pipes.
 //! - `schema` prints [`raft_sim::Scenario::schema`].
 //! - [`soak`] lives many, drawn from seeds; [`outcome`] is what each and all of them came to, [`parallel`] how threads share them, [`progress`] how far they are.
 //! - [`rules`] switches off rules of Raft and searches for runs that show it; [`cpu_time`] measures how long that takes.
@@ -9,18 +10,21 @@
 //!   switched off, and writes stories as links have them ([`base64`]); [`exhaust`] tries everything in a small world.
 //! - [`show`] draws a run: [`show::text`] as lanes, [`show::mermaid`] as a sequence diagram, of what [`show::diagram`] chose.
 #![forbid(unsafe_code)]
+#![warn(clippy::print_stdout, clippy::print_stderr)]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod args;
 mod base64;
 mod check;
 mod cpu_time;
+mod diagnosis;
 mod error;
 mod exhaust;
 mod explore;
 mod explore_rules;
 mod load;
 mod outcome;
+mod output;
 mod parallel;
 mod progress;
 mod rules;
@@ -32,8 +36,8 @@ use std::io::{self, Write};
 use std::process::ExitCode;
 
 use args::{Args, Task};
-use clap::Parser;
 use error::Error;
+use output::{Output, note};
 use serde::Serialize;
 
 /// Whether all was well.
@@ -44,6 +48,17 @@ enum Verdict {
     Fails,
 }
 
+impl Verdict {
+    /// Combines the verdict so far with the result of work that may have ended early. A failure stands even if the reader
+    /// has closed the pipe; success needs the whole work.
+    fn after(self, work: Result<(), impl Into<Error>>) -> Result<Self, Error> {
+        match work.map_err(Into::into) {
+            Err(error) if self == Self::Fails && error.is_closed_pipe() => Ok(self),
+            work => work.map(|()| self),
+        }
+    }
+}
+
 /// Writes something as a line of JSON.
 fn write_line(out: &mut (impl Write + ?Sized), what: &impl Serialize) -> Result<(), Error> {
     let line = serde_json::to_string(what).map_err(|error| Error::Output(error.into()))?;
@@ -51,8 +66,8 @@ fn write_line(out: &mut (impl Write + ?Sized), what: &impl Serialize) -> Result<
 }
 
 fn main() -> ExitCode {
-    let task = Args::parse().task;
-    let mut out = io::BufWriter::new(io::stdout().lock());
+    let task = Args::parse_or_exit().task;
+    let mut out = Output::new(io::BufWriter::new(io::stdout().lock()));
     let done = match task {
         Task::Run(args) => run::run(&args, &mut out),
         Task::Check(args) => check::check(&args, &mut out),
@@ -68,14 +83,14 @@ fn main() -> ExitCode {
             writeln!(out, "{:#}", raft_sim::Scenario::schema()).map(|()| Verdict::Holds).map_err(Error::from)
         }
     };
-    let done = done.and_then(|verdict| out.flush().map(|()| verdict).map_err(Error::from));
+    let done = done.and_then(|verdict| verdict.after(out.flush()));
     match done {
         Ok(Verdict::Holds) => ExitCode::SUCCESS,
         Ok(Verdict::Fails) => ExitCode::from(args::EXIT_FAILS),
-        // Whoever reads has read enough, as `head` does.
-        Err(Error::Output(error)) if error.kind() == io::ErrorKind::BrokenPipe => ExitCode::SUCCESS,
+        // No message: readers such as `head` close the pipe on purpose.
+        Err(error) if error.is_closed_pipe() => ExitCode::from(args::EXIT_ERROR),
         Err(error) => {
-            eprintln!("error: {error}");
+            note!("error: {error}");
             ExitCode::from(args::EXIT_ERROR)
         }
     }

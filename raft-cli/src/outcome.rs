@@ -8,6 +8,7 @@ use raft_sim::{Calm, Stall, Violation};
 use serde::{Deserialize, Serialize};
 
 use crate::Verdict;
+use crate::output::escape;
 
 /// What one run came to.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -187,7 +188,7 @@ impl fmt::Display for Sum {
         )?;
         writeln!(f, "{} operations answered, {} times undecided", self.answered, self.undecided)?;
         for (kind, count) in &self.inputs {
-            writeln!(f, "  {count:>12} {kind}")?;
+            writeln!(f, "  {count:>12} {}", escape(kind))?;
         }
         let [leader, answered, agreed] = self.slowest_us.map(|us| us / 1_000);
         writeln!(
@@ -195,7 +196,7 @@ impl fmt::Display for Sum {
             "slowest in a calm: a leader after {leader} ms, answers after {answered} ms, agreement after {agreed} ms"
         )?;
         for (seed, why) in &self.bad {
-            writeln!(f, "seed {seed}: {why}")?;
+            writeln!(f, "seed {seed}: {}", escape(why))?;
         }
         for (kind, count) in &self.verdicts {
             writeln!(f, "{count} {}", format!("{kind:?}").to_lowercase())?;

@@ -49,7 +49,7 @@ pub(crate) fn rules(args: &Rules, out: &mut impl Write) -> Result<Verdict, Error
     let mut verdict = Verdict::Holds;
     let mut done = Vec::new();
     let mut turn = rules.iter();
-    in_parallel(
+    let ended = in_parallel(
         args.jobs,
         &wanted,
         |&(rule, first_seed)| search(args, rule, first_seed),
@@ -67,8 +67,8 @@ pub(crate) fn rules(args: &Rules, out: &mut impl Write) -> Result<Verdict, Error
             }
             Ok::<_, Error>(())
         },
-    )?;
-    Ok(verdict)
+    );
+    verdict.after(ended)
 }
 
 fn search(args: &Rules, rule: Rule, first_seed: u64) -> Search {

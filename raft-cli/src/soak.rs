@@ -14,6 +14,7 @@ use crate::args::{Merge, Soak};
 use crate::error::Error;
 use crate::load;
 use crate::outcome::{Ended, Outcome, Sum};
+use crate::output::stderr;
 use crate::parallel::in_parallel;
 use crate::progress::progress;
 
@@ -39,9 +40,9 @@ pub(crate) fn soak(args: &Soak, out: &mut impl Write) -> Result<Verdict, Error> 
         lines.flush()
     });
     progress.finish_and_clear();
-    ended?;
-    eprint!("{sum}");
-    Ok(sum.verdict())
+    let verdict = sum.verdict().after(ended)?;
+    write!(stderr(), "{sum}")?;
+    Ok(verdict)
 }
 
 /// One run, whatever becomes of it.

@@ -7,6 +7,8 @@ use raft_sim::{Happening, Label, Record, World};
 use serde::Serialize;
 use serde_json::Value;
 
+use crate::run::milliseconds;
+
 /// A run as rows.
 #[derive(Debug)]
 pub(super) struct Diagram {
@@ -44,6 +46,8 @@ pub(super) enum What {
     Message { label: Label, sent_at: Option<Time>, end: End },
     /// Something happened at a server. `now` is what it is since then, when that changed.
     At { server: ServerId, now: Option<Standing>, text: String },
+    /// An input was applied or refused, as the heading says.
+    Input { heading: &'static str, text: String },
     /// Something happened that is no one server's.
     Around { text: String },
 }
@@ -84,18 +88,33 @@ impl Diagram {
                 }
                 rows.extend(drawn);
             }
-            rows.retain(|row| row.at.0 >= from_us);
+            rows.drain(..rows.partition_point(|row: &Row| row.at.0 < from_us));
             seen = world.event_count();
             let goes_on = world.next_event_at().is_some_and(|next| next.0 <= until_us);
             if !goes_on || !world.step_event() {
                 break;
             }
         }
+        rows.extend(violation_note(world, from_us));
         let servers = world.servers().len();
         let mut first_standing = first_standing.unwrap_or(standing);
         first_standing.resize(servers, Standing::NotThere);
         Self { servers: servers as u32, standing: first_standing, rows }
     }
+}
+
+/// The last row of a run that continued after a violation, or that stopped before the interval that is drawn.
+fn violation_note(world: &World, from_us: u64) -> Option<Row> {
+    let violation = world.violation()?;
+    let cause = format!("{} was violated at {} ms", violation.property, milliseconds(violation.at.0));
+    let text = if !world.is_stopped() {
+        format!("the run continued without checks after {cause}")
+    } else if violation.at.0 < from_us {
+        format!("the run stopped before this interval, because {cause}")
+    } else {
+        return None;
+    };
+    Some(Row { at: world.now(), what: What::Around { text } })
 }
 
 /// What a record is in a picture, if anything.
@@ -130,7 +149,10 @@ fn what(record: &Record, all: bool, sent_at: &mut BTreeMap<u64, Time>, standing:
             Some(at(server, Some(now), "appeared".into()))
         }
         Happening::Refused { server, from, why } => Some(at(*server, None, format!("refuses {from}'s message: {why}"))),
-        Happening::InputApplied { input } => Some(What::Around { text: format!("input: {}", words(input)) }),
+        Happening::InputApplied { input } => Some(What::Input { heading: "input", text: words(input) }),
+        Happening::InputRefused { input, why } => {
+            Some(What::Input { heading: "input refused", text: format!("{} ({why})", words(input)) })
+        }
         Happening::Violated { property } => Some(What::Around { text: format!("{property} is violated") }),
         other if all => Some(What::Around { text: words(other) }),
         _ => None,
@@ -190,7 +212,12 @@ fn words(value: &impl Serialize) -> String {
 
 /// A value in few characters: an entry as `index/term`, votes as `have/needed`.
 fn short(value: &Value) -> String {
-    let Value::Object(fields) = value else { return value.to_string() };
+    let fields = match value {
+        Value::Object(fields) => fields,
+        // As typed, without JSON's backslashes.
+        Value::String(text) => return format!("\"{text}\""),
+        _ => return value.to_string(),
+    };
     let pair = |first: &str, second: &str| Some(format!("{}/{}", fields.get(first)?, fields.get(second)?));
     let two = pair("index", "term").or_else(|| pair("have", "needed")).filter(|_| fields.len() == 2);
     two.unwrap_or_else(|| {

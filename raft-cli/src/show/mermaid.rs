@@ -6,42 +6,66 @@ use raft_core::ServerId;
 
 use super::diagram::{Diagram, End, Row, What};
 use crate::error::Error;
+use crate::output::note;
 use crate::run::milliseconds;
 
+/// Mermaid's default `maxTextSize`, in UTF-16 code units. It refuses longer diagrams.
+const LENGTH_MAX: usize = 50_000;
+/// Space reserved for the note about omitted rows.
+const OMISSION_NOTE_LENGTH_MAX: usize = 100;
+
+/// Writes the diagram. If it is too long for Mermaid, writes the latest rows and says how many are omitted.
 pub(super) fn draw(diagram: &Diagram, out: &mut impl Write) -> Result<(), Error> {
-    writeln!(out, "sequenceDiagram")?;
-    for server in 1..=diagram.servers {
-        writeln!(out, "    participant {}", ServerId(server))?;
+    let mut header = "sequenceDiagram\n".to_owned();
+    header.extend((1..=diagram.servers).map(|server| format!("    participant {}\n", ServerId(server))));
+    let all_servers = format!("{},{}", ServerId(1), ServerId(diagram.servers));
+    let mut length = header.len() + OMISSION_NOTE_LENGTH_MAX;
+    let fits = |line: &String| {
+        length += line.encode_utf16().count();
+        length <= LENGTH_MAX
+    };
+    let latest: Vec<String> = diagram.rows.iter().rev().map(|row| line(row, &all_servers)).take_while(fits).collect();
+    write!(out, "{header}")?;
+    let omitted = diagram.rows.len() - latest.len();
+    if omitted > 0 {
+        writeln!(out, "    Note over {all_servers}: {omitted} earlier rows omitted")?;
+        note!(
+            "warning: {omitted} earlier rows omitted, because Mermaid accepts at most {LENGTH_MAX} characters. \
+             Choose a shorter interval with --from and --until."
+        );
     }
-    for Row { at, what } in &diagram.rows {
-        let time = milliseconds(at.0);
-        match what {
-            What::Message { label, end, .. } => {
-                let (arrow, how) = match end {
-                    End::Arrived => ("->>", ""),
-                    End::Lost => ("-x", ", lost"),
-                    End::Blocked => ("-x", ", blocked"),
-                };
-                let text = format!("{} term {}{how} ({time} ms)", label.name, label.term);
-                writeln!(out, "    {}{arrow}{}: {text}", label.from, label.to)?;
-            }
-            What::At { server, text, .. } => writeln!(out, "    Note over {server}: {} ({time} ms)", plain(text))?,
-            What::Around { text } => {
-                let (first, last) = (ServerId(1), ServerId(diagram.servers));
-                writeln!(out, "    Note over {first},{last}: {} ({time} ms)", plain(text))?;
-            }
-        }
-    }
-    Ok(())
+    Ok(latest.iter().rev().try_for_each(|line| write!(out, "{line}"))?)
 }
 
-/// A text without what Mermaid would read as its own: a semicolon ends a statement, a number sign begins an entity.
+fn line(Row { at, what }: &Row, all_servers: &str) -> String {
+    let statement = match what {
+        What::Message { label, end, .. } => {
+            let (arrow, how) = match end {
+                End::Arrived => ("->>", ""),
+                End::Lost => ("-x", ", lost"),
+                End::Blocked => ("-x", ", blocked"),
+            };
+            format!("{}{arrow}{}: {} term {}{how}", label.from, label.to, label.name, label.term)
+        }
+        What::At { server, text, .. } => format!("Note over {server}: {}", plain(text)),
+        What::Input { heading, text } => format!("Note over {all_servers}: {heading}: {}", plain(text)),
+        What::Around { text } => format!("Note over {all_servers}: {}", plain(text)),
+    };
+    format!("    {statement} ({} ms)\n", milliseconds(at.0))
+}
+
+/// Characters that Mermaid interprets: statement ends (`;`), entities (`#`, `&`), HTML (`<`, `>`), directives and comments
+/// (`%`), formulas (`$`), styles (`:`), Markdown (backtick), and its internal placeholders for entities (the last two).
+const MARKUP: &str = ";#&<>%$:`\u{fb02}\u{b6}";
+
+/// Writes markup and control characters as character codes, so that Mermaid shows the text as typed.
 fn plain(text: &str) -> String {
     let mut plain = String::new();
     for character in text.chars() {
-        match character {
-            ';' | '#' | '<' | '>' => plain += &format!("#{};", u32::from(character)),
-            _ => plain.push(character),
+        if MARKUP.contains(character) || character.is_control() {
+            plain += &format!("#{};", u32::from(character));
+        } else {
+            plain.push(character);
         }
     }
     plain

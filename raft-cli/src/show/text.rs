@@ -82,7 +82,7 @@ fn lanes(what: &What, standing: &[Standing], apart: usize) -> String {
         What::At { server, now, .. } => {
             row[place(server)] = if now == Some(Standing::Crashed) { 'X' } else { '\u{25cf}' };
         }
-        What::Around { .. } => {}
+        What::Input { .. } | What::Around { .. } => {}
     }
     row.into_iter().collect()
 }
@@ -102,6 +102,7 @@ fn text(what: &What, at: Time) -> String {
             )
         }
         What::At { server, text, .. } => format!("{server} {text}"),
+        What::Input { heading, text } => format!("{heading}: {text}"),
         What::Around { text } => text.clone(),
     }
 }
