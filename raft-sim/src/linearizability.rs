@@ -12,7 +12,9 @@
 //! operations were applied, as far as that is known: it is only a guess at what explains the history, but where servers
 //! are correct it does, however many clients write at once. Cases that are dropped cannot make a history look worse than
 //! it is: if none of those that are left explains a read, the checker lets go. From then on it assumes nothing of the
-//! past, and says since when it is undecided.
+//! past, and says since when it is undecided. The same applies if a [`Discarded`] operation might explain the read.
+
+mod discarded;
 
 use std::hash::{Hash, Hasher};
 
@@ -22,6 +24,7 @@ use serde::Serialize;
 use crate::fingerprint::Fingerprint;
 use crate::short_map::ShortMap;
 use crate::store::{VALUE_BYTES_MAX, appended};
+use discarded::Discarded;
 
 /// What a client's operation does to its key.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
@@ -241,6 +244,9 @@ pub(crate) struct KeyHistory {
     /// As of each open read's request, by the read's number.
     before_reads: ShortMap<u32, Cases>,
     given_up: bool,
+    discarded: Discarded,
+    /// Whether a discarded operation may have affected a read since the search last restarted.
+    depends_on_discarded: bool,
 }
 
 impl KeyHistory {
@@ -255,7 +261,14 @@ impl KeyHistory {
             cases: Cases::of(Value::Is(None)),
             before_reads: ShortMap::default(),
             given_up: false,
+            discarded: Discarded::default(),
+            depends_on_discarded: false,
         }
+    }
+
+    /// The key starts with this value.
+    pub(crate) fn with_value(value: String) -> Self {
+        Self { cases: Cases::of(Value::Is(Some(value))), ..Self::new() }
     }
 
     /// Nobody knows what the key holds.
@@ -320,7 +333,7 @@ impl KeyHistory {
         self.forget();
         match failed {
             None if self.steps.len() <= STEPS_MAX => Verdict::Ok,
-            Some(failed) if !self.cases.some_dropped => Verdict::Violated(failed),
+            Some(failed) if !self.is_incomplete() => Verdict::Violated(failed),
             _ => {
                 self.let_go();
                 Verdict::LetGo
@@ -344,6 +357,11 @@ impl KeyHistory {
         !self.given_up
     }
 
+    /// Whether possible cases may be missing. The search then cannot prove a violation.
+    const fn is_incomplete(&self) -> bool {
+        self.cases.some_dropped || self.depends_on_discarded
+    }
+
     fn step(&mut self, step: Step) {
         self.steps_ever += 1;
         self.steps.push(step);
@@ -355,12 +373,17 @@ impl KeyHistory {
         let oldest = self.before_reads.iter().filter_map(|(number, _)| asked(number)).min().unwrap_or(self.steps_ever);
         let first = self.steps_ever - self.steps.len() as u64;
         self.steps.drain(..oldest.saturating_sub(first) as usize);
-        let Self { operations, cases, before_reads, .. } = self;
+        let is_incomplete = self.is_incomplete();
+        let Self { operations, cases, before_reads, discarded, .. } = self;
         operations.retain(|&number, operation| {
             // What nobody knows the outcome of, but must have taken effect, is done with.
             let is_done = operation.free && before_reads.is_empty() && cases.list.iter().all(|case| case.has(number));
             if is_done {
                 cases.list.iter_mut().for_each(|case| case.let_go_of(number));
+                // In a dropped case, or one that needs a discarded operation, it may not have taken effect yet.
+                if is_incomplete && operation.answered.is_none() {
+                    discarded.add(operation.seen.value.take().unwrap_or_default());
+                }
             }
             !is_done && operation.answered.is_none_or(|answered| answered >= oldest)
         });
@@ -374,6 +397,7 @@ impl KeyHistory {
         });
         self.before_reads.clear();
         self.steps.clear();
+        self.depends_on_discarded = false;
         self.cases = Cases::of(Value::Any);
     }
 
@@ -384,6 +408,9 @@ impl KeyHistory {
             let Step { number, answers } = self.steps[(at - first) as usize];
             let Some(operation) = self.operations.get(&number) else { continue };
             if answers {
+                if !self.is_incomplete() {
+                    self.depends_on_discarded = self.discarded.may_affect(&self.operations, &self.cases.list);
+                }
                 self.cases = place(&self.operations, std::mem::replace(&mut self.cases, Cases::none()), number, at);
                 if self.cases.list.is_empty() {
                     return self.operations.get(&number).map(|read| Box::new(read.seen.clone()));
