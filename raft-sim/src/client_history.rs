@@ -1,5 +1,7 @@
 //! What all clients asked and were answered, and whether that can be explained (P§8, D§6.3).
 
+mod initial;
+
 use std::collections::VecDeque;
 use std::fmt::Write;
 
@@ -39,6 +41,12 @@ struct Key {
     latest: VecDeque<ClientOperation>,
 }
 
+impl Key {
+    const fn new(history: KeyHistory) -> Self {
+        Self { history, latest: VecDeque::new() }
+    }
+}
+
 /// So many.
 const LATEST: usize = 8;
 
@@ -49,8 +57,11 @@ pub(crate) struct ClientHistory {
     /// The key of each operation that is open or ended without an answer, and its number there.
     open: ShortMap<Which, (String, u32)>,
     direct: u64,
-    /// Whether the run began in the middle: keys may have been written before.
-    in_the_middle: bool,
+    /// Whether keys start with unknown values.
+    values_unknown: bool,
+    answered_at_start: Index,
+    /// The initial entries that no server has applied yet.
+    uncommitted_at_start: ShortMap<(Index, Term), ()>,
     /// Up to where it was noted what servers applied.
     applied: Index,
     counts: Linearizability,
@@ -79,68 +90,28 @@ impl ClientHistory {
         self.counts
     }
 
-    pub(crate) fn asked(&mut self, now: Time, (client, sequence): Which, wanted: Wanted<'_>) {
-        let (kind, key, text) = match wanted {
-            Wanted::Write(key, text) => (OperationKind::Write, key, Some(text)),
-            Wanted::Append(key, text) => (OperationKind::Append, key, Some(text)),
-            Wanted::Read(key) => (OperationKind::Read, key, None),
-        };
-        let (key, value) = (key.to_owned(), text.map(str::to_owned));
-        let operation =
-            ClientOperation { client, sequence, kind, key: key.clone(), value, asked_us: now, answered_us: None };
-        let number = self.ask(operation);
-        self.open.insert((client, sequence), (key, number));
+    pub(crate) fn asked(&mut self, now: Time, which: Which, wanted: Wanted<'_>) {
+        let operation = operation(now, which, wanted);
+        let key = operation.key.clone();
+        let number = self.key(&key).history.ask(operation);
+        self.open.insert(which, (key, number));
         self.counts.asked += 1;
     }
 
-    fn ask(&mut self, operation: ClientOperation) -> u32 {
-        let in_the_middle = self.in_the_middle;
-        let new = || {
-            let history = if in_the_middle { KeyHistory::of_anything() } else { KeyHistory::new() };
-            Key { history, latest: VecDeque::new() }
-        };
-        self.keys.get_or_insert_with(&operation.key, new).history.ask(operation)
-    }
-
-    /// The run begins in the middle. Nobody knows what the keys held before, and what stands in some server's log, or is on
-    /// its way to one, may come to be applied or not.
-    pub(crate) fn begin_in_the_middle<'a>(&mut self, entries: impl Iterator<Item = (Index, Term, &'a Payload)>) {
-        self.in_the_middle = true;
-        let mut seen = ShortMap::default();
-        for (index, term, payload) in entries {
-            let Payload::Command(command) = payload else { continue };
-            let Some(operation) = Operation::decode(command) else { continue };
-            if seen.insert((index, term), ()).is_some() {
-                continue;
-            }
-            let (kind, key, text) = match operation.wants() {
-                Wanted::Write(key, text) => (OperationKind::Write, key, text),
-                Wanted::Append(key, text) => (OperationKind::Append, key, text),
-                Wanted::Read(_) => continue,
-            };
-            let number = self.ask(ClientOperation {
-                client: operation.client,
-                sequence: operation.sequence,
-                kind,
-                key: key.to_owned(),
-                value: Some(text.to_owned()),
-                asked_us: Time::ZERO,
-                answered_us: None,
-            });
-            if let Some(key) = self.keys.get_mut(key)
-                && !key.history.end(number)
-            {
-                self.undecided(Time::ZERO);
-            }
-        }
+    fn key(&mut self, name: &str) -> &mut Key {
+        let new = || Key::new(if self.values_unknown { KeyHistory::of_anything() } else { KeyHistory::new() });
+        self.keys.get_or_insert_with(name, new)
     }
 
     /// A server has applied an entry.
-    pub(crate) fn applied(&mut self, index: Index, payload: &Payload) {
+    pub(crate) fn applied(&mut self, now: Time, index: Index, term: Term, payload: &Payload) {
         if index <= self.applied {
             return;
         }
         self.applied = index;
+        if self.uncommitted_at_start.remove(&(index, term)).is_some() {
+            return self.add_initial_write(now, payload, true);
+        }
         let Payload::Command(command) = payload else { return };
         if let Some(Operation { client, sequence, .. }) = Operation::decode(command)
             && let Some((name, number)) = self.open.get(&(client, sequence))
@@ -205,6 +176,17 @@ impl ClientHistory {
             self.counts.undecided_since_us = Some(now);
         }
     }
+}
+
+/// An operation that is requested now.
+fn operation(now: Time, (client, sequence): Which, wanted: Wanted<'_>) -> ClientOperation {
+    let (kind, key, text) = match wanted {
+        Wanted::Write(key, text) => (OperationKind::Write, key, Some(text)),
+        Wanted::Append(key, text) => (OperationKind::Append, key, Some(text)),
+        Wanted::Read(key) => (OperationKind::Read, key, None),
+    };
+    let (key, value) = (key.to_owned(), text.map(str::to_owned));
+    ClientOperation { client, sequence, kind, key, value, asked_us: now, answered_us: None }
 }
 
 /// What a read was answered that nothing explains. `before` is the latest change that was answered before it was asked

@@ -263,6 +263,7 @@ impl World {
         let Some(PendingRead { key, answered, client, asked, .. }) = self.reads.remove(&read) else { return Ok(()) };
         let Node { id: server, applied: index, .. } = self.nodes[node];
         let answer = self.answer_read(node, read, key);
+        let answered = answered.max(self.history.answered_at_start());
         #[cfg(feature = "trace")]
         self.trace.read(self.now, server, index, answered);
         let mut check = Ok(());

@@ -5,6 +5,7 @@ use raft_core::{Configuration, Index, InvalidStart, Message, Server, ServerId, T
 
 use crate::begin::{Beginning, Begun};
 use crate::checkers::{Checkers, Violation};
+use crate::client_history::ClientHistory;
 use crate::node::Node;
 use crate::plain::not;
 use crate::purpose;
@@ -17,6 +18,7 @@ pub(crate) struct Started {
     pub(crate) configuration: Configuration,
     pub(crate) nodes: Vec<Node>,
     pub(crate) checkers: Checkers,
+    pub(crate) history: ClientHistory,
     /// The messages on their way, and when each arrives.
     pub(crate) messages: Vec<(Message, Time)>,
 }
@@ -46,6 +48,7 @@ impl Started {
             not(&field, found, "a state that correct servers can come to")
         };
         let mut checkers = Checkers::begin(&first, &servers).map_err(impossible)?;
+        checkers.initial_state_is_complete(&servers);
         for (node, beginning) in nodes.iter_mut().zip(&servers) {
             let Beginning { id, durable, standing, down, .. } = beginning;
             let mut look = |index: Index, store: &Store| checkers.has_state(Time::ZERO, *id, index, store.digest());
@@ -65,7 +68,9 @@ impl Started {
                 node.crash(0);
             }
         }
-        Ok(Self { configuration: first, nodes, checkers, messages })
+        // The values of a scenario's snapshots are always known.
+        let history = ClientHistory::with_initial_state(&servers).unwrap_or_default();
+        Ok(Self { configuration: first, nodes, checkers, history, messages })
     }
 }
 

@@ -6,8 +6,8 @@ use std::sync::Arc;
 
 use raft_core::random::draw_between;
 use raft_core::{
-    Body, Configuration, Durable, Effect, Effects, Entries, EntryId, Index, Input as CoreInput, InvalidStart, Message,
-    Payload, ReadId, Rejected, Save, SaveNumber, Server, ServerId, Snapshot, Term, Time,
+    Configuration, Durable, Effect, Effects, EntryId, Index, Input as CoreInput, InvalidStart, Message, Payload,
+    ReadId, Rejected, Save, SaveNumber, Server, ServerId, Snapshot, Term, Time,
 };
 
 use crate::backlog::Work;
@@ -137,7 +137,7 @@ impl World {
         #[cfg(feature = "trace")] trace: crate::trace::Tracer,
     ) -> Result<Self, ScenarioError> {
         scenario.check_fields()?;
-        let Started { configuration, nodes, checkers, messages } = Started::at_the_beginning_of(&scenario)?;
+        let Started { configuration, nodes, checkers, history, messages } = Started::at_the_beginning_of(&scenario)?;
         let mut first = scenario;
         let inputs = std::mem::take(&mut first.inputs);
         let (seed, servers, options) = (first.seed, first.servers, first.options.clone());
@@ -159,7 +159,7 @@ impl World {
             answered: Index::ZERO,
             clients: Clients::new(servers, options.clients, options.client_retries),
             checkers,
-            history: ClientHistory::default(),
+            history,
             violation: None,
             #[cfg(test)]
             breach: None,
@@ -177,14 +177,6 @@ impl World {
             first: first.into(),
         };
         world.checkers.without_rules(&world.options.rules_off);
-        if world.first.initial.is_some() {
-            let in_logs = world.nodes.iter().flat_map(|node| node.durable().log.iter_from(Index::ZERO));
-            let on_the_way = messages.iter().flat_map(|(message, _)| match &message.body {
-                Body::AppendEntries { prev_log_index, entries, .. } => entries_behind(*prev_log_index, entries),
-                _ => Vec::new(),
-            });
-            world.history.begin_in_the_middle(in_logs.chain(on_the_way));
-        }
         for (message, arrives_at) in messages {
             world.network.put(message, arrives_at, &mut world.queue, &mut world.journal);
         }
@@ -631,7 +623,7 @@ impl World {
         *applied = index;
         #[cfg(feature = "trace")]
         self.trace.applied(self.now, ServerId(node as u32 + 1), index, entry_term, store.digest());
-        self.history.applied(index, payload);
+        self.history.applied(self.now, index, entry_term, payload);
         if let Some(awaited) = awaited.remove(&index) {
             return self.answer_awaited(node, index, entry_term, payload, awaited);
         }
@@ -788,11 +780,6 @@ impl World {
         self.stop_unless(check);
         written
     }
-}
-
-fn entries_behind(prev: Index, entries: &Entries) -> Vec<(Index, Term, &Payload)> {
-    let numbered = (prev.0 + 1..).map(Index).zip(entries.payloads());
-    numbered.map(|(index, payload)| (index, entries.term(), payload)).collect()
 }
 
 /// Inputs by their places; those of one place stay in their order. Sorted by a heap, which is small in wasm where a sort

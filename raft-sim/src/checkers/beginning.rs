@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use raft_core::{EntryId, Index, Log, Payload, StandingRole, Time};
+use raft_core::{EntryId, Index, Log, Payload, StandingRole, Term, Time};
 
 use super::chain::UNKNOWN;
 use super::{Checkers, Configuration, Ghost, Property, Violation, extend};
@@ -38,6 +38,38 @@ impl Checkers {
             }
         }
         Ok(begun)
+    }
+
+    /// Declares that `servers` hold every entry that exists at the start: no other one is in flight or on an unknown disk.
+    /// New entries of the initial terms and the durability of the committed log are then checked too.
+    pub(crate) fn initial_state_is_complete(&mut self, servers: &[Beginning]) {
+        self.unseen = Term::ZERO;
+        let mut committed = EntryId::START;
+        for Beginning { durable, standing, .. } in servers {
+            if standing.role == StandingRole::Leader
+                && let Some(leadership) = self.leaderships.late_mut(&durable.current_term)
+                && durable.log.last().term == durable.current_term
+            {
+                leadership.wrote = durable.log.last_index();
+            }
+            for (index, term, _) in durable.log.iter_from(Index::ZERO) {
+                match self.initial_ends.iter_mut().rfind(|(known, _)| *known == term) {
+                    Some((_, end)) => *end = index.max(*end),
+                    None => self.initial_ends.push((term, index)),
+                }
+            }
+            if standing.commit_index == self.begun {
+                committed = EntryId { index: self.begun, term: durable.log.term_at(self.begun).unwrap_or_default() };
+            }
+        }
+        let holds = |log: &Log| log.has(committed) || log.base().index >= committed.index;
+        let lacks = |id| !servers.get(at(id)).is_some_and(|server| holds(&server.durable.log));
+        self.durable_at_start = !self.chain.configuration(self.begun).tally(lacks).reached();
+    }
+
+    /// Whether an entry may have been written before the start, where the checkers could not observe it.
+    pub(super) fn predates_start(&self, index: Index, term: Term) -> bool {
+        term <= self.unseen || self.initial_ends.iter().any(|&(known, end)| known == term && index <= end)
     }
 
     /// Puts together what is committed, from the logs and snapshots of all.

@@ -180,11 +180,18 @@ impl Checkers {
             return Violation::new(Property::TermsNeverFall, now, text, &[server], &[from], &[term]);
         }
         let last = from.previous().plus(entries.len() as u64);
+        if self.predates_start(last, term) {
+            return Ok(());
+        }
         let text = match self.leaderships.late_mut(&term) {
-            // What the leaders of the beginning wrote before it, nobody saw.
-            _ if term <= self.unseen => return Ok(()),
             None => {
-                format!("{server} has an entry of term {term} at index {from}, and nobody was elected in that term.")
+                let why = if self.predates_start(Index::ZERO, term) {
+                    "no initial log has it"
+                } else {
+                    "nobody was elected in that term"
+                };
+                let index = if self.predates_start(from, term) { last } else { from };
+                format!("{server} has an entry of term {term} at index {index}, and {why}.")
             }
             Some(leadership) => {
                 let leader = leadership.leader;
@@ -211,7 +218,7 @@ impl Checkers {
                 let ghost = &mut self.ghosts[at(server)];
                 let before: Arc<Configuration> = ghost.configuration().1.clone();
                 ghost.configurations.push((index, members.clone()));
-                if entries.term() > self.unseen {
+                if !self.predates_start(index, entries.term()) {
                     self.follows_on(now, server, index, &before, members)?;
                 }
             }

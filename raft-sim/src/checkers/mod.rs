@@ -164,6 +164,10 @@ pub(crate) struct Checkers {
     furthest: Index,
     /// The latest term of the beginning: what was in it and before, nobody saw.
     unseen: Term,
+    /// The last index of each term in the initial logs. Replaces `unseen` if the initial state is complete.
+    initial_ends: Vec<(Term, Index)>,
+    /// Whether every quorum is known to have had the initially committed log on one of its disks.
+    durable_at_start: bool,
     /// What was committed at the beginning.
     begun: Index,
     /// Whether anything is checked.
@@ -187,6 +191,8 @@ impl Checkers {
             acknowledged: Index::ZERO,
             furthest: Index::ZERO,
             unseen: Term::ZERO,
+            initial_ends: Vec::new(),
+            durable_at_start: false,
             begun: Index::ZERO,
             on: true,
             own_term_commit: true,

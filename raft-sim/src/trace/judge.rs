@@ -89,8 +89,13 @@ impl Judge {
             judge.checkers.without_own_term_commit();
         }
         if !given.is_empty() {
-            let in_logs = beginnings.iter().flat_map(|server| server.durable.log.iter_from(Index::ZERO));
-            judge.history.begin_in_the_middle(in_logs);
+            // Only in the simulator's own traces are the logs known to be complete, and their commands to be the store's.
+            let mut history = None;
+            if header.about.starts_with("raft-sim ") {
+                judge.checkers.initial_state_is_complete(&beginnings);
+                history = ClientHistory::with_initial_state(&beginnings);
+            }
+            judge.history = history.unwrap_or_else(|| ClientHistory::with_unknown_values(&beginnings));
         }
         // Entries that stand in one server's log and are the last of another's snapshot are the same.
         let mut by_base: Vec<_> = given.iter().map(|(id, (line, begin))| (begin.snapshot.index, *id, *line)).collect();
@@ -288,7 +293,8 @@ impl Judge {
                     digest.map_or(Ok(()), |digest| checkers.told_state(now, id, index, digest))
                 });
                 if let Some(place) = self.committed.place(index) {
-                    self.history.applied(index, self.moments.forest.payload(place));
+                    let forest = &self.moments.forest;
+                    self.history.applied(now, index, forest.id(place).term, forest.payload(place));
                 }
                 check
             }
