@@ -288,13 +288,9 @@ impl Object {
 macro_rules! fill_record {
     ($record:ident: $type:ident { $($field:ident),+ $(,)? } from $found:ident) => {{
         let mut object = $crate::plain::Object::of($found);
-        $crate::plain::fill_record!($record: $type { $($field),+ } from object object)
-    }};
-    // What else there may be has been taken from the object.
-    ($record:ident: $type:ident { $($field:ident),+ $(,)? } from object $object:ident) => {{
         let $type { $($field),+ } = &mut $record;
-        $($object.fill(stringify!($field), $field);)+
-        $object.finish()
+        $(object.fill(stringify!($field), $field);)+
+        object.finish()
     }};
 }
 pub(crate) use fill_record;

@@ -115,6 +115,7 @@ impl World {
                     let read = self.new_read(server, key.to_owned(), answered, client, asked);
                     if let Err(refused) = self.hand(at(server), CoreInput::Read(read), None) {
                         self.reads.remove(&read);
+                        self.reads_refused += 1;
                         self.refuse(client, server, asked, refused);
                     }
                     return;
@@ -130,7 +131,10 @@ impl World {
             }
             // What is proposed is appended or refused.
             Ok(None) => {}
-            Err(refused) => self.refuse(client, server, asked, refused),
+            Err(refused) => {
+                self.reads_refused += u64::from(wish.reads().is_some());
+                self.refuse(client, server, asked, refused);
+            }
         }
     }
 
@@ -140,6 +144,7 @@ impl World {
         let Some(believes) = self.nodes[at(server)].server() else { return };
         if !believes.is_leader() {
             let leader = believes.leader();
+            self.reads_refused += 1;
             return self.refuse(client, server, asked, Rejected::NotLeader { leader });
         }
         let answer = self.read_here(at(server), key.to_owned());
@@ -153,6 +158,7 @@ impl World {
     }
 
     fn answer_read(&mut self, node: usize, read: ReadId, key: String) -> Answer {
+        self.reads_answered += 1;
         let Node { id: server, applied: index, ref store, .. } = self.nodes[node];
         let value = store.value(&key).map(str::to_owned);
         let answer = Answer::Done { index, value: value.clone() };
@@ -292,6 +298,7 @@ impl World {
     /// A read gets no answer.
     pub(crate) fn read_failed(&mut self, read: ReadId, why: NoRead) {
         let Some(PendingRead { server, key, client, asked, .. }) = self.reads.remove(&read) else { return };
+        self.reads_refused += u64::from(why != NoRead::Crashed);
         self.journal.note(self.now, || Happening::ReadFailed { server, read, key, why });
         if client == DIRECT {
             #[cfg(feature = "trace")]

@@ -4,6 +4,7 @@ use raft_core::{Options, Rule, RuleSet};
 use serde::{Deserialize, Serialize};
 
 use crate::client_options::{ClientLoop, ReadsBy};
+use crate::expect::ScenarioFile;
 use crate::initial::Initial;
 use crate::input::{Input, TimedInput, check_text_of};
 use crate::page::Page;
@@ -185,14 +186,25 @@ impl Default for WorldOptions {
     }
 }
 
-impl Read for Scenario {
+impl Read for ScenarioFile {
     fn read(found: Tree) -> Result<Self, Box<Wrong>> {
-        let mut scenario = Self::default();
+        let mut scenario = Scenario::default();
         let mut object = Object::of(found);
         // By it editors find the schema; it says nothing of the run.
         drop(object.take::<String>("$schema"));
-        fill_record!(scenario: Self { version, title, text, seed, servers, initial, options, inputs, page } from object object)?;
-        Ok(scenario)
+        let Scenario { version, title, text, seed, servers, initial, options, inputs, page } = &mut scenario;
+        object.fill("version", version);
+        object.fill("title", title);
+        object.fill("text", text);
+        object.fill("seed", seed);
+        object.fill("servers", servers);
+        object.fill("initial", initial);
+        object.fill("options", options);
+        object.fill("inputs", inputs);
+        object.fill("page", page);
+        let expect = object.take("expect").unwrap_or_default();
+        object.finish()?;
+        Ok(Self { scenario, expect })
     }
 }
 
@@ -275,12 +287,12 @@ impl Scenario {
     pub const INPUTS_MAX: usize = 100_000;
 
     /// A scenario from plain data; what is left out is as in [`Scenario::default`]. Whether it can be lived is for
-    /// [`check`](Self::check) to say.
+    /// [`check`](Self::check) to say. Expectations are discarded; [`ScenarioFile`] keeps them.
     ///
     /// # Errors
     /// Names the first field that is no field of a scenario, or holds what it cannot.
     pub fn read_from(value: Tree) -> Result<Self, Box<Wrong>> {
-        read("scenario", value)
+        ScenarioFile::try_from(value).map(|file| file.scenario)
     }
 
     /// Whether the scenario can be lived.
@@ -310,13 +322,18 @@ impl Scenario {
             return Err(not("inputs", found, &format!("at most {} inputs", Self::INPUTS_MAX)));
         }
         // Inputs may name servers that appear in the run.
-        let appear = self.inputs.iter().filter(|timed| timed.input == Input::NewServer {}).count();
-        let servers = self.servers.saturating_add(appear as u32).min(Self::SERVERS_MAX);
+        let servers = self.servers_with_added();
         for (at, timed) in self.inputs.iter().enumerate() {
             within(&format!("inputs[{at}].at_us"), timed.at_us, 0, EXACT)?;
             timed.input.check(servers).map_err(|wrong| wrong.within(&format!("inputs[{at}].input")))?;
         }
         Ok(())
+    }
+
+    /// The number of servers, including those that inputs add.
+    pub(crate) fn servers_with_added(&self) -> u32 {
+        let added = self.inputs.iter().filter(|timed| timed.input == Input::NewServer {}).count();
+        self.servers.saturating_add(added as u32).min(Self::SERVERS_MAX)
     }
 }
 

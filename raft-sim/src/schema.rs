@@ -9,6 +9,8 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Map, Value, json};
 
 use crate::begin::{LOG_MAX, MESSAGES_MAX, SNAPSHOT_MAX};
+use crate::expect::Expectation;
+use crate::explore::Expression;
 use crate::initial::{InitialEntry, InitialRun, InitialServer};
 use crate::input::{FLAP_US_MIN, TimedInput, VALUE_CHARS_MAX};
 use crate::page::Page;
@@ -21,9 +23,14 @@ impl Scenario {
     /// field alone; rules between fields, such as a longest delay below the shortest, are for [`check`](Self::check).
     #[must_use]
     pub fn schema() -> Value {
-        let mut schema = SchemaSettings::draft2020_12().for_serialize().into_generator().into_root_schema_for::<Self>();
+        let mut generator = SchemaSettings::draft2020_12().for_serialize().into_generator();
+        let mut expect = generator.subschema_for::<Vec<Expectation>>();
+        let about = "Expectations that `raft-sim run` judges, at most 100, in any order. They do not affect the run.";
+        expect.insert("description".into(), about.into());
+        let mut schema = generator.into_root_schema_for::<Self>();
         schema.insert("title".into(), "Scenario of the Raft Playground".into());
         let mut schema = schema.to_value();
+        schema["properties"]["expect"] = expect.to_value();
         tidy(&mut schema);
         refine("Scenario", &mut schema);
         for (name, of) in schema["$defs"].as_object_mut().into_iter().flatten() {
@@ -97,6 +104,7 @@ const NUMBERS: &[(&str, &str, u64, u64)] = &[
     ("Scenario", "servers", 1, Scenario::SERVERS_MAX as u64),
     ("TimedInput", "at_us", 0, EXACT),
     ("TimedInput", "after_events", 0, u32::MAX as u64),
+    ("Expectation", "at_us", 0, EXACT),
     ("Bookmark", "at_us", 0, EXACT),
     ("Bookmark", "after_events", 0, u32::MAX as u64),
     ("Input", "written wall", 0, u32::MAX as u64),
@@ -126,6 +134,7 @@ const NUMBERS: &[(&str, &str, u64, u64)] = &[
 /// How many items lists hold, by the type and the names of its fields, and whether each once.
 const LISTS: &[(&str, &str, usize, usize, bool)] = &[
     ("Scenario", "inputs", 0, TimedInput::LISTED_MAX, false),
+    ("Scenario", "expect", 0, Expectation::COUNT_MAX, false),
     ("Page", "bookmarks", 0, Page::BOOKMARKS_MAX, false),
     ("WorldOptions", "rules_off", 0, Rule::LISTED_MAX, true),
     ("Input", "groups", 1, Vec::<Rule>::LISTED_MAX, false),
@@ -145,6 +154,7 @@ const LISTS: &[(&str, &str, usize, usize, bool)] = &[
 const TEXTS: &[(&str, &str, usize, &str)] = &[
     ("Scenario", "title", TITLE_CHARS_MAX, ""),
     ("Scenario", "text", TEXT_CHARS_MAX, ""),
+    ("Expectation", "holds", Expression::CHARS_MAX, ""),
     ("Bookmark", "name", TITLE_CHARS_MAX, ""),
     ("Input", "value", VALUE_CHARS_MAX, ""),
     ("Input", "key", VALUE_CHARS_MAX, "="),
@@ -161,7 +171,7 @@ fn left_out(of: &str, field: &str) -> Option<Value> {
         ("Input", "key") => json!("x"),
         ("Input" | "InitialMembers", "learners") | ("InitialMembers", "old") => json!([]),
         ("Initial", "servers" | "messages") | ("InitialServer", "log" | "votes") => json!([]),
-        ("InitialSnapshot", "values") | ("Page", "bookmarks") => json!([]),
+        ("InitialSnapshot", "values") | ("Page", "bookmarks") | ("Scenario", "expect") => json!([]),
         ("InitialServer", "role") => json!("follower"),
         ("InitialMessage", "kind") => json!("request_vote"),
         _ => return None,

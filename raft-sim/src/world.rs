@@ -61,6 +61,9 @@ pub struct World {
     /// Reads that servers were asked for, and how many there ever were.
     pub(crate) reads: ShortMap<ReadId, PendingRead>,
     pub(crate) reads_asked: u64,
+    /// The numbers of reads that servers answered and refused. Only expressions use them; they are not in the fingerprint.
+    pub(crate) reads_answered: u64,
+    pub(crate) reads_refused: u64,
     /// The furthest index that any client was answered about.
     pub(crate) answered: Index,
     pub(crate) checkers: Checkers,
@@ -156,6 +159,8 @@ impl World {
             stage: Stage::with_servers(servers),
             reads: ShortMap::default(),
             reads_asked: 0,
+            reads_answered: 0,
+            reads_refused: 0,
             answered: Index::ZERO,
             clients: Clients::new(servers, options.clients, options.client_retries),
             checkers,
@@ -784,7 +789,7 @@ impl World {
 
 /// Inputs by their places; those of one place stay in their order. Sorted by a heap, which is small in wasm where a sort
 /// is large.
-fn in_order(inputs: &[TimedInput]) -> Vec<TimedInput> {
+pub(crate) fn in_order(inputs: &[TimedInput]) -> Vec<TimedInput> {
     let places = inputs.iter().enumerate().map(|(at, timed)| (timed.at_us, timed.after_events, at));
     let sorted = places.collect::<BinaryHeap<_>>().into_sorted_vec();
     sorted.into_iter().map(|(_, _, at)| inputs[at].clone()).collect()

@@ -387,6 +387,12 @@ const WORDS: &[&str] = &[
     "\u{2227}",
     "\0",
     "x",
+    "'",
+    "\"",
+    "none",
+    "violated",
+    "S1.value(",
+    "S1.term_at(",
 ];
 
 #[test]
@@ -445,13 +451,13 @@ fn every_word_of_the_language_is_documented() {
     let begins = expected("leaders > x");
     let named = begins.split_once("one of ").unwrap().1.split_once(", not, ").unwrap().0;
     let fields = words(expected("S1.x = 1").strip_prefix("one of ").unwrap());
-    assert_eq!((words(named).len(), fields.len()), (15, 16), "{named}, {fields:?}");
+    assert_eq!((words(named).len(), fields.len()), (20, 21), "{named}, {fields:?}");
     for word in words(named) {
         let ways = [format!("| `{word}` |"), format!("`{word}(S: ...)`")];
         assert!(ways.iter().any(|way| document.contains(way)), "{word}");
     }
     for field in fields {
-        assert!(document.contains(&format!("`S1.{field}`")), "{field}");
+        assert!(['`', '('].iter().any(|end| document.contains(&format!("`S1.{field}{end}"))), "{field}");
     }
     for named in Goal::NAMED {
         assert!(document.contains(&format!("| `{}` |", named.name)), "{}", named.name);

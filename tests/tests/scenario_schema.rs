@@ -101,6 +101,7 @@ fn whole() -> Vec<Value> {
     options["page"] =
         json!({"bookmarks": [{"at_us": 7, "after_events": 2, "name": "S1 leads"}, {"at_us": 9, "name": "x"}]});
     options["options"]["rules_off"] = json!(["one_vote_per_term", "vote_persisted"]);
+    options["expect"] = json!([{"at_us": 7, "holds": "S1.up"}, {"holds": "leaders = 1"}]);
     all.push(options);
     let members = json!({"voters": [2, 1, 3, 4], "learners": [5]});
     all.push(json!({"servers": 5, "initial": {

@@ -44,7 +44,7 @@ mod ways;
 pub use action::{Action, Kind, Sign};
 pub use ask::{Ask, On};
 pub use exhaustive::{Exhaustive, Expanded, Level, Tally};
-pub use goal::{Expression, Goal, NamedGoal, Watch};
+pub use goal::{Expression, Goal, NamedGoal, Operand, Replay, Watch};
 pub use ground::{Ground, Weights};
 pub use pieces::{Bounds, Ended, Pieces};
 pub use search::{Epoch, Found, Search, Shares};

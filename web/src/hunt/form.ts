@@ -121,8 +121,9 @@ function names(): TemplateResult {
     <h4 class="head">${words.numbers}</h4>
     ${list(words.run)}
     <h4 class="head">${words.ofServers}</h4>
-    ${list(words.server)}
+    ${list({ ...words.server, ...words.lookups })}
     <p class="quiet">${words.signs}</p>
+    <p class="quiet">${words.texts}</p>
   </details>`;
 }
 

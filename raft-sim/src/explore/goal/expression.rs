@@ -1,9 +1,12 @@
 //! What holds in a state: a small language over what servers are and what there was so far (docs/goals.md).
 
 use raft_core::{EntryId, Index, Log, Role, Server, ServerId};
+use serde::Serialize;
 
-use super::parse;
+use super::lookup::{NumberLookup, log_of, value_at};
+use super::parse::{self, Parsed};
 use super::seen::Seen;
+use crate::checkers::Property;
 use crate::network::at;
 use crate::node::Node;
 use crate::plain::Wrong;
@@ -14,7 +17,37 @@ use crate::world::World;
 pub struct Expression {
     text: String,
     condition: Part,
+    /// The state-dependent operands outside folds, each with its source text.
+    operands: Vec<(String, Typed)>,
     servers_named: u32,
+}
+
+/// An operand of an expression, with its value in some state.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Operand {
+    /// The operand as written, such as `S1.term`.
+    pub name: String,
+    /// Its value, such as `3`, `true`, `'blue'` or `none`.
+    pub value: String,
+}
+
+/// A subexpression with its type.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) enum Typed {
+    Truth(Part),
+    Number(Part),
+    Text(Text),
+}
+
+/// A subexpression whose value is a text or `none`.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(super) enum Text {
+    Literal(Option<String>),
+    /// The command at a log index.
+    ValueAt(Which, Box<Part>),
+    /// The value of a key in the state machine.
+    Value(Which, String),
 }
 
 /// A part of an expression, made to be evaluated: all that could be wrong with it was found when it was read. True is 1,
@@ -25,6 +58,10 @@ pub(super) enum Part {
     Of(Quantity),
     Server(Which),
     OfServer(Which, Field),
+    Lookup(Which, NumberLookup, Box<Self>),
+    SameText(Text, Text),
+    /// Whether this property is violated; without one, whether any is.
+    Violated(Option<Property>),
     /// Of all servers together, each in turn being the one at this depth.
     Each(Fold, usize, Box<Self>),
     Not(Box<Self>),
@@ -75,6 +112,11 @@ pub(super) enum Quantity {
     SplitVotes,
     Overwritten,
     Crashes,
+    Answered,
+    Unanswered,
+    ReadsAnswered,
+    ReadsRefused,
+    SinceCommitUs,
 }
 
 /// Something of one server.
@@ -110,6 +152,11 @@ pub(super) const QUANTITIES: &[(&str, Quantity)] = &[
     ("split_votes", Quantity::SplitVotes),
     ("overwritten", Quantity::Overwritten),
     ("crashes", Quantity::Crashes),
+    ("answered", Quantity::Answered),
+    ("unanswered", Quantity::Unanswered),
+    ("reads_answered", Quantity::ReadsAnswered),
+    ("reads_refused", Quantity::ReadsRefused),
+    ("since_commit_us", Quantity::SinceCommitUs),
 ];
 
 /// What there is of a server, by its name.
@@ -157,9 +204,8 @@ impl Expression {
     /// # Errors
     /// Says at which character something stands that cannot be there, and what is expected there.
     pub fn parse(text: &str) -> Result<Self, Box<Wrong>> {
-        let (condition, servers_named) = parse::parse(text)?;
-        let text = text.split_whitespace().collect::<Vec<_>>().join(" ");
-        Ok(Self { text, condition, servers_named })
+        let Parsed { text, condition, operands, servers_named } = parse::parse(text)?;
+        Ok(Self { text, condition, operands, servers_named })
     }
 
     /// The same, known by a name.
@@ -182,6 +228,17 @@ impl Expression {
     pub(super) fn holds(&self, world: &World, seen: &Seen) -> bool {
         self.condition.value(&Scene { world, seen }, [ServerId(0); EACH_MAX]) != 0
     }
+
+    pub(super) fn operands(&self, world: &World, seen: &Seen) -> Vec<Operand> {
+        let (scene, each) = (Scene { world, seen }, [ServerId(0); EACH_MAX]);
+        let quote = |text: String| format!("'{}'", text.replace('\'', "''"));
+        let value = |operand: &Typed| match operand {
+            Typed::Truth(part) => (part.value(&scene, each) != 0).to_string(),
+            Typed::Number(part) => part.value(&scene, each).to_string(),
+            Typed::Text(text) => text.value(&scene, each).map_or_else(|| "none".to_owned(), quote),
+        };
+        self.operands.iter().map(|(name, operand)| Operand { name: name.clone(), value: value(operand) }).collect()
+    }
 }
 
 /// What an expression is about.
@@ -190,17 +247,42 @@ struct Scene<'a> {
     seen: &'a Seen,
 }
 
+impl Which {
+    const fn server(self, each: [ServerId; EACH_MAX]) -> ServerId {
+        match self {
+            Self::This(server) => server,
+            Self::Each(depth) => each[depth],
+        }
+    }
+}
+
+impl Text {
+    fn value(&self, scene: &Scene<'_>, each: [ServerId; EACH_MAX]) -> Option<String> {
+        match self {
+            Self::Literal(text) => text.clone(),
+            Self::ValueAt(which, index) => value_at(scene.node(which.server(each))?, index.value(scene, each)),
+            Self::Value(which, key) => scene.node(which.server(each))?.store().value(key).map(str::to_owned),
+        }
+    }
+}
+
 impl Part {
     fn value(&self, scene: &Scene<'_>, each: [ServerId; EACH_MAX]) -> i64 {
-        let server = |which: Which| match which {
-            Which::This(server) => server,
-            Which::Each(depth) => each[depth],
-        };
+        let server = |which: Which| which.server(each);
         match self {
             &Self::Number(number) => number,
             &Self::Of(quantity) => scene.quantity(quantity),
             &Self::Server(which) => server(which).0.into(),
             &Self::OfServer(which, field) => scene.of_server(server(which), field),
+            &Self::Lookup(which, lookup, ref argument) => {
+                let argument = argument.value(scene, each);
+                scene.node(server(which)).and_then(|node| lookup.of(node, argument)).map_or(0, number)
+            }
+            Self::SameText(left, right) => i64::from(left.value(scene, each) == right.value(scene, each)),
+            Self::Violated(property) => {
+                let violation = scene.world.violation();
+                i64::from(violation.is_some_and(|found| property.is_none_or(|wanted| found.property == wanted)))
+            }
             &Self::Each(fold, depth, ref part) => {
                 let of_each = scene.world.nodes.iter().map(|node| {
                     let mut each = each;
@@ -250,11 +332,6 @@ impl Operator {
     }
 }
 
-/// A server's log; of a crashed one what is on its disk.
-fn log_of(node: &Node) -> &Log {
-    node.server().map_or(&node.durable().log, Server::log)
-}
-
 /// Up to where two logs have the same entries, which their terms tell (P§5.3). What a snapshot stands for is committed, and the
 /// same.
 fn agree_up_to(one: &Log, other: &Log) -> Index {
@@ -290,12 +367,27 @@ impl Scene<'_> {
             Quantity::SplitVotes => self.seen.split_votes(self.world),
             Quantity::Overwritten => self.seen.overwritten(),
             Quantity::Crashes => self.seen.crashes(),
+            Quantity::Answered => number(self.world.linearizability().answered),
+            Quantity::Unanswered => number(self.unanswered()),
+            Quantity::ReadsAnswered => number(self.world.reads_answered),
+            Quantity::ReadsRefused => number(self.world.reads_refused),
+            Quantity::SinceCommitUs => number(self.seen.since_commit_us(self.world)),
         }
+    }
+
+    /// The number of requests that are in progress, abandoned, or queued at a client.
+    fn unanswered(&self) -> u64 {
+        let requests = self.world.unanswered_requests();
+        requests.waiting as u64 + requests.abandoned
+    }
+
+    fn node(&self, server: ServerId) -> Option<&Node> {
+        self.world.nodes.get(at(server))
     }
 
     /// What there is of a server; nothing of one that is not there.
     fn of_server(&self, server: ServerId, field: Field) -> i64 {
-        self.world.nodes.get(at(server)).map_or(0, |node| self.of_node(node, field))
+        self.node(server).map_or(0, |node| self.of_node(node, field))
     }
 
     fn of_node(&self, node: &Node, field: Field) -> i64 {

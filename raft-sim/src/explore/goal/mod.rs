@@ -1,7 +1,9 @@
 //! What a search looks for.
 
 mod expression;
+mod lookup;
 mod parse;
+mod replay;
 mod seen;
 
 use std::fmt;
@@ -12,7 +14,8 @@ use crate::plain::{Read, Tree, Wrong, quoted};
 use crate::scenario::TITLE_CHARS_MAX;
 use crate::world::World;
 
-pub use expression::Expression;
+pub use expression::{Expression, Operand};
+pub use replay::Replay;
 use seen::Seen;
 
 /// What a search looks for.

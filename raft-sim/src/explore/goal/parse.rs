@@ -2,28 +2,42 @@
 
 use raft_core::ServerId;
 
-use super::expression::{EACH_MAX, Expression, FIELDS, FOLDS, Field, Fold, Operator, Part, QUANTITIES, Which};
-use crate::plain::{EXACT, Wrong, quoted};
+use super::expression::{EACH_MAX, Expression, FIELDS, FOLDS, Fold, Operator, Part, QUANTITIES, Text, Typed, Which};
+use super::lookup::{LOOKUPS, Lookup};
+use crate::checkers::Property;
+use crate::input::check_text_of;
+use crate::plain::{EXACT, Wrong, one_of, quoted};
 
-/// The whole expression, and the server with the highest number that it names.
-pub(super) fn parse(text: &str) -> Result<(Part, u32), Box<Wrong>> {
+/// The fields of an [`Expression`].
+pub(super) struct Parsed {
+    pub(super) text: String,
+    pub(super) condition: Part,
+    pub(super) operands: Vec<(String, Typed)>,
+    pub(super) servers_named: u32,
+}
+
+pub(super) fn parse(text: &str) -> Result<Parsed, Box<Wrong>> {
     let length = text.chars().count();
     if length > Expression::CHARS_MAX {
         let expected = format!("at most {}", Expression::CHARS_MAX);
         return Err(Wrong::new("goal", format!("{length} characters"), expected));
     }
-    let mut parser = Parser { tokens: tokens(text), next: 0, depth: 0, each: Vec::new(), servers_named: 0 };
+    let mut parser =
+        Parser { tokens: tokens(text), next: 0, depth: 0, each: Vec::new(), operands: Vec::new(), servers_named: 0 };
     let condition = parser.either()?.truth()?;
     if parser.here().what != What::End {
         return Err(parser.wrong("an operator such as and, or the end"));
     }
-    Ok((condition, parser.servers_named))
+    let text = source(&parser.tokens[..parser.next]);
+    Ok(Parsed { text, condition, operands: parser.operands, servers_named: parser.servers_named })
 }
 
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum What {
     Number,
     Word,
+    Text,
+    UnclosedText,
     Symbol,
     End,
 }
@@ -45,6 +59,10 @@ fn tokens(text: &str) -> Vec<Token<'_>> {
         let upto = |is_in: &dyn Fn(char) -> bool| rest.find(|character| !is_in(character)).unwrap_or(rest.len());
         let (what, length) = match first {
             _ if first.is_whitespace() => (None, upto(&char::is_whitespace)),
+            '\'' | '"' => match quoted_length(rest, first) {
+                Some(length) => (Some(What::Text), length),
+                None => (Some(What::UnclosedText), rest.len()),
+            },
             '0'..='9' => (Some(What::Number), upto(&|character| character.is_ascii_digit())),
             _ if first.is_ascii_alphabetic() || first == '_' => {
                 (Some(What::Word), upto(&|character| character.is_ascii_alphanumeric() || character == '_'))
@@ -61,27 +79,61 @@ fn tokens(text: &str) -> Vec<Token<'_>> {
     tokens
 }
 
-/// What was read of an expression: either true or false, or a number.
+/// The length in bytes of the quoted text that `rest` starts with, if it is closed. A doubled quote does not close it.
+fn quoted_length(rest: &str, quote: char) -> Option<usize> {
+    let mut length = 0;
+    while let Some(inside) = rest[length..].strip_prefix(quote) {
+        length += inside.find(quote)? + 2;
+    }
+    Some(length)
+}
+
+/// The source text of consecutive tokens, with whitespace between them reduced to one space.
+fn source(tokens: &[Token<'_>]) -> String {
+    let (mut text, mut end) = (String::new(), usize::MAX);
+    for token in tokens {
+        text.extend([if token.at > end { " " } else { "" }, token.text]);
+        end = token.at + token.text.chars().count();
+    }
+    text
+}
+
+/// A parsed subexpression.
 struct Read {
-    part: Part,
-    is_truth: bool,
+    typed: Typed,
     /// At which character it begins.
     at: usize,
 }
 
 impl Read {
     fn truth(self) -> Result<Part, Box<Wrong>> {
-        if self.is_truth {
-            return Ok(self.part);
+        match self.typed {
+            Typed::Truth(part) => Ok(part),
+            _ => Err(self.wrong_type("something that is true or false, such as leaders > 1")),
         }
-        Err(wrong_at("a number", self.at, "something that is true or false, such as leaders > 1"))
     }
 
     fn number(self) -> Result<Part, Box<Wrong>> {
-        if !self.is_truth {
-            return Ok(self.part);
+        match self.typed {
+            Typed::Number(part) => Ok(part),
+            _ => Err(self.wrong_type("a number")),
         }
-        Err(wrong_at("something that is true or false", self.at, "a number"))
+    }
+
+    fn text(self) -> Result<Text, Box<Wrong>> {
+        match self.typed {
+            Typed::Text(text) => Ok(text),
+            _ => Err(self.wrong_type("a text in quotes such as '1', or none")),
+        }
+    }
+
+    fn wrong_type(&self, expected: &str) -> Box<Wrong> {
+        let found = match self.typed {
+            Typed::Truth(_) => "something that is true or false",
+            Typed::Number(_) => "a number",
+            Typed::Text(_) => "a text",
+        };
+        wrong_at(found, self.at, expected)
     }
 }
 
@@ -112,6 +164,7 @@ struct Parser<'a> {
     depth: usize,
     /// The names that stand for each server in turn, the outermost first.
     each: Vec<&'a str>,
+    operands: Vec<(String, Typed)>,
     servers_named: u32,
 }
 
@@ -184,7 +237,7 @@ impl<'a> Parser<'a> {
             let at = read.at;
             let left = Box::new(read.truth()?);
             let right = Box::new(one(self)?.truth()?);
-            read = Read { part: Part::Both(operator, left, right), is_truth: true, at };
+            read = Read { typed: Typed::Truth(Part::Both(operator, left, right)), at };
         }
         Ok(read)
     }
@@ -195,7 +248,7 @@ impl<'a> Parser<'a> {
             return self.comparison();
         }
         let part = self.within(Self::negation)?.truth()?;
-        Ok(Read { part: Part::Not(Box::new(part)), is_truth: true, at })
+        Ok(Read { typed: Typed::Truth(Part::Not(Box::new(part))), at })
     }
 
     fn comparison(&mut self) -> Result<Read, Box<Wrong>> {
@@ -210,12 +263,15 @@ impl<'a> Parser<'a> {
         let Some(operator) = equality.or_else(|| self.takes_one_of(&order)) else { return Ok(left) };
         let right = self.sum()?;
         let at = left.at;
-        let (left, right) = if equality.is_some() && left.is_truth {
-            (left.truth()?, right.truth()?)
-        } else {
-            (left.number()?, right.number()?)
+        let part = match (&left.typed, operator) {
+            (Typed::Text(_), Operator::Equal) => Part::SameText(left.text()?, right.text()?),
+            (Typed::Text(_), Operator::Unequal) => Part::Not(Part::SameText(left.text()?, right.text()?).into()),
+            (Typed::Truth(_), Operator::Equal | Operator::Unequal) => {
+                Part::Both(operator, left.truth()?.into(), right.truth()?.into())
+            }
+            _ => Part::Both(operator, left.number()?.into(), right.number()?.into()),
         };
-        Ok(Read { part: Part::Both(operator, left.into(), right.into()), is_truth: true, at })
+        Ok(Read { typed: Typed::Truth(part), at })
     }
 
     fn sum(&mut self) -> Result<Read, Box<Wrong>> {
@@ -224,41 +280,85 @@ impl<'a> Parser<'a> {
             let at = read.at;
             let left = Box::new(read.number()?);
             let right = Box::new(self.single()?.number()?);
-            read = Read { part: Part::Both(operator, left, right), is_truth: false, at };
+            read = Read { typed: Typed::Number(Part::Both(operator, left, right)), at };
         }
         Ok(read)
     }
 
     fn single(&mut self) -> Result<Read, Box<Wrong>> {
         let Token { what, text, at } = self.here();
-        let (part, is_truth) = match what {
+        let typed = match what {
             What::Number => {
                 let number = text.parse().ok().filter(|&number: &u64| number <= EXACT);
                 let Some(number) = number else { return Err(self.wrong("a number up to 2^53 - 1")) };
                 self.next += 1;
-                (Part::Number(number as i64), false)
+                Typed::Number(Part::Number(number as i64))
             }
-            What::Symbol if text == "(" => {
-                self.next += 1;
-                let Read { part, is_truth, .. } = self.within(Self::either)?;
-                self.expect(")")?;
-                (part, is_truth)
-            }
-            What::Word => self.word(text)?,
+            What::Symbol if text == "(" => self.parenthesized(Self::either)?.typed,
+            What::Text | What::UnclosedText => Typed::Text(Text::Literal(Some(self.literal()?))),
+            What::Word if self.takes("none") => Typed::Text(Text::Literal(None)),
+            What::Word => self.operand(text)?,
             _ => return Err(self.what_may_begin()),
         };
-        Ok(Read { part, is_truth, at })
+        Ok(Read { typed, at })
+    }
+
+    fn parenthesized<T>(&mut self, read: impl FnOnce(&mut Self) -> Result<T, Box<Wrong>>) -> Result<T, Box<Wrong>> {
+        self.expect("(")?;
+        let inside = self.within(read)?;
+        self.expect(")")?;
+        Ok(inside)
+    }
+
+    /// Parses a text in quotes and returns its content.
+    fn literal(&mut self) -> Result<String, Box<Wrong>> {
+        let Token { what, text, at } = self.here();
+        match what {
+            What::Text => {}
+            What::UnclosedText => return Err(wrong_at("an unclosed text", at, "a closing quote")),
+            _ => return Err(self.wrong("a text in quotes")),
+        }
+        self.next += 1;
+        check_text_of("", text, Expression::CHARS_MAX).map_err(|wrong| wrong_at(&wrong.found, at, wrong.expected))?;
+        let quote = &text[..1];
+        Ok(text[1..text.len() - 1].replace(&quote.repeat(2), quote))
+    }
+
+    /// Parses a property's name in quotes, as printed (`Election Safety`) or as in JSON (`election_safety`).
+    fn property(&mut self) -> Result<Property, Box<Wrong>> {
+        let at = self.here().at;
+        let name = self.literal()?;
+        let snake_case = |name: &str| name.to_ascii_lowercase().replace([' ', '-'], "_");
+        let all = || Property::ALL.iter().copied();
+        let found = all().find(|property| snake_case(property.name()) == snake_case(&name));
+        found.ok_or_else(|| wrong_at(&quoted(&name), at, one_of(&mut all().map(Property::name))))
+    }
+
+    /// Parses an operand that starts with a word, and records it if its value can explain the result.
+    fn operand(&mut self, word: &'a str) -> Result<Typed, Box<Wrong>> {
+        let first = self.next;
+        let typed = self.word(word)?;
+        let name = source(&self.tokens[first..self.next]);
+        let is_constant = matches!(typed, Typed::Number(Part::Server(_)));
+        if self.each.is_empty() && !is_constant && self.operands.iter().all(|(known, _)| *known != name) {
+            self.operands.push((name, typed.clone()));
+        }
+        Ok(typed)
     }
 
     fn what_may_begin(&self) -> Box<Wrong> {
         let (quantities, folds) = (names(QUANTITIES), names(FOLDS));
-        self.wrong(&format!("a number, a server such as S1, one of {quantities}, {folds}, not, or a parenthesis"))
+        self.wrong(&format!("a number, a server such as S1, one of {quantities}, {folds}, not, violated, a text in quotes, none, or a parenthesis"))
     }
 
-    fn word(&mut self, text: &'a str) -> Result<(Part, bool), Box<Wrong>> {
+    fn word(&mut self, text: &'a str) -> Result<Typed, Box<Wrong>> {
         if let Some(&(_, quantity)) = QUANTITIES.iter().find(|(name, _)| *name == text) {
             self.next += 1;
-            return Ok((Part::Of(quantity), false));
+            return Ok(Typed::Number(Part::Of(quantity)));
+        }
+        if self.takes("violated") {
+            let property = if self.here().text == "(" { Some(self.parenthesized(Self::property)?) } else { None };
+            return Ok(Typed::Truth(Part::Violated(property)));
         }
         if let Some(&(_, fold)) = FOLDS.iter().find(|(name, _)| *name == text) {
             self.next += 1;
@@ -274,18 +374,31 @@ impl<'a> Parser<'a> {
         };
         self.next += 1;
         if !self.takes(".") {
-            return Ok((Part::Server(which), false));
+            return Ok(Typed::Number(Part::Server(which)));
+        }
+        if let Some(&(_, lookup)) = LOOKUPS.iter().find(|(name, _)| self.takes(name)) {
+            return self.parenthesized(|parser| parser.lookup(which, lookup));
         }
         let field = FIELDS.iter().find(|(name, _)| *name == self.here().text);
         let Some(&(_, field)) = field else {
-            return Err(self.wrong(&format!("one of {}", names(FIELDS))));
+            return Err(self.wrong(&format!("one of {}, {}", names(FIELDS), names(LOOKUPS))));
         };
         self.next += 1;
-        Ok((Part::OfServer(which, field), Field::is_truth(field)))
+        let part = Part::OfServer(which, field);
+        Ok(if field.is_truth() { Typed::Truth(part) } else { Typed::Number(part) })
+    }
+
+    /// Parses the argument of a lookup.
+    fn lookup(&mut self, which: Which, lookup: Lookup) -> Result<Typed, Box<Wrong>> {
+        Ok(match lookup {
+            Lookup::Number(lookup) => Typed::Number(Part::Lookup(which, lookup, self.sum()?.number()?.into())),
+            Lookup::ValueAt => Typed::Text(Text::ValueAt(which, self.sum()?.number()?.into())),
+            Lookup::Value => Typed::Text(Text::Value(which, self.literal()?)),
+        })
     }
 
     /// What goes over all servers: `(S: ...)`.
-    fn fold(&mut self, fold: Fold) -> Result<(Part, bool), Box<Wrong>> {
+    fn fold(&mut self, fold: Fold) -> Result<Typed, Box<Wrong>> {
         self.expect("(")?;
         let name = self.here();
         if !may_stand_for_each(name.text) || self.each.contains(&name.text) {
@@ -303,6 +416,7 @@ impl<'a> Parser<'a> {
         let part = if is_of_numbers { read.number()? } else { read.truth()? };
         self.each.pop();
         self.expect(")")?;
-        Ok((Part::Each(fold, depth, Box::new(part)), matches!(fold, Fold::Any | Fold::All)))
+        let part = Part::Each(fold, depth, Box::new(part));
+        Ok(if matches!(fold, Fold::Any | Fold::All) { Typed::Truth(part) } else { Typed::Number(part) })
     }
 }

@@ -1,6 +1,6 @@
 //! What there was in a run so far, as far as it was looked at: what no state shows by itself.
 
-use raft_core::{EntryId, Role, Server, Term};
+use raft_core::{EntryId, Index, Role, Server, Term, Time};
 
 use crate::node::Node;
 use crate::world::World;
@@ -30,11 +30,17 @@ pub(super) struct Seen {
     sights: Vec<Sight>,
     crashes: i64,
     overwritten: i64,
+    /// The highest committed index, and when it last rose.
+    committed: Index,
+    committed_at: Time,
 }
 
 impl Seen {
     /// Looks at a world once more. Twice at the same state is no more than once.
     pub(super) fn look(&mut self, world: &World) {
+        if world.committed() > self.committed {
+            (self.committed, self.committed_at) = (world.committed(), world.now());
+        }
         for (at, node) in world.nodes.iter().enumerate() {
             let server = node.server();
             if let Some(server) = server
@@ -64,6 +70,11 @@ impl Seen {
         let contest = &mut self.contests[at];
         contest.candidates |= 1_u64.checked_shl(server as u32).unwrap_or(0);
         contest.led |= leads;
+    }
+
+    /// The time since the highest committed index last rose, or since the start.
+    pub(super) const fn since_commit_us(&self, world: &World) -> u64 {
+        world.now().0.saturating_sub(self.committed_at.0)
     }
 
     pub(super) const fn crashes(&self) -> i64 {

@@ -38,6 +38,11 @@ export const HUNT = spoken('hunt', {
         split_votes: 'terms with several candidates and no leader',
         overwritten: 'how often entries were taken off a log',
         crashes: 'how often a server crashed',
+        answered: 'answered client requests',
+        unanswered: 'client requests without an answer',
+        reads_answered: 'reads that servers answered',
+        reads_refused: 'reads that servers refused or aborted',
+        since_commit_us: 'microseconds since the last new commit',
       },
       server: {
         up: 'whether it runs',
@@ -57,6 +62,14 @@ export const HUNT = spoken('hunt', {
         held_term: 'that entry’s term',
         snapshot: 'the last index of its snapshot',
       },
+      lookups: {
+        'term_at(3)': 'the term of its entry at index 3',
+        'value_at(3)': 'that entry’s command, as a text',
+        "value('x')": 'the value of the key x, as a text',
+        'next_index(S2)': 'as leader, its nextIndex for S2',
+        'match_index(S2)': 'as leader, its matchIndex for S2',
+      },
+      texts: "Write texts in quotes; none is a missing text. violated is true if any property is violated, violated('election_safety') if that one is.",
     },
     /** What the engine found where something else was expected; `at` counts characters from 1. */
     wrong: (found: string, at: number | null, expected: string) => (at === null ? `${found}: expected ${expected}.` : `Character ${at} is ${found}: expected ${expected}.`),

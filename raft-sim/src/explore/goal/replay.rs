@@ -1,0 +1,103 @@
+//! Replays a scenario so that expressions can be evaluated at any moment of it.
+
+use raft_core::Time;
+
+use super::expression::{Expression, Operand};
+use super::seen::Seen;
+use crate::history::Moment;
+use crate::input::TimedInput;
+use crate::scenario::{Scenario, ScenarioError};
+use crate::world::{World, in_order};
+
+/// A run in which [`Expression`]s can be evaluated.
+///
+/// A step of a [`World`] includes all inputs that follow the event. A replay applies them one at a time, so that counters such
+/// as `elections` include a leader that crashes in the moment of its election.
+///
+/// ```
+/// use raft_sim::explore::{Expression, Replay};
+/// use raft_sim::{Moment, Scenario};
+/// let mut replay = Replay::new(Scenario::default())?;
+/// replay.advance_to(Moment { time_us: 2_000_000, events: u32::MAX }, u64::MAX);
+/// assert!(replay.holds(&Expression::parse("leaders = 1")?));
+/// # Ok::<(), raft_sim::ScenarioError>(())
+/// ```
+#[derive(Clone, Debug)]
+pub struct Replay {
+    world: World,
+    /// The remaining inputs, with the next one last.
+    inputs: Vec<TimedInput>,
+    seen: Seen,
+}
+
+impl Replay {
+    /// Starts a replay, before the first input.
+    ///
+    /// # Errors
+    /// Names the first invalid field of the scenario.
+    pub fn new(scenario: Scenario) -> Result<Self, ScenarioError> {
+        scenario.check_fields()?;
+        let mut inputs = in_order(&scenario.inputs);
+        inputs.reverse();
+        let mut world = World::new(Scenario { inputs: Vec::new(), ..scenario })?;
+        world.observe(false);
+        let mut seen = Seen::default();
+        seen.look(&world);
+        Ok(Self { world, inputs, seen })
+    }
+
+    /// See [`World::continue_after_violation`].
+    pub fn continue_after_violation(&mut self) {
+        self.world.continue_after_violation();
+    }
+
+    /// The current state.
+    #[must_use]
+    pub const fn world(&self) -> &World {
+        &self.world
+    }
+
+    /// Runs forward to a moment, including the inputs of that moment, or until a violation stops the run.
+    ///
+    /// Returns false if it used up `max_steps` events and inputs first. Call it again to continue.
+    pub fn advance_to(&mut self, to: Moment, max_steps: u64) -> bool {
+        (0..max_steps).any(|_| !self.step(to))
+    }
+
+    /// Whether the expression is true in the current state.
+    #[must_use]
+    pub fn holds(&self, expression: &Expression) -> bool {
+        expression.holds(&self.world, &self.seen)
+    }
+
+    /// The current values of the expression's operands, which explain its result.
+    #[must_use]
+    pub fn operands(&self, expression: &Expression) -> Vec<Operand> {
+        expression.operands(&self.world, &self.seen)
+    }
+
+    /// Takes the next input or event. Returns false if none is left up to `to`.
+    fn step(&mut self, to: Moment) -> bool {
+        let world = &mut self.world;
+        if world.is_stopped() {
+            return false;
+        }
+        let before_event = world
+            .next_event_at()
+            .map(|at| Moment { time_us: at.0, events: if at == world.now { world.events_at_now } else { 0 } });
+        let before_event = before_event.filter(|&moment| moment < to);
+        let is_due = |timed: &mut TimedInput| {
+            Moment { time_us: timed.at_us, events: timed.after_events } <= before_event.unwrap_or(to)
+        };
+        if let Some(timed) = self.inputs.pop_if(is_due) {
+            world.pass_to(Time(timed.at_us));
+            // As in any run of a scenario, a refused input changes nothing.
+            let _ = world.act(&timed.input);
+        } else if before_event.is_none() || !world.step_event() {
+            world.pass_to(Time(to.time_us));
+            return false;
+        }
+        self.seen.look(world);
+        true
+    }
+}
