@@ -156,6 +156,7 @@ test('a path, its look and its opacity are those of the canvas', () => {
   assert.ok(svg.includes('<text x="4" y="13.5" font-size="10" font-weight="700" text-anchor="end" fill="#000000">a\ufffdb</text>'), svg);
   assert.ok(svg.includes('font-family="system-ui, &quot;Segoe UI&quot;"'));
   elementsOf(svg);
+  assert.equal(escaped('\ufffe\uffff\udc00\u0000\u001b]]>'), `${'\ufffd'.repeat(5)}]]&gt;`);
   assert.equal(escaped('\ud800 ☂ 😀 \u0007'), '\ufffd ☂ 😀 \ufffd');
 });
 

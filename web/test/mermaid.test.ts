@@ -34,12 +34,24 @@ test('what Mermaid would read as its own is written as an entity', () => {
   assert.equal(plain('a; b #1 <c>\nd'), 'a#59; b #35;1 #60;c#62;#10;d');
 });
 
+test('values cannot act as directives, formulas, styles or entities', () => {
+  for (const [value, written] of [
+    ["%%{init:{'theme':'dark'}}%%", "#37;#37;{init#58;{'theme'#58;'dark'}}#37;#37;"],
+    ['$$x^2$$', '#36;#36;x^2#36;#36;'],
+    ['style:b;c', 'style#58;b#59;c'],
+    ['&lt; ﬂ°lt¶ß', '#38;lt#59; #64258;°lt#182;ß'],
+    ['```\u2028', '#96;#96;#96;#8232;'],
+  ]) {
+    assert.deepEqual(rowsOf({ kind: 'input_applied', time_us: 0, input: { kind: 'propose', value } }), [`Note over S1,S3: You propose “${written}” to the cluster. (0 ms)`]);
+  }
+});
+
 test('of what is too long the latest is kept, and what is left out is said', () => {
   const many = Array.from({ length: 2_000 }, (_, at) => ({ kind: 'lost', time_us: at * 1_000, ...label(1, 2, 'RequestVote') }));
   const text = mermaid(numbered(many), 3);
   assert.ok(text.length <= CHARACTERS_MAX && text.length > CHARACTERS_MAX - 300, String(text.length));
   const rows = text.trimEnd().split('\n').slice(4);
-  const [, left] = /^ {4}%% ([\d,]+) earlier rows are left out$/.exec(rows[0] ?? '') ?? [];
+  const [, left] = /^ {4}Note over S1: ([\d,]+) earlier rows are left out$/.exec(rows[0] ?? '') ?? [];
   assert.equal(Number(left?.replace(',', '')) + rows.length - 1, 2_000);
   assert.ok(rows[rows.length - 1]?.includes('(1999 ms)'));
 });

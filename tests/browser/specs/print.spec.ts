@@ -123,3 +123,18 @@ test('Share has a button that prints, and so has Ctrl P: what lies open is close
   await playground.press('Control+p');
   await expect.poll(printed).toEqual(['0 open, 3 figures', '0 open, 3 figures']);
 });
+
+test('markup in a title or a branch name is printed as text', async ({ playground, page }) => {
+  const markup = '<img src=x><u>&amp;</u>';
+  await playground.call((element, markup) => {
+    element.reset({ title: markup });
+    element.advance(100);
+    element.seek(50);
+    element.crash(1);
+    element.renameBranch(1, markup);
+  }, markup);
+  await prepared(playground);
+  await page.emulateMedia({ media: 'print' });
+  await expect(playground.host.locator('.print h1')).toHaveText(markup);
+  await expect(playground.host.locator('.print h1 + p')).toContainText(markup);
+});

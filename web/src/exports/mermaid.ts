@@ -9,8 +9,12 @@ export const CHARACTERS_MAX = 50_000;
 
 const ARROWS: Readonly<Partial<Record<string, readonly [arrow: string, how: string]>>> = { delivered: ['->>', ''], lost: ['-x', EXPORTS.mermaid.lost], blocked: ['-x', EXPORTS.mermaid.blocked] };
 
-/** What Mermaid would read as its own: a semicolon ends a statement, a number sign begins an entity, a break a line. */
-export const plain = (text: string): string => text.replace(/[;#<>\n\r]/g, (sign) => `#${sign.charCodeAt(0)};`);
+/**
+ * Writes Mermaid's syntax as character codes: `;` and line breaks end a statement, `#` and `&` start an entity, `<` a tag, `%%` a
+ * comment or directive, `$$` a formula, `:` a style and a backtick Markdown. Mermaid uses `ﬂ` and `¶` to mark entities internally.
+ * A colon before a space has no meaning to Mermaid and stays, so that the source remains readable.
+ */
+export const plain = (text: string): string => text.replace(/[;#&<>%$`ﬂ¶\n\r\u2028\u2029]|:(?! )/g, (sign) => `#${sign.charCodeAt(0)};`);
 
 /**
  * The messages that came to an end, and what was decided and done, in the order of the records. Of appends and their
@@ -56,5 +60,5 @@ function note(record: EventRecord, servers: number, text: string): string {
 function latest(rows: readonly string[], characters: number): string[] {
   let [from, left] = [rows.length, characters];
   while (from > 0 && left > (rows[from - 1] as string).length) left -= (rows[(from -= 1)] as string).length + 1;
-  return from > 0 ? [`    %% ${EXPORTS.mermaid.leftOut(from)}`, ...rows.slice(from)] : [...rows];
+  return from > 0 ? [`    Note over S1: ${plain(EXPORTS.mermaid.leftOut(from))}`, ...rows.slice(from)] : [...rows];
 }
