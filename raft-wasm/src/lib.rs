@@ -2,7 +2,7 @@
 //!
 //! Nothing is decided here. What is drawn in every frame is read from linear memory ([`Playground::frame`]); what is read
 //! on demand crosses as plain objects; whatever comes from outside is checked by raft-sim and answered with a `TypeError`
-//! or `RangeError` that names what was wrong.
+//! or `RangeError` that names what was wrong. Such a refusal has the property `refusal`; any other exception is a bug.
 
 #[cfg(feature = "explore")]
 mod explore;
@@ -18,7 +18,7 @@ mod tests_explore;
 mod trace;
 mod write;
 
-use js_sys::{RangeError, TypeError};
+use js_sys::{Object, RangeError, Reflect, TypeError};
 use raft_core::{Index, ServerId};
 use raft_sim::plain::{Tree, Wrong};
 use raft_sim::{BranchView, History, Input, Mark, Moment, Page, Record, Scenario};
@@ -380,7 +380,15 @@ impl Playground {
 
 #[allow(clippy::needless_pass_by_value)] // For map_err.
 fn type_error(wrong: Box<Wrong>) -> JsValue {
-    TypeError::new(&wrong.to_string()).into()
+    refusal(TypeError::new(&wrong.to_string()).into())
+}
+
+/// Marks an error as a deliberate refusal. `web/src/refusal.ts` reads the mark.
+fn refusal(error: JsValue) -> JsValue {
+    match Reflect::set(&error, &"refusal".into(), &Object::new()) {
+        Ok(_) => error,
+        Err(thrown) => thrown,
+    }
 }
 
 fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
@@ -389,7 +397,7 @@ fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
 
 #[allow(clippy::needless_pass_by_value)] // For map_err.
 fn range_error(error: impl ToString) -> JsValue {
-    RangeError::new(&error.to_string()).into()
+    refusal(RangeError::new(&error.to_string()).into())
 }
 
 /// A number of a server or a branch: what is larger than any of them is as unknown as the largest.

@@ -1,4 +1,4 @@
-/** A late part that cannot be had, for a reason that helps whoever put the page there: that is told in place of a mere "once more". */
+/** A late part or file that cannot be had, for a reason that helps whoever put the page there: that is told in place of a mere "once more". */
 
 import { WORDS } from './words';
 

@@ -1,7 +1,7 @@
 import { type Action, action, actionForKey, type Bench, leaderOf, type Revealed } from './actions';
 import { type Bookmark, Bookmarks, type Moment } from './bookmarks';
-import { Panicked } from './door/cluster';
 import type { Branch, Input, JumpKind } from './door/types';
+import { isExpected, messageOf } from './errors';
 import type { Place } from './keep/link';
 import type { EntryChosen } from './logs/cells';
 import { REFUSALS } from './lang/en/actions';
@@ -39,6 +39,7 @@ export interface Owner
   /** What is shown has changed; with `soon`, panels may wait for their turn. */
   invalidate(soon?: boolean): void;
   say(text: string): void;
+  reportBug(error: unknown): void;
 }
 
 /** The sheets that are fetched when somebody first wants them. */
@@ -108,17 +109,22 @@ export class Desk implements Bench, StageHost {
       act();
       return true;
     } catch (error) {
-      if (error instanceof Panicked) return false;
-      if (!(error instanceof Error)) throw error;
-      this.refused(error.message);
+      if (isExpected(error)) this.refused(messageOf(error));
+      else this.owner.reportBug(error);
       return false;
     }
+  }
+
+  /** Shows an expected error as a notice, worded by `text`, and any other error with a report. */
+  showError(error: unknown, text = (message: string): string => message): void {
+    if (isExpected(error)) this.tell(text(messageOf(error)));
+    else this.owner.reportBug(error);
   }
 
   /** Says why something was refused; the engine gives its reasons in English. */
   private refused(why: string): void {
     if (spokenLanguage() === LANGUAGES[0]) return this.tell(why);
-    void import('./engine').then(({ said }) => said(why), () => why).then((text) => this.tell(text));
+    void import('./engine').then(({ said }) => this.tell(said(why))).catch((error: unknown) => this.showError(error, () => why));
   }
 
   /** Says what was not done and why; or, as news, what was. */
@@ -167,7 +173,7 @@ export class Desk implements Bench, StageHost {
   private tellCommit(): void {
     const { cluster } = this.owner.live as Session;
     const { eventCount } = cluster;
-    void import('./committed').then(({ committedText }) => cluster.eventCount === eventCount && this.tell(committedText(cluster), true)).catch(() => undefined);
+    void import('./committed').then(({ committedText }) => cluster.eventCount === eventCount && this.tell(committedText(cluster), true)).catch((error: unknown) => this.showError(error, () => ''));
   }
   undo(): void {
     this.owner.undo();

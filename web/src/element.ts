@@ -1,4 +1,4 @@
-import { nothing, type TemplateResult } from 'lit';
+import { html, noChange, nothing, type TemplateResult } from 'lit';
 import { absentText } from './absent';
 import type { Revealed } from './actions';
 import { Desk, type Owner } from './desk';
@@ -6,11 +6,14 @@ import { Panicked, type Panic } from './door/cluster';
 import type { Frame } from './door/frame';
 import { loadDoor } from './door/load';
 import type { Instance, Scenario, Violation } from './door/types';
+import { type ErrorReport, errorReport, isExpected, messageOf } from './errors';
 import type { Place } from './keep/link';
 import { keep, type Kept } from './keep/recent';
 import type { Mark } from './marks';
 import { Narrator } from './narrator';
+import { panicSheet } from './panels/alerts';
 import { Panels } from './panels/panels';
+import { refuse } from './refusal';
 import { type Listener, Session } from './session';
 import type { Scene } from './stage/scene';
 import { Stage } from './stage/view';
@@ -31,6 +34,8 @@ import { membersText, WORDS } from './words';
 const PANELS_MS = 100;
 /** With more servers than this, the table of logs is drawn less often. */
 const MANY_SERVERS = 16;
+/** The window's events for errors that nothing has caught. */
+const UNCAUGHT = ['error', 'unhandledrejection'] as const;
 
 /** `<raft-playground>`: see raft-playground.d.ts. */
 export class RaftPlaygroundElement extends Contract implements Owner, Listener {
@@ -41,10 +46,13 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   readonly desk: Desk = new Desk(this);
   stage: Stage | undefined;
   violation: Violation | null = null;
-  panic: Panic | null = null;
+  panic: Panic | ErrorReport | null = null;
   failed = '';
+  failureReport = '';
   said = '';
 
+  /** Messages of the errors that drawing this run has thrown. */
+  private readonly drawErrors = new Set<string>();
   private begunAt = 0;
   private resolveReady!: () => void;
   private rejectReady!: (reason: unknown) => void;
@@ -127,6 +135,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     document.addEventListener('keydown', this.pageKey);
     document.addEventListener('visibilitychange', this.leave);
     window.addEventListener('hashchange', this.addressed);
+    for (const type of UNCAUGHT) window.addEventListener(type, this.uncaught);
     for (const media of this.media) media.addEventListener('change', this.recolour);
     this.measure();
     this.sight.observe(this);
@@ -141,6 +150,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     document.removeEventListener('keydown', this.pageKey);
     document.removeEventListener('visibilitychange', this.leave);
     window.removeEventListener('hashchange', this.addressed);
+    for (const type of UNCAUGHT) window.removeEventListener(type, this.uncaught);
     for (const media of this.media) media.removeEventListener('change', this.recolour);
     for (const observer of [this.sight, this.near, this.sizes]) observer.disconnect();
     this.unspoken();
@@ -163,7 +173,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     } else if (name === 'controls' || name === 'poster') this.invalidate();
     else if (this.begins) {
       this.failed = '';
-      void this.set().then((settings) => settings.changed(name));
+      void this.set().then((settings) => settings.changed(name), (error: unknown) => this.fail(error));
     }
   }
 
@@ -176,7 +186,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     this.desk.dispose();
     this.session?.cluster.dispose();
     this.session = undefined;
-    this.rejectReady(new Error(WRONG.disposed));
+    this.rejectReady(refuse(Error, WRONG.disposed));
   }
 
   // ---- what the page needs besides ----
@@ -190,7 +200,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   /** Starts a run that is a scenario and nothing else; the one before goes on if it is refused. */
   open(scenario: Scenario): void {
     const session = this.running();
-    if (session.bounds.readonly) throw new Error(WRONG.readonly);
+    if (session.bounds.readonly) throw refuse(Error, WRONG.readonly);
     this.renew(session, scenario);
   }
 
@@ -263,7 +273,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   /** Speaks another language, and remembers it where the page is this element's. */
   async choose(language: Language): Promise<void> {
     const why = await speakLanguage(language, true);
-    if (why) return this.desk.tell(absentText(language.name, why));
+    if (why) return this.desk.showError(why, () => absentText(language.name, why));
     this.lang = spokenLanguage().tag;
     if (!this.ownsPage) return;
     remember(() => localStorage, language.tag);
@@ -331,6 +341,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
 
   closePanic(): void {
     this.panic = null;
+    this.requestUpdate();
     this.invalidate();
   }
 
@@ -402,15 +413,52 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
 
   /** What stands in an attribute cannot be had. */
   fail(error: unknown): void {
-    this.failed = error instanceof Error ? error.message : String(error);
-    this.emit('error', { message: this.failed, report: this.failed });
+    this.failed = messageOf(error);
+    this.failureReport = isExpected(error) ? '' : this.describeBug(error).report;
+    this.emit('error', { message: this.failed, report: this.failureReport || this.failed });
     this.invalidate();
   }
 
+  /** Pauses the run and shows an unexpected error with a report to copy. While a report is open, further errors are only logged. */
+  reportBug(error: unknown): void {
+    if (this.disposed) return;
+    if (!(error instanceof Panicked)) console.error(error);
+    if (this.panic) return;
+    this.panic = this.describeBug(error);
+    // The next frame may fail before it renders, and lit ignores requests during a render.
+    queueMicrotask(() => this.requestUpdate());
+    this.emit('error', { ...this.panic });
+    this.pause();
+  }
+
+  private describeBug(error: unknown): ErrorReport {
+    return errorReport(error, () => ({ browser: navigator.userAgent, time_ms: this.time, scenario: this.session?.cluster.scenario() }));
+  }
+
+  /** Runs drawing code. Its errors tend to repeat in every frame, so each is reported once per run. */
+  private drawSafely<T>(draw: () => T): T | undefined {
+    try {
+      return draw();
+    } catch (error) {
+      const message = messageOf(error);
+      if (!this.drawErrors.has(message)) this.reportBug(error);
+      this.drawErrors.add(message);
+      return undefined;
+    }
+  }
+
+  /** Reports errors of event handlers and promises. In a host's page they may be the host's own, and are left to it. */
+  private readonly uncaught = (event: ErrorEvent | PromiseRejectionEvent): void => {
+    const error: unknown = 'reason' in event ? event.reason : event.error;
+    if (this.fillsPage && error instanceof Error && !error.stack?.includes('-extension:')) this.desk.showError(error);
+  };
+
   // ---- rendering ----
 
-  protected override render(): TemplateResult | typeof nothing {
-    return this.panels.render();
+  protected override render(): TemplateResult {
+    const panels = this.drawSafely(() => this.panels.render()) ?? noChange;
+    const { panic } = this;
+    return html`${panels}${panic ? panicSheet(panic, () => this.closePanic(), () => this.panels.copy(() => panic.report)) : nothing}`;
   }
 
   /** Nothing is shown before the texts of its language are there, nor, at first, what would be moved by what comes late. */
@@ -420,7 +468,8 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   }
 
   protected override updated(): void {
-    this.panels.settle(this.renderRoot);
+    this.drawSafely(() => this.panels.settle(this.renderRoot));
+    for (const dialog of this.renderRoot.querySelectorAll('dialog')) if (!dialog.open) dialog.showModal();
   }
 
   protected override firstUpdated(): void {
@@ -484,6 +533,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   private begun(scenario: Scenario): void {
     this.started = scenario;
     this.begunAt = Date.now();
+    this.drawErrors.clear();
     tellOptions(this, this.options);
   }
 
@@ -498,7 +548,9 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
         const { title = '' } = this.started;
         return { bytes: this.encode(), time_us: cluster.timeUs, events: cluster.eventsOfNow, when: this.begunAt, title, seed: this.seed, servers: this.serverCount };
       });
-    } catch {
+    } catch (error) {
+      // A run that the engine refuses to encode is not stored.
+      if (!isExpected(error)) this.reportBug(error);
       return null;
     }
   }
@@ -511,7 +563,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     const speaking = speakLanguage(attribute === null ? firstOf([...own, around]) : firstOf([attribute]), attribute !== null || this.fillsPage).then((why) => {
       if (this.speaking === speaking) this.speaking = undefined;
       this.respeak();
-      if (why) this.desk.tell(absentText(firstOf([attribute, ...own, around]).name, why));
+      if (why) this.desk.showError(why, () => absentText(firstOf([attribute, ...own, around]).name, why));
     });
     this.speaking = speaking;
   }
@@ -577,6 +629,11 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
 
   private readonly frame = (timestamp: number): void => {
     this.scheduled = 0;
+    this.drawSafely(() => this.drawFrame(timestamp));
+    if (this.playing) this.schedule();
+  };
+
+  private drawFrame(timestamp: number): void {
     const from = this.hasAttribute('measure') ? performance.now() : -1;
     const { session, stage } = this;
     if (session && stage) {
@@ -591,15 +648,16 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
       session.frame(timestamp);
       this.colours ??= worn(coloursFor(this.getAttribute('theme'), (query) => matchMedia(query).matches), getComputedStyle(this));
       stage.paint(this.colours);
-      this.panels.frame(timestamp, this.colours);
+      const { colours } = this;
+      this.drawSafely(() => this.panels.frame(timestamp, colours));
       this.clock.frame(timestamp);
     }
     // The first time they are drawn once all is there that they wait for.
     if (this.hasUpdated && (!this.paintOnly || this.playing)) this.drawPanels(timestamp);
     this.paintOnly = false;
     if (from >= 0) performance.measure('raft-frame', { start: from, end: performance.now() });
-    if (this.playing) this.schedule();
-  };
+  }
+
   /** While time runs, logs and events take turns, so that no frame pays for both; else all are drawn at once. */
   private drawPanels(timestamp: number): void {
     const all = this.panelsAt === -Infinity || !this.playing;
@@ -607,7 +665,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     this.panelsAt = timestamp;
     this.turn = (this.turn + 1) % (this.serverCount > MANY_SERVERS ? 10 : 2);
     const logs = this.turn === 0;
-    this.panels.refresh(all ? 'all' : logs ? 'logs' : 'events');
+    this.drawSafely(() => this.panels.refresh(all ? 'all' : logs ? 'logs' : 'events'));
     if (all || !logs) this.stage?.describe();
     this.requestUpdate();
     this.performUpdate();

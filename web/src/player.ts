@@ -1,6 +1,7 @@
 /** Time: how much virtual time each animation frame lives through. Knows nothing of the DOM. */
 
 import { WRONG } from './lang/en/wrong';
+import { refuse } from './refusal';
 
 export const SPEED = { min: 0.001, max: 100, opening: 0.02 } as const;
 
@@ -43,9 +44,9 @@ export class Player {
   }
 
   set speed(speed: number) {
-    if (typeof speed !== 'number') throw new TypeError(WRONG.speed(typeof speed, SPEED.min, SPEED.max));
+    if (typeof speed !== 'number') throw refuse(TypeError, WRONG.speed(typeof speed, SPEED.min, SPEED.max));
     if (!(speed >= SPEED.min && speed <= SPEED.max)) {
-      throw new RangeError(WRONG.speed(String(speed), SPEED.min, SPEED.max));
+      throw refuse(RangeError, WRONG.speed(String(speed), SPEED.min, SPEED.max));
     }
     this.chosen = speed;
     this.carryUs = 0;

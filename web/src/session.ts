@@ -5,6 +5,7 @@ import type { Input, Instance, JumpKind, Scenario, Violation } from './door/type
 import { type Mark, Marks } from './marks';
 import { WRONG } from './lang/en/wrong';
 import { Player } from './player';
+import { refuse } from './refusal';
 import type { Scene } from './stage/scene';
 
 /** What a session tells its element. */
@@ -136,7 +137,7 @@ export class Session {
 
   /** Does all of this now; it is marked, and undone, as one. */
   input(...inputs: readonly Input[]): void {
-    if (this.bounds.readonly) throw new Error(WRONG.readonly);
+    if (this.bounds.readonly) throw refuse(Error, WRONG.readonly);
     this.guarded(() => {
       for (const [at, input] of inputs.entries()) {
         const { branch, timeUs, eventCount } = this.cluster;

@@ -3,6 +3,7 @@ import { test } from 'node:test';
 import { Cluster, Panicked } from '../src/door/cluster';
 import { FLAG } from '../src/door/layout';
 import type { Input, Instance, Scenario } from '../src/door/types';
+import { refuse } from '../src/refusal';
 
 /** Two events at every tenth microsecond; its "state" is a text of everything that happened, in order. */
 function door(panicsAt: (story: string, call: string) => boolean): { open: () => Instance; opened: () => number } {
@@ -17,7 +18,7 @@ function door(panicsAt: (story: string, call: string) => boolean): { open: () =>
       lived = 0;
       story = '';
       constructor(readonly started: Scenario) {
-        if ((started.servers ?? 5) > 50) throw new RangeError('servers is too many');
+        if ((started.servers ?? 5) > 50) throw refuse(RangeError, 'servers is too many');
       }
       static fresh_seed(): number {
         return 42;
@@ -48,12 +49,12 @@ function door(panicsAt: (story: string, call: string) => boolean): { open: () =>
         return true;
       }
       seek(us: number): void {
-        if (us > this.lived) throw new RangeError('time_us is not lived');
+        if (us > this.lived) throw refuse(RangeError, 'time_us is not lived');
         this.now = us;
         this.events = 2 * Math.floor(us / 10);
       }
       switch_branch(branch: number): void {
-        if (branch > 1) throw new RangeError('no such branch');
+        if (branch > 1) throw refuse(RangeError, 'no such branch');
         this.story += `branch ${branch} `;
       }
       rename_branch(branch: number, name: string): void {
@@ -74,7 +75,7 @@ function door(panicsAt: (story: string, call: string) => boolean): { open: () =>
       }
       apply(input: Input): void {
         this.call('apply');
-        if (input.kind === 'heal') throw new RangeError('nothing to heal');
+        if (input.kind === 'heal') throw refuse(RangeError, 'nothing to heal');
         this.story += `${input.kind}@${this.now} `;
       }
       time_us = (): number => this.now;

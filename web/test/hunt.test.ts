@@ -9,6 +9,7 @@ import { stepAt } from '../src/hunt/stories';
 import { askOf, freshWish, seek } from '../src/hunt/wish';
 import { HUNT } from '../src/lang/en/hunt';
 import { propertyCalled } from '../src/properties';
+import { refuse } from '../src/refusal';
 
 const ASK: Ask = { seed: 7, rules_off: ['one_vote_per_term'], on: 'rule', shares: { swarm: 1, weighted: 1, macros: 1, priorities: 1, coverage: 1 } };
 const MINUTE_MS = 60_000;
@@ -185,7 +186,7 @@ test('where every worker is lost the search ends and says why', () => {
 
 test('what cannot be searched is refused with the engine’s words', () => {
   const hunt = new Hunt(ASK, MINUTE_MS, 2, (begin, heard) => {
-    new Labour(begin, { open: () => { throw new RangeError('servers: 1 to 7 was expected'); }, post: (report) => queueMicrotask(() => heard(report)), later: () => undefined, now: () => 0 });
+    new Labour(begin, { open: () => { throw refuse(RangeError, 'servers: 1 to 7 was expected'); }, post: (report) => queueMicrotask(() => heard(report)), later: () => undefined, now: () => 0 });
     return { tell: () => undefined, end: () => undefined };
   }, () => 0);
   return Promise.resolve().then(() => assert.deepEqual(hunt.ending, { kind: 'failed', why: 'servers: 1 to 7 was expected' }));

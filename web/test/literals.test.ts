@@ -59,7 +59,7 @@ export function literals(source: string): string[] {
     /setAttribute\('(?:aria-label|aria-roledescription|aria-valuetext|title|placeholder|alt)', (?:'([^']*)'|`([^`]*)`)/g,
     /\.(?:textContent|title|ariaLabel|placeholder|innerText) = (?:'([^']*)'|`([^`]*)`)/g,
     /\.(?:tell|say|append|fillText|write)\((?:'([^']*)'|`([^`]*)`)/g,
-    /new \w*Error\((?:'([^']*)'|`([^`]*)`)/g,
+    /(?:new (?:\w*Error|Absent)\(|refuse\(\w*Error, )(?:'([^']*)'|`([^`]*)`)/g,
     // A lower-case word by itself is a name for the page, not for people.
     /\b(?:label|tells|title|about|refusal|name|notice): (?:'([A-Z][^']*|[^']* [^']*)'|`([^`]*)`)/g,
     /(?:\?|:|\?\?|return) (?:'([A-Za-z][^']* [^']*)'|`([A-Za-z][^`]* [^`]*)`)/g,

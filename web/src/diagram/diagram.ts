@@ -367,8 +367,7 @@ export class Diagram implements Grip, Room {
     this.describedAt = timestamp;
     let latest: EventRecord[] = [];
     try {
-      const count = live.cluster.eventCount;
-      latest = live.cluster.events(Math.max(0, count - 60), 60);
+      latest = live.guarded(() => live.cluster.events(Math.max(0, live.cluster.eventCount - 60), 60));
     } catch (error) {
       if (!(error instanceof Panicked)) throw error;
     }

@@ -1,3 +1,4 @@
+import { Refusal } from '../refusal';
 import { Frame } from './frame';
 import { FLAG } from './layout';
 import type { Branch, ClusterState, Difference, EntryState, EventRecord, Input, Instance, JumpKind, Linearizability, Playground, Reason, Scenario, ServerState } from './types';
@@ -266,7 +267,7 @@ export class Cluster {
     try {
       return run();
     } catch (error) {
-      if (isRefusal(error)) throw error;
+      if (error instanceof Refusal) throw error;
       throw new Panicked(this.recover(call, error));
     }
   }
@@ -276,18 +277,20 @@ export class Cluster {
     const message = said || (error instanceof Error ? error.message : String(error));
     const before = this.position();
     let rebuilt = true;
+    let rebuildError: string | undefined;
     let scenario: unknown;
     try {
       this.relive(before);
       scenario = this.playground.scenario();
-    } catch {
+    } catch (second) {
       rebuilt = false;
+      rebuildError = String(second);
       scenario = { ...this.started, inputs: this.done.filter((done) => 'input' in done) };
       this.instance = this.open();
       this.playground = new this.instance.glue.Playground(this.started);
       this.forget();
     }
-    const report = JSON.stringify({ panic: message, during: call, at: before, scenario }, null, 1);
+    const report = JSON.stringify({ panic: message, during: call, at: before, rebuild_error: rebuildError, scenario }, null, 1);
     // Rust names the place on the first line and the reason on the second.
     return { message: message.split('\n').slice(0, 2).join(' '), report, rebuilt };
   }
@@ -349,9 +352,4 @@ export class Cluster {
     goTo(until);
     this.playground = playground;
   }
-}
-
-/** Whether the door said no, rather than broke: running out of stack is a RangeError too. */
-function isRefusal(error: unknown): boolean {
-  return (error instanceof RangeError && !/call stack/i.test(error.message)) || error instanceof TypeError;
 }

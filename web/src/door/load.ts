@@ -1,6 +1,7 @@
 /** Compiles the page's wasm module, once for all elements. */
 
 import { freshGlue } from 'wasm-door/glue';
+import { Absent } from '../absent';
 import { engine } from './engine';
 import { WRONG } from '../lang/en/wrong';
 import { instanceOf } from './instance';
@@ -19,7 +20,7 @@ export async function loadDoor(): Promise<() => Instance> {
     module = await compiled;
   } catch (error) {
     compiled = undefined;
-    throw isForbidden(error) ? new Error(WRONG.forbidden) : error;
+    throw isForbidden(error) ? new Absent(WRONG.forbidden) : error;
   }
   return () => instanceOf<Glue>(freshGlue, module);
 }

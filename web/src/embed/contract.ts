@@ -11,6 +11,7 @@ import type { Narrator } from '../narrator';
 import type { Panels } from '../panels/panels';
 import { SPEED } from '../player';
 import type { MembersWanted, PlaygroundState, RaftPlayground, Reflected, WallLine } from '../raft-playground';
+import { refuse } from '../refusal';
 import type { Session } from '../session';
 import type { Scene } from '../stage/scene';
 import type { Stage } from '../stage/view';
@@ -177,14 +178,14 @@ export abstract class Contract extends LitElement implements Omit<Api, 'ready' |
   advance(ms: number): void {
     const us = microseconds('ms', ms, ADVANCE_MS_MAX);
     const session = this.running();
-    if (session.player.playing) throw new Error(WRONG.playing);
+    if (session.player.playing) throw refuse(Error, WRONG.playing);
     session.pass(us);
     this.invalidate();
   }
 
   reset(scenario: Partial<Scenario> = {}): void {
     this.running();
-    if (typeof scenario !== 'object' || scenario === null) throw new TypeError(WRONG.scenario);
+    if (typeof scenario !== 'object' || scenario === null) throw refuse(TypeError, WRONG.scenario);
     if (scenario.servers !== undefined) wholeNumber('servers', scenario.servers, 1, LIMITS.servers);
     if (scenario.seed !== undefined) wholeNumber('seed', scenario.seed, 0, LIMITS.seed);
     const { page, ...started } = this.started;
@@ -267,7 +268,7 @@ export abstract class Contract extends LitElement implements Omit<Api, 'ready' |
   }
 
   wall(line: WallLine, wall?: number): number {
-    if (typeof line !== 'object' || line === null) throw new TypeError(WRONG.line(String(line)));
+    if (typeof line !== 'object' || line === null) throw refuse(TypeError, WRONG.line(String(line)));
     const end = (name: keyof WallLine): number => wholeNumber(name, line[name], 0, STAGE_EXTENT);
     const number = wall === undefined ? this.scene.freeWall : wholeNumber('wall', wall, 1, 0xffff_ffff);
     this.apply({ kind: 'wall', wall: number, ax: end('ax'), ay: end('ay'), bx: end('bx'), by: end('by') });
@@ -343,7 +344,7 @@ export abstract class Contract extends LitElement implements Omit<Api, 'ready' |
   }
 
   protected running(): Session {
-    if (!this.session) throw new Error(this.disposed ? WRONG.disposed : WRONG.loading);
+    if (!this.session) throw refuse(Error, this.disposed ? WRONG.disposed : WRONG.loading);
     return this.session;
   }
 

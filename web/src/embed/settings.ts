@@ -4,6 +4,7 @@ import { shown } from '../args';
 import { FLAG } from '../door/layout';
 import type { Scenario } from '../door/types';
 import { EMBED } from '../lang/en/embed';
+import { refuse } from '../refusal';
 import type { Session } from '../session';
 import { SPEED } from '../player';
 import type { PlaygroundState } from '../raft-playground';
@@ -24,7 +25,7 @@ const PAUSES: Readonly<Record<string, number>> = { election: FLAG.leader, commit
 
 function milliseconds(name: string, text: string): number {
   const ms = text.trim() === '' ? NaN : Number(text);
-  if (!(ms >= 0 && ms <= MS_MAX)) throw new RangeError(EMBED.milliseconds(name, JSON.stringify(text.slice(0, 24)), MS_MAX));
+  if (!(ms >= 0 && ms <= MS_MAX)) throw refuse(RangeError, EMBED.milliseconds(name, JSON.stringify(text.slice(0, 24)), MS_MAX));
   return Math.round(ms * 1_000);
 }
 
@@ -32,10 +33,10 @@ function milliseconds(name: string, text: string): number {
 export function readRange(text: string | null): { readonly firstUs: number; readonly lastUs: number } {
   if (text === null) return { firstUs: 0, lastUs: Infinity };
   const [first = '', last = '', ...more] = text.trim().split(/\s+/);
-  if (last === '' || more.length > 0) throw new RangeError(EMBED.range(JSON.stringify(text.slice(0, 48))));
+  if (last === '' || more.length > 0) throw refuse(RangeError, EMBED.range(JSON.stringify(text.slice(0, 48))));
   const firstUs = first === '*' ? 0 : milliseconds('range', first);
   const lastUs = last === '*' ? Infinity : milliseconds('range', last);
-  if (firstUs > lastUs) throw new RangeError(EMBED.range(JSON.stringify(text.slice(0, 48))));
+  if (firstUs > lastUs) throw refuse(RangeError, EMBED.range(JSON.stringify(text.slice(0, 48))));
   return { firstUs, lastUs };
 }
 
@@ -44,7 +45,7 @@ export function readPauses(text: string | null): number {
   let flags = 0;
   for (const word of (text ?? '').split(/[\s,]+/).filter(Boolean)) {
     const flag = Object.hasOwn(PAUSES, word) ? PAUSES[word] : undefined;
-    if (flag === undefined) throw new RangeError(EMBED.pauses(JSON.stringify(word.slice(0, 24)), Object.keys(PAUSES).join(', ')));
+    if (flag === undefined) throw refuse(RangeError, EMBED.pauses(JSON.stringify(word.slice(0, 24)), Object.keys(PAUSES).join(', ')));
     flags |= flag;
   }
   return flags;
@@ -96,7 +97,7 @@ export class Settings {
   async restore(state: PlaygroundState): Promise<void> {
     const { version, link, speed, playing } = (state ?? {}) as Partial<PlaygroundState>;
     const known = version === 1 && typeof link === 'string' && typeof speed === 'number' && typeof playing === 'boolean';
-    if (!known || !(speed >= SPEED.min && speed <= SPEED.max)) throw new TypeError(EMBED.state(shown(state)));
+    if (!known || !(speed >= SPEED.min && speed <= SPEED.max)) throw refuse(TypeError, EMBED.state(shown(state)));
     await openLink(this.host, link);
   }
 

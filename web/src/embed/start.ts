@@ -1,11 +1,13 @@
 /** What a run begins with, where the element's attributes say more than servers and a seed. */
 
 import type { Scenario } from '../door/types';
+import { isExpected, messageOf } from '../errors';
 import { arrive, scenarioOf } from '../keep/arrive';
 import { readScenario } from '../keep/file';
 import { readFragment } from '../keep/fragment';
 import { fetchScenes } from '../keep/scenes';
 import { EMBED } from '../lang/en/embed';
+import { refuse } from '../refusal';
 import type { Session } from '../session';
 
 /** What is set up: the element. */
@@ -19,12 +21,13 @@ export interface Starter {
 /** A file with one run in it holds a run of any length that the door reads; an address could not. */
 const CHARACTERS_MAX = 400_000;
 
-const because = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+/** Adds context to an expected error. A bug passes through with its stack. */
+const explained = (error: unknown, text: (why: string) => string): unknown => (isExpected(error) ? refuse(Error, text(messageOf(error))) : error);
 
 /** Opens what `src` or `scenario` names. Throws an error that says what is wrong with it. */
 export async function start(element: Starter): Promise<void> {
   const [src, scenario] = ['src', 'scenario'].map((name) => element.getAttribute(name) ?? null);
-  if (src && scenario) throw new TypeError(EMBED.twoBeginnings);
+  if (src && scenario) throw refuse(TypeError, EMBED.twoBeginnings);
   if (src) await openFile(element, src);
   else if (scenario && /^#?[rtn]=/.test(scenario)) await openLink(element, scenario);
   else if (scenario) element.open(await scene(scenario));
@@ -32,11 +35,11 @@ export async function start(element: Starter): Promise<void> {
 
 async function openFile(element: Starter, src: string): Promise<void> {
   try {
-    const response = await fetch(new URL(src, document.baseURI));
-    if (!response.ok) throw new Error(EMBED.status(response.status));
+    const response = await fetch(src).catch((error: unknown) => Promise.reject(refuse(Error, messageOf(error))));
+    if (!response.ok) throw refuse(Error, EMBED.status(response.status));
     element.open(await readScenario(await response.blob()));
   } catch (error) {
-    throw new Error(EMBED.badFile(src, because(error)));
+    throw explained(error, (why) => EMBED.badFile(src, why));
   }
 }
 
@@ -50,14 +53,14 @@ export async function openLink(element: Starter, text: string): Promise<void> {
     element.open(scenarioOf(live, link));
     await arrive(live, link, { tell: () => undefined, invalidate: () => element.invalidate() });
   } catch (error) {
-    throw new Error(EMBED.badLink(because(error)));
+    throw explained(error, EMBED.badLink);
   }
 }
 
 async function scene(name: string): Promise<Scenario> {
   const scenes = await fetchScenes();
   const found = Object.hasOwn(scenes, name) ? scenes[name] : undefined;
-  if (!found) throw new RangeError(EMBED.noScene(JSON.stringify(name.slice(0, 64)), Object.keys(scenes).join(', ')));
+  if (!found) throw refuse(RangeError, EMBED.noScene(JSON.stringify(name.slice(0, 64)), Object.keys(scenes).join(', ')));
   // As from the list of scenes: what a scene does not say is as it is for all of them.
   return { version: 1, seed: 0, ...found };
 }

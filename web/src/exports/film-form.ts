@@ -112,7 +112,8 @@ export class FilmForm {
         },
         (error: unknown) => {
           if (error instanceof Stopped) return;
-          desk.tell(error instanceof FilmTooLarge ? words.tooLarge(error.megabytes, Math.round(error.share * plan.seconds)) : words.notMade(error instanceof Error ? error.message : String(error)));
+          if (error instanceof FilmTooLarge) desk.tell(words.tooLarge(error.megabytes, Math.round(error.share * plan.seconds)));
+          else desk.showError(error, words.notMade);
         },
       )
       .finally(() => {

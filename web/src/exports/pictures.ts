@@ -1,6 +1,7 @@
 /** Pictures of what is on the page, as files. */
 
 import { EXPORTS } from '../lang/en/exports';
+import { refuse } from '../refusal';
 import type { Colours } from '../theme';
 import { recording } from './svg';
 
@@ -20,7 +21,7 @@ export function ground(width: number, height: number, read = false): { canvas: H
   canvas.width = width;
   canvas.height = height;
   const ctx = canvas.getContext('2d', { willReadFrequently: read });
-  if (!ctx) throw new Error(EXPORTS.noCanvas);
+  if (!ctx) throw refuse(Error, EXPORTS.noCanvas);
   return { canvas, ctx };
 }
 
@@ -35,7 +36,7 @@ export function painted(picture: Picture, colours: Colours, density = DENSITY): 
 export function png(picture: Picture, colours: Colours): Promise<Blob> {
   const canvas = painted(picture, colours);
   return new Promise((done, failed) => {
-    canvas.toBlob((blob) => (blob ? done(blob) : failed(new Error(EXPORTS.noPicture))), 'image/png');
+    canvas.toBlob((blob) => (blob ? done(blob) : failed(refuse(Error, EXPORTS.noPicture))), 'image/png');
   });
 }
 

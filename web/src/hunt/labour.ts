@@ -1,5 +1,6 @@
 /** What a worker does: one epoch at a time, and between two of them whatever it is told. Knows nothing of workers. */
 
+import { Refusal } from '../refusal';
 import type { Ask, Begin, Epoch, Order, Report, Story } from './orders';
 
 /** The engine's search: raft-wasm's `Explorer`. */
@@ -17,15 +18,12 @@ export interface Surroundings<Asked, Engine> {
   now(): number;
 }
 
-/** What the engine has against values that it is handed; all else that it throws is a panic. */
-const isRefusal = (error: unknown): boolean => error instanceof RangeError || error instanceof TypeError;
-
 /** Nothing where it failed, which is reported then. */
 export function attempt<T>(post: (report: Report) => void, work: () => T): T | undefined {
   try {
     return work();
   } catch (error) {
-    post({ kind: isRefusal(error) ? 'refused' : 'failed', message: error instanceof Error ? error.message : String(error) });
+    post({ kind: error instanceof Refusal ? 'refused' : 'failed', message: error instanceof Error ? error.message : String(error) });
     return undefined;
   }
 }

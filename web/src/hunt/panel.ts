@@ -151,7 +151,7 @@ export class HuntPanel implements Room {
       }));
     } catch (error) {
       this.closeTwin();
-      this.owner.desk.tell(error instanceof Error ? error.message : String(error));
+      this.owner.desk.showError(error);
     }
   }
 
@@ -203,13 +203,13 @@ export class HuntPanel implements Room {
     this.again();
     this.root.querySelector<HTMLElement>('[data-part="cancel"]')?.focus();
     try {
-      const start = await workersReady();
+      const start = await workersReady((error) => desk.showError(error));
       // Cancelled meanwhile.
       if (!this.fetching) return;
       this.hunt = search(start);
       this.ticking = setInterval(() => this.tick(), LOOK_MS);
     } catch (error) {
-      desk.tell(HUNT.failed(error instanceof Error ? error.message : String(error)));
+      desk.showError(error, HUNT.failed);
     } finally {
       this.fetching = false;
       this.tick();
@@ -324,7 +324,7 @@ export class HuntPanel implements Room {
       this.twin = twin;
       owner.desk.play();
     } catch (error) {
-      owner.desk.tell(error instanceof Error ? error.message : String(error));
+      owner.desk.showError(error);
     }
   }
 

@@ -16,12 +16,18 @@ export const workerCount = (): number => Math.max(1, Math.min(WORKERS_MAX, (navi
 /** Starts a worker of either kind. */
 export type StartAny = (begin: Begin | BeginAll, heard: (report: Report) => void) => Hands;
 
-/** Fetches and compiles the module that searches. */
-export async function workersReady(): Promise<StartAny> {
+/** Fetches and compiles the module that searches. `onBug` is called for the first panic or exception that a worker reports. */
+export async function workersReady(onBug: (error: Error) => void): Promise<StartAny> {
   const module = await compile(wasmAddress);
+  let reported = false;
   return (begin, heard) => {
     const worker = new Worker(trusted(beside(workerAddress)), { type: 'module' });
-    worker.onmessage = ({ data }: MessageEvent<Report>) => heard(data);
+    worker.onmessage = ({ data }: MessageEvent<Report>) => {
+      heard(data);
+      if (data.kind !== 'failed' || reported) return;
+      reported = true;
+      onBug(new Error(`${data.message}\n${JSON.stringify(begin)}`));
+    };
     worker.onerror = (event) => {
       event.preventDefault();
       heard({ kind: 'failed', message: event.message || event.type });

@@ -1,8 +1,8 @@
 /** From a link to the moment that it means. */
 
-import { Panicked } from '../door/cluster';
 import type { Scenario } from '../door/types';
 import { SHARE } from '../lang/en/keep';
+import { Refusal } from '../refusal';
 import type { Session } from '../session';
 import { BadLink } from './fragment';
 import type { Link, Place } from './link';
@@ -22,7 +22,7 @@ export function scenarioOf(live: Session, { bytes }: Link): Scenario {
     return live.guarded(() => live.cluster.decode(bytes));
   } catch (error) {
     const [version = 0] = bytes;
-    throw version > VERSION && !(error instanceof Panicked) ? new BadLink(SHARE.newer(version, VERSION)) : error;
+    throw version > VERSION && error instanceof Refusal ? new BadLink(SHARE.newer(version, VERSION)) : error;
   }
 }
 

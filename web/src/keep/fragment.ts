@@ -10,6 +10,8 @@ export const LINK_CHARACTERS_MAX = 8_000;
 /** Why an address holds no run. */
 export class BadLink extends Error {
   override readonly name = 'BadLink';
+  /** Makes it a `Refusal`. */
+  readonly refusal = {};
 }
 
 /** What `toText` makes, and nothing else: two texts never stand for the same bytes. */

@@ -1,6 +1,6 @@
 /** Reads what recent.ts keeps, once somebody asks for it. */
 
-import { toBytes } from './fragment';
+import { BadLink, toBytes } from './fragment';
 import { KEY, type Kept, type Storing, stored } from './recent';
 
 const isNumber = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
@@ -10,11 +10,12 @@ export const recall = (storing: Storing): Kept[] => stored(storing).flatMap(kept
 
 function keptOf(value: unknown): Kept[] {
   try {
-    const { run, when, title, seed, servers, time_us, events } = value as Record<string, unknown>;
+    const { run, when, title, seed, servers, time_us, events } = (value ?? {}) as Record<string, unknown>;
     if (typeof run !== 'string' || typeof title !== 'string' || ![when, seed, servers, time_us, events ?? 0].every(isNumber)) return [];
     return [{ bytes: toBytes('run', run), when, title, seed, servers, time_us, ...(events === undefined ? {} : { events }) } as Kept];
-  } catch {
-    return [];
+  } catch (error) {
+    if (error instanceof BadLink) return [];
+    throw error;
   }
 }
 

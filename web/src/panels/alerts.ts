@@ -1,13 +1,15 @@
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { Panic } from '../door/cluster';
+import type { ErrorReport } from '../errors';
 import { WORDS } from '../words';
 
-/** What is shown over everything when wasm has panicked. */
-export function panicSheet(panic: Panic, close: () => void, copy: () => void): TemplateResult {
+/** What is shown over everything when wasm has panicked or the page has hit a bug. */
+export function panicSheet(panic: Panic | ErrorReport, close: () => void, copy: () => void): TemplateResult {
   const words = WORDS.panic;
+  const [head, text] = 'rebuilt' in panic ? [words.head, panic.rebuilt ? words.rebuilt : words.lost] : [words.bugHead, words.bug];
   return html`<dialog class="panic" aria-labelledby="panic-head" @close=${close}>
-    <h2 id="panic-head">${words.head}</h2>
-    <p>${panic.rebuilt ? words.rebuilt : words.lost}</p>
+    <h2 id="panic-head">${head}</h2>
+    <p>${text}</p>
     <pre tabindex="0">${panic.report}</pre>
     <div class="row">
       <button type="button" @click=${copy}>${words.copy}</button>
@@ -17,6 +19,7 @@ export function panicSheet(panic: Panic, close: () => void, copy: () => void): T
 }
 
 /** What is shown in place of the stage when loading failed. */
-export function failure(message: string): TemplateResult {
-  return html`<section class="alert failure" role="alert"><h2>${WORDS.failed}</h2><p>${message}</p></section>`;
+export function failure(message: string, copyReport?: () => void): TemplateResult {
+  const copy = copyReport ? html`<button type="button" @click=${copyReport}>${WORDS.panic.copy}</button>` : nothing;
+  return html`<section class="alert failure" role="alert"><h2>${WORDS.failed}</h2><p>${message}</p>${copy}</section>`;
 }

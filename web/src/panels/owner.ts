@@ -1,5 +1,4 @@
 import type { Desk } from '../desk';
-import type { Panic } from '../door/cluster';
 import type { Reason, Scenario, Violation, WorldOptions } from '../door/types';
 import type { Look } from '../embed/look';
 import type { Language } from '../lang/languages';
@@ -30,8 +29,9 @@ export interface Owner {
   readonly hasAddress: boolean;
   readonly renderRoot: ParentNode;
   readonly violation: Violation | null;
-  readonly panic: Panic | null;
   readonly failed: string;
+  /** The report to copy if a bug prevented the start; otherwise empty. */
+  readonly failureReport: string;
   readonly said: string;
   speed: number;
   invalidate(soon?: boolean): void;
@@ -55,6 +55,6 @@ export interface Owner {
   scenario(): Scenario;
   propose(value: string, id?: number): void;
   choose(language: Language): Promise<void>;
-  closePanic(): void;
+  reportBug(error: unknown): void;
   setAttribute(name: string, value: string): void;
 }

@@ -4,6 +4,7 @@ import { proposalRefusal, type Revealed } from '../actions';
 import { copyText } from '../clipboard';
 import type { Diagram } from '../diagram/diagram';
 import { ahead } from '../door/ahead';
+import { Panicked } from '../door/cluster';
 import type { EventRecord, Scenario } from '../door/types';
 import type { Look } from '../embed/look';
 import type { HuntPanel } from '../hunt/panel';
@@ -19,7 +20,7 @@ import type { StateView } from '../state/read';
 import type { Colours } from '../theme';
 import type { Pair } from '../twin/pair';
 import { WORDS } from '../words';
-import { failure, panicSheet } from './alerts';
+import { failure } from './alerts';
 import { Answers } from './answers';
 import { controlBar, topBar } from './controls';
 import { deck } from './deck';
@@ -73,7 +74,7 @@ export class Panels {
 
   constructor(private readonly owner: Owner) {
     const changed = (): void => owner.invalidate();
-    const parts = (this.parts = new Parts(changed, (why) => this.missing(why)));
+    const parts = (this.parts = new Parts(changed, (why) => this.missing(why), (error) => owner.reportBug(error)));
     this.events = new EventsPanel(changed, (record) => this.answers.hear(record));
     this.tabs = new Tabs(() => owner.renderRoot, (tab) => this.turn(tab));
     this.logs = parts.late(async () => new (await import('../logs/grid')).LogGrid(this.host()), () => WORDS.panels.logs);
@@ -101,7 +102,7 @@ export class Panels {
     this.reasons = new Reasons(owner, parts, this.past, { shown: () => this.tabs.show('events'), drawn: () => this.tabs.goTo('diagram') });
     const diagram = (): Diagram | undefined => (this.tabs.open === 'diagram' ? this.rooms.diagram.part : undefined);
     this.paper = parts.quiet(async () => new (await import('../print/print')).Print(owner, () => diagram()?.stretch), () => undefined);
-    this.scenes = new ScenesPanel(changed, (scene) => this.renew({ seed: 0, ...scene }));
+    this.scenes = new ScenesPanel(changed, (scene) => this.renew({ seed: 0, ...scene }), parts.reportIfBug);
     const search = parts.late(async () => new (await import('./search')).Search(owner, this.scenes, () => Promise.all([this.rules.want(), this.menus.want()]), () => this.menus.part), () => WORDS.sheets.search);
     this.sheets = new LateSheets(owner, parts, search, diagram);
   }
@@ -157,8 +158,9 @@ export class Panels {
         this.logs.part?.outdate();
         this.held = this.read(live);
       });
-    } catch {
+    } catch (error) {
       // The session has told the panic already; what was read before it stays.
+      if (!(error instanceof Panicked)) throw error;
     }
   }
 
@@ -176,7 +178,7 @@ export class Panels {
     return this.tabs.open === 'server' && server ? this.state.part?.readState(cluster, server, serverCount, options.lease_reads ?? false) : undefined;
   }
 
-  /** After rendering: scrollers and dialogs. */
+  /** After rendering: focus and scrollers. */
   settle(root: ParentNode): void {
     if (this.presented !== this.owner.desk.presenting) {
       // What had the focus may be gone. The bar that takes it may be on its way.
@@ -195,7 +197,6 @@ export class Panels {
     this.state.part?.dress(root);
     if (this.editing && this.state.part?.openEditor(root)) this.editing = false;
     this.lived.dress(root);
-    for (const dialog of root.querySelectorAll('dialog')) if (!dialog.open) dialog.showModal();
   }
 
   /** With each frame: what is drawn as smoothly as the stage. */
@@ -216,7 +217,7 @@ export class Panels {
     await ahead();
     if (this.disposed) return;
     void this.paper.want();
-    if (this.owner.ownsPage) void import('../offline/register').then(({ keepForLater }) => keepForLater());
+    if (this.owner.ownsPage) void import('../offline/register').then(({ keepForLater }) => keepForLater(), this.parts.reportIfBug);
   };
 
   dispose(): void {
@@ -249,7 +250,7 @@ export class Panels {
         ${!full || this.hintIsOver ? nothing : (this.hint.part?.bar() ?? nothing)}
         <div class="stage" part="stage">
           ${legend(this.coarse.matches, desk.notice, desk.news, joint, { preVote: owner.options.pre_vote ?? false, ...seen })} ${live || owner.failed ? nothing : owner.picture ? html`<img class="poster" part="poster" alt="" src=${owner.picture} />` : html`<p class="loading">${WORDS.loading}</p>`}
-          ${owner.failed ? failure(owner.failed) : nothing}
+          ${owner.failed ? failure(owner.failed, owner.failureReport ? () => this.copy(() => owner.failureReport) : undefined) : nothing}
         </div>
         ${this.broken() ?? (full ? deck(desk, this.answers.latest, (value) => this.propose(value)) : nothing)}
         ${full ? this.side() : nothing}
@@ -263,7 +264,6 @@ export class Panels {
       ${desk.targets.length > 0 ? moreSheet(desk) : nothing} ${this.sheets.render()} ${this.lived.branches()}
       <div class="menus"></div>
       <div class="print"></div>
-      ${owner.panic ? panicSheet(owner.panic, () => owner.closePanic(), () => this.copy(() => owner.panic?.report)) : nothing}
     `;
   }
 
@@ -462,7 +462,7 @@ export class Panels {
     this.owner.desk.tell(why);
   }
 
-  private copy(text: () => string | undefined): void {
+  copy(text: () => string | undefined): void {
     void copyText(text() ?? '').then(
       () => this.owner.desk.tell(WORDS.panic.copied),
       () => this.owner.desk.tell(WORDS.notCopied),

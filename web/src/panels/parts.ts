@@ -1,4 +1,5 @@
 import { absentText } from '../absent';
+import { isExpected } from '../errors';
 import { Late } from './late';
 
 /** The parts that come late, and what of them could not be had. */
@@ -9,6 +10,7 @@ export class Parts {
   constructor(
     private readonly changed: () => void,
     private readonly missing: (why: string) => void,
+    private readonly reportBug: (error: unknown) => void,
   ) {}
 
   /** A part, and what it is called when it cannot be had. */
@@ -16,14 +18,20 @@ export class Parts {
     const part: Late<T> = new Late(load, this.changed, (why) => {
       this.notThere.add(part);
       this.missing(absentText(what(), why));
+      this.reportIfBug(why);
     });
     return part;
   }
 
   /** A part that nobody has asked for: where it cannot be had, nothing is said. */
   quiet<T>(load: () => Promise<T>, changed = this.changed): Late<T> {
-    return new Late(load, changed, () => undefined);
+    return new Late(load, changed, this.reportIfBug);
   }
+
+  /** Reports an error unless it only means that a part could not be fetched. */
+  readonly reportIfBug = (error: unknown): void => {
+    if (!isExpected(error)) this.reportBug(error);
+  };
 
   /** A part that is shown without being asked for. */
   unasked<T>(part: Late<T>): T | undefined {

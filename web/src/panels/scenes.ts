@@ -15,6 +15,7 @@ export class ScenesPanel {
   constructor(
     private readonly changed: () => void,
     readonly choose: (scene: Scenario) => void,
+    private readonly reportIfBug: (error: unknown) => void,
   ) {}
 
   /** Opens the list, and names the scene that is played. */
@@ -59,7 +60,8 @@ export class ScenesPanel {
     this.failed = false;
     try {
       this.scenes = Object.values(await fetchScenes());
-    } catch {
+    } catch (error) {
+      this.reportIfBug(error);
       // It is fetched again when the list is opened the next time.
       this.failed = true;
     }

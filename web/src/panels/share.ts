@@ -1,7 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { action } from '../actions';
 import { copyText } from '../clipboard';
-import { Panicked } from '../door/cluster';
 import type { Exports, Sight } from '../exports/exports';
 import { arrive, scenarioOf, type Traveller } from '../keep/arrive';
 import { fileName, readScenario, saveAs } from '../keep/file';
@@ -10,6 +9,7 @@ import { type Link, type Place, writeFragment } from '../keep/link';
 import { oneFile } from '../keep/one-file';
 import { forgetAll, recall } from '../keep/recall';
 import type { Kept } from '../keep/recent';
+import { refuse } from '../refusal';
 import type { Session } from '../session';
 import styles from '../styles/share.css';
 import { SHARE } from '../lang/en/keep';
@@ -36,7 +36,7 @@ export class Share {
     this.exports = new Late(
       async () => new (await import('../exports/exports')).Exports(owner, diagram),
       () => owner.invalidate(),
-      () => owner.desk.tell(SHARE.noExports),
+      (error) => owner.desk.showError(error, () => SHARE.noExports),
     );
     void this.exports.want();
     this.traveller = { tell: (notice, news) => owner.desk.tell(notice, news), invalidate: () => owner.invalidate() };
@@ -101,7 +101,7 @@ export class Share {
       const hash = this.fragment();
       if (hash.length > LINK_CHARACTERS_MAX) {
         desk.sheet = 'share';
-        throw new RangeError(SHARE.tooLong(hash.length, LINK_CHARACTERS_MAX));
+        throw refuse(RangeError, SHARE.tooLong(hash.length, LINK_CHARACTERS_MAX));
       }
       const us = live.cluster.timeUs;
       if (ownsPage) history.replaceState(history.state, '', hash);
@@ -119,7 +119,7 @@ export class Share {
     try {
       link = readFragment(hash);
     } catch (error) {
-      this.tell(error, SHARE.badLink);
+      this.owner.desk.showError(error, SHARE.badLink);
       return;
     }
     if (link) await this.go(link, SHARE.badLink, SHARE.arrived);
@@ -133,7 +133,7 @@ export class Share {
       leaveAddress(this.owner.ownsPage);
       desk.tell(SHARE.opened(file.name, desk.bookmarked.length), true);
     } catch (error) {
-      this.tell(error, bad);
+      desk.showError(error, bad);
     }
   }
 
@@ -145,7 +145,7 @@ export class Share {
       const said = await arrive(live, place, this.traveller);
       if (said !== null) desk.tell(said);
     } catch (error) {
-      this.tell(error, (why) => why);
+      desk.showError(error);
     }
     this.owner.invalidate();
   }
@@ -176,7 +176,7 @@ export class Share {
         saveAs(file, name);
         desk.tell(SHARE.pageSaved(name), true);
       },
-      (error: unknown) => this.tell(error, SHARE.pageNotSaved),
+      (error: unknown) => desk.showError(error, SHARE.pageNotSaved),
     );
   }
 
@@ -192,7 +192,7 @@ export class Share {
       if (said !== null) desk.tell(said);
       else if (told) desk.tell(told(live.cluster.timeUs), true);
     } catch (error) {
-      this.tell(error, bad);
+      desk.showError(error, bad);
     }
     owner.invalidate();
   }
@@ -224,11 +224,6 @@ export class Share {
   private closed(): void {
     if (this.owner.desk.sheet === 'share') this.owner.desk.sheet = null;
     this.owner.invalidate();
-  }
-
-  private tell(error: unknown, bad: (why: string) => string): void {
-    if (error instanceof Panicked) return;
-    this.owner.desk.tell(bad(error instanceof Error ? error.message : String(error)));
   }
 }
 

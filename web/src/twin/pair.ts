@@ -83,7 +83,7 @@ export class Pair {
       twin.follow(timeUs, colours, (there, violated) => this.tell(live, twin, there, violated));
     } catch (error) {
       this.close();
-      desk.tell(error instanceof Error ? error.message : String(error));
+      desk.showError(error);
     }
   }
 
@@ -106,7 +106,7 @@ export class Pair {
       for (const part of [stage, twin.root, ...twin.heads]) part.classList.add('of-branches');
       owner.desk.tell(TWIN.branches.opened(this.name(sides[0]), this.name(sides[1])), true);
     } catch (error) {
-      owner.desk.tell(error instanceof Error ? error.message : String(error));
+      owner.desk.showError(error);
     }
   }
 

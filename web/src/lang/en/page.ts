@@ -180,6 +180,8 @@ export const WORDS = spoken('page', {
     head: 'The simulation failed',
     rebuilt: 'This is a mistake in the Playground, not in Raft. The run was brought back to where it was, in a fresh instance, and is paused.',
     lost: 'This is a mistake in the Playground, not in Raft. The run could not be brought back and starts anew.',
+    bugHead: 'Unexpected error',
+    bug: 'This is a mistake in the Playground, not in Raft. The run is paused. Include the text below when you report it.',
     copy: 'Copy the report',
     copied: 'Copied',
     close: 'Go on',

@@ -5,6 +5,7 @@ import type { Bench } from '../../actions';
 import { branchName } from '../../args';
 import type { Bookmark } from '../../bookmarks';
 import { PAST } from '../../lang/en/past';
+import { refuse } from '../../refusal';
 import { actionButton } from '../controls';
 import { hangs } from '../more';
 import { branchText } from '../../words';
@@ -16,7 +17,7 @@ const NAME_LENGTH_MAX = 64;
 /** A name as it was written, on one line. Throws a RangeError when nothing was, or something that does not show as what it is. */
 export function bookmarkName(written: string): string {
   const name = [...written.replace(/\s+/gu, ' ').trim()].slice(0, NAME_LENGTH_MAX).join('');
-  if (name === '') throw new RangeError(PAST.bookmarks.noName);
+  if (name === '') throw refuse(RangeError, PAST.bookmarks.noName);
   return branchName(name);
 }
 

@@ -1,0 +1,32 @@
+/** Separates expected errors, which get a one-line notice, from bugs, which get a report to copy. */
+
+import { Absent } from './absent';
+import { type Panic, Panicked } from './door/cluster';
+import { Refusal } from './refusal';
+
+/**
+ * A failed `fetch()` or `import()` rejects with a plain TypeError, so only its message identifies it. These are the messages of
+ * Chrome, Firefox, Safari and bundlers. A failure with another message gets a report.
+ */
+const LOAD_FAILURE = /^Failed to fetch|^NetworkError|^Load failed|dynamically imported module|module script failed|MIME type|load(ing)? chunk/i;
+
+export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+/** True for a refusal and for something that could not be loaded. */
+export const isExpected = (error: unknown): boolean => error instanceof Refusal || error instanceof Absent || LOAD_FAILURE.test(messageOf(error));
+
+export type ErrorReport = Pick<Panic, 'message' | 'report'>;
+
+/** Describes a bug. `run` returns what is needed to reproduce it; if that fails too, the report includes the reason. */
+export function errorReport(error: unknown, run: () => object): ErrorReport {
+  const message = messageOf(error);
+  if (error instanceof Panicked) return { message, report: error.panic.report };
+  let context: object;
+  try {
+    context = run();
+  } catch (second) {
+    context = { run_error: String(second) };
+  }
+  const stack = error instanceof Error ? error.stack?.split('\n') : undefined;
+  return { message, report: JSON.stringify({ error: String(error), stack, ...context }, null, 1) };
+}

@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { errorReport, isExpected } from '../src/errors';
+import { attempt } from '../src/hunt/labour';
+import { Parts } from '../src/panels/parts';
+import { Refusal, refuse } from '../src/refusal';
+
+const throwing = (error: unknown) => (): never => {
+  throw error;
+};
+
+test('a refusal keeps its built-in type, and the type alone makes no refusal', () => {
+  for (const type of [TypeError, RangeError, Error]) {
+    assert.equal(refuse(type, 'no').constructor, type);
+    assert.ok(refuse(type, 'no') instanceof Refusal);
+    assert.equal(isExpected(new type('no')), false);
+  }
+  for (const thrown of [null, undefined, 'no', { refusal: {} }]) assert.equal(isExpected(thrown), false);
+});
+
+test('a search worker reports a TypeError as a failure unless it is a refusal', () => {
+  const kinds: string[] = [];
+  for (const error of [new TypeError('bug'), refuse(TypeError, 'no')]) attempt(({ kind }) => kinds.push(kind), throwing(error));
+  assert.deepEqual(kinds, ['failed', 'refused']);
+});
+
+test('a lazily loaded part reports its bugs, but not a failed download', async () => {
+  const reported: unknown[] = [];
+  const parts = new Parts(() => undefined, () => undefined, (error) => reported.push(error));
+  const bug = new TypeError('x is not a function');
+  const downloads = ['Failed to fetch dynamically imported module: a.js', 'error loading dynamically imported module: a.js', 'Importing a module script failed.'];
+  for (const error of [bug, ...downloads.map((message) => new TypeError(message))]) {
+    await parts.late(() => Promise.reject(error), () => 'Help').want();
+    await parts.quiet(() => Promise.reject(error)).want();
+  }
+  assert.deepEqual(reported, [bug, bug]);
+});
+
+test('a report names the error even if the run cannot be read', () => {
+  const { report } = errorReport(new TypeError('first'), throwing(new Error('second')));
+  assert.match(report, /"error": "TypeError: first".*"run_error": "Error: second"/s);
+});
