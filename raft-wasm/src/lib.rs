@@ -172,6 +172,15 @@ impl Playground {
         to_js(&self.history.world().linearizability())
     }
 
+    /// The number of voters that the best-connected server can exchange messages with, and the quorum size; null if no
+    /// member is up.
+    ///
+    /// # Errors
+    /// None that a world can cause.
+    pub fn connected_voters(&self) -> Result<JsValue, JsValue> {
+        to_js(&self.history.world().connected_voters())
+    }
+
     /// One server as [`state`](Self::state) has it, with an empty log; null when there is none of this number.
     ///
     /// # Errors
@@ -365,13 +374,13 @@ impl Playground {
 
 impl Playground {
     fn noting_changes(&mut self, act: impl FnOnce(&mut History) -> (bool, bool)) -> u32 {
-        let (leaders, commits) = (self.history.world().leader_changes(), self.history.world().commits());
+        let (leaders, commits) = (self.history.world().elections_won(), self.history.world().commits());
         let (reached, happened) = act(&mut self.history);
         let mut flags = 0;
         let mut set = |condition: bool, bit: u32| flags |= if condition { bit } else { 0 };
         set(reached, flag::REACHED);
         set(self.history.world().violation().is_some(), flag::VIOLATION);
-        set(self.history.world().leader_changes() != leaders, flag::LEADER);
+        set(self.history.world().elections_won() != leaders, flag::LEADER);
         set(self.history.world().commits() != commits, flag::COMMIT);
         set(happened, flag::ANY);
         flags

@@ -166,8 +166,19 @@ export class Desk implements Bench, StageHost {
     this.owner.stepBack();
   }
   jump(to: 'leader' | 'commit' | 'input', forward: boolean): void {
-    if (!this.owner.jump(to, forward)) this.tell(forward ? REFUSALS.noneAhead[to] : REFUSALS.noneBehind[to]);
-    else if (to === 'commit') this.tellCommit();
+    if (this.owner.jump(to, forward)) {
+      if (to === 'commit') this.tellCommit();
+    } else if (forward && to !== 'input') this.explainStall(to);
+    else this.tell(forward ? REFUSALS.noneAhead[to] : REFUSALS.noneBehind[to]);
+  }
+  private explainStall(wanted: 'leader' | 'commit'): void {
+    // A violation has stopped the jump, and its card explains that.
+    if (this.ended) return;
+    const live = this.owner.live as Session;
+    const { eventCount } = live.cluster;
+    void import('./stalled')
+      .then(({ stallOf, stalledText }) => live.cluster.eventCount === eventCount && this.tell(stalledText(wanted, stallOf(live))))
+      .catch((error: unknown) => this.showError(error, () => REFUSALS.noneAhead[wanted]));
   }
   /** What was committed here: it may be nobody's write. */
   private tellCommit(): void {

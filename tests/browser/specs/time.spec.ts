@@ -92,6 +92,31 @@ test('Next election gives up after ten virtual seconds of a healthy cluster, say
   }
 });
 
+test('Next commit and Next election say so when no majority can communicate', async ({ playground }) => {
+  await playground.elect();
+  await playground.call((element) => {
+    element.advance(200);
+    element.partition([[1, 2], [3, 4], [5]]);
+    element.propose('x=1');
+  });
+  await playground.press('m');
+  await expect(playground.notice).toHaveText('Nothing can be committed: no 3 servers can reach each other.');
+  await playground.press('e');
+  await expect(playground.notice).toHaveText('No leader can be elected: no 3 servers can reach each other.');
+  await playground.call((element) => element.heal());
+  await playground.press('m');
+  await expect(playground.notice).toContainText('commits');
+});
+
+test('Next election passes a leader that steps down and stops at the next election', async ({ playground }) => {
+  const old = await playground.elect();
+  await playground.advance(200);
+  await playground.call((element, follower) => element.timeout(follower), (old.id % 5) + 1);
+  await playground.press('e');
+  const leaders = (await playground.state()).servers.filter((server) => server.role === 'leader');
+  expect(leaders.map((leader) => leader.current_term)).toEqual([old.current_term + 1]);
+});
+
 test('the speed goes from 1/1000 to 100, by keys and by its slider', async ({ playground }) => {
   const slider = playground.host.locator('.speed input');
   const text = playground.host.locator('.speed-text');

@@ -1,7 +1,7 @@
 import { Refusal } from '../refusal';
 import { Frame } from './frame';
 import { FLAG } from './layout';
-import type { Branch, ClusterState, Difference, EntryState, EventRecord, Input, Instance, JumpKind, Linearizability, Playground, Reason, Scenario, ServerState } from './types';
+import type { Branch, ClusterState, ConnectedVoters, Difference, EntryState, EventRecord, Input, Instance, JumpKind, Linearizability, Playground, Reason, Scenario, ServerState } from './types';
 
 /** Events that one call into wasm may process: more are asked for in turns. */
 const EVENTS_A_CALL = 50_000;
@@ -213,6 +213,11 @@ export class Cluster {
   /** How the clients' history stands. */
   linearizability(): Linearizability {
     return this.guarded('linearizability()', () => this.playground.linearizability());
+  }
+
+  /** Null if no member is up. */
+  connectedVoters(): ConnectedVoters | null {
+    return this.guarded('connected_voters()', () => this.playground.connected_voters());
   }
 
   /** What is known of a server beside its log. */

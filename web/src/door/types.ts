@@ -50,6 +50,13 @@ export interface Difference {
   readonly network: boolean;
 }
 
+/** The voters that the best-connected server can exchange messages with, and the quorum size. */
+export interface ConnectedVoters {
+  readonly voters: { readonly have: number; readonly needed: number };
+  /** The same for the old voters during joint consensus. */
+  readonly old?: ConnectedVoters['voters'] | null;
+}
+
 /** The class that raft-wasm exports. */
 export interface Playground {
   advance(us: number, maxEvents: number): number;
@@ -64,6 +71,7 @@ export interface Playground {
   standing(): ClusterState;
   /** How the clients' history stands, without the rest. */
   linearizability(): Linearizability;
+  connected_voters(): ConnectedVoters | null;
   /** One server of it, with an empty log. */
   server(server: number): ServerState | null;
   /** The cells of a window on the logs, log by log: each a lane as in a frame, 0 where there is no entry. */

@@ -14,6 +14,23 @@ export const PAST = spoken('past', {
   /** Told where one has gone to a commit. */
   committedHere: (server: number, first: number, last: number, entries: string, nobodys: boolean) =>
     `S${server} commits ${first === last ? `entry ${first}` : `entries ${first} to ${last}`}: ${entries}.${nobodys ? ' A leader begins its term with it (§8), no client wrote it: M goes on to the next commit, P proposes a value.' : ''}`,
+  /** Why a jump found no election or commit. */
+  noQuorum: {
+    leader: {
+      servers: (needed: number) => `No leader can be elected: no ${needed} servers can reach each other.`,
+      voters: 'No leader can be elected: no majority of the voters can reach each other.',
+      oldVoters: 'No leader can be elected: joint consensus also needs a majority of the old voters, which cannot be reached.',
+    },
+    commit: {
+      servers: (needed: number) => `Nothing can be committed: no ${needed} servers can reach each other.`,
+      voters: 'Nothing can be committed: no majority of the voters can reach each other.',
+      oldVoters: 'Nothing can be committed: joint consensus also needs a majority of the old voters, which cannot be reached.',
+    },
+  },
+  noCommit: {
+    noLeader: 'Nothing is committed in the ten virtual seconds from here: there is no leader.',
+    waiting: (leader: number, index: number) => `Nothing is committed in the ten virtual seconds from here: S${leader} is waiting to commit entry ${index}. Check its links and the disks.`,
+  },
   outrun: (server: number, key: string, value: string) => `S${server} already holds ${key} = ${value}. That write had not been answered when the read was asked for, so the read may count as before it.`,
   violated: 'a property is broken',
   forked: 'this branch begins',
