@@ -55,8 +55,9 @@ fn line(Row { at, what }: &Row, all_servers: &str) -> String {
 }
 
 /// Characters that Mermaid interprets: statement ends (`;`), entities (`#`, `&`), HTML (`<`, `>`), directives and comments
-/// (`%`), formulas (`$`), styles (`:`), Markdown (backtick), and its internal placeholders for entities (the last two).
-const MARKUP: &str = ";#&<>%$:`\u{fb02}\u{b6}";
+/// (`%`), formulas (`$`), styles (`:`), Markdown (backtick), line breaks (`\`), and its internal placeholders for
+/// entities (the last two).
+const MARKUP: &str = ";#&<>%$:`\\\u{fb02}\u{b6}";
 
 /// Writes markup and control characters as character codes, so that Mermaid shows the text as typed.
 fn plain(text: &str) -> String {
@@ -78,5 +79,6 @@ mod tests {
     #[test]
     fn what_mermaid_would_read_as_its_own_is_written_as_an_entity() {
         assert_eq!(plain("a; b #1 <c>"), "a#59; b #35;1 #60;c#62;");
+        assert_eq!(plain("\\n\n`\u{fb02}\u{b6}"), "#92;n#10;#96;#64258;#182;");
     }
 }
