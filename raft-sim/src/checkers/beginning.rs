@@ -105,11 +105,9 @@ impl Checkers {
             let later = snapshots.filter(|(_, snapshot)| snapshot.last_included.index >= next);
             let Some((id, snapshot)) = later.min_by_key(|(_, snapshot)| snapshot.last_included.index) else { break };
             store = Store::restore(&snapshot.data).unwrap_or_default();
-            while self.chain.last() < snapshot.last_included.index {
-                before = extend(before, UNKNOWN, &Payload::Noop);
-                self.chain.push(before, UNKNOWN, id);
-                self.states.push(store.digest());
-            }
+            let count = snapshot.last_included.index.since(self.chain.last());
+            self.chain.push_unknown(count, extend(before, UNKNOWN, &Payload::Noop), id);
+            self.states.push_gap(count, store.digest(), 0);
             self.chain.push_configuration(snapshot.last_included.index, snapshot.configuration.clone());
         }
         (self.furthest, self.begun) = (self.chain.last(), self.chain.last());

@@ -17,25 +17,52 @@ pub(super) struct Chunks {
     /// How many are in those.
     in_full: usize,
     last: Vec<u64>,
+    gaps: Vec<Gap>,
+    /// Number of indexes in all gaps.
+    in_gaps: u64,
+}
+
+/// Indexes that only an initial snapshot covers. Their numbers are computed, so a gap of any length takes the same memory.
+#[derive(Clone, Copy, Debug)]
+struct Gap {
+    /// Number of stored numbers before the gap.
+    after: u64,
+    count: u64,
+    first: u64,
+    step: u64,
 }
 
 impl Chunks {
     pub(super) const fn own_bytes(&self) -> usize {
-        size_of_val(self.last.as_slice())
+        size_of_val(self.last.as_slice()) + size_of_val(self.gaps.as_slice())
     }
 
     pub(super) fn len(&self) -> u64 {
-        (self.in_full + self.last.len()) as u64
+        (self.in_full + self.last.len()) as u64 + self.in_gaps
     }
 
     #[inline]
     pub(super) fn get(&self, index: Index) -> Option<u64> {
-        let at = usize::try_from(index.0.checked_sub(1)?).ok()?;
+        let mut at = index.0.checked_sub(1)?;
+        for gap in &self.gaps {
+            let Some(offset) = at.checked_sub(gap.after) else { break };
+            if offset < gap.count {
+                return Some(gap.first.wrapping_add(offset * gap.step));
+            }
+            at -= gap.count;
+        }
+        let at = usize::try_from(at).ok()?;
         // Nearly always it is one of the last.
         match at.checked_sub(self.in_full) {
             Some(at) => self.last.get(at).copied(),
             None => Some(self.full[at / CHUNK][at % CHUNK]),
         }
+    }
+
+    /// Appends `count` numbers without storing them: `first`, `first + step`, and so on.
+    pub(super) fn push_gap(&mut self, count: u64, first: u64, step: u64) {
+        self.gaps.push(Gap { after: self.len() - self.in_gaps, count, first, step });
+        self.in_gaps += count;
     }
 
     pub(super) fn push(&mut self, number: u64) {
@@ -133,6 +160,12 @@ impl Chain {
         if self.first_by.last().is_none_or(|&(_, last)| last != first_by) {
             self.first_by.push((index, first_by));
         }
+    }
+
+    /// Appends `count` unknown entries (at least one) that a snapshot covers. Each gets a hash of its own, from `prefix` on.
+    pub(super) fn push_unknown(&mut self, count: u64, prefix: u64, first_by: ServerId) {
+        self.push(prefix, UNKNOWN, first_by);
+        self.prefixes.push_gap(count - 1, prefix.wrapping_add(1), 1);
     }
 
     pub(super) fn push_configuration(&mut self, index: Index, configuration: Arc<Configuration>) {
@@ -277,6 +310,19 @@ mod tests {
             assert_eq!(early.get(Index(index)), Some(if index < 1_200 { index * 3 } else { index * 7 }));
         }
         assert_eq!((chunks.get(Index(0)), chunks.get(Index(2_001))), (None, None));
+    }
+
+    #[test]
+    fn gaps_read_like_stored_numbers() {
+        let (mut chunks, mut plain) = (Chunks::default(), Vec::new());
+        for (gap, step, stored) in [(5, 1, 0), (3, 0, 600), (0, 1, 2), (700, 1, 600), (1, 0, 0)] {
+            chunks.push_gap(gap, 9_000, step);
+            plain.extend((0..gap).map(|offset| 9_000 + offset * step));
+            (0..stored).for_each(|number| chunks.push(number));
+            plain.extend(0..stored);
+        }
+        assert_eq!(chunks.len(), plain.len() as u64);
+        assert_eq!((1..).map_while(|index| chunks.get(Index(index))).collect::<Vec<_>>(), plain);
     }
 
     #[test]
