@@ -8,6 +8,7 @@ use serde::Serialize;
 
 use crate::args::Check;
 use crate::error::Error;
+use crate::output::escape;
 use crate::{Verdict, load, write_line};
 
 /// What a trace came to, as a line of JSON.
@@ -54,7 +55,7 @@ pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error
 fn write_for_people(checked: &Checked, out: &mut impl Write) -> Result<(), Error> {
     writeln!(out, "{} lines, {} facts of {} servers at first", checked.lines, checked.facts, checked.header.servers)?;
     for LeftOut { line, why } in &checked.left_out {
-        writeln!(out, "left out: line {line}: {why}")?;
+        writeln!(out, "left out: line {line}: {}", escape(why))?;
     }
     let unnamed = checked.left_out_count - checked.left_out.len() as u64;
     if unnamed > 0 {
@@ -71,10 +72,16 @@ fn write_for_people(checked: &Checked, out: &mut impl Write) -> Result<(), Error
     }
     match &checked.evidence {
         Some(Evidence { line, violation, lines }) => {
-            writeln!(out, "line {line}: {violation}")?;
+            writeln!(out, "line {line}: {}", escape(violation))?;
             let lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
             writeln!(out, "see lines {}", lines.join(", "))?;
-            if checked.left_out_count > 0 {
+            if violation.property == Property::CommittedIsDurable {
+                writeln!(
+                    out,
+                    "If the members were changing, check `configuration_from` in the header (docs/trace.md)."
+                )?;
+            }
+            if checked.has_gaps() {
                 writeln!(out, "Lines were left out; it may be that they are what is missing.")?;
             }
         }

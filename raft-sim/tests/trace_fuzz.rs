@@ -141,11 +141,14 @@ fn try_all(count: u64, from: u64) -> [u64; 3] {
             _ => came_to[0] += 1,
         }
         if number % 8 == 0 {
-            // What is accepted as a whole is the same when lines may be left out, and nothing else is.
+            // Both modes agree unless an invalid line comes before the verdict. Then only an earlier violation is reported.
             let whole = read(text.as_slice(), small, OnError::Refuse, false).ok();
-            let kept = kept.as_ref().ok().filter(|kept| kept.left_out_count == 0);
+            let is_cut_off = |kept: &Checked| kept.left_out[0].why.starts_with("the last line is cut off");
             let came_to = |checked: &Checked| (checked.facts, checked.evidence.clone());
-            assert_eq!(whole.as_ref().map(came_to), kept.map(came_to), "mutant {number}");
+            match kept.as_ref().ok().filter(|kept| !kept.has_gaps() || is_cut_off(kept)) {
+                Some(kept) => assert_eq!(whole.as_ref().map(came_to), Some(came_to(kept)), "mutant {number}"),
+                None => assert!(whole.is_none_or(|whole| !whole.holds() && !whole.has_gaps()), "mutant {number}"),
+            }
         }
         if let Ok(Some(moments)) = kept.map(|kept| kept.moments) {
             for server in (1..=moments.servers() as u32).map(raft_core::ServerId) {

@@ -21,7 +21,7 @@ fn refused(lines: &[&str]) -> String {
 fn a_line_that_cannot_be_read_is_named_with_its_number_and_its_field() {
     let first = r#"{"time_us":1,"server":1,"event":"term","term":1}"#;
     for (line, why) in [
-        ("{", "expected an object in JSON, found none: EOF while parsing an object at line 1 column 1"),
+        ("{x", "expected an object in JSON, found invalid JSON at column 2 (key must be a string)"),
         ("[]", "expected an object, found a list"),
         (r#"{"server":1,"event":"term","term":1}"#, "field `time_us`: expected a value, found missing"),
         (r#"{"time_us":2,"server":1,"term":1}"#, "field `event`: expected a value, found missing"),
@@ -189,12 +189,13 @@ fn nothing_is_read_behind_a_header_that_is_wrong() {
 fn every_limit_is_named() {
     let term = r#"{"time_us":5,"server":1,"event":"term","term":1}"#;
     let append = r#"{"time_us":5,"server":1,"event":"append","from":1,"entries":[[1],[1],[1]]}"#;
+    let begin = r#"{"time_us":5,"server":1,"event":"begin","term":1,"entries":[[1],[1],[1]]}"#;
     let small = Limits { line_bytes: 100, bytes: 300, lines: 4, entries: 5 };
     let named = |lines: &[&str], on_error| with(lines, on_error, small).unwrap_err().to_string();
     for on_error in [OnError::Refuse, OnError::LeaveOut] {
         assert_eq!(named(&[term, " ", " ", " "], on_error), "line 5: expected at most 4 lines, found more");
         let text = "line 3: expected at most 5 entries in all lines together, found more";
-        assert_eq!(named(&[append, append], on_error), text);
+        assert_eq!(named(&[begin, append], on_error), text);
         let blank = " ".repeat(99);
         let bytes = [blank.as_str(), &blank, &blank, &blank];
         assert_eq!(named(&bytes, on_error), "line 4: expected at most 300 bytes, found more");
@@ -258,4 +259,86 @@ fn what_is_read_is_written_alike() {
     let mut reader = Reader::new(Limits::default(), OnError::Refuse, false);
     reader.line(HEADER.as_bytes()).unwrap();
     assert!(reader.end().unwrap().holds());
+}
+
+const TWO_LEADERS: [&str; 2] =
+    [r#"{"time_us":1,"server":1,"event":"leader","term":0}"#, r#"{"time_us":1,"server":2,"event":"leader","term":0}"#];
+
+#[test]
+fn client_events_after_a_violation_are_accepted() {
+    let ask = r#"{"time_us":5,"event":"ask","client":2,"sequence":1,"kind":"read","key":"x"}"#;
+    let answer = r#"{"time_us":6,"event":"answer","client":2,"sequence":1}"#;
+    let checked = with(&[TWO_LEADERS, [ask, answer]].concat(), OnError::Refuse, Limits::default()).unwrap();
+    assert_eq!((checked.verdict(Property::ElectionSafety), checked.left_out_count), (Verdict::Violated, 0));
+}
+
+#[test]
+fn no_later_line_or_limit_hides_a_violation() {
+    let begins = [
+        r#"{"time_us":1,"server":1,"event":"begin","term":1,"leads":true}"#,
+        r#"{"time_us":1,"server":2,"event":"begin","term":1,"leads":true}"#,
+    ];
+    let limits = Limits { line_bytes: 100, bytes: 600, lines: 6, entries: 1 };
+    for violation in [TWO_LEADERS, begins] {
+        for later in [
+            "panic: two leaders",
+            HEADER,
+            r#"{"time_us":0,"server":1,"event":"crash"}"#,
+            r#"{"time_us":2,"server":9,"event":"crash"}"#,
+            r#"{"time_us":2,"server":1,"event":"append","from":1,"entries":[[1],[1]]}"#,
+            "\n\n\n\n\n",
+            &"x".repeat(200),
+            &"x".repeat(900),
+        ] {
+            for on_error in [OnError::Refuse, OnError::LeaveOut] {
+                let checked = with(&[violation[0], violation[1], later], on_error, limits).unwrap();
+                assert!(checked.left_out_count > 0, "{later}");
+                assert_eq!(checked.evidence.unwrap().line, 3, "{later}");
+            }
+        }
+    }
+}
+
+#[test]
+fn an_input_error_does_not_hide_a_violation() {
+    use std::io::{self, Read};
+    struct Broken;
+    impl Read for Broken {
+        fn read(&mut self, _: &mut [u8]) -> io::Result<usize> {
+            Err(io::Error::other("broken"))
+        }
+    }
+    let check = |lines: &[&str]| {
+        let text = format!("{HEADER}\n{}\n", lines.join("\n"));
+        read(io::BufReader::new(text.as_bytes().chain(Broken)), Limits::default(), OnError::Refuse, false)
+    };
+    assert!(!check(&TWO_LEADERS).unwrap().holds());
+    assert!(matches!(check(&TWO_LEADERS[..1]), Err(TraceError::Input(_))));
+}
+
+#[test]
+fn a_last_line_that_is_cut_off_at_any_byte_is_skipped_and_reported() {
+    let text = format!(
+        "{HEADER}\n{}",
+        r#"{"time_us":15,"server":1,"event":"append","from":1,"entries":[[1,null],[1,"共\u003c"]]}"#
+    );
+    for end in HEADER.len() + 2..text.len() {
+        let checked = read(&text.as_bytes()[..end], Limits::default(), OnError::Refuse, false).unwrap();
+        assert!(checked.holds() && checked.left_out[0].why.contains("the last line is cut off"), "{end}");
+    }
+    assert_eq!(refused(&["{", ""]), "line 2: expected an object in JSON, found a line that is cut off after column 1");
+}
+
+#[test]
+fn test_output_around_a_trace_is_skipped_on_request() {
+    let check = |text: &str, on_error| read(text.as_bytes(), Limits::default(), on_error, false);
+    let text = format!("=== RUN\n{{\"level\":\"info\"}}\n{HEADER}\n{}\nPASS\n", TWO_LEADERS[0]);
+    let checked = check(&text, OnError::LeaveOut).unwrap();
+    assert_eq!((checked.facts, checked.left_out.iter().map(|one| one.line).collect()), (1, vec![1, 2, 5]));
+    let error = check(&text, OnError::Refuse).unwrap_err();
+    assert_eq!(error.to_string(), "line 1: expected an object in JSON, found the text \"=== RUN\"");
+    // Skipping these would report that an empty trace holds.
+    let error = check(&format!("{}\n{HEADER}", TWO_LEADERS.join("\n")), OnError::LeaveOut).unwrap_err();
+    assert_eq!(error.to_string(), "line 1: expected the header, with `raft_trace`, found an event");
+    assert!(check("PASS\n", OnError::LeaveOut).is_err());
 }

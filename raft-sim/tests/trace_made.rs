@@ -411,3 +411,73 @@ fn a_trace_may_begin_in_the_middle_and_servers_may_join() {
     let evidence = checked(header, &[&begin[..], &["2 leader term=4"]].concat()).evidence.unwrap();
     assert_eq!((evidence.violation.property, evidence.lines), (Property::ElectionSafety, vec![2, 5]));
 }
+
+#[test]
+fn a_trace_may_begin_at_any_index() {
+    for base in [153_343_045_u64, 1 << 52] {
+        let (half, next) = (base / 2, base + 1);
+        let notes = format!(
+            "1 begin term=3 snapshot=[{base},3] commit={base} leads=true
+            2 begin term=3 snapshot=[{half},2] commit={half}
+            1 append from={next} entries=[[3]]
+            1 save last=[{next},3]
+            2 snapshot last=[{base},3]
+            2 restore index={base} state=\"a\"
+            2 append from={next} entries=[[3]]
+            2 save last=[{next},3]
+            1 commit index={next}
+            1 apply index={next} state=\"b\"
+            2 apply index={next} state=\"c\""
+        );
+        let notes: Vec<&str> = notes.lines().map(str::trim).collect();
+        let text = format!("S2 has another state after index {next} than the committed log gives.");
+        breaks(Property::StateMachineSafety, r#""save","apply","state""#, &[], &notes, &text);
+    }
+}
+
+#[test]
+fn a_violation_in_begin_lines_survives_events_of_non_voters() {
+    let header = r#""servers":3,"observed":[],"configuration":{"voters":[1,2]}"#;
+    assert!(!checked(header, &["1 begin term=1 leads=true", "2 begin term=1 leads=true", "3 step_down"]).holds());
+}
+
+#[test]
+fn only_pre_votes_may_carry_the_next_term() {
+    let pre_votes = [
+        r#"1 send to=2 term=1 kind="MsgPreVote""#,
+        r#"2 send to=1 term=1 kind="MsgPreVoteResp""#,
+        r#"1 send to=2 term=1 kind="MsgRequestPreVote""#,
+        r#"2 send to=1 term=1 kind="MsgRequestPreVoteResponse""#,
+    ];
+    for other in [r#"1 send to=2 term=1 kind="MsgVote""#, r#"1 send to=2 term=1 vote=1 kind="MsgPreVote""#] {
+        let text = "S1 sends a message of term 1, and is in term 0.";
+        breaks(Property::TermsNeverFall, r#""save","send""#, &pre_votes, &[other], text);
+    }
+}
+
+#[test]
+fn the_header_sets_when_a_configuration_takes_effect() {
+    // Two disks are a quorum of the three old voters, but not of the four new ones.
+    let notes = [
+        "4 join",
+        "1 append from=3 entries=[[1,{\"voters\":[1,2,3,4]}],[1],[1],[1]]",
+        "2 append from=3 entries=[[1,{\"voters\":[1,2,3,4]}],[1],[1]]",
+        "1 save last=[6,1]",
+        "2 save last=[5,1]",
+        "1 commit index=3",
+        "1 commit index=4",
+    ];
+    let applies = ["1 apply index=1", "1 apply index=2", "1 configuration voters=[1,2,3]", "1 apply index=3"];
+    let failing = |from: &str, observed: &str, more: &[&[&'static str]]| {
+        let header = format!(r#""servers":3,"observed":["save"{observed}],"configuration_from":"{from}""#);
+        let all = [TWO_SAVED, &notes, &more.concat()].concat();
+        all[checked(&header, &all).evidence.unwrap().line as usize - 2]
+    };
+    assert_eq!(failing("append", "", &[]), "1 commit index=3");
+    assert_eq!(failing("commit", "", &[]), "1 commit index=4");
+    assert_eq!(failing("apply", "", &[&["1 commit index=5", "1 commit index=6"]]), "1 commit index=6");
+    for last in ["1 commit index=5", "1 configuration voters=[3,2,1]"] {
+        let more = [&applies[..], &["1 configuration voters=[1,2,3,4]", last]];
+        assert_eq!(failing("apply", r#","apply","configuration""#, &more), last);
+    }
+}

@@ -1,19 +1,33 @@
 //! What is committed and applied, and which disks hold it.
 
-use raft_core::{Entries, EntryId, Index, Payload, ServerId, Term, Time};
+use raft_core::{Configuration, Entries, EntryId, Index, Payload, ServerId, Term, Time};
 
 use super::{Check, Checkers, Disks, Property, Violation, extend};
 use crate::network::at;
 
 impl Checkers {
     /// A server that leads a term, or did so until this very step, has found all up to an index committed.
-    #[inline(never)]
+    #[inline]
     pub(super) fn leader_commits<D: Disks + ?Sized>(
         &mut self,
         now: Time,
         leader: ServerId,
         term: Term,
         index: Index,
+        disks: &D,
+    ) -> Check {
+        self.leader_commits_with(now, leader, term, index, None, disks)
+    }
+
+    /// The same with a quorum of `configuration`, which defaults to the latest one in the leader's log.
+    #[inline(never)]
+    pub(super) fn leader_commits_with<D: Disks + ?Sized>(
+        &mut self,
+        now: Time,
+        leader: ServerId,
+        term: Term,
+        index: Index,
+        configuration: Option<&Configuration>,
         disks: &D,
     ) -> Check {
         self.commits(now, leader, index)?;
@@ -23,7 +37,7 @@ impl Checkers {
                 format!("{leader} leads term {term} and finds index {index} committed, an entry of term {found}.");
             return Violation::new(Property::OwnTermCommit, now, text, &[leader], &[index], &[found, term]);
         }
-        self.is_on_disks(now, leader, term, EntryId { index, term: found }, disks)?;
+        self.is_on_disks(now, leader, term, EntryId { index, term: found }, configuration, disks)?;
         self.committed_in(now, term, index)
     }
 
@@ -63,9 +77,10 @@ impl Checkers {
         leader: ServerId,
         term: Term,
         entry: EntryId,
+        configuration: Option<&Configuration>,
         disks: &D,
     ) -> Check {
-        let configuration = self.ghosts[at(leader)].configuration().1;
+        let configuration = configuration.unwrap_or_else(|| self.ghosts[at(leader)].configuration().1);
         let tally = configuration.tally(|server| disks.hold(server, entry));
         if tally.reached() {
             return Ok(());

@@ -40,6 +40,8 @@ use memo::Memo;
 #[cfg(feature = "trace")]
 pub(crate) use promises::OnDisk;
 pub use property::{Property, Violation};
+#[cfg(feature = "trace")]
+pub(crate) use told::ConfigurationFrom;
 
 /// The outcome of a check. A violation is large and rare.
 pub(crate) type Check = Result<(), Box<Violation>>;

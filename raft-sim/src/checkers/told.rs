@@ -3,11 +3,52 @@
 //! What [`after_step`](Checkers::after_step) reads from a [`Server`](raft_core::Server) comes here as the trace has it, in the
 //! order in which it happened. So whether a leader commits by counting is for that order to say: it does while it leads.
 
+use std::sync::Arc;
+
 use raft_core::{Configuration, Entries, EntryId, Index, Log, ServerId, Term, Time};
 
 use super::promises::{OnDisk, Promise};
-use super::{Check, Checkers, Disks, Property, Violation};
+use super::{Check, Checkers, Disks, Ghost, Property, Violation};
 use crate::network::at;
+
+/// When a server starts to use a configuration entry of its log.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) enum ConfigurationFrom {
+    /// When it appends the entry (D§4.1).
+    Append,
+    /// When its commit index reaches the entry.
+    Commit,
+    /// When it applies the entry, as in etcd/raft and raft-rs.
+    Apply,
+    /// As `Apply`, in a trace without `apply` events: the latest committed change may still be pending.
+    UnobservedApply,
+}
+
+impl Ghost {
+    /// The latest configuration at or before `index`, with the index of its entry.
+    fn configuration_at(&self, index: Index) -> (Index, &Arc<Configuration>) {
+        let count = self.configurations.partition_point(|&(at, _)| at <= index);
+        self.configurations[..count].last().map_or((Index::ZERO, &self.base), |(at, members)| (*at, members))
+    }
+
+    /// The configuration in effect. Where the trace leaves two possible, one that `fits` is preferred.
+    fn effective_configuration(
+        &self,
+        from: ConfigurationFrom,
+        fits: impl Fn(&Configuration) -> bool,
+    ) -> (Index, &Arc<Configuration>) {
+        match from {
+            ConfigurationFrom::Append => self.configuration(),
+            ConfigurationFrom::Commit => self.configuration_at(self.committed),
+            ConfigurationFrom::Apply => self.configuration_at(self.applied),
+            ConfigurationFrom::UnobservedApply => {
+                let latest = self.configuration_at(self.committed);
+                let previous = self.configuration_at(Index(latest.0.0.saturating_sub(1)));
+                if fits(previous.1) { previous } else { latest }
+            }
+        }
+    }
+}
 
 impl Checkers {
     /// A leader may find anything committed by counting: that rule is not followed, and the trace says so.
@@ -46,17 +87,37 @@ impl Checkers {
         now: Time,
         server: ServerId,
         index: Index,
+        from: ConfigurationFrom,
         disks: &D,
     ) -> Check {
         self.furthest = self.furthest.max(index);
-        match self.ghosts[at(server)].leads {
-            Some(term) => self.leader_commits(now, server, term, index, disks),
-            None => self.commits(now, server, index),
-        }
+        let ghost = &self.ghosts[at(server)];
+        let Some(term) = ghost.leads else { return self.commits(now, server, index) };
+        let entry = EntryId { index, term: ghost.log.term(index, &self.chain).unwrap_or_default() };
+        let has_quorum = |members: &Configuration| members.tally(|member| disks.hold(member, entry)).reached();
+        let members = ghost.effective_configuration(from, has_quorum).1.clone();
+        self.leader_commits_with(now, server, term, index, Some(&members), disks)
     }
 
-    pub(crate) fn told_configuration(&self, now: Time, server: ServerId, configuration: &Configuration) -> Check {
-        self.counts_by(now, server, configuration)
+    pub(crate) fn told_configuration(
+        &self,
+        now: Time,
+        server: ServerId,
+        configuration: &Configuration,
+        from: ConfigurationFrom,
+    ) -> Check {
+        let stage = match from {
+            ConfigurationFrom::Append => return self.counts_by(now, server, configuration),
+            ConfigurationFrom::Commit | ConfigurationFrom::UnobservedApply => "committed",
+            ConfigurationFrom::Apply => "applied",
+        };
+        let (index, expected) =
+            self.ghosts[at(server)].effective_configuration(from, |members| members == configuration);
+        if **expected == *configuration {
+            return Ok(());
+        }
+        let text = format!("{server} uses a different configuration from the latest it has {stage}, at index {index}.");
+        Violation::new(Property::MembershipSafety, now, text, &[server], &[index], &[])
     }
 
     /// A leader knows a follower's log to match its own up to an index, and sends another next; `before`: up to where it

@@ -127,6 +127,15 @@ impl Checked {
         self.evidence.is_none()
     }
 
+    /// Whether lines were skipped that could change the verdict. Lines after a violation cannot.
+    #[must_use]
+    pub fn has_gaps(&self) -> bool {
+        match (&self.evidence, self.left_out.first()) {
+            (Some(evidence), Some(first)) => first.line < evidence.line,
+            _ => self.left_out_count > 0,
+        }
+    }
+
     /// What is known of a property.
     #[must_use]
     pub fn verdict(&self, property: Property) -> Verdict {
@@ -149,7 +158,7 @@ impl Checked {
         }
         let mut but: Vec<&'static str> =
             more.iter().filter(|(observed, _)| !has(observed)).map(|&(_, what)| what).collect();
-        if self.left_out_count > 0 {
+        if self.has_gaps() {
             but.push("the lines that were left out");
         }
         if self.evidence.is_some() {

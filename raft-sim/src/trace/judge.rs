@@ -16,7 +16,7 @@ use super::fact::{Begin, Fact, Header, Line, Observed, OnDisk};
 use super::forest::{Place, START};
 use super::moments::{Moments, ServerRole, ServerState};
 use crate::begin::Beginning;
-use crate::checkers::{Check, Checkers, OnDisk as Held, Property, Violation};
+use crate::checkers::{Check, Checkers, ConfigurationFrom, OnDisk as Held, Property, Violation};
 use crate::client_history::{ClientHistory, Linearizability, Which};
 use crate::fingerprint::Fingerprint;
 use crate::network::at;
@@ -26,10 +26,14 @@ use crate::short_map::ShortMap;
 /// What a line cannot say.
 pub(super) type Taken = Result<(), Box<Wrong>>;
 
+/// The Pre-Vote messages of etcd/raft and raft-rs. They carry the proposed term instead of the sender's, and promise nothing.
+const PRE_VOTES: [&str; 4] = ["MsgPreVote", "MsgPreVoteResp", "MsgRequestPreVote", "MsgRequestPreVoteResponse"];
+
 /// Takes facts.
 #[derive(Debug)]
 pub(super) struct Judge {
     observed: Vec<Observed>,
+    configuration_from: ConfigurationFrom,
     states: Vec<ServerState>,
     committed: Committed,
     checkers: Checkers,
@@ -50,6 +54,7 @@ impl Judge {
     /// Judges what follows these first lines.
     pub(super) fn new(
         header: &Header,
+        configuration_from: ConfigurationFrom,
         begins: Vec<(u64, Time, ServerId, Begin)>,
         keeps: bool,
     ) -> Result<Self, Box<Wrong>> {
@@ -73,6 +78,7 @@ impl Judge {
         };
         let mut judge = Self {
             observed: header.observed.clone(),
+            configuration_from,
             states: vec![ServerState::NEW; header.servers as usize],
             committed: Committed { begun, places: Vec::new(), lines: Vec::new() },
             checkers,
@@ -232,7 +238,7 @@ impl Judge {
     }
 
     fn of_server(&mut self, line: u64, now: Time, id: ServerId, fact: Fact) -> Result<Check, Box<Wrong>> {
-        let state = self.states[at(id)];
+        let (state, configuration_from) = (self.states[at(id)], self.configuration_from);
         Ok(match fact {
             Fact::Term(_, term) => {
                 let check = self.ask(|checkers, _| checkers.told_term(now, id, term));
@@ -263,7 +269,9 @@ impl Judge {
                 check
             }
             Fact::StepDown(_) => {
-                self.checkers.told_step_down(id);
+                if self.judges() {
+                    self.checkers.told_step_down(id);
+                }
                 self.states[at(id)].role = ServerRole::Follower;
                 Ok(())
             }
@@ -271,14 +279,15 @@ impl Judge {
             Fact::Snapshot(_, last) => self.snapshot(line, now, id, last)?,
             Fact::Configuration(_, members) => {
                 self.know_all("voters", &members)?;
-                self.ask(|checkers, _| checkers.told_configuration(now, id, &members))
+                self.ask(|checkers, _| checkers.told_configuration(now, id, &members, configuration_from))
             }
             Fact::Commit(_, index) if index == state.commit => Ok(()),
             Fact::Commit(_, index) => {
                 self.states[at(id)].commit = index;
                 let check = self.ask(|checkers, disks| {
                     // What is committed by this line is on disks as what it was before: entries of a log.
-                    checkers.told_commit(now, id, index, &Committing { disks, last: state.last, index })
+                    let disks = Committing { disks, last: state.last, index };
+                    checkers.told_commit(now, id, index, configuration_from, &disks)
                 });
                 if check.is_ok() && self.judges() {
                     self.commit(line, state.last, index);
@@ -312,6 +321,10 @@ impl Judge {
                     Some(last) => self.ask(|checkers, disks| checkers.saved(now, id, last, disks)),
                     None => Ok(()),
                 }
+            }
+            Fact::Send { to, vote: None, matched: None, kind: Some(kind), .. } if PRE_VOTES.contains(&&*kind) => {
+                self.known("to", to)?;
+                Ok(())
             }
             Fact::Send { to, term, vote, matched, .. } => {
                 self.known("to", to)?;

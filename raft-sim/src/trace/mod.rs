@@ -16,6 +16,7 @@ mod judge;
 mod moments;
 mod read;
 mod reader;
+mod syntax;
 mod tracer;
 mod write;
 

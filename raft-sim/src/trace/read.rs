@@ -7,6 +7,7 @@ use raft_core::{Configuration, Entry, EntryId, Index, Payload, ServerId, Term, T
 use super::fact::{Begin, Fact, Header, Line, Observed, OnDisk};
 use super::write::VERSION;
 use super::{KINDS, command_of};
+use crate::checkers::ConfigurationFrom;
 use crate::linearizability::OperationKind;
 use crate::plain::{Blank, Object, Read, Tree, Wrong, not, one_named, one_of};
 use crate::store::Operation;
@@ -41,11 +42,16 @@ pub(super) const EVENTS: &[&str] = &[
 ];
 
 impl Header {
-    /// From the first line's plain data.
+    /// From the first line's plain data. `configuration_from` is validated, but only a [`Reader`](super::Reader) keeps it.
     ///
     /// # Errors
     /// Names the field, what it is and what is expected there.
     pub fn from_tree(tree: Tree) -> Result<Self, Box<Wrong>> {
+        Self::with_configuration_from(tree).map(|(header, _)| header)
+    }
+
+    /// The header, and when a configuration takes effect.
+    pub(super) fn with_configuration_from(tree: Tree) -> Result<(Self, ConfigurationFrom), Box<Wrong>> {
         let mut object = Object::of(tree);
         let version: u64 = object.need("raft_trace");
         if version != VERSION {
@@ -62,8 +68,14 @@ impl Header {
             own_term_commit: object.take("own_term_commit").unwrap_or(true),
             about: object.take("about").unwrap_or_default(),
         };
+        let from = match object.take("configuration_from").unwrap_or(ConfigurationFrom::Append) {
+            ConfigurationFrom::Apply if !header.observed.contains(&Observed::Apply) => {
+                ConfigurationFrom::UnobservedApply
+            }
+            from => from,
+        };
         object.finish()?;
-        Ok(header)
+        Ok((header, from))
     }
 }
 
@@ -243,6 +255,12 @@ impl Read for OperationKind {
 
 impl Blank for OperationKind {
     const BLANK: Self = Self::Read;
+}
+
+impl Read for ConfigurationFrom {
+    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+        one_named(&found, &[("append", Self::Append), ("commit", Self::Commit), ("apply", Self::Apply)])
+    }
 }
 
 impl Read for Observed {

@@ -8,10 +8,12 @@ use raft_core::{Index, ServerId, Time};
 use super::checked::{Checked, LEFT_OUT_NAMED_MAX, LeftOut};
 use super::fact::{Begin, Fact, Header, Line};
 use super::judge::Judge;
+use super::syntax;
+use crate::checkers::ConfigurationFrom;
 use crate::plain::{Tree, Wrong, not, within};
 use crate::scenario::Scenario;
 
-/// How much is read at most. What is beyond is refused, whatever else is asked for.
+/// How much is read at most. A trace beyond a limit is refused, unless it has shown a violation by then.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct Limits {
     /// The longest line, in bytes without its end.
@@ -42,7 +44,7 @@ impl Default for Limits {
 /// What becomes of a trace with a line that cannot be read, or cannot be true.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum OnError {
-    /// All of it is refused.
+    /// The trace is refused. Lines after a violation, and a last line that is cut off, are skipped instead.
     Refuse,
     /// The line is left out, and the rest is kept.
     LeaveOut,
@@ -93,7 +95,7 @@ impl From<Box<Wrong>> for Why {
 impl fmt::Display for Why {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoJson(why) => write!(f, "expected an object in JSON, found none: {why}"),
+            Self::NoJson(why) => write!(f, "expected an object in JSON, found {why}"),
             Self::Field(wrong) if wrong.field.is_empty() => {
                 write!(f, "expected {}, found {}", wrong.expected, wrong.found)
             }
@@ -134,6 +136,11 @@ pub struct Reader {
     on_error: OnError,
     keeps: bool,
     stage: Stage,
+    configuration_from: ConfigurationFrom,
+    /// The first line that was skipped before the header: the error to report if no header follows.
+    before_header: Option<TraceError>,
+    /// Whether a limit or an input error after a violation has ended the reading.
+    stopped: bool,
     line: u64,
     bytes: u64,
     entries: usize,
@@ -152,6 +159,9 @@ impl Reader {
             on_error,
             keeps: moments,
             stage: Stage::Empty,
+            configuration_from: ConfigurationFrom::Append,
+            before_header: None,
+            stopped: false,
             line: 0,
             bytes: 0,
             entries: 0,
@@ -165,30 +175,89 @@ impl Reader {
     /// Takes the next line, without its end. Blank lines are counted and say nothing.
     ///
     /// # Errors
-    /// When the trace is refused.
+    /// When the trace is refused. After a violation it never is.
     pub fn line(&mut self, text: &[u8]) -> Result<(), TraceError> {
-        self.count(text.len())?;
+        if self.stopped {
+            return Ok(());
+        }
+        self.parse(text, true).or_else(|error| self.stop(error))
+    }
+
+    /// Takes a line. `terminated` is false for a last line without a line ending.
+    fn parse(&mut self, text: &[u8], terminated: bool) -> Result<(), TraceError> {
+        self.line += 1;
+        self.count(text.len() + 1)?;
         if text.len() > self.limits.line_bytes {
             return self.wrong(Why::TooLong(self.limits.line_bytes));
         }
+        // Merged files can have a byte-order mark on any line.
+        let text = text.strip_prefix("\u{feff}".as_bytes()).unwrap_or(text);
         if text.iter().all(u8::is_ascii_whitespace) {
             return Ok(());
         }
-        match serde_json::from_slice::<Tree>(text) {
-            Ok(tree) => self.tree(tree),
-            Err(why) => self.wrong(Why::NoJson(why.to_string())),
+        let tree = serde_json::from_slice::<Tree>(text);
+        let no_json = |error| Why::NoJson(syntax::describe(text, &error));
+        if matches!(self.stage, Stage::Empty) {
+            return self.header(text, tree.map_err(no_json));
+        }
+        match tree.map(|tree| Line::from_tree(tree).and_then(|line| self.in_time(line))) {
+            Ok(Ok(line)) => self.fact(line),
+            Ok(Err(_)) if syntax::resembles_header(text) => {
+                self.wrong(not("", "a second header", "one trace per file").into())
+            }
+            Ok(Err(wrong)) => self.wrong(wrong.into()),
+            Err(error) if !terminated && syntax::is_cut_off(text, &error) => {
+                self.skip(self.line, &"the last line is cut off, as when the writing process is killed");
+                Ok(())
+            }
+            Err(error) => self.wrong(no_json(error)),
         }
     }
 
-    /// Counts a line that is longer than it may be, of which no more was kept than its beginning.
-    fn too_long(&mut self) -> Result<(), TraceError> {
-        self.count(self.limits.line_bytes + 1)?;
-        self.wrong(Why::TooLong(self.limits.line_bytes))
+    /// Takes a line while the header is still missing. Only lines that belong to no trace can be skipped.
+    fn header(&mut self, text: &[u8], tree: Result<Tree, Why>) -> Result<(), TraceError> {
+        let line = self.line;
+        if tree.as_ref().is_ok_and(|tree| Line::from_tree(tree.clone()).is_ok()) {
+            return Err(TraceError::Line { line, why: not("", "an event", "the header, with `raft_trace`").into() });
+        }
+        let header = tree.and_then(|tree| {
+            let (header, from) = Header::with_configuration_from(tree)?;
+            Ok((checked_header(header)?, from))
+        });
+        match header {
+            Ok((header, from)) => {
+                (self.stage, self.configuration_from) = (Stage::Begins(header, Vec::new()), from);
+                Ok(())
+            }
+            Err(why) if syntax::resembles_header(text) => Err(TraceError::Line { line, why }),
+            Err(why) => self.wrong(why),
+        }
+    }
+
+    /// Takes all lines of `input`, holding at most one line's limit in memory.
+    fn read_all(&mut self, mut input: impl BufRead) -> Result<(), TraceError> {
+        let bytes_max = self.limits.line_bytes as u64 + 2;
+        let mut part = Vec::new();
+        let mut starts_line = true;
+        loop {
+            part.clear();
+            let read = input.by_ref().take(bytes_max).read_until(b'\n', &mut part).map_err(TraceError::Input)?;
+            if read == 0 {
+                return Ok(());
+            }
+            let terminated = part.pop_if(|byte| *byte == b'\n').is_some();
+            part.pop_if(|byte| *byte == b'\r');
+            if starts_line {
+                self.parse(&part, terminated)?;
+            } else {
+                self.count(read)?;
+            }
+            starts_line = terminated;
+        }
     }
 
     fn count(&mut self, bytes: usize) -> Result<(), TraceError> {
-        self.line += 1;
-        self.bytes += bytes as u64 + 1;
+        self.bytes += bytes as u64;
         let line = self.line;
         if line > self.limits.lines {
             return Err(TraceError::TooMuch { line, what: "lines", at_most: self.limits.lines });
@@ -201,31 +270,47 @@ impl Reader {
 
     fn wrong(&mut self, why: Why) -> Result<(), TraceError> {
         let line = self.line;
-        // Without its first line nothing in a trace means anything.
-        if self.on_error == OnError::Refuse || matches!(self.stage, Stage::Empty) {
+        if self.on_error == OnError::Refuse && !self.find_violation() {
             return Err(TraceError::Line { line, why });
         }
-        self.left_out_count += 1;
-        if self.left_out.len() < LEFT_OUT_NAMED_MAX {
-            self.left_out.push(LeftOut { line, why: why.to_string() });
+        self.skip(line, &why);
+        if matches!(self.stage, Stage::Empty) {
+            self.before_header.get_or_insert(TraceError::Line { line, why });
         }
         Ok(())
     }
 
-    fn tree(&mut self, tree: Tree) -> Result<(), TraceError> {
-        if matches!(self.stage, Stage::Empty) {
-            return match Header::from_tree(tree).and_then(checked_header) {
-                Ok(header) => {
-                    self.stage = Stage::Begins(header, Vec::new());
-                    Ok(())
-                }
-                Err(wrong) => self.wrong(wrong.into()),
-            };
+    fn skip(&mut self, line: u64, why: &dyn fmt::Display) {
+        self.left_out_count += 1;
+        if self.left_out.len() < LEFT_OUT_NAMED_MAX {
+            self.left_out.push(LeftOut { line, why: why.to_string() });
         }
-        match Line::from_tree(tree).and_then(|line| self.in_time(line)) {
-            Ok(line) => self.fact(line),
-            Err(wrong) => self.wrong(wrong.into()),
+    }
+
+    /// Ends the reading. Returns `error` unless that would hide a violation.
+    fn stop(&mut self, error: TraceError) -> Result<(), TraceError> {
+        let (line, why) = match &error {
+            TraceError::TooMuch { line, what, at_most } => (*line, format!("limit reached: at most {at_most} {what}")),
+            TraceError::Input(_) => (self.line + 1, error.to_string()),
+            TraceError::Line { .. } | TraceError::Empty => return Err(error),
+        };
+        if !self.find_violation() {
+            return Err(error);
         }
+        self.skip(line, &format!("{why}; the rest of the trace is skipped too"));
+        self.stopped = true;
+        Ok(())
+    }
+
+    /// Whether the lines so far show a violation. `begin` lines that are not checked yet are checked now.
+    fn find_violation(&mut self) -> bool {
+        if let Stage::Begins(header, begins) = &self.stage
+            && let Ok(judge) = Judge::new(header, self.configuration_from, begins.clone(), self.keeps)
+            && judge.evidence.is_some()
+        {
+            self.stage = Stage::Judges(header.clone(), Box::new(judge));
+        }
+        matches!(&self.stage, Stage::Judges(_, judge) if judge.evidence.is_some())
     }
 
     fn in_time(&self, line: Line) -> Result<Line, Box<Wrong>> {
@@ -264,7 +349,7 @@ impl Reader {
                 begins.push((self.line, line.at, server, *begin));
                 return Ok(());
             }
-            let judge = Judge::new(header, std::mem::take(begins), self.keeps)?;
+            let judge = Judge::new(header, self.configuration_from, std::mem::take(begins), self.keeps)?;
             self.stage = Stage::Judges(header.clone(), Box::new(judge));
         }
         let Stage::Judges(_, judge) = &mut self.stage else { return Ok(()) };
@@ -277,13 +362,13 @@ impl Reader {
     /// What the lines came to.
     ///
     /// # Errors
-    /// When there was none.
+    /// When there was no header.
     pub fn end(self) -> Result<Checked, TraceError> {
         let wrong = |why: Box<Wrong>| TraceError::Line { line: 1, why: why.into() };
         let (header, judge) = match self.stage {
-            Stage::Empty => return Err(TraceError::Empty),
+            Stage::Empty => return Err(self.before_header.unwrap_or(TraceError::Empty)),
             Stage::Begins(header, begins) => {
-                let judge = Judge::new(&header, begins, self.keeps).map_err(wrong)?;
+                let judge = Judge::new(&header, self.configuration_from, begins, self.keeps).map_err(wrong)?;
                 (header, Box::new(judge))
             }
             Stage::Judges(header, judge) => (header, judge),
@@ -337,43 +422,15 @@ fn check_begin(
     if last > Index::LIMIT {
         return Err(not("entries", "a longer log", &format!("at most {} entries", Index::LIMIT)));
     }
-    within("commit", begin.commit.0, begin.snapshot.index.0, last.0)?;
-    // What a snapshot stands for is told apart from its index alone by nothing: a trace does not begin further on.
-    within("snapshot", begin.snapshot.index.0, 0, SNAPSHOT_MAX)
+    within("commit", begin.commit.0, begin.snapshot.index.0, last.0)
 }
 
-/// The furthest that a snapshot reaches as a trace begins: something is remembered of each index.
-const SNAPSHOT_MAX: u64 = 1_000_000;
-
-/// Reads a whole trace.
+/// Reads a whole trace in UTF-8.
 ///
 /// # Errors
 /// When it is refused.
 pub fn read(input: impl BufRead, limits: Limits, on_error: OnError, moments: bool) -> Result<Checked, TraceError> {
     let mut reader = Reader::new(limits, on_error, moments);
-    let mut input = input;
-    let mut line = Vec::new();
-    loop {
-        line.clear();
-        let most = limits.line_bytes as u64 + 2;
-        let read = input.by_ref().take(most).read_until(b'\n', &mut line).map_err(TraceError::Input)?;
-        if read == 0 {
-            return reader.end();
-        }
-        let ended = line.pop_if(|byte| *byte == b'\n').is_some();
-        if ended || read < most as usize {
-            line.pop_if(|byte| *byte == b'\r');
-            reader.line(&line)?;
-            continue;
-        }
-        reader.too_long()?;
-        while !line.ends_with(b"\n") {
-            line.clear();
-            let read = input.by_ref().take(most).read_until(b'\n', &mut line).map_err(TraceError::Input)?;
-            reader.bytes += read as u64;
-            if read == 0 {
-                break;
-            }
-        }
-    }
+    reader.read_all(input).or_else(|error| reader.stop(error))?;
+    reader.end()
 }

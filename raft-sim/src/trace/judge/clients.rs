@@ -22,12 +22,14 @@ impl Judge {
             };
             return Err(not("sequence", sequence, &expected));
         }
+        if asks {
+            self.clients.insert(client, sequence);
+        }
         if !self.judges() {
             return Ok(());
         }
         let check = match &fact {
             Fact::Ask { kind, key, value, .. } => {
-                self.clients.insert(client, sequence);
                 self.asked.insert(which, line);
                 let text = value.as_deref().unwrap_or_default();
                 let wanted = match kind {
