@@ -55,7 +55,7 @@ pub(crate) fn explore(args: &Explore, out: &mut impl Write) -> Result<Verdict, E
     let merges = !args.merge.is_empty();
     let wanted = |epoch: &u64| !merges && args.shard.holds(*epoch) && !sum.epochs.contains_key(epoch);
     let epochs: Vec<u64> = args.epochs.clone().filter(wanted).collect();
-    let mut file = args.out.as_deref().map(crate::soak::append_to).transpose()?;
+    let mut file = args.out.as_deref().map(load::append_to).transpose()?;
     let progress = progress(epochs.len(), "{pos} of {len} epochs, {per_sec}");
     let goes_on = args.all || sum.first_find().is_none();
     if goes_on {

@@ -1,13 +1,16 @@
 //! What is read from files: scenarios, and what soaks have written.
 
-use std::fs::{self, File};
+mod decode;
+mod results;
+
+use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use raft_sim::trace::{self, Checked, Limits, OnError};
+use raft_sim::trace::{self, Checked, Limits, OnError, TraceError};
 use raft_sim::{Scenario, World};
 
-use serde::de::DeserializeOwned;
+pub(crate) use results::{append_to, json_lines};
 
 use crate::error::Error;
 use crate::outcome::Outcome;
@@ -15,20 +18,21 @@ use crate::outcome::Outcome;
 /// The largest file that is read.
 const FILE_BYTES_MAX: u64 = 5_000_000;
 
+/// Opens a file, or the standard input for `-`.
+fn open(path: &Path) -> io::Result<Box<dyn Read>> {
+    Ok(if path == Path::new("-") { Box::new(io::stdin().lock()) } else { Box::new(File::open(path)?) })
+}
+
 /// The text of a file, or of the standard input for `-`.
 fn text(path: &Path) -> Result<String, Error> {
     let named = |error| Error::File { path: path.into(), error };
-    let mut text = String::new();
+    let mut bytes = Vec::new();
     // One byte more than may be there shows that there are too many.
-    let read = if path == Path::new("-") {
-        io::stdin().lock().take(FILE_BYTES_MAX + 1).read_to_string(&mut text)
-    } else {
-        File::open(path).map_err(named)?.take(FILE_BYTES_MAX + 1).read_to_string(&mut text)
-    };
+    let read = open(path).map_err(named)?.take(FILE_BYTES_MAX + 1).read_to_end(&mut bytes);
     if read.map_err(named)? as u64 > FILE_BYTES_MAX {
         return Err(Error::TooLarge { path: path.into(), at_most: FILE_BYTES_MAX });
     }
-    Ok(text)
+    decode::text(&bytes).map_err(named)
 }
 
 /// A scenario in JSON, with another seed if one is given.
@@ -46,26 +50,15 @@ pub(crate) fn world(path: &Path, seed: Option<u64>) -> Result<(u64, World), Erro
 
 /// The trace in a file, or on the standard input for `-`.
 pub(crate) fn trace(path: &Path, on_error: OnError) -> Result<Checked, Error> {
-    let read = if path == Path::new("-") {
-        trace::read(io::stdin().lock(), Limits::default(), on_error, false)
-    } else {
-        let file = File::open(path).map_err(|error| Error::File { path: path.into(), error })?;
-        trace::read(io::BufReader::new(file), Limits::default(), on_error, false)
-    };
-    read.map_err(|why| Error::unreadable(path, why))
+    let input = open(path).and_then(decode::stream).map_err(|error| Error::File { path: path.into(), error })?;
+    trace::read(input, Limits::default(), on_error, false).map_err(|why| {
+        let can_skip = on_error == OnError::Refuse && matches!(why, TraceError::Line { .. });
+        let hint = if can_skip { ". --keep-going skips other output and invalid events" } else { "" };
+        Error::unreadable(path, format!("{why}{hint}"))
+    })
 }
 
-/// The lines of a soak. A last line without an end is what a soak that was stopped has left, and does not count.
+/// The results of a soak.
 pub(crate) fn outcomes(path: &Path) -> Result<Vec<Outcome>, Error> {
     json_lines(path)
-}
-
-/// The lines of JSON in a file. A last line without an end does not count.
-pub(crate) fn json_lines<T: DeserializeOwned>(path: &Path) -> Result<Vec<T>, Error> {
-    let text = fs::read_to_string(path).map_err(|error| Error::File { path: path.into(), error })?;
-    let whole = text.rfind('\n').map_or("", |end| &text[..end]);
-    let read = |(at, line): (usize, &str)| {
-        serde_json::from_str(line).map_err(|why| Error::unreadable(path, format!("line {}: {why}", at + 1)))
-    };
-    whole.lines().enumerate().map(read).collect()
 }

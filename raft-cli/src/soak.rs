@@ -1,7 +1,6 @@
 //! `raft-sim soak`: many runs drawn from seeds, each with its verdict.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::fs::{self, File, OpenOptions};
 use std::io::Write;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
@@ -25,7 +24,7 @@ pub(crate) fn soak(args: &Soak, out: &mut impl Write) -> Result<Verdict, Error> 
         None => BTreeSet::new(),
     };
     let seeds: Vec<u64> = args.seeds.clone().filter(|&seed| args.shard.holds(seed) && !done.contains(&seed)).collect();
-    let mut file = args.out.as_deref().map(append_to).transpose()?;
+    let mut file = args.out.as_deref().map(load::append_to).transpose()?;
     let lines: &mut dyn Write = match &mut file {
         Some(file) => file,
         None => out,
@@ -78,15 +77,6 @@ fn resumed(path: &Path, args: &Soak, sum: &mut Sum) -> Result<BTreeSet<u64>, Err
         }
     }
     Ok(done)
-}
-
-/// A file to which lines are added. What a soak that was stopped left of a line goes first.
-pub(crate) fn append_to(path: &Path) -> Result<File, Error> {
-    let named = |error| Error::File { path: path.into(), error };
-    let file = OpenOptions::new().create(true).append(true).open(path).map_err(named)?;
-    let whole = fs::read(path).map_err(named)?.iter().rposition(|&byte| byte == b'\n').map_or(0, |end| end + 1);
-    file.set_len(whole as u64).map_err(named)?;
-    Ok(file)
 }
 
 /// `raft-sim merge`: what several soaks, such as the shards of one, came to together.

@@ -57,12 +57,28 @@ test('storage that is refused, full or written by somebody else is no error', ()
 });
 
 test('a file is a scenario, or it says what it is', async () => {
-  const file = (text: string, size = text.length): { size: number; text: () => Promise<string> } => ({ size, text: () => Promise.resolve(text) });
+  const file = (text: string, size = text.length): Blob => new Blob([text.padEnd(size)]);
   assert.deepEqual(await readScenario(file('{"version":1,"servers":3}')), { version: 1, servers: 3 });
   await assert.rejects(readScenario(file('{"version":')), /^TypeError: it is no JSON/);
   await assert.rejects(readScenario(file('[]')), /it is no object/);
   await assert.rejects(readScenario(file('null')), /it is no object/);
-  await assert.rejects(readScenario(file('{}', FILE_BYTES_MAX + 1)), /it has 4000001 bytes; expected at most 4000000/);
+  await assert.rejects(readScenario(file('{}', FILE_BYTES_MAX + 1)), /it has 5000001 bytes; expected at most 5000000/);
+});
+
+test('a scenario file may be UTF-8 or UTF-16, with or without a byte-order mark', async () => {
+  for (const mark of ['', '\ufeff']) {
+    const text = `${mark}{\r\n"title":"é共识🦀"}\r\n`;
+    for (const bytes of [Buffer.from(text), Buffer.from(text, 'utf16le'), Buffer.from(text, 'utf16le').swap16()]) {
+      assert.deepEqual(await readScenario(new Blob([bytes])), { title: 'é共识🦀' });
+    }
+  }
+});
+
+test('a scenario file in another encoding is refused with the cause', async () => {
+  const read = (bytes: string): Promise<unknown> => readScenario(new Blob([Buffer.from(bytes, 'latin1')]));
+  await assert.rejects(read('{"title":"caf\xe9"}'), /save it as UTF-8/);
+  await assert.rejects(read('\xff\xfe\0\0{\0\0\0'), /save it as UTF-8/);
+  await assert.rejects(read('\x1f\x8b\x08\0'), /compressed/);
 });
 
 test('a file is named after the scene or the seed, with letters that every system takes', () => {

@@ -2,19 +2,36 @@
 
 import type { Scenario } from '../door/types';
 import { FILES } from '../lang/en/links';
+import { refuse } from '../refusal';
 
-export const FILE_BYTES_MAX = 4_000_000;
+export const FILE_BYTES_MAX = 5_000_000;
+
+/** Decodes UTF-8 or UTF-16, by the same rules as the command (`raft-cli/src/load/decode.rs`). `Blob.text()` is specified for UTF-8 only. */
+function decode(bytes: Uint8Array): string {
+  const startsWith = (...start: number[]): boolean => start.every((byte, at) => bytes[at] === byte);
+  if (startsWith(0xff, 0xfe, 0, 0) || startsWith(0, 0, 0xfe, 0xff)) throw refuse(TypeError, FILES.encoding);
+  if (startsWith(0x1f, 0x8b) || startsWith(0x50, 0x4b, 3, 4)) throw refuse(TypeError, FILES.compressed);
+  // JSON starts with an ASCII character, so a zero byte shows UTF-16 without a byte-order mark.
+  const encoding = startsWith(0xff, 0xfe) || bytes[1] === 0 ? 'utf-16le' : startsWith(0xfe, 0xff) || bytes[0] === 0 ? 'utf-16be' : 'utf-8';
+  const decoder = new TextDecoder(encoding, { fatal: true });
+  try {
+    return decoder.decode(bytes);
+  } catch {
+    throw refuse(TypeError, FILES.encoding);
+  }
+}
 
 /** What stands in a file, for the door to look at. Throws an error that says what is wrong with it. */
-export async function readScenario(file: Pick<File, 'size' | 'text'>): Promise<Scenario> {
-  if (file.size > FILE_BYTES_MAX) throw new RangeError(FILES.tooLarge(file.size, FILE_BYTES_MAX));
+export async function readScenario(file: Pick<File, 'size' | 'arrayBuffer'>): Promise<Scenario> {
+  if (file.size > FILE_BYTES_MAX) throw refuse(RangeError, FILES.tooLarge(file.size, FILE_BYTES_MAX));
+  const text = decode(new Uint8Array(await file.arrayBuffer()));
   let value: unknown;
   try {
-    value = JSON.parse(await file.text());
+    value = JSON.parse(text);
   } catch (error) {
-    throw new TypeError(FILES.noJson(error instanceof Error ? error.message : String(error)));
+    throw refuse(TypeError, FILES.noJson(error instanceof Error ? error.message : String(error)));
   }
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw new TypeError(FILES.noObject);
+  if (typeof value !== 'object' || value === null || Array.isArray(value)) throw refuse(TypeError, FILES.noObject);
   return value as Scenario;
 }
 

@@ -17,5 +17,7 @@ export const LINKS = spoken('links', {
 export const FILES = spoken('files', {
   tooLarge: (found: number, most: number) => `it has ${found} bytes; expected at most ${most}`,
   noJson: (why: string) => `it is no JSON: ${why}`,
+  encoding: 'its encoding is neither UTF-8 nor UTF-16; save it as UTF-8',
+  compressed: 'it is compressed; unpack it first',
   noObject: 'it is no object; expected a scenario, { "version": 1, … }',
 });

@@ -1,0 +1,127 @@
+//! Input files as editors, shells and killed processes leave them.
+#![allow(clippy::unwrap_used, clippy::panic)]
+
+use std::fs::{self, File};
+use std::process::Command;
+
+const SCENARIO: &str = r#"{"servers":3,
+"inputs":[{"at_us":600000,"input":{"kind":"propose","value":"x=é共识🦀"}}]}
+"#;
+const HEADER: &str = "{\"raft_trace\":1,\"servers\":3,\"observed\":[\"client\"]}\n";
+
+fn path(name: &str) -> String {
+    format!("{}/saved-{name}", env!("CARGO_TARGET_TMPDIR"))
+}
+
+/// Runs the command with `bytes` both in the file `FILE` and on its standard input. Returns exit code, output and errors.
+fn run(name: &str, args: &str, bytes: impl AsRef<[u8]>) -> (i32, String, String) {
+    let path = path(name);
+    fs::write(&path, bytes).unwrap();
+    let args = args.split(' ').map(|arg| if arg == "FILE" { &path } else { arg });
+    let output =
+        Command::new(env!("CARGO_BIN_EXE_raft-sim")).args(args).stdin(File::open(&path).unwrap()).output().unwrap();
+    (
+        output.status.code().unwrap(),
+        String::from_utf8(output.stdout).unwrap(),
+        String::from_utf8(output.stderr).unwrap(),
+    )
+}
+
+fn utf16(text: &str) -> Vec<u8> {
+    text.encode_utf16().flat_map(u16::to_le_bytes).collect()
+}
+
+#[track_caller]
+fn assert_all_forms_agree(name: &str, args: &str, text: &str, code: i32) {
+    let clean = run(name, args, text);
+    assert_eq!(clean.0, code, "{clean:?}");
+    for text in [text, &format!("\u{feff}{}", text.replace('\n', "\r\n")), text.trim_end()] {
+        for bytes in [text.into(), utf16(text), text.encode_utf16().flat_map(u16::to_be_bytes).collect()] {
+            assert_eq!(run(name, args, &bytes), clean, "{args}: {:x?}", &bytes[..4]);
+        }
+    }
+}
+
+/// A client writes `written`, then reads `read`.
+fn client_trace(written: &str, read: &str) -> String {
+    let events = [
+        format!(r#""ask","sequence":1,"kind":"write","key":"x","value":"{written}""#),
+        r#""answer","sequence":1"#.to_owned(),
+        r#""ask","sequence":2,"kind":"read","key":"x""#.to_owned(),
+        format!(r#""answer","sequence":2,"value":"{read}""#),
+    ];
+    HEADER.to_owned() + &events.map(|event| format!("{{\"time_us\":1,\"client\":1,\"event\":{event}}}\n")).concat()
+}
+
+#[test]
+fn scenarios_give_the_same_run_in_every_encoding() {
+    for args in ["run FILE --until 1s --json", "show - --until 1s"] {
+        assert_all_forms_agree("scenario", args, SCENARIO, 0);
+    }
+}
+
+#[test]
+fn traces_give_the_same_verdict_in_every_encoding() {
+    assert_all_forms_agree("trace", "check -", &client_trace("é", "共识🦀"), 1);
+    // Long enough for a surrogate pair to span two reads.
+    let about = format!("{{\"about\":\"{}\",", "a🦀".repeat(6_000));
+    assert_all_forms_agree("trace", "check FILE", &HEADER.replace('{', &about), 0);
+}
+
+#[test]
+fn a_utf16_trace_may_be_cut_off_within_a_character() {
+    let bytes = utf16(&format!("{HEADER}{{\"value\":\"🦀"));
+    for missing in 0..4 {
+        let (code, out, _) = run("cut", "check -", &bytes[..bytes.len() - missing]);
+        assert!(code == 0 && out.contains("line 2: the last line is cut off"), "{out}");
+    }
+}
+
+#[test]
+fn unsupported_encodings_are_named() {
+    let lone_surrogate = [utf16("{\"about\":\""), vec![0, 0xd8], utf16("\"}\n")].concat();
+    for (bytes, cause) in [
+        (&b"\xff\xfe\0\0{\0\0\0"[..], "UTF-32"),
+        (b"\x1f\x8b\x08\0", "compressed"),
+        (b"{\"about\":\"caf\xe9\"}\n", "save the file as UTF-8"),
+        (&lone_surrogate, "save the file as UTF-8"),
+    ] {
+        for args in ["run FILE", "check FILE"] {
+            let (code, _, err) = run("unsupported", args, bytes);
+            assert!(code == 2 && err.contains(cause), "{args}: {err}");
+        }
+    }
+}
+
+#[test]
+fn result_files_are_merged_and_resumed_without_losing_a_line() {
+    let soak = "soak --seeds 0..2 --duration 2s --jobs 1";
+    let results = run("results", soak, "").1;
+    let merge = "merge --seeds 0..2 FILE";
+    assert_all_forms_agree("results", merge, &results.replace('\n', "\n\n"), 0);
+    assert!(run("results", merge, &results[..results.len() - 9]).2.contains("the last line is cut off"));
+    assert!(
+        run("results", merge, format!("{results}done")).2.contains("line 3: expected a result in JSON, found \"done\"")
+    );
+
+    let (resume, first) = (format!("{soak} --out FILE"), results.lines().next().unwrap());
+    assert_eq!(run("results", &resume, format!("\u{feff}{first}")).0, 0);
+    assert_eq!(fs::read_to_string(path("results")).unwrap(), format!("\u{feff}{results}"));
+    let (code, _, err) = run("results", &resume, utf16(first));
+    assert!(code == 2 && err.contains("found UTF-16"), "{err}");
+    assert_eq!(fs::read(path("results")).unwrap(), utf16(first));
+}
+
+#[test]
+fn texts_of_a_trace_put_no_control_characters_on_the_terminal() {
+    let text = r"\u001b[2J\u009b\r\nforged";
+    let noise = format!("{HEADER}{{\"time_us\":1,\"event\":\"{text}\"}}\n\x1b[31mFAIL\n");
+    for trace in [client_trace("a", text), noise] {
+        for args in ["check -", "check - --keep-going", "check - --keep-going --json"] {
+            let (_, out, err) = run("control", args, &trace);
+            let all = out + &err;
+            assert!(all.contains("forged") && !all.contains("\nforged"), "{args}: {all:?}");
+            assert!(!all.contains(|c: char| c.is_control() && c != '\n'), "{args}: {all:?}");
+        }
+    }
+}
