@@ -110,7 +110,7 @@ impl Checkers {
         };
         let is_lost = |index: Index| members.tally(lacks(index)).reached();
         // Whoever wrote down how a world begins need not have put on disks what is committed there.
-        let (mut kept, mut lost) = (self.begun, self.chain.last());
+        let (mut kept, mut lost) = (if self.durable_at_start { Index::ZERO } else { self.begun }, self.chain.last());
         if lost <= kept || !is_lost(lost) {
             return Ok(());
         }
