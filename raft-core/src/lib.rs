@@ -51,6 +51,8 @@
 //! Entries rest and travel as [`Entries`]: runs of one term, shared rather than copied. `replication.rs` has the rules,
 //! `progress.rs` the window, `log.rs` the runs.
 //!
+//! If a follower's disk loses acknowledged entries, the leader reports [`Event::FollowerLostEntries`] and sends them again.
+//!
 //! # 4. Why nothing committed is lost
 //!
 //! A vote goes only to a candidate whose log is at least as up-to-date as the voter's: the last entries' terms are compared
@@ -75,6 +77,9 @@
 //! (D§4.2.3), and a leader that hears from no quorum lets go (D§6.2): the one without the other can leave a cluster without a
 //! leader that can work. [`Input::Transfer`] hands the leadership over without waiting for a timeout (D§3.10).
 //! `contact.rs` and `transfer.rs` have the rules.
+//!
+//! **Enable Pre-Vote together with CheckQuorum.** With Pre-Vote alone, a partial partition can block all commits although a
+//! majority can communicate; [`Options::pre_vote`] explains why.
 //!
 //! # 7. Changing the members
 //!

@@ -2,6 +2,7 @@
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
+use core::hash::{Hash, Hasher};
 
 use crate::membership::CatchingUp;
 use crate::read::Reads;
@@ -50,14 +51,17 @@ const WINDOW_AFTER_CONFLICT: u32 = 8;
 /// What a leader knows of one follower's log.
 ///
 /// Invariant: `match_index < next_index`, and `next_index` is at most one past the leader's last index.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Progress {
     /// The follower.
     pub id: ServerId,
     /// The next entry to send it.
     pub next_index: Index,
-    /// Up to where its log is known to agree with the leader's, durably.
+    /// Up to where its log is known to agree with the leader's, durably. It falls only when the follower has lost
+    /// acknowledged entries ([`Event::FollowerLostEntries`](crate::Event::FollowerLostEntries)).
     pub match_index: Index,
+    /// The leader's round when `match_index` last rose. Appends of later rounds were sent after that acknowledgement arrived.
+    match_round: Round,
     /// How it is being sent the log.
     pub flow: Flow,
     /// Whether it has answered since the leader last looked for a quorum (D§6.2).
@@ -73,6 +77,26 @@ pub struct Progress {
     /// The snapshot that it is being sent. It is sent to its end, whatever the leader's latest is by then: where snapshots are
     /// taken faster than they travel, none would ever arrive.
     pub(crate) snapshot: Option<Snapshot>,
+}
+
+/// Omits `match_round`. Fingerprints of stored runs include this hash and must stay the same across releases.
+impl Hash for Progress {
+    fn hash<H: Hasher>(&self, state: &mut H) {
+        let Self {
+            id,
+            next_index,
+            match_index,
+            match_round: _,
+            flow,
+            heard,
+            round,
+            window,
+            in_flight,
+            bytes_in_flight,
+            snapshot,
+        } = self;
+        (id, next_index, match_index, flow, heard, round, window, in_flight, bytes_in_flight, snapshot).hash(state);
+    }
 }
 
 /// How a follower is being sent the log.
@@ -101,6 +125,7 @@ impl Progress {
             id,
             next_index,
             match_index: Index::ZERO,
+            match_round: Round::ZERO,
             flow: Flow::Probe { asked: false },
             heard: false,
             round: Round::ZERO,
@@ -121,6 +146,14 @@ impl Progress {
                 Flow::Replicate => prev_log_index < self.next_index,
                 Flow::Snapshot { .. } => false,
             }
+    }
+
+    /// Whether the refusal of an append of `round` proves that the follower lost entries that must be sent again.
+    ///
+    /// A refusal of `match_round` or earlier proves nothing: the acknowledgement may have overtaken it. A snapshot in
+    /// flight covers everything up to `match_index`, so it repairs the follower anyway.
+    pub(crate) fn needs_repair(&self, prev_log_index: Index, round: Round) -> bool {
+        prev_log_index <= self.match_index && round > self.match_round && !matches!(self.flow, Flow::Snapshot { .. })
     }
 
     /// Goes back to where the logs may agree.
@@ -172,10 +205,11 @@ impl Progress {
         }
     }
 
-    /// The log agrees up to here. Whether that is news.
-    pub(crate) fn matches(&mut self, match_index: Index) -> bool {
+    /// Records an acknowledgement that arrives in the leader's `current_round`. Returns whether `match_index` rose.
+    pub(crate) fn matches(&mut self, match_index: Index, current_round: Round) -> bool {
         let news = match_index > self.match_index;
         if news {
+            self.match_round = current_round;
             self.window = self.window.saturating_add(1);
         }
         self.match_index = self.match_index.max(match_index);

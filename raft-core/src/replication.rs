@@ -10,6 +10,21 @@ use crate::{
     ServerId, Term, Time,
 };
 
+/// The rules that keep matchIndex true while disks work. With one of them disabled, a refusal at matchIndex is no evidence
+/// of a disk fault, and a repair would hide the damage that the disabled rule is meant to show.
+const MATCH_INDEX_RULES: [Rule; 10] = [
+    Rule::AckBoundedByLog,
+    Rule::AckNamesWhatAppendReached,
+    Rule::AppendReplyTermChecked,
+    Rule::HigherTermDeposes,
+    Rule::HintIsNoMatch,
+    Rule::MatchStartsAtZero,
+    Rule::OlderSnapshotIgnored,
+    Rule::OldTermAppendRefused,
+    Rule::ProgressFreshOnReAdding,
+    Rule::TruncateOnlyOnConflict,
+];
+
 /// The leader's side.
 impl Server {
     pub(crate) fn propose(&mut self, payload: Payload, effects: &mut Effects) -> Result<EntryId, Rejected> {
@@ -173,7 +188,7 @@ impl Server {
         match outcome {
             AppendOutcome::Success { match_index } => self.follower_matches(now, at, match_index, effects),
             AppendOutcome::Conflict { prev_log_index, conflict_term, conflict_index } => {
-                self.follower_conflicts(at, prev_log_index, conflict_term, conflict_index, effects);
+                self.follower_conflicts(at, prev_log_index, conflict_term, conflict_index, round, effects);
             }
             AppendOutcome::StaleTerm => {}
         }
@@ -185,7 +200,7 @@ impl Server {
         let Some(leading) = self.leading_mut() else { return };
         let follower = &mut leading.followers[at];
         let id = follower.id;
-        let news = follower.matches(match_index);
+        let news = follower.matches(match_index, leading.round);
         match follower.flow {
             // A snapshot goes on being sent until what it stands for has come.
             Flow::Snapshot { last_included_index, .. } if follower.match_index < last_included_index => {}
@@ -218,6 +233,7 @@ impl Server {
         prev_log_index: Index,
         conflict_term: Option<Term>,
         conflict_index: Index,
+        round: Round,
         effects: &mut Effects,
     ) {
         let shared_term = conflict_term.and_then(|term| {
@@ -226,10 +242,15 @@ impl Server {
         });
         let hint = shared_term.unwrap_or(conflict_index);
         let hint_is_no_match = self.follows(Rule::HintIsNoMatch);
+        let may_repair = MATCH_INDEX_RULES.iter().all(|&rule| self.follows(rule));
         let Some(leading) = self.leading_mut() else { return };
         let follower = &mut leading.followers[at];
         let (id, before) = (follower.id, follower.next_index);
-        if !follower.is_conflict(prev_log_index) {
+        if may_repair && follower.needs_repair(prev_log_index, round) {
+            // The disk may have changed anywhere, so no earlier acknowledgement counts towards a commit any more.
+            let match_index_before = core::mem::replace(&mut follower.match_index, Index::ZERO);
+            effects.tell(|| Event::FollowerLostEntries { follower: id, match_index_before });
+        } else if !follower.is_conflict(prev_log_index) {
             return effects.tell(|| Event::ReplyIgnored { from: id, reason: Ignored::AnsweredAlready });
         }
         // A hint only ever moves back, and never behind what is known to match: whatever it says, this ends.

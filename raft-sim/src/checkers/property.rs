@@ -52,7 +52,7 @@ properties! {
     /// Terms only rise: a server's own, also when it restarts, and those along its log; and none is ahead of its server's own.
     TermsNeverFall = "Terms Never Fall", "P§5.1";
     /// Indexes only rise: what a server knows to be committed, and what a leader knows a follower to hold; what it sends next
-    /// lies behind that.
+    /// lies behind that. A leader may lower matchIndex only after the follower has lost acknowledged entries.
     IndexesNeverFall = "Indexes Never Fall", "P Fig. 2";
     /// The entries of a term are its leader's: none is anywhere before it is elected, or behind its last one.
     OneAuthorPerTerm = "One Author per Term", "P§5.3";

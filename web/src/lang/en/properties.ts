@@ -12,7 +12,7 @@ export const PROPERTIES = spoken('properties', {
     state_machine_safety: ['State Machine Safety', 'All servers apply the same entries in the same order, and come to the same state.'],
     one_vote_per_term: ['One Vote per Term', 'A server gives its vote to one candidate in a term, also when it restarts in between.'],
     terms_never_fall: ['Terms Never Fall', 'The terms of a server and those along its log only rise, also when it restarts.'],
-    indexes_never_fall: ['Indexes Never Fall', 'What is known to be committed, or to be held by a follower, stays known.'],
+    indexes_never_fall: ['Indexes Never Fall', 'What is known to be committed, or to be held by a follower, stays known. Only a loss on the follower’s disk lowers matchIndex.'],
     one_author_per_term: ['One Author per Term', 'The entries of a term come from the leader of that term.'],
     own_term_commit: ['Own-Term Commit', 'A leader counts copies only of entries of its own term; older ones are committed along with them.'],
     durable_before_sent: ['Durable before Sent', 'What a server promises is on its disk before the message leaves.'],
