@@ -36,8 +36,8 @@ impl Args {
     }
 }
 
-const EXIT_CODES: &str = "Exit codes: 0 all properties hold, 1 one does not, 2 there is no verdict (wrong arguments, \
-    unreadable files, output closed before a violation was found).";
+const EXIT_CODES: &str = "Exit codes: 0 all properties hold, 1 one does not or an expectation is not met, 2 there is \
+    no verdict (wrong arguments, unreadable files, output closed before a violation was found).";
 
 #[derive(Subcommand, Debug)]
 pub(crate) enum Task {

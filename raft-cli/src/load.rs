@@ -8,7 +8,7 @@ use std::io::{self, Read};
 use std::path::Path;
 
 use raft_sim::trace::{self, Checked, Limits, OnError, TraceError};
-use raft_sim::{Scenario, World};
+use raft_sim::{Scenario, ScenarioFile, World};
 
 pub(crate) use results::{append_to, json_lines};
 
@@ -37,9 +37,15 @@ fn text(path: &Path) -> Result<String, Error> {
 
 /// A scenario in JSON, with another seed if one is given.
 pub(crate) fn scenario(path: &Path, seed: Option<u64>) -> Result<Scenario, Error> {
-    let mut scenario: Scenario = serde_json::from_str(&text(path)?).map_err(|why| Error::unreadable(path, why))?;
-    scenario.seed = seed.unwrap_or(scenario.seed);
-    Ok(scenario)
+    scenario_file(path, seed).map(|file| file.scenario)
+}
+
+/// A validated scenario with its expectations, with another seed if one is given.
+pub(crate) fn scenario_file(path: &Path, seed: Option<u64>) -> Result<ScenarioFile, Error> {
+    let mut file: ScenarioFile = serde_json::from_str(&text(path)?).map_err(|why| Error::unreadable(path, why))?;
+    file.scenario.seed = seed.unwrap_or(file.scenario.seed);
+    file.check().map_err(|why| Error::unreadable(path, why))?;
+    Ok(file)
 }
 
 /// A world at the beginning of a scenario in JSON, with another seed if one is given; and the seed that it has.

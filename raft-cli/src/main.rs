@@ -3,6 +3,7 @@
 //! - [`args`] is the command line, [`error`] what can go wrong, said with its facts.
 //! - [`load`] reads scenarios, [`run`] lives one, and writes its trace; [`check`] checks anybody's trace.
 //! - [`diagnosis`] reports what a run did not do, and why. [`output`] escapes all output and handles closed pipes.
+//! - [`expect`] reports the results of a scenario's expectations.
 //! - `schema` prints [`raft_sim::Scenario::schema`].
 //! - [`soak`] lives many, drawn from seeds; [`outcome`] is what each and all of them came to, [`parallel`] how threads share them, [`progress`] how far they are.
 //! - [`rules`] switches off rules of Raft and searches for runs that show it; [`cpu_time`] measures how long that takes.
@@ -20,6 +21,7 @@ mod cpu_time;
 mod diagnosis;
 mod error;
 mod exhaust;
+mod expect;
 mod explore;
 mod explore_rules;
 mod load;

@@ -5,13 +5,13 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use raft_core::{ServerId, Term};
-use raft_sim::{Violation, World};
+use raft_sim::{ExpectationResult, Scenario, Violation, World};
 use serde::Serialize;
 
 use crate::args::Run;
 use crate::diagnosis::Diagnosis;
 use crate::error::Error;
-use crate::{Verdict, load, output, write_line};
+use crate::{Verdict, expect, load, output, write_line};
 
 /// How a run ended.
 #[derive(Serialize, Debug)]
@@ -25,16 +25,19 @@ struct Ending<'a> {
     violation: Option<&'a Violation>,
     #[serde(flatten)]
     diagnosis: Diagnosis<'a>,
+    expectations: &'a [ExpectationResult],
 }
 
 pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
-    let (seed, world) = match &args.trace {
-        None => simulate(args, &mut io::sink())?,
-        Some(path) if path == Path::new("-") => simulate(args, out)?,
+    let scenario_file = load::scenario_file(&args.scenario, args.seed)?;
+    let scenario = scenario_file.scenario.clone();
+    let world = match &args.trace {
+        None => simulate(args, scenario, &mut io::sink())?,
+        Some(path) if path == Path::new("-") => simulate(args, scenario, out)?,
         Some(path) => {
             let named = |error| Error::File { path: path.clone(), error };
             let mut file = io::BufWriter::new(File::create(path).map_err(named)?);
-            let simulated = simulate(args, &mut file)?;
+            let simulated = simulate(args, scenario, &mut file)?;
             file.flush().map_err(named)?;
             simulated
         }
@@ -42,8 +45,9 @@ pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
     let mut errors = output::stderr();
     let out: &mut dyn Write = if args.trace.as_deref() == Some(Path::new("-")) { &mut errors } else { out };
 
+    let expectations = scenario_file.judge(&world).map_err(|why| Error::unreadable(&args.scenario, why))?;
     let ending = Ending {
-        seed,
+        seed: scenario_file.scenario.seed,
         time_us: world.now().0,
         events: world.events(),
         committed: world.committed().0,
@@ -51,13 +55,15 @@ pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
         fingerprint: format!("{:016x}", world.fingerprint()),
         violation: world.violation(),
         diagnosis: Diagnosis::of(&world),
+        expectations: &expectations,
     };
     if args.json {
         write_line(out, &ending)?;
     } else {
-        write_for_people(&ending, out)?;
+        write_for_people(&ending, &world, out)?;
     }
-    verdict(&world).after(out.flush())
+    let verdict = if expect::unmet(&expectations) > 0 { Verdict::Fails } else { verdict(&world) };
+    verdict.after(out.flush())
 }
 
 fn verdict(world: &World) -> Verdict {
@@ -67,10 +73,8 @@ fn verdict(world: &World) -> Verdict {
 /// So many events are lived before what they wrote down is passed on.
 const STEPS: u64 = 10_000;
 
-/// Runs the scenario and writes its trace, if one is requested. Returns the seed and the final world.
-fn simulate(args: &Run, trace: &mut impl Write) -> Result<(u64, World), Error> {
-    let scenario = load::scenario(&args.scenario, args.seed)?;
-    let seed = scenario.seed;
+/// Runs the scenario and writes its trace, if one is requested. Returns the final world.
+fn simulate(args: &Run, scenario: Scenario, trace: &mut impl Write) -> Result<World, Error> {
     let invalid = |why| Error::unreadable(&args.scenario, why);
     let mut world = if args.trace.is_some() {
         let (world, header) = World::traced(scenario).map_err(invalid)?;
@@ -89,16 +93,16 @@ fn simulate(args: &Run, trace: &mut impl Write) -> Result<(u64, World), Error> {
             writeln!(trace, "{}", line.to_json())?;
         }
         if advanced.reached || advanced.violation {
-            return Ok((seed, world));
+            return Ok(world);
         }
         if let Err(error) = trace.flush() {
-            return verdict(&world).after(Err(error)).map(|_| (seed, world));
+            return verdict(&world).after(Err(error)).map(|_| world);
         }
     }
 }
 
-fn write_for_people(ending: &Ending<'_>, out: &mut dyn Write) -> Result<(), Error> {
-    let Ending { seed, time_us, events, committed, leader, fingerprint, violation, diagnosis } = ending;
+fn write_for_people(ending: &Ending<'_>, world: &World, out: &mut dyn Write) -> Result<(), Error> {
+    let Ending { seed, time_us, events, committed, leader, fingerprint, violation, diagnosis, expectations } = ending;
     writeln!(out, "seed         {seed}")?;
     writeln!(out, "time         {} ms", milliseconds(*time_us))?;
     writeln!(out, "events       {events}")?;
@@ -109,9 +113,12 @@ fn write_for_people(ending: &Ending<'_>, out: &mut dyn Write) -> Result<(), Erro
     }
     writeln!(out, "fingerprint  {fingerprint}")?;
     diagnosis.write(out)?;
-    match violation {
-        Some(violation) => writeln!(out, "verdict      {violation}")?,
-        None => writeln!(out, "verdict      every property holds")?,
+    expect::write(expectations, world, out)?;
+    match (violation, expect::unmet(expectations)) {
+        (Some(violation), _) => writeln!(out, "verdict      {violation}")?,
+        (None, 0) => writeln!(out, "verdict      every property holds")?,
+        (None, 1) => writeln!(out, "verdict      1 expectation is not met; no property is violated")?,
+        (None, unmet) => writeln!(out, "verdict      {unmet} expectations are not met; no property is violated")?,
     }
     Ok(())
 }
