@@ -552,4 +552,6 @@ impl Places {
 }
 
 #[cfg(test)]
+mod property_tests;
+#[cfg(test)]
 mod tests;

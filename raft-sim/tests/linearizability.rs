@@ -238,3 +238,11 @@ fn what_stood_in_logs_from_the_beginning_may_be_read_and_is_not_held_against_any
     assert_eq!(shown, [Some("1"), Some("12"), Some("1"), Some("12")].map(|value| value.map(str::to_owned)));
     assert_eq!(world.linearizability().undecided, 0);
 }
+
+#[cfg(feature = "trace")]
+#[test]
+fn a_trace_in_which_an_abandoned_write_takes_effect_late_has_no_violation() {
+    use raft_sim::trace::{self, Limits, OnError};
+    let text = include_str!("fixtures/late-abandoned-write.jsonl");
+    assert_eq!(trace::read(text.as_bytes(), Limits::default(), OnError::Refuse, false).unwrap().evidence, None);
+}

@@ -10,11 +10,11 @@ use OperationKind::{Append, Read, Write};
 
 /// An operation of a history that is known as a whole: what it does, and from when to when; none: never answered.
 #[derive(Clone, Debug)]
-struct Lived {
-    kind: OperationKind,
-    text: Option<String>,
-    asked: u64,
-    answered: Option<u64>,
+pub(super) struct Lived {
+    pub(super) kind: OperationKind,
+    pub(super) text: Option<String>,
+    pub(super) asked: u64,
+    pub(super) answered: Option<u64>,
 }
 
 fn lived(kind: OperationKind, text: &str, asked: u64, answered: u64) -> Lived {
@@ -65,7 +65,7 @@ fn judged_by(checker: &mut KeyHistory, history: &[Lived]) -> Verdict {
 }
 
 /// Tries every order of every choice of the operations that may or may not have taken effect.
-fn brute_force(history: &[Lived]) -> bool {
+pub(super) fn brute_force(history: &[Lived]) -> bool {
     fn goes_on(history: &[Lived], done: u32, value: Option<&str>) -> bool {
         let left = || history.iter().enumerate().filter(|(at, _)| done >> at & 1 == 0);
         if left().all(|(_, operation)| operation.answered.is_none()) {
@@ -77,7 +77,7 @@ fn brute_force(history: &[Lived]) -> bool {
                 return false;
             }
             let text = operation.text.as_deref();
-            let longer = format!("{}{}", value.unwrap_or_default(), text.unwrap_or_default());
+            let longer = appended(value, text.unwrap_or_default());
             match operation.kind {
                 Write => goes_on(history, done | 1 << at, text),
                 Append => goes_on(history, done | 1 << at, Some(&longer)),
