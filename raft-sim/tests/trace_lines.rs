@@ -66,6 +66,7 @@ fn a_line_that_cannot_be_read_is_named_with_its_number_and_its_field() {
     ] {
         assert_eq!(refused(&[first, line]), format!("line 3: {why}"));
     }
+    assert!(refused(&[r#"{"time_us":1,"server":1,"event":""}"#]).contains("field `event`"));
     assert!(refused(&[r#"{"time_us":1,"server":1,"event":"elected"}"#]).contains("expected one of begin, join, term"));
 }
 

@@ -481,3 +481,23 @@ fn the_header_sets_when_a_configuration_takes_effect() {
         assert_eq!(failing("apply", r#","apply","configuration""#, &more), last);
     }
 }
+
+#[test]
+fn a_follower_may_begin_behind_the_snapshot_of_its_leader() {
+    let leader = "1 begin term=3 snapshot=[53,3] entries=[[3],[3]] commit=55 leads=true";
+    for (entries, catch_up) in [
+        ("[[2],[2]]", "2 snapshot last=[53,3]"),
+        ("[[2],[3]]", "2 snapshot last=[51,2]"),
+        ("[[2],[3],[3],[3]]", "2 append from=55 entries=[[3]]"),
+    ] {
+        let follower = format!("2 begin term=3 snapshot=[50,2] entries={entries} commit=50");
+        let notes = [leader, &follower, "2 commit index=52", "2 apply index=51 term=2", catch_up, "2 commit index=51"];
+        breaks(
+            Property::IndexesNeverFall,
+            "\"apply\"",
+            &[],
+            &notes,
+            "S2 has taken its commit index back from 52 to 51.",
+        );
+    }
+}

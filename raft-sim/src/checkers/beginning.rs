@@ -13,10 +13,19 @@ use crate::store::Store;
 impl Checkers {
     /// What is remembered when these servers begin: their logs, what is committed as far as any of them knows, and who leads.
     pub(crate) fn begin(first: &Configuration, servers: &[Beginning]) -> Result<Self, Box<Violation>> {
+        Self::begin_with(first, servers, &[])
+    }
+
+    /// The same, with further entries that are known to be committed.
+    pub(crate) fn begin_with(
+        first: &Configuration,
+        servers: &[Beginning],
+        committed: &[EntryId],
+    ) -> Result<Self, Box<Violation>> {
         let mut begun = Self::new(first);
         begun.ghosts = servers.iter().map(|server| Ghost::starting_with(Arc::new(server.first.clone()))).collect();
         begun.unseen = servers.iter().map(|server| server.durable.current_term).max().unwrap_or_default();
-        begun.note_committed(servers);
+        begun.note_committed(servers, committed);
         for Beginning { id, durable, standing, .. } in servers {
             let (term, base) = (durable.current_term, durable.log.base());
             let ghost = &mut begun.ghosts[at(*id)];
@@ -73,15 +82,22 @@ impl Checkers {
     }
 
     /// Puts together what is committed, from the logs and snapshots of all.
-    fn note_committed(&mut self, servers: &[Beginning]) {
+    fn note_committed(&mut self, servers: &[Beginning], committed: &[EntryId]) {
         let claim = |server: &Beginning| {
             let index = server.standing.commit_index;
             EntryId { index, term: server.durable.log.term_at(index).unwrap_or_default() }
         };
         let Some(furthest) = servers.iter().map(claim).max_by_key(|claim| claim.index) else { return };
         // A log with an entry that is committed by another's word is the committed log up to there.
-        let reaches =
-            |log: &Log| servers.iter().map(claim).filter(|&claim| log.has(claim)).map(|claim| claim.index).max();
+        let reaches = |log: &Log| {
+            servers
+                .iter()
+                .map(claim)
+                .chain(committed.iter().copied())
+                .filter(|&claim| log.has(claim))
+                .map(|claim| claim.index)
+                .max()
+        };
         let mut store = Store::default();
         while self.chain.last() < furthest.index {
             let next = self.chain.last().next();

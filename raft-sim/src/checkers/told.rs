@@ -7,6 +7,7 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, Entries, EntryId, Index, Log, ServerId, Term, Time};
 
+use super::chain::UNKNOWN;
 use super::promises::{OnDisk, Promise};
 use super::{Check, Checkers, Disks, Ghost, Property, Violation};
 use crate::network::at;
@@ -92,6 +93,11 @@ impl Checkers {
     ) -> Check {
         self.furthest = self.furthest.max(index);
         let ghost = &self.ghosts[at(server)];
+        // Entries that only another server's initial snapshot covers cannot be compared.
+        if self.chain.term(index) == Some(UNKNOWN) && (ghost.committed..=ghost.log.last()).contains(&index) {
+            self.ghosts[at(server)].committed = index;
+            return Ok(());
+        }
         let Some(term) = ghost.leads else { return self.commits(now, server, index) };
         let entry = EntryId { index, term: ghost.log.term(index, &self.chain).unwrap_or_default() };
         let has_quorum = |members: &Configuration| members.tally(|member| disks.hold(member, entry)).reached();
@@ -146,6 +152,9 @@ impl Checkers {
         }
         ghost.applied = index;
         let committed = self.chain.term(index);
+        if committed == Some(UNKNOWN) && index <= ghost.log.last() {
+            return Ok(());
+        }
         if !ghost.log.is_committed_upto(index, &self.chain) || term.is_some_and(|term| Some(term) != committed) {
             let text = format!("{server} applied another entry at index {index} than the committed one.");
             let terms: Vec<Term> = term.into_iter().collect();

@@ -8,7 +8,7 @@ use std::collections::BTreeMap;
 
 use raft_core::{Configuration, Entries, Entry, EntryId, Index, Log, Payload, ServerId, Term, Time};
 
-use begin::beginning;
+use begin::{beginning, covered_by_snapshots};
 use disks::{Committed, Committing, Known};
 
 use super::checked::Evidence;
@@ -72,7 +72,7 @@ impl Judge {
         let beginnings = all().map(|id| beginning(id, &first, given.get(&id).map(|(_, begin)| begin)));
         let beginnings: Vec<Beginning> = beginnings.collect();
         let begun = beginnings.iter().map(|server| server.standing.commit_index).max().unwrap_or_default();
-        let (checkers, check) = match Checkers::begin(&first, &beginnings) {
+        let (checkers, check) = match Checkers::begin_with(&first, &beginnings, &covered_by_snapshots(&beginnings)) {
             Ok(checkers) => (checkers, Ok(())),
             Err(violation) => (Checkers::new(&first), Err(violation)),
         };

@@ -95,9 +95,7 @@ impl Line {
             _ => match of_server(&mut object, &event) {
                 Some(fact) => fact,
                 None => {
-                    if !event.is_empty() {
-                        object.keep_wrong("event", format!("\"{event}\""), one_of(&mut EVENTS.iter().copied()));
-                    }
+                    object.keep_wrong("event", format!("\"{event}\""), one_of(&mut EVENTS.iter().copied()));
                     Fact::GiveUp((0, 0))
                 }
             },

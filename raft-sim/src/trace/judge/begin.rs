@@ -31,6 +31,18 @@ impl Judge {
     }
 }
 
+/// For each log, the last entry that some server's snapshot proves committed.
+///
+/// A leader only appends, so a snapshot that ends in its term covers all earlier entries of that term.
+pub(super) fn covered_by_snapshots(servers: &[Beginning]) -> Vec<EntryId> {
+    let logs = || servers.iter().map(|server| &server.durable.log);
+    let last_covered = |log: &Log| {
+        let shared = |end: EntryId| EntryId { index: log.last_index_of_term_up_to(end.term).min(end.index), ..end };
+        logs().map(Log::base).map(shared).filter(|&entry| log.has(entry)).max_by_key(|entry| entry.index)
+    };
+    logs().filter_map(last_covered).collect()
+}
+
 /// What the checkers are told of a server as it begins.
 pub(super) fn beginning(id: ServerId, first: &Configuration, given: Option<&Begin>) -> Beginning {
     let unknown = Configuration::unknown();
