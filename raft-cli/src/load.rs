@@ -40,9 +40,25 @@ pub(crate) fn scenario(path: &Path, seed: Option<u64>) -> Result<Scenario, Error
     scenario_file(path, seed).map(|file| file.scenario)
 }
 
+/// Adds what was found to a JSON syntax error, which names only a position.
+fn describe(text: &str, error: &serde_json::Error) -> String {
+    if text.trim().is_empty() {
+        return "expected a scenario in JSON, found an empty file".to_owned();
+    }
+    let line = text.lines().nth(error.line().saturating_sub(1));
+    match line.and_then(|line| line.get(error.column().saturating_sub(1)..)) {
+        Some(rest) if error.is_syntax() => {
+            format!("{error}: invalid JSON at {:?}", rest.chars().take(40).collect::<String>())
+        }
+        _ => error.to_string(),
+    }
+}
+
 /// A validated scenario with its expectations, with another seed if one is given.
 pub(crate) fn scenario_file(path: &Path, seed: Option<u64>) -> Result<ScenarioFile, Error> {
-    let mut file: ScenarioFile = serde_json::from_str(&text(path)?).map_err(|why| Error::unreadable(path, why))?;
+    let text = text(path)?;
+    let mut file: ScenarioFile =
+        serde_json::from_str(&text).map_err(|why| Error::unreadable(path, describe(&text, &why)))?;
     file.scenario.seed = seed.unwrap_or(file.scenario.seed);
     file.check().map_err(|why| Error::unreadable(path, why))?;
     Ok(file)

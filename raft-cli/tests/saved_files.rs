@@ -94,6 +94,14 @@ fn unsupported_encodings_are_named() {
 }
 
 #[test]
+fn text_around_a_scenario_is_quoted_in_the_error() {
+    for (text, cause) in [("// notes\n{}", "// notes"), ("{}\nPASS", "PASS"), ("", "an empty file")] {
+        let (code, _, err) = run("around", "run FILE", text);
+        assert!(code == 2 && err.contains(cause), "{err}");
+    }
+}
+
+#[test]
 fn result_files_are_merged_and_resumed_without_losing_a_line() {
     let soak = "soak --seeds 0..2 --duration 2s --jobs 1";
     let results = run("results", soak, "").1;
