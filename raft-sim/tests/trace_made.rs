@@ -235,6 +235,24 @@ fn indexes_never_fall() {
 }
 
 #[test]
+fn match_index_may_fall_only_after_a_restart_that_lost_acknowledged_entries() {
+    let violated = |restart| {
+        let notes = [
+            "1 append from=3 entries=[[1]]",
+            "2 append from=3 entries=[[1]]",
+            "1 progress follower=2 match=3 next=4",
+            "2 crash",
+            restart,
+            "1 progress follower=2 match=0 next=3",
+        ];
+        let checked = checked("\"servers\":3,\"observed\":[\"progress\"]", &[TWO_COMMITTED, &notes].concat());
+        checked.evidence.map(|evidence| evidence.violation.property)
+    };
+    assert_eq!(violated("2 restart term=1 last=[2,1]"), None);
+    assert_eq!(violated("2 restart term=1 last=[3,1]"), Some(Property::IndexesNeverFall));
+}
+
+#[test]
 fn what_a_leader_knows_of_a_follower_begins_anew_with_its_leadership_and_with_the_followers_membership() {
     let header = "\"servers\":3,\"observed\":[\"progress\"]";
     let again = ["1 term term=2", "1 leader term=2", "1 progress follower=3 match=0 next=1"];
