@@ -19,7 +19,7 @@ impl Server {
             return Err(Rejected::FromItself);
         }
         within("term", term.0, Term::LIMIT.0)?;
-        if is_from_a_member(body) && !self.configuration.is_member(from) {
+        if is_from_a_member(body) && !self.configuration.is_member(from) && !self.is_awaited_read_reply(message) {
             return Err(Rejected::UnknownSender { from });
         }
         match *body {
@@ -91,6 +91,13 @@ impl Server {
                 within("read_index", read_index.map_or(0, |index| index.0), Index::LIMIT.0)
             }
         }
+    }
+
+    /// Whether the leader answers a read that this server forwarded. The leader may be missing from this server's
+    /// configuration: it leads until its own removal is committed (D§4.2.2), or this server lacks the entry that added it.
+    fn is_awaited_read_reply(&self, message: &Message) -> bool {
+        let Body::ReadIndexReply { context, .. } = message.body else { return false };
+        self.leader() == Some(message.from) && self.forwarded.iter().any(|read| read.context == context)
     }
 
     /// A round that this leader has not begun cannot be answered.

@@ -64,7 +64,7 @@ impl Reads {
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub(crate) struct Forwarded {
     /// This server's number for it. Numbers never come again, so that a late answer to another read releases nothing.
-    context: u64,
+    pub(crate) context: u64,
     read: ReadId,
     /// Once the leader has said it.
     read_index: Option<Index>,
