@@ -50,7 +50,7 @@ impl History {
         };
         let mut clients: Vec<Option<(usize, bool)>> = vec![None; 2 + below(5)];
         let (abandon_percent, reports_order) = (5 + below(30), below(2) == 0);
-        let (mut history, mut value, mut late) = (Self::default(), None::<String>, Vec::new());
+        let (mut history, mut late) = (Self::default(), Vec::new());
         while history.operations.len() < length || clients.iter().any(Option::is_some) {
             let client = below(clients.len());
             let takes_effect = match clients[client] {
@@ -82,18 +82,42 @@ impl History {
                     at
                 }
             };
-            let Lived { kind, text, .. } = &mut history.operations[takes_effect];
-            match kind {
-                Read => text.clone_from(&value),
-                Write => value.clone_from(text),
-                Append => value = Some(appended(value.as_deref(), text.as_deref().unwrap())),
+            history.apply(takes_effect, reports_order);
+        }
+        // Two more abandoned operations take effect only after the value has been read and overwritten.
+        late.retain(|&at| history.operations[at].kind != Read);
+        for &at in late.iter().take(2) {
+            history.run_alone(Read, reports_order);
+            history.run_alone(Write, reports_order);
+            history.apply(at, reports_order);
+            if below(2) == 0 {
+                history.run_alone(Append, reports_order);
             }
-            if *kind != Read {
-                history.values.push((takes_effect, value.clone()));
-                history.events.extend(reports_order.then_some((Event::Apply, takes_effect)));
-            }
+            history.run_alone(Read, reports_order);
         }
         history
+    }
+
+    /// Lets an operation take effect. With `reports_order`, the checker is notified as it is in a simulated run.
+    fn apply(&mut self, at: usize, reports_order: bool) {
+        let old = self.values.last().and_then(|(_, value)| value.clone());
+        let Lived { kind, text, .. } = &mut self.operations[at];
+        let value = match kind {
+            Read => {
+                *text = old;
+                return;
+            }
+            Write => text.clone(),
+            Append => Some(appended(old.as_deref(), text.as_deref().unwrap())),
+        };
+        self.values.push((at, value));
+        self.events.extend(reports_order.then_some((Event::Apply, at)));
+    }
+
+    fn run_alone(&mut self, kind: OperationKind, reports_order: bool) {
+        let at = self.ask(kind, &format!("<{}>", self.operations.len()));
+        self.apply(at, reports_order);
+        self.answer(at);
     }
 
     /// Adds a request. The text of a read is its result.
@@ -167,12 +191,12 @@ impl History {
     }
 }
 
-/// One history in `long_every` has 6 to 30 operations, which takes far longer to check. The others have 4 to 10.
+/// One history in `long_every` starts with 6 to 30 concurrent operations; the others with 3 to 7, which is far faster.
 fn check_linearizable_histories(count: u64, long_every: u64) {
     let (mut undecided, mut violated) = (0, Vec::new());
     for seed in 0..count {
         let texts = [Texts::Unique, Texts::Repeated, Texts::Long][seed as usize % 3];
-        let length = if seed.is_multiple_of(long_every) { 6 + seed % 25 } else { 4 + seed % 7 };
+        let length = if seed.is_multiple_of(long_every) { 6 + seed % 25 } else { 3 + seed % 5 };
         match History::generate(seed, length as usize, texts).check() {
             Outcome::Holds => {}
             Outcome::Undecided => undecided += 1,
@@ -193,7 +217,7 @@ fn linearizable_histories_are_never_reported_as_violated() {
 #[test]
 #[ignore = "takes minutes"]
 fn a_million_linearizable_histories_give_no_false_violation() {
-    check_linearizable_histories(1_000_000, 8);
+    check_linearizable_histories(1_000_000, 16);
 }
 
 fn check_planted_results(result: impl Fn(&History, &Lived) -> Option<String>) {
