@@ -73,7 +73,14 @@ impl Checkers {
         }
         let holds = |log: &Log| log.has(committed) || log.base().index >= committed.index;
         let lacks = |id| !servers.get(at(id)).is_some_and(|server| holds(&server.durable.log));
-        self.durable_at_start = !self.chain.configuration(self.begun).tally(lacks).reached();
+        // A handwritten state may have a leader that lacks a committed entry of its own term, and will overwrite it.
+        let overwrites = |server: &Beginning| {
+            server.standing.role == StandingRole::Leader
+                && server.durable.current_term == committed.term
+                && lacks(server.id)
+        };
+        self.durable_at_start =
+            !servers.iter().any(overwrites) && !self.chain.configuration(self.begun).tally(lacks).reached();
     }
 
     /// Whether an entry may have been written before the start, where the checkers could not observe it.
