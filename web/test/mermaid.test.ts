@@ -38,6 +38,7 @@ test('values cannot act as directives, formulas, styles or entities', () => {
   for (const [value, written] of [
     ["%%{init:{'theme':'dark'}}%%", "#37;#37;{init#58;{'theme'#58;'dark'}}#37;#37;"],
     ['$$x^2$$', '#36;#36;x^2#36;#36;'],
+    ['a\\nb', 'a#92;nb'],
     ['style:b;c', 'style#58;b#59;c'],
     ['&lt; ﬂ°lt¶ß', '#38;lt#59; #64258;°lt#182;ß'],
     ['```\u2028', '#96;#96;#96;#8232;'],

@@ -12,9 +12,9 @@ const ARROWS: Readonly<Partial<Record<string, readonly [arrow: string, how: stri
 /**
  * Writes Mermaid's syntax as character codes: `;` and line breaks end a statement, `#` and `&` start an entity, `<` a tag, `%%` a
  * comment or directive, `$$` a formula, `:` a style and a backtick Markdown. Mermaid uses `ﬂ` and `¶` to mark entities internally.
- * A colon before a space has no meaning to Mermaid and stays, so that the source remains readable.
+ * A backslash can start a line break. A colon before a space is harmless and stays, to keep the source readable.
  */
-export const plain = (text: string): string => text.replace(/[;#&<>%$`ﬂ¶\n\r\u2028\u2029]|:(?! )/g, (sign) => `#${sign.charCodeAt(0)};`);
+export const plain = (text: string): string => text.replace(/[;#&<>%$`ﬂ¶\\\n\r\u2028\u2029]|:(?! )/g, (sign) => `#${sign.charCodeAt(0)};`);
 
 /**
  * The messages that came to an end, and what was decided and done, in the order of the records. Of appends and their
