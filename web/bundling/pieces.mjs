@@ -13,7 +13,7 @@ import { smaller } from './smaller.mjs';
 const src = join(web, 'src');
 
 /** Imported late elsewhere, and by nearly all who play a scene: the scene itself, the bar, the time line, the logs, and words for what happened. */
-const AT_FIRST = ['committed', 'embed/bars', 'embed/settings', 'engine', 'logs/grid', 'panels/past/past', 'panels/violation', 'sentences', 'stalled'];
+const AT_FIRST = ['committed', 'embed/bars', 'embed/settings', 'engine', 'logs/grid', 'panels/event-lines', 'panels/past/past', 'panels/violation', 'stalled'];
 const LANGUAGE = /^lang\//;
 
 /** A mark that is bare of what it stands for until all pieces are made: the hash of the build, and the integrity of a piece. */

@@ -1,8 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { repeat } from 'lit/directives/repeat.js';
 import type { EventRecord } from '../door/types';
 import { type Sentence, type Subject, SUBJECTS } from '../subjects';
-import { serverNames, timeText, WORDS } from '../words';
+import { serverNames, WORDS } from '../words';
 
 /** Events that are kept to be listed. */
 const KEPT_MAX = 3_000;
@@ -25,7 +24,7 @@ export interface Placed extends Sentence {
   readonly caused: boolean;
 }
 
-interface Told extends Placed {
+export interface Told extends Placed {
   /** Its line in the list, made when it is first shown and never changed. */
   line?: HTMLLIElement;
 }
@@ -115,7 +114,7 @@ export class EventsPanel {
     this.version += 1;
   }
 
-  render(chosen: ReadonlySet<number>): TemplateResult {
+  render(chosen: ReadonlySet<number>, renderLines?: (list: readonly Told[]) => unknown): TemplateResult {
     const list: Told[] = [];
     for (let i = this.told.length - 1; i >= 0 && list.length <= this.shown; i -= 1) {
       const told = this.told[i] as Told;
@@ -138,11 +137,7 @@ export class EventsPanel {
       </div>
       ${list.length === 0 ? html`<p class="quiet">${this.told.length > 0 ? WORDS.events.noneSuch : WORDS.events.none}</p>` : nothing}
       <ol class="events" reversed>
-        ${repeat(
-          list,
-          (told) => told.number,
-          (told, at) => stop((told.line ??= line(told)), at === 0),
-        )}
+        ${renderLines?.(list) ?? nothing}
       </ol>
       ${more
         ? html`<button type="button" class="quiet-button" @click=${() => this.filter(() => (this.shown += 100))}>${WORDS.events.more}</button>`
@@ -168,53 +163,6 @@ export const placed = (record: EventRecord, tell: Tell): Placed => ({
   timeUs: record.time_us,
   caused: typeof record.cause === 'number',
 });
-
-function button(look: string, text: string, says: string): HTMLButtonElement {
-  const made = document.createElement('button');
-  made.type = 'button';
-  made.className = look;
-  made.textContent = text;
-  made.title = says;
-  made.tabIndex = -1;
-  return made;
-}
-
-/**
- * A line of a list of events: its moment is a way there, and it can be asked why. Built by hand rather than by a template:
- * there are many, and each is drawn once.
- */
-export function line(told: Placed, asks = told.caused): HTMLLIElement {
-  const item = document.createElement('li');
-  item.dataset['number'] = String(told.number);
-  item.dataset['us'] = String(told.timeUs);
-  const [server] = told.servers;
-  if (server !== undefined) item.dataset['about'] = String(server);
-  if (told.entry) item.dataset['entry'] = `${told.entry.index} ${told.entry.term}`;
-  const text = document.createElement('span');
-  text.className = 'what';
-  // The servers' names are set off.
-  told.text.split(/\b(S\d+)\b/).forEach((part, at) => {
-    if (at % 2 === 0) return text.append(part);
-    const name = document.createElement('b');
-    name.textContent = part;
-    text.append(name);
-  });
-  if (told.section) {
-    const section = document.createElement('span');
-    section.className = 'section';
-    section.textContent = told.section;
-    text.append(' ', section);
-  }
-  item.append(button('when', timeText(told.timeUs).replace(' ms', ''), WORDS.events.goTo), text);
-  if (asks) item.append(button('ask', WORDS.events.why, WORDS.events.whyAbout));
-  return item;
-}
-
-/** Of a long list, one line takes part in Tab; arrows go on from there (`rove`). */
-export function stop(item: HTMLLIElement, here: boolean): HTMLLIElement {
-  for (const button of item.querySelectorAll('button')) if ((button.tabIndex === 0) !== here) button.tabIndex = here ? 0 : -1;
-  return item;
-}
 
 /** Up and down go from line to line of a list, left and right within one. */
 export function rove(event: KeyboardEvent): void {

@@ -54,7 +54,7 @@ export class Panels {
   private readonly tabs: Tabs;
   private readonly rules: Late<typeof import('./rule-switches')>;
   private readonly violation: Late<typeof import('./violation')>;
-  private readonly sentences: Late<typeof import('../sentences')>;
+  private readonly eventLines: Late<typeof import('./event-lines')>;
   private readonly past: Late<typeof import('./past/past')>;
   private readonly state: Late<typeof import('../state/panel')>;
   private held: StateView | undefined;
@@ -78,7 +78,7 @@ export class Panels {
     this.events = new EventsPanel(changed, (record) => this.answers.hear(record));
     this.tabs = new Tabs(() => owner.renderRoot, (tab) => this.turn(tab));
     this.logs = parts.late(async () => new (await import('../logs/grid')).LogGrid(this.host()), () => WORDS.panels.logs);
-    this.sentences = parts.late(() => import('../sentences'), () => WORDS.panels.events);
+    this.eventLines = parts.late(() => import('./event-lines'), () => WORDS.panels.events);
     this.rules = parts.late(async () => {
       const switches = await import('./rule-switches');
       switches.dress(owner.renderRoot);
@@ -148,7 +148,7 @@ export class Panels {
           const fetch = (after: number, max: number): EventRecord[] => cluster.events(after, max);
           // While time runs, a list that nobody sees waits, unless an answer is to be heard.
           const seen = this.tabs.open === 'events' || !this.owner.playing || this.answers.waits;
-          if (seen) this.events.catchUp(cluster.eventCount, !this.owner.playing, fetch, () => this.parts.unasked(this.sentences)?.sentence);
+          if (seen) this.events.catchUp(cluster.eventCount, !this.owner.playing, fetch, () => this.parts.unasked(this.eventLines)?.sentence);
         }
         if (what !== 'logs') {
           this.lived.read(live);
@@ -294,7 +294,7 @@ export class Panels {
         ${this.tabs.render(server?.id ?? 0)}
         <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${this.tabs.open}`} @click=${this.reasons.follow} @keydown=${rove}>
           ${this.tabs.open === 'events'
-            ? (this.reasons.panel(this.lived.number) ?? guard([spokenVersion(), this.events.version, desk.choice], () => this.events.render(desk.chosen)))
+            ? (this.reasons.panel(this.lived.number) ?? guard([spokenVersion(), this.events.version, desk.choice], () => this.events.render(desk.chosen, this.eventLines.part?.renderLines)))
             : this.tabs.open === 'server'
               ? this.server()
               : html`<div class="room"></div>`}

@@ -3,7 +3,8 @@ import type { Reason } from '../../door/types';
 import { sentence } from '../../sentences';
 import { PAST } from '../../lang/en/past';
 import { WORDS } from '../../words';
-import { line, placed, stop } from '../events';
+import { line, stop } from '../event-lines';
+import { placed } from '../events';
 import { chain, hereOf } from './chain';
 
 /**

@@ -1,0 +1,62 @@
+/** The lines of an event list. Loaded with the sentences, once there is an event to list. */
+
+import { repeat } from 'lit/directives/repeat.js';
+import { timeText, WORDS } from '../words';
+import type { Placed, Told } from './events';
+
+export { sentence } from '../sentences';
+
+function button(look: string, text: string, says: string): HTMLButtonElement {
+  const made = document.createElement('button');
+  made.type = 'button';
+  made.className = look;
+  made.textContent = text;
+  made.title = says;
+  made.tabIndex = -1;
+  return made;
+}
+
+/**
+ * A line of a list of events: its moment is a way there, and it can be asked why. Built by hand rather than by a template:
+ * there are many, and each is drawn once.
+ */
+export function line(told: Placed, asks = told.caused): HTMLLIElement {
+  const item = document.createElement('li');
+  item.dataset['number'] = String(told.number);
+  item.dataset['us'] = String(told.timeUs);
+  const [server] = told.servers;
+  if (server !== undefined) item.dataset['about'] = String(server);
+  if (told.entry) item.dataset['entry'] = `${told.entry.index} ${told.entry.term}`;
+  const text = document.createElement('span');
+  text.className = 'what';
+  // The servers' names are set off.
+  told.text.split(/\b(S\d+)\b/).forEach((part, at) => {
+    if (at % 2 === 0) return text.append(part);
+    const name = document.createElement('b');
+    name.textContent = part;
+    text.append(name);
+  });
+  if (told.section) {
+    const section = document.createElement('span');
+    section.className = 'section';
+    section.textContent = told.section;
+    text.append(' ', section);
+  }
+  item.append(button('when', timeText(told.timeUs).replace(' ms', ''), WORDS.events.goTo), text);
+  if (asks) item.append(button('ask', WORDS.events.why, WORDS.events.whyAbout));
+  return item;
+}
+
+/** Of a long list, one line takes part in Tab; arrows go on from there (`rove`). */
+export function stop(item: HTMLLIElement, here: boolean): HTMLLIElement {
+  for (const button of item.querySelectorAll('button')) if ((button.tabIndex === 0) !== here) button.tabIndex = here ? 0 : -1;
+  return item;
+}
+
+/** Renders the lines of a list, reusing those that exist. */
+export const renderLines = (list: readonly Told[]): unknown =>
+  repeat(
+    list,
+    (told) => told.number,
+    (told, at) => stop((told.line ??= line(told)), at === 0),
+  );
