@@ -223,7 +223,8 @@ export interface RaftPlaygroundEventMap extends Omit<HTMLElementEventMap, 'error
   /** A property of Raft is broken; time has stopped. */
   violation: CustomEvent<Violation>;
   /**
-   * Loading failed, or wasm panicked: `report` is the text that the page offers to copy. After a panic the run is lived again
+   * Loading failed, the page hit a bug, or wasm panicked: `report` is the text that the page offers to copy.
+   * After a panic the run is lived again
    * with all its branches, from what was done to it, and is at the same moment as before; if that fails too, it starts anew.
    */
   error: CustomEvent<{ message: string; report: string }>;
