@@ -16,9 +16,9 @@ use crate::world::World;
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Expression {
     text: String,
-    condition: Part,
+    condition: Box<Part>,
     /// The state-dependent operands outside folds, each with its source text.
-    operands: Vec<(String, Typed)>,
+    operands: Box<[(String, Typed)]>,
     servers_named: u32,
 }
 
@@ -205,7 +205,7 @@ impl Expression {
     /// Says at which character something stands that cannot be there, and what is expected there.
     pub fn parse(text: &str) -> Result<Self, Box<Wrong>> {
         let Parsed { text, condition, operands, servers_named } = parse::parse(text)?;
-        Ok(Self { text, condition, operands, servers_named })
+        Ok(Self { text, condition: condition.into(), operands: operands.into(), servers_named })
     }
 
     /// The same, known by a name.
