@@ -4,6 +4,8 @@
 //! on demand crosses as plain objects; whatever comes from outside is checked by raft-sim and answered with a `TypeError`
 //! or `RangeError` that names what was wrong. Such a refusal has the property `refusal`; any other exception is a bug.
 
+#[cfg(feature = "trace")]
+mod evaluate;
 #[cfg(feature = "explore")]
 mod explore;
 mod frame;

@@ -131,6 +131,11 @@ export declare class RaftPlayground extends HTMLElement {
 
   /** The whole cluster as a plain object. */
   state(): ClusterState;
+  /**
+   * Whether an expression of docs/goals.md (at most 500 characters) is true at the moment of the call. The run is not affected.
+   * The first call fetches a module. Rejects with a TypeError if the expression is invalid, or an Error if the fetch fails.
+   */
+  holds(expression: string): Promise<boolean>;
   /** The run so far: what started it and every input, to be handed to `reset`. */
   scenario(): Scenario;
   /** The run with all that was done to it, where it stands, and how it goes on: to be kept, and handed to `setState`. */
@@ -287,11 +292,21 @@ export interface Scenario {
   initial?: Initial;
   options?: Partial<WorldOptions>;
   inputs?: readonly TimedInput[];
+  /** At most 100 expectations for `raft-sim run`. `scenario()` and saved files keep them; links and `getState()` do not. */
+  expect?: readonly Expectation[];
   /** What a page keeps beside the run; it says nothing of the run. */
   page?: {
     /** At most 100 moments, each with a name of 1 to 64 characters. */
     bookmarks?: readonly { at_us: number; after_events?: number; name: string }[];
   };
+}
+
+/** An expression that must be true at a moment or at the end of the run: see docs/scenario.md. */
+export interface Expectation {
+  /** The moment in microseconds, after all its events and inputs. If left out, the end of the run. */
+  at_us?: number;
+  /** An expression of docs/goals.md: 1 to 500 characters. */
+  holds: string;
 }
 
 /** The state that a run begins with: see docs/scenario-initial.md. */

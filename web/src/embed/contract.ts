@@ -189,7 +189,7 @@ export abstract class Contract extends LitElement implements Omit<Api, 'ready' |
     if (scenario.servers !== undefined) wholeNumber('servers', scenario.servers, 1, LIMITS.servers);
     if (scenario.seed !== undefined) wholeNumber('seed', scenario.seed, 0, LIMITS.seed);
     const { page, ...started } = this.started;
-    const { inputs: _inputs, title: _title, text: _text, initial, ...plain } = started;
+    const { inputs: _inputs, title: _title, text: _text, expect: _expect, initial, ...plain } = started;
     const left = scenario.servers !== undefined || scenario.initial !== undefined;
     // Another number of servers ends a scene, and the conditions go back to what they were before it.
     const kept: Scenario = initial === undefined ? plain : left ? { ...plain, options: this.optionsBefore } : started;
@@ -289,8 +289,16 @@ export abstract class Contract extends LitElement implements Omit<Api, 'ready' |
     return session.guarded(() => {
       const { page: _page, ...scenario } = session.cluster.scenario();
       const page = this.keptBeside(session);
+      // The engine discards expectations, since they do not affect the run.
+      if (this.started.expect) scenario.expect = this.started.expect.map((expectation) => ({ ...expectation }));
       return page.bookmarks ? { ...scenario, page } : scenario;
     });
+  }
+
+  async holds(expression: string): Promise<boolean> {
+    const session = this.running();
+    const moment = session.guarded(() => ({ scenario: session.cluster.scenario(), timeUs: session.cluster.timeUs, events: session.cluster.eventsOfNow }));
+    return (await import('./holds')).holdsAt(expression, moment);
   }
 
   getState(): PlaygroundState {

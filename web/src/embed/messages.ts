@@ -16,7 +16,7 @@ export const VERSION = 1;
 const METHODS = [
   'play', 'pause', 'step', 'stepBack', 'seek', 'jump', 'undo', 'advance', 'reset', 'branches', 'switchBranch', 'renameBranch', 'why', 'whyLeader', 'whyCommitted',
   'crash', 'restart', 'timeout', 'transfer', 'partition', 'heal', 'propose', 'read', 'newServer', 'setMembers', 'leaveJoint', 'compact', 'move', 'wall', 'removeWall',
-  'state', 'scenario', 'getState', 'setState', 'exportScenario',
+  'state', 'holds', 'scenario', 'getState', 'setState', 'exportScenario',
 ] as const;
 const PROPERTIES = ['time', 'livedMs', 'playing', 'speed', 'servers', 'seed'] as const;
 const EVENTS = ['ready', 'play', 'pause', 'ended', 'timeupdate', 'statechange', 'leaderchange', 'commit', 'violation', 'error'] as const;

@@ -1,0 +1,57 @@
+//! Evaluates the expressions of docs/goals.md. Part of the trace module, which the page fetches on demand.
+
+use raft_sim::explore::{Expression, Replay};
+use raft_sim::{Moment, Scenario};
+use wasm_bindgen::prelude::*;
+
+use crate::read::tree;
+use crate::{range_error, small_number, type_error, whole_number};
+
+/// A replay of a run, in which expressions are evaluated.
+#[wasm_bindgen]
+pub struct Evaluator {
+    start: Replay,
+    replay: Replay,
+    /// The moment of the latest call. A call for a later moment continues the replay.
+    target: Moment,
+}
+
+#[wasm_bindgen]
+impl Evaluator {
+    /// Prepares the replay of a scenario object.
+    ///
+    /// # Errors
+    /// `TypeError` if the object is not a scenario, `RangeError` if a value is out of range.
+    #[wasm_bindgen(constructor)]
+    pub fn new(scenario: &JsValue) -> Result<Self, JsValue> {
+        let scenario = tree(scenario).and_then(Scenario::read_from).map_err(type_error)?;
+        let start = Replay::new(scenario).map_err(range_error)?;
+        Ok(Self { replay: start.clone(), start, target: Moment { time_us: 0, events: 0 } })
+    }
+
+    /// Whether the expression is true after `events` events of the microsecond `time_us`.
+    ///
+    /// Returns `undefined` if `max_steps` steps did not reach that moment. Call it again to continue.
+    ///
+    /// # Errors
+    /// `TypeError` if the expression does not parse, `RangeError` unless all numbers are whole and 0 to 2^53 - 1.
+    pub fn holds(
+        &mut self,
+        expression: &str,
+        time_us: f64,
+        events: f64,
+        max_steps: f64,
+    ) -> Result<Option<bool>, JsValue> {
+        let expression = Expression::parse(expression).map_err(|mut wrong| {
+            "expression".clone_into(&mut wrong.field);
+            type_error(wrong)
+        })?;
+        let target = Moment { time_us: whole_number(time_us, "time_us")?, events: small_number(events, "events")? };
+        let max_steps = whole_number(max_steps, "max_steps")?;
+        if target < self.target {
+            self.replay = self.start.clone();
+        }
+        self.target = target;
+        Ok(self.replay.advance_to(target, max_steps).then(|| self.replay.holds(&expression)))
+    }
+}
