@@ -1,0 +1,11 @@
+//! Compiles and runs the programs that were written against each release. See README.md.
+// The programs stay as they were written, with names that may be deprecated by now.
+#![allow(deprecated, unreachable_pub, clippy::all, clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+#[path = "ed57bb5/rust"]
+mod ed57bb5 {
+    mod core;
+    mod exact;
+    mod names;
+    mod sim;
+}
