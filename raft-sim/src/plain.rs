@@ -87,7 +87,8 @@ impl Wrong {
 /// As much of a text or a name as errors repeat.
 fn short(text: &str) -> Text {
     let end = text.char_indices().nth(TEXT_SHOWN_MAX).map(|(end, _)| end);
-    Cow::Owned(end.map_or_else(|| text.to_owned(), |end| [&text[..end], "…"].concat()))
+    // `get` instead of an index: the panic message of a string slice adds Unicode tables to the wasm.
+    Cow::Owned(end.map_or_else(|| text.to_owned(), |end| [text.get(..end).unwrap_or(text), "…"].concat()))
 }
 
 /// A text as errors name it.
