@@ -4,6 +4,8 @@ import { promisify } from 'node:util';
 import { minify } from 'terser';
 
 const deflate = promisify(zopfli.deflate);
+/** Three builds contain the same engine, and compressing it takes seconds. */
+const packedBefore = new Map();
 
 /**
  * A script in fewer letters. `map`: where its parts came from, and what the new map will be called; then that is returned too.
@@ -21,4 +23,8 @@ export async function smaller(script, { module, map }) {
 }
 
 /** As few bytes as a browser can unpack by itself, as text: on the wire that is a third smaller than base64 of the bytes themselves. */
-export const packed = async (bytes) => Buffer.from(await deflate(Buffer.from(bytes), { numiterations: 15 })).toString('base64');
+export async function packed(bytes) {
+  const key = Buffer.from(bytes).toString('latin1');
+  if (!packedBefore.has(key)) packedBefore.set(key, Buffer.from(await deflate(Buffer.from(bytes), { numiterations: 15 })).toString('base64'));
+  return packedBefore.get(key);
+}

@@ -12,6 +12,9 @@ use std::time::{Duration, Instant};
 /// The runner's own 20 s are short for a browser that starts on a busy machine.
 const WASM_TEST_TIMEOUT_SECONDS: &str = "300";
 
+/// Any other selection of packages resolves other features, and would compile the same crates again.
+const NATIVE_TESTS: [&str; 4] = ["test", "--workspace", "--exclude", "raft-wasm"];
+
 struct Check {
     name: &'static str,
     about: &'static str,
@@ -78,10 +81,7 @@ const CHECKS: [Check; 11] = [
         name: "native",
         about: "Tests of all crates and of their documentation (cargo test)",
         prepare: |_| Ok(()),
-        run: |tools, step| {
-            let words = ["test", "--workspace", "--exclude", "raft-wasm", "--no-fail-fast"];
-            tested(step, &mut cargo(tools, &words), counts::cargo)
-        },
+        run: |tools, step| tested(step, cargo(tools, &NATIVE_TESTS).arg("--no-fail-fast"), counts::cargo),
     },
     Check {
         name: "wasm",
@@ -137,14 +137,15 @@ const CHECKS: [Check; 11] = [
             tools.browser()?;
             tools.browser_test_packages()?;
             // What the page writes is held against what the command writes.
-            step("Compile the command raft-sim (cargo build)", |step| {
-                cargo_succeeds(tools, step, &["build", "--profile", "test", "--package", "raft-cli"]).map(drop)
+            step("Compile the command raft-sim (cargo test --no-run)", |step| {
+                step.run(cargo(tools, &NATIVE_TESTS).args(["--no-run", "--test", "command"]))?.ok().map(drop)
             })?;
             tools.site()
         },
         run: |tools, step| {
             let mut playwright = npm::program(&tools.workspace.browser_tests(), "playwright");
             playwright.arg("test").env("CHROMIUM", tools.browser()?.program);
+            playwright.env("RAFT_SIM", tools.workspace.target().join("debug").join(programs::executable("raft-sim")));
             tested(step, &mut playwright, counts::playwright)
         },
     },
@@ -232,6 +233,9 @@ struct Row {
 
 /// Runs the chosen checks, each whatever became of those before it; `true` where all passed.
 pub(crate) fn run(tools: &Tools, chosen: &[&str]) -> bool {
+    if chosen.contains(&"native") && chosen.contains(&"site") {
+        tools.start_site_build();
+    }
     let rows: Vec<Row> =
         CHECKS.iter().filter(|check| chosen.contains(&check.name)).map(|check| one(tools, check)).collect();
     println!("\n{}", table(&rows));

@@ -1,11 +1,13 @@
 //! What the project needs on this machine, each looked at once per run and installed when it is missing.
 
 use crate::error::Error;
+use crate::step::step;
 use crate::toolchain::{self, BareMetal, Toolchain};
 use crate::workspace::Workspace;
 use crate::{apt, npm, programs, site};
-use std::cell::OnceCell;
+use std::cell::{Cell, OnceCell};
 use std::path::PathBuf;
+use std::process::{Child, Command, Stdio};
 
 /// A piece of set-up, or why it could not be had: several checks may fail for the same reason.
 type Memo<T> = OnceCell<Result<T, Error>>;
@@ -25,6 +27,7 @@ pub(crate) struct Tools {
     browser_test_packages: Memo<()>,
     engine: Memo<()>,
     site: Memo<()>,
+    site_build: Cell<Option<Child>>,
 }
 
 /// A Chromium or Chrome, and the program that drives it.
@@ -47,6 +50,7 @@ impl Tools {
             browser_test_packages: Memo::new(),
             engine: Memo::new(),
             site: Memo::new(),
+            site_build: Cell::new(None),
         }
     }
 
@@ -89,25 +93,51 @@ impl Tools {
             let remedy =
                 "Install Chromium or Chrome and the ChromeDriver of the same version, and put `chromedriver` on PATH.";
             if cfg!(target_os = "linux") {
-                apt::ensure(&["chromium", "chromium-driver"], "to test the page in a real browser")?;
+                apt::ensure(
+                    &["chromium", "chromium-driver", "chromium-headless-shell"],
+                    "to test the page in a real browser",
+                )?;
             }
             find_browser().ok_or_else(|| Error::missing("A Chromium with its ChromeDriver", remedy))
         })
     }
 
+    /// Starts `cargo xtask build` in the background: most of it uses one core, so other checks can run beside it.
+    /// If it fails, [`Self::engine`] and [`Self::site`] build again and report the error.
+    pub(crate) fn start_site_build(&self) {
+        // Install first, so that two processes never install the same thing.
+        if let Ok(program) = std::env::current_exe()
+            && everything(self, false).is_ok()
+        {
+            self.site_build
+                .set(Command::new(program).arg("build").stdout(Stdio::null()).stderr(Stdio::null()).spawn().ok());
+        }
+    }
+
+    fn await_site_build(&self) -> Result<(), Error> {
+        let Some(mut child) = self.site_build.take() else { return Ok(()) };
+        step("Wait for the site, which is built in the background", |_| {
+            child.wait().map(drop).map_err(|cause| Error::unfit(cause.to_string(), "run `cargo xtask build`"))
+        })
+    }
+
     /// The engine for the page, in web/pkg.
     pub(crate) fn engine(&self) -> Result<(), Error> {
+        self.await_site_build()?;
         recall(&self.engine, || site::engine(self).map(drop))
     }
 
     /// The whole site, in dist/.
     pub(crate) fn site(&self) -> Result<(), Error> {
+        self.await_site_build()?;
         recall(&self.site, || site::build(self))
     }
 }
 
 fn find_browser() -> Option<Browser> {
-    let names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
+    // The headless shell comes first: it opens a page with much less work than the whole browser.
+    let names =
+        ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
     let in_applications = || {
         let path = PathBuf::from("/Applications/Google Chrome.app/Contents/MacOS/Google Chrome");
         path.is_file().then_some(path)

@@ -22,8 +22,11 @@ const WASM_FEATURES: [&str; 6] = [
 
 /// Small, and small again by what the first turn left. What is called once is not put into its caller: that makes the
 /// module smaller, but two functions that look alike are worth more to gzip than one long one.
+/// The two skipped passes also save bytes that gzip would save anyway, and make the rest less regular.
 /// Functions by their names, as those of one crate are alike.
-const WASM_PASSES: [&str; 8] = [
+const WASM_PASSES: [&str; 10] = [
+    "--skip-pass=merge-similar-functions",
+    "--skip-pass=local-cse",
     "--flatten",
     "--rereloop",
     "-Oz",
@@ -40,25 +43,25 @@ struct Module {
     about: &'static str,
     /// What it and its glue are called in web/pkg.
     name: &'static str,
-    /// How it is compiled: `wasm` for size, `release` for speed.
-    profile: &'static str,
+    /// Whether it is optimised for speed instead of size.
+    fast: bool,
     features: &'static [&'static str],
 }
 
 /// What the page opens with, and what it fetches when somebody saves a trace or searches for a violation: few do, and all would
 /// pay for it.
 const MODULES: [Module; 3] = [
-    Module { about: "the engine", name: "raft_wasm", profile: "wasm", features: &[] },
+    Module { about: "the engine", name: "raft_wasm", fast: false, features: &[] },
     Module {
         about: "the engine that writes traces",
         name: "raft_wasm_trace",
-        profile: "wasm",
+        fast: false,
         features: &["--features", "trace"],
     },
     Module {
         about: "the engine that searches",
         name: "raft_wasm_explore",
-        profile: "release",
+        fast: true,
         features: &["--features", "explore"],
     },
 ];
@@ -84,14 +87,16 @@ pub(crate) fn engine(tools: &Tools) -> Result<bool, Error> {
     let wasm_bindgen = tools.wasm_bindgen()?;
     tools.web_packages()?;
 
-    for Module { about, name, profile, features } in &MODULES {
-        let words = ["build", "--profile", profile, "--target", toolchain::WASM, "--package", "raft-wasm"];
+    for Module { about, name, fast, features } in &MODULES {
+        // One profile for all modules, so that they share the compiled macros and build scripts.
+        let level: &[&str] = if *fast { &["--config", "profile.wasm.opt-level=3"] } else { &[] };
+        let words = ["build", "--profile", "wasm", "--target", toolchain::WASM, "--package", "raft-wasm"];
         step(&format!("Compile {about} to WebAssembly (cargo build)"), |step| {
-            step.run(&mut toolchain.cargo(workspace, &[&words, *features].concat()))?.ok().map(drop)
+            step.run(&mut toolchain.cargo(workspace, &[&words, level, *features].concat()))?.ok().map(drop)
         })?;
 
         // The next one is compiled to the same file.
-        let compiled = workspace.target().join(toolchain::WASM).join(profile).join("raft_wasm.wasm");
+        let compiled = workspace.target().join(toolchain::WASM).join("wasm").join("raft_wasm.wasm");
         step("Write its JavaScript glue (wasm-bindgen)", |step| {
             let mut command = Command::new(wasm_bindgen.join("wasm-bindgen"));
             command.args(["--target", "web", "--out-name", name, "--out-dir"]).arg(workspace.engine()).arg(&compiled);
@@ -101,7 +106,7 @@ pub(crate) fn engine(tools: &Tools) -> Result<bool, Error> {
         let module = workspace.engine().join(format!("{name}_bg.wasm"));
         step("Make it small (wasm-opt)", |step| {
             let mut command = npm::program(&workspace.web(), "wasm-opt");
-            let passes: &[&str] = if *profile == "wasm" { &WASM_PASSES } else { &["-O3"] };
+            let passes: &[&str] = if *fast { &["-O3"] } else { &WASM_PASSES };
             command.args(passes).args(WASM_FEATURES).arg(&module).arg("-o").arg(&module);
             step.run(&mut command)?.ok().map(drop)
         })?;

@@ -1,9 +1,9 @@
-import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
+import { raftSim } from '../cli';
 import { expect, type Playground, test } from '../page';
 
 /** Opens the sheet for sharing. */
@@ -122,10 +122,6 @@ test.describe('a sequence diagram for Mermaid', () => {
 test.describe('a trace', () => {
   // The first time the command is compiled.
   test.describe.configure({ timeout: 900_000 });
-
-  /** What the command `raft-sim` prints. */
-  const raftSim = (...words: string[]): string =>
-    execFileSync('cargo', ['run', '--quiet', '--profile', 'test', '--package', 'raft-cli', '--', ...words], { cwd: resolve(import.meta.dirname, '../../..'), encoding: 'utf8', maxBuffer: 64 << 20 });
 
   test('is what raft-sim writes of the same run, byte for byte, and holds', async ({ playground, page }) => {
     const fetched: string[] = [];
