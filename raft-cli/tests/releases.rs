@@ -39,7 +39,7 @@ fn released_scenarios_keep_their_results() {
         let results: Value = serde_json::from_slice(&std::fs::read(release.join("results.json")).unwrap()).unwrap();
         for file in entries(&release.join("scenarios")) {
             let expected = &results[file.file_stem().unwrap().to_str().unwrap()];
-            let found = json_output(&["run", "--until", "2s"], &file);
+            let found = json_output(&["run", "--until", "10s"], &file);
             for field in ["/fingerprint", "/time_us", "/committed", "/leader", "/violation/property"] {
                 assert_eq!(found.pointer(field), expected.pointer(field), "{field} of {}", file.display());
             }
