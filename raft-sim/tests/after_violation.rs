@@ -1,5 +1,4 @@
 //! Runs that continue after a violation.
-#![allow(clippy::unwrap_used)]
 
 use raft_core::Rule;
 use raft_sim::World;

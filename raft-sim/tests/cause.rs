@@ -1,5 +1,4 @@
 //! Every record says what brought it about, and that is true.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::{Event, TimerReset};
 use raft_sim::faults::{Intensities, random_inputs};

@@ -1,7 +1,4 @@
 //! What clients ask comes true once, whoever leads and whatever breaks.
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-mod common;
 
 use raft_core::{Payload, ServerId};
 use raft_sim::{ClientLoop, Happening, Input, Operation, Retry, Scenario, World, WorldOptions};
@@ -12,7 +9,7 @@ const S3: ServerId = ServerId(3);
 
 /// A save takes 1 ms, a message 20 ms, nobody times out by himself, and this server leads.
 fn led_by(leader: ServerId, clients: u32) -> World {
-    let options = WorldOptions { clients, ..common::calm_options() };
+    let options = WorldOptions { clients, ..crate::common::calm_options() };
     let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: leader }).unwrap();
     world.advance(200_000, u64::MAX);
@@ -200,7 +197,7 @@ fn requested(world: &World, client: u32) -> Vec<String> {
 #[test]
 fn in_an_open_loop_wishes_come_whether_or_not_the_last_was_answered() {
     let run = |client_loop, client_pause_us| {
-        let options = WorldOptions { clients: 1, client_loop, client_pause_us, ..common::calm_options() };
+        let options = WorldOptions { clients: 1, client_loop, client_pause_us, ..crate::common::calm_options() };
         let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
         world.advance(3_000_000, u64::MAX);
         // Until now nobody led.
@@ -230,7 +227,7 @@ fn clients_share_keys_and_write_append_and_read_by_chance_and_no_value_comes_twi
         client_keys: 4,
         client_reads_ppm: 400_000,
         client_appends_ppm: 500_000,
-        ..common::calm_options()
+        ..crate::common::calm_options()
     };
     let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
@@ -254,7 +251,7 @@ fn clients_share_keys_and_write_append_and_read_by_chance_and_no_value_comes_twi
 
 #[test]
 fn a_client_that_does_not_ask_again_goes_on_without_knowing() {
-    let options = WorldOptions { client_retries: false, ..common::calm_options() };
+    let options = WorldOptions { client_retries: false, ..crate::common::calm_options() };
     let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
     world.advance(200_000, u64::MAX);
@@ -280,7 +277,7 @@ fn a_client_that_does_not_ask_again_goes_on_without_knowing() {
 #[test]
 fn wrong_hints_lead_astray_but_not_for_ever() {
     let run = |wrong_hints_ppm| {
-        let options = WorldOptions { wrong_hints_ppm, ..common::calm_options() };
+        let options = WorldOptions { wrong_hints_ppm, ..crate::common::calm_options() };
         let mut world = World::new(Scenario { seed: 1, options, ..Scenario::default() }).unwrap();
         world.apply(Input::TimeOut { server: ServerId(5) }).unwrap();
         world.advance(300_000, u64::MAX);

@@ -1,5 +1,4 @@
 //! Scenarios as bytes for links: they come back as they were, they are short, and nothing else is read.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::random::draw_between;
 use raft_core::{Rule, ServerId};

@@ -1,5 +1,4 @@
 //! The same scenario is the same run, to the last bit and however it is lived.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use std::collections::BTreeMap;
 

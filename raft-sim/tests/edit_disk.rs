@@ -1,5 +1,4 @@
 //! Disks written by hand: what is refused, what it leads to, and that it breaks what rests on the disk.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::{Index, ServerId, Term};
 use raft_sim::{InitialEntry, InitialRun, Input, Property, Scenario, World};

@@ -1,5 +1,4 @@
 //! The counter by which the page finds the next election.
-#![allow(clippy::unwrap_used)]
 
 use raft_core::ServerId;
 use raft_sim::{Input, Scenario, World, WorldOptions};

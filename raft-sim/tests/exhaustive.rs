@@ -1,15 +1,11 @@
 //! Trying everything in a small world: what is found at which number of steps, that it can be played, and that a state is one only with
 //! those that have the same future.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
-#[path = "common/violated.rs"]
-mod violated;
-
+use crate::common::violated::violated;
 use raft_core::Rule;
 use raft_sim::Property;
 use raft_sim::explore::{Bounds, Ended, Exhaustive, Level, Pieces, Shrunk, SmallWorld, Story, Tally};
 use raft_sim::plain::Tree;
-use violated::violated;
 
 /// How many terms, writes and crashes there are at most.
 type Limits = (u32, u32, u32);

@@ -1,5 +1,4 @@
 //! Expectations in scenario files, and the parts of the expression language that they use.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::{Rule, ServerId};
 use raft_sim::ExpectationStatus::{Failed, Met, NotReached};

@@ -1,15 +1,11 @@
 //! Searches in steps: what they find, that it is short, that it can be played, and that correct servers give them nothing to find.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
-#[path = "common/violated.rs"]
-mod violated;
-
+use crate::common::violated::violated;
 use raft_core::{Rule, ServerId, Term};
 use raft_sim::explore::{
     Action, Epoch, Found, Goal, Ground, Kind, Search, Shares, Shrunk, Sign, Story, Strategy, shorten,
 };
 use raft_sim::{Property, Scenario, World};
-use violated::violated;
 
 /// The first find of a search within so many epochs.
 fn find(search: &Search, epochs: u64) -> Option<Found> {

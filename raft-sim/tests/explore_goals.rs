@@ -1,6 +1,5 @@
 //! Goals of searches: that named ones are reached on correct servers and in the stories of that, what the language of goals says of
 //! a world driven by hand, and what it refuses.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::{Rule, ServerId};
 use raft_sim::explore::{Ask, Expression, Goal, Search, Shrunk, Story};

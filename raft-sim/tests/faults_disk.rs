@@ -1,7 +1,4 @@
 //! Power that fails in the middle of a save, and disks.
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-mod common;
 
 use raft_core::{Durable, Index, Rule, ServerId, Term};
 use raft_sim::faults::{Intensities, random_inputs};
@@ -21,7 +18,7 @@ fn disk(world: &World, server: ServerId) -> &Durable {
 
 /// What is durable after S1 has asked for votes and its power failed when so many pieces were written.
 fn vote_after(written: u32, rules_off: Vec<Rule>) -> (u64, Option<ServerId>, u32) {
-    let options = WorldOptions { rules_off, ..common::calm_options() };
+    let options = WorldOptions { rules_off, ..crate::common::calm_options() };
     let mut world = World::new(Scenario { servers: 3, options, ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
     until(&mut world, 500);
@@ -48,7 +45,7 @@ fn the_term_and_the_vote_get_onto_the_disk_together_unless_that_rule_is_off() {
 /// S1 leads; S2 was cut off meanwhile and is just being sent the three entries that it lacks.
 fn catching_up() -> World {
     let mut world =
-        World::new(Scenario { servers: 3, options: common::calm_options(), ..Scenario::default() }).unwrap();
+        World::new(Scenario { servers: 3, options: crate::common::calm_options(), ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
     until(&mut world, 100_000);
     world.apply(Input::Partition { groups: vec![vec![S2]] }).unwrap();
@@ -84,7 +81,7 @@ fn what_entries_replace_is_cut_off_with_the_first_of_them() {
     // S3 has two entries of term 1 that nobody else has. S1 leads term 2 with others in their place.
     let parted = || {
         let mut world =
-            World::new(Scenario { servers: 3, options: common::calm_options(), ..Scenario::default() }).unwrap();
+            World::new(Scenario { servers: 3, options: crate::common::calm_options(), ..Scenario::default() }).unwrap();
         world.apply(Input::TimeOut { server: S3 }).unwrap();
         until(&mut world, 100_000);
         world.apply(Input::Partition { groups: vec![vec![S3]] }).unwrap();

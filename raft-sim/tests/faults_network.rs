@@ -1,7 +1,4 @@
 //! Messages by hand, delays, and links that flap.
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-mod common;
 
 use raft_core::{ServerId, Term, Time};
 use raft_sim::{Fate, Happening, Input, Label, Loss, Scenario, World, WorldOptions};
@@ -12,7 +9,7 @@ const S3: ServerId = ServerId(3);
 
 /// S1 has asked for votes. Its requests, 1 to S2 and 2 to S3, left at 1 ms and arrive at 21 ms.
 fn asking() -> World {
-    let options = common::calm_options();
+    let options = crate::common::calm_options();
     let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
     world.advance(1_000, u64::MAX);
@@ -149,7 +146,7 @@ fn a_message_doubled_by_hand_arrives_twice_and_the_copy_is_held_with_it() {
 
 #[test]
 fn a_copy_made_by_hand_arrives_although_the_original_is_lost_by_chance() {
-    let mut options = common::calm_options();
+    let mut options = crate::common::calm_options();
     options.loss_ppm = 1_000_000;
     let mut world = World::new(Scenario { servers: 3, options, ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
@@ -218,7 +215,7 @@ fn travels(delay_tail_us: u64, in_order: bool) -> (Vec<u64>, usize) {
         delay_us_max: 1_000,
         delay_tail_us,
         in_order,
-        ..common::calm_options()
+        ..crate::common::calm_options()
     };
     let mut world = World::new(Scenario { servers: 3, options, ..Scenario::default() }).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
@@ -262,7 +259,7 @@ fn a_tail_makes_some_messages_late_and_lets_them_pass_each_other_unless_they_go_
 
 #[test]
 fn no_message_takes_longer_than_a_minute() {
-    let options = WorldOptions { delay_tail_us: 60_000_000, ..common::calm_options() };
+    let options = WorldOptions { delay_tail_us: 60_000_000, ..crate::common::calm_options() };
     let mut world = World::new(Scenario { servers: 50, options, ..Scenario::default() }).unwrap();
     for server in (1..=50).map(ServerId) {
         world.apply(Input::TimeOut { server }).unwrap();

@@ -1,7 +1,4 @@
 //! Servers that are paused or slow, disks that are slow or lie, and clocks.
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-mod common;
 
 use raft_core::{Event, Index, Rule, ServerId, Term, Time};
 use raft_sim::{Happening, Input, Loss, Property, Scenario, World, WorldOptions};
@@ -15,7 +12,7 @@ fn with(options: WorldOptions) -> World {
 }
 
 fn calm() -> World {
-    with(common::calm_options())
+    with(crate::common::calm_options())
 }
 
 /// S1 leads since about 42 ms; its heartbeats come every 75 ms.
@@ -89,7 +86,7 @@ fn the_timer_of_a_paused_server_is_late_and_its_disk_works_on() {
         election_timeout_us_max: 150_000,
         disk_us_min: 10_000,
         disk_us_max: 10_000,
-        ..common::calm_options()
+        ..crate::common::calm_options()
     };
     let mut world = with(options);
     until(&mut world, 100_000);
@@ -170,7 +167,7 @@ fn clients_requests_wait_at_a_paused_leader_and_are_answered_late() {
 
 #[test]
 fn no_more_than_five_thousand_things_wait_at_a_server() {
-    let mut world = with(WorldOptions { heartbeat_us: 1_000, ..common::calm_options() });
+    let mut world = with(WorldOptions { heartbeat_us: 1_000, ..crate::common::calm_options() });
     world.apply(Input::TimeOut { server: S1 }).unwrap();
     until(&mut world, 100_000);
     world.apply(Input::Pause { server: S2 }).unwrap();
@@ -314,7 +311,7 @@ fn a_fast_clock_lets_a_timer_run_out_sooner_and_a_slow_one_later_to_the_microsec
         let options = WorldOptions {
             election_timeout_us_min: 150_000,
             election_timeout_us_max: 150_000,
-            ..common::calm_options()
+            ..crate::common::calm_options()
         };
         let mut world = World::new(Scenario { servers: 1, options, ..Scenario::default() }).unwrap();
         world.apply(Input::SetClock { server: S1, rate_ppm, ahead_us }).unwrap();

@@ -1,5 +1,4 @@
 //! All kinds of faults at random: correct servers keep every property, and get on in each calm.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use std::collections::BTreeMap;
 

@@ -1,8 +1,7 @@
 //! Arbitrary and mutated data for whatever reads scenarios: each is read or refused, and nothing panics.
 //!
-//! A hundred thousand of each are tried by default; `cargo test --release -p raft-sim --test fuzz -- --ignored --nocapture`
+//! A hundred thousand of each are tried by default; `cargo test --release -p raft-sim --test main fuzz:: -- --ignored --nocapture`
 //! tries ten million of each. How much memory they may take is tested in `memory.rs`.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::random::{draw, draw_between};
 use raft_sim::Scenario;

@@ -1,5 +1,4 @@
 //! Any moment of a run can be visited, and lived differently.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use std::collections::BTreeMap;
 

@@ -1,5 +1,4 @@
 //! Runs that begin in the middle of things.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::{Index, Role, ServerId, Term};
 use raft_sim::{

@@ -1,5 +1,4 @@
 //! A run with an initial state is checked like any other run.
-#![allow(clippy::unwrap_used)]
 
 use raft_core::random::draw_between;
 use raft_sim::{Property, Scenario, World};

@@ -1,7 +1,4 @@
 //! What clients are answered can be explained where servers keep Raft's rules, and is found out where they do not.
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-mod common;
 
 use std::time::Instant;
 
@@ -112,7 +109,8 @@ fn read(key: &str) -> Input {
 
 /// Three clients read at S1, which was deposed and does not know; what the person's client wrote it has never heard of.
 fn local_read_by_a_deposed_leader(client_reads_by: ReadsBy) -> World {
-    let clients = WorldOptions { clients: 3, client_keys: 1, client_reads_ppm: 1_000_000, ..common::calm_options() };
+    let clients =
+        WorldOptions { clients: 3, client_keys: 1, client_reads_ppm: 1_000_000, ..crate::common::calm_options() };
     let mut world = led_by_s1(WorldOptions { client_reads_by, ..clients });
     world.apply(Input::Partition { groups: vec![vec![S1], vec![S2, S3]] }).unwrap();
     world.apply(Input::TimeOut { server: S2 }).unwrap();
@@ -150,7 +148,7 @@ fn local_read_by_a_deposed_leader_is_older_than_what_was_answered() {
 
 /// S1 falls silent once the others hold what the person's client appends; the client asks S2 for the same again.
 fn retry_without_an_answer(sessions: bool) -> World {
-    let mut world = led_by_s1(WorldOptions { sessions, ..common::calm_options() });
+    let mut world = led_by_s1(WorldOptions { sessions, ..crate::common::calm_options() });
     world.apply(ask("x+=1")).unwrap();
     world.advance(45_000, u64::MAX);
     world.apply(Input::Crash { server: S1, written: 0 }).unwrap();
@@ -176,7 +174,7 @@ fn retry_without_session_is_done_twice() {
 
 #[test]
 fn what_a_person_asks_a_server_directly_counts_too() {
-    let mut world = led_by_s1(common::calm_options());
+    let mut world = led_by_s1(crate::common::calm_options());
     world.apply(Input::Propose { value: "x=1".into(), server: Some(S1) }).unwrap();
     world.advance(300_000, u64::MAX);
     world.apply(Input::Read { key: "x".into(), server: Some(S3) }).unwrap();
@@ -193,7 +191,7 @@ fn what_a_person_asks_a_server_directly_counts_too() {
 #[test]
 fn a_client_is_handed_what_was_read() {
     for client_reads_by in [ReadsBy::ReadIndex, ReadsBy::Log, ReadsBy::Local] {
-        let mut world = led_by_s1(WorldOptions { client_reads_by, ..common::calm_options() });
+        let mut world = led_by_s1(WorldOptions { client_reads_by, ..crate::common::calm_options() });
         for input in [read("x"), ask("x=1"), ask("x+=2"), read("x")] {
             world.apply(input).unwrap();
         }
@@ -221,7 +219,7 @@ fn what_stood_in_logs_from_the_beginning_may_be_read_and_is_not_held_against_any
         {"server": 3, "log": [[1, "x=1"]],
          "snapshot": {"last_included_index": 2, "last_included_term": 1, "values": ["y=1"]}}]}}"#;
     let mut scenario: Scenario = serde_json::from_str(json).unwrap();
-    scenario.options = common::calm_options();
+    scenario.options = crate::common::calm_options();
     let mut world = World::new(scenario).unwrap();
     for key in ["y", "x", "y", "x"] {
         world.apply(read(key)).unwrap();

@@ -1,7 +1,4 @@
 //! Servers come and go while the cluster works.
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-mod common;
 
 use raft_core::{InvalidConfiguration, Rejected, ServerId};
 use raft_sim::{Happening, Input, InputError, Scenario, TimedInput, World, WorldOptions};
@@ -21,7 +18,8 @@ fn set_voters(voters: &[u32]) -> Input {
 /// Of three servers S1 leads, and nothing happens by chance.
 fn led_by_s1() -> World {
     let mut world =
-        World::new(Scenario { seed: 1, servers: 3, options: common::calm_options(), ..Scenario::default() }).unwrap();
+        World::new(Scenario { seed: 1, servers: 3, options: crate::common::calm_options(), ..Scenario::default() })
+            .unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
     world.advance(300_000, u64::MAX);
     world

@@ -1,7 +1,4 @@
 //! Reads take no entry in the log, and are never older than what was answered before them.
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-mod common;
 
 use raft_core::{Rejected, Rule, ServerId};
 use raft_sim::{Happening, Input, InputError, NoRead, Property, Retry, Scenario, World, WorldOptions};
@@ -41,7 +38,7 @@ fn failed(world: &World) -> Vec<(ServerId, NoRead)> {
 
 #[test]
 fn a_leader_and_a_follower_answer_reads_without_an_entry() {
-    let mut world = led_by_s1(common::calm_options());
+    let mut world = led_by_s1(crate::common::calm_options());
     world.apply(Input::Propose { value: "a=1".into(), server: Some(S1) }).unwrap();
     world.advance(300_000, u64::MAX);
     for (key, server) in [("a", S1), ("a", S2), ("b", S3)] {
@@ -54,7 +51,7 @@ fn a_leader_and_a_follower_answer_reads_without_an_entry() {
 
 #[test]
 fn the_persons_client_finds_the_leader_with_its_read() {
-    let mut world = led_by_s1(common::calm_options());
+    let mut world = led_by_s1(crate::common::calm_options());
     world.apply(Input::Transfer { server: S1, to: S3 }).unwrap();
     world.advance(300_000, u64::MAX);
     world.apply(Input::Propose { value: "a=1".into(), server: None }).unwrap();
@@ -71,7 +68,7 @@ fn a_read_that_cannot_be_answered_fails_with_its_reason_and_a_client_goes_on() {
         election_timeout_us_min: 200_000,
         election_timeout_us_max: 400_000,
         heartbeat_us: 100_000,
-        ..common::calm_options()
+        ..crate::common::calm_options()
     };
     let mut world = led_by_s1(options);
     world.apply(Input::Partition { groups: vec![vec![S1], vec![S2, S3]] }).unwrap();
@@ -94,7 +91,7 @@ fn a_read_that_cannot_be_answered_fails_with_its_reason_and_a_client_goes_on() {
 #[test]
 fn a_read_that_is_refused_leaves_no_trace() {
     let mut world =
-        World::new(Scenario { servers: 3, options: common::calm_options(), ..Scenario::default() }).unwrap();
+        World::new(Scenario { servers: 3, options: crate::common::calm_options(), ..Scenario::default() }).unwrap();
     let before = world.fingerprint();
     let why = Rejected::NotLeader { leader: None };
     assert_eq!(world.apply(read("a", S2)), Err(InputError::Refused { server: S2, why }));
@@ -103,7 +100,7 @@ fn a_read_that_is_refused_leaves_no_trace() {
 
 #[test]
 fn background_clients_read_as_often_as_they_are_told_to() {
-    let mut world = led_by_s1(WorldOptions { clients: 5, client_reads_ppm: 500_000, ..common::calm_options() });
+    let mut world = led_by_s1(WorldOptions { clients: 5, client_reads_ppm: 500_000, ..crate::common::calm_options() });
     world.advance(20_000_000, u64::MAX);
     let (reads, writes) = (answered(&world).len(), world.committed().0 as usize);
     assert!(
@@ -115,7 +112,7 @@ fn background_clients_read_as_often_as_they_are_told_to() {
 
 #[test]
 fn a_deposed_leader_that_asks_nobody_reads_an_older_state_and_is_found_out() {
-    let options = WorldOptions { rules_off: vec![Rule::ReadNeedsFreshConfirmation], ..common::calm_options() };
+    let options = WorldOptions { rules_off: vec![Rule::ReadNeedsFreshConfirmation], ..crate::common::calm_options() };
     let mut world = led_by_s1(options);
     world.apply(Input::Partition { groups: vec![vec![S1], vec![S2, S3]] }).unwrap();
     world.apply(Input::TimeOut { server: S2 }).unwrap();

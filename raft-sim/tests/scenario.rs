@@ -1,5 +1,4 @@
 //! Scenarios as they come from files, links and people.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::{Rule, ServerId};
 use raft_sim::{ClientLoop, Input, ReadsBy, Scenario, Stops, TimedInput, World, WorldOptions};

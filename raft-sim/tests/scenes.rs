@@ -1,5 +1,4 @@
 //! The scenes of `scenarios/`: each is lived, and shows what the paper says of it at each letter.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::{Event, Index, ServerId, Term};
 use raft_sim::{Happening, Property, Scenario, World};

@@ -1,7 +1,4 @@
 //! Snapshots take the place of the log, and nobody can tell.
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-mod common;
 
 use raft_core::{Index, Rejected, ServerId};
 use raft_sim::{Happening, Input, InputError, Retry, Scenario, World, WorldOptions};
@@ -36,7 +33,7 @@ fn value<'a>(world: &'a World, server: ServerId, key: &str) -> Option<&'a str> {
 
 #[test]
 fn a_snapshot_is_taken_when_asked_for_and_a_restarted_server_begins_with_it() {
-    let mut world = led_by_s1(common::calm_options());
+    let mut world = led_by_s1(crate::common::calm_options());
     let too_early = world.apply(Input::Compact { server: S1 });
     assert_eq!(too_early, Ok(()), "the no-op is applied");
     write(&mut world, &["a=1", "b=2"]);
@@ -56,7 +53,7 @@ fn a_snapshot_is_taken_when_asked_for_and_a_restarted_server_begins_with_it() {
 
 #[test]
 fn a_server_that_is_far_behind_is_sent_the_snapshot_part_by_part() {
-    let options = WorldOptions { snapshot_chunk_bytes: 7, ..common::calm_options() };
+    let options = WorldOptions { snapshot_chunk_bytes: 7, ..crate::common::calm_options() };
     let mut world = led_by_s1(options);
     world.apply(Input::Crash { server: S3, written: 0 }).unwrap();
     write(&mut world, &["a=1", "b=2", "some=text"]);
@@ -78,7 +75,7 @@ fn a_server_that_is_far_behind_is_sent_the_snapshot_part_by_part() {
 
 #[test]
 fn with_snapshot_every_servers_take_them_by_themselves() {
-    let options = WorldOptions { snapshot_every: 10, ..common::calm_options() };
+    let options = WorldOptions { snapshot_every: 10, ..crate::common::calm_options() };
     let mut world = led_by_s1(options);
     for round in 0..25 {
         write(&mut world, &[&format!("a={round}")]);
@@ -86,13 +83,13 @@ fn with_snapshot_every_servers_take_them_by_themselves() {
     // 26 entries with the no-op.
     assert_eq!([S1, S2, S3].map(|server| base(&world, server)), [20, 20, 20]);
     assert_eq!((value(&world, S3, "a"), world.violation()), (Some("24"), None));
-    let never = led_by_s1(common::calm_options());
+    let never = led_by_s1(crate::common::calm_options());
     assert_eq!(base(&never, S1), 0);
 }
 
 #[test]
 fn who_waits_for_an_entry_whose_place_a_snapshot_takes_is_told_and_asks_again() {
-    let mut world = led_by_s1(common::calm_options());
+    let mut world = led_by_s1(crate::common::calm_options());
     // The person's client asks S1, whose word gets nowhere: its entry stays at index 2.
     world.apply(Input::Partition { groups: vec![vec![S1], vec![S2, S3]] }).unwrap();
     world.apply(Input::Propose { value: "mine=1".into(), server: None }).unwrap();

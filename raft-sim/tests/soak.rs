@@ -1,5 +1,4 @@
 //! Correct servers come through every fault, and broken ones are found out.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use std::time::Instant;
 

@@ -1,5 +1,4 @@
 //! Runs written as traces and read back: what the checks find in the run they find in its trace.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use std::collections::BTreeSet;
 

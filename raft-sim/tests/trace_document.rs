@@ -1,5 +1,4 @@
 //! What docs/trace.md says is so.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_sim::Property;
 use raft_sim::trace::{Limits, Observed, OnError, Verdict, read};

@@ -1,8 +1,7 @@
 //! Traces that are mutated, byte by byte and line by line: each is read or refused, and nothing panics.
 //!
-//! A hundred thousand by default; `cargo test --release -p raft-sim --features trace --test trace_fuzz -- --ignored` tries ten
+//! A hundred thousand by default; `cargo test --release -p raft-sim --features trace --test main trace_fuzz:: -- --ignored` tries ten
 //! million.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::random::{draw, draw_between};
 use raft_sim::World;

@@ -1,6 +1,5 @@
 //! Lines that cannot be read, or cannot be true: each is named with its number and field, and the rest is kept if that is
 //! asked for.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_sim::Property;
 use raft_sim::trace::{Checked, Fact, Limits, Line, OnError, Reader, TraceError, Verdict, read};

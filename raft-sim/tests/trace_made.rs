@@ -1,5 +1,4 @@
 //! Traces made by hand: those of somebody else's Raft, and each property broken in the smallest way there is.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::{EntryId, Index, Term, Time};
 use raft_sim::trace::{Checked, Limits, OnError, ServerRole, Verdict, read};

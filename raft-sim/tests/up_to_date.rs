@@ -1,5 +1,4 @@
 //! What votes rest on, looked at in all pairs of servers: too dear for every step of every run.
-#![allow(clippy::unwrap_used)]
 
 use raft_core::{Index, Rule, Server, at_least_as_up_to_date};
 use raft_sim::faults::{Intensities, random_inputs};

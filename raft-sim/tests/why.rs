@@ -1,12 +1,10 @@
 //! Why something happened: exact explanations, and that they hold together in storms.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::{Event, Index, ServerId};
 use raft_sim::faults::{Intensities, random_inputs};
 use raft_sim::{Happening, History, Input, Reason, Scenario, WorldOptions};
 
-mod common;
-use common::calm_options;
+use crate::common::calm_options;
 
 fn calm() -> History {
     History::new(Scenario { servers: 3, options: calm_options(), ..Scenario::default() }).unwrap()

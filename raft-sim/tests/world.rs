@@ -1,7 +1,4 @@
 //! The network, the disks, and what inputs do to them.
-#![allow(clippy::unwrap_used, clippy::panic)]
-
-mod common;
 
 use raft_core::{Body, Rejected, ServerId, Term, Time};
 use raft_sim::{Fate, Happening, Input, InputError, Label, Loss, Scenario, Stops, World, WorldOptions};
@@ -12,7 +9,7 @@ const S3: ServerId = ServerId(3);
 
 /// Three servers on a network without chance: a save takes 1 ms, a message 20 ms, and nobody times out by himself.
 fn calm() -> World {
-    let options = common::calm_options();
+    let options = crate::common::calm_options();
     World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap()
 }
 
@@ -138,7 +135,7 @@ fn a_wall_of_one_direction_stops_that_direction_alone_wherever_it_is_put() {
 fn a_wall_that_lets_some_through_stops_about_as_many_as_it_is_set_to() {
     let ends = |loss_ppm: u32, moved: bool| {
         // Heartbeats of S1, a hundred a second, for ten seconds.
-        let options = WorldOptions { heartbeat_us: 10_000, check_quorum: false, ..common::calm_options() };
+        let options = WorldOptions { heartbeat_us: 10_000, check_quorum: false, ..crate::common::calm_options() };
         let mut world = World::new(Scenario { seed: 1, servers: 3, options, ..Scenario::default() }).unwrap();
         world.apply(Input::TimeOut { server: S1 }).unwrap();
         until(&mut world, 100_000);

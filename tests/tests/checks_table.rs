@@ -1,9 +1,8 @@
 //! The table of checks in docs/checks.md: every property with where it is written, what it says, when it is looked at, and
 //! what that costs.
 //!
-//! `RAFT_BLESS=1 cargo test -p raft-tests --test checks_table` writes the table anew. The costs are measured by hand, as
+//! `RAFT_BLESS=1 cargo test -p raft-tests --test main checks_table::` writes the table anew. The costs are measured by hand, as
 //! raft-sim/benches/checks.rs says.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::collections::BTreeMap;
 use std::path::Path;

@@ -1,5 +1,4 @@
 //! Section 5.4.2 of the paper: committing entries from previous terms. Figure 8, from its exact states.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{Event, Index, Options, Rule, Term};
 use raft_tests::{Cluster, as_in_the_figures, without};

@@ -3,8 +3,7 @@
 //! `fixtures/determinism.json` holds scenarios with the fingerprints they end in, `fixtures/swarm.json` fingerprints of runs
 //! that `raft_sim::plans` draws. This test checks them natively, and
 //! raft-wasm's tests check the same file in Chrome. After a change that is meant to alter runs, write the file anew with
-//! `RAFT_BLESS=1 cargo test -p raft-tests --test determinism`.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+//! `RAFT_BLESS=1 cargo test -p raft-tests --test main determinism::`.
 
 use std::path::Path;
 

@@ -1,5 +1,4 @@
 //! Sections 5.1, 5.2 and 5.4.1 of the paper: terms, elections, and who may win one.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{
     Body, Durable, Entry, Event, Input, Message, Options, Rejected, Role, Rule, SaveNumber, ServerId, StepDown, Term,

@@ -1,6 +1,5 @@
 //! The dissertation's additions to elections: Pre-Vote (9.6), leaders that let go and followers that hold on (6.2, 4.2.3),
 //! and handing the leadership over (3.10).
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{Body, Event, Index, Input, Options, Rejected, Role, ServerId, StepDown, Term, VoteRefusal};
 use raft_tests::{Cluster, as_in_the_figures};

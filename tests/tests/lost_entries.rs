@@ -1,5 +1,4 @@
 //! A leader repairs a follower whose disk lost acknowledged entries, and the checks still report what the loss broke.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{AppendOutcome, Body, Configuration, Durable, Event, Index, Message, Options, ServerId};
 use raft_sim::{Happening, Property, Scenario, World};

@@ -1,5 +1,4 @@
 //! Changing who counts: section 6 of the paper, 4.1 of the dissertation. Joint consensus is in `membership_joint.rs`.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{
     Body, Change, CommitReason, Configuration, Durable, Entries, EntryId, Event, Index, Input, InvalidConfiguration,

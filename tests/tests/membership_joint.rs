@@ -1,5 +1,4 @@
 //! Joint consensus: section 6 of the paper, 4.3 of the dissertation.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::random::draw_between;
 use raft_core::{

@@ -1,5 +1,4 @@
 //! Learners, and servers that go: section 4.2 of the dissertation.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{
     Body, Change, CommitReason, Effect, EntryId, Event, Index, Input, Message, Options, Rejected, Role, Rule, ServerId,

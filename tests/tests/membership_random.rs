@@ -2,7 +2,6 @@
 //! some world breaks.
 //!
 //! A world is its seed: every draw is addressed, so one that broke can be seen again.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::random::{draw, draw_between};
 use raft_core::{Change, Event, Input, Message, Options, Rejected, Role, Rule, ServerId, Time};

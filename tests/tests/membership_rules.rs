@@ -1,7 +1,6 @@
 //! What each rule of changing members guards against: the same story with the rule and without it.
 //!
 //! The stories of Figures 10 and 11 and of the bug of 2015 are in `membership.rs`.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{CommitReason, EntryId, Event, Index, Options, Rule};
 use raft_tests::{Cluster, as_in_the_figures, led, without};

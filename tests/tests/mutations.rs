@@ -1,5 +1,4 @@
 //! What the feature `mutations` adds is not there without it.
-#![allow(clippy::unwrap_used, clippy::expect_used)]
 
 use std::fs;
 use std::path::{Path, PathBuf};

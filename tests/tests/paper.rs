@@ -15,7 +15,6 @@
 //! | 8 | clients | `reads.rs`, `replication.rs`, here: what a new leader knows |
 //!
 //! Each rule with what happens without it is in `rules.rs`; the dissertation's additions to elections in `leadership.rs`.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{
     AppendOutcome, Body, Durable, Event, Index, Input, Message, Options, Rejected, Role, RoleName, Round, ServerId,

@@ -1,5 +1,4 @@
 //! Section 6.4 of the dissertation: reads without an entry in the log, by a round of heartbeats or by lease.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{
     AppendOutcome, Body, Change, Configuration, Durable, Effect, Event, Index, Input, InvalidStart, Message, Options,

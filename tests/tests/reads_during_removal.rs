@@ -1,5 +1,4 @@
 //! Follower reads while the leader is being removed: it leads until the change is committed (D§4.2.2).
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{Body, Effect, Input, Message, Options, ReadFailure, ReadId, Rejected, ServerId, Time};
 use raft_tests::Cluster;

@@ -1,5 +1,4 @@
 //! Section 5.3 of the paper: the log, the consistency check, and how followers are brought into line.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{
     AppendOutcome, Body, Durable, Entries, Event, Index, Input, Majority, Message, Options, Rejected, Round, Rule,

@@ -3,7 +3,6 @@
 //! The rules of elections and of Figures 8 and 9 have their stories in `elections.rs`, `replication.rs` and
 //! `commitment.rs`, those of members, snapshots and reads in the files named after them; here are the others, and a check
 //! that none was forgotten.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{AppendOutcome, Body, Index, Input, Message, Options, Role, Round, Rule, SaveNumber, ServerId, Term};
 use raft_tests::{Cluster, as_in_the_figures, entries_of, is_vote, without};

@@ -1,8 +1,7 @@
 //! The table of docs/rules-caught.md: how soon random runs find out that a rule is switched off, or the story that shows it.
 //!
 //! What the runs came to stands in tests/fixtures/rules-caught.jsonl, as the command wrote it that the page names.
-//! `RAFT_BLESS=1 cargo test -p raft-tests --test rules_caught_table` writes the page anew.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+//! `RAFT_BLESS=1 cargo test -p raft-tests --test main rules_caught_table::` writes the page anew.
 
 use std::fmt::Write;
 use std::path::Path;

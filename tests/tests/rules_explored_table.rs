@@ -2,8 +2,7 @@
 //! browser, how short the story is, and a link to it.
 //!
 //! What the searches came to stands in tests/fixtures/rules-explored.jsonl and rules-explored-chromium.jsonl, as the commands
-//! wrote it that the page names. `RAFT_BLESS=1 cargo test -p raft-tests --test rules_explored_table` writes the page anew.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+//! wrote it that the page names. `RAFT_BLESS=1 cargo test -p raft-tests --test main rules_explored_table::` writes the page anew.
 
 use std::fmt::Write;
 use std::path::Path;

@@ -1,8 +1,7 @@
 //! The table of rules in docs/rules.md: every rule with what it says, where it is written, what it guards against, and the
 //! tests that live its story with and without it.
 //!
-//! `RAFT_BLESS=1 cargo test -p raft-tests --test rules_table` writes the table anew.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+//! `RAFT_BLESS=1 cargo test -p raft-tests --test main rules_table::` writes the table anew.
 
 use std::collections::BTreeMap;
 use std::fmt::Write;

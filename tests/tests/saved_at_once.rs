@@ -1,6 +1,5 @@
 //! A caller whose disk is done before anything else is need not report it ([`Effects::saved_at_once`]). What it spares itself is
 //! the report, and nothing else.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use raft_core::{
     Body, Configuration, Durable, Effect, Effects, Index, Input, Message, Options, Server, ServerId, Term, Time,

@@ -1,8 +1,7 @@
 //! The JSON Schema of scenarios, docs/scenario.schema.json, against the reader: what the reader accepts the schema accepts, and
 //! what the schema refuses the reader refuses. What the reader refuses beyond that are rules between fields, listed here.
 //!
-//! `RAFT_BLESS=1 cargo test -p raft-tests --test scenario_schema` writes the schema anew.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+//! `RAFT_BLESS=1 cargo test -p raft-tests --test main scenario_schema::` writes the schema anew.
 
 use std::collections::BTreeSet;
 use std::path::Path;

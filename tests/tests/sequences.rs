@@ -3,7 +3,6 @@
 //!
 //! Actions are made by proptest from a fixed seed and made smaller when they fail; what failed once is kept beside this
 //! file and tried first.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::collections::{BTreeMap, BTreeSet};
 

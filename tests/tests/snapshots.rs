@@ -1,5 +1,4 @@
 //! Section 7 of the paper and chapter 5 of the dissertation: snapshots in place of the log, and sending them.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::sync::Arc;
 

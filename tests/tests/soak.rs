@@ -1,5 +1,4 @@
 //! Random runs: nothing that can go wrong in the world breaks a property of Raft, and without its rules the same runs do.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::collections::BTreeMap;
 use std::ops::RangeInclusive;

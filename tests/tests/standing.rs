@@ -1,5 +1,4 @@
 //! Servers that start in the middle of their lives.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use raft_core::{
     Body, Configuration, Durable, Effect, Effects, Entry, EntryId, Index, Input, Message, Options, Server, ServerId,

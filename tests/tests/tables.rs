@@ -14,7 +14,6 @@
 //! - `ReadIndex 7`, `ReadIndexReply 7 at 2` (or `7 none`).
 //!
 //! An input that is refused as absurd has no event but its reason.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::collections::BTreeSet;
 use std::fmt::Write as _;

@@ -1,5 +1,4 @@
 //! Messages that no correct server could have sent: refused with the reason, and without a trace.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::sync::Arc;
 

@@ -1,6 +1,5 @@
 //! What is said and written down: the sections that decisions rest on, the names of rules and messages, the reasons of
 //! refusals, and the form in which messages and disks are kept.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 use std::collections::BTreeSet;
 use std::sync::Arc;

@@ -1,5 +1,7 @@
 //! What several of these tests start from.
 
+pub(crate) mod violated;
+
 use raft_sim::WorldOptions;
 
 /// A world without chance: a save takes 1 ms, a message 20 ms, and nobody times out by himself.

@@ -1,0 +1,45 @@
+//! The integration tests of raft-sim.
+//!
+//! They are one program, so that generic code is compiled once and slow tests run beside each other.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+mod after_violation;
+mod cause;
+mod clients;
+mod common;
+mod compact;
+mod determinism;
+mod edit_disk;
+mod elections_won;
+mod exhaustive;
+mod expect;
+mod explore;
+mod explore_goals;
+mod faults_disk;
+mod faults_network;
+mod faults_server;
+mod faults_storms;
+mod fuzz;
+mod history;
+mod initial;
+mod initial_checks;
+mod linearizability;
+mod members;
+mod reads;
+mod scenario;
+mod scenes;
+mod snapshots;
+mod soak;
+#[cfg(feature = "trace")]
+mod trace;
+#[cfg(feature = "trace")]
+mod trace_document;
+#[cfg(feature = "trace")]
+mod trace_fuzz;
+#[cfg(feature = "trace")]
+mod trace_lines;
+#[cfg(feature = "trace")]
+mod trace_made;
+mod up_to_date;
+mod why;
+mod world;

@@ -1,0 +1,35 @@
+//! The integration tests of raft-core and of several crates together.
+//!
+//! They are one program, so that generic code is compiled once and slow tests run beside each other.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+mod checks_table;
+mod commitment;
+mod determinism;
+mod elections;
+mod layout;
+mod leadership;
+mod lost_entries;
+mod membership;
+mod membership_joint;
+mod membership_learners;
+mod membership_random;
+mod membership_rules;
+mod mutations;
+mod paper;
+mod reads;
+mod reads_during_removal;
+mod replication;
+mod rules;
+mod rules_caught_table;
+mod rules_explored_table;
+mod rules_table;
+mod saved_at_once;
+mod scenario_schema;
+mod sequences;
+mod snapshots;
+mod soak;
+mod standing;
+mod tables;
+mod untrusted;
+mod words;
