@@ -4,7 +4,7 @@ use alloc::sync::Arc;
 use core::fmt;
 
 use crate::options::InvalidOptions;
-use crate::standing::InvalidStanding;
+use crate::start_state::InvalidStanding;
 use crate::{Configuration, EntryId, Index, Log, Save, ServerId, Term};
 
 /// The state machine's state at some index, in place of the log up to there (P§7).

@@ -5,7 +5,7 @@ use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
 use crate::membership::CatchingUp;
-use crate::read::Reads;
+use crate::reads::Reads;
 use crate::{Index, Options, Round, ServerId, Snapshot, Time};
 
 /// What belongs to leading.

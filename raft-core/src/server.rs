@@ -4,15 +4,15 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::configuration::{Configurations, Tally, reached_by};
+use crate::durability::Saves;
 use crate::event::{CommitReason, NewConfiguration, RoleName, StepDown, TimerReset};
 use crate::progress::Leading;
 #[cfg(feature = "mutations")]
 use crate::progress::Progress;
 use crate::random::{draw, draw_on, scaled};
-use crate::read::Forwarded;
+use crate::reads::Forwarded;
 use crate::replication::Append;
-use crate::saves::Saves;
-use crate::snapshot::{Arriving, Part};
+use crate::snapshots::{Arriving, Part};
 use crate::{
     Body, Configuration, Durable, Effect, Effects, EntryId, Event, Index, Input, InvalidStart, Log, Message, Options,
     Payload, Rejected, Rule, SaveNumber, ServerId, Snapshot, Term, Time,

@@ -43,85 +43,44 @@
 #![forbid(unsafe_code)]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
-mod act;
-mod act_network;
-mod act_server;
-mod backlog;
-mod begin;
-mod cause;
 mod checkers;
-mod client;
-mod client_history;
-mod client_options;
-mod clock;
-mod compact;
-mod connectivity;
-mod disk;
-mod expect;
 pub mod explore;
-mod exponential;
-pub mod faults;
-mod fingerprint;
-mod happening;
+pub mod format;
 mod history;
-mod initial;
-mod input;
-mod input_error;
-mod linearizability;
-mod liveness;
-mod network;
-mod node;
-#[cfg(test)]
-mod occurrences;
-mod page;
-pub mod plain;
-mod plain_input;
-mod plain_read;
-mod plain_write;
-pub mod plans;
-mod purpose;
-mod queue;
-mod requests;
 mod scenario;
-#[cfg(feature = "schema")]
-mod schema;
-mod short_map;
-mod stage;
-mod started;
-mod store;
-mod together;
+pub mod soak;
 #[cfg(feature = "trace")]
 pub mod trace;
-mod unfinished;
-mod view;
-mod words;
+mod util;
 mod world;
 
-pub use backlog::BACKLOG_MAX;
+pub use checkers::client_history::Linearizability;
+pub use checkers::linearizability::{ClientOperation, OperationKind};
 pub use checkers::{Property, Violation};
-pub use client::{ANSWER_WITHIN_US, WAITING_MAX};
-pub use client_history::Linearizability;
-pub use client_options::{ClientLoop, ReadsBy};
-pub use clock::Clock;
-pub use disk::Disk;
-pub use expect::{Expectation, ExpectationResult, ExpectationStatus, ScenarioFile};
-pub use fingerprint::Fingerprint;
-pub use happening::{Happening, Label, Loss, NoRead, RECORDS_KEPT, Record, Retry};
+pub use explore::expectations::{Expectation, ExpectationResult, ExpectationStatus, ScenarioFile};
+pub use format::value as plain;
 pub use history::{Aspect, BranchView, Difference, History, HistoryError, Mark, Moment, Reason, ServerDifference};
-pub use initial::{
+pub use scenario::bookmarks::{Bookmark, Page};
+pub use scenario::client_options::{ClientLoop, ReadsBy};
+pub use scenario::geometry::{Crossing, Position, Stage, Stops, WHOLE_WAY, Wall, crossing};
+pub use scenario::initial::{
     Initial, InitialEntry, InitialKind, InitialMembers, InitialMessage, InitialRole, InitialRun, InitialServer,
     InitialSnapshot,
 };
-pub use input::{Input, TimedInput, VALUE_CHARS_MAX};
-pub use input_error::{InputError, InvalidInput};
-pub use linearizability::{ClientOperation, OperationKind};
-pub use liveness::{Calm, Progress, Stall};
-pub use network::{Fate, Flap, IN_FLIGHT_MAX, InFlight, Link, SEEN_AFTER_END_US};
-pub use node::Node;
-pub use page::{Bookmark, Page};
+pub use scenario::input::{Input, TimedInput, VALUE_CHARS_MAX};
+pub use scenario::input_error::{InputError, InvalidInput};
 pub use scenario::{Scenario, ScenarioError, WorldOptions};
-pub use short_map::ShortMap;
-pub use stage::{Crossing, Position, Stage, Stops, WHOLE_WAY, Wall, crossing};
-pub use store::{Operation, READ_MARK, Store, VALUE_BYTES_MAX, Wanted};
-pub use unfinished::{RefusedInput, UnansweredRequests};
+pub use soak::liveness::{Calm, Progress, Stall};
+pub use soak::{profiles as plans, random_faults as faults};
+pub use util::fingerprint::Fingerprint;
+pub use util::kv_store::{Operation, READ_MARK, Store, VALUE_BYTES_MAX, Wanted};
+pub use util::sorted_map::ShortMap;
+pub use world::clients::{ANSWER_WITHIN_US, WAITING_MAX};
+pub use world::clock::Clock;
+pub use world::disk::Disk;
+pub use world::inbox::BACKLOG_MAX;
+pub use world::network::{Fate, Flap, IN_FLIGHT_MAX, InFlight, Link, SEEN_AFTER_END_US};
+pub use world::node::Node;
+pub use world::record::{Happening, Label, Loss, NoRead, RECORDS_KEPT, Record, Retry};
+pub use world::unfinished::{RefusedInput, UnansweredRequests};
 pub use world::{Advanced, World};

@@ -92,7 +92,8 @@ fn every_property_has_its_row() {
 #[test]
 fn every_function_that_is_named_is_there() {
     let folder = root().join("raft-sim/src/checkers");
-    let files = folder.read_dir().unwrap().map(|file| std::fs::read_to_string(file.unwrap().path()).unwrap());
+    let paths = folder.read_dir().unwrap().map(|file| file.unwrap().path()).filter(|path| path.is_file());
+    let files = paths.map(|path| std::fs::read_to_string(path).unwrap());
     let source: String = files.collect();
     for &property in Property::ALL {
         for name in looked_at(property).1 {

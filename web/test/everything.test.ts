@@ -210,7 +210,7 @@ test('the limits of the fields are those of raft-sim and raft-wasm', () => {
   assert.match(world, /within\("writes", self\.writes\.into\(\), 0, \(8 - self\.terms\)\.into\(\)\)/);
   assert.match(world, new RegExp(`DEPTH_MAX: u32 = ${LIMITS.depth[1]};`));
   assert.match(world, new RegExp(`contains\\(&Rule::MatchStartsAtZero\\)`));
-  assert.match(read('raft-sim/src/explore/identity.rs'), new RegExp(`SERVERS_MAX: usize = ${LIMITS.servers[1]};`));
+  assert.match(read('raft-sim/src/explore/state_hash.rs'), new RegExp(`SERVERS_MAX: usize = ${LIMITS.servers[1]};`));
   assert.match(read('raft-wasm/src/explore.rs'), new RegExp(`MEMORY_MAX: u64 = ${LIMITS.memory[1]}_000_000;`));
 });
 

@@ -8,10 +8,10 @@ use std::fmt::Write;
 use raft_core::{Index, Payload, Term, Time};
 use serde::Serialize;
 
+use crate::checkers::linearizability::{ClientOperation, KeyHistory, OperationKind, Verdict};
 use crate::checkers::{Check, Property, Violation};
-use crate::linearizability::{ClientOperation, KeyHistory, OperationKind, Verdict};
-use crate::short_map::ShortMap;
-use crate::store::{Operation, Wanted};
+use crate::util::kv_store::{Operation, Wanted};
+use crate::util::sorted_map::ShortMap;
 
 /// Which operation: the client and its number for it.
 pub(crate) type Which = (u32, u64);

@@ -3,7 +3,7 @@
 use raft_core::{Index, Progress, Role, Server, ServerId, Term, Time};
 
 use super::{Check, Checkers, Property, Violation};
-use crate::network::at;
+use crate::world::network::at;
 
 /// What is remembered of a term that was won.
 #[derive(Clone, Copy, Debug)]

@@ -2,7 +2,7 @@
 
 use raft_core::{Index, Payload, Term};
 
-use super::chain::UNKNOWN;
+use super::committed_log::UNKNOWN;
 
 /// So many are kept, by the last digits of the index: servers write and apply at nearly the same place.
 const KEPT: usize = 1024;

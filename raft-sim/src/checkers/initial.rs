@@ -4,11 +4,11 @@ use std::sync::Arc;
 
 use raft_core::{EntryId, Index, Log, Payload, StandingRole, Term, Time};
 
-use super::chain::UNKNOWN;
+use super::committed_log::UNKNOWN;
 use super::{Checkers, Configuration, Ghost, Property, Violation, extend};
-use crate::begin::Beginning;
-use crate::network::at;
-use crate::store::Store;
+use crate::scenario::initial_state::Beginning;
+use crate::util::kv_store::Store;
+use crate::world::network::at;
 
 impl Checkers {
     /// What is remembered when these servers begin: their logs, what is committed as far as any of them knows, and who leads.

@@ -21,9 +21,9 @@ use std::hash::{Hash, Hasher};
 use raft_core::Time;
 use serde::Serialize;
 
-use crate::fingerprint::Fingerprint;
-use crate::short_map::ShortMap;
-use crate::store::{VALUE_BYTES_MAX, appended};
+use crate::util::fingerprint::Fingerprint;
+use crate::util::kv_store::{VALUE_BYTES_MAX, appended};
+use crate::util::sorted_map::ShortMap;
 use discarded::Discarded;
 
 /// What a client's operation does to its key.

@@ -4,9 +4,9 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, Entries, EntryId, Index, Log, Payload, ServerId, Term, Time};
 
-use super::chain::{OwnLog, UNKNOWN};
+use super::committed_log::{OwnLog, UNKNOWN};
 use super::{Check, Checkers, Property, Violation, extend};
-use crate::network::at;
+use crate::world::network::at;
 
 impl Checkers {
     /// A server started in this term, from this log.

@@ -3,7 +3,7 @@
 use raft_core::{Configuration, Index, ServerId, Time};
 
 use super::{Check, Checkers, Property, Violation};
-use crate::network::at;
+use crate::world::network::at;
 
 impl Checkers {
     /// By which configuration a server counts.

@@ -10,38 +10,40 @@
 //! Most of a server's log is the committed log, which is remembered once. What is behind that is little, so a clone of a world
 //! costs little however long it has run.
 
-mod beginning;
-mod chain;
+pub(crate) mod client_history;
 mod commits;
+mod committed_log;
+mod durability;
 mod elections;
+mod hash_cache;
+mod initial;
+pub(crate) mod linearizability;
 mod logs;
 mod members;
-mod memo;
-mod promises;
+mod memory_size;
 mod property;
-mod recall;
+mod state_hash;
 #[cfg(feature = "trace")]
-mod told;
-mod weight;
+mod trace_events;
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 
 use raft_core::{Configuration, Effect, EntryId, Index, Payload, Rule, Server, ServerId, Term, Time};
 
-use crate::fingerprint::Fingerprint;
-use crate::network::at;
-use crate::node::Node;
-use crate::short_map::ShortMap;
-use chain::{Chain, Chunks, OwnLog};
+use crate::util::fingerprint::Fingerprint;
+use crate::util::sorted_map::ShortMap;
+use crate::world::network::at;
+use crate::world::node::Node;
+use committed_log::{Chain, Chunks, OwnLog};
+#[cfg(feature = "trace")]
+pub(crate) use durability::OnDisk;
 pub(crate) use elections::Known;
 use elections::Leadership;
-use memo::Memo;
-#[cfg(feature = "trace")]
-pub(crate) use promises::OnDisk;
+use hash_cache::Memo;
 pub use property::{Property, Violation};
 #[cfg(feature = "trace")]
-pub(crate) use told::ConfigurationFrom;
+pub(crate) use trace_events::ConfigurationFrom;
 
 /// The outcome of a check. A violation is large and rare.
 pub(crate) type Check = Result<(), Box<Violation>>;
@@ -56,7 +58,7 @@ impl Disks for [Node] {
     fn hold(&self, server: ServerId, entry: EntryId) -> bool {
         self.get(at(server)).is_some_and(|node| {
             let log = &node.durable().log;
-            let in_log = log.has(entry) || (entry.term == chain::UNKNOWN && log.last_index() >= entry.index);
+            let in_log = log.has(entry) || (entry.term == committed_log::UNKNOWN && log.last_index() >= entry.index);
             log.base().index >= entry.index || in_log
         })
     }
@@ -320,6 +322,6 @@ impl Checkers {
 }
 
 #[cfg(test)]
-mod tests;
+mod supporting_tests;
 #[cfg(test)]
-mod tests_more;
+mod tests;

@@ -5,7 +5,7 @@ use std::fmt;
 use raft_core::{Index, Section, ServerId, Term, Time};
 use serde::Serialize;
 
-use crate::linearizability::ClientOperation;
+use crate::checkers::linearizability::ClientOperation;
 
 macro_rules! properties {
     ($($(#[$doc:meta])* $property:ident = $name:literal, $section:literal;)*) => {

@@ -5,8 +5,8 @@ use std::hash::Hash;
 use raft_core::ServerId;
 
 use super::Checkers;
-use crate::fingerprint::Fingerprint;
-use crate::network::at;
+use crate::util::fingerprint::Fingerprint;
+use crate::world::network::at;
 
 impl Checkers {
     /// Takes in what is remembered of the run, with servers called as is said. Left out is what only serves to word a violation (who

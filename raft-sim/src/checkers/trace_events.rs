@@ -7,10 +7,10 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, Entries, EntryId, Index, Log, ServerId, Term, Time};
 
-use super::chain::UNKNOWN;
-use super::promises::{OnDisk, Promise};
+use super::committed_log::UNKNOWN;
+use super::durability::{OnDisk, Promise};
 use super::{Check, Checkers, Disks, Ghost, Property, Violation};
-use crate::network::at;
+use crate::world::network::at;
 
 /// When a server starts to use a configuration entry of its log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

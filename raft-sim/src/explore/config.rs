@@ -2,8 +2,8 @@
 
 use raft_core::{Rule, ServerId};
 
-use crate::input::{Input, TimedInput};
-use crate::plain::within;
+use crate::format::value::within;
+use crate::scenario::input::{Input, TimedInput};
 use crate::scenario::{MINUTE_US, Scenario, ScenarioError, WorldOptions};
 
 /// How often each kind of action is chosen beside the others that are possible. 0: never.
@@ -116,7 +116,7 @@ pub struct Ground {
     pub actions_max: u32,
     /// What servers do besides that they must not.
     #[cfg(test)]
-    pub(crate) breach: Option<super::breaches::Breach>,
+    pub(crate) breach: Option<super::injected_bugs::Breach>,
 }
 
 impl Ground {

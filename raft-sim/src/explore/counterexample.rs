@@ -5,15 +5,15 @@ use std::sync::Arc;
 use raft_core::Time;
 
 use super::action::Action;
-use super::field::Field;
-use super::ground::Ground;
-use super::shrink::Shrunk;
-use super::telling::{tell, title};
+use super::config::Ground;
+use super::description::{tell, title};
+use super::shrink_steps::Shrunk;
+use super::stepped_world::Field;
 use crate::checkers::Property;
-use crate::input::Input;
-use crate::network::InFlight;
+use crate::scenario::input::Input;
 use crate::scenario::{MINUTE_US, Scenario, ScenarioError};
 use crate::world::World;
+use crate::world::network::InFlight;
 
 /// Something that was found, to be played.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -6,8 +6,8 @@ use std::hash::{BuildHasherDefault, Hash, Hasher};
 use raft_core::{Index, Role, Term};
 
 use super::action::Action;
-use super::chance::Chance;
-use crate::fingerprint::Fingerprint;
+use super::rng::Chance;
+use crate::util::fingerprint::Fingerprint;
 use crate::world::World;
 
 /// Passes on what is a hash already.

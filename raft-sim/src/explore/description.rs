@@ -2,10 +2,10 @@
 
 use raft_core::{CommitReason, EntryId, Event, Index, NewConfiguration, Rule, ServerId};
 
-use crate::happening::{Happening, Record};
-use crate::input::Input;
+use crate::scenario::input::Input;
 use crate::scenario::{TEXT_CHARS_MAX, TITLE_CHARS_MAX};
 use crate::world::World;
+use crate::world::record::{Happening, Record};
 
 /// What a story is called.
 pub(super) fn title(what: &str, rules_off: &[Rule]) -> String {

@@ -18,17 +18,17 @@ use std::sync::Arc;
 use raft_core::{Server, ServerId};
 
 use super::action::Action;
-use super::field::Field;
+use super::config::Ground;
 use super::goal::Goal;
-use super::ground::Ground;
-use super::identity::{Identity, OnTheWay};
-use super::parts::Parts;
-use super::shrink::Shrunk;
+use super::hash_set::Parts;
+use super::paths::Ways;
+use super::shrink_steps::Shrunk;
 use super::small_world::SmallWorld;
-use super::ways::Ways;
+use super::state_hash::{Identity, OnTheWay};
+use super::stepped_world::Field;
 use crate::checkers::Property;
-use crate::network::at;
 use crate::scenario::ScenarioError;
+use crate::world::network::at;
 
 /// What can be done next in some state.
 #[derive(Clone, Debug)]

@@ -3,9 +3,9 @@
 use serde::{Deserialize, Serialize};
 
 use crate::explore::{Expression, Operand, Replay};
+use crate::format::value::{Object, Read, Tree, Wrong, not, read};
 use crate::history::Moment;
-use crate::input::check_text_of;
-use crate::plain::{Object, Read, Tree, Wrong, not, read};
+use crate::scenario::input::check_text_of;
 use crate::scenario::{Scenario, ScenarioError};
 use crate::world::World;
 

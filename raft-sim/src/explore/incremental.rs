@@ -6,9 +6,9 @@ use std::vec;
 use serde::Serialize;
 
 use super::exhaustive::{Exhaustive, Level, Tally};
-use super::shrink::Shrunk;
+use super::shrink_steps::Shrunk;
 use super::small_world::{SmallWorld, fill};
-use crate::plain::{Object, Read, Tree, Wrong, read, within};
+use crate::format::value::{Object, Read, Tree, Wrong, read, within};
 use crate::scenario::ScenarioError;
 
 /// Why a search that tries everything ended.

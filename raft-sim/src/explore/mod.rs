@@ -20,36 +20,37 @@
 //! but only of a [`SmallWorld`], and up to a number of steps.
 
 mod action;
-mod ask;
-#[cfg(test)]
-pub(crate) mod breaches;
-mod chance;
+mod config;
+mod counterexample;
 mod coverage;
+mod description;
 mod exhaustive;
-mod field;
+pub(crate) mod expectations;
 mod goal;
-mod ground;
-mod identity;
-mod parts;
-mod pieces;
+mod hash_set;
+mod incremental;
+#[cfg(test)]
+pub(crate) mod injected_bugs;
+mod paths;
+mod request;
+mod rng;
 mod search;
-mod shorten;
-mod shrink;
+mod shrink_inputs;
+mod shrink_steps;
 mod small_world;
-mod story;
+mod state_hash;
+mod stepped_world;
 mod strategy;
-mod telling;
-mod ways;
 
 pub use action::{Action, Kind, Sign};
-pub use ask::{Ask, On};
+pub use config::{Ground, Weights};
+pub use counterexample::Story;
 pub use exhaustive::{Exhaustive, Expanded, Level, Tally};
 pub use goal::{Expression, Goal, NamedGoal, Operand, Replay, Watch};
-pub use ground::{Ground, Weights};
-pub use pieces::{Bounds, Ended, Pieces};
+pub use incremental::{Bounds, Ended, Pieces};
+pub use request::{Ask, On};
 pub use search::{Epoch, Found, Search, Shares};
-pub use shorten::{Shortened, shorten};
-pub use shrink::Shrunk;
+pub use shrink_inputs::{Shortened, shorten};
+pub use shrink_steps::Shrunk;
 pub use small_world::SmallWorld;
-pub use story::Story;
 pub use strategy::Strategy;

@@ -2,11 +2,11 @@
 
 use raft_core::Rule;
 
-use super::field::Field;
+use super::config::{Ground, Weights};
 use super::goal::{Expression, Goal};
-use super::ground::{Ground, Weights};
 use super::search::{Search, Shares};
-use crate::plain::{Object, Read, Tree, Wrong, not, one_named, read};
+use super::stepped_world::Field;
+use crate::format::value::{Object, Read, Tree, Wrong, not, one_named, read};
 use crate::scenario::ScenarioError;
 
 /// What there is on the grounds of a search.
@@ -177,7 +177,7 @@ impl Read for Ask {
 impl Read for Shares {
     fn read(found: Tree) -> Result<Self, Box<Wrong>> {
         let mut shares = Self { swarm: 0, weighted: 0, macros: 0, priorities: 0, coverage: 0 };
-        crate::plain::fill_record!(shares: Self { swarm, weighted, macros, priorities, coverage } from found)?;
+        crate::format::value::fill_record!(shares: Self { swarm, weighted, macros, priorities, coverage } from found)?;
         Ok(shares)
     }
 }
@@ -185,7 +185,7 @@ impl Read for Shares {
 impl Read for Weights {
     fn read(found: Tree) -> Result<Self, Box<Wrong>> {
         let mut weights = Self::NOTHING;
-        crate::plain::fill_record!(weights: Self {
+        crate::format::value::fill_record!(weights: Self {
             deliver,
             heartbeat,
             propose,

@@ -2,7 +2,7 @@
 
 use raft_core::random::{draw, draw_on, scaled};
 
-use crate::purpose;
+use crate::util::draw_domains;
 
 #[derive(Clone, Debug)]
 pub(crate) struct Chance {
@@ -12,7 +12,7 @@ pub(crate) struct Chance {
 
 impl Chance {
     pub(crate) fn of_run(seed: u64, epoch: u64, run: u64) -> Self {
-        Self { run: draw(&[seed, purpose::EXPLORE, epoch, run]), drawn: 0 }
+        Self { run: draw(&[seed, draw_domains::EXPLORE, epoch, run]), drawn: 0 }
     }
 
     pub(crate) const fn next(&mut self) -> u64 {

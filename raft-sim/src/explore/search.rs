@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use super::action::Action;
-use super::chance::Chance;
+use super::config::Ground;
 use super::coverage::Coverage;
-use super::field::Field;
 use super::goal::Goal;
-use super::ground::Ground;
+use super::rng::Chance;
+use super::stepped_world::Field;
 use super::strategy::{Chooser, Strategy};
 use crate::checkers::Property;
-use crate::plain::not;
+use crate::format::value::not;
 use crate::scenario::ScenarioError;
 
 /// How large a share of the epochs goes to each strategy.

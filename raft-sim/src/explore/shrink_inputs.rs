@@ -1,7 +1,7 @@
 //! Making a scenario shorter that violates a property: its inputs are left out as long as the same property is violated.
 
 use crate::checkers::Property;
-use crate::input::TimedInput;
+use crate::scenario::input::TimedInput;
 use crate::scenario::{Scenario, ScenarioError};
 use crate::world::World;
 

@@ -6,14 +6,14 @@ use std::sync::Arc;
 use raft_core::{Server, ServerId, Term};
 
 use super::action::{Action, Sign};
-use super::chance::Chance;
-use super::field::Field;
+use super::config::Ground;
 use super::goal::Goal;
-use super::ground::Ground;
+use super::rng::Chance;
 use super::search::{Found, Search};
+use super::stepped_world::Field;
 use crate::checkers::Property;
-use crate::network::at;
 use crate::scenario::ScenarioError;
+use crate::world::network::at;
 
 /// What was found, made short.
 #[derive(Clone, PartialEq, Eq, Debug)]

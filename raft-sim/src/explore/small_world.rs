@@ -2,9 +2,9 @@
 
 use raft_core::Rule;
 
-use super::ground::Ground;
-use super::identity::SERVERS_MAX;
-use crate::plain::{Object, not, within};
+use super::config::Ground;
+use super::state_hash::SERVERS_MAX;
+use crate::format::value::{Object, not, within};
 use crate::scenario::ScenarioError;
 
 /// A world that is small enough to try everything in it, and up to where.

@@ -25,10 +25,10 @@ use std::hash::{Hash, Hasher};
 
 use raft_core::{Body, Flow, Role, Server, ServerId};
 
-use super::field::Field;
-use crate::fingerprint::Fingerprint;
-use crate::network::at;
-use crate::node::Node;
+use super::stepped_world::Field;
+use crate::util::fingerprint::Fingerprint;
+use crate::world::network::at;
+use crate::world::node::Node;
 
 /// The most servers of a small world.
 pub(super) const SERVERS_MAX: usize = 4;
@@ -225,7 +225,7 @@ mod tests {
 
     use super::*;
     use crate::explore::action::{Action, Kind, Sign};
-    use crate::explore::ground::Ground;
+    use crate::explore::config::Ground;
 
     const S1: ServerId = ServerId(1);
     const S2: ServerId = ServerId(2);

@@ -6,12 +6,12 @@ use std::sync::Arc;
 use raft_core::{Input as CoreInput, ServerId};
 
 use super::action::{Action, Sign};
+use super::config::Ground;
 use super::goal::Goal;
-use super::ground::Ground;
-use crate::input::Input;
-use crate::network::{Fate, at};
+use crate::scenario::input::Input;
 use crate::scenario::{MINUTE_US, ScenarioError};
 use crate::world::World;
+use crate::world::network::{Fate, at};
 
 /// A world at some step of a run.
 #[derive(Clone, Debug)]

@@ -3,10 +3,10 @@
 use raft_core::{Role, Server, ServerId};
 
 use super::action::{Action, Kind, Sign};
-use super::chance::Chance;
-use super::field::Field;
-use crate::network::{InFlight, at};
+use super::rng::Chance;
+use super::stepped_world::Field;
 use crate::scenario::MILLION;
+use crate::world::network::{InFlight, at};
 
 /// How the runs of an epoch choose their steps.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -208,7 +208,7 @@ impl Chooser {
 
     fn draw(&mut self, field: &Field, class: usize) -> Option<Action> {
         let some = |which: &dyn Fn(&Server) -> bool| -> Vec<ServerId> {
-            let servers = field.world().servers().iter().filter_map(crate::node::Node::server);
+            let servers = field.world().servers().iter().filter_map(crate::world::node::Node::server);
             servers.filter(|server| which(server)).map(Server::id).collect()
         };
         let leaders = || some(&Server::is_leader);
@@ -227,7 +227,7 @@ impl Chooser {
             CRASH => Action::Crash(*self.chance.one_of(&some(&|_| true))?),
             RESTART => {
                 let down = field.world().servers().iter().filter(|node| !node.is_up());
-                Action::Restart(*self.chance.one_of(&down.map(crate::node::Node::id).collect::<Vec<_>>())?)
+                Action::Restart(*self.chance.one_of(&down.map(crate::world::node::Node::id).collect::<Vec<_>>())?)
             }
             TRANSFER => {
                 let leader = *self.chance.one_of(&leaders())?;
@@ -341,7 +341,7 @@ impl Chooser {
     }
 
     fn plan_a_move(&mut self, field: &Field) {
-        let up = field.world().servers().iter().filter_map(crate::node::Node::server);
+        let up = field.world().servers().iter().filter_map(crate::world::node::Node::server);
         let (leaders, others): (Vec<_>, Vec<_>) = up.partition(|server| server.is_leader());
         let id = |server: &&Server| server.id();
         if let (Some(leader), Some(other)) = (self.chance.one_of(&leaders).map(id), self.chance.one_of(&others).map(id))

@@ -3,7 +3,7 @@
 //! The first byte is the scenario's version; what follows is one value of plain data. A value begins with a number whose
 //! lowest three bits say what it is ([`kind`]) and whose rest says how large, how long or which; numbers are written
 //! seven bits at a time, the lowest first, and the last byte has its highest bit clear. Names and words that the
-//! format knows are numbers of [`words`](crate::words), and an object begins with a number that says which earlier one
+//! format knows are numbers of [`words`](crate::format::link_words), and an object begins with a number that says which earlier one
 //! had the same fields, so a run's inputs are little more than their values. What is as by default is left out, and a
 //! time `at_us` is the difference to the one before it.
 //!
@@ -12,9 +12,9 @@
 
 use std::borrow::Cow;
 
-use crate::plain::{Meter, Text, Tree, Unwritable, Wrong};
+use crate::format::link_words::{WORDS, word};
+use crate::format::value::{Meter, Text, Tree, Unwritable, Wrong};
 use crate::scenario::Scenario;
-use crate::words::{WORDS, word};
 
 /// What the lowest three bits of a value's first number say.
 mod kind {

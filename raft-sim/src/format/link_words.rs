@@ -217,9 +217,9 @@ mod tests {
 
     use raft_core::Rule;
 
-    use crate::fingerprint::Fingerprint;
-    use crate::plain::{Object, Tree};
-    use crate::plain_input::{KINDS, read_kind};
+    use crate::format::value::{Object, Tree};
+    use crate::scenario::input_parser::{KINDS, read_kind};
+    use crate::util::fingerprint::Fingerprint;
     use crate::{Input, Scenario};
 
     use super::*;

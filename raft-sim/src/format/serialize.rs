@@ -8,7 +8,7 @@ use serde::ser::{
     SerializeTupleStruct, SerializeTupleVariant, Serializer,
 };
 
-use crate::plain::{Text, Tree};
+use crate::format::value::{Text, Tree};
 
 /// A value that has no form in plain data: its own way of being written refuses, or a map has keys that are no names.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,7 +1,7 @@
 //! Plain data, and how records are read from it: strictly, with every error naming its place.
 //!
 //! All that comes from outside or goes there is a [`Tree`] on its way: JSON through serde, JavaScript's objects through
-//! raft-wasm, links through [`compact`](crate::compact). So what serde and the readers generate for each record is compiled
+//! raft-wasm, links through [`compact`](crate::format::link). So what serde and the readers generate for each record is compiled
 //! for one type, not for each format again; in the page's wasm that was a fifth of all.
 
 use std::borrow::Cow;
@@ -9,7 +9,7 @@ use std::fmt;
 
 use raft_core::{Rule, ServerId};
 
-pub use crate::plain_write::Unwritable;
+pub use crate::format::serialize::Unwritable;
 use crate::scenario::Scenario;
 
 /// A name or a text: those that the program itself knows are not copied.
@@ -288,7 +288,7 @@ impl Object {
 /// Fills a record's fields from an object: all its fields must be named, and the compiler looks that they are.
 macro_rules! fill_record {
     ($record:ident: $type:ident { $($field:ident),+ $(,)? } from $found:ident) => {{
-        let mut object = $crate::plain::Object::of($found);
+        let mut object = $crate::format::value::Object::of($found);
         let $type { $($field),+ } = &mut $record;
         $(object.fill(stringify!($field), $field);)+
         object.finish()

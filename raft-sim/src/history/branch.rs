@@ -6,7 +6,7 @@ use serde::Serialize;
 
 use super::checkpoints::Checkpoint;
 use super::{History, Moment};
-use crate::input::TimedInput;
+use crate::scenario::input::TimedInput;
 
 /// A branch. What it shares with its parent, up to where it forks off, is the parent's.
 #[derive(Debug)]

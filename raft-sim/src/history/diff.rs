@@ -4,11 +4,11 @@ use raft_core::{Log, Server, ServerId, Time};
 use serde::Serialize;
 
 use super::{History, HistoryError, Moment};
-use crate::happening::{Label, Record};
-use crate::network::InFlight;
-use crate::node::Node;
-use crate::plain::Tree;
+use crate::format::value::Tree;
 use crate::world::World;
+use crate::world::network::InFlight;
+use crate::world::node::Node;
+use crate::world::record::{Label, Record};
 
 /// In what a server differs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]

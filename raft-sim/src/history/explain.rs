@@ -4,8 +4,8 @@ use raft_core::{CommitReason, Event, Index, ServerId, StepDown, Term, VoteRefusa
 use serde::Serialize;
 
 use super::History;
-use crate::happening::{Happening, Record};
 use crate::world::World;
+use crate::world::record::{Happening, Record};
 
 /// A record of an explanation.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -278,7 +278,7 @@ impl Search<'_> {
                         ..
                     }
                 );
-                let first = |reason: &super::why::Reason| {
+                let first = |reason: &super::explain::Reason| {
                     matches!(
                         reason.record.happening,
                         Happening::Decision {

@@ -3,8 +3,8 @@
 use raft_core::{CommitReason, Event};
 
 use super::{History, Moment};
-use crate::happening::{Happening, Record};
 use crate::world::World;
+use crate::world::record::{Happening, Record};
 
 /// What one can jump to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -4,8 +4,8 @@ use std::mem::size_of;
 
 use raft_core::{Log, Role, Server};
 
-use crate::node::Node;
 use crate::world::World;
+use crate::world::node::Node;
 
 /// What an allocation takes beside its contents, and an entry beside what it carries: its place in the leader's memory and
 /// in that of some followers, and the counts of a shared text.

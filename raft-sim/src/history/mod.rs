@@ -8,9 +8,9 @@
 mod branch;
 mod checkpoints;
 mod diff;
-mod jump;
-mod weight;
-mod why;
+mod explain;
+mod find_event;
+mod memory_size;
 
 use std::fmt;
 use std::sync::Arc;
@@ -18,17 +18,17 @@ use std::sync::Arc;
 use raft_core::Time;
 use serde::Serialize;
 
-use crate::happening::{RECORDS_KEPT, Record};
-use crate::input::{Input, TimedInput, check_text};
-use crate::input_error::{InputError, InvalidInput};
+use crate::scenario::input::{Input, TimedInput, check_text};
+use crate::scenario::input_error::{InputError, InvalidInput};
 use crate::scenario::{Scenario, ScenarioError};
+use crate::world::record::{RECORDS_KEPT, Record};
 use crate::world::{Advanced, World};
 use branch::Branch;
 pub use branch::BranchView;
 use checkpoints::Checkpoint;
 pub use diff::{Aspect, Difference, ServerDifference};
-pub use jump::Mark;
-pub use why::Reason;
+pub use explain::Reason;
+pub use find_event::Mark;
 
 /// A place in a run: after all that was done or happened up to it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize)]

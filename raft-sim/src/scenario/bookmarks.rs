@@ -2,9 +2,9 @@
 
 use serde::Serialize;
 
-use crate::input::{check_text_of, is_zero};
-use crate::plain::{EXACT, Object, Read, Tree, Wrong, fill_record, read, within};
+use crate::format::value::{EXACT, Object, Read, Tree, Wrong, fill_record, read, within};
 use crate::scenario::TITLE_CHARS_MAX;
+use crate::scenario::input::{check_text_of, is_zero};
 
 /// What a page keeps beside a run. It says nothing of the run.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]

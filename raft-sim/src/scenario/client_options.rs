@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::plain::{Read, Tree, Wrong, one_named};
+use crate::format::value::{Read, Tree, Wrong, one_named};
 
 /// When a background client wants something more.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]

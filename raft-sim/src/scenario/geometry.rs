@@ -4,10 +4,10 @@
 use raft_core::random::draw_between;
 use serde::Serialize;
 
-use crate::plain::{Read, Tree, Wrong, one_named};
-use crate::purpose;
+use crate::format::value::{Read, Tree, Wrong, one_named};
 use crate::scenario::MILLION;
-use crate::short_map::ShortMap;
+use crate::util::draw_domains;
+use crate::util::sorted_map::ShortMap;
 
 /// A point of the stage: 0 to 10,000 from the left and from the top. The page stretches both axes to its own size,
 /// which changes no crossing.
@@ -89,7 +89,7 @@ impl Wall {
     /// Whether a message that it stands against is one of those that it stops: of all that meet this wall each has its own
     /// lot, however often the wall is moved.
     pub(crate) fn catches(&self, seed: u64, message: u64) -> bool {
-        let lot = || draw_between(0, u64::from(MILLION) - 1, &[seed, purpose::WALL, self.id.into(), message]);
+        let lot = || draw_between(0, u64::from(MILLION) - 1, &[seed, draw_domains::WALL, self.id.into(), message]);
         self.is_tight() || lot() < u64::from(self.loss_ppm)
     }
 }

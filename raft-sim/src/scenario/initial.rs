@@ -4,10 +4,10 @@
 use raft_core::ServerId;
 use serde::ser::{Serialize, SerializeSeq, Serializer};
 
-use crate::plain::{Read, Tree, Wrong, fill_record, fits, one_named};
+use crate::format::value::{Read, Tree, Wrong, fill_record, fits, one_named};
 use crate::scenario::Scenario;
 #[cfg(feature = "schema")]
-use crate::schema::Server;
+use crate::scenario::schema::Server;
 
 /// The state that a run begins with. Whatever is left out is as its field says.
 ///

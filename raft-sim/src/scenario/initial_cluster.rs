@@ -6,11 +6,11 @@ use raft_core::{
     StandingRole, Term, Time, at_least_as_up_to_date,
 };
 
-use crate::begin::{Beginning, Outcome, Plain, known};
-use crate::initial::{InitialKind, InitialMessage, InitialRole};
-use crate::network::at;
-use crate::plain::{not, within};
+use crate::format::value::{not, within};
+use crate::scenario::initial::{InitialKind, InitialMessage, InitialRole};
+use crate::scenario::initial_state::{Beginning, Outcome, Plain, known};
 use crate::scenario::{MINUTE_US, ScenarioError};
+use crate::world::network::at;
 
 /// All servers together, by their ids.
 pub(crate) struct State<'a> {

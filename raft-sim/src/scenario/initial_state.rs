@@ -16,13 +16,13 @@ use raft_core::{
     Term, Time,
 };
 
-use crate::initial::{Initial, InitialEntry, InitialMembers, InitialRun, InitialServer, InitialSnapshot};
-use crate::input::check_text;
-use crate::network::at;
-use crate::plain::{not, within};
+use crate::format::value::{not, within};
+use crate::scenario::initial::{Initial, InitialEntry, InitialMembers, InitialRun, InitialServer, InitialSnapshot};
+use crate::scenario::initial_cluster::State;
+use crate::scenario::input::check_text;
 use crate::scenario::{Scenario, ScenarioError};
-use crate::store::{Operation, Store};
-use crate::together::State;
+use crate::util::kv_store::{Operation, Store};
+use crate::world::network::at;
 
 /// The most entries of a log.
 pub(crate) const LOG_MAX: u64 = 1_000;

@@ -3,14 +3,14 @@
 use raft_core::{Index, Log, ServerId, Term};
 use serde::{Deserialize, Serialize};
 
-use crate::begin::put_behind;
-use crate::initial::InitialRun;
-use crate::input_error::InvalidInput;
-use crate::plain::{EXACT, Object, Read, Tree, Wrong, not, read, within};
-use crate::scenario::{HOUR_US, MILLION, MINUTE_US, Scenario};
+use crate::format::value::{EXACT, Object, Read, Tree, Wrong, not, read, within};
+use crate::scenario::geometry::{Stage, Stops};
+use crate::scenario::initial::InitialRun;
+use crate::scenario::initial_state::put_behind;
+use crate::scenario::input_error::InvalidInput;
 #[cfg(feature = "schema")]
-use crate::schema::Server;
-use crate::stage::{Stage, Stops};
+use crate::scenario::schema::Server;
+use crate::scenario::{HOUR_US, MILLION, MINUTE_US, Scenario};
 
 /// An input and when it happens.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]

@@ -4,7 +4,7 @@ use std::fmt;
 
 use raft_core::{InvalidStart, Rejected, ServerId};
 
-use crate::plain::Wrong;
+use crate::format::value::Wrong;
 
 /// A field of an input that no world could accept.
 pub type InvalidInput = Box<Wrong>;

@@ -1,9 +1,9 @@
 //! How an input is read: each kind takes its own fields, and none may be left.
 
-use crate::input::Input;
-use crate::plain::{Blank, Object, Read, Tree, Wrong, quoted};
+use crate::format::value::{Blank, Object, Read, Tree, Wrong, quoted};
 use crate::scenario::MILLION;
-use crate::stage::Stops;
+use crate::scenario::geometry::Stops;
+use crate::scenario::input::Input;
 
 pub(crate) const KINDS: &str = "one of crash, restart, pause, resume, slow, set_disk, edit_disk, set_clock, time_out, heartbeat, transfer, \
     compact, new_server, set_members, leave_joint, propose, read, cut, uncut, partition, heal, flap, set_link, hold, \

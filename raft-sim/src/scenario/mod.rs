@@ -1,15 +1,27 @@
 //! Everything that a run is made of: with the same scenario, every world lives the same life to the last bit.
 
+pub(crate) mod bookmarks;
+pub(crate) mod client_options;
+pub(crate) mod geometry;
+pub(crate) mod initial;
+pub(crate) mod initial_cluster;
+pub(crate) mod initial_state;
+pub(crate) mod input;
+pub(crate) mod input_error;
+pub(crate) mod input_parser;
+#[cfg(feature = "schema")]
+pub(crate) mod schema;
+
 use raft_core::{Options, Rule, RuleSet};
 use serde::{Deserialize, Serialize};
 
-use crate::client_options::{ClientLoop, ReadsBy};
-use crate::expect::ScenarioFile;
-use crate::initial::Initial;
-use crate::input::{Input, TimedInput, check_text_of};
-use crate::page::Page;
-use crate::plain::{EXACT, Object, Read, Tree, Wrong, fill_record, not, read, within};
-use crate::started::Started;
+use crate::explore::expectations::ScenarioFile;
+use crate::format::value::{EXACT, Object, Read, Tree, Wrong, fill_record, not, read, within};
+use crate::scenario::bookmarks::Page;
+use crate::scenario::client_options::{ClientLoop, ReadsBy};
+use crate::scenario::initial::Initial;
+use crate::scenario::input::{Input, TimedInput, check_text_of};
+use crate::world::start::Started;
 
 /// A run before it is lived: who takes part, under which conditions, and what is done to them when.
 ///
@@ -125,7 +137,7 @@ pub struct WorldOptions {
     /// How many of a million refusals name a server as the leader that is not the one the refusing server knows of.
     pub wrong_hints_ppm: u32,
     /// The rules that no server follows, each once: to see what they guard against.
-    #[cfg_attr(feature = "schema", schemars(with = "Vec<crate::schema::RuleName>"))]
+    #[cfg_attr(feature = "schema", schemars(with = "Vec<crate::scenario::schema::RuleName>"))]
     pub rules_off: Vec<Rule>,
 }
 

@@ -8,15 +8,15 @@ use schemars::generate::SchemaSettings;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Map, Value, json};
 
-use crate::begin::{LOG_MAX, MESSAGES_MAX, SNAPSHOT_MAX};
-use crate::expect::Expectation;
 use crate::explore::Expression;
-use crate::initial::{InitialEntry, InitialRun, InitialServer};
-use crate::input::{FLAP_US_MIN, TimedInput, VALUE_CHARS_MAX};
-use crate::page::Page;
-use crate::plain::{EXACT, Read};
+use crate::explore::expectations::Expectation;
+use crate::format::value::{EXACT, Read};
+use crate::scenario::bookmarks::Page;
+use crate::scenario::geometry::Stage;
+use crate::scenario::initial::{InitialEntry, InitialRun, InitialServer};
+use crate::scenario::initial_state::{LOG_MAX, MESSAGES_MAX, SNAPSHOT_MAX};
+use crate::scenario::input::{FLAP_US_MIN, TimedInput, VALUE_CHARS_MAX};
 use crate::scenario::{HOUR_US, MILLION, MINUTE_US, Scenario, TEXT_CHARS_MAX, TITLE_CHARS_MAX, WorldOptions};
-use crate::stage::Stage;
 
 impl Scenario {
     /// The JSON Schema (draft 2020-12) of scenarios. It refuses what is no scenario by its form or by the range of one

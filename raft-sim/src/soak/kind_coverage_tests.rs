@@ -10,13 +10,13 @@ use std::path::Path;
 use raft_core::random::draw_between;
 use raft_core::{Body, Configuration, Index, Message, Round, ServerId, Term, Time};
 
-use crate::faults::{Intensities, random_inputs};
-use crate::happening::{Happening, Loss, NoRead, Retry};
-use crate::input::{Input, TimedInput};
-use crate::plans::Plan;
+use crate::scenario::geometry::Stops;
+use crate::scenario::input::{Input, TimedInput};
 use crate::scenario::{Scenario, WorldOptions};
-use crate::stage::Stops;
+use crate::soak::profiles::Plan;
+use crate::soak::random_faults::{Intensities, random_inputs};
 use crate::world::World;
+use crate::world::record::{Happening, Loss, NoRead, Retry};
 
 /// A name for each kind, and the list of all names. Nothing stands for what is not named, so a new kind does not compile.
 macro_rules! kinds {
@@ -292,7 +292,7 @@ fn documented(seen: &Seen) -> String {
          Counted in {SWARMS} runs of `swarm` of 40 s and {HUNTS} of `hunt` of 10 s; in {BY_NUMBER} of `hunt` in which, a hundred times a \
          second, something\nis done to a message by its number, which no plan drawn ahead can know; and in a few runs of what is \
          beyond Raft or beyond any\nplan: disks that lie or are written by hand, walls that let\nsomething through, overload, and messages that no server sends. Everything occurs somewhere, \
-         as a test in\n`raft-sim/src/occurrences.rs` sees to, which also writes this; but for `{NEVER}`: whoever waits at a leader is told\nwhen it \
+         as a test in\n`raft-sim/src/soak/kind_coverage_tests.rs` sees to, which also writes this; but for `{NEVER}`: whoever waits at a leader is told\nwhen it \
          ceases to lead, before it can apply another leader's entry.\n\n{}\n{}",
         seen.inputs.table("input, applied"),
         seen.happenings.table("what happened"),

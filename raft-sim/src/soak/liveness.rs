@@ -6,10 +6,10 @@ use std::fmt;
 use raft_core::{Index, Server, ServerId, Time};
 use serde::Serialize;
 
-use crate::network::at;
-use crate::node::Node;
 use crate::scenario::WorldOptions;
 use crate::world::World;
+use crate::world::network::at;
+use crate::world::node::Node;
 
 /// A span of time in which no fault begins and none lasts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]

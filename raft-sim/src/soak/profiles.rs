@@ -5,14 +5,14 @@ use std::fmt;
 use raft_core::Rule;
 use raft_core::random::draw_between;
 
-use crate::client_options::{ClientLoop, ReadsBy};
-use crate::faults::{Intensities, random_inputs};
-use crate::liveness::{Calm, Progress, Stall};
-use crate::purpose;
+use crate::scenario::client_options::{ClientLoop, ReadsBy};
 use crate::scenario::{Scenario, ScenarioError, WorldOptions};
+use crate::soak::liveness::{Calm, Progress, Stall};
+use crate::soak::random_faults::{Intensities, random_inputs};
+use crate::util::draw_domains;
 use crate::world::World;
 
-mod hunt;
+mod dense_faults;
 
 /// What runs are like.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -116,10 +116,10 @@ impl Plan {
                 (5, options, Some(Intensities { loss_ppm, duplicate_ppm, ..Intensities::default() }))
             }
             Self::Swarm => Swarm(seed).conditions(),
-            Self::Hunt => hunt::conditions(seed),
+            Self::Hunt => dense_faults::conditions(seed),
         };
         options.rules_off = rules_off.to_vec();
-        let calm_us = if self == Self::Hunt { hunt::CALM_US } else { CALM_US };
+        let calm_us = if self == Self::Hunt { dense_faults::CALM_US } else { CALM_US };
         let last = Calm { from_us: until_us.saturating_sub(calm_us), until_us };
         let (mut calms, mut inputs) = (Vec::new(), Vec::new());
         if let Some(intensities) = intensities {
@@ -144,7 +144,7 @@ struct Swarm(u64);
 
 impl Swarm {
     fn one_of(&self, what: u64, choices: &[u64]) -> u64 {
-        choices[draw_between(0, choices.len() as u64 - 1, &[self.0, purpose::PLAN, what]) as usize]
+        choices[draw_between(0, choices.len() as u64 - 1, &[self.0, draw_domains::PLAN, what]) as usize]
     }
 
     fn is(&self, what: u64) -> bool {

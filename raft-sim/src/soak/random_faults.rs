@@ -6,11 +6,11 @@
 use raft_core::ServerId;
 use raft_core::random::{draw, draw_between};
 
-use crate::input::{Input, TimedInput};
-use crate::liveness::Calm;
-use crate::purpose;
+use crate::scenario::geometry::Stage;
+use crate::scenario::input::{Input, TimedInput};
 use crate::scenario::{MILLION, Scenario};
-use crate::stage::Stage;
+use crate::soak::liveness::Calm;
+use crate::util::draw_domains;
 
 /// How much goes wrong. A fault of a kind begins, on average, each `..._every_us` microseconds; 0 is never.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -282,7 +282,7 @@ type Fault = (Kind, u64);
 
 impl Faults<'_> {
     fn address(&self, (kind, number): Fault, part: Part) -> [u64; 5] {
-        [self.seed, purpose::FAULTS, kind as u64, number, part as u64]
+        [self.seed, draw_domains::FAULTS, kind as u64, number, part as u64]
     }
 
     fn between(&self, low: u64, high: u64, fault: Fault, part: Part) -> u64 {

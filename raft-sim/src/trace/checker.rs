@@ -1,27 +1,27 @@
 //! Facts, one after the other: what each server is by them, and what the checkers say.
 
-mod begin;
 mod clients;
 mod disks;
+mod initial;
 
 use std::collections::BTreeMap;
 
 use raft_core::{Configuration, Entries, Entry, EntryId, Index, Log, Payload, ServerId, Term, Time};
 
-use begin::{beginning, covered_by_snapshots};
 use disks::{Committed, Committing, Known};
+use initial::{beginning, covered_by_snapshots};
 
-use super::checked::Evidence;
-use super::fact::{Begin, Fact, Header, Line, Observed, OnDisk};
-use super::forest::{Place, START};
-use super::moments::{Moments, ServerRole, ServerState};
-use crate::begin::Beginning;
+use super::event::{Begin, Fact, Header, Line, Observed, OnDisk};
+use super::log_tree::{Place, START};
+use super::report::Evidence;
+use super::server_states::{Moments, ServerRole, ServerState};
+use crate::checkers::client_history::{ClientHistory, Linearizability, Which};
 use crate::checkers::{Check, Checkers, ConfigurationFrom, OnDisk as Held, Property, Violation};
-use crate::client_history::{ClientHistory, Linearizability, Which};
-use crate::fingerprint::Fingerprint;
-use crate::network::at;
-use crate::plain::{Wrong, not};
-use crate::short_map::ShortMap;
+use crate::format::value::{Wrong, not};
+use crate::scenario::initial_state::Beginning;
+use crate::util::fingerprint::Fingerprint;
+use crate::util::sorted_map::ShortMap;
+use crate::world::network::at;
 
 /// What a line cannot say.
 pub(super) type Taken = Result<(), Box<Wrong>>;

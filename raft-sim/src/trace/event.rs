@@ -2,7 +2,7 @@
 
 use raft_core::{Configuration, Entry, EntryId, Index, ServerId, Term, Time};
 
-use crate::linearizability::OperationKind;
+use crate::checkers::linearizability::OperationKind;
 
 /// The first line of a trace.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -4,10 +4,10 @@ use std::fmt::Write;
 
 use raft_core::{Configuration, Entry, EntryId, Payload, ServerId};
 
-use super::fact::{Fact, Header, Line, OnDisk};
+use super::event::{Fact, Header, Line, OnDisk};
 use super::text_of;
-use crate::linearizability::OperationKind;
-use crate::store::Operation;
+use crate::checkers::linearizability::OperationKind;
+use crate::util::kv_store::Operation;
 
 /// The version that is written and read.
 pub const VERSION: u64 = 1;

@@ -9,27 +9,26 @@
 //! - [`Reader`] takes lines; [`read`] feeds it from a file. Both keep within [`Limits`].
 //! - [`Checked`] is what came of it: a [`Verdict`] for each property, the evidence, and the [`Moments`] to look at.
 
-mod checked;
-mod fact;
-mod forest;
-mod judge;
-mod moments;
-mod read;
+mod checker;
+pub(crate) mod event;
+mod format_line;
+mod log_tree;
+mod parse_line;
 mod reader;
+mod report;
+mod server_states;
 mod syntax;
-mod tracer;
-mod write;
 
 use raft_core::Command;
 
-pub use checked::{Checked, Evidence, LeftOut, Verdict};
-pub use fact::{Begin, Fact, Header, Line, Observed, OnDisk};
-pub use moments::{LogEntry, Moments, ServerRole, ServerState};
+pub(crate) use crate::world::trace_recorder::{Tracer, UNTRACED, Was};
+pub use event::{Begin, Fact, Header, Line, Observed, OnDisk};
+pub use format_line::VERSION;
 pub use reader::{Limits, OnError, Reader, TraceError, read};
-pub(crate) use tracer::{Tracer, UNTRACED, Was};
-pub use write::VERSION;
+pub use report::{Checked, Evidence, LeftOut, Verdict};
+pub use server_states::{LogEntry, Moments, ServerRole, ServerState};
 
-use crate::linearizability::OperationKind;
+use crate::checkers::linearizability::OperationKind;
 
 /// What clients ask for, by its names.
 const KINDS: &[(&str, OperationKind)] =

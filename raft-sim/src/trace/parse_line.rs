@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, Entry, EntryId, Index, Payload, ServerId, Term, Time};
 
-use super::fact::{Begin, Fact, Header, Line, Observed, OnDisk};
-use super::write::VERSION;
+use super::event::{Begin, Fact, Header, Line, Observed, OnDisk};
+use super::format_line::VERSION;
 use super::{KINDS, command_of};
 use crate::checkers::ConfigurationFrom;
-use crate::linearizability::OperationKind;
-use crate::plain::{Blank, Object, Read, Tree, Wrong, not, one_named, one_of};
-use crate::store::Operation;
+use crate::checkers::linearizability::OperationKind;
+use crate::format::value::{Blank, Object, Read, Tree, Wrong, not, one_named, one_of};
+use crate::util::kv_store::Operation;
 
 /// The names of all events.
 pub(super) const EVENTS: &[&str] = &[

@@ -5,12 +5,12 @@ use std::io::{self, BufRead, Read as _};
 
 use raft_core::{Index, ServerId, Time};
 
-use super::checked::{Checked, LEFT_OUT_NAMED_MAX, LeftOut};
-use super::fact::{Begin, Fact, Header, Line};
-use super::judge::Judge;
+use super::checker::Judge;
+use super::event::{Begin, Fact, Header, Line};
+use super::report::{Checked, LEFT_OUT_NAMED_MAX, LeftOut};
 use super::syntax;
 use crate::checkers::ConfigurationFrom;
-use crate::plain::{Tree, Wrong, not, within};
+use crate::format::value::{Tree, Wrong, not, within};
 use crate::scenario::Scenario;
 
 /// How much is read at most. A trace beyond a limit is refused, unless it has shown a violation by then.

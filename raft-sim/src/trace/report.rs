@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 
-use super::fact::{Header, Observed};
-use super::moments::Moments;
+use super::event::{Header, Observed};
+use super::server_states::Moments;
+use crate::checkers::client_history::Linearizability;
 use crate::checkers::{Property, Violation};
-use crate::client_history::Linearizability;
 
 /// What is known of a property.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

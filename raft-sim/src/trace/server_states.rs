@@ -2,9 +2,9 @@
 
 use raft_core::{EntryId, Index, Payload, ServerId, Term, Time};
 
-use super::forest::{Forest, Place, START};
+use super::log_tree::{Forest, Place, START};
 use super::text_of;
-use crate::store::Operation;
+use crate::util::kv_store::Operation;
 
 /// What a server is, as far as a trace says so.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]

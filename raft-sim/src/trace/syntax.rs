@@ -2,7 +2,7 @@
 
 use serde_json::Error;
 
-use crate::plain::quoted;
+use crate::format::value::quoted;
 
 /// Whether `text` is the beginning of a JSON object whose end is missing.
 pub(super) fn is_cut_off(text: &[u8], error: &Error) -> bool {

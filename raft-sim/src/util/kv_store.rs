@@ -4,8 +4,8 @@ use std::hash::{Hash, Hasher};
 
 use raft_core::{Command, Payload};
 
-use crate::fingerprint::Fingerprint;
-use crate::short_map::ShortMap;
+use crate::util::fingerprint::Fingerprint;
+use crate::util::sorted_map::ShortMap;
 
 /// A command, as the log carries it: who asks, with which number, and for what.
 ///

@@ -3,14 +3,14 @@
 use raft_core::{Index, Server, ServerId, Time};
 
 use crate::checkers::Violation;
-use crate::client_history::Linearizability;
-use crate::happening::Record;
-use crate::input::TimedInput;
-use crate::network::{InFlight, Link, at};
-use crate::node::Node;
+use crate::checkers::client_history::Linearizability;
 use crate::scenario::WorldOptions;
-use crate::stage::{Position, Wall};
+use crate::scenario::geometry::{Position, Wall};
+use crate::scenario::input::TimedInput;
 use crate::world::World;
+use crate::world::network::{InFlight, Link, at};
+use crate::world::node::Node;
+use crate::world::record::Record;
 
 impl World {
     /// Now, in microseconds from the start.

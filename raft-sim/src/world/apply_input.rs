@@ -4,16 +4,16 @@ use std::sync::Arc;
 
 use raft_core::{Change, Durable, EntryId, Input as CoreInput, Rejected, Server, ServerId, Time};
 
-use crate::client::{Awaited, DIRECT, PERSON, WAITING_MAX, Wish};
-use crate::happening::Happening;
-use crate::input::{Input, TimedInput};
-use crate::input_error::InputError;
-use crate::network::{Flap, at};
-use crate::node::Node;
 use crate::scenario::Scenario;
-use crate::stage::{Position, Stage, Wall};
-use crate::store::{Operation, Wanted};
+use crate::scenario::geometry::{Position, Stage, Wall};
+use crate::scenario::input::{Input, TimedInput};
+use crate::scenario::input_error::InputError;
+use crate::util::kv_store::{Operation, Wanted};
 use crate::world::World;
+use crate::world::clients::{Awaited, DIRECT, PERSON, WAITING_MAX, Wish};
+use crate::world::network::{Flap, at};
+use crate::world::node::Node;
+use crate::world::record::Happening;
 
 impl World {
     /// Does something to the world, now: after the events that have happened and before those to come. It is recorded

@@ -2,11 +2,11 @@
 
 use raft_core::ServerId;
 
-use crate::happening::{Happening, Loss};
-use crate::input::Input;
-use crate::input_error::InputError;
-use crate::network::{Fate, Flap, IN_FLIGHT_MAX, InFlight, at};
+use crate::scenario::input::Input;
+use crate::scenario::input_error::InputError;
 use crate::world::World;
+use crate::world::network::{Fate, Flap, IN_FLIGHT_MAX, InFlight, at};
+use crate::world::record::{Happening, Loss};
 
 impl World {
     pub(crate) fn set_cut(&mut self, input: &Input, from: ServerId, to: ServerId, cut: bool) -> Result<(), InputError> {
@@ -189,7 +189,7 @@ impl World {
         let copy = self.network.duplicate(slot, self.now, &self.stage, &mut self.queue);
         let copy = copy.ok_or(InputError::TooManyInFlight { at_most: IN_FLIGHT_MAX })?;
         self.herald(input);
-        let label = crate::happening::Label { message: copy, ..label };
+        let label = crate::world::record::Label { message: copy, ..label };
         self.journal.note(self.now, || Happening::Duplicated { label, copy_of: message });
         Ok(())
     }

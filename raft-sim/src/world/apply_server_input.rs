@@ -2,19 +2,19 @@
 
 use raft_core::{Durable, Entries, Index, LogWrite, Save, SaveNumber, ServerId, Term};
 
-use crate::backlog::Work;
-use crate::begin::put_behind;
-use crate::happening::{Happening, Loss};
-use crate::initial::InitialRun;
-use crate::input::Input;
-use crate::input_error::InputError;
-use crate::network::at;
 #[cfg(feature = "trace")]
-use crate::plain::not;
-use crate::plain::within;
+use crate::format::value::not;
+use crate::format::value::within;
+use crate::scenario::initial::InitialRun;
+use crate::scenario::initial_state::put_behind;
+use crate::scenario::input::Input;
+use crate::scenario::input_error::InputError;
 #[cfg(feature = "trace")]
 use crate::trace::UNTRACED;
 use crate::world::World;
+use crate::world::inbox::Work;
+use crate::world::network::at;
+use crate::world::record::{Happening, Loss};
 
 impl World {
     pub(crate) fn crash(&mut self, input: &Input, server: ServerId, written: u32) -> Result<(), InputError> {

@@ -8,8 +8,8 @@ use std::collections::VecDeque;
 
 use raft_core::{CommitReason, Event, SaveNumber, ServerId};
 
-use crate::happening::{Happening, Loss};
-use crate::short_map::ShortMap;
+use crate::util::sorted_map::ShortMap;
+use crate::world::record::{Happening, Loss};
 
 /// A record's number; zero for none.
 type Number = u64;

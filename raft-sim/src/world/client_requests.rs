@@ -4,15 +4,15 @@ use raft_core::random::draw_between;
 use raft_core::{EntryId, Index, Input as CoreInput, Payload, ReadId, Rejected, ServerId, Term};
 
 use crate::checkers::{Check, Property, Violation};
-use crate::client::{self, Answer, Asked, Awaited, ClientMessage, DIRECT, Outcome, PERSON, Request, Wish};
-use crate::client_options::{ClientLoop, ReadsBy};
-use crate::happening::{Happening, NoRead, Retry};
-use crate::network::{at, chance};
-use crate::node::Node;
-use crate::purpose;
-use crate::queue::Due;
-use crate::store::{Operation, Wanted};
+use crate::scenario::client_options::{ClientLoop, ReadsBy};
+use crate::util::draw_domains;
+use crate::util::kv_store::{Operation, Wanted};
 use crate::world::World;
+use crate::world::clients::{self, Answer, Asked, Awaited, ClientMessage, DIRECT, Outcome, PERSON, Request, Wish};
+use crate::world::event_queue::Due;
+use crate::world::network::{at, chance};
+use crate::world::node::Node;
+use crate::world::record::{Happening, NoRead, Retry};
 
 /// A read that a server was asked for and has not answered.
 #[derive(Clone, Hash, Debug)]
@@ -46,7 +46,7 @@ impl World {
     pub(crate) fn client_wishes(&mut self, client: u32) {
         let options = &self.options;
         if options.client_loop == ClientLoop::Open {
-            let address = [self.seed, purpose::CLIENT_GAP, client.into(), self.now.0];
+            let address = [self.seed, draw_domains::CLIENT_GAP, client.into(), self.now.0];
             let gap_us = draw_between(1, options.client_pause_us * 2 - 1, &address);
             self.queue.schedule(self.now.plus(gap_us), Due::ClientWrites { client });
             if self.clients.is_full(client) {
@@ -59,13 +59,13 @@ impl World {
         let (key, value) = match options.client_keys {
             0 => (format!("c{client}"), sequence.to_string()),
             keys => {
-                let key = draw_between(1, keys.into(), &address(purpose::CLIENT_KEY));
+                let key = draw_between(1, keys.into(), &address(draw_domains::CLIENT_KEY));
                 (format!("k{key}"), format!("{client}.{sequence}"))
             }
         };
-        let wish = if chance(options.client_reads_ppm, &address(purpose::CLIENT_READS)) {
+        let wish = if chance(options.client_reads_ppm, &address(draw_domains::CLIENT_READS)) {
             Wish::to_read(self.now, &key)
-        } else if chance(options.client_appends_ppm, &address(purpose::CLIENT_APPENDS)) {
+        } else if chance(options.client_appends_ppm, &address(draw_domains::CLIENT_APPENDS)) {
             Wish::to_write(self.now, format!("{key}+=;{value}"))
         } else {
             Wish::to_write(self.now, format!("{key}={value}"))
@@ -91,7 +91,7 @@ impl World {
     pub(crate) fn send_to_or_from_client(&mut self, client: u32, message: ClientMessage) {
         let delay_us = (self.options.delay_us_min, self.options.delay_us_max);
         let address = self.clients.next_message(client);
-        let arrives_at = client::arrival(self.now, self.seed, client, address, delay_us);
+        let arrives_at = clients::arrival(self.now, self.seed, client, address, delay_us);
         let number = self.clients.send(message);
         self.journal.link(|links| links.client_message_leaves(number));
         self.queue.schedule(arrives_at, Due::ClientMessage { number });
@@ -179,10 +179,10 @@ impl World {
     fn hint(&self, client: u32, asked: Asked, leader: Option<ServerId>) -> Option<ServerId> {
         let address = |purpose| [self.seed, purpose, client.into(), asked.attempt.into()];
         let servers = self.nodes.len() as u64;
-        if servers < 2 || !chance(self.options.wrong_hints_ppm, &address(purpose::WRONG_HINT)) {
+        if servers < 2 || !chance(self.options.wrong_hints_ppm, &address(draw_domains::WRONG_HINT)) {
             return leader;
         }
-        let wrong = draw_between(1, servers - u64::from(leader.is_some()), &address(purpose::WRONG_LEADER));
+        let wrong = draw_between(1, servers - u64::from(leader.is_some()), &address(draw_domains::WRONG_LEADER));
         // Any but the one that would be right.
         Some(ServerId(wrong as u32 + u32::from(leader.is_some_and(|leader| wrong >= leader.0.into()))))
     }

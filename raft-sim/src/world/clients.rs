@@ -6,9 +6,9 @@ use std::hash::{Hash, Hasher};
 
 use raft_core::{Index, ServerId, Term, Time};
 
-use crate::happening::Retry;
-use crate::short_map::ShortMap;
-use crate::store::READ_MARK;
+use crate::util::kv_store::READ_MARK;
+use crate::util::sorted_map::ShortMap;
+use crate::world::record::Retry;
 
 /// How long a client waits for an answer before it asks the next server, in microseconds.
 pub const ANSWER_WITHIN_US: u64 = 500_000;
@@ -376,6 +376,6 @@ const fn next_of(server: ServerId, servers: u32) -> ServerId {
 
 /// When a client's request or answer is there.
 pub(crate) fn arrival(now: Time, seed: u64, client: u32, message: u64, delay_us: (u64, u64)) -> Time {
-    let address = [seed, crate::purpose::CLIENT_DELAY, client.into(), message];
+    let address = [seed, crate::util::draw_domains::CLIENT_DELAY, client.into(), message];
     now.plus(raft_core::random::draw_between(delay_us.0, delay_us.1, &address))
 }

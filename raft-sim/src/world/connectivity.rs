@@ -2,10 +2,10 @@
 
 use raft_core::{Server, ServerId, Tally};
 
-use crate::network::{Link, at};
-use crate::node::Node;
 use crate::scenario::MILLION;
 use crate::world::World;
+use crate::world::network::{Link, at};
+use crate::world::node::Node;
 
 impl World {
     /// Counts the voters that the best-connected possible leader can exchange messages with, itself included.

@@ -6,7 +6,7 @@ use std::hash::{Hash, Hasher};
 use raft_core::random::draw_between;
 use raft_core::{Durable, LogWrite, Save, SaveNumber, Time};
 
-use crate::purpose;
+use crate::util::draw_domains;
 
 /// A disk. It does one save after another.
 #[derive(Clone, Debug)]
@@ -70,7 +70,7 @@ impl Disk {
 
     /// Begins a save and says when it will be done.
     pub(crate) fn begin(&mut self, now: Time, seed: u64, server: u32, save: Save) -> Time {
-        let takes = draw_between(self.us.0, self.us.1, &[seed, purpose::SAVE, server.into(), self.begun]);
+        let takes = draw_between(self.us.0, self.us.1, &[seed, draw_domains::SAVE, server.into(), self.begun]);
         self.begun += 1;
         self.free_at = self.free_at.max(now).plus(takes);
         self.under_way.push_back(save);

@@ -4,11 +4,11 @@ use std::collections::VecDeque;
 
 use raft_core::{Input as CoreInput, SaveNumber};
 
-use crate::client::ClientMessage;
-use crate::happening::{Happening, Loss};
-use crate::network::InFlight;
-use crate::queue::Due;
 use crate::world::World;
+use crate::world::clients::ClientMessage;
+use crate::world::event_queue::Due;
+use crate::world::network::InFlight;
+use crate::world::record::{Happening, Loss};
 
 /// The most that waits at one server; further messages are lost.
 pub const BACKLOG_MAX: usize = 5_000;

@@ -1,5 +1,25 @@
 //! The world: what is due next happens, and what servers ask for is carried out.
 
+pub(crate) mod accessors;
+pub(crate) mod apply_input;
+pub(crate) mod apply_network_input;
+pub(crate) mod apply_server_input;
+pub(crate) mod causes;
+pub(crate) mod client_requests;
+pub(crate) mod clients;
+pub(crate) mod clock;
+pub(crate) mod connectivity;
+pub(crate) mod disk;
+pub(crate) mod event_queue;
+pub(crate) mod inbox;
+pub(crate) mod network;
+pub(crate) mod node;
+pub(crate) mod record;
+pub(crate) mod start;
+#[cfg(feature = "trace")]
+pub(crate) mod trace_recorder;
+pub(crate) mod unfinished;
+
 use std::collections::BinaryHeap;
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -10,25 +30,25 @@ use raft_core::{
     ReadId, Rejected, Save, SaveNumber, Server, ServerId, Snapshot, Term, Time,
 };
 
-use crate::backlog::Work;
-use crate::cause::Links;
+use crate::checkers::client_history::ClientHistory;
 use crate::checkers::{Check, Checkers, Known, Violation};
-use crate::client::{Answer, Awaited, ClientMessage, Clients, DIRECT, PERSON};
-use crate::client_history::ClientHistory;
-use crate::fingerprint::Fingerprint;
-use crate::happening::{Happening, Journal, Label, Loss};
-use crate::input::TimedInput;
-use crate::network::{Ended, Fate, InFlight, Network, at};
-use crate::node::Node;
-use crate::purpose;
-use crate::queue::{Due, Queue};
-use crate::requests::PendingRead;
+use crate::scenario::geometry::Stage;
+use crate::scenario::input::TimedInput;
 use crate::scenario::{Scenario, ScenarioError, WorldOptions};
-use crate::short_map::ShortMap;
-use crate::stage::Stage;
-use crate::started::{Started, seed_of_life};
-use crate::store::Store;
-use crate::unfinished::Refusals;
+use crate::util::draw_domains;
+use crate::util::fingerprint::Fingerprint;
+use crate::util::kv_store::Store;
+use crate::util::sorted_map::ShortMap;
+use crate::world::causes::Links;
+use crate::world::client_requests::PendingRead;
+use crate::world::clients::{Answer, Awaited, ClientMessage, Clients, DIRECT, PERSON};
+use crate::world::event_queue::{Due, Queue};
+use crate::world::inbox::Work;
+use crate::world::network::{Ended, Fate, InFlight, Network, at};
+use crate::world::node::Node;
+use crate::world::record::{Happening, Journal, Label, Loss};
+use crate::world::start::{Started, seed_of_life};
+use crate::world::unfinished::Refusals;
 
 /// A run being lived.
 ///
@@ -69,7 +89,7 @@ pub struct World {
     pub(crate) checkers: Checkers,
     /// What its servers do that they must not.
     #[cfg(test)]
-    pub(crate) breach: Option<crate::explore::breaches::Breach>,
+    pub(crate) breach: Option<crate::explore::injected_bugs::Breach>,
     /// What clients were answered, and whether it can be explained.
     pub(crate) history: ClientHistory,
     pub(crate) violation: Option<Violation>,
@@ -191,7 +211,7 @@ impl World {
         for background in 0..world.options.clients {
             let client = PERSON + 1 + background;
             let pause = world.options.client_pause_us;
-            let begins = Time(draw_between(0, pause, &[seed, purpose::CLIENT_BEGINS, client.into()]));
+            let begins = Time(draw_between(0, pause, &[seed, draw_domains::CLIENT_BEGINS, client.into()]));
             world.queue.schedule(begins, Due::ClientWrites { client });
         }
         world.apply_planned();

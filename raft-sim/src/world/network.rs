@@ -5,12 +5,12 @@ use std::collections::VecDeque;
 use raft_core::random::{draw, draw_between, draw_on, scaled};
 use raft_core::{Message, ServerId, Time};
 
-use crate::exponential::draw_exponential;
-use crate::happening::{Happening, Journal, Label, Loss};
-use crate::purpose;
-use crate::queue::{Due, Queue};
+use crate::scenario::geometry::{Crossing, Stage, WHOLE_WAY, Wall};
 use crate::scenario::{MILLION, MINUTE_US, WorldOptions};
-use crate::stage::{Crossing, Stage, WHOLE_WAY, Wall};
+use crate::util::draw_domains;
+use crate::util::exponential::draw_exponential;
+use crate::world::event_queue::{Due, Queue};
+use crate::world::record::{Happening, Journal, Label, Loss};
 
 /// The most messages that are on their way at a time; further ones are lost.
 pub const IN_FLIGHT_MAX: u32 = 5_000;
@@ -281,7 +281,7 @@ impl Network {
 
     fn new_link(&self, from: usize, to: usize) -> Link {
         let drawn = |purpose| draw(&[self.seed, purpose, from as u64, to as u64]);
-        Link { delays: drawn(purpose::DELAY), losses: drawn(purpose::LOSS), ..self.new_link.clone() }
+        Link { delays: drawn(draw_domains::DELAY), losses: drawn(draw_domains::LOSS), ..self.new_link.clone() }
     }
 
     fn at(&self, from: usize, to: usize) -> usize {
@@ -344,7 +344,7 @@ impl Network {
         let link = self.link_mut(from, to);
         let sent = link.sent;
         link.sent += 1;
-        let address = [seed, purpose::DUPLICATE, from as u64, to as u64, sent];
+        let address = [seed, draw_domains::DUPLICATE, from as u64, to as u64, sent];
         if chance(link.duplicate_ppm, &address) {
             let original = self.send_one((now, stage), message.clone(), sent, queue, journal, None);
             self.send_one((now, stage), message, sent, queue, journal, Some(original));
@@ -375,24 +375,24 @@ impl Network {
             return id;
         }
         let (from, to, seed) = (at(message.from), at(message.to), self.seed);
-        let of_a_copy = if copy_of.is_some() { purpose::OF_A_COPY } else { 0 };
+        let of_a_copy = if copy_of.is_some() { draw_domains::OF_A_COPY } else { 0 };
         let address = |purpose: u64| [seed, purpose + of_a_copy, from as u64, to as u64, sent];
         let link = self.link_mut(from, to);
-        let of_delay = if copy_of.is_some() { draw(&address(purpose::DELAY)) } else { draw_on(link.delays, sent) };
+        let of_delay = if copy_of.is_some() { draw(&address(draw_domains::DELAY)) } else { draw_on(link.delays, sent) };
         let mut delay = scaled(link.delay_us_min, link.delay_us_max, of_delay);
         if link.delay_tail_us > 0 {
-            delay = (delay + draw_exponential(link.delay_tail_us, &address(purpose::DELAY_TAIL))).min(MINUTE_US);
+            delay = (delay + draw_exponential(link.delay_tail_us, &address(draw_domains::DELAY_TAIL))).min(MINUTE_US);
         }
         if link.in_order {
             delay = delay.max(link.last_arrives_at.next().since(now));
         }
         let is_lost = link.loss_ppm > 0 && {
-            let drawn = if copy_of.is_some() { draw(&address(purpose::LOSS)) } else { draw_on(link.losses, sent) };
+            let drawn = if copy_of.is_some() { draw(&address(draw_domains::LOSS)) } else { draw_on(link.losses, sent) };
             scaled(0, u64::from(MILLION) - 1, drawn) < u64::from(link.loss_ppm)
         };
         let lost_at = is_lost.then(|| {
             // It gets somewhere before it is lost, so that one can see it.
-            let percent = draw_between(30, 80, &address(purpose::LOST_WHERE));
+            let percent = draw_between(30, 80, &address(draw_domains::LOST_WHERE));
             now.plus(delay * percent / 100)
         });
         let arrives_at = now.plus(delay);

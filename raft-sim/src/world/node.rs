@@ -4,12 +4,12 @@ use std::collections::VecDeque;
 
 use raft_core::{Durable, ElectionTimer, Index, Input as CoreInput, Message, SaveNumber, Server, ServerId, Time};
 
-use crate::backlog::Pace;
-use crate::client::AwaitedBy;
-use crate::clock::Clock;
-use crate::disk::Disk;
 use crate::scenario::WorldOptions;
-use crate::store::Store;
+use crate::util::kv_store::Store;
+use crate::world::clients::AwaitedBy;
+use crate::world::clock::Clock;
+use crate::world::disk::Disk;
+use crate::world::inbox::Pace;
 
 /// A server of the world, running or crashed.
 #[derive(Clone, Hash, Debug)]

@@ -7,10 +7,10 @@ use raft_core::{EntryId, Event, Index, ReadFailure, ReadId, Rejected, Section, S
 use serde::ser::Error;
 use serde::{Serialize, Serializer};
 
-use crate::cause::Links;
 use crate::checkers::Property;
-use crate::input::Input;
-use crate::plain::{Tree, Unwritable};
+use crate::format::value::{Tree, Unwritable};
+use crate::scenario::input::Input;
+use crate::world::causes::Links;
 
 /// Something that happened, with its number and moment.
 ///

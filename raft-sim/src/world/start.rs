@@ -3,14 +3,14 @@
 use raft_core::random::draw;
 use raft_core::{Configuration, Index, InvalidStart, Message, Server, ServerId, Time};
 
-use crate::begin::{Beginning, Begun};
+use crate::checkers::client_history::ClientHistory;
 use crate::checkers::{Checkers, Violation};
-use crate::client_history::ClientHistory;
-use crate::node::Node;
-use crate::plain::not;
-use crate::purpose;
+use crate::format::value::not;
+use crate::scenario::initial_state::{Beginning, Begun};
 use crate::scenario::{Scenario, ScenarioError};
-use crate::store::Store;
+use crate::util::draw_domains;
+use crate::util::kv_store::Store;
+use crate::world::node::Node;
 
 /// What a world begins with.
 pub(crate) struct Started {
@@ -25,7 +25,7 @@ pub(crate) struct Started {
 
 /// The seed of a server's life: each has its own, or it would repeat its timeouts.
 pub(crate) fn seed_of_life(seed: u64, id: ServerId, incarnation: u32) -> u64 {
-    draw(&[seed, purpose::SERVER, id.0.into(), incarnation.into()])
+    draw(&[seed, draw_domains::SERVER, id.0.into(), incarnation.into()])
 }
 
 impl Started {

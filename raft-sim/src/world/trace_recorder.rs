@@ -7,13 +7,13 @@ use raft_core::{
     Rule, Server, ServerId, SnapshotOutcome, StandingRole, Term, Time,
 };
 
-use super::fact::{Begin, Fact, Header, Line, Observed, OnDisk};
-use crate::client_history::Which;
-use crate::input::Input;
-use crate::linearizability::OperationKind;
-use crate::plain::not;
+use crate::checkers::client_history::Which;
+use crate::checkers::linearizability::OperationKind;
+use crate::format::value::not;
+use crate::scenario::input::Input;
 use crate::scenario::{Scenario, ScenarioError};
-use crate::store::Wanted;
+use crate::trace::event::{Begin, Fact, Header, Line, Observed, OnDisk};
+use crate::util::kv_store::Wanted;
 use crate::world::World;
 
 /// What was written down of a server last.

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use raft_core::Time;
 use serde::Serialize;
 
-use crate::client::DIRECT;
-use crate::input::Input;
+use crate::scenario::input::Input;
 use crate::world::World;
+use crate::world::clients::DIRECT;
 
 /// An input of the scenario that could not be applied at its time.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

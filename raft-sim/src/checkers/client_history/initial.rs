@@ -3,9 +3,9 @@
 use raft_core::{Index, Payload, StandingRole, Time};
 
 use super::{ClientHistory, Key, operation};
-use crate::begin::Beginning;
-use crate::linearizability::{KeyHistory, OperationKind, Verdict};
-use crate::store::{Operation, Store};
+use crate::checkers::linearizability::{KeyHistory, OperationKind, Verdict};
+use crate::scenario::initial_state::Beginning;
+use crate::util::kv_store::{Operation, Store};
 
 impl ClientHistory {
     /// Starts each key with its committed value. `None` if that depends on a snapshot whose values are unknown.

@@ -2,9 +2,9 @@
 
 use raft_core::Rule;
 
-use crate::client_options::{ClientLoop, ReadsBy};
-use crate::faults::{Intensities, random_inputs};
+use crate::scenario::client_options::{ClientLoop, ReadsBy};
 use crate::scenario::{Scenario, WorldOptions};
+use crate::soak::random_faults::{Intensities, random_inputs};
 use crate::world::World;
 
 use super::*;

@@ -5,8 +5,8 @@
 //! of the run. Only its text is kept, to decide whether a later failure of the search proves a violation.
 
 use super::{Case, Known, OperationKind, UNKNOWN_MAX, Value};
-use crate::short_map::ShortMap;
-use crate::store::VALUE_BYTES_MAX;
+use crate::util::kv_store::VALUE_BYTES_MAX;
+use crate::util::sorted_map::ShortMap;
 
 /// The texts of one key's discarded writes and appends.
 #[derive(Clone, Debug, Default)]

@@ -2,8 +2,8 @@
 
 use raft_core::{EntryId, Index, Role, Server, Term, Time};
 
-use crate::node::Node;
 use crate::world::World;
+use crate::world::node::Node;
 
 /// A term in which a server stood for election.
 #[derive(Clone, Copy, Debug)]

@@ -3,14 +3,14 @@
 use raft_core::{EntryId, Index, Log, Role, Server, ServerId};
 use serde::Serialize;
 
+use super::counters::Seen;
 use super::lookup::{NumberLookup, log_of, value_at};
 use super::parse::{self, Parsed};
-use super::seen::Seen;
 use crate::checkers::Property;
-use crate::network::at;
-use crate::node::Node;
-use crate::plain::Wrong;
+use crate::format::value::Wrong;
 use crate::world::World;
+use crate::world::network::at;
+use crate::world::node::Node;
 
 /// Something that holds in a state of a run or does not.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -2,8 +2,8 @@
 
 use raft_core::{Index, Log, Payload, Progress, Role, Server};
 
-use crate::node::Node;
-use crate::store::Operation;
+use crate::util::kv_store::Operation;
+use crate::world::node::Node;
 
 /// A server field with an argument.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -1,22 +1,22 @@
 //! What a search looks for.
 
+mod counters;
 mod expression;
 mod lookup;
 mod parse;
 mod replay;
-mod seen;
 
 use std::fmt;
 use std::str::FromStr;
 
 use crate::checkers::Property;
-use crate::plain::{Read, Tree, Wrong, quoted};
+use crate::format::value::{Read, Tree, Wrong, quoted};
 use crate::scenario::TITLE_CHARS_MAX;
 use crate::world::World;
 
+use counters::Seen;
 pub use expression::{Expression, Operand};
 pub use replay::Replay;
-use seen::Seen;
 
 /// What a search looks for.
 #[derive(Clone, PartialEq, Eq, Debug, Default)]

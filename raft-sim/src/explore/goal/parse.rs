@@ -5,8 +5,8 @@ use raft_core::ServerId;
 use super::expression::{EACH_MAX, Expression, FIELDS, FOLDS, Fold, Operator, Part, QUANTITIES, Text, Typed, Which};
 use super::lookup::{LOOKUPS, Lookup};
 use crate::checkers::Property;
-use crate::input::check_text_of;
-use crate::plain::{EXACT, Wrong, one_of, quoted};
+use crate::format::value::{EXACT, Wrong, one_of, quoted};
+use crate::scenario::input::check_text_of;
 
 /// The fields of an [`Expression`].
 pub(super) struct Parsed {

@@ -2,10 +2,10 @@
 
 use raft_core::Time;
 
+use super::counters::Seen;
 use super::expression::{Expression, Operand};
-use super::seen::Seen;
 use crate::history::Moment;
-use crate::input::TimedInput;
+use crate::scenario::input::TimedInput;
 use crate::scenario::{Scenario, ScenarioError};
 use crate::world::{World, in_order};
 

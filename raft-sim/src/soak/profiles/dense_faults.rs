@@ -4,10 +4,10 @@
 
 use raft_core::random::draw_between;
 
-use crate::client_options::{ClientLoop, ReadsBy};
-use crate::faults::Intensities;
-use crate::purpose;
 use crate::scenario::WorldOptions;
+use crate::scenario::client_options::{ClientLoop, ReadsBy};
+use crate::soak::random_faults::Intensities;
+use crate::util::draw_domains;
 
 /// How long a calm is: a client that got no answer asks again after half a second, and may have to several times.
 pub(super) const CALM_US: u64 = 6_000_000;
@@ -34,7 +34,7 @@ pub(super) fn conditions(seed: u64) -> (u32, WorldOptions, Option<Intensities>) 
 
 impl Hunt {
     fn one_of(&self, what: u64, choices: &[u64]) -> u64 {
-        choices[draw_between(0, choices.len() as u64 - 1, &[self.0, purpose::PLAN, OF_A_HUNT + what]) as usize]
+        choices[draw_between(0, choices.len() as u64 - 1, &[self.0, draw_domains::PLAN, OF_A_HUNT + what]) as usize]
     }
 
     fn is(&self, what: u64) -> bool {

@@ -2,11 +2,11 @@
 
 use raft_core::Time;
 
-use super::super::fact::Fact;
+use super::super::event::Fact;
 use super::{Judge, Taken};
-use crate::linearizability::OperationKind;
-use crate::plain::not;
-use crate::store::Wanted;
+use crate::checkers::linearizability::OperationKind;
+use crate::format::value::not;
+use crate::util::kv_store::Wanted;
 
 impl Judge {
     pub(super) fn client(&mut self, line: u64, now: Time, fact: Fact) -> Taken {

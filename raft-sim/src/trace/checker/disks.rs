@@ -2,10 +2,10 @@
 
 use raft_core::{EntryId, Index, ServerId};
 
-use super::super::forest::{Forest, Place};
-use super::super::moments::ServerState;
+use super::super::log_tree::{Forest, Place};
+use super::super::server_states::ServerState;
 use crate::checkers::Disks;
-use crate::network::at;
+use crate::world::network::at;
 
 /// What is committed, as entries of the forest.
 #[derive(Debug)]

@@ -2,11 +2,11 @@
 
 use raft_core::{Configuration, Durable, EntryId, Log, ServerId, Snapshot, Standing, StandingRole};
 
-use super::super::fact::Begin;
-use super::super::moments::{ServerRole, ServerState};
+use super::super::event::Begin;
+use super::super::server_states::{ServerRole, ServerState};
 use super::Judge;
-use crate::begin::Beginning;
-use crate::network::at;
+use crate::scenario::initial_state::Beginning;
+use crate::world::network::at;
 
 impl Judge {
     pub(super) fn begin(&mut self, id: ServerId, begin: &Begin, line: u64) {

@@ -1,0 +1,7 @@
+//! Long random runs: fault schedules, run profiles and progress checks.
+
+#[cfg(test)]
+pub(crate) mod kind_coverage_tests;
+pub(crate) mod liveness;
+pub mod profiles;
+pub mod random_faults;
