@@ -394,7 +394,7 @@ fn type_error(wrong: Box<Wrong>) -> JsValue {
     refusal(TypeError::new(&wrong.to_string()).into())
 }
 
-/// Marks an error as a deliberate refusal. `web/src/refusal.ts` reads the mark.
+/// Marks an error as a deliberate refusal. `web/src/engine/refusal.ts` reads the mark.
 fn refusal(error: JsValue) -> JsValue {
     match Reflect::set(&error, &"refusal".into(), &Object::new()) {
         Ok(_) => error,

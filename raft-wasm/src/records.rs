@@ -1,6 +1,6 @@
 //! The records that the page reads in every frame: fixed rows of 32-bit lanes in linear memory.
 //!
-//! `web/src/door/layout.ts` says the same to the page. A test at the end of this file compares the two, field by field.
+//! `web/src/engine/frame-layout.ts` says the same to the page. A test at the end of this file compares the two, field by field.
 
 /// Changes whenever a record does.
 pub(crate) const LAYOUT_VERSION: u32 = 3;
@@ -216,7 +216,7 @@ mod tests {
 
     use super::*;
 
-    const PAGE: &str = include_str!("../../web/src/door/layout.ts");
+    const PAGE: &str = include_str!("../../web/src/engine/frame-layout.ts");
 
     /// A constant of the page: `export const NAME = value;`, or `key: value` inside `export const NAME = { ... }`.
     fn of_the_page(name: &str, key: Option<&str>) -> u32 {

@@ -11,13 +11,13 @@ import { packed, smaller } from './smaller.mjs';
 export const inside = (pkg) => ({
   name: 'inside',
   setup(plugin) {
-    plugin.onLoad({ filter: /[\\/]src[\\/]door[\\/]engine\.ts$/ }, async ({ path }) => ({
+    plugin.onLoad({ filter: /[\\/]src[\\/]engine[\\/]wasm-url\.ts$/ }, async ({ path }) => ({
       contents: `import { unpack } from './unpack';
         export const engine = () => unpack('${await packed(await readFile(join(pkg, 'raft_wasm_bg.wasm')))}');`,
       loader: 'ts',
       watchFiles: [path],
     }));
-    plugin.onLoad({ filter: /[\\/]src[\\/]keep[\\/]scenes\.ts$/ }, async () => ({
+    plugin.onLoad({ filter: /[\\/]src[\\/]storage[\\/]scenes\.ts$/ }, async () => ({
       contents: `export const fetchScenes = async () => (${JSON.stringify(await scenes())});`,
       loader: 'ts',
     }));
@@ -44,8 +44,8 @@ const whole = async (pkg, out, settings) => {
 
 /** The element as one classic script with all in it, for the page that is one file. */
 export const wholeScript = (pkg, out) =>
-  whole(pkg, out, { entryPoints: [main], format: 'iife', inject: [...shared.inject, join(web, 'src/door/script-address.ts')] });
+  whole(pkg, out, { entryPoints: [main], format: 'iife', inject: [...shared.inject, join(web, 'src/engine/script-url.ts')] });
 
 /** The element as a widget: a module, which a notebook may hold as text. */
 export const widgetModule = (pkg, out) =>
-  whole(pkg, out, { entryPoints: [join(web, 'src/widget/widget.ts')], format: 'esm', inject: [...shared.inject, join(web, 'src/widget/address.ts')] });
+  whole(pkg, out, { entryPoints: [join(web, 'src/element/widget/widget.ts')], format: 'esm', inject: [...shared.inject, join(web, 'src/element/widget/module-url.ts')] });

@@ -20,7 +20,7 @@ export async function serviceWorker(out) {
   const made = await build({
     ...shared,
     inject: [],
-    entryPoints: [join(web, 'src/offline/worker.ts')],
+    entryPoints: [join(web, 'src/storage/offline/worker.ts')],
     format: 'iife',
     define: { FILES: JSON.stringify(kept), VERSION: JSON.stringify(version.digest('hex').slice(0, 16)) },
     write: false,

@@ -13,8 +13,8 @@ import { smaller } from './smaller.mjs';
 const src = join(web, 'src');
 
 /** Imported late elsewhere, and by nearly all who play a scene: the scene itself, the bar, the time line, the logs, and words for what happened. */
-const AT_FIRST = ['committed', 'embed/bars', 'embed/settings', 'engine', 'logs/grid', 'panels/event-lines', 'panels/past/past', 'panels/violation', 'stalled'];
-const LANGUAGE = /^lang\//;
+const AT_FIRST = ['views/timeline/commit-text', 'element/compact-controls', 'element/playback-attributes', 'i18n/engine-text', 'views/logs/grid', 'shell/event-lines', 'views/timeline/timeline-views', 'views/checks/violation', 'views/timeline/no-progress-text'];
+const LANGUAGE = /^i18n\/[a-z]{2,3}(-[A-Z]\w+)*$/;
 
 /** A mark that is bare of what it stands for until all pieces are made: the hash of the build, and the integrity of a piece. */
 const BUILD = '<build>';
@@ -48,7 +48,7 @@ async function beginnings() {
   const later = (paths) => `import 'piece:first';\n${gathered(paths, (modules) => `export const modules = ${modules};`)}`;
   const texts = {
     // An element that stands in the page asks for its parts as soon as there is an element.
-    kept: `import { keep } from './classic/pieces';\n${gathered(AT_FIRST, (modules) => `keep(${modules});`)}`,
+    kept: `import { keep } from './build/iife/chunk-loader';\n${gathered(AT_FIRST, (modules) => `keep(${modules});`)}`,
     first: "import 'piece:kept';\nimport './main';\n",
     late: later(others),
     ...Object.fromEntries(languages.map((path) => [basename(path), later([path])])),
@@ -61,11 +61,11 @@ const inPieces = (texts) => ({
   setup(plugin) {
     plugin.onResolve({ filter: /^piece:/ }, ({ path }) => ({ path: path.slice('piece:'.length), namespace: 'piece' }));
     plugin.onLoad({ filter: /.*/, namespace: 'piece' }, ({ path }) => ({ contents: texts[path], loader: 'ts', resolveDir: src }));
-    plugin.onLoad({ filter: /[\\/]door[\\/]ahead\.ts$/ }, () => ({ contents: "export * from '../classic/ahead';", loader: 'ts', resolveDir: join(src, 'door') }));
+    plugin.onLoad({ filter: /[\\/]engine[\\/]prefetch\.ts$/ }, () => ({ contents: "export * from '../build/iife/prefetch';", loader: 'ts', resolveDir: join(src, 'engine') }));
     plugin.onLoad({ filter: /[\\/]src[\\/].*\.ts$/ }, async ({ path }) => {
       const source = await readFile(path, 'utf8');
       const asked = source.replace(IMPORT, (_, name) => `askedPart('${pathOf(path, name)}')`);
-      return asked === source ? undefined : { contents: `${asked}\nimport { part as askedPart } from ${JSON.stringify(join(src, 'classic/pieces'))};\n`, loader: 'ts' };
+      return asked === source ? undefined : { contents: `${asked}\nimport { part as askedPart } from ${JSON.stringify(join(src, 'build/iife/chunk-loader'))};\n`, loader: 'ts' };
     });
   },
 });
@@ -82,7 +82,7 @@ export async function classicScripts(pkg, out) {
   const { texts, names: later } = await beginnings();
   const { outputFiles, metafile } = await build({
     ...shared,
-    inject: [...shared.inject, join(src, 'door/script-address.ts')],
+    inject: [...shared.inject, join(src, 'engine/script-url.ts')],
     entryPoints: Object.fromEntries(['first', ...later].map((name) => [name, `piece:${name}`])),
     outdir: out,
     // A module knows its own address; a script finds out while it begins.

@@ -13,7 +13,7 @@ export const shared = {
   bundle: true,
   target: ['chrome111', 'firefox115', 'safari16.4'],
   minify: true,
-  inject: [join(web, 'src/browser.ts')],
+  inject: [join(web, 'src/build/ssr-globals.ts')],
   // Module scripts are UTF-8 wherever they are served: no letter of any language takes six characters.
   charset: 'utf8',
   logLevel: 'warning',

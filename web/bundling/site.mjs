@@ -66,11 +66,11 @@ export async function buildSite(pkg, out) {
   await writeSmaller(outputFiles);
   const { outputs } = metafile;
   // The page in a frame sets the element up before its script comes, and knows nothing of it but its name.
-  await build({ ...beside, inject: [], entryPoints: { embed: join(web, 'src/embed/page.ts'), 'embed-page': join(web, 'src/embed/page.css') }, format: 'iife' });
+  await build({ ...beside, inject: [], entryPoints: { embed: join(web, 'src/element/frame-page.ts'), 'embed-page': join(web, 'src/element/frame-page.css') }, format: 'iife' });
   const named = (pattern) => Object.keys(outputs).find((path) => pattern.test(basename(path)));
   const script = named(/^raft-playground\.js$/);
   const page = withNeeded(outputs, [script]);
   // Most frames have little room, and what they show there comes late.
-  const frame = withNeeded(outputs, [script, named(/^bars-.*\.js$/)]);
+  const frame = withNeeded(outputs, [script, named(/^compact-controls-.*\.js$/)]);
   return { page, frame, wasm: basename(named(/^raft_wasm_bg-.*\.wasm$/)) };
 }

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { action, ACTIONS, actionForKey, type Bench, keyText } from '../src/actions';
+import { action, ACTIONS, actionForKey, type Bench, keyText } from '../src/commands/actions';
 import { ServerItem } from '../src/stage/scene';
 
 function bench(more: Partial<Bench> = {}): Bench & { calls: string[] } {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import type { EventRecord } from '../src/door/types';
-import { begins, type Question } from '../src/panels/past/asking';
+import type { EventRecord } from '../src/engine/types';
+import { begins, type Question } from '../src/views/timeline/asking';
 
 const ENTRY = (index: number): { index: number; term: number } => ({ index, term: 1 });
 const decision = (server: number, event: Record<string, unknown>): Partial<EventRecord> => ({ kind: 'decision', server, event });

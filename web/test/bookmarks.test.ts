@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { action, type Bench } from '../src/actions';
-import { type Bookmark, Bookmarks, BOOKMARKS_MAX, onLine } from '../src/bookmarks';
-import type { Branch } from '../src/door/types';
-import { bookmarkName } from '../src/panels/past/bookmarks';
+import { action, type Bench } from '../src/commands/actions';
+import { type Bookmark, Bookmarks, BOOKMARKS_MAX, onLine } from '../src/engine/bookmarks';
+import type { Branch } from '../src/engine/types';
+import { bookmarkName } from '../src/views/timeline/bookmarks';
 
 const mark = (name: string, branch: number, timeUs: number, events = 0): Bookmark => ({ name, branch, timeUs, events });
 const names = (all: readonly Bookmark[]): string => all.map(({ name }) => name).join(' ');

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { layoutFor } from '../src/stage/geometry';
 import { Scene } from '../src/stage/scene';
-import { apart, serversText } from '../src/twin/apart';
+import { apart, serversText } from '../src/views/compare/scene-diff';
 import { frameOf, type Sketch } from './frames';
 
 const sceneOf = (servers: Sketch['servers']): Scene => {

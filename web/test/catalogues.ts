@@ -1,35 +1,35 @@
 /** Both catalogues, put together: what the tests of languages walk through. */
 
-import type { Catalogue } from '../src/lang/catalogue';
-import { ACTION_TEXTS, REFUSALS } from '../src/lang/en/actions';
-import { CHECKS } from '../src/lang/en/checks';
-import { CLIENTS } from '../src/lang/en/clients';
-import { DECISIONS } from '../src/lang/en/decisions';
-import { CLUSTER_DECISIONS } from '../src/lang/en/decisions-cluster';
-import { DIAGRAM } from '../src/lang/en/diagram';
-import { BAR, EMBED } from '../src/lang/en/embed';
-import { ENGINE } from '../src/lang/en/engine';
-import { EXPORTS } from '../src/lang/en/exports';
-import { FAULTS, MENU } from '../src/lang/en/faults';
-import { FEATURES } from '../src/lang/en/features';
-import { HAPPENINGS, INPUTS } from '../src/lang/en/happenings';
-import { HELP } from '../src/lang/en/help';
-import { HINT } from '../src/lang/en/hint';
-import { HUNT } from '../src/lang/en/hunt';
-import { TWIN } from '../src/lang/en/twin';
-import { SEARCH, SHARE } from '../src/lang/en/keep';
-import { FILES, LINKS } from '../src/lang/en/links';
-import { LOGS } from '../src/lang/en/logs';
-import { WORDS } from '../src/lang/en/page';
-import { PAST } from '../src/lang/en/past';
-import { PIECES } from '../src/lang/en/pieces';
-import { PRINT } from '../src/lang/en/print';
-import { PROPERTIES } from '../src/lang/en/properties';
-import { REFUSED } from '../src/lang/en/refused';
-import { RULES } from '../src/lang/en/rules';
-import { DEFINITIONS, EDIT, STATE } from '../src/lang/en/state';
-import { SWITCHES, VIOLATION } from '../src/lang/en/switches';
-import { WRONG } from '../src/lang/en/wrong';
+import type { Catalogue } from '../src/i18n/catalogue';
+import { ACTION_TEXTS, REFUSALS } from '../src/i18n/en/actions';
+import { CHECKS } from '../src/i18n/en/checks';
+import { CLIENTS } from '../src/i18n/en/clients';
+import { DECISIONS } from '../src/i18n/en/decisions';
+import { CLUSTER_DECISIONS } from '../src/i18n/en/membership-events';
+import { DIAGRAM } from '../src/i18n/en/diagram';
+import { BAR, EMBED } from '../src/i18n/en/embed';
+import { ENGINE } from '../src/i18n/en/engine';
+import { EXPORTS } from '../src/i18n/en/exports';
+import { FAULTS, MENU } from '../src/i18n/en/faults';
+import { FEATURES } from '../src/i18n/en/features';
+import { HAPPENINGS, INPUTS } from '../src/i18n/en/world-events';
+import { HELP } from '../src/i18n/en/help';
+import { HINT } from '../src/i18n/en/hint';
+import { HUNT } from '../src/i18n/en/violation-search';
+import { TWIN } from '../src/i18n/en/compare';
+import { SEARCH, SHARE } from '../src/i18n/en/share';
+import { FILES, LINKS } from '../src/i18n/en/links';
+import { LOGS } from '../src/i18n/en/logs';
+import { WORDS } from '../src/i18n/en/common';
+import { PAST } from '../src/i18n/en/timeline';
+import { PIECES } from '../src/i18n/en/chunk-errors';
+import { PRINT } from '../src/i18n/en/print';
+import { PROPERTIES } from '../src/i18n/en/properties';
+import { REFUSED } from '../src/i18n/en/rejected-messages';
+import { RULES } from '../src/i18n/en/rules';
+import { DEFINITIONS, EDIT, STATE } from '../src/i18n/en/state';
+import { SWITCHES, VIOLATION } from '../src/i18n/en/switches';
+import { WRONG } from '../src/i18n/en/argument-errors';
 
 export const english: Catalogue = {
   glossary: {},

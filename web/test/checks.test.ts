@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { countText, type Facts, PROPERTY_NOTES, type Standing, standings, verdict } from '../src/checks/standings';
-import { PROPERTIES } from '../src/lang/en/properties';
+import { countText, type Facts, PROPERTY_NOTES, type Standing, standings, verdict } from '../src/views/checks/property-status';
+import { PROPERTIES } from '../src/i18n/en/properties';
 
 const server = { term: 0, lastIndex: 0, commitIndex: 0, snapshotIndex: 0, role: 'follower' };
 const clients = { asked: 0, answered: 0, unknown: 0, undecided: 0, undecided_since_us: null };

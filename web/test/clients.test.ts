@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { barAt, barsIn, laneOf, listed, momentAt, nextOf, planFor } from '../src/clients/layout';
-import { ClientModel } from '../src/clients/model';
-import type { EventRecord } from '../src/door/types';
-import { CLIENTS } from '../src/lang/en/clients';
+import { barAt, barsIn, laneOf, listed, momentAt, nextOf, planFor } from '../src/views/clients/lane-layout';
+import { ClientModel } from '../src/views/clients/model';
+import type { EventRecord } from '../src/engine/types';
+import { CLIENTS } from '../src/i18n/en/clients';
 
 type Happening = { kind: string; time_us: number } & Record<string, unknown>;
 const modelOf = (...happenings: Happening[]): ClientModel => {

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Box, type Label, labelsOf, markRadius, meets } from '../src/diagram/labels';
-import { fitted, planFor, type Plan, type View, xOf, yOf } from '../src/diagram/layout';
-import { Model } from '../src/diagram/model';
-import { stepBoxes } from '../src/diagram/paint-why';
-import type { EventRecord } from '../src/door/types';
-import type { Step } from '../src/panels/past/chain';
+import { type Box, type Label, labelsOf, markRadius, meets } from '../src/views/diagram/labels';
+import { fitted, planFor, type Plan, type View, xOf, yOf } from '../src/views/diagram/layout';
+import { Model } from '../src/views/diagram/model';
+import { stepBoxes } from '../src/views/diagram/paint-explanation';
+import type { EventRecord } from '../src/engine/types';
+import type { Step } from '../src/views/timeline/cause-chain';
 
 const measure = (text: string): number => text.length * 6.4;
 const ROUND_US = 120_000;

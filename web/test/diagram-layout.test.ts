@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { distance, fitted, following, heightFor, inSight, lineOf, panned, planFor, serverAt, spanUs, tickText, ticks, timeAt, US_PER_PX, xOf, yOf, zoomed } from '../src/diagram/layout';
-import { Model } from '../src/diagram/model';
-import { momentOf, nextSpot, spotAt, tellSpot } from '../src/diagram/spots';
+import { distance, fitted, following, heightFor, inSight, lineOf, panned, planFor, serverAt, spanUs, tickText, ticks, timeAt, US_PER_PX, xOf, yOf, zoomed } from '../src/views/diagram/layout';
+import { Model } from '../src/views/diagram/model';
+import { momentOf, nextSpot, spotAt, tellSpot } from '../src/views/diagram/hit-test';
 
 const plan = planFor(530, 354, 5);
 const view = { startUs: 10_000, usPerPx: 100 };

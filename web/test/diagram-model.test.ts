@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { KEPT_MAX } from '../src/diagram/gathered';
-import { Model } from '../src/diagram/model';
-import { Source, type Standing } from '../src/diagram/source';
-import type { EventRecord } from '../src/door/types';
+import { KEPT_MAX } from '../src/engine/event-model';
+import { Model } from '../src/views/diagram/model';
+import { Source, type Standing } from '../src/engine/event-feed';
+import type { EventRecord } from '../src/engine/types';
 
 type Happening = { kind: string; time_us: number } & Record<string, unknown>;
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ServerItem } from '../src/stage/scene';
-import { editsOf, type Typed } from '../src/state/edit';
-import type { StateView } from '../src/state/read';
-import { EDIT } from '../src/lang/en/state';
+import { editsOf, type Typed } from '../src/views/server/edit';
+import type { StateView } from '../src/views/server/server-state';
+import { EDIT } from '../src/i18n/en/state';
 
 const NOTHING: Typed = { term: '', vote: '', keep: '', behind: '' };
 const entry = (index: number, term: number): StateView['entries'][number] => ({ index, term, command: 'x=1', configuration: null });

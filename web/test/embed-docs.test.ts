@@ -4,11 +4,11 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { ACTIONS, keyText } from '../src/actions';
-import { lookFor } from '../src/embed/look';
-import { PARAMETERS } from '../src/embed/parameters';
-import { readPauses, readRange } from '../src/embed/settings';
-import { customProperties, DARK, LIGHT, worn } from '../src/theme';
+import { ACTIONS, keyText } from '../src/commands/actions';
+import { lookFor } from '../src/element/layout-mode';
+import { PARAMETERS } from '../src/element/url-parameters';
+import { readPauses, readRange } from '../src/element/playback-attributes';
+import { customProperties, DARK, LIGHT, worn } from '../src/ui/theme';
 
 const page = (name: string): string => readFileSync(join(process.cwd(), `../docs/embed/${name}.md`), 'utf8');
 

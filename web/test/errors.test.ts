@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { errorReport, isExpected } from '../src/errors';
-import { attempt } from '../src/hunt/labour';
-import { Parts } from '../src/panels/parts';
-import { Refusal, refuse } from '../src/refusal';
+import { errorReport, isExpected } from '../src/ui/errors';
+import { attempt } from '../src/views/violation-search/random-worker';
+import { Parts } from '../src/ui/lazy-registry';
+import { Refusal, refuse } from '../src/engine/refusal';
 
 const throwing = (error: unknown) => (): never => {
   throw error;

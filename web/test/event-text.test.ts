@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { sentence } from '../src/sentences';
+import { sentence } from '../src/i18n/event-text';
 import { DECIDED, REFUSED_FOR } from './samples';
-import { entryText, membersText, sectionText, serverLabel, serverNames, speedText, timeText, WORDS } from '../src/words';
+import { entryText, membersText, sectionText, serverLabel, serverNames, speedText, timeText, WORDS } from '../src/i18n/format';
 
 const decision = (server: number, section: string, event: object): ReturnType<typeof sentence> =>
   sentence({ number: 1, time_us: 0, kind: 'decision', server, section, event });

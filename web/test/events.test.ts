@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { EventRecord } from '../src/door/types';
-import { EventsPanel, type Tell } from '../src/panels/events';
+import type { EventRecord } from '../src/engine/types';
+import { EventsPanel, type Tell } from '../src/views/events/events';
 
 const record = (number: number): EventRecord => ({ number, time_us: number, kind: 'message_sent', server: 1 });
 /** A run in which only what has these numbers is listed at first. */

@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { saidOf } from '../src/hunt/bound';
-import { Everything } from '../src/hunt/everything';
-import { oneIn } from '../src/hunt/figures';
-import { SILENT_MS_MAX } from '../src/hunt/hunt';
-import type { Bounds, Came, Order, Report, Story } from '../src/hunt/orders';
-import { boundsOf, freshSmallWish, LIMITS, limitsOf, NOT_WITHOUT } from '../src/hunt/small';
-import { Toil } from '../src/hunt/toil';
-import type { Rule } from '../src/rules';
+import { saidOf } from '../src/views/violation-search/coverage-text';
+import { Everything } from '../src/views/violation-search/exhaustive-search';
+import { oneIn } from '../src/i18n/numbers';
+import { SILENT_MS_MAX } from '../src/views/violation-search/parallel-search';
+import type { Bounds, Came, Order, Report, Story } from '../src/views/violation-search/worker-messages';
+import { boundsOf, freshSmallWish, LIMITS, limitsOf, NOT_WITHOUT } from '../src/views/violation-search/exhaustive-bounds';
+import { Toil } from '../src/views/violation-search/exhaustive-worker';
+import type { Rule } from '../src/engine/rules';
 
 const MINUTE_MS = 60_000;
 const BOUNDS: Bounds = { servers: 3, rules_off: [], noop_on_election: false, terms: 3, writes: 1, crashes: 0, duplicates: 0, symmetry: true, depth: 10, memory: 1e8 };

@@ -1,16 +1,16 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { planFor } from '../src/diagram/layout';
-import { Model } from '../src/diagram/model';
-import { type Now, paint as paintDiagram } from '../src/diagram/paint';
-import { escaped, recording } from '../src/exports/svg';
-import { momentName } from '../src/keep/file';
-import type { Step } from '../src/panels/past/chain';
+import { planFor } from '../src/views/diagram/layout';
+import { Model } from '../src/views/diagram/model';
+import { type Now, paint as paintDiagram } from '../src/views/diagram/paint';
+import { escaped, recording } from '../src/export/svg';
+import { momentName } from '../src/storage/file';
+import type { Step } from '../src/views/timeline/cause-chain';
 import { layoutFor } from '../src/stage/geometry';
 import { type Marks, paint as paintStage } from '../src/stage/paint';
 import { Scene } from '../src/stage/scene';
-import { LIGHT } from '../src/theme';
-import { WORDS } from '../src/words';
+import { LIGHT } from '../src/ui/theme';
+import { WORDS } from '../src/i18n/format';
 import { frameOf } from './frames';
 
 const measure = (text: string): number => text.length * 6;

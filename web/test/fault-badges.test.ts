@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { AILS, HELD, LINK } from '../src/door/layout';
+import { AILS, HELD, LINK } from '../src/engine/frame-layout';
 import { layoutFor } from '../src/stage/geometry';
-import { ailsOf, labelsOf } from '../src/stage/paint-ails';
+import { ailsOf, labelsOf } from '../src/stage/paint-fault-badges';
 import { type LinkItem, Scene, Way } from '../src/stage/scene';
-import { WORDS } from '../src/words';
+import { WORDS } from '../src/i18n/format';
 import { frameOf, type Sketch } from './frames';
 
 const sceneOf = (sketch: Sketch): Scene => {

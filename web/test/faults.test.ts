@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Input } from '../src/door/types';
-import { sentence } from '../src/sentences';
+import type { Input } from '../src/engine/types';
+import { sentence } from '../src/i18n/event-text';
 
 const told = (record: object): string => sentence({ number: 1, time_us: 0, ...record } as never).text;
 const done = (input: Input): string => told({ kind: 'input_applied', input });

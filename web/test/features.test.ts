@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { changedSize, ON_BY_DEFAULT, type Size, SIZES } from '../src/features';
-import { FEATURES } from '../src/lang/en/features';
+import { changedSize, ON_BY_DEFAULT, type Size, SIZES } from '../src/engine/raft-options';
+import { FEATURES } from '../src/i18n/en/features';
 
 const SIM = readFileSync('../raft-sim/src/scenario/mod.rs', 'utf8');
 const CORE = readFileSync('../raft-core/src/options.rs', 'utf8');

@@ -1,7 +1,7 @@
 /** Frame records written by hand, for tests: the same lanes that the wasm door writes. */
 
-import { Frame } from '../src/door/frame';
-import { ENTRY_SLOTS, FOLLOWER, HEADER, LAYOUT_VERSION, MESSAGE, NO_TIMER, SERVER, WALL } from '../src/door/layout';
+import { Frame } from '../src/engine/frame';
+import { ENTRY_SLOTS, FOLLOWER, HEADER, LAYOUT_VERSION, MESSAGE, NO_TIMER, SERVER, WALL } from '../src/engine/frame-layout';
 
 type Lanes<T> = Partial<Record<Exclude<keyof T, 'lanes'>, number>>;
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { STAGE_EXTENT } from '../src/door/layout';
+import { STAGE_EXTENT } from '../src/engine/frame-layout';
 import { distanceToLine, layoutFor, type Line, partingWall, type Point, standable, toPixelX, toPixelY, toStage } from '../src/stage/geometry';
 import { RING } from './frames';
 

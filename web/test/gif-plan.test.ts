@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FILM_SPEEDS, type FilmPlan, nearestSpeed, planOf, SECONDS_MAX, type Unfit } from '../src/exports/film';
-import { fileOf, TraceTooLong } from '../src/exports/lines';
+import { FILM_SPEEDS, type FilmPlan, nearestSpeed, planOf, SECONDS_MAX, type Unfit } from '../src/export/gif-plan';
+import { fileOf, TraceTooLong } from '../src/export/trace-file';
 
 const planned = (fromUs: number, toUs: number, speed: number): FilmPlan => {
   const plan = planOf({ fromUs, toUs, speed });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ColourCount, GifWriter } from '../src/exports/gif';
+import { ColourCount, GifWriter } from '../src/export/gif';
 
 interface Shown {
   readonly pixels: Uint32Array;

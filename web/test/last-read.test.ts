@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { EventRecord } from '../src/door/types';
-import { Answers } from '../src/panels/answers';
-import type { Answer } from '../src/panels/deck';
-import { outrun } from '../src/panels/past/outrun';
+import type { EventRecord } from '../src/engine/types';
+import { Answers } from '../src/shell/last-read';
+import type { Answer } from '../src/shell/selection-bar';
+import { outrun } from '../src/views/timeline/stale-read-note';
 
 const told = (kind: string, server: number, more = {}): EventRecord => ({ number: 1, time_us: 0, kind, server, key: 'x', ...more });
 const asking = (server = 0): Answers => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Frame } from '../src/door/frame';
-import { FLAG, FOLLOWER, HEADER, LINK, MESSAGE, MEMBERS_BIT, NO_OP_BIT, NO_TIMER, SERVER, WALL } from '../src/door/layout';
+import { Frame } from '../src/engine/frame';
+import { FLAG, FOLLOWER, HEADER, LINK, MESSAGE, MEMBERS_BIT, NO_OP_BIT, NO_TIMER, SERVER, WALL } from '../src/engine/frame-layout';
 import { frameOf, record } from './frames';
 
 test('lanes of each record are numbered without gaps or overlaps', () => {

@@ -75,34 +75,34 @@ export function literals(source: string): string[] {
 
 /** What may stand in a source all the same, and why. */
 const EXCEPTIONS: Readonly<Record<string, readonly (readonly [literal: string | RegExp, why: string])[]>> = {
-  'actions.ts': [
+  'commands/actions.ts': [
     ['no action is called ${id}', 'a mistake in the page itself, which nobody at it can make'],
     [/^(Ctrl|Shift) \$\{/, 'keys are called so on keyboards of either language'],
   ],
-  'clipboard.ts': [['no clipboard', 'whoever copies says in its own words that it did not work']],
-  'door/frame.ts': [[/^the frame has /, 'page and wasm of two versions: for who has put them together']],
-  'element.ts': [[/^(members|leader|commit)$/, 'what a word is about, for the narrator; it is not said']],
-  'embed/contract.ts': [[/^up \$\{id\}$/, 'what a word is about, for the narrator; it is not said']],
-  'embed/messages.ts': [[/./, 'for who writes the page around a frame: nobody else sees an answer to a message']],
-  'exports/svg.ts': [[/^the (painting is not finished|writer of SVG does not know)/, 'a mistake in the page itself']],
-  'hunt/goals.ts': [
+  'ui/clipboard.ts': [['no clipboard', 'whoever copies says in its own words that it did not work']],
+  'engine/frame.ts': [[/^the frame has /, 'page and wasm of two versions: for who has put them together']],
+  'element/element.ts': [[/^(members|leader|commit)$/, 'what a word is about, for the narrator; it is not said']],
+  'element/public-api.ts': [[/^up \$\{id\}$/, 'what a word is about, for the narrator; it is not said']],
+  'element/messages.ts': [[/./, 'for who writes the page around a frame: nobody else sees an answer to a message']],
+  'export/svg.ts': [[/^the (painting is not finished|writer of SVG does not know)/, 'a mistake in the page itself']],
+  'views/violation-search/goals.ts': [
     [/^(leaders|split_votes|overwritten) > |^any\(L: /, 'the language that raft-sim reads, whatever the page speaks'],
     ['Linearizable Reads', 'a property by the name that raft-sim knows it by'],
   ],
-  'keep/file.ts': [[/^raft-/, 'the beginning of a file’s name']],
-  'logs/cells.ts': [[/^cell /, 'classes']],
-  'logs/grid.ts': [['logs-index chosen', 'classes']],
-  'menu/doings.ts': [['S3: Clock: 90 %', 'an example in a comment']],
-  'menu/items.ts': [['of several', 'a kind of item']],
-  'panels/legend.ts': [['notice news', 'classes']],
-  'widget/traits.ts': [[/expected a text/, 'for who writes the notebook: raised and shown by its host']],
+  'storage/file.ts': [[/^raft-/, 'the beginning of a file’s name']],
+  'views/logs/cells.ts': [[/^cell /, 'classes']],
+  'views/logs/grid.ts': [['logs-index chosen', 'classes']],
+  'commands/searchable-commands.ts': [['S3: Clock: 90 %', 'an example in a comment']],
+  'commands/items.ts': [['of several', 'a kind of item']],
+  'shell/legend.ts': [['notice news', 'classes']],
+  'element/widget/traits.ts': [[/expected a text/, 'for who writes the notebook: raised and shown by its host']],
 };
 
 function* sources(folder: string): Generator<string> {
   for (const entry of readdirSync(folder, { withFileTypes: true })) {
     const path = join(folder, entry.name);
     if (entry.isDirectory()) {
-      if (path !== join('src', 'lang')) yield* sources(path);
+      if (path !== join('src', 'i18n')) yield* sources(path);
     } else if (path.endsWith('.ts') && !path.endsWith('.d.ts')) yield path;
   }
 }

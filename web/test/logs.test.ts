@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MEMBERS_BIT, NO_OP_BIT } from '../src/door/layout';
-import type { EntryState } from '../src/door/types';
-import { cellLabel, classesOf, knownOf, type LogServer, MARK, marksOf, rowLabel, tellEntry, termOf } from '../src/logs/cells';
-import { atEnd, columnLeft, COLUMNS_MAX, columnsDrawn, endLeft, firstInSight, isNumbered, leftFor, originOf, pageOf, planeWidth, type Room, rowsDrawn, type Sizes, topFor, walked } from '../src/logs/columns';
-import type { Frame } from '../src/door/frame';
-import { type Fetch, LogSource } from '../src/logs/source';
+import { MEMBERS_BIT, NO_OP_BIT } from '../src/engine/frame-layout';
+import type { EntryState } from '../src/engine/types';
+import { cellLabel, classesOf, knownOf, type LogServer, MARK, marksOf, rowLabel, tellEntry, termOf } from '../src/views/logs/cells';
+import { atEnd, columnLeft, COLUMNS_MAX, columnsDrawn, endLeft, firstInSight, isNumbered, leftFor, originOf, pageOf, planeWidth, type Room, rowsDrawn, type Sizes, topFor, walked } from '../src/views/logs/columns';
+import type { Frame } from '../src/engine/frame';
+import { type Fetch, LogSource } from '../src/views/logs/log-data';
 import { frameOf, type Sketch } from './frames';
 
 const sizes: Sizes = { cell: 24, pitch: 26, row: 31, names: 80, head: 20 };

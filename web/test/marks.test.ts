@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Reason } from '../src/door/types';
-import { type Mark, Marks } from '../src/marks';
-import { layOut, markText, momentText, nearest } from '../src/panels/past/layout';
-import { chain } from '../src/panels/past/chain';
+import type { Reason } from '../src/engine/types';
+import { type Mark, Marks } from '../src/engine/timeline-marks';
+import { layOut, markText, momentText, nearest } from '../src/views/timeline/timeline-layout';
+import { chain } from '../src/views/timeline/cause-chain';
 
 const at = (kind: Mark['kind'], us: number, more: Partial<Mark> = {}): Mark => ({ kind, fromUs: us, us, ...more });
 const move = (server: number, us: number, number: number): Mark => at('input', us, { input: { kind: 'move', server, x: 1, y: 1 }, events: 0, number });

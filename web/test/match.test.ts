@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fit, matching } from '../src/search/match';
+import { fit, matching } from '../src/commands/palette/match';
 
 const things = [
   { name: 'Next election', about: 'go on until a server is elected', kind: 'action' },

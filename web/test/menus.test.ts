@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Bench } from '../src/actions';
-import type { ClusterState, Input, WorldOptions } from '../src/door/types';
-import { settingsOf } from '../src/faults/settings';
-import { doings } from '../src/menu/doings';
-import type { Item, Moment, Page } from '../src/menu/items';
-import { arrowAcross, pageOf } from '../src/menu/pages';
-import { spotAt } from '../src/menu/spots';
+import type { Bench } from '../src/commands/actions';
+import type { ClusterState, Input, WorldOptions } from '../src/engine/types';
+import { settingsOf } from '../src/engine/fault-settings';
+import { doings } from '../src/commands/searchable-commands';
+import type { Item, Moment, Page } from '../src/commands/items';
+import { arrowAcross, pageOf } from '../src/commands/menu-pages';
+import { spotAt } from '../src/commands/hit-test';
 import { layoutFor } from '../src/stage/geometry';
-import { targetAt } from '../src/stage/hands';
+import { targetAt } from '../src/stage/pointer-input';
 import { Scene, type ServerItem } from '../src/stage/scene';
 import { frameOf, RING, type Sketch } from './frames';
 

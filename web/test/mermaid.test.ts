@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { EventRecord } from '../src/door/types';
-import { CHARACTERS_MAX, mermaid, plain } from '../src/exports/mermaid';
+import type { EventRecord } from '../src/engine/types';
+import { CHARACTERS_MAX, mermaid, plain } from '../src/export/mermaid';
 
 type Happening = { kind: string; time_us: number } & Record<string, unknown>;
 const numbered = (happenings: readonly Happening[]): EventRecord[] => happenings.map((happening, at) => ({ number: at + 1, ...happening }));

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Driven, Messages, readCommand } from '../src/embed/messages';
+import { type Driven, Messages, readCommand } from '../src/element/messages';
 
 /** An element that takes down what is asked of it. */
 function fake(): { element: Driven; calls: unknown[][] } {

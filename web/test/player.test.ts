@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nextSpeed, Player, sliderToSpeed, SPEED, speedToSlider } from '../src/player';
+import { nextSpeed, Player, sliderToSpeed, SPEED, speedToSlider } from '../src/engine/player';
 
 /** A clockwork with an event every `everyUs`, and a wall clock that an event moves by `costMs`. */
 function clockwork(everyUs: number, costMs = 0): { player: Player; time: () => number } {

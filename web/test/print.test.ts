@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MEMBERS_BIT, NO_OP_BIT } from '../src/door/layout';
-import type { LogServer } from '../src/logs/cells';
-import { cellsOf, COLUMNS_MAX, indexesOf } from '../src/print/logs';
+import { MEMBERS_BIT, NO_OP_BIT } from '../src/engine/frame-layout';
+import type { LogServer } from '../src/views/logs/cells';
+import { cellsOf, COLUMNS_MAX, indexesOf } from '../src/export/print/logs';
 
 const server = (more: Partial<LogServer>): LogServer => ({
   id: 1, up: true, role: 'follower', current_term: 3, commit_index: 0, last_applied: 0, durable_index: 0, last_index: 5, snapshot_index: 0, following: new Map(), ...more,

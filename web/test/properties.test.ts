@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { PROPERTIES } from '../src/lang/en/properties';
-import { propertySays } from '../src/properties';
+import { PROPERTIES } from '../src/i18n/en/properties';
+import { propertySays } from '../src/engine/properties';
 
 test('every property that is checked has its name and its words', () => {
   const source = readFileSync('../raft-sim/src/checkers/property.rs', 'utf8');

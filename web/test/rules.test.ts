@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { RULES } from '../src/lang/en/rules';
-import { RULE_GROUPS } from '../src/rules';
+import { RULES } from '../src/i18n/en/rules';
+import { RULE_GROUPS } from '../src/engine/rules';
 
 test('the rules are those of raft-core, word for word, each in one group', () => {
   const source = readFileSync('../raft-core/src/rule.rs', 'utf8');

@@ -1,7 +1,7 @@
 /** Records of every kind, for whoever puts them into words. */
 
-import type { Input } from '../src/door/types';
-import type { Fields } from '../src/telling';
+import type { Input } from '../src/engine/types';
+import type { Fields } from '../src/i18n/event-fields';
 
 const id = { index: 2, term: 1 };
 

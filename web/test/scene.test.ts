@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { MEMBERS_BIT, NO_OP_BIT, NO_TIMER } from '../src/door/layout';
+import { MEMBERS_BIT, NO_OP_BIT, NO_TIMER } from '../src/engine/frame-layout';
 import { layoutFor } from '../src/stage/geometry';
-import { shifted, targetAt } from '../src/stage/hands';
+import { shifted, targetAt } from '../src/stage/pointer-input';
 import { AFTERGLOW_US, asksForVotes, inSteps, Scene, VOTE, Way } from '../src/stage/scene';
 import { frameOf, RING, type Sketch } from './frames';
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Cluster, Panicked } from '../src/door/cluster';
-import { FLAG } from '../src/door/layout';
-import type { Input, Instance, Scenario } from '../src/door/types';
-import { refuse } from '../src/refusal';
+import { Cluster, Panicked } from '../src/engine/simulation';
+import { FLAG } from '../src/engine/frame-layout';
+import type { Input, Instance, Scenario } from '../src/engine/types';
+import { refuse } from '../src/engine/refusal';
 
 /** Two events at every tenth microsecond; its "state" is a text of everything that happened, in order. */
 function door(panicsAt: (story: string, call: string) => boolean): { open: () => Instance; opened: () => number } {

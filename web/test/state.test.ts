@@ -1,12 +1,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FLOW, SERVER } from '../src/door/layout';
-import type { EventRecord, ServerState } from '../src/door/types';
+import { FLOW, SERVER } from '../src/engine/frame-layout';
+import type { EventRecord, ServerState } from '../src/engine/types';
 import { ServerItem } from '../src/stage/scene';
-import { sectionsOf } from '../src/state/fields';
-import { leaseOf } from '../src/state/lease';
-import { ofFrame, type StateView } from '../src/state/read';
-import { DEFINITIONS, STATE } from '../src/lang/en/state';
+import { sectionsOf } from '../src/views/server/fields';
+import { leaseOf } from '../src/views/server/lease';
+import { ofFrame, type StateView } from '../src/views/server/server-state';
+import { DEFINITIONS, STATE } from '../src/i18n/en/state';
 import { frameOf } from './frames';
 
 const MORE: ServerState = {

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FILE_BYTES_MAX, fileName, readScenario } from '../src/keep/file';
-import { forgetAll, recall } from '../src/keep/recall';
-import { keep, type Kept, RUNS_MAX } from '../src/keep/recent';
+import { FILE_BYTES_MAX, fileName, readScenario } from '../src/storage/file';
+import { forgetAll, recall } from '../src/storage/read-recent-runs';
+import { keep, type Kept, RUNS_MAX } from '../src/storage/recent-runs';
 
 function shelf(): { items: Map<string, string>; storing: () => Pick<Storage, 'getItem' | 'setItem' | 'removeItem'> } {
   const items = new Map<string, string>();

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { HELD, LINK } from '../src/door/layout';
-import { traces } from '../src/faults/traces';
-import { Marks } from '../src/marks';
+import { HELD, LINK } from '../src/engine/frame-layout';
+import { traces } from '../src/views/faults/traces';
+import { Marks } from '../src/engine/timeline-marks';
 import { frameOf, RING, type Sketch } from './frames';
 
 const of = (change: Partial<Sketch>): number => traces(frameOf({ servers: RING, ...change }));

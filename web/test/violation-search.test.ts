@@ -1,15 +1,15 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { EXAMPLE, goalRefusal, NAMED, STALE_READ } from '../src/hunt/goals';
-import { Hunt, SILENT_MS_MAX } from '../src/hunt/hunt';
-import { Labour } from '../src/hunt/labour';
-import type { Ask, Begin, Epoch, Order, Report, Story } from '../src/hunt/orders';
-import { stepAt } from '../src/hunt/stories';
-import { askOf, freshWish, seek } from '../src/hunt/wish';
-import { HUNT } from '../src/lang/en/hunt';
-import { propertyCalled } from '../src/properties';
-import { refuse } from '../src/refusal';
+import { EXAMPLE, goalRefusal, NAMED, STALE_READ } from '../src/views/violation-search/goals';
+import { Hunt, SILENT_MS_MAX } from '../src/views/violation-search/parallel-search';
+import { Labour } from '../src/views/violation-search/random-worker';
+import type { Ask, Begin, Epoch, Order, Report, Story } from '../src/views/violation-search/worker-messages';
+import { stepAt } from '../src/views/violation-search/results';
+import { askOf, freshWish, seek } from '../src/views/violation-search/form-state';
+import { HUNT } from '../src/i18n/en/violation-search';
+import { propertyCalled } from '../src/engine/properties';
+import { refuse } from '../src/engine/refusal';
 
 const ASK: Ask = { seed: 7, rules_off: ['one_vote_per_term'], on: 'rule', shares: { swarm: 1, weighted: 1, macros: 1, priorities: 1, coverage: 1 } };
 const MINUTE_MS = 60_000;

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isFirstVisit } from '../src/keep/visit';
-import type { Storing } from '../src/keep/recent';
+import { isFirstVisit } from '../src/storage/first-visit';
+import type { Storing } from '../src/storage/recent-runs';
 
 function storage(keeps = true): Storing {
   const held = new Map<string, string>();

@@ -1,11 +1,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { planFor, xOf, yOf } from '../src/diagram/layout';
-import { markAt, stepMarks } from '../src/diagram/paint-why';
-import { momentOf, tellSpot } from '../src/diagram/spots';
-import { after, before } from '../src/diagram/why';
-import type { EventRecord, Reason } from '../src/door/types';
-import { hereOf, placesByServer, placesText, type Step, stepsOf } from '../src/panels/past/chain';
+import { planFor, xOf, yOf } from '../src/views/diagram/layout';
+import { markAt, stepMarks } from '../src/views/diagram/paint-explanation';
+import { momentOf, tellSpot } from '../src/views/diagram/hit-test';
+import { after, before } from '../src/views/diagram/explanation-bar';
+import type { EventRecord, Reason } from '../src/engine/types';
+import { hereOf, placesByServer, placesText, type Step, stepsOf } from '../src/views/timeline/cause-chain';
 
 const reason = (record: Partial<EventRecord> & { number: number }, explains: number | null, main = true): Reason => ({
   record: { time_us: record.number * 1_000, kind: 'decision', ...record } as EventRecord,

@@ -1,4 +1,4 @@
-//! Converts input files to UTF-8. The page follows the same rules in `web/src/keep/file.ts`.
+//! Converts input files to UTF-8. The page follows the same rules in `web/src/storage/file.ts`.
 
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 

@@ -5,7 +5,7 @@ import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { serveFolders } from '../folder';
-import { Panel } from '../hunting';
+import { Panel } from '../violation-search';
 import { expect, openHostPage, Playground, type RaftPlayground, test } from '../page';
 
 const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');

@@ -1,6 +1,6 @@
 import { AxeBuilder } from '@axe-core/playwright';
-import { xOf, yOf } from '../../../web/src/diagram/layout';
-import { planFor } from '../../../web/src/clients/layout';
+import { xOf, yOf } from '../../../web/src/views/diagram/layout';
+import { planFor } from '../../../web/src/views/clients/lane-layout';
 import { expect, type Playground, test } from '../page';
 import { staleRead } from '../runs';
 

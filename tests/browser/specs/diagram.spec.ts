@@ -1,6 +1,6 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import type { Locator } from '@playwright/test';
-import { type Plan, planFor, type View, xOf, yOf } from '../../../web/src/diagram/layout';
+import { type Plan, planFor, type View, xOf, yOf } from '../../../web/src/views/diagram/layout';
 import { expect, neighbourOf, type Playground, test } from '../page';
 
 /** The diagram on the page, and where things are on it. */

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { raftSim } from '../cli';
-import { faultsOn, Panel } from '../hunting';
+import { faultsOn, Panel } from '../violation-search';
 import { expect, test } from '../page';
 
 /** What the command prints, whatever its exit code says of what it found. */

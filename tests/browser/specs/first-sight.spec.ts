@@ -35,7 +35,7 @@ test.describe('on a phone', () => {
 
     test('the hint of the first steps is there with all else, and moves nothing', async ({ page }) => {
       const shifted = await watchShifts(page);
-      await delay(page, 'hint');
+      await delay(page, 'first-visit-hint');
       await page.goto('./');
       await isThere(page);
       await expect(page.locator('.hint')).toBeVisible();
@@ -46,7 +46,7 @@ test.describe('on a phone', () => {
 
   test('a frame with little room has its own look from the beginning', async ({ page }) => {
     const shifted = await watchShifts(page);
-    await delay(page, 'bars');
+    await delay(page, 'compact-controls');
     await page.goto('embed.html?scenario=figure-8');
     await isThere(page);
     await expect(page.locator('raft-playground .slim .controls')).toBeVisible();

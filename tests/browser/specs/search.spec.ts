@@ -1,4 +1,4 @@
-import { ACTIONS } from '../../../web/src/actions';
+import { ACTIONS } from '../../../web/src/commands/actions';
 import { expect, type Playground, test } from '../page';
 
 const box = (playground: Playground) => playground.host.getByRole('combobox', { name: 'Search' });

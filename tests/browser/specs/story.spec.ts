@@ -1,4 +1,4 @@
-import { byKeyboard, byMouse, byTouch, type Hands } from '../hands';
+import { byKeyboard, byMouse, byTouch, type Hands } from '../input-devices';
 import { committedOf, expect, leaderOf, neighbourOf, type Playground, test, valuesOf } from '../page';
 
 /**

@@ -1,6 +1,6 @@
 import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
-import { faultsOn, Panel } from '../hunting';
+import { faultsOn, Panel } from '../violation-search';
 import { expect, test } from '../page';
 
 const RULE = 'vote_only_for_up_to_date_log';

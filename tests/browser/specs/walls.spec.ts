@@ -1,5 +1,5 @@
 import { between } from '../geometry';
-import { byMouse } from '../hands';
+import { byMouse } from '../input-devices';
 import { type ClusterState, expect, neighbourOf, type Playground, test } from '../page';
 
 type Message = ClusterState['messages_in_flight'][number];

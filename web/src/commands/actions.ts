@@ -3,12 +3,12 @@
  * An action that would change nothing says why instead of running.
  */
 
-import { type Bookmark, BOOKMARKS_MAX } from './bookmarks';
-import { LIMITS } from './door/layout';
-import type { Input, JumpKind } from './door/types';
-import { ACTION_TEXTS, REFUSALS } from './lang/en/actions';
-import type { Membership, ServerItem } from './stage/scene';
-import { serverNames } from './words';
+import { type Bookmark, BOOKMARKS_MAX } from '../engine/bookmarks';
+import { LIMITS } from '../engine/frame-layout';
+import type { Input, JumpKind } from '../engine/types';
+import { ACTION_TEXTS, REFUSALS } from '../i18n/en/actions';
+import type { Membership, ServerItem } from '../stage/scene';
+import { serverNames } from '../i18n/format';
 
 /** What actions see and act on: the element. */
 export interface Bench {

@@ -1,7 +1,7 @@
 /** What is to be done so that something is set: only what changes anything, so that nothing is refused. */
 
-import type { Input } from '../door/types';
-import { CLOCK_RATE, type DiskSetting, linkOf, type LinkNow, type LinkSetting, sameDisk, sameLink, type ServerNow, type Settings } from './settings';
+import type { Input } from '../engine/types';
+import { CLOCK_RATE, type DiskSetting, linkOf, type LinkNow, type LinkSetting, sameDisk, sameLink, type ServerNow, type Settings } from '../engine/fault-settings';
 
 /** Whose links: 0 is anyone's. */
 export interface Scope {
@@ -76,7 +76,7 @@ export const PRESETS = ['calm', 'data_centre', 'wan', 'flaky', 'chaos'] as const
 export type Preset = (typeof PRESETS)[number];
 
 type Figures = readonly [delay_us_min: number, delay_us_max: number, delay_tail_us: number, loss_ppm: number, duplicate_ppm: number, in_order: boolean, disk_us_min: number, disk_us_max: number];
-/** The figures that lang/en/faults.ts tells. */
+/** The figures that i18n/en/faults.ts tells. */
 const FIGURES: Readonly<Record<Preset, Figures>> = {
   calm: [15_000, 25_000, 0, 0, 0, false, 500, 1_500],
   data_centre: [200, 500, 0, 0, 0, false, 500, 1_500],

@@ -1,7 +1,7 @@
 /** What on the stage a menu is about. */
 
 import type { Layout } from '../stage/geometry';
-import type { Target } from '../stage/hands';
+import type { Target } from '../stage/pointer-input';
 import type { Scene, ServerItem } from '../stage/scene';
 
 export type Spot =

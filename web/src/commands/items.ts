@@ -1,14 +1,14 @@
 /** What menus are made of: items from the one list of actions, and from what else can be done to a run. */
 
-import { type Action, type Bench, keyText, leaderOf } from '../actions';
-import type { Standing } from '../door/cluster';
-import type { Input } from '../door/types';
-import type { Settings } from '../faults/settings';
-import type { Question } from '../panels/past/asking';
+import { type Action, type Bench, keyText, leaderOf } from './actions';
+import type { Standing } from '../engine/simulation';
+import type { Input } from '../engine/types';
+import type { Settings } from '../engine/fault-settings';
+import type { Question } from '../views/timeline/asking';
 import type { Point } from '../stage/geometry';
 import type { Scene } from '../stage/scene';
-import { serverNames } from '../words';
-import { MENU } from '../lang/en/faults';
+import { serverNames } from '../i18n/format';
+import { MENU } from '../i18n/en/faults';
 
 /** What the pages are made from: one moment. */
 export interface Moment {

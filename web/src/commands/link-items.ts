@@ -1,8 +1,8 @@
-import { cut, flap, linksIn, mend, setLinks } from '../faults/inputs';
-import { linkOf, type LinkNow, type LinkSetting, type Settings } from '../faults/settings';
-import { linkText } from '../faults/told';
-import { FAULTS, MENU } from '../lang/en/faults';
-import { WORDS } from '../words';
+import { cut, flap, linksIn, mend, setLinks } from './fault-inputs';
+import { linkOf, type LinkNow, type LinkSetting, type Settings } from '../engine/fault-settings';
+import { linkText } from '../views/faults/fault-text';
+import { FAULTS, MENU } from '../i18n/en/faults';
+import { WORDS } from '../i18n/format';
 import { choice, doing, type Item, type Moment, opening, type Page } from './items';
 
 const FLAPS_US = [50_000, 200_000, 1_000_000] as const;

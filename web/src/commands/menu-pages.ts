@@ -1,16 +1,16 @@
 /** Which page of items belongs to what on the stage. */
 
-import { action, keyText } from '../actions';
-import { LIMITS, STAGE_EXTENT } from '../door/layout';
-import type { Input, WallStops } from '../door/types';
-import { allWell } from '../faults/inputs';
-import { WORDS } from '../words';
-import { MENU } from '../lang/en/faults';
+import { action, keyText } from './actions';
+import { LIMITS, STAGE_EXTENT } from '../engine/frame-layout';
+import type { Input, WallStops } from '../engine/types';
+import { allWell } from './fault-inputs';
+import { WORDS } from '../i18n/format';
+import { MENU } from '../i18n/en/faults';
 import { choice, doing, fromAction, type Item, leavesJoint, type Moment, notJoint, type Page } from './items';
 import { linkPage } from './link-items';
 import { messagePage } from './message-items';
 import { serverPage } from './server-items';
-import type { Spot } from './spots';
+import type { Spot } from './hit-test';
 
 export function pageOf(spot: Spot, moment: Moment): Page {
   switch (spot.kind) {

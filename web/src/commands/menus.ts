@@ -1,16 +1,16 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import { Panicked } from '../door/cluster';
-import { readSettings } from '../faults/read';
-import { adopt } from '../panels/adopt';
-import type { Owner } from '../panels/owner';
-import type { Question } from '../panels/past/asking';
+import { Panicked } from '../engine/simulation';
+import { readSettings } from '../engine/read-faults';
+import { adopt } from '../ui/adopt-styles';
+import type { Owner } from '../shell/host';
+import type { Question } from '../views/timeline/asking';
 import styles from '../styles/menu.css';
-import { serverNames } from '../words';
-import { MENU } from '../lang/en/faults';
-import { type Doing, doings } from './doings';
+import { serverNames } from '../i18n/format';
+import { MENU } from '../i18n/en/faults';
+import { type Doing, doings } from './searchable-commands';
 import type { Item, Moment, Page } from './items';
-import { pageOf } from './pages';
-import { messageAt, type Spot, spotAt } from './spots';
+import { pageOf } from './menu-pages';
+import { messageAt, type Spot, spotAt } from './hit-test';
 
 /** For how long a finger rests before it means the menu. */
 const LONG_PRESS_MS = 480;

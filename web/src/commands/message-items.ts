@@ -1,7 +1,7 @@
-import type { Input } from '../door/types';
+import type { Input } from '../engine/types';
 import type { MessageState } from '../raft-playground';
-import { MENU } from '../lang/en/faults';
-import { WORDS } from '../words';
+import { MENU } from '../i18n/en/faults';
+import { WORDS } from '../i18n/format';
 import { doing, type Item, type Moment, opening, type Page } from './items';
 import { linkPage } from './link-items';
 

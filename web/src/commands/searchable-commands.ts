@@ -1,12 +1,12 @@
 /** All that the menus and the presets of the drawer can do at a moment, one after the other: for the search box. */
 
-import type { Bench } from '../actions';
-import { applyPreset, PRESETS } from '../faults/inputs';
+import type { Bench } from './actions';
+import { applyPreset, PRESETS } from './fault-inputs';
 import type { ServerItem } from '../stage/scene';
-import { FAULTS } from '../lang/en/faults';
-import { WORDS } from '../words';
+import { FAULTS } from '../i18n/en/faults';
+import { WORDS } from '../i18n/format';
 import { doing, type Item, type Moment, type Page } from './items';
-import { pageOf } from './pages';
+import { pageOf } from './menu-pages';
 
 export interface Doing {
   /** What it is done to, and what: `S3: Clock: 90 %`. */

@@ -1,10 +1,10 @@
-import { action, proposalRefusal } from '../actions';
-import type { Input } from '../door/types';
-import { pause, resume, setClocks, setDisks, slow } from '../faults/inputs';
-import { CLOCK_RATE, type ServerNow } from '../faults/settings';
+import { action, proposalRefusal } from './actions';
+import type { Input } from '../engine/types';
+import { pause, resume, setClocks, setDisks, slow } from './fault-inputs';
+import { CLOCK_RATE, type ServerNow } from '../engine/fault-settings';
 import type { ServerItem } from '../stage/scene';
-import { MENU } from '../lang/en/faults';
-import { WORDS } from '../words';
+import { MENU } from '../i18n/en/faults';
+import { WORDS } from '../i18n/format';
 import { choice, doing, fromAction, type Item, leavesJoint, type Moment, namesOf, notJoint, opening, type Page } from './items';
 import { linkPage } from './link-items';
 import { messagesAt, messagesOf } from './message-items';

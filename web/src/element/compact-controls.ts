@@ -1,13 +1,13 @@
 /** The bars of an element that shows little more than its stage: while it is presented, and where it has little room. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { action, type Bench } from '../actions';
-import { LINK_CHARACTERS_MAX } from '../keep/fragment';
-import { BAR } from '../lang/en/embed';
-import { adopt } from '../panels/adopt';
-import { actionButton } from '../panels/controls';
-import styles from '../styles/bars.css';
-import { timeText, WORDS } from '../words';
+import { action, type Bench } from '../commands/actions';
+import { LINK_CHARACTERS_MAX } from '../storage/parse-link';
+import { BAR } from '../i18n/en/embed';
+import { adopt } from '../ui/adopt-styles';
+import { actionButton } from '../shell/controls';
+import styles from '../styles/compact-controls.css';
+import { timeText, WORDS } from '../i18n/format';
 
 const playButton = (bench: Bench): TemplateResult =>
   actionButton(bench, 'play', 'primary', html`<span aria-hidden="true">${bench.playing ? '❚❚' : '▶'}</span> <span class="word">${action('play').label(bench)}</span>`);

@@ -1,34 +1,34 @@
 import { html, noChange, nothing, type TemplateResult } from 'lit';
-import { absentText } from './absent';
-import type { Revealed } from './actions';
-import { Desk, type Owner } from './desk';
-import { Panicked, type Panic } from './door/cluster';
-import type { Frame } from './door/frame';
-import { loadDoor } from './door/load';
-import type { Instance, Scenario, Violation } from './door/types';
-import { type ErrorReport, errorReport, isExpected, messageOf } from './errors';
-import type { Place } from './keep/link';
-import { keep, type Kept } from './keep/recent';
-import type { Mark } from './marks';
-import { Narrator } from './narrator';
-import { panicSheet } from './panels/alerts';
-import { Panels } from './panels/panels';
-import { refuse } from './refusal';
-import { type Listener, Session } from './session';
-import type { Scene } from './stage/scene';
-import { Stage } from './stage/view';
+import { absentText } from '../ui/load-error';
+import type { Revealed } from '../commands/actions';
+import { Desk, type Owner } from '../shell/ui-controller';
+import { Panicked, type Panic } from '../engine/simulation';
+import type { Frame } from '../engine/frame';
+import { loadDoor } from '../engine/load';
+import type { Instance, Scenario, Violation } from '../engine/types';
+import { type ErrorReport, errorReport, isExpected, messageOf } from '../ui/errors';
+import type { Place } from '../storage/format-link';
+import { keep, type Kept } from '../storage/recent-runs';
+import type { Mark } from '../engine/timeline-marks';
+import { Narrator } from '../ui/live-region';
+import { panicSheet } from '../shell/error-dialog';
+import { Panels } from '../shell/shell';
+import { refuse } from '../engine/refusal';
+import { type Listener, Session } from '../engine/session';
+import type { Scene } from '../stage/scene';
+import { Stage } from '../stage/stage';
 import { STYLES } from './styles';
-import { type Colours, coloursFor, type ThemeName, worn } from './theme';
-import { WRONG } from './lang/en/wrong';
-import { ClockEvents } from './embed/clock-events';
-import { Contract } from './embed/contract';
-import { type Look, lookFor } from './embed/look';
-import { plainRun, tellOptions } from './embed/plain-run';
-import { reflect, SETTABLE, SETTINGS } from './embed/reflected';
-import type { Settings } from './embed/settings';
-import { firstOf, type Language, remember, remembered, speakLanguage, spokenLanguage, whenSpoken } from './lang/languages';
-import { spokenVersion } from './lang/texts';
-import { membersText, WORDS } from './words';
+import { type Colours, coloursFor, type ThemeName, worn } from '../ui/theme';
+import { WRONG } from '../i18n/en/argument-errors';
+import { ClockEvents } from './clock-events';
+import { Contract } from './public-api';
+import { type Look, lookFor } from './layout-mode';
+import { plainRun, tellOptions } from './scenario-from-attributes';
+import { reflect, SETTABLE, SETTINGS } from './reflected';
+import type { Settings } from './playback-attributes';
+import { firstOf, type Language, remember, remembered, speakLanguage, spokenLanguage, whenSpoken } from '../i18n/languages';
+import { spokenVersion } from '../i18n/registry';
+import { membersText, WORDS } from '../i18n/format';
 
 /** While time runs, each panel is drawn about this often. */
 const PANELS_MS = 100;
@@ -487,7 +487,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
 
   /** What attributes say beside servers and seed is read by a part of its own: most elements have none. */
   protected set(): Promise<Settings> {
-    return (this.settings ??= import('./embed/settings').then(({ Settings }) => new Settings(this as this & { live: Session })));
+    return (this.settings ??= import('./playback-attributes').then(({ Settings }) => new Settings(this as this & { live: Session })));
   }
 
   private async load(): Promise<void> {

@@ -4,8 +4,8 @@
  */
 
 import { type Driven, Messages, VERSION } from './messages';
-import { isParameter } from './parameters';
-import './slides';
+import { isParameter } from './url-parameters';
+import './reveal-js';
 
 /** What the frame opens with is asked for at once, but where it has no origin: there browsers fetch no modules, and complain of each. */
 function askAhead(names: string): void {

@@ -2,11 +2,11 @@
 
 import { freshGlue } from 'wasm-door-trace/glue';
 import wasmAddress from 'wasm-door-trace/wasm';
-import { compile } from '../door/compile';
-import { type AnyGlue, instanceOf } from '../door/instance';
-import type { Scenario } from '../door/types';
-import { EMBED } from '../lang/en/embed';
-import { refuse } from '../refusal';
+import { compile } from '../engine/compile';
+import { type AnyGlue, instanceOf } from '../engine/instance';
+import type { Scenario } from '../engine/types';
+import { EMBED } from '../i18n/en/embed';
+import { refuse } from '../engine/refusal';
 
 /** See raft-wasm/src/evaluate.rs. */
 interface Evaluator {

@@ -1,14 +1,14 @@
 /** What a run begins with, where the element's attributes say more than servers and a seed. */
 
-import type { Scenario } from '../door/types';
-import { isExpected, messageOf } from '../errors';
-import { arrive, scenarioOf } from '../keep/arrive';
-import { readScenario } from '../keep/file';
-import { readFragment } from '../keep/fragment';
-import { fetchScenes } from '../keep/scenes';
-import { EMBED } from '../lang/en/embed';
-import { refuse } from '../refusal';
-import type { Session } from '../session';
+import type { Scenario } from '../engine/types';
+import { isExpected, messageOf } from '../ui/errors';
+import { arrive, scenarioOf } from '../storage/open-link';
+import { readScenario } from '../storage/file';
+import { readFragment } from '../storage/parse-link';
+import { fetchScenes } from '../storage/scenes';
+import { EMBED } from '../i18n/en/embed';
+import { refuse } from '../engine/refusal';
+import type { Session } from '../engine/session';
 
 /** What is set up: the element. */
 export interface Starter {

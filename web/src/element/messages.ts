@@ -8,7 +8,7 @@
  * Nothing in a message is ever more than text and numbers: what it asks for is looked up in a list.
  */
 
-import { isParameter } from './parameters';
+import { isParameter } from './url-parameters';
 
 export const VERSION = 1;
 

@@ -1,14 +1,14 @@
 /** What attributes say of the run beside how it begins: where it stands first, how far it may go, what stops it. */
 
-import { shown } from '../args';
-import { FLAG } from '../door/layout';
-import type { Scenario } from '../door/types';
-import { EMBED } from '../lang/en/embed';
-import { refuse } from '../refusal';
-import type { Session } from '../session';
-import { SPEED } from '../player';
+import { shown } from './argument-checks';
+import { FLAG } from '../engine/frame-layout';
+import type { Scenario } from '../engine/types';
+import { EMBED } from '../i18n/en/embed';
+import { refuse } from '../engine/refusal';
+import type { Session } from '../engine/session';
+import { SPEED } from '../engine/player';
 import type { PlaygroundState } from '../raft-playground';
-import { openLink, start, type Starter } from './start';
+import { openLink, start, type Starter } from './load-scenario';
 
 /** What is set: the element. */
 export interface Host extends Starter {

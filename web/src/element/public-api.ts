@@ -1,23 +1,23 @@
 /** What raft-playground.d.ts promises to the page around: methods that look at what they are handed before anything is done. */
 
 import { LitElement } from 'lit';
-import { anotherServer, branchName, groupsOf, jumpKind, keyToRead, membersOf, microseconds, proposal, wholeNumber } from '../args';
-import type { Desk } from '../desk';
-import { LIMITS, STAGE_EXTENT } from '../door/layout';
-import type { Branch, ClusterState, Input, JumpKind, Reason, Scenario, WorldOptions } from '../door/types';
-import { writeFragment } from '../keep/link';
-import { WRONG } from '../lang/en/wrong';
-import type { Narrator } from '../narrator';
-import type { Panels } from '../panels/panels';
-import { SPEED } from '../player';
+import { anotherServer, branchName, groupsOf, jumpKind, keyToRead, membersOf, microseconds, proposal, wholeNumber } from './argument-checks';
+import type { Desk } from '../shell/ui-controller';
+import { LIMITS, STAGE_EXTENT } from '../engine/frame-layout';
+import type { Branch, ClusterState, Input, JumpKind, Reason, Scenario, WorldOptions } from '../engine/types';
+import { writeFragment } from '../storage/format-link';
+import { WRONG } from '../i18n/en/argument-errors';
+import type { Narrator } from '../ui/live-region';
+import type { Panels } from '../shell/shell';
+import { SPEED } from '../engine/player';
 import type { MembersWanted, PlaygroundState, RaftPlayground, Reflected, WallLine } from '../raft-playground';
-import { refuse } from '../refusal';
-import type { Session } from '../session';
+import { refuse } from '../engine/refusal';
+import type { Session } from '../engine/session';
 import type { Scene } from '../stage/scene';
-import type { Stage } from '../stage/view';
-import { WORDS } from '../words';
+import type { Stage } from '../stage/stage';
+import { WORDS } from '../i18n/format';
 import type { ClockEvents } from './clock-events';
-import type { Settings } from './settings';
+import type { Settings } from './playback-attributes';
 
 /** The methods that raft-playground.d.ts promises; what attributes are made of is in reflected.ts. */
 type Api = Omit<RaftPlayground, keyof HTMLElement | keyof Reflected>;
@@ -318,7 +318,7 @@ export abstract class Contract extends LitElement implements Omit<Api, 'ready' |
   async exportTrace(): Promise<Blob> {
     const session = this.running();
     const stand = session.guarded(() => ({ bytes: session.cluster.encode({ bookmarks: [] }), timeUs: session.cluster.timeUs, events: session.cluster.eventsOfNow }));
-    return (await import('../exports/trace')).traceOf(stand);
+    return (await import('../export/trace')).traceOf(stand);
   }
 
   exportScenario(): string {

@@ -1,8 +1,8 @@
 /** The run that an element's plain attributes make, and what they say once a run has begun. */
 
-import { wholeNumber } from '../args';
-import { LIMITS } from '../door/layout';
-import type { Scenario, WorldOptions } from '../door/types';
+import { wholeNumber } from './argument-checks';
+import { LIMITS } from '../engine/frame-layout';
+import type { Scenario, WorldOptions } from '../engine/types';
 
 const SNAPSHOT_EVERY_MAX = 1_000_000;
 

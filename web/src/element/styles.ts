@@ -1,10 +1,10 @@
 import { unsafeCSS } from 'lit';
-import base from './styles/base.css';
-import frame from './styles/frame.css';
-import sheets from './styles/sheets.css';
-import side from './styles/side.css';
-import sizes from './styles/sizes.css';
-import { customProperties, DARK, FONT, FORCED, LIGHT, MONO, ON_TERM, TERM_COLOURS } from './theme';
+import base from '../styles/base.css';
+import frame from '../styles/frame.css';
+import sheets from '../styles/sheets.css';
+import side from '../styles/side.css';
+import sizes from '../styles/sizes.css';
+import { customProperties, DARK, FONT, FORCED, LIGHT, MONO, ON_TERM, TERM_COLOURS } from '../ui/theme';
 
 /** The tokens of theme.ts as custom properties, for whichever theme holds. */
 const tokens = `

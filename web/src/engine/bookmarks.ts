@@ -1,6 +1,6 @@
 /** Moments that somebody gave a name, branch by branch, each in the order of time. */
 
-import type { Branch, Scenario } from './door/types';
+import type { Branch, Scenario } from './types';
 
 /** A moment of a run: of one of its branches, after so many events of its microsecond. */
 export interface Moment {

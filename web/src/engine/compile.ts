@@ -1,7 +1,7 @@
 /** Fetches and compiles wasm modules that lie beside the script. */
 
-import { Absent } from '../absent';
-import { WRONG } from '../lang/en/wrong';
+import { Absent } from '../ui/load-error';
+import { WRONG } from '../i18n/en/argument-errors';
 
 /** Apart, as tools that bundle look for names of files where it stands within `new URL()`, and here is none. */
 const here = import.meta.url;

@@ -1,5 +1,5 @@
-import type { EventRecord } from '../door/types';
-import { type Gathered, KEPT_MAX } from './gathered';
+import type { EventRecord } from './types';
+import { type Gathered, KEPT_MAX } from './event-model';
 
 /** Where a run stands, as the door tells it. */
 export interface Standing {

@@ -1,4 +1,4 @@
-import type { EventRecord } from '../door/types';
+import type { EventRecord } from './types';
 
 /** A stretch that was lived faster than it could be looked at. */
 export interface Gap {

@@ -1,7 +1,7 @@
 /** What is set in a run at a moment: links, servers and messages, read from its state and from what was done to it. */
 
-import type { Standing } from '../door/cluster';
-import type { Input, Scenario, WorldOptions } from '../door/types';
+import type { Standing } from './simulation';
+import type { Input, Scenario, WorldOptions } from './types';
 
 /** What one direction of a link does to messages. */
 export interface LinkSetting {

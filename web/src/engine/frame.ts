@@ -1,4 +1,4 @@
-import { FOLLOWER, HEADER, LAYOUT_VERSION, LINK, MESSAGE, SERVER, WALL } from './layout';
+import { FOLLOWER, HEADER, LAYOUT_VERSION, LINK, MESSAGE, SERVER, WALL } from './frame-layout';
 
 const TWO_TO_32 = 0x1_0000_0000;
 

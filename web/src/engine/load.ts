@@ -1,9 +1,9 @@
 /** Compiles the page's wasm module, once for all elements. */
 
 import { freshGlue } from 'wasm-door/glue';
-import { Absent } from '../absent';
-import { engine } from './engine';
-import { WRONG } from '../lang/en/wrong';
+import { Absent } from '../ui/load-error';
+import { engine } from './wasm-url';
+import { WRONG } from '../i18n/en/argument-errors';
 import { instanceOf } from './instance';
 import type { Glue, Instance } from './types';
 

@@ -1,6 +1,6 @@
 /** Time: how much virtual time each animation frame lives through. Knows nothing of the DOM. */
 
-import { WRONG } from './lang/en/wrong';
+import { WRONG } from '../i18n/en/argument-errors';
 import { refuse } from './refusal';
 
 export const SPEED = { min: 0.001, max: 100, opening: 0.02 } as const;

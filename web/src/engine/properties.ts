@@ -1,7 +1,7 @@
 /** What Raft guarantees, as its engine names it. The texts are in lang/. */
 
-import { PROPERTIES, type Property } from './lang/en/properties';
-import { inEnglish } from './lang/texts';
+import { PROPERTIES, type Property } from '../i18n/en/properties';
+import { inEnglish } from '../i18n/registry';
 
 /** By the name that a violation has for it, which is the English one. */
 export function propertyCalled(name: string): Property | undefined {

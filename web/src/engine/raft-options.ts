@@ -1,6 +1,6 @@
 /** What servers may do otherwise than they begin with, beside Raft's rules. A test compares numbers with raft-sim and raft-core. */
 
-import type { WorldOptions } from './door/types';
+import type { WorldOptions } from './types';
 
 export type Options = Partial<WorldOptions>;
 

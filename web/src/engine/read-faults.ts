@@ -1,6 +1,6 @@
-import type { Cluster, Standing } from '../door/cluster';
-import type { WorldOptions } from '../door/types';
-import { doneUpTo, type Settings, settingsOf } from './settings';
+import type { Cluster, Standing } from './simulation';
+import type { WorldOptions } from './types';
+import { doneUpTo, type Settings, settingsOf } from './fault-settings';
 
 /** The state of a run at this moment, and what is set in it. */
 export function readSettings(cluster: Cluster): { state: Standing; settings: Settings } {

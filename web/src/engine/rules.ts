@@ -3,7 +3,7 @@
  * what they say, and what happens without them, is in lang/.
  */
 
-import type { RULES } from './lang/en/rules';
+import type { RULES } from '../i18n/en/rules';
 
 export type Rule = keyof typeof RULES.list;
 

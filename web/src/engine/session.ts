@@ -1,12 +1,12 @@
-import { Cluster, Panicked, type Panic } from './door/cluster';
-import type { Frame } from './door/frame';
-import { FLAG } from './door/layout';
-import type { Input, Instance, JumpKind, Scenario, Violation } from './door/types';
-import { type Mark, Marks } from './marks';
-import { WRONG } from './lang/en/wrong';
+import { Cluster, Panicked, type Panic } from './simulation';
+import type { Frame } from './frame';
+import { FLAG } from './frame-layout';
+import type { Input, Instance, JumpKind, Scenario, Violation } from './types';
+import { type Mark, Marks } from './timeline-marks';
+import { WRONG } from '../i18n/en/argument-errors';
 import { Player } from './player';
 import { refuse } from './refusal';
-import type { Scene } from './stage/scene';
+import type { Scene } from '../stage/scene';
 
 /** What a session tells its element. */
 export interface Listener {

@@ -1,6 +1,6 @@
-import { Refusal } from '../refusal';
+import { Refusal } from './refusal';
 import { Frame } from './frame';
-import { FLAG } from './layout';
+import { FLAG } from './frame-layout';
 import type { Branch, ClusterState, ConnectedVoters, Difference, EntryState, EventRecord, Input, Instance, JumpKind, Linearizability, Playground, Reason, Scenario, ServerState } from './types';
 
 /** Events that one call into wasm may process: more are asked for in turns. */

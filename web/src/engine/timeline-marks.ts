@@ -1,6 +1,6 @@
 /** What a time line marks: elections, commits, what was done and what broke, along each branch. */
 
-import type { Input, JumpKind, Scenario } from './door/types';
+import type { Input, JumpKind, Scenario } from './types';
 
 export interface Mark {
   readonly kind: JumpKind;

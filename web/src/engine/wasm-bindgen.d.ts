@@ -25,7 +25,7 @@ declare module 'wasm-door-explore/wasm' {
   export default address;
 }
 /** The script of the worker that searches, which bundling/settings.mjs makes whole: its address, relative to the module. */
-declare module 'worker:hunt/worker' {
+declare module 'worker:views/violation-search/worker' {
   const address: string;
   export default address;
 }

@@ -1,18 +1,18 @@
 /** What is taken from the page into notes and slides: a part of the sheet for sharing. */
 
 import { html, type TemplateResult } from 'lit';
-import { copyText } from '../clipboard';
-import type { EventRecord } from '../door/types';
-import { momentName, saveAs } from '../keep/file';
-import { actionButton } from '../panels/controls';
-import type { Owner } from '../panels/owner';
-import { type Colours, coloursFor } from '../theme';
-import { WORDS } from '../words';
-import { EXPORTS } from '../lang/en/exports';
-import { FilmForm } from './film-form';
-import { TraceTooLong } from './lines';
+import { copyText } from '../ui/clipboard';
+import type { EventRecord } from '../engine/types';
+import { momentName, saveAs } from '../storage/file';
+import { actionButton } from '../shell/controls';
+import type { Owner } from '../shell/host';
+import { type Colours, coloursFor } from '../ui/theme';
+import { WORDS } from '../i18n/format';
+import { EXPORTS } from '../i18n/en/exports';
+import { FilmForm } from './gif-form';
+import { TraceTooLong } from './trace-file';
 import { mermaid } from './mermaid';
-import { type Picture, png, svg } from './pictures';
+import { type Picture, png, svg } from './images';
 
 /** What the diagram has for others while its tab is open. */
 export interface Sight {

@@ -1,14 +1,14 @@
 /** Which stretch becomes a film, and at which speed: a part of the sheet for sharing. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { type Bookmark, onLine } from '../bookmarks';
-import { EXPORTS } from '../lang/en/exports';
-import type { Owner } from '../panels/owner';
-import { saveAs } from '../keep/file';
-import { coloursFor } from '../theme';
-import { speedText, timeText } from '../words';
-import { BEFORE_US, FILM_SPEEDS, type FilmPlan, nearestSpeed, planOf, SECONDS_MAX, type Stretch } from './film';
-import { FilmTooLarge, shoot } from './shoot';
+import { type Bookmark, onLine } from '../engine/bookmarks';
+import { EXPORTS } from '../i18n/en/exports';
+import type { Owner } from '../shell/host';
+import { saveAs } from '../storage/file';
+import { coloursFor } from '../ui/theme';
+import { speedText, timeText } from '../i18n/format';
+import { BEFORE_US, FILM_SPEEDS, type FilmPlan, nearestSpeed, planOf, SECONDS_MAX, type Stretch } from './gif-plan';
+import { FilmTooLarge, shoot } from './render-gif';
 
 /** How often its progress is told. */
 const TOLD_MS = 1_500;

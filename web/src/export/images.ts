@@ -1,8 +1,8 @@
 /** Pictures of what is on the page, as files. */
 
-import { EXPORTS } from '../lang/en/exports';
-import { refuse } from '../refusal';
-import type { Colours } from '../theme';
+import { EXPORTS } from '../i18n/en/exports';
+import { refuse } from '../engine/refusal';
+import type { Colours } from '../ui/theme';
 import { recording } from './svg';
 
 /** Something that can be painted, in CSS pixels. */

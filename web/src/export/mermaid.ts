@@ -1,8 +1,8 @@
 /** A stretch of a run as a sequence diagram in Mermaid's language, for notes and issues. */
 
-import type { EventRecord } from '../door/types';
-import { sentence } from '../sentences';
-import { EXPORTS } from '../lang/en/exports';
+import type { EventRecord } from '../engine/types';
+import { sentence } from '../i18n/event-text';
+import { EXPORTS } from '../i18n/en/exports';
 
 /** Mermaid refuses more than 50,000 characters unless it is told otherwise (its `maxTextSize`). */
 export const CHARACTERS_MAX = 50_000;

@@ -1,16 +1,16 @@
 /** Makes a film: lives the run once more beside the one on the page, and paints it picture by picture. */
 
-import { Cluster } from '../door/cluster';
-import { loadDoor } from '../door/load';
-import type { Scenario } from '../door/types';
+import { Cluster } from '../engine/simulation';
+import { loadDoor } from '../engine/load';
+import type { Scenario } from '../engine/types';
 import { layoutFor } from '../stage/geometry';
 import { type Marks, paint } from '../stage/paint';
 import { Scene } from '../stage/scene';
-import { NOTHING_MARKED } from '../stage/view';
-import { type Colours, FONT } from '../theme';
-import { LAST_HUNDREDTHS, PICTURE_HUNDREDTHS } from './film';
+import { NOTHING_MARKED } from '../stage/stage';
+import { type Colours, FONT } from '../ui/theme';
+import { LAST_HUNDREDTHS, PICTURE_HUNDREDTHS } from './gif-plan';
 import { ColourCount, GifWriter } from './gif';
-import { ground } from './pictures';
+import { ground } from './images';
 
 /** The same on every screen, so that the same run gives the same film. */
 export const FILM = { width: 960, height: 600 } as const;

@@ -2,9 +2,9 @@
 
 import { freshGlue } from 'wasm-door-trace/glue';
 import wasmAddress from 'wasm-door-trace/wasm';
-import { instanceOf } from '../door/instance';
-import { compile } from '../door/compile';
-import { fileOf, type Lines } from './lines';
+import { instanceOf } from '../engine/instance';
+import { compile } from '../engine/compile';
+import { fileOf, type Lines } from './trace-file';
 
 /** The class that the module adds to those of the door. */
 interface Trace extends Lines {

@@ -1,8 +1,8 @@
 /** What the engine says in English, in the words of the language that is spoken. */
 
-import { ENGINE } from './lang/en/engine';
-import { inEnglish } from './lang/texts';
-import { WORDS } from './words';
+import { ENGINE } from './en/engine';
+import { inEnglish } from './registry';
+import { WORDS } from './format';
 
 type Table = Readonly<Record<string, string>>;
 

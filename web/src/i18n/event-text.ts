@@ -1,13 +1,13 @@
 /** What happened, in whole sentences of the language that is spoken; and what else there is to know of it: whom it is about. */
 
-import type { EventRecord, Input } from './door/types';
-import { said } from './engine';
-import { DECISIONS } from './lang/en/decisions';
-import { CLUSTER_DECISIONS } from './lang/en/decisions-cluster';
-import { HAPPENINGS, INPUTS } from './lang/en/happenings';
-import { type Sentence, subjectOf } from './subjects';
-import { because, type EntryId, entryOf, type Fields, n, s } from './telling';
-import { sectionText } from './words';
+import type { EventRecord, Input } from '../engine/types';
+import { said } from './engine-text';
+import { DECISIONS } from './en/decisions';
+import { CLUSTER_DECISIONS } from './en/membership-events';
+import { HAPPENINGS, INPUTS } from './en/world-events';
+import { type Sentence, subjectOf } from './event-category';
+import { because, type EntryId, entryOf, type Fields, n, s } from './event-fields';
+import { sectionText } from './format';
 
 type Decided = (me: string, event: Fields) => string;
 type Happened = (record: Fields) => string;

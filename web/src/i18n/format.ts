@@ -1,8 +1,8 @@
 /** How the page writes what it shows: times and speeds as figures, servers and entries as its language has them. */
 
-import type { EntryState, Role } from './door/types';
-import { WORDS } from './lang/en/page';
-import type { Membership } from './stage/scene';
+import type { EntryState, Role } from '../engine/types';
+import { WORDS } from './en/common';
+import type { Membership } from '../stage/scene';
 
 export { WORDS };
 

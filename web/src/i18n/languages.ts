@@ -1,8 +1,8 @@
 /** The languages that the page speaks. Another one is a file beside this with a catalogue, and a line here. */
 
-import type { Storing } from '../keep/recent';
+import type { Storing } from '../storage/recent-runs';
 import type { Catalogue } from './catalogue';
-import { speak } from './texts';
+import { speak } from './registry';
 
 export interface Language {
   /** Of BCP 47. */

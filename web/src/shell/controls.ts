@@ -1,10 +1,10 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { action, type Bench, keyText } from '../actions';
-import type { WorldOptions } from '../door/types';
-import { sliderToSpeed, SPEED, speedToSlider } from '../player';
-import { speedText, timeText, WORDS } from '../words';
-import { languageButton } from './language';
-import { rulesButton } from './rules';
+import { action, type Bench, keyText } from '../commands/actions';
+import type { WorldOptions } from '../engine/types';
+import { sliderToSpeed, SPEED, speedToSlider } from '../engine/player';
+import { speedText, timeText, WORDS } from '../i18n/format';
+import { languageButton } from './language-menu';
+import { rulesButton } from './rules-button';
 
 /** A button for an action: greyed with its reason where it would change nothing, but never out of reach. */
 export function actionButton(bench: Bench, id: string, look = '', text?: unknown): TemplateResult {

@@ -1,13 +1,13 @@
 import { nothing, type TemplateResult } from 'lit';
-import type { SheetName } from '../desk';
-import type { Diagram } from '../diagram/diagram';
-import type { Place } from '../keep/link';
-import { WORDS } from '../words';
+import type { SheetName } from './ui-controller';
+import type { Diagram } from '../views/diagram/diagram';
+import type { Place } from '../storage/format-link';
+import { WORDS } from '../i18n/format';
 import type { Help } from './help';
-import type { Late } from './late';
-import type { Owner } from './owner';
-import type { Parts } from './parts';
-import type { Search } from './search';
+import type { Late } from '../ui/lazy';
+import type { Owner } from './host';
+import type { Parts } from '../ui/lazy-registry';
+import type { Search } from '../commands/palette/search';
 import type { Share } from './share';
 
 /** The sheets that come late: help, sharing, search. One lies open at a time. */

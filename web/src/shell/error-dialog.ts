@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Panic } from '../door/cluster';
-import type { ErrorReport } from '../errors';
-import { WORDS } from '../words';
+import type { Panic } from '../engine/simulation';
+import type { ErrorReport } from '../ui/errors';
+import { WORDS } from '../i18n/format';
 
 /** What is shown over everything when wasm has panicked or the page has hit a bug. */
 export function panicSheet(panic: Panic | ErrorReport, close: () => void, copy: () => void): TemplateResult {

@@ -1,8 +1,8 @@
 import { html, type TemplateResult } from 'lit';
 import styles from '../styles/hint.css';
-import { HINT } from '../lang/en/hint';
-import { adopt } from './adopt';
-import type { Owner } from './owner';
+import { HINT } from '../i18n/en/hint';
+import { adopt } from '../ui/adopt-styles';
+import type { Owner } from './host';
 
 /** What to do first, in three steps, for whoever is here for the first time. It stands beside the stage, not over it. */
 export class Hint {

@@ -1,10 +1,10 @@
 /** What the help sheet tells, and which of it somebody means who types a few words. */
 
-import { ACTIONS, keyText } from '../actions';
-import { glossary } from '../lang/texts';
-import { paperWords } from '../search/match';
-import { HELP } from '../lang/en/help';
-import { DEFINITIONS, STATE, type Term } from '../lang/en/state';
+import { ACTIONS, keyText } from '../commands/actions';
+import { glossary } from '../i18n/registry';
+import { paperWords } from '../commands/palette/match';
+import { HELP } from '../i18n/en/help';
+import { DEFINITIONS, STATE, type Term } from '../i18n/en/state';
 
 /** One line of the help. */
 export interface Topic {

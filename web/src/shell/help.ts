@@ -1,10 +1,10 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { matchingSections, type Section, sections, type Topic } from '../help/topics';
-import { WORDS } from '../words';
-import { HELP } from '../lang/en/help';
+import { matchingSections, type Section, sections, type Topic } from './help-topics';
+import { WORDS } from '../i18n/format';
+import { HELP } from '../i18n/en/help';
 import styles from '../styles/help.css';
-import { adopt } from './adopt';
-import type { Owner } from './owner';
+import { adopt } from '../ui/adopt-styles';
+import type { Owner } from './host';
 
 /** Every shortcut and gesture, how the stage is read, and the words of Raft; a few letters find what is looked for. */
 export class Help {

@@ -1,11 +1,11 @@
-import type { Desk } from '../desk';
-import type { Reason, Scenario, Violation, WorldOptions } from '../door/types';
-import type { Look } from '../embed/look';
-import type { Language } from '../lang/languages';
-import type { Mark } from '../marks';
-import type { Session } from '../session';
-import type { Stage } from '../stage/view';
-import type { ThemeName } from '../theme';
+import type { Desk } from './ui-controller';
+import type { Reason, Scenario, Violation, WorldOptions } from '../engine/types';
+import type { Look } from '../element/layout-mode';
+import type { Language } from '../i18n/languages';
+import type { Mark } from '../engine/timeline-marks';
+import type { Session } from '../engine/session';
+import type { Stage } from '../stage/stage';
+import type { ThemeName } from '../ui/theme';
 
 /** What the panels show and act on: the element. */
 export interface Owner {

@@ -1,5 +1,5 @@
-import type { EventRecord } from '../door/types';
-import type { Answer } from './deck';
+import type { EventRecord } from '../engine/types';
+import type { Answer } from './selection-bar';
 
 /** What became of the read that the person asked for last, as the records tell it. */
 export class Answers {

@@ -1,5 +1,5 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import { WORDS } from '../words';
+import { WORDS } from '../i18n/format';
 
 const sign = (shape: unknown, word: string): TemplateResult =>
   html`<li><svg viewBox="0 0 16 16" width="15" height="15" aria-hidden="true">${shape}</svg>${word}</li>`;

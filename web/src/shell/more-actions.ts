@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from 'lit';
-import { type Action, action, type Bench, keyText } from '../actions';
-import { WORDS } from '../words';
-import { hang } from './rules';
+import { type Action, action, type Bench, keyText } from '../commands/actions';
+import { WORDS } from '../i18n/format';
+import { hang } from './rules-button';
 
 const WIDTH_PX = 300;
 const ACTIONS = ['join', 'learn', 'leave', 'snapshot', 'read'] as const;

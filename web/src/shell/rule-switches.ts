@@ -1,14 +1,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { changedSize, ON_BY_DEFAULT, type Size, sizeIn, SIZES } from '../features';
-import { ACTION_TEXTS } from '../lang/en/actions';
-import { RULES } from '../lang/en/rules';
-import { RULE_GROUPS } from '../rules';
-import { SWITCHES } from '../lang/en/switches';
-import { sectionText, WORDS } from '../words';
-import { FEATURES } from '../lang/en/features';
-import { OFF_BY_DEFAULT, type Options } from './rules';
+import { changedSize, ON_BY_DEFAULT, type Size, sizeIn, SIZES } from '../engine/raft-options';
+import { ACTION_TEXTS } from '../i18n/en/actions';
+import { RULES } from '../i18n/en/rules';
+import { RULE_GROUPS } from '../engine/rules';
+import { SWITCHES } from '../i18n/en/switches';
+import { sectionText, WORDS } from '../i18n/format';
+import { FEATURES } from '../i18n/en/features';
+import { OFF_BY_DEFAULT, type Options } from './rules-button';
 import styles from '../styles/rules.css';
-import { adopt } from './adopt';
+import { adopt } from '../ui/adopt-styles';
 
 /** A switch for each rule that a run may have or lack, with what it does, and, folded away, one for each that Raft rests on. */
 export function ruleSwitches(options: Options, change: (options: Options) => void): TemplateResult {

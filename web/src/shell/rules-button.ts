@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { WorldOptions } from '../door/types';
-import { WORDS } from '../words';
+import type { WorldOptions } from '../engine/types';
+import { WORDS } from '../i18n/format';
 
 const GAP_PX = 6;
 const WIDTH_PX = 400;

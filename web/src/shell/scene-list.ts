@@ -1,8 +1,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Scenario } from '../door/types';
-import { fetchScenes } from '../keep/scenes';
-import { WORDS } from '../words';
-import { hang } from './rules';
+import type { Scenario } from '../engine/types';
+import { fetchScenes } from '../storage/scenes';
+import { WORDS } from '../i18n/format';
+import { hang } from './rules-button';
 
 const WIDTH_PX = 480;
 

@@ -1,10 +1,10 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { type Bench, proposalRefusal } from '../actions';
-import { LIMITS } from '../door/layout';
+import { type Bench, proposalRefusal } from '../commands/actions';
+import { LIMITS } from '../engine/frame-layout';
 import type { ServerItem } from '../stage/scene';
-import { serverNames, WORDS } from '../words';
+import { serverNames, WORDS } from '../i18n/format';
 import { actionButton } from './controls';
-import { moreButton } from './more';
+import { moreButton } from './more-actions';
 
 /** What became of the read that was asked for last: null values are keys that were never written. */
 export interface Answer {

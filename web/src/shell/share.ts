@@ -1,23 +1,23 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { action } from '../actions';
-import { copyText } from '../clipboard';
-import type { Exports, Sight } from '../exports/exports';
-import { arrive, scenarioOf, type Traveller } from '../keep/arrive';
-import { fileName, readScenario, saveAs } from '../keep/file';
-import { LINK_CHARACTERS_MAX, leaveAddress, readFragment } from '../keep/fragment';
-import { type Link, type Place, writeFragment } from '../keep/link';
-import { oneFile } from '../keep/one-file';
-import { forgetAll, recall } from '../keep/recall';
-import type { Kept } from '../keep/recent';
-import { refuse } from '../refusal';
-import type { Session } from '../session';
+import { action } from '../commands/actions';
+import { copyText } from '../ui/clipboard';
+import type { Exports, Sight } from '../export/exports';
+import { arrive, scenarioOf, type Traveller } from '../storage/open-link';
+import { fileName, readScenario, saveAs } from '../storage/file';
+import { LINK_CHARACTERS_MAX, leaveAddress, readFragment } from '../storage/parse-link';
+import { type Link, type Place, writeFragment } from '../storage/format-link';
+import { oneFile } from '../storage/one-file';
+import { forgetAll, recall } from '../storage/read-recent-runs';
+import type { Kept } from '../storage/recent-runs';
+import { refuse } from '../engine/refusal';
+import type { Session } from '../engine/session';
 import styles from '../styles/share.css';
-import { SHARE } from '../lang/en/keep';
-import { spokenLanguage } from '../lang/languages';
-import { WORDS } from '../words';
-import { adopt } from './adopt';
-import { Late } from './late';
-import type { Owner } from './owner';
+import { SHARE } from '../i18n/en/share';
+import { spokenLanguage } from '../i18n/languages';
+import { WORDS } from '../i18n/format';
+import { adopt } from '../ui/adopt-styles';
+import { Late } from '../ui/lazy';
+import type { Owner } from './host';
 
 const storage = (): Storage => localStorage;
 
@@ -34,7 +34,7 @@ export class Share {
   ) {
     adopt(owner.renderRoot, styles);
     this.exports = new Late(
-      async () => new (await import('../exports/exports')).Exports(owner, diagram),
+      async () => new (await import('../export/exports')).Exports(owner, diagram),
       () => owner.invalidate(),
       (error) => owner.desk.showError(error, () => SHARE.noExports),
     );

@@ -1,44 +1,44 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { proposalRefusal, type Revealed } from '../actions';
-import { copyText } from '../clipboard';
-import type { Diagram } from '../diagram/diagram';
-import { ahead } from '../door/ahead';
-import { Panicked } from '../door/cluster';
-import type { EventRecord, Scenario } from '../door/types';
-import type { Look } from '../embed/look';
-import type { HuntPanel } from '../hunt/panel';
-import type { Place } from '../keep/link';
-import { isFirstVisit } from '../keep/visit';
-import { ACTION_TEXTS } from '../lang/en/actions';
-import { spokenVersion } from '../lang/texts';
-import type { LogGrid, LogHost } from '../logs/grid';
-import type { Menus } from '../menu/menus';
-import type { Print } from '../print/print';
-import type { Session } from '../session';
-import type { StateView } from '../state/read';
-import type { Colours } from '../theme';
-import type { Pair } from '../twin/pair';
-import { WORDS } from '../words';
-import { failure } from './alerts';
-import { Answers } from './answers';
+import { proposalRefusal, type Revealed } from '../commands/actions';
+import { copyText } from '../ui/clipboard';
+import type { Diagram } from '../views/diagram/diagram';
+import { ahead } from '../engine/prefetch';
+import { Panicked } from '../engine/simulation';
+import type { EventRecord, Scenario } from '../engine/types';
+import type { Look } from '../element/layout-mode';
+import type { HuntPanel } from '../views/violation-search/panel';
+import type { Place } from '../storage/format-link';
+import { isFirstVisit } from '../storage/first-visit';
+import { ACTION_TEXTS } from '../i18n/en/actions';
+import { spokenVersion } from '../i18n/registry';
+import type { LogGrid, LogHost } from '../views/logs/grid';
+import type { Menus } from '../commands/menus';
+import type { Print } from '../export/print/print';
+import type { Session } from '../engine/session';
+import type { StateView } from '../views/server/server-state';
+import type { Colours } from '../ui/theme';
+import type { Pair } from '../views/compare/branch-comparison';
+import { WORDS } from '../i18n/format';
+import { failure } from './error-dialog';
+import { Answers } from './last-read';
 import { controlBar, topBar } from './controls';
-import { deck } from './deck';
-import { EventsPanel, rove } from './events';
-import type { Faults } from './faults';
-import type { Hint } from './hint';
-import { languageSheet } from './language';
-import type { Late } from './late';
-import { LateSheets } from './late-sheets';
+import { deck } from './selection-bar';
+import { EventsPanel, rove } from '../views/events/events';
+import type { Faults } from '../views/faults/fault-drawer';
+import type { Hint } from './first-visit-hint';
+import { languageSheet } from './language-menu';
+import type { Late } from '../ui/lazy';
+import { LateSheets } from './dialogs';
 import { legend } from './legend';
-import { Lived } from './lived';
-import { moreSheet } from './more';
-import type { Owner } from './owner';
-import { Parts } from './parts';
-import { Reasons } from './reasons';
-import type { Room, RoomHost } from './room';
-import { rulesSheet } from './rules';
-import { ScenesPanel } from './scenes';
+import { Lived } from '../views/timeline/section';
+import { moreSheet } from './more-actions';
+import type { Owner } from './host';
+import { Parts } from '../ui/lazy-registry';
+import { Reasons } from '../views/timeline/explanation';
+import type { Room, RoomHost } from '../views/tab-view';
+import { rulesSheet } from './rules-button';
+import { ScenesPanel } from './scene-list';
 import { type Tab, Tabs } from './tabs';
 
 /** Everything around the stage: fetches what it shows, at its own pace, and lays it out. */
@@ -53,10 +53,10 @@ export class Panels {
   private readonly lived: Lived;
   private readonly tabs: Tabs;
   private readonly rules: Late<typeof import('./rule-switches')>;
-  private readonly violation: Late<typeof import('./violation')>;
+  private readonly violation: Late<typeof import('../views/checks/violation')>;
   private readonly eventLines: Late<typeof import('./event-lines')>;
-  private readonly past: Late<typeof import('./past/past')>;
-  private readonly state: Late<typeof import('../state/panel')>;
+  private readonly past: Late<typeof import('../views/timeline/timeline-views')>;
+  private readonly state: Late<typeof import('../views/server/panel')>;
   private held: StateView | undefined;
   /** Whether the form that writes a disk is to open with the panel of its server. */
   private editing = false;
@@ -64,7 +64,7 @@ export class Panels {
   private readonly pair: Late<Pair>;
   private readonly menus: Late<Menus>;
   private readonly paper: Late<Print>;
-  private readonly bars: Late<typeof import('../embed/bars')>;
+  private readonly bars: Late<typeof import('../element/compact-controls')>;
   private presented = false;
   private readonly hint: Late<Hint>;
   private hintIsOver = false;
@@ -77,33 +77,33 @@ export class Panels {
     const parts = (this.parts = new Parts(changed, (why) => this.missing(why), (error) => owner.reportBug(error)));
     this.events = new EventsPanel(changed, (record) => this.answers.hear(record));
     this.tabs = new Tabs(() => owner.renderRoot, (tab) => this.turn(tab));
-    this.logs = parts.late(async () => new (await import('../logs/grid')).LogGrid(this.host()), () => WORDS.panels.logs);
+    this.logs = parts.late(async () => new (await import('../views/logs/grid')).LogGrid(this.host()), () => WORDS.panels.logs);
     this.eventLines = parts.late(() => import('./event-lines'), () => WORDS.panels.events);
     this.rules = parts.late(async () => {
       const switches = await import('./rule-switches');
       switches.dress(owner.renderRoot);
       return switches;
     }, () => WORDS.rules.head);
-    this.violation = parts.late(() => import('./violation'), () => WORDS.violation.head);
-    this.hint = parts.quiet(async () => new (await import('./hint')).Hint(owner, () => this.endHint()));
-    this.state = parts.late(() => import('../state/panel'), () => WORDS.panels.server);
+    this.violation = parts.late(() => import('../views/checks/violation'), () => WORDS.violation.head);
+    this.hint = parts.quiet(async () => new (await import('./first-visit-hint')).Hint(owner, () => this.endHint()));
+    this.state = parts.late(() => import('../views/server/panel'), () => WORDS.panels.server);
     this.rooms = {
-      diagram: parts.late(async () => new (await import('../diagram/diagram')).Diagram(this.host()), () => WORDS.panels.diagram),
-      checks: parts.late(async () => new (await import('../checks/checks')).Checks(this.host()), () => WORDS.panels.checks),
-      clients: parts.late(async () => new (await import('../clients/clients')).Clients(this.host()), () => WORDS.panels.clients),
-      faults: parts.late(async () => new (await import('./doing')).Faults(owner), () => WORDS.panels.faults),
-      hunt: parts.late(async () => new (await import('../hunt/panel')).HuntPanel(owner), () => ACTION_TEXTS.hunt[0]),
+      diagram: parts.late(async () => new (await import('../views/diagram/diagram')).Diagram(this.host()), () => WORDS.panels.diagram),
+      checks: parts.late(async () => new (await import('../views/checks/checks')).Checks(this.host()), () => WORDS.panels.checks),
+      clients: parts.late(async () => new (await import('../views/clients/clients')).Clients(this.host()), () => WORDS.panels.clients),
+      faults: parts.late(async () => new (await import('./menus-and-faults')).Faults(owner), () => WORDS.panels.faults),
+      hunt: parts.late(async () => new (await import('../views/violation-search/panel')).HuntPanel(owner), () => ACTION_TEXTS.hunt[0]),
     };
-    this.menus = parts.late(async () => new (await import('./doing')).Menus(owner, (from, to) => this.dials(from, to), (server) => this.edits(server), (question) => this.reasons.askAbout(question)), () => WORDS.panels.menus);
-    this.pair = parts.late(async () => new (await import('../twin/pair')).Pair(owner), () => ACTION_TEXTS.pair[0]);
-    this.bars = parts.late(() => import('../embed/bars'), () => WORDS.controls.time);
-    this.past = parts.late(() => import('./past/past'), () => WORDS.panels.past);
+    this.menus = parts.late(async () => new (await import('./menus-and-faults')).Menus(owner, (from, to) => this.dials(from, to), (server) => this.edits(server), (question) => this.reasons.askAbout(question)), () => WORDS.panels.menus);
+    this.pair = parts.late(async () => new (await import('../views/compare/branch-comparison')).Pair(owner), () => ACTION_TEXTS.pair[0]);
+    this.bars = parts.late(() => import('../element/compact-controls'), () => WORDS.controls.time);
+    this.past = parts.late(() => import('../views/timeline/timeline-views'), () => WORDS.panels.past);
     this.lived = new Lived(owner, parts, this.past);
     this.reasons = new Reasons(owner, parts, this.past, { shown: () => this.tabs.show('events'), drawn: () => this.tabs.goTo('diagram') });
     const diagram = (): Diagram | undefined => (this.tabs.open === 'diagram' ? this.rooms.diagram.part : undefined);
-    this.paper = parts.quiet(async () => new (await import('../print/print')).Print(owner, () => diagram()?.stretch), () => undefined);
+    this.paper = parts.quiet(async () => new (await import('../export/print/print')).Print(owner, () => diagram()?.stretch), () => undefined);
     this.scenes = new ScenesPanel(changed, (scene) => this.renew({ seed: 0, ...scene }), parts.reportIfBug);
-    const search = parts.late(async () => new (await import('./search')).Search(owner, this.scenes, () => Promise.all([this.rules.want(), this.menus.want()]), () => this.menus.part), () => WORDS.sheets.search);
+    const search = parts.late(async () => new (await import('../commands/palette/search')).Search(owner, this.scenes, () => Promise.all([this.rules.want(), this.menus.want()]), () => this.menus.part), () => WORDS.sheets.search);
     this.sheets = new LateSheets(owner, parts, search, diagram);
   }
 
@@ -217,7 +217,7 @@ export class Panels {
     await ahead();
     if (this.disposed) return;
     void this.paper.want();
-    if (this.owner.ownsPage) void import('../offline/register').then(({ keepForLater }) => keepForLater(), this.parts.reportIfBug);
+    if (this.owner.ownsPage) void import('../storage/offline/register').then(({ keepForLater }) => keepForLater(), this.parts.reportIfBug);
   };
 
   dispose(): void {

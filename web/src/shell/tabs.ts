@@ -1,5 +1,5 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { WORDS } from '../words';
+import { WORDS } from '../i18n/format';
 
 export type RoomTab = 'diagram' | 'checks' | 'clients' | 'faults' | 'hunt';
 export type Tab = 'events' | 'server' | RoomTab;

@@ -1,18 +1,18 @@
-import { type Action, action, actionForKey, type Bench, leaderOf, type Revealed } from './actions';
-import { type Bookmark, Bookmarks, type Moment } from './bookmarks';
-import type { Branch, Input, JumpKind } from './door/types';
-import { isExpected, messageOf } from './errors';
-import type { Place } from './keep/link';
-import type { EntryChosen } from './logs/cells';
-import { REFUSALS } from './lang/en/actions';
-import { LANGUAGES, spokenLanguage } from './lang/languages';
-import { nextSpeed } from './player';
-import type { Session } from './session';
-import type { RaftPlayground, WallLine } from './raft-playground';
-import { partingWall } from './stage/geometry';
-import type { Membership, ServerItem } from './stage/scene';
-import type { Stage, StageHost } from './stage/view';
-import { serverNames, timeText, WORDS } from './words';
+import { type Action, action, actionForKey, type Bench, leaderOf, type Revealed } from '../commands/actions';
+import { type Bookmark, Bookmarks, type Moment } from '../engine/bookmarks';
+import type { Branch, Input, JumpKind } from '../engine/types';
+import { isExpected, messageOf } from '../ui/errors';
+import type { Place } from '../storage/format-link';
+import type { EntryChosen } from '../views/logs/cells';
+import { REFUSALS } from '../i18n/en/actions';
+import { LANGUAGES, spokenLanguage } from '../i18n/languages';
+import { nextSpeed } from '../engine/player';
+import type { Session } from '../engine/session';
+import type { RaftPlayground, WallLine } from '../raft-playground';
+import { partingWall } from '../stage/geometry';
+import type { Membership, ServerItem } from '../stage/scene';
+import type { Stage, StageHost } from '../stage/stage';
+import { serverNames, timeText, WORDS } from '../i18n/format';
 
 /** What the desk acts on: the element's own methods, and what the stage shows. */
 export interface Owner
@@ -124,7 +124,7 @@ export class Desk implements Bench, StageHost {
   /** Says why something was refused; the engine gives its reasons in English. */
   private refused(why: string): void {
     if (spokenLanguage() === LANGUAGES[0]) return this.tell(why);
-    void import('./engine').then(({ said }) => this.tell(said(why))).catch((error: unknown) => this.showError(error, () => why));
+    void import('../i18n/engine-text').then(({ said }) => this.tell(said(why))).catch((error: unknown) => this.showError(error, () => why));
   }
 
   /** Says what was not done and why; or, as news, what was. */
@@ -176,7 +176,7 @@ export class Desk implements Bench, StageHost {
     if (this.ended) return;
     const live = this.owner.live as Session;
     const { eventCount } = live.cluster;
-    void import('./stalled')
+    void import('../views/timeline/no-progress-text')
       .then(({ stallOf, stalledText }) => live.cluster.eventCount === eventCount && this.tell(stalledText(wanted, stallOf(live))))
       .catch((error: unknown) => this.showError(error, () => REFUSALS.noneAhead[wanted]));
   }
@@ -184,7 +184,7 @@ export class Desk implements Bench, StageHost {
   private tellCommit(): void {
     const { cluster } = this.owner.live as Session;
     const { eventCount } = cluster;
-    void import('./committed').then(({ committedText }) => cluster.eventCount === eventCount && this.tell(committedText(cluster), true)).catch((error: unknown) => this.showError(error, () => ''));
+    void import('../views/timeline/commit-text').then(({ committedText }) => cluster.eventCount === eventCount && this.tell(committedText(cluster), true)).catch((error: unknown) => this.showError(error, () => ''));
   }
   undo(): void {
     this.owner.undo();

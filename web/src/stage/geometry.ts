@@ -1,6 +1,6 @@
 /** Places on the stage: virtual coordinates (0 to 10,000 both ways) and CSS pixels, and which line crosses which. */
 
-import { STAGE_EXTENT } from '../door/layout';
+import { STAGE_EXTENT } from '../engine/frame-layout';
 
 export interface Point {
   x: number;

@@ -1,8 +1,8 @@
-import { STAGE_EXTENT } from '../door/layout';
-import type { Input } from '../door/types';
-import { serverLabel, WORDS } from '../words';
+import { STAGE_EXTENT } from '../engine/frame-layout';
+import type { Input } from '../engine/types';
+import { serverLabel, WORDS } from '../i18n/format';
 import { clamp, type Layout, standable } from './geometry';
-import { ARROW_STEP, shifted } from './hands';
+import { ARROW_STEP, shifted } from './pointer-input';
 import type { Scene, ServerItem, WallItem } from './scene';
 
 /** What the overlay acts on. */

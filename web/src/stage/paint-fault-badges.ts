@@ -1,5 +1,5 @@
-import { AILS } from '../door/layout';
-import { FONT, type Colours } from '../theme';
+import { AILS } from '../engine/frame-layout';
+import { FONT, type Colours } from '../ui/theme';
 import type { Layout } from './geometry';
 import type { LinkItem, Scene, ServerItem } from './scene';
 

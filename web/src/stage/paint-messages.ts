@@ -1,6 +1,6 @@
-import { FONT, ON_TERM, type Colours, mixed, termColour } from '../theme';
+import { FONT, ON_TERM, type Colours, mixed, termColour } from '../ui/theme';
 import type { Layout } from './geometry';
-import { paintPause } from './paint-ails';
+import { paintPause } from './paint-fault-badges';
 import type { MessageItem, Scene } from './scene';
 
 const TURN = Math.PI * 2;

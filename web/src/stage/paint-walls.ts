@@ -1,6 +1,6 @@
-import { type Colours, mixed } from '../theme';
+import { type Colours, mixed } from '../ui/theme';
 import type { Layout } from './geometry';
-import { paintPlate } from './paint-ails';
+import { paintPlate } from './paint-fault-badges';
 import type { WallItem } from './scene';
 
 const TURN = Math.PI * 2;

@@ -1,6 +1,6 @@
-import { FONT, ON_TERM, type Colours, mixed, termColour, termHatch, TEXT_PX_MIN } from '../theme';
+import { FONT, ON_TERM, type Colours, mixed, termColour, termHatch, TEXT_PX_MIN } from '../ui/theme';
 import { type Layout } from './geometry';
-import { type AilingWords, paintAils, paintLinks, paintPause, paintPlate } from './paint-ails';
+import { type AilingWords, paintAils, paintLinks, paintPause, paintPlate } from './paint-fault-badges';
 import { paintMessages } from './paint-messages';
 import { paintWall, paintWallStroke } from './paint-walls';
 import { asksForVotes, type Membership, type Scene, type ServerItem, VOTE, Way } from './scene';

@@ -1,5 +1,5 @@
-import { STAGE_EXTENT } from '../door/layout';
-import type { Input } from '../door/types';
+import { STAGE_EXTENT } from '../engine/frame-layout';
+import type { Input } from '../engine/types';
 import { clamp, distanceToLine, type Layout, type Line, standable, toStage } from './geometry';
 import type { Scene, WallItem } from './scene';
 

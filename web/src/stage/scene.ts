@@ -1,6 +1,6 @@
-import type { Frame } from '../door/frame';
-import { HELD, LETS, LINK, MEMBERS_BIT, MESSAGE, NO_OP_BIT, NO_TIMER, PAUSED, SERVER, WALL } from '../door/layout';
-import type { Role } from '../door/types';
+import type { Frame } from '../engine/frame';
+import { HELD, LETS, LINK, MEMBERS_BIT, MESSAGE, NO_OP_BIT, NO_TIMER, PAUSED, SERVER, WALL } from '../engine/frame-layout';
+import type { Role } from '../engine/types';
 import { type Layout, toPixelX, toPixelY } from './geometry';
 
 /** How a peer's vote stands, seen from a candidate or pre-candidate. */

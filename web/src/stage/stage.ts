@@ -1,9 +1,9 @@
-import type { Frame } from '../door/frame';
-import type { Input } from '../door/types';
-import type { Colours } from '../theme';
-import { WORDS } from '../words';
+import type { Frame } from '../engine/frame';
+import type { Input } from '../engine/types';
+import type { Colours } from '../ui/theme';
+import { WORDS } from '../i18n/format';
 import { type Layout, layoutFor, type Point, toStage } from './geometry';
-import { Hands, type Target, targetAt } from './hands';
+import { Hands, type Target, targetAt } from './pointer-input';
 import { Overlay } from './overlay';
 import { type Marks, paint } from './paint';
 import { Scene } from './scene';

@@ -1,8 +1,8 @@
 /** Runs as files. */
 
-import type { Scenario } from '../door/types';
-import { FILES } from '../lang/en/links';
-import { refuse } from '../refusal';
+import type { Scenario } from '../engine/types';
+import { FILES } from '../i18n/en/links';
+import { refuse } from '../engine/refusal';
 
 export const FILE_BYTES_MAX = 5_000_000;
 

@@ -1,6 +1,6 @@
 /** Whether somebody is here for the first time. Where the browser remembers nothing, nobody can tell, and no hint returns again and again. */
 
-import type { Storing } from './recent';
+import type { Storing } from './recent-runs';
 
 const KEY = 'raft-playground.visited';
 

@@ -1,10 +1,10 @@
 /** The whole page as one file, with a run in it. */
 
-import { Absent } from '../absent';
-import { beside } from '../door/compile';
-import { SHARE } from '../lang/en/keep';
-import { WRONG } from '../lang/en/wrong';
-import { type Link, writeFragment } from './link';
+import { Absent } from '../ui/load-error';
+import { beside } from '../engine/compile';
+import { SHARE } from '../i18n/en/share';
+import { WRONG } from '../i18n/en/argument-errors';
+import { type Link, writeFragment } from './format-link';
 
 const TAG = /<raft-playground scenario="[^"]*"/;
 

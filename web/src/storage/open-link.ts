@@ -1,11 +1,11 @@
 /** From a link to the moment that it means. */
 
-import type { Scenario } from '../door/types';
-import { SHARE } from '../lang/en/keep';
-import { Refusal } from '../refusal';
-import type { Session } from '../session';
-import { BadLink } from './fragment';
-import type { Link, Place } from './link';
+import type { Scenario } from '../engine/types';
+import { SHARE } from '../i18n/en/share';
+import { Refusal } from '../engine/refusal';
+import type { Session } from '../engine/session';
+import { BadLink } from './parse-link';
+import type { Link, Place } from './format-link';
 
 /** Of what the door reads. */
 const VERSION = 1;

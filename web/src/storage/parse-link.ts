@@ -1,8 +1,8 @@
 /** Reads what link.ts writes, and says what is wrong with anything else. */
 
-import { LINKS } from '../lang/en/links';
-import { WRONG } from '../lang/en/wrong';
-import { type Link, toText } from './link';
+import { LINKS } from '../i18n/en/links';
+import { WRONG } from '../i18n/en/argument-errors';
+import { type Link, toText } from './format-link';
 
 /** A longer link is cut off somewhere on its way. */
 export const LINK_CHARACTERS_MAX = 8_000;

@@ -1,7 +1,7 @@
 /** Reads what recent.ts keeps, once somebody asks for it. */
 
-import { BadLink, toBytes } from './fragment';
-import { KEY, type Kept, type Storing, stored } from './recent';
+import { BadLink, toBytes } from './parse-link';
+import { KEY, type Kept, type Storing, stored } from './recent-runs';
 
 const isNumber = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
 

@@ -1,6 +1,6 @@
 /** The runs that something was done to, remembered in the browser. Where it allows no storage, none are, and that is no error. */
 
-import { type Link, toText } from './link';
+import { type Link, toText } from './format-link';
 
 export const KEY = 'raft-playground.runs';
 export const RUNS_MAX = 10;

@@ -1,9 +1,9 @@
 /** The scenes that come with the playground. They lie beside the script: most readers never want one. */
 
-import { Absent } from '../absent';
-import { beside } from '../door/compile';
-import type { Scenario } from '../door/types';
-import { WRONG } from '../lang/en/wrong';
+import { Absent } from '../ui/load-error';
+import { beside } from '../engine/compile';
+import type { Scenario } from '../engine/types';
+import { WRONG } from '../i18n/en/argument-errors';
 
 /** All of them, by their names. */
 export async function fetchScenes(): Promise<Readonly<Record<string, Scenario>>> {

@@ -1,8 +1,8 @@
 /** Separates expected errors, which get a one-line notice, from bugs, which get a report to copy. */
 
-import { Absent } from './absent';
-import { type Panic, Panicked } from './door/cluster';
-import { Refusal } from './refusal';
+import { Absent } from './load-error';
+import { type Panic, Panicked } from '../engine/simulation';
+import { Refusal } from '../engine/refusal';
 
 /**
  * A failed `fetch()` or `import()` rejects with a plain TypeError, so only its message identifies it. These are the messages of

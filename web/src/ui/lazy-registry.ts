@@ -1,6 +1,6 @@
-import { absentText } from '../absent';
-import { isExpected } from '../errors';
-import { Late } from './late';
+import { absentText } from './load-error';
+import { isExpected } from './errors';
+import { Late } from './lazy';
 
 /** The parts that come late, and what of them could not be had. */
 export class Parts {

@@ -1,6 +1,6 @@
 /** A late part or file that cannot be had, for a reason that helps whoever put the page there: that is told in place of a mere "once more". */
 
-import { WORDS } from './words';
+import { WORDS } from '../i18n/format';
 
 export class Absent extends Error {}
 

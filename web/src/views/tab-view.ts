@@ -1,7 +1,7 @@
-import type { Reason } from '../door/types';
-import type { Session } from '../session';
-import type { Stage } from '../stage/view';
-import type { Colours } from '../theme';
+import type { Reason } from '../engine/types';
+import type { Session } from '../engine/session';
+import type { Stage } from '../stage/stage';
+import type { Colours } from '../ui/theme';
 
 /** What a room of the page, which comes when its tab is opened, needs of what is around it. */
 export interface RoomHost {

@@ -4,12 +4,12 @@
  * bundler makes them (bundling/pieces.mjs), and turns every `import()` into a call of `part`.
  */
 
-import { Absent } from '../absent';
-import { ownScript } from '../door/script-address';
-import { beside } from '../door/compile';
-import { trusted } from '../door/trusted';
-import { PIECES } from '../lang/en/pieces';
-import { pieces as inChinese } from '../lang/zh-Hans/pieces';
+import { Absent } from '../../ui/load-error';
+import { ownScript } from '../../engine/script-url';
+import { beside } from '../../engine/compile';
+import { trusted } from '../../engine/trusted-types';
+import { PIECES } from '../../i18n/en/chunk-errors';
+import { pieces as inChinese } from '../../i18n/zh-Hans/chunk-errors';
 
 /** Put here by the bundler: the hash that all pieces of a build have in common, and what each has as its `integrity`. */
 declare const BUILD: string;

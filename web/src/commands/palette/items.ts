@@ -1,12 +1,12 @@
 /** What can be found on the page: what can be done, who is there, and what can be seen, chosen or set. */
 
 import { ACTIONS, type Bench } from '../actions';
-import type { Scenario } from '../door/types';
-import type { Doing } from '../menu/doings';
-import { serverLabel, WORDS } from '../words';
-import { ACTION_TEXTS } from '../lang/en/actions';
-import { SEARCH } from '../lang/en/keep';
-import { inEnglish } from '../lang/texts';
+import type { Scenario } from '../../engine/types';
+import type { Doing } from '../searchable-commands';
+import { serverLabel, WORDS } from '../../i18n/format';
+import { ACTION_TEXTS } from '../../i18n/en/actions';
+import { SEARCH } from '../../i18n/en/share';
+import { inEnglish } from '../../i18n/registry';
 import type { Findable } from './match';
 
 export interface Finding extends Findable {

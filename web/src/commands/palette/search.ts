@@ -1,15 +1,15 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { action, keyText } from '../actions';
-import type { Scenario } from '../door/types';
-import { actionsOf, doingsOf, type Finding, placesIn, placesOf, scenesOf, serversOf } from '../search/findings';
-import type { Menus } from '../menu/menus';
-import { matching } from '../search/match';
-import styles from '../styles/search.css';
-import { MENU } from '../lang/en/faults';
-import { glossary } from '../lang/texts';
-import { SEARCH } from '../lang/en/keep';
-import { adopt } from './adopt';
-import type { Owner } from './owner';
+import type { Scenario } from '../../engine/types';
+import { actionsOf, doingsOf, type Finding, placesIn, placesOf, scenesOf, serversOf } from './items';
+import type { Menus } from '../menus';
+import { matching } from './match';
+import styles from '../../styles/search.css';
+import { MENU } from '../../i18n/en/faults';
+import { glossary } from '../../i18n/registry';
+import { SEARCH } from '../../i18n/en/share';
+import { adopt } from '../../ui/adopt-styles';
+import type { Owner } from '../../shell/host';
 
 /** More than this nobody reads. */
 const SHOWN_MAX = 50;

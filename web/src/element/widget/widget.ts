@@ -3,8 +3,8 @@
  * view of a model. The model's traits are the element's attributes, it is told the moment, and custom messages are those of a frame.
  */
 
-import '../main';
-import { type Driven, Messages } from '../embed/messages';
+import '../../main';
+import { type Driven, Messages } from '../messages';
 import { attributeText, TRAITS } from './traits';
 
 /** What every host has of a model. Some have no kernel, and nobody to send to. */

@@ -1,6 +1,6 @@
 /** Which part of the logs stands on paper, and what each cell of it says. */
 
-import { type LogServer, termOf } from '../logs/cells';
+import { type LogServer, termOf } from '../../views/logs/cells';
 
 /** As many columns as a sheet of A4 or Letter has room for. */
 export const COLUMNS_MAX = 24;

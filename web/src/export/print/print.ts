@@ -1,26 +1,26 @@
 /** The moment on paper: stage, logs and diagram, light whatever the page is, and nothing to press. */
 
-import { branchText, timeText, WORDS } from '../words';
-import { planFor, spanUs, US_PER_PX, type View } from '../diagram/layout';
-import { Model } from '../diagram/model';
-import { paint as paintDiagram } from '../diagram/paint';
-import { Source } from '../diagram/source';
-import { painted, type Picture } from '../exports/pictures';
-import { LOGS } from '../lang/en/logs';
-import { PRINT } from '../lang/en/print';
-import { PROPERTIES, type Property } from '../lang/en/properties';
-import { roleText } from '../logs/cells';
-import { LogSource } from '../logs/source';
-import { adopt } from '../panels/adopt';
-import type { Owner } from '../panels/owner';
-import type { Session } from '../session';
-import { layoutFor } from '../stage/geometry';
-import { paint as paintStage } from '../stage/paint';
-import { Scene } from '../stage/scene';
-import { NOTHING_MARKED } from '../stage/view';
-import styles from '../styles/print.css';
-import terms from '../styles/terms.css';
-import { type Colours, LIGHT } from '../theme';
+import { branchText, timeText, WORDS } from '../../i18n/format';
+import { planFor, spanUs, US_PER_PX, type View } from '../../views/diagram/layout';
+import { Model } from '../../views/diagram/model';
+import { paint as paintDiagram } from '../../views/diagram/paint';
+import { Source } from '../../engine/event-feed';
+import { painted, type Picture } from '../images';
+import { LOGS } from '../../i18n/en/logs';
+import { PRINT } from '../../i18n/en/print';
+import { PROPERTIES, type Property } from '../../i18n/en/properties';
+import { roleText } from '../../views/logs/cells';
+import { LogSource } from '../../views/logs/log-data';
+import { adopt } from '../../ui/adopt-styles';
+import type { Owner } from '../../shell/host';
+import type { Session } from '../../engine/session';
+import { layoutFor } from '../../stage/geometry';
+import { paint as paintStage } from '../../stage/paint';
+import { Scene } from '../../stage/scene';
+import { NOTHING_MARKED } from '../../stage/stage';
+import styles from '../../styles/print.css';
+import terms from '../../styles/terms.css';
+import { type Colours, LIGHT } from '../../ui/theme';
 import { cellsOf, indexesOf } from './logs';
 
 /** Black on white. */

@@ -1,6 +1,6 @@
 /** What everything that a person can do is called, what it does, and why it would change nothing. */
 
-import { spoken } from '../texts';
+import { spoken } from '../registry';
 
 /** By the action's id: as the button has it, and what the help tells. */
 export const ACTION_TEXTS = spoken('actions', {

@@ -1,6 +1,6 @@
 /** What was wrong with what the element's methods were handed. People at the page see it too, where they write a number or a value. */
 
-import { spoken } from '../texts';
+import { spoken } from '../registry';
 
 export const WRONG = spoken('wrong', {
   anObject: 'an object',

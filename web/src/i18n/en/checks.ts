@@ -1,9 +1,9 @@
 /** The texts of the checks, which come when somebody opens their tab. */
 
 import type { ClientOperation } from '../../raft-playground';
-import { timeText } from '../../words';
-import { plural } from './english';
-import { spoken } from '../texts';
+import { timeText } from '../format';
+import { plural } from './grammar';
+import { spoken } from '../registry';
 
 const operations = (count: number): string => plural(count, 'operation', 'operations');
 

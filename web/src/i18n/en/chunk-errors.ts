@@ -1,6 +1,6 @@
 /** What is wrong with the scripts beside the classic one: whoever put them there can put it right, and the run goes on meanwhile. */
 
-import { spoken } from '../texts';
+import { spoken } from '../registry';
 
 export const PIECES = spoken('pieces', {
   missing: (file: string, where: string) => `${file} could not be loaded from ${where}, beside raft-playground.iife.js. The run goes on; once the file is there, try again.`,

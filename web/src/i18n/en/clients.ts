@@ -1,8 +1,8 @@
 /** The texts of the clients' lanes, which come when somebody opens their tab. */
 
-import type { Operation } from '../../clients/model';
-import { timeText } from '../../words';
-import { spoken } from '../texts';
+import type { Operation } from '../../views/clients/model';
+import { timeText } from '../format';
+import { spoken } from '../registry';
 
 const nothing = 'nothing';
 

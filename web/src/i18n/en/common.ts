@@ -1,7 +1,7 @@
 /** The texts of what is there at first sight, in one place; each late part has a file of its own beside this one. */
 
-import { spoken } from '../texts';
-import { listed, plural } from './english';
+import { spoken } from '../registry';
+import { listed, plural } from './grammar';
 
 const majority = (voters: number): number => Math.floor(voters / 2) + 1;
 

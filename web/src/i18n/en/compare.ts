@@ -1,7 +1,7 @@
 /** A second stage beside the page's own, and two branches of a run on the two. */
 
-import { timeText } from '../../words';
-import { spoken } from '../texts';
+import { timeText } from '../format';
+import { spoken } from '../registry';
 
 export const TWIN = spoken('twin', {
   close: 'Close the second stage',

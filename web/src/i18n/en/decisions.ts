@@ -1,11 +1,11 @@
 /** What servers decide in elections and about their logs (P§5), in whole sentences with the values that decided. */
 
-import type { Role } from '../../door/types';
-import { because, type EntryId, type Fields, n, rounded, s } from '../../telling';
-import { spoken } from '../texts';
-import { plural } from './english';
-import { WORDS } from './page';
-import { agreed, count, entry, needed, progress, range } from './telling';
+import type { Role } from '../../engine/types';
+import { because, type EntryId, type Fields, n, rounded, s } from '../event-fields';
+import { spoken } from '../registry';
+import { plural } from './grammar';
+import { WORDS } from './common';
+import { agreed, count, entry, needed, progress, range } from './event-helpers';
 
 const votes = (howMany: number): string => plural(howMany, 'vote', 'votes');
 const servers = (howMany: number): string => plural(howMany, 'server', 'servers');

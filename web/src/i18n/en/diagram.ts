@@ -1,8 +1,8 @@
 /** The texts of the space-time diagram, which comes when somebody opens it. */
 
-import type { MarkKind } from '../../diagram/model';
-import { serverNames, timeText } from '../../words';
-import { spoken } from '../texts';
+import type { MarkKind } from '../../views/diagram/model';
+import { serverNames, timeText } from '../format';
+import { spoken } from '../registry';
 
 const ms = (us: number): string => `${Number((us / 1_000).toFixed(1))} ms`;
 

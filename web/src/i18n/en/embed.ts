@@ -1,7 +1,7 @@
 /** The texts of an element in somebody else's page: what is wrong with its attributes, and what it offers there. */
 
-import { spoken } from '../texts';
-import { plural } from './english';
+import { spoken } from '../registry';
+import { plural } from './grammar';
 
 export const EMBED = spoken('embed', {
   twoBeginnings: 'both src and scenario are given; expected one of them',

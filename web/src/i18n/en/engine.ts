@@ -4,7 +4,7 @@
  * the engine's sources, so that nothing it says to a hand is left out.
  */
 
-import { spoken } from '../texts';
+import { spoken } from '../registry';
 
 export const ENGINE = spoken('engine', {
   refusals: {

@@ -1,6 +1,6 @@
 /** What the sentences about decisions are put together from. */
 
-import { type EntryId, type Majority, tally } from '../../telling';
+import { type EntryId, type Majority, tally } from '../event-fields';
 
 export const entry = (value: unknown): string => {
   const id = value as EntryId | undefined;

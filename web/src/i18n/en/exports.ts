@@ -1,8 +1,8 @@
 /** The texts of what is taken from the page into notes and slides. */
 
-import { timeText } from '../../words';
-import { plural } from './english';
-import { spoken } from '../texts';
+import { timeText } from '../format';
+import { plural } from './grammar';
+import { spoken } from '../registry';
 
 export const EXPORTS = spoken('exports', {
   head: 'For notes and slides',

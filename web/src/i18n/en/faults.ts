@@ -1,7 +1,7 @@
 /** The texts of the menus and of the faults: fetched with them. */
 
-import { spoken } from '../texts';
-import { plural } from './english';
+import { spoken } from '../registry';
+import { plural } from './grammar';
 
 /** "15", "0.5": a number of milliseconds without its unit. */
 const ms = (us: number): string => String(us / 1000);

@@ -1,6 +1,6 @@
 /** The texts of the switches and sizes that are no rules of Raft: fetched with them. */
 
-import { spoken } from '../texts';
+import { spoken } from '../registry';
 
 export const FEATURES = spoken('features', {
   anew: 'Each switch and each size starts the run anew, with the same seed.',

@@ -1,7 +1,7 @@
 /** The texts of the help sheet, which comes when somebody asks for it. */
 
-import { plural } from './english';
-import { spoken } from '../texts';
+import { plural } from './grammar';
+import { spoken } from '../registry';
 
 export const HELP = spoken('help', {
   close: 'Close',

@@ -1,6 +1,6 @@
 /** The texts of the hint at a first visit. */
 
-import { spoken } from '../texts';
+import { spoken } from '../registry';
 
 export const HINT = spoken('hint', {
   head: 'First steps',

@@ -1,6 +1,6 @@
 /** What is wrong with a link or a file that is opened. */
 
-import { spoken } from '../texts';
+import { spoken } from '../registry';
 
 /** `name` is the part of the address of a run: r, t or n. */
 export const LINKS = spoken('links', {

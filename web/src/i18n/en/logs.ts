@@ -1,6 +1,6 @@
 /** The texts of the grid of logs, which comes with it. */
 
-import { spoken } from '../texts';
+import { spoken } from '../registry';
 
 export const LOGS = spoken('logs', {
   name: 'Logs',

@@ -1,10 +1,10 @@
 /** What servers decide about members, snapshots and reads (P§6, P§7, D§4 to D§6), in whole sentences. */
 
-import { counting, type EntryId, type Fields, n, rounded, s } from '../../telling';
-import { timeText } from '../../words';
-import { spoken } from '../texts';
-import { plural } from './english';
-import { entry } from './telling';
+import { counting, type EntryId, type Fields, n, rounded, s } from '../event-fields';
+import { timeText } from '../format';
+import { spoken } from '../registry';
+import { plural } from './grammar';
+import { entry } from './event-helpers';
 
 /** "4 voters and 1 learner"; in joint consensus whose majorities are needed. */
 function who(event: Fields): string {

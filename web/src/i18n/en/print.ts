@@ -1,6 +1,6 @@
 /** The texts of a moment on paper. */
 
-import { spoken } from '../texts';
+import { spoken } from '../registry';
 
 export const PRINT = spoken('print', {
   stage: 'Stage',

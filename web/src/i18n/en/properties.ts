@@ -1,7 +1,7 @@
 /** What Raft guarantees, by the name that records give it: as the page calls it, and what it says. */
 
-import type { Violation } from '../../door/types';
-import { spoken } from '../texts';
+import type { Violation } from '../../engine/types';
+import { spoken } from '../registry';
 
 export const PROPERTIES = spoken('properties', {
   list: {

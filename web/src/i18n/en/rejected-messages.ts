@@ -1,7 +1,7 @@
 /** Why a server refuses a message that no correct server could have sent. */
 
-import { type Fields, n, s } from '../../telling';
-import { spoken } from '../texts';
+import { type Fields, n, s } from '../event-fields';
+import { spoken } from '../registry';
 
 /** Why a server refuses a message that no correct server could have sent: a part of a sentence. */
 export const REFUSED = spoken('refused', {

@@ -1,6 +1,6 @@
 /** What each of Raft's rules says, and what happens without it. A test compares them with raft-core/src/rule.rs. */
 
-import { spoken } from '../texts';
+import { spoken } from '../registry';
 
 export const RULES = spoken('rules', {
   groups: { voting: 'Voting', log: 'Log', commit: 'Commit', terms: 'Terms and timers', membership: 'Membership', snapshots: 'Snapshots', reads: 'Reads' },

@@ -1,8 +1,8 @@
 /** The texts of sharing and of the search box, which come when somebody asks for them. */
 
-import { timeText } from '../../words';
-import { plural } from './english';
-import { spoken } from '../texts';
+import { timeText } from '../format';
+import { plural } from './grammar';
+import { spoken } from '../registry';
 
 export const SHARE = spoken('share', {
   head: 'Share',

@@ -1,8 +1,8 @@
 /** The texts of the panel of one server, which comes when its tab is opened. */
 
-import { serverNames } from '../../words';
-import { plural } from './english';
-import { spoken } from '../texts';
+import { serverNames } from '../format';
+import { plural } from './grammar';
+import { spoken } from '../registry';
 
 const ms = (value: number): string => `${Number(value.toFixed(1))} ms`;
 

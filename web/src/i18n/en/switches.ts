@@ -1,6 +1,6 @@
 /** The texts of the switches under Rules, and of the card that tells of a violation: both come when there is something to show. */
 
-import { spoken } from '../texts';
+import { spoken } from '../registry';
 
 export const SWITCHES = spoken('switches', {
   list: {

@@ -1,7 +1,7 @@
 /** The texts of the time line, the branches and the reasons: fetched with them. */
 
-import { timeText } from '../../words';
-import { spoken } from '../texts';
+import { timeText } from '../format';
+import { spoken } from '../registry';
 
 /** "412.3 ms", or "12 412.3 ms". */
 export const PAST = spoken('past', {

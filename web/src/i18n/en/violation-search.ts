@@ -1,7 +1,7 @@
 /** The search for a violation: what is asked of it, how it goes, and what it found. */
 
-import { spoken } from '../texts';
-import { plural } from './english';
+import { spoken } from '../registry';
+import { plural } from './grammar';
 
 export const HUNT = spoken('hunt', {
   head: 'Find a violation',

@@ -1,12 +1,12 @@
 /** What happens around the servers, and what is done to the run, in whole sentences. */
 
-import { type EntryId, type Fields, type InputOf, n, s, told, word } from '../../telling';
-import { serverNames } from '../../words';
-import { spoken } from '../texts';
-import { plural } from './english';
+import { type EntryId, type Fields, type InputOf, n, s, told, word } from '../event-fields';
+import { serverNames } from '../format';
+import { spoken } from '../registry';
+import { plural } from './grammar';
 import { PROPERTIES, type Property } from './properties';
-import { REFUSED } from './refused';
-import { entry, range } from './telling';
+import { REFUSED } from './rejected-messages';
+import { entry, range } from './event-helpers';
 
 const milliseconds = (us: number): string => `${us / 1000} ms`;
 const quoted = (value: unknown): string => `“${String(value ?? '')}”`;

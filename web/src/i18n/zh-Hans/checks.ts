@@ -1,6 +1,6 @@
 /** 各项检查。 */
 
-import { timeText } from '../../words';
+import { timeText } from '../format';
 import type { Catalogue } from '../catalogue';
 
 export const checks: Catalogue['checks'] = {

@@ -1,6 +1,6 @@
 /** 客户端的泳道。 */
 
-import { timeText } from '../../words';
+import { timeText } from '../format';
 import type { Catalogue } from '../catalogue';
 
 const nothing = '空';

@@ -1,6 +1,6 @@
 /** 第二个舞台，以及在两个舞台上的两个分支。 */
 
-import { timeText } from '../../words';
+import { timeText } from '../format';
 import type { Catalogue } from '../catalogue';
 
 export const twin: Catalogue['twin'] = {

@@ -1,9 +1,9 @@
 /** 服务器在选举和日志方面的决定（P§5）。 */
 
-import { because, type EntryId, type Fields, n, rounded, s, word } from '../../telling';
+import { because, type EntryId, type Fields, n, rounded, s, word } from '../event-fields';
 import type { Catalogue } from '../catalogue';
-import { page } from './page';
-import { count, entry, progress, range, spaced } from './telling';
+import { page } from './common';
+import { count, entry, progress, range, spaced } from './event-helpers';
 
 /** 为什么不投票，或者不会投票。 */
 function whyNoVote(me: string, reason: Fields & { because: string }, older: string): string {

@@ -1,8 +1,8 @@
 /** 时空图。 */
 
-import { timeText } from '../../words';
+import { timeText } from '../format';
 import type { Catalogue } from '../catalogue';
-import { called } from './telling';
+import { called } from './event-helpers';
 
 const ms = (us: number): string => `${Number((us / 1_000).toFixed(1))} ms`;
 

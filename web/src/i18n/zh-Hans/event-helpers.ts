@@ -1,6 +1,6 @@
 /** 句子的组成部分。 */
 
-import { type EntryId, type Fields, type Majority, n, s, tally } from '../../telling';
+import { type EntryId, type Fields, type Majority, n, s, tally } from '../event-fields';
 
 /** “索引 2，任期 1”；没有条目时是“空”。 */
 export const entry = (value: unknown): string => {

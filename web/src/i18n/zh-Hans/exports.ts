@@ -1,8 +1,8 @@
 /** 从页面带走的图片和文字。 */
 
-import { timeText } from '../../words';
+import { timeText } from '../format';
 import type { Catalogue } from '../catalogue';
-import { called } from './telling';
+import { called } from './event-helpers';
 
 export const exports: Catalogue['exports'] = {
   head: '用于笔记和幻灯片',

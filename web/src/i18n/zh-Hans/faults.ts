@@ -1,7 +1,7 @@
 /** 菜单和故障。 */
 
 import type { Catalogue } from '../catalogue';
-import { called } from './telling';
+import { called } from './event-helpers';
 
 const ms = (us: number): string => String(us / 1000);
 const percent = (ppm: number): string => `${ppm / 10_000}%`;

@@ -1,9 +1,9 @@
 /** 服务器在成员、快照和读取方面的决定（P§6、P§7、D§4 到 D§6）。 */
 
-import { counting, type EntryId, type Fields, n, rounded, s, word } from '../../telling';
-import { timeText } from '../../words';
+import { counting, type EntryId, type Fields, n, rounded, s, word } from '../event-fields';
+import { timeText } from '../format';
 import type { Catalogue } from '../catalogue';
-import { entry } from './telling';
+import { entry } from './event-helpers';
 
 /** “4 个投票成员和 1 个学习者”；在联合共识中说明需要哪两个多数派。 */
 function who(event: Fields): string {

@@ -1,8 +1,8 @@
 /** Raft 所保证的性质：叫什么，说的是什么。 */
 
-import type { Violation } from '../../door/types';
+import type { Violation } from '../../engine/types';
 import type { Catalogue } from '../catalogue';
-import { listed } from './page';
+import { listed } from './common';
 
 /** 各条性质被破坏时发生了什么。 */
 const BROKEN: Readonly<Record<string, string>> = {

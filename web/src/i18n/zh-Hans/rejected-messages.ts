@@ -1,8 +1,8 @@
 /** 服务器为什么拒收一条正确的服务器不可能发出的消息。 */
 
-import { s, n } from '../../telling';
+import { s, n } from '../event-fields';
 import type { Catalogue } from '../catalogue';
-import { entry } from './telling';
+import { entry } from './event-helpers';
 
 export const refused: Catalogue['refused'] = {
   not_for_this_server: (why) => `它是发给 ${s(why['to'])} 的`,

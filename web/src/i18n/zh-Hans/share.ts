@@ -1,6 +1,6 @@
 /** 分享和搜索框。 */
 
-import { timeText } from '../../words';
+import { timeText } from '../format';
 import type { Catalogue } from '../catalogue';
 
 export const share: Catalogue['share'] = {

@@ -1,7 +1,7 @@
 /** 一台服务器的状态。字段保持论文中的名称。 */
 
 import type { Catalogue } from '../catalogue';
-import { listed } from './page';
+import { listed } from './common';
 
 const ms = (value: number): string => `${Number(value.toFixed(1))} ms`;
 const servers = (ids: readonly number[]): string => listed([...ids].sort((a, b) => a - b).map((id) => `S${id}`));

@@ -1,6 +1,6 @@
 /** 时间线、分支和原因。 */
 
-import { timeText } from '../../words';
+import { timeText } from '../format';
 import type { Catalogue } from '../catalogue';
 
 export const past: Catalogue['past'] = {

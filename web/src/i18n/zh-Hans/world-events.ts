@@ -1,11 +1,11 @@
 /** 服务器周围发生的事，以及对运行所做的操作。 */
 
-import { type EntryId, n, s, told, word } from '../../telling';
+import { type EntryId, n, s, told, word } from '../event-fields';
 import type { Catalogue } from '../catalogue';
-import { listed } from './page';
+import { listed } from './common';
 import { properties } from './properties';
-import { refused } from './refused';
-import { called, client, entry, ms, quoted, range, spaced, way } from './telling';
+import { refused } from './rejected-messages';
+import { called, client, entry, ms, quoted, range, spaced, way } from './event-helpers';
 
 const servers = (ids: readonly number[]): string => listed([...ids].sort((a, b) => a - b).map((id) => `S${id}`));
 

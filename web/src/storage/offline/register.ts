@@ -1,7 +1,7 @@
 /** Lets the page open without a network from its next visit on; where the browser or the host does not allow it, nothing is lost. */
 
-import { beside } from '../door/compile';
-import { trusted } from '../door/trusted';
+import { beside } from '../../engine/compile';
+import { trusted } from '../../engine/trusted-types';
 
 export async function keepForLater(): Promise<void> {
   try {

@@ -1,17 +1,17 @@
 /** The checks: every property with how it stands, what clients were answered, and the evidence when something breaks. */
 
 import { html, nothing, render, type TemplateResult } from 'lit';
-import { Panicked } from '../door/cluster';
-import type { Linearizability, Scenario } from '../door/types';
-import type { Mark } from '../marks';
-import { adopt } from '../panels/adopt';
-import type { Room, RoomHost } from '../panels/room';
-import type { Session } from '../session';
-import style from '../styles/checks.css';
-import { sectionText, WORDS } from '../words';
-import { CHECKS } from '../lang/en/checks';
+import { Panicked } from '../../engine/simulation';
+import type { Linearizability, Scenario } from '../../engine/types';
+import type { Mark } from '../../engine/timeline-marks';
+import { adopt } from '../../ui/adopt-styles';
+import type { Room, RoomHost } from '../tab-view';
+import type { Session } from '../../engine/session';
+import style from '../../styles/checks.css';
+import { sectionText, WORDS } from '../../i18n/format';
+import { CHECKS } from '../../i18n/en/checks';
 import { type Evidence, evidenceCard, gather } from './evidence';
-import { type Checked, countText, standings, type Standing, verdict } from './standings';
+import { type Checked, countText, standings, type Standing, verdict } from './property-status';
 
 /** While time runs, they are looked at about this often. */
 const LOOK_MS = 250;

@@ -1,17 +1,17 @@
 /** What shows that a property is broken: gathered where it breaks, and kept when one goes back to see how it came to that. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Cluster } from '../door/cluster';
-import type { EventRecord, Violation } from '../door/types';
-import { line, stop } from '../panels/event-lines';
-import { placed } from '../panels/events';
-import { chain } from '../panels/past/chain';
-import type { RoomHost } from '../panels/room';
-import { PROPERTIES } from '../lang/en/properties';
-import { propertyName } from '../properties';
-import { sentence } from '../sentences';
-import { entryText, sectionText, WORDS } from '../words';
-import { CHECKS } from '../lang/en/checks';
+import type { Cluster } from '../../engine/simulation';
+import type { EventRecord, Violation } from '../../engine/types';
+import { line, stop } from '../../shell/event-lines';
+import { placed } from '../events/events';
+import { chain } from '../timeline/cause-chain';
+import type { RoomHost } from '../tab-view';
+import { PROPERTIES } from '../../i18n/en/properties';
+import { propertyName } from '../../engine/properties';
+import { sentence } from '../../i18n/event-text';
+import { entryText, sectionText, WORDS } from '../../i18n/format';
+import { CHECKS } from '../../i18n/en/checks';
 
 /** What one server holds at an index. */
 interface Held {

@@ -1,9 +1,9 @@
 /** How each property stands, and what there is to say of the clients' history: decided here, shown in checks.ts. */
 
-import type { Linearizability } from '../door/types';
-import { CHECKS } from '../lang/en/checks';
-import { PROPERTIES, type Property } from '../lang/en/properties';
-import { inEnglish } from '../lang/texts';
+import type { Linearizability } from '../../engine/types';
+import { CHECKS } from '../../i18n/en/checks';
+import { PROPERTIES, type Property } from '../../i18n/en/properties';
+import { inEnglish } from '../../i18n/registry';
 
 /** What is known of the run up to this moment. */
 export interface Facts {

@@ -1,9 +1,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Violation } from '../door/types';
-import { PROPERTIES } from '../lang/en/properties';
-import { VIOLATION } from '../lang/en/switches';
-import { propertyName, propertySays } from '../properties';
-import { sectionText, serverNames, timeText, WORDS } from '../words';
+import type { Violation } from '../../engine/types';
+import { PROPERTIES } from '../../i18n/en/properties';
+import { VIOLATION } from '../../i18n/en/switches';
+import { propertyName, propertySays } from '../../engine/properties';
+import { sectionText, serverNames, timeText, WORDS } from '../../i18n/format';
 
 /** The evidence of a broken property. */
 export function violationCard(violation: Violation, evidence: () => void, copy: () => void): TemplateResult {

@@ -1,20 +1,20 @@
 /** The clients' lanes: their operations as intervals over time, and the same as a table. They come when somebody opens them. */
 
 import { html, nothing, render, type TemplateResult } from 'lit';
-import { DiagramHands, type Grip } from '../diagram/hands';
+import { DiagramHands, type Grip } from '../diagram/pointer-input';
 import { fitted, following, panned, type Plan, spanUs, timeAt, type View, xOf, yOf, zoomed } from '../diagram/layout';
-import { Source } from '../diagram/source';
-import { Panicked } from '../door/cluster';
-import { adopt } from '../panels/adopt';
-import type { Room, RoomHost } from '../panels/room';
-import type { Session } from '../session';
-import style from '../styles/clients.css';
-import diagramStyle from '../styles/diagram.css';
-import type { Colours } from '../theme';
-import { timeText } from '../words';
-import { CLIENTS } from '../lang/en/clients';
-import { DIAGRAM } from '../lang/en/diagram';
-import { type Bar, barAt, barsIn, heightFor, laneOf, listed, momentAt, nextOf, planFor } from './layout';
+import { Source } from '../../engine/event-feed';
+import { Panicked } from '../../engine/simulation';
+import { adopt } from '../../ui/adopt-styles';
+import type { Room, RoomHost } from '../tab-view';
+import type { Session } from '../../engine/session';
+import style from '../../styles/clients.css';
+import diagramStyle from '../../styles/diagram.css';
+import type { Colours } from '../../ui/theme';
+import { timeText } from '../../i18n/format';
+import { CLIENTS } from '../../i18n/en/clients';
+import { DIAGRAM } from '../../i18n/en/diagram';
+import { type Bar, barAt, barsIn, heightFor, laneOf, listed, momentAt, nextOf, planFor } from './lane-layout';
 import { ClientModel, type Operation } from './model';
 import { paint } from './paint';
 

@@ -1,5 +1,5 @@
-import { drop, Gathered, num } from '../diagram/gathered';
-import type { EventRecord, Input } from '../door/types';
+import { drop, Gathered, num } from '../../engine/event-model';
+import type { EventRecord, Input } from '../../engine/types';
 
 /** `unknown`: it ended without an answer. `unseen`: nobody looked at the records that tell. */
 export type Outcome = 'open' | 'answered' | 'unknown' | 'unseen';

@@ -1,9 +1,9 @@
 /** Draws the lanes: a bar for each operation in sight. */
 
 import { tickText, ticks, type Plan, type View, xOf, yOf } from '../diagram/layout';
-import { type Colours, FONT, mixed } from '../theme';
-import { CLIENTS } from '../lang/en/clients';
-import { type Bar, barsIn } from './layout';
+import { type Colours, FONT, mixed } from '../../ui/theme';
+import { CLIENTS } from '../../i18n/en/clients';
+import { type Bar, barsIn } from './lane-layout';
 import type { ClientModel, Operation } from './model';
 
 const FUTURE_ALPHA = 0.36;

@@ -1,21 +1,21 @@
 /** Two branches of the run on two stages, in step, each with the first event that the other does not have. */
 
 import { html, render, type TemplateResult } from 'lit';
-import type { Cluster } from '../door/cluster';
-import type { Difference, EventRecord, Scenario } from '../door/types';
-import { PAST } from '../lang/en/past';
-import { spokenVersion } from '../lang/texts';
-import { TWIN } from '../lang/en/twin';
-import type { Owner } from '../panels/owner';
-import { pairOf } from '../panels/past/compare';
-import { propertyName } from '../properties';
-import { sentence } from '../sentences';
-import type { Session } from '../session';
-import type { Scene } from '../stage/scene';
-import type { Colours } from '../theme';
-import { branchText, timeText } from '../words';
-import { apart, type Aspect, serversText } from './apart';
-import { type Caption, leads, Twin } from './twin';
+import type { Cluster } from '../../engine/simulation';
+import type { Difference, EventRecord, Scenario } from '../../engine/types';
+import { PAST } from '../../i18n/en/timeline';
+import { spokenVersion } from '../../i18n/registry';
+import { TWIN } from '../../i18n/en/compare';
+import type { Owner } from '../../shell/host';
+import { pairOf } from '../timeline/compare';
+import { propertyName } from '../../engine/properties';
+import { sentence } from '../../i18n/event-text';
+import type { Session } from '../../engine/session';
+import type { Scene } from '../../stage/scene';
+import type { Colours } from '../../ui/theme';
+import { branchText, timeText } from '../../i18n/format';
+import { apart, type Aspect, serversText } from './scene-diff';
+import { type Caption, leads, Twin } from './second-stage';
 
 /** Of two logs that end alike, so many of the last entries are held against each other. */
 const ENTRIES_COMPARED = 12;

@@ -1,10 +1,10 @@
 /** In what servers are not the same on two stages: decided from what both show, without a browser. */
 
-import type { Difference } from '../door/types';
-import { PAST } from '../lang/en/past';
-import { TWIN } from '../lang/en/twin';
-import type { Scene, ServerItem } from '../stage/scene';
-import { serverNames, WORDS } from '../words';
+import type { Difference } from '../../engine/types';
+import { PAST } from '../../i18n/en/timeline';
+import { TWIN } from '../../i18n/en/compare';
+import type { Scene, ServerItem } from '../../stage/scene';
+import { serverNames, WORDS } from '../../i18n/format';
 
 export type Aspect = Difference['servers'][number]['differs_in'][number];
 

@@ -1,17 +1,17 @@
 /** A second stage beside the page's own, on which another run is lived in step with it. */
 
-import { Cluster } from '../door/cluster';
-import { FLAG } from '../door/layout';
-import { loadDoor } from '../door/load';
-import type { Scenario } from '../door/types';
-import { TWIN } from '../lang/en/twin';
-import { adopt } from '../panels/adopt';
-import { layoutFor } from '../stage/geometry';
-import { paint } from '../stage/paint';
-import { Scene } from '../stage/scene';
-import { NOTHING_MARKED } from '../stage/view';
-import styles from '../styles/twin.css';
-import type { Colours } from '../theme';
+import { Cluster } from '../../engine/simulation';
+import { FLAG } from '../../engine/frame-layout';
+import { loadDoor } from '../../engine/load';
+import type { Scenario } from '../../engine/types';
+import { TWIN } from '../../i18n/en/compare';
+import { adopt } from '../../ui/adopt-styles';
+import { layoutFor } from '../../stage/geometry';
+import { paint } from '../../stage/paint';
+import { Scene } from '../../stage/scene';
+import { NOTHING_MARKED } from '../../stage/stage';
+import styles from '../../styles/compare.css';
+import type { Colours } from '../../ui/theme';
 
 /** What stands over a stage. */
 export interface Caption {

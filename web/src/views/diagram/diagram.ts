@@ -1,24 +1,24 @@
 /** The space-time diagram: a lane for each server, time from left to right. It comes when somebody opens it. */
 
-import { Panicked } from '../door/cluster';
-import type { EventRecord } from '../door/types';
-import { hereOf, type Step, stepsOf } from '../panels/past/chain';
-import { sentence } from '../sentences';
-import type { Room, RoomHost } from '../panels/room';
-import type { Picture } from '../exports/pictures';
-import type { Session } from '../session';
-import type { Scene } from '../stage/scene';
-import style from '../styles/diagram.css';
-import type { Colours } from '../theme';
-import { DIAGRAM } from '../lang/en/diagram';
-import { DiagramHands, type Grip } from './hands';
+import { Panicked } from '../../engine/simulation';
+import type { EventRecord } from '../../engine/types';
+import { hereOf, type Step, stepsOf } from '../timeline/cause-chain';
+import { sentence } from '../../i18n/event-text';
+import type { Room, RoomHost } from '../tab-view';
+import type { Picture } from '../../export/images';
+import type { Session } from '../../engine/session';
+import type { Scene } from '../../stage/scene';
+import style from '../../styles/diagram.css';
+import type { Colours } from '../../ui/theme';
+import { DIAGRAM } from '../../i18n/en/diagram';
+import { DiagramHands, type Grip } from './pointer-input';
 import { fitted, following, heightFor, panned, type Plan, planFor, serverAt, spanUs, timeAt, US_PER_PX, type View, xOf, yOf, zoomed } from './layout';
 import { type MessageLine, Model } from './model';
 import { type Now, paint, shownText } from './paint';
-import { type Explained, markAt } from './paint-why';
-import { Source } from './source';
-import { momentOf, nextSpot, type Spot, spotAt, tellSpot } from './spots';
-import { WhyBar } from './why';
+import { type Explained, markAt } from './paint-explanation';
+import { Source } from '../../engine/event-feed';
+import { momentOf, nextSpot, type Spot, spotAt, tellSpot } from './hit-test';
+import { WhyBar } from './explanation-bar';
 
 /** The events that the diagram's description tells. */
 const TOLD = 4;

@@ -1,10 +1,10 @@
 /** What on the diagram a hand points at, which of it comes next, and what it is in words. */
 
-import { WORDS } from '../words';
-import { DIAGRAM } from '../lang/en/diagram';
+import { WORDS } from '../../i18n/format';
+import { DIAGRAM } from '../../i18n/en/diagram';
 import { distance, inSight, type Line, lineOf, type Plan, serverAt, timeAt, type View, xOf, yOf } from './layout';
 import type { Commit, Election, Mark, MessageLine, Model, Span } from './model';
-import type { StepMark } from './paint-why';
+import type { StepMark } from './paint-explanation';
 
 export type Spot =
   | { readonly kind: 'message'; readonly message: MessageLine }

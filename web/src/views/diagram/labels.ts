@@ -1,12 +1,12 @@
 /** What is written on the diagram, and where: no text stands on another, nor on a mark. What matters less gives way, or goes. */
 
-import type { Step } from '../panels/past/chain';
-import { DIAGRAM } from '../lang/en/diagram';
-import { WORDS } from '../words';
+import type { Step } from '../timeline/cause-chain';
+import { DIAGRAM } from '../../i18n/en/diagram';
+import { WORDS } from '../../i18n/format';
 import { type Plan, type View, xOf, yOf } from './layout';
 import type { Election, Model, Span } from './model';
-import { stepBoxes } from './paint-why';
-import { eachSpan, endOf, type Present } from './spans';
+import { stepBoxes } from './paint-explanation';
+import { eachSpan, endOf, type Present } from './role-spans';
 
 /** A place on the canvas: `x` its left edge, `y` its middle. */
 export interface Box {

@@ -1,5 +1,5 @@
-import type { EventRecord, Input, Role } from '../door/types';
-import { drop, Gathered, num } from './gathered';
+import type { EventRecord, Input, Role } from '../../engine/types';
+import { drop, Gathered, num } from '../../engine/event-model';
 
 /** What became of a message. Of one whose end fell into a stretch that nobody looked at, nothing is known. */
 export type Fate = 'open' | 'delivered' | 'lost' | 'blocked' | 'unknown';

@@ -1,8 +1,8 @@
 /** The steps of an explanation over the lanes: numbered, and joined to what each of them explains. */
 
-import type { Step } from '../panels/past/chain';
-import { placesText } from '../panels/past/chain';
-import { type Colours, FONT } from '../theme';
+import type { Step } from '../timeline/cause-chain';
+import { placesText } from '../timeline/cause-chain';
+import { type Colours, FONT } from '../../ui/theme';
 import { distance, type Plan, type View, xOf, yOf } from './layout';
 
 /** Steps that would hide each other share a mark. */

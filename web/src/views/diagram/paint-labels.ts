@@ -1,6 +1,6 @@
 /** Writes what the diagram says, where there is room for it. */
 
-import { type Colours, FONT, mixed, NO_TERM, ON_TERM, termColour } from '../theme';
+import { type Colours, FONT, mixed, NO_TERM, ON_TERM, termColour } from '../../ui/theme';
 import { type Label, PLATE_PX, TEXT_PX } from './labels';
 
 /** What stands over the lanes or beside the times: it is no part of what is known of what is still to come. */

@@ -1,14 +1,14 @@
 /** Draws a diagram: what is in sight alone, and what looks alike in one path. */
 
-import { type Colours, FONT, mixed, NO_TERM, ON_TERM, termColour, termHatch } from '../theme';
-import { DIAGRAM } from '../lang/en/diagram';
+import { type Colours, FONT, mixed, NO_TERM, ON_TERM, termColour, termHatch } from '../../ui/theme';
+import { DIAGRAM } from '../../i18n/en/diagram';
 import { commitHalf, labelsOf, markRadius } from './labels';
 import { inSight, type Line, lineOf, type Plan, spanUs, tickText, ticks, type View, xOf, yOf } from './layout';
 import type { Commit, MessageLine, Model, Span } from './model';
 import { isHead, paintLabel, setFont } from './paint-labels';
-import { type Explained, paintWhy } from './paint-why';
-import { eachSpan, endOf, type Present } from './spans';
-import type { Spot } from './spots';
+import { type Explained, paintWhy } from './paint-explanation';
+import { eachSpan, endOf, type Present } from './role-spans';
+import type { Spot } from './hit-test';
 
 /** What is seen besides the run itself. */
 export interface Now {

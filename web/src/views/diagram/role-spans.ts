@@ -1,6 +1,6 @@
 /** What each server was, as far as it is in sight. */
 
-import type { Role } from '../door/types';
+import type { Role } from '../../engine/types';
 import { type Plan, timeAt, type View, xOf } from './layout';
 import { lastBegun, type Model, type Span } from './model';
 

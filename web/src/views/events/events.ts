@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { EventRecord } from '../door/types';
-import { type Sentence, type Subject, SUBJECTS } from '../subjects';
-import { serverNames, WORDS } from '../words';
+import type { EventRecord } from '../../engine/types';
+import { type Sentence, type Subject, SUBJECTS } from '../../i18n/event-category';
+import { serverNames, WORDS } from '../../i18n/format';
 
 /** Events that are kept to be listed. */
 const KEPT_MAX = 3_000;

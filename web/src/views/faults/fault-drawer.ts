@@ -1,17 +1,17 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import { Panicked } from '../door/cluster';
-import type { Input } from '../door/types';
-import { allWell, applyPreset, cut, flap, linksIn, mend, pause, type Preset, PRESETS, resume, type Scope, serversIn, setClocks, setDisks, setLinks, slow } from '../faults/inputs';
-import { readSettings } from '../faults/read';
-import { traces } from '../faults/traces';
-import { CLOCK_RATE, type DiskSetting, type LinkNow, type LinkSetting, type ServerNow, type Settings } from '../faults/settings';
-import { linesOf } from '../faults/told';
-import styles from '../styles/faults.css';
-import { sectionText, WORDS } from '../words';
-import { FAULTS } from '../lang/en/faults';
-import { adopt } from './adopt';
-import type { Owner } from './owner';
-import type { Room } from './room';
+import { Panicked } from '../../engine/simulation';
+import type { Input } from '../../engine/types';
+import { allWell, applyPreset, cut, flap, linksIn, mend, pause, type Preset, PRESETS, resume, type Scope, serversIn, setClocks, setDisks, setLinks, slow } from '../../commands/fault-inputs';
+import { readSettings } from '../../engine/read-faults';
+import { traces } from './traces';
+import { CLOCK_RATE, type DiskSetting, type LinkNow, type LinkSetting, type ServerNow, type Settings } from '../../engine/fault-settings';
+import { linesOf } from './fault-text';
+import styles from '../../styles/faults.css';
+import { sectionText, WORDS } from '../../i18n/format';
+import { FAULTS } from '../../i18n/en/faults';
+import { adopt } from '../../ui/adopt-styles';
+import type { Owner } from '../../shell/host';
+import type { Room } from '../tab-view';
 
 /** While time runs, what is set is read only when a frame shows that it is another, no more often than this, and so small a part of time is spent on it. */
 const READ_EVERY_MS = 250;

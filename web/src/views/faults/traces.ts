@@ -1,7 +1,7 @@
 /** What a frame shows of what is set: cheap enough to be looked at in each. */
 
-import type { Frame } from '../door/frame';
-import { HELD, LINK, MESSAGE, SERVER } from '../door/layout';
+import type { Frame } from '../../engine/frame';
+import { HELD, LINK, MESSAGE, SERVER } from '../../engine/frame-layout';
 
 /**
  * A number that is another one when something else is set, as far as frames show it: who is down or paused and what ails it, how

@@ -1,9 +1,9 @@
 /** What a cell of the grid of logs shows, decided: nothing here knows of a page. */
 
-import { MEMBERS_BIT, NO_OP_BIT } from '../door/layout';
-import type { EntryState, Role } from '../door/types';
-import { entryText, serverNames, WORDS } from '../words';
-import { LOGS } from '../lang/en/logs';
+import { MEMBERS_BIT, NO_OP_BIT } from '../../engine/frame-layout';
+import type { EntryState, Role } from '../../engine/types';
+import { entryText, serverNames, WORDS } from '../../i18n/format';
+import { LOGS } from '../../i18n/en/logs';
 
 /** An entry: what is the same in all logs that hold it. With term 0 whatever stands at its index. */
 export interface EntryName {

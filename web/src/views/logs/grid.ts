@@ -1,19 +1,19 @@
 /** All logs aligned by index: a row a server. Only the cells in sight exist, however long the logs are. */
 
-import { adopt } from '../panels/adopt';
-import { Panicked } from '../door/cluster';
-import type { Violation } from '../door/types';
-import type { Session } from '../session';
-import type { Stage } from '../stage/view';
-import style from '../styles/logs.css';
-import terms from '../styles/terms.css';
-import { LOGS } from '../lang/en/logs';
-import { WORDS } from '../words';
+import { adopt } from '../../ui/adopt-styles';
+import { Panicked } from '../../engine/simulation';
+import type { Violation } from '../../engine/types';
+import type { Session } from '../../engine/session';
+import type { Stage } from '../../stage/stage';
+import style from '../../styles/logs.css';
+import terms from '../../styles/terms.css';
+import { LOGS } from '../../i18n/en/logs';
+import { WORDS } from '../../i18n/format';
 import { type EntryChosen, knownOf, type LogServer, tellEntry, termOf } from './cells';
 import { atEnd, columnLeft, columnsDrawn, endLeft, firstInSight, isNumbered, lastColumn, leftFor, originOf, pageOf, type Place, planeWidth, type Range, type Room, rowsDrawn, type Sizes, topFor, walked } from './columns';
-import { Line, Spare } from './line';
-import { RowView } from './row';
-import { LogSource } from './source';
+import { Line, Spare } from './cell-row';
+import { RowView } from './server-row';
+import { LogSource } from './log-data';
 
 /** What the grid needs of the page around it. */
 export interface LogHost {

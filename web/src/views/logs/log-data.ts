@@ -1,6 +1,6 @@
-import type { Frame } from '../door/frame';
-import { FOLLOWER, SERVER } from '../door/layout';
-import { ROLES } from '../stage/scene';
+import type { Frame } from '../../engine/frame';
+import { FOLLOWER, SERVER } from '../../engine/frame-layout';
+import { ROLES } from '../../stage/scene';
 import type { LogServer } from './cells';
 import type { Range } from './columns';
 

@@ -1,12 +1,12 @@
 /** A server's row in the grid of logs. */
 
-import type { EntryState } from '../door/types';
-import { termHatch } from '../theme';
-import { WORDS } from '../words';
-import { LOGS } from '../lang/en/logs';
+import type { EntryState } from '../../engine/types';
+import { termHatch } from '../../ui/theme';
+import { WORDS } from '../../i18n/format';
+import { LOGS } from '../../i18n/en/logs';
 import { cellLabel, classesOf, type EntryName, type Evidence, type Known, type LogServer, MARK, marksOf, roleText, rowLabel, termOf } from './cells';
 import { columnLeft, type Range, type Sizes } from './columns';
-import { CellView, Line, type Spare } from './line';
+import { CellView, Line, type Spare } from './cell-row';
 
 /** What all rows have in common. */
 export interface Common {

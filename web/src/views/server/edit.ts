@@ -1,8 +1,8 @@
 /** A server's disk written by hand: what is typed into the form, decided. What is left empty stays as it is. */
 
-import type { Input } from '../door/types';
-import { EDIT } from '../lang/en/state';
-import type { StateView } from './read';
+import type { Input } from '../../engine/types';
+import { EDIT } from '../../i18n/en/state';
+import type { StateView } from './server-state';
 
 /** What stands in the form's fields. */
 export interface Typed {

@@ -1,9 +1,9 @@
 /** What the panel of a server lists, decided: the fields of the paper's Figure 2 under its headings, and what else a server has. */
 
-import { asksForVotes, VOTE } from '../stage/scene';
-import { serverNames, timeText, WORDS } from '../words';
-import { STATE, type Term } from '../lang/en/state';
-import type { StateView } from './read';
+import { asksForVotes, VOTE } from '../../stage/scene';
+import { serverNames, timeText, WORDS } from '../../i18n/format';
+import { STATE, type Term } from '../../i18n/en/state';
+import type { StateView } from './server-state';
 
 export interface Field {
   readonly term: Term;

@@ -1,6 +1,6 @@
 /** The lease of a leader, as it was when the leader last answered a read on it: a frame does not tell of it. */
 
-import type { EventRecord } from '../door/types';
+import type { EventRecord } from '../../engine/types';
 
 /** What a run has told, and where in it one is. */
 export interface Told {

@@ -3,17 +3,17 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { type EntryName, isSame } from '../logs/cells';
-import { adopt } from '../panels/adopt';
-import style from '../styles/state.css';
-import { entryText, sectionText, WORDS } from '../words';
-import type { Input } from '../door/types';
-import { DEFINITIONS, EDIT, STATE, type Term } from '../lang/en/state';
-import { hands } from './definition';
+import { adopt } from '../../ui/adopt-styles';
+import style from '../../styles/server.css';
+import { entryText, sectionText, WORDS } from '../../i18n/format';
+import type { Input } from '../../engine/types';
+import { DEFINITIONS, EDIT, STATE, type Term } from '../../i18n/en/state';
+import { hands } from './term-definition';
 import { editsOf, lastOnDisk, type Typed } from './edit';
 import { type Section, sectionsOf } from './fields';
-import type { StateView } from './read';
+import type { StateView } from './server-state';
 
-export { readState } from './read';
+export { readState } from './server-state';
 
 const dressed = new WeakSet<object>();
 

@@ -1,8 +1,8 @@
-import type { Cluster } from '../door/cluster';
-import type { Frame } from '../door/frame';
-import { FOLLOWER, SERVER } from '../door/layout';
-import type { EntryState, ServerState } from '../door/types';
-import type { ServerItem } from '../stage/scene';
+import type { Cluster } from '../../engine/simulation';
+import type { Frame } from '../../engine/frame';
+import { FOLLOWER, SERVER } from '../../engine/frame-layout';
+import type { EntryState, ServerState } from '../../engine/types';
+import type { ServerItem } from '../../stage/scene';
 import { leaseOf } from './lease';
 
 const FLOWS = ['probe', 'asked', 'replicate', 'snapshot'] as const;

@@ -1,7 +1,7 @@
 /** What a term means, shown beside it: while it is pointed at, has the focus, or was tapped. */
 
-import { sectionText } from '../words';
-import { DEFINITIONS, type Term } from '../lang/en/state';
+import { sectionText } from '../../i18n/format';
+import { DEFINITIONS, type Term } from '../../i18n/en/state';
 
 const WIDTH_PX = 300;
 const GAP_PX = 4;

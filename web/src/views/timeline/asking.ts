@@ -1,6 +1,6 @@
 /** What can be asked about besides an event of the list, and which event the answer begins at. */
 
-import type { EventRecord } from '../../door/types';
+import type { EventRecord } from '../../engine/types';
 
 export type Question =
   | { readonly about: 'message'; readonly message: number }

@@ -1,15 +1,15 @@
 /** The list of moments with a name. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Bench } from '../../actions';
-import { branchName } from '../../args';
-import type { Bookmark } from '../../bookmarks';
-import { PAST } from '../../lang/en/past';
-import { refuse } from '../../refusal';
-import { actionButton } from '../controls';
-import { hangs } from '../more';
-import { branchText } from '../../words';
-import type { PastHost, PastView } from './line';
+import type { Bench } from '../../commands/actions';
+import { branchName } from '../../element/argument-checks';
+import type { Bookmark } from '../../engine/bookmarks';
+import { PAST } from '../../i18n/en/timeline';
+import { refuse } from '../../engine/refusal';
+import { actionButton } from '../../shell/controls';
+import { hangs } from '../../shell/more-actions';
+import { branchText } from '../../i18n/format';
+import type { PastHost, PastView } from './timeline';
 
 const WIDTH_PX = 420;
 const NAME_LENGTH_MAX = 64;

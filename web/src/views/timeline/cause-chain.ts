@@ -1,7 +1,7 @@
 /** An explanation as a chain of steps: what is asked about, what brought it about, and what else that needed. */
 
-import type { EventRecord, Reason } from '../../door/types';
-import { sentence } from '../../sentences';
+import type { EventRecord, Reason } from '../../engine/types';
+import { sentence } from '../../i18n/event-text';
 
 /** One of a chain of reasons: what is asked about, what brought it about at last, or what was needed besides. */
 export interface Link {

@@ -1,10 +1,10 @@
 /** What was committed at the moment that one has gone to, in a sentence. */
 
-import type { Cluster } from './door/cluster';
-import type { EventRecord } from './door/types';
-import { PAST } from './lang/en/past';
-import { because, type Fields, n } from './telling';
-import { entryText, WORDS } from './words';
+import type { Cluster } from '../../engine/simulation';
+import type { EventRecord } from '../../engine/types';
+import { PAST } from '../../i18n/en/timeline';
+import { because, type Fields, n } from '../../i18n/event-fields';
+import { entryText, WORDS } from '../../i18n/format';
 
 /** A step of the world may bring about so many events behind the commit. */
 const BEHIND_MAX = 200;

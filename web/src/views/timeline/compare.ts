@@ -1,10 +1,10 @@
 /** Two branches side by side: where they part, and what is not the same then. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Branch, Difference, EventRecord } from '../../door/types';
-import { sentence } from '../../sentences';
-import { branchText, timeText, WORDS } from '../../words';
-import { PAST } from '../../lang/en/past';
+import type { Branch, Difference, EventRecord } from '../../engine/types';
+import { sentence } from '../../i18n/event-text';
+import { branchText, timeText, WORDS } from '../../i18n/format';
+import { PAST } from '../../i18n/en/timeline';
 
 /** What comparing needs of the run. */
 export interface CompareHost {

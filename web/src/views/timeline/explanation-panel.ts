@@ -1,11 +1,11 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Reason } from '../../door/types';
-import { sentence } from '../../sentences';
-import { PAST } from '../../lang/en/past';
-import { WORDS } from '../../words';
-import { line, stop } from '../event-lines';
-import { placed } from '../events';
-import { chain, hereOf } from './chain';
+import type { Reason } from '../../engine/types';
+import { sentence } from '../../i18n/event-text';
+import { PAST } from '../../i18n/en/timeline';
+import { WORDS } from '../../i18n/format';
+import { line, stop } from '../../shell/event-lines';
+import { placed } from '../events/events';
+import { chain, hereOf } from './cause-chain';
 
 /**
  * The chain of causes as sentences, newest first, each a way to its moment. Without reasons there is no such event; where there

@@ -1,11 +1,11 @@
 import type { TemplateResult } from 'lit';
-import type { Reason } from '../door/types';
-import type { Late } from './late';
-import type { Owner } from './owner';
-import type { Parts } from './parts';
-import type { Question } from './past/asking';
+import type { Reason } from '../../engine/types';
+import type { Late } from '../../ui/lazy';
+import type { Owner } from '../../shell/host';
+import type { Parts } from '../../ui/lazy-registry';
+import type { Question } from './asking';
 
-type Past = typeof import('./past/past');
+type Past = typeof import('./timeline-views');
 type Asked = { readonly reasons: Reason[] | null };
 
 /** The explanation that was asked for, as long as it is open. */

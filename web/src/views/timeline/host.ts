@@ -1,6 +1,6 @@
-import type { Difference } from '../../door/types';
-import type { Owner } from '../owner';
-import type { PastHost } from './line';
+import type { Difference } from '../../engine/types';
+import type { Owner } from '../../shell/host';
+import type { PastHost } from './timeline';
 
 /** What time line and branches do to the run of an element. */
 export const pastHost = (owner: Owner): PastHost => ({

@@ -1,13 +1,13 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { spokenVersion } from '../lang/texts';
-import type { Session } from '../session';
-import type { Late } from './late';
-import type { Owner } from './owner';
-import type { Parts } from './parts';
-import type { PastHost, PastView, TimeLine } from './past/line';
+import { spokenVersion } from '../../i18n/registry';
+import type { Session } from '../../engine/session';
+import type { Late } from '../../ui/lazy';
+import type { Owner } from '../../shell/host';
+import type { Parts } from '../../ui/lazy-registry';
+import type { PastHost, PastView, TimeLine } from './timeline';
 
-type Past = typeof import('./past/past');
+type Past = typeof import('./timeline-views');
 
 /** What was lived: its time line, and the list of its branches. */
 export class Lived {

@@ -1,9 +1,9 @@
 /** Where on the time line things stand: decided here, drawn in line.ts. */
 
-import type { Mark } from '../../marks';
-import { sentence } from '../../sentences';
-import { timeText, WORDS } from '../../words';
-import { PAST } from '../../lang/en/past';
+import type { Mark } from '../../engine/timeline-marks';
+import { sentence } from '../../i18n/event-text';
+import { timeText, WORDS } from '../../i18n/format';
+import { PAST } from '../../i18n/en/timeline';
 
 /** Things closer together than this part of the line are drawn as one. */
 const CELLS = 250;

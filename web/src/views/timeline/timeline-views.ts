@@ -1,14 +1,14 @@
 /** The past of a run: its time line, its branches, and the reasons of what happened. Fetched once something was lived. */
 
-import sheet from '../../styles/past.css';
+import sheet from '../../styles/timeline.css';
 import terms from '../../styles/terms.css';
-import { adopt } from '../adopt';
-import { branchesSheet, TimeLine } from './line';
+import { adopt } from '../../ui/adopt-styles';
+import { branchesSheet, TimeLine } from './timeline';
 import { begins } from './asking';
-import { placesByServer, stepsOf } from './chain';
+import { placesByServer, stepsOf } from './cause-chain';
 import { pastHost } from './host';
-import { outrun } from './outrun';
-import { whyPanel } from './why';
+import { outrun } from './stale-read-note';
+import { whyPanel } from './explanation-panel';
 
 export { begins, branchesSheet, outrun, pastHost, placesByServer, stepsOf, TimeLine, whyPanel };
 

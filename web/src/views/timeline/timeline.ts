@@ -1,15 +1,15 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import { action, type Bench } from '../../actions';
-import { type Bookmark, type Bookmarks, onLine } from '../../bookmarks';
-import type { Branch } from '../../door/types';
-import type { Mark } from '../../marks';
-import { PAST } from '../../lang/en/past';
-import { actionButton } from '../controls';
-import { actionSheet, hangs } from '../more';
+import { action, type Bench } from '../../commands/actions';
+import { type Bookmark, type Bookmarks, onLine } from '../../engine/bookmarks';
+import type { Branch } from '../../engine/types';
+import type { Mark } from '../../engine/timeline-marks';
+import { PAST } from '../../i18n/en/timeline';
+import { actionButton } from '../../shell/controls';
+import { actionSheet, hangs } from '../../shell/more-actions';
 import { bookmarksSheet } from './bookmarks';
 import { Compare, type CompareHost } from './compare';
-import { layOut, markText, momentText, nearest } from './layout';
-import { branchText, WORDS } from '../../words';
+import { layOut, markText, momentText, nearest } from './timeline-layout';
+import { branchText, WORDS } from '../../i18n/format';
 
 /** So near to a mark, a press means the mark. */
 const REACH_PX = 6;

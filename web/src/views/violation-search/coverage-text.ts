@@ -1,10 +1,10 @@
 /** What a search says that tried everything, and what it does not: as sentences made of its bounds and of how far it came. */
 
-import { HUNT } from '../lang/en/hunt';
-import { propertyName } from '../properties';
-import { grouped, oneIn } from './figures';
-import type { Bounds, Came } from './orders';
-import { rulesText } from './stories';
+import { HUNT } from '../../i18n/en/violation-search';
+import { propertyName } from '../../engine/properties';
+import { grouped, oneIn } from '../../i18n/numbers';
+import type { Bounds, Came } from './worker-messages';
+import { rulesText } from './results';
 
 export function saidOf(bounds: Bounds, { depth, unique, beyond: [tried, of], ended, property }: Came): string[] {
   const words = HUNT.bound;

@@ -1,9 +1,9 @@
 /** What happens in a story, which the engine tells in English, in the language that is spoken. */
 
-import { said } from '../engine';
-import { HUNT } from '../lang/en/hunt';
-import { PROPERTIES } from '../lang/en/properties';
-import { propertyName } from '../properties';
+import { said } from '../../i18n/engine-text';
+import { HUNT } from '../../i18n/en/violation-search';
+import { PROPERTIES } from '../../i18n/en/properties';
+import { propertyName } from '../../engine/properties';
 
 const VIOLATED = ' is violated: ';
 

@@ -1,10 +1,10 @@
 /** What is written in the form for a small world, and what is asked by it of a search that tries everything. */
 
-import { HUNT } from '../lang/en/hunt';
-import type { Rule } from '../rules';
-import type { Bounds } from './orders';
-import { rulesText } from './stories';
-import { SECONDS_MAX, whole } from './wish';
+import { HUNT } from '../../i18n/en/violation-search';
+import type { Rule } from '../../engine/rules';
+import type { Bounds } from './worker-messages';
+import { rulesText } from './results';
+import { SECONDS_MAX, whole } from './form-state';
 
 /** The bounds that are numbers, each with the least and the most that it may be. A test holds them against raft-sim's and raft-wasm's. */
 export const LIMITS = {

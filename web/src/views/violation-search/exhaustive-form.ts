@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from 'lit';
-import { HUNT } from '../lang/en/hunt';
-import { field } from './field';
-import { type Limited, limitsOf, type SmallWish } from './small';
+import { HUNT } from '../../i18n/en/violation-search';
+import { field } from '../../ui/number-field';
+import { type Limited, limitsOf, type SmallWish } from './exhaustive-bounds';
 
 /** The bounds within which everything is tried. */
 export function smallForm(wish: SmallWish, changed: () => void): TemplateResult {

@@ -3,8 +3,8 @@
  * Knows nothing of workers but what they are told and report.
  */
 
-import { ASLEEP_MS, type Hands, SILENT_MS_MAX } from './hunt';
-import type { BeginAll, Bounds, Came, Report, Story } from './orders';
+import { ASLEEP_MS, type Hands, SILENT_MS_MAX } from './parallel-search';
+import type { BeginAll, Bounds, Came, Report, Story } from './worker-messages';
 
 /** What up to a number of steps came to. */
 export type Level = Pick<Came, 'depth' | 'all' | 'unique'>;

@@ -1,7 +1,7 @@
 /** What a worker does that tries everything: piece by piece, and between two of them whatever it is told. Knows nothing of workers. */
 
-import { attempt, type Surroundings } from './labour';
-import type { BeginAll, Bounds, Came, Order, Story } from './orders';
+import { attempt, type Surroundings } from './random-worker';
+import type { BeginAll, Bounds, Came, Order, Story } from './worker-messages';
 
 /** The engine's search: raft-wasm's `Everything`. */
 export interface Thorough {

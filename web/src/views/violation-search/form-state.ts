@@ -1,10 +1,10 @@
 /** What is written in the form, and what is asked of a search by it. */
 
-import { LIMITS } from '../door/layout';
-import { HUNT } from '../lang/en/hunt';
-import type { Rule } from '../rules';
+import { LIMITS } from '../../engine/frame-layout';
+import { HUNT } from '../../i18n/en/violation-search';
+import type { Rule } from '../../engine/rules';
 import { goalOf, type Sought, STALE_READ, textOf } from './goals';
-import type { Ask, On, Shares } from './orders';
+import type { Ask, On, Shares } from './worker-messages';
 
 export const SERVERS_MAX = 7;
 export const SECONDS_MAX = 600;

@@ -1,14 +1,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { HUNT } from '../lang/en/hunt';
-import { RULES } from '../lang/en/rules';
-import { type Rule, RULE_GROUPS } from '../rules';
-import { sectionText } from '../words';
-import { field } from './field';
+import { HUNT } from '../../i18n/en/violation-search';
+import { RULES } from '../../i18n/en/rules';
+import { type Rule, RULE_GROUPS } from '../../engine/rules';
+import { sectionText } from '../../i18n/format';
+import { field } from '../../ui/number-field';
 import { EXAMPLE, type Sought } from './goals';
-import type { On, Shares } from './orders';
-import { NOT_WITHOUT, notWithoutText, type SmallWish } from './small';
-import { smallForm } from './small-form';
-import { SECONDS_MAX, SERVERS_MAX, seek, SHARE_MAX, type Way, type Wish } from './wish';
+import type { On, Shares } from './worker-messages';
+import { NOT_WITHOUT, notWithoutText, type SmallWish } from './exhaustive-bounds';
+import { smallForm } from './exhaustive-form';
+import { SECONDS_MAX, SERVERS_MAX, seek, SHARE_MAX, type Way, type Wish } from './form-state';
 
 /** What to search for, and how. `wrong` is what the engine has against the goal. */
 export function form(wish: Wish, small: SmallWish, wrong: string, changed: () => void): TemplateResult {

@@ -1,6 +1,6 @@
 /** What can be looked for besides violations: scenes that are ready, each as what raft-sim is asked for. */
 
-import type { Rule } from '../rules';
+import type { Rule } from '../../engine/rules';
 
 /** By the names that raft-sim has for them, with what they stand for: docs/goals.md explains both. A test holds them against its source. */
 export const NAMED = {

@@ -4,7 +4,7 @@
  * however many workers there are. Knows nothing of workers but what they are told and report.
  */
 
-import type { Ask, Begin, Order, Report, Story } from './orders';
+import type { Ask, Begin, Order, Report, Story } from './worker-messages';
 
 /** Who says nothing for so long is ended. */
 export const SILENT_MS_MAX = 20_000;

@@ -1,15 +1,15 @@
 /** How a search goes, or went: in a sentence, and in figures. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { said } from '../engine';
-import { HUNT } from '../lang/en/hunt';
-import type { Rule } from '../rules';
-import { WORDS } from '../words';
-import { saidOf } from './bound';
-import type { Everything } from './everything';
-import { grouped, megabytes, secondsText } from './figures';
+import { said } from '../../i18n/engine-text';
+import { HUNT } from '../../i18n/en/violation-search';
+import type { Rule } from '../../engine/rules';
+import { WORDS } from '../../i18n/format';
+import { saidOf } from './coverage-text';
+import type { Everything } from './exhaustive-search';
+import { grouped, megabytes, secondsText } from '../../i18n/numbers';
 import type { Sought } from './goals';
-import type { Hunt } from './hunt';
+import type { Hunt } from './parallel-search';
 
 /** What is asked of a search that goes on or was the last. */
 export interface Asked {

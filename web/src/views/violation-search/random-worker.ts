@@ -1,7 +1,7 @@
 /** What a worker does: one epoch at a time, and between two of them whatever it is told. Knows nothing of workers. */
 
-import { Refusal } from '../refusal';
-import type { Ask, Begin, Epoch, Order, Report, Story } from './orders';
+import { Refusal } from '../../engine/refusal';
+import type { Ask, Begin, Epoch, Order, Report, Story } from './worker-messages';
 
 /** The engine's search: raft-wasm's `Explorer`. */
 export interface Explorer {

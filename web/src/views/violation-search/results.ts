@@ -1,12 +1,12 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { said } from '../engine';
-import { HUNT } from '../lang/en/hunt';
-import { RULES } from '../lang/en/rules';
-import type { Rule } from '../rules';
-import { WORDS } from '../words';
-import type { Story } from './orders';
+import { said } from '../../i18n/engine-text';
+import { HUNT } from '../../i18n/en/violation-search';
+import { RULES } from '../../i18n/en/rules';
+import type { Rule } from '../../engine/rules';
+import { WORDS } from '../../i18n/format';
+import type { Story } from './worker-messages';
 import type { Manner } from './panel';
-import { tale } from './tale';
+import { tale } from './description';
 
 /** What a story is called, and the rules without which it went so. */
 export interface StoryKind {

@@ -1,6 +1,6 @@
 /** What the page and the workers that search for it say to each other. */
 
-import type { Rule } from '../rules';
+import type { Rule } from '../../engine/rules';
 
 /** How the work is shared among strategies, in parts of all of them together. */
 export interface Shares {

@@ -1,11 +1,11 @@
 /** The workers that search: made from the page's own script alone, each with an instance of a module that is compiled once. */
 
-import workerAddress from 'worker:hunt/worker';
+import workerAddress from 'worker:views/violation-search/worker';
 import wasmAddress from 'wasm-door-explore/wasm';
-import { beside, compile } from '../door/compile';
-import { trusted } from '../door/trusted';
-import type { Hands } from './hunt';
-import type { Begin, BeginAll, Report } from './orders';
+import { beside, compile } from '../../engine/compile';
+import { trusted } from '../../engine/trusted-types';
+import type { Hands } from './parallel-search';
+import type { Begin, BeginAll, Report } from './worker-messages';
 
 /** More than this find little more, and each takes memory. */
 const WORKERS_MAX = 8;

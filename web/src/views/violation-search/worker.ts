@@ -1,10 +1,10 @@
 /** The script of a worker that searches. The module comes compiled with the first message, so no worker fetches anything. */
 
 import { freshGlue } from 'wasm-door-explore/glue';
-import { instanceOf } from '../door/instance';
-import { type Explorer, Labour } from './labour';
-import type { Ask, Begin, BeginAll, Bounds, Order, Report } from './orders';
-import { type Thorough, Toil } from './toil';
+import { instanceOf } from '../../engine/instance';
+import { type Explorer, Labour } from './random-worker';
+import type { Ask, Begin, BeginAll, Bounds, Order, Report } from './worker-messages';
+import { type Thorough, Toil } from './exhaustive-worker';
 
 interface Glue {
   readonly Explorer: new (ask: Ask) => Explorer;
