@@ -31,7 +31,7 @@ enum Verdict {
     Tested(Counts, Option<Error>),
 }
 
-const CHECKS: [Check; 11] = [
+const CHECKS: [Check; 12] = [
     Check {
         name: "fmt",
         about: "Rust is formatted (cargo fmt)",
@@ -106,6 +106,18 @@ const CHECKS: [Check; 11] = [
             for folder in [tools.workspace.web(), tools.workspace.browser_tests()] {
                 step.run(&mut npm::npm(&folder, &["run", "check"]))?.ok()?;
             }
+            Ok(Verdict::Holds)
+        },
+    },
+    Check {
+        name: "lint",
+        about: "New TypeScript follows the recommended rules (ESLint)",
+        prepare: |tools| npm::ensure(&tools.workspace.root().join("tests/lint"), "the linter"),
+        run: |tools, step| {
+            let root = tools.workspace.root();
+            let mut eslint = npm::program(&root.join("tests/lint"), "eslint");
+            eslint.args(["--config", "tests/lint/eslint.config.mjs", "--max-warnings", "0"]);
+            step.run(eslint.args(["web/**/*.ts", "tests/browser/**/*.ts"]).current_dir(root))?.ok()?;
             Ok(Verdict::Holds)
         },
     },
