@@ -3,14 +3,18 @@
 //! The simulated world of raft-sim decides by time and chance; a rule of the paper is easier to show where the test alone
 //! decides which server times out and which message arrives.
 
+mod builders;
+mod invariants;
 pub mod journey;
+
+pub use builders::{as_in_the_figures, entries, entries_of, ids, to, without, worlds};
+pub use invariants::assert_sound;
 
 use std::collections::BTreeMap;
 
 use raft_core::{
-    Body, Change, Command, Configuration, Durable, Effect, Effects, Entries, Entry, EntryId, Event, Index, Input,
-    InvalidStart, Message, Options, Payload, ReadId, Rejected, Role, Rule, RuleSet, SaveNumber, Server, ServerId,
-    StepDown, Term, Time,
+    Body, Change, Command, Configuration, Durable, Effect, Effects, Entry, EntryId, Event, Index, Input, InvalidStart,
+    Message, Options, Payload, ReadId, Rejected, Role, RuleSet, SaveNumber, Server, ServerId, StepDown, Term, Time,
 };
 
 /// What a test can ask of a cluster that it takes apart.
@@ -52,51 +56,6 @@ struct Node {
     machine: Vec<String>,
     saves: Vec<raft_core::Save>,
     waiting: Vec<(SaveNumber, Message)>,
-}
-
-/// Entries as the paper draws them: by their terms. Each carries its term and index as its command.
-#[must_use]
-pub fn entries(terms: &[u64]) -> Vec<Entry> {
-    let numbered = terms.iter().enumerate();
-    numbered.map(|(at, &term)| Entry::command(Term(term), format!("{}.{term}", at + 1).as_str())).collect()
-}
-
-/// The entries of a term that stand at these indexes, as [`entries`] has them.
-#[must_use]
-pub fn entries_of(term: u64, indexes: std::ops::RangeInclusive<u64>) -> Entries {
-    let payload = |index: u64| Payload::Command(Command::from(format!("{index}.{term}").as_str()));
-    Entries::new(Term(term), indexes.map(payload))
-}
-
-/// So many worlds that are moved at random; under Miri, which takes hundreds of times as long, one.
-#[must_use]
-pub const fn worlds(count: u64) -> u64 {
-    if cfg!(miri) { 1 } else { count }
-}
-
-/// Servers by their numbers.
-#[must_use]
-pub fn ids(ids: &[u32]) -> Vec<ServerId> {
-    ids.iter().copied().map(ServerId).collect()
-}
-
-/// A change to these members that waits for nobody.
-#[must_use]
-pub fn to(voters: &[u32], learners: &[u32]) -> Change {
-    Change { voters: ids(voters), learners: ids(learners), catch_up: false, stays_joint: false }
-}
-
-/// Options for the paper's figures: no entry appears that the figure does not show, and entries travel one by one, each
-/// after the answer to the one before.
-#[must_use]
-pub fn as_in_the_figures() -> Options {
-    Options { noop_on_election: false, entries_per_append_max: 1, entries_in_flight_max: 1, ..Options::default() }
-}
-
-/// The same options without a rule.
-#[must_use]
-pub fn without(rule: Rule, options: Options) -> Options {
-    Options { broken: RuleSet::from_iter([rule]), ..options }
 }
 
 impl Cluster {
@@ -239,6 +198,8 @@ impl Cluster {
         if self.saved_at_once {
             effects = effects.saved_at_once();
         }
+        let committed = invariants::last_committed(server);
+        let (sent, waiting) = (self.network.len(), node.waiting.len());
         let answer = server.step(node.now, input, &mut effects);
         if let Err(rejected) = answer {
             self.refused.push((id, rejected));
@@ -298,6 +259,16 @@ impl Cluster {
                     self.told.push((id, other));
                 }
                 Effect::Event(event) => self.events.push((id, event)),
+            }
+        }
+        if server.options().broken == RuleSet::default() {
+            assert_sound(server);
+            invariants::assert_still_committed(server, committed);
+            for message in &self.network[sent..] {
+                invariants::assert_durable_when_sent(message, None, &node.disk, &node.saves);
+            }
+            for (after, message) in &node.waiting[waiting..] {
+                invariants::assert_durable_when_sent(message, Some(*after), &node.disk, &node.saves);
             }
         }
         if self.disks_are_instant {
@@ -597,29 +568,4 @@ pub fn led(voters: u32, joining: u32, options: &Options) -> Cluster {
 #[must_use]
 pub const fn is_vote(message: &Message) -> bool {
     matches!(message.body, Body::RequestVote { .. } | Body::RequestVoteReply { .. })
-}
-
-/// What must hold of a server whatever it was sent.
-///
-/// # Panics
-/// When it does not.
-pub fn assert_sound(server: &Server) {
-    let (log, commit_index) = (server.log(), server.commit_index());
-    assert!((log.base().index..=log.last_index()).contains(&commit_index), "commit index {commit_index} of {log:?}");
-    assert_eq!(commit_index, server.last_applied());
-    assert!(log.last().term <= server.current_term(), "{log:?} in term {}", server.current_term());
-    assert!(server.durable_index() <= log.last_index());
-    assert_eq!(server.snapshot().map_or(EntryId::START, |snapshot| snapshot.last_included), log.base());
-    assert!(server.configuration_index() <= log.last_index());
-    let terms: Vec<Term> =
-        std::iter::once(log.base().term).chain(log.iter_from(Index(1)).map(|(_, term, _)| term)).collect();
-    assert!(terms.is_sorted() && !terms[1..].contains(&Term::ZERO), "{log:?}");
-    assert_eq!(terms.len() - 1, log.len());
-    if let Role::Leader(leading) = server.role() {
-        let sound = |progress: &raft_core::Progress| {
-            progress.match_index < progress.next_index && progress.next_index <= log.last_index().next()
-        };
-        assert!(leading.followers.iter().all(sound), "{:?} with {log:?}", leading.followers);
-        assert!(leading.followers.is_sorted_by(|a, b| a.id < b.id));
-    }
 }
