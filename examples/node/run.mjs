@@ -4,28 +4,28 @@ import { readFileSync } from 'node:fs';
 import { Playground, initSync } from '../../web/pkg/raft_wasm.js';
 
 const MS = 1000; // times are virtual microseconds
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 const LEADER = 4; // a bit of what `step` returns: a server began to lead
 
 initSync({ module: readFileSync(new URL('../../web/pkg/raft_wasm_bg.wasm', import.meta.url)) });
 
-// docs/scenario.md says what else can stand here; what cannot is refused by name.
+// docs/scenario.md lists all fields. An invalid field throws an error that names it.
 const cluster = new Playground({ servers: 5, seed: Number(process.argv[2] ?? 1) });
 
 function say(text) {
   console.log(`${(cluster.time_us() / MS).toFixed(3)} ms: ${text}`);
 }
 
-/** Lives event by event until a server begins to lead; its number. */
+/** Steps until a server becomes leader, and returns its id. */
 function nextLeader() {
-  while (cluster.time_us() < PATIENCE_MS * MS) {
+  while (cluster.time_us() < TIMEOUT_MS * MS) {
     if ((cluster.step() & LEADER) === 0) continue;
     const leaders = cluster.standing().servers.filter(({ up, role }) => up && role === 'leader');
     const { id, current_term } = leaders.reduce((a, b) => (a.current_term > b.current_term ? a : b));
     say(`S${id} leads term ${current_term}`);
     return id;
   }
-  throw new Error(`no server began to lead within ${PATIENCE_MS} virtual ms`);
+  throw new Error(`no server began to lead within ${TIMEOUT_MS} virtual ms`);
 }
 
 const first = nextLeader();
