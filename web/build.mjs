@@ -9,7 +9,7 @@ import { gzipSync } from 'node:zlib';
 import { wholeScript, widgetModule } from './bundling/classic.mjs';
 import { serviceWorker } from './bundling/offline.mjs';
 import { oneFile } from './bundling/one-file.mjs';
-import { classicScripts } from './bundling/pieces.mjs';
+import { classicScripts } from './bundling/classic-chunks.mjs';
 import { scenes, web } from './bundling/settings.mjs';
 import { buildSite } from './bundling/site.mjs';
 

@@ -3,9 +3,9 @@
 import { build } from 'esbuild';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { doorPlugin } from './door-plugin.mjs';
+import { enginePlugin } from './engine-plugin.mjs';
 import { main, scenes, shared, styleTexts, web, workers } from './settings.mjs';
-import { packed, smaller } from './smaller.mjs';
+import { packed, smaller } from './minify.mjs';
 
 /** What is a file of its own beside the module stands in the script: the engine, and the scenes. */
 export const inside = (pkg) => ({
@@ -33,7 +33,7 @@ const whole = async (pkg, out, settings) => {
     loader: { '.wasm': 'file' },
     assetNames: '[name]-[hash]',
     legalComments: 'eof',
-    plugins: [doorPlugin(pkg), inside(pkg), styleTexts, workers(pkg)],
+    plugins: [enginePlugin(pkg), inside(pkg), styleTexts, workers(pkg)],
     write: false,
     ...settings,
   });

@@ -3,7 +3,7 @@ import { build, transform } from 'esbuild';
 import { readFile, readdir } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { doorPlugin } from './door-plugin.mjs';
+import { enginePlugin } from './engine-plugin.mjs';
 
 /** The folder of the page's sources and of this tool. */
 export const web = join(dirname(fileURLToPath(import.meta.url)), '..');
@@ -36,7 +36,7 @@ export const workers = (pkg) => ({
   setup(plugin) {
     plugin.onResolve({ filter: /^worker:/ }, ({ path }) => ({ path: join(web, 'src', `${path.slice('worker:'.length)}.js`), namespace: 'worker' }));
     plugin.onLoad({ filter: /.*/, namespace: 'worker' }, async ({ path }) => {
-      const script = await build({ ...shared, inject: [], entryPoints: [path.replace(/\.js$/, '.ts')], format: 'esm', write: false, plugins: [doorPlugin(pkg)] });
+      const script = await build({ ...shared, inject: [], entryPoints: [path.replace(/\.js$/, '.ts')], format: 'esm', write: false, plugins: [enginePlugin(pkg)] });
       return { contents: script.outputFiles[0].contents, loader: 'file' };
     });
   },

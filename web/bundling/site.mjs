@@ -2,9 +2,9 @@
 import { build } from 'esbuild';
 import { readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { doorPlugin } from './door-plugin.mjs';
+import { enginePlugin } from './engine-plugin.mjs';
 import { main, shared, styleTexts, web, workers } from './settings.mjs';
-import { smaller } from './smaller.mjs';
+import { smaller } from './minify.mjs';
 
 /**
  * What is imported late imports all of the first part, which is there by then. Otherwise each late part shares another piece
@@ -61,7 +61,7 @@ export async function buildSite(pkg, out) {
     chunkNames: '[name]-[hash]',
     loader: { '.wasm': 'file' },
     assetNames: '[name]-[hash]',
-    plugins: [doorPlugin(pkg), styleTexts, workers(pkg), oneFirstPart],
+    plugins: [enginePlugin(pkg), styleTexts, workers(pkg), oneFirstPart],
   });
   await writeSmaller(outputFiles);
   const { outputs } = metafile;

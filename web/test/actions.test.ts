@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { action, ACTIONS, actionForKey, type Bench, keyText } from '../src/commands/actions';
+import { action, ACTIONS, actionForKey, type ActionContext, keyText } from '../src/commands/actions';
 import { ServerItem } from '../src/stage/scene';
 
-function bench(more: Partial<Bench> = {}): Bench & { calls: string[] } {
+function context(more: Partial<ActionContext> = {}): ActionContext & { calls: string[] } {
   const calls: string[] = [];
   const note = (name: string) => (...args: unknown[]): void => void calls.push([name, ...args].join(' '));
   return {
@@ -82,17 +82,17 @@ test('a key finds its action, and together with Ctrl, Alt or Meta only what is l
 });
 
 test('an action that would change nothing says why', () => {
-  assert.equal(action('crash').refusal(bench()), 'Choose a server first.');
-  assert.equal(action('crash').refusal(bench({ targets: [server(2, { up: false })] })), 'S2 is down already.');
-  assert.equal(action('restart').refusal(bench({ targets: [server(1), server(2)] })), 'S1 and S2 are running: only a crashed server restarts.');
-  assert.match(action('timeout').refusal(bench({ targets: [server(2, { role: 'leader' })] })) ?? '', /no election timer/);
-  assert.equal(action('heal').refusal(bench()), 'No wall stands and no link is cut.');
-  assert.match(action('part').refusal(bench({ targets: [server(1), server(2), server(3)] })) ?? '', /nobody is left/);
-  assert.match(action('play').refusal(bench({ ended: true })) ?? '', /go back, or reset/);
+  assert.equal(action('crash').refusal(context()), 'Choose a server first.');
+  assert.equal(action('crash').refusal(context({ targets: [server(2, { up: false })] })), 'S2 is down already.');
+  assert.equal(action('restart').refusal(context({ targets: [server(1), server(2)] })), 'S1 and S2 are running: only a crashed server restarts.');
+  assert.match(action('timeout').refusal(context({ targets: [server(2, { role: 'leader' })] })) ?? '', /no election timer/);
+  assert.equal(action('heal').refusal(context()), 'No wall stands and no link is cut.');
+  assert.match(action('part').refusal(context({ targets: [server(1), server(2), server(3)] })) ?? '', /nobody is left/);
+  assert.match(action('play').refusal(context({ ended: true })) ?? '', /go back, or reset/);
 });
 
 test('of several chosen servers, only those are acted on where it changes something', () => {
-  const table = bench({ targets: [server(1), server(2, { up: false }), server(3)] });
+  const table = context({ targets: [server(1), server(2, { up: false }), server(3)] });
   action('crash').run(table);
   action('restart').run(table);
   assert.deepEqual(table.calls, ['crash 1', 'crash 3', 'restart 2']);
@@ -101,11 +101,11 @@ test('of several chosen servers, only those are acted on where it changes someth
 test('the leader that the chosen server follows hands over to it', () => {
   const everyServer = [server(1, { role: 'leader' }), server(2, { leader: 1 }), server(3, { up: false }), server(4), server(5, { leader: 4 })];
   const [one, two, three, four, five] = everyServer as [ServerItem, ServerItem, ServerItem, ServerItem, ServerItem];
-  const table = bench({ everyServer, targets: [two] });
+  const table = context({ everyServer, targets: [two] });
   assert.equal(action('transfer').refusal(table), null);
   action('transfer').run(table);
   assert.deepEqual(table.calls, ['transfer 1 2']);
-  const refusal = (...targets: ServerItem[]): string | null => action('transfer').refusal(bench({ everyServer, targets }));
+  const refusal = (...targets: ServerItem[]): string | null => action('transfer').refusal(context({ everyServer, targets }));
   assert.equal(refusal(), 'Choose the server that is to lead first.');
   assert.equal(refusal(one, two), 'Choose one server only: the one that is to lead.');
   assert.equal(refusal(one), 'S1 leads already: choose the server that is to lead.');
@@ -118,7 +118,7 @@ test('chosen servers become voters, learners or strangers, and the others stay w
   const everyServer = [server(1, { role: 'leader', term: 2 }), server(2), server(3), server(4, { membership: 'learner' }), server(5, { membership: 'none' })];
   const [, two, three, four, five] = everyServer as [ServerItem, ServerItem, ServerItem, ServerItem, ServerItem];
   const asked = (id: string, ...targets: ServerItem[]): readonly string[] => {
-    const table = bench({ everyServer, targets });
+    const table = context({ everyServer, targets });
     assert.equal(action(id).refusal(table), null);
     action(id).run(table);
     return table.calls;
@@ -132,7 +132,7 @@ test('chosen servers become voters, learners or strangers, and the others stay w
 test('a change of members that would change nothing, or cannot begin, says why', () => {
   const leader = server(1, { role: 'leader', term: 2 });
   const refusal = (id: string, targets: ServerItem[], more: ServerItem[] = [server(2), server(3)]): string | null =>
-    action(id).refusal(bench({ everyServer: [...targets, ...more], targets }));
+    action(id).refusal(context({ everyServer: [...targets, ...more], targets }));
   assert.equal(refusal('join', [leader]), 'S1 is in the cluster already.');
   assert.equal(refusal('learn', [server(2, { membership: 'learner' })], [leader]), 'S2 is learning already.');
   assert.equal(refusal('leave', [server(2, { membership: 'none' }), server(3, { membership: 'none' })], [leader]), 'S2 and S3 are outside the cluster already.');
@@ -151,12 +151,12 @@ test('a change of members that would change nothing, or cannot begin, says why',
 
 test('snapshots are for those that have applied something since the last, reads for those that know whom to ask', () => {
   const [news, none, down] = [server(1, { lastApplied: 5, snapshotIndex: 3 }), server(2, { lastApplied: 3, snapshotIndex: 3 }), server(3, { up: false, lastApplied: 9 })];
-  const table = bench({ targets: [news, none, down] });
+  const table = context({ targets: [news, none, down] });
   action('snapshot').run(table);
   assert.deepEqual(table.calls, ['compact 1']);
-  assert.equal(action('snapshot').refusal(bench({ targets: [none] })), 'S2 has applied nothing that is not in a snapshot already.');
-  assert.equal(action('snapshot').refusal(bench({ targets: [down] })), 'S3 is down.');
-  const read = (...targets: ServerItem[]): string | null => action('read').refusal(bench({ targets }));
+  assert.equal(action('snapshot').refusal(context({ targets: [none] })), 'S2 has applied nothing that is not in a snapshot already.');
+  assert.equal(action('snapshot').refusal(context({ targets: [down] })), 'S3 is down.');
+  const read = (...targets: ServerItem[]): string | null => action('read').refusal(context({ targets }));
   assert.equal(read(), null);
   assert.equal(read(server(1, { role: 'leader' })), null);
   assert.equal(read(server(1, { leader: 2 })), null);
@@ -166,7 +166,7 @@ test('snapshots are for those that have applied something since the last, reads 
 });
 
 test('play becomes pause while time runs', () => {
-  const table = bench({ playing: true });
+  const table = context({ playing: true });
   assert.equal(action('play').label(table), 'Pause');
   action('play').run(table);
   assert.deepEqual(table.calls, ['pause']);

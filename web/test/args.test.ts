@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { anotherServer, groupsOf, keyToRead, membersOf, microseconds, proposal, wholeNumber } from '../src/element/argument-checks';
+import { anotherServer, groupsOf, keyToRead, membersOf, microseconds, proposal, wholeNumber } from '../src/engine/argument-checks';
 
 test('numbers outside their range are refused by name, value and range', () => {
   assert.throws(() => wholeNumber('id', 9, 1, 5), { name: 'RangeError', message: 'id is 9; expected a whole number from 1 to 5' });

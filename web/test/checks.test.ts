@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { countText, type Facts, PROPERTY_NOTES, type Standing, standings, verdict } from '../src/views/checks/property-status';
+import { countText, type Facts, PROPERTY_NOTES, type PropertyStatus, propertyStatuses, verdict } from '../src/views/checks/property-status';
 import { PROPERTIES } from '../src/i18n/en/properties';
 
 const server = { term: 0, lastIndex: 0, commitIndex: 0, snapshotIndex: 0, role: 'follower' };
 const clients = { asked: 0, answered: 0, unknown: 0, undecided: 0, undecided_since_us: null };
 const begun: Facts = { servers: [server, server], elections: 0, begunWithState: false, done: new Set(), clientsRead: false, clients, rulesOff: [], broken: '' };
-const of = (facts: Facts, standing: Standing): string[] => standings(facts).flatMap((one) => (one.standing === standing ? one.property : []));
+const of = (facts: Facts, standing: PropertyStatus): string[] => propertyStatuses(facts).flatMap((one) => (one.standing === standing ? one.property : []));
 
 test('every property has the section that raft-sim gives it, and says what it takes', () => {
   const source = readFileSync('../raft-sim/src/checkers/property.rs', 'utf8');
@@ -18,7 +18,7 @@ test('every property has the section that raft-sim gives it, and says what it ta
 
 test('before anything has happened there is nothing to check, and each property says what it takes', () => {
   assert.equal(of(begun, 'open').length, Object.keys(PROPERTIES.list).length);
-  for (const { note } of standings(begun)) assert.match(note, /^It takes .+\.$/);
+  for (const { note } of propertyStatuses(begun)) assert.match(note, /^It takes .+\.$/);
 });
 
 test('a leader with a committed entry leaves open what takes another leader, clients, reads or members', () => {
@@ -45,7 +45,7 @@ test('a property that is not looked at is not said to hold', () => {
 });
 
 test('what is broken is told first', () => {
-  const checked = standings({ ...begun, broken: 'Election Safety' });
+  const checked = propertyStatuses({ ...begun, broken: 'Election Safety' });
   assert.deepEqual(checked.filter(({ standing }) => standing === 'broken').map(({ name }) => name), ['Election Safety']);
   assert.equal(countText(checked), '1 broken · 15 have nothing to check yet');
 });

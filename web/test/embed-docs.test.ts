@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { ACTIONS, keyText } from '../src/commands/actions';
-import { lookFor } from '../src/element/layout-mode';
+import { layoutModeFor } from '../src/ui/layout-mode';
 import { PARAMETERS } from '../src/element/url-parameters';
 import { readPauses, readRange } from '../src/element/playback-attributes';
 import { customProperties, DARK, LIGHT, worn } from '../src/ui/theme';
@@ -55,13 +55,13 @@ test('what stops time is named', () => {
 });
 
 test('there is as much around the stage as there is room for, or as was asked for', () => {
-  assert.equal(lookFor(null, 1_000, 700), 'full');
-  assert.equal(lookFor('auto', 640, 420), 'slim');
-  assert.equal(lookFor('nonsense', 1_200, 400), 'slim');
+  assert.equal(layoutModeFor(null, 1_000, 700), 'full');
+  assert.equal(layoutModeFor('auto', 640, 420), 'slim');
+  assert.equal(layoutModeFor('nonsense', 1_200, 400), 'slim');
   // A phone on which everything stands below each other.
-  assert.equal(lookFor(null, 390, 1_900), 'full');
-  assert.equal(lookFor('full', 10, 10), 'full');
-  assert.equal(lookFor('none', 1_000, 700), 'none');
+  assert.equal(layoutModeFor(null, 390, 1_900), 'full');
+  assert.equal(layoutModeFor('full', 10, 10), 'full');
+  assert.equal(layoutModeFor('none', 1_000, 700), 'none');
 });
 
 test('a page’s own colours are taken where they are such, and nothing else is', () => {

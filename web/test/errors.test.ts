@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { errorReport, isExpected } from '../src/ui/errors';
 import { attempt } from '../src/views/violation-search/random-worker';
-import { Parts } from '../src/ui/lazy-registry';
+import { LazyRegistry } from '../src/ui/lazy-registry';
 import { Refusal, refuse } from '../src/engine/refusal';
 
 const throwing = (error: unknown) => (): never => {
@@ -26,7 +26,7 @@ test('a search worker reports a TypeError as a failure unless it is a refusal', 
 
 test('a lazily loaded part reports its bugs, but not a failed download', async () => {
   const reported: unknown[] = [];
-  const parts = new Parts(() => undefined, () => undefined, (error) => reported.push(error));
+  const parts = new LazyRegistry(() => undefined, () => undefined, (error) => reported.push(error));
   const bug = new TypeError('x is not a function');
   const downloads = ['Failed to fetch dynamically imported module: a.js', 'error loading dynamically imported module: a.js', 'Importing a module script failed.'];
   for (const error of [bug, ...downloads.map((message) => new TypeError(message))]) {

@@ -2,12 +2,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { saidOf } from '../src/views/violation-search/coverage-text';
-import { Everything } from '../src/views/violation-search/exhaustive-search';
+import { ExhaustiveSearch } from '../src/views/violation-search/exhaustive-search';
 import { oneIn } from '../src/i18n/numbers';
 import { SILENT_MS_MAX } from '../src/views/violation-search/parallel-search';
-import type { Bounds, Came, Order, Report, Story } from '../src/views/violation-search/worker-messages';
-import { boundsOf, freshSmallWish, LIMITS, limitsOf, NOT_WITHOUT } from '../src/views/violation-search/exhaustive-bounds';
-import { Toil } from '../src/views/violation-search/exhaustive-worker';
+import type { Bounds, Came, WorkerRequest, Report, Story } from '../src/views/violation-search/worker-messages';
+import { boundsOf, initialExhaustiveFormState, LIMITS, limitsOf, NOT_WITHOUT } from '../src/views/violation-search/exhaustive-bounds';
+import { ExhaustiveWorker } from '../src/views/violation-search/exhaustive-worker';
 import type { Rule } from '../src/engine/rules';
 
 const MINUTE_MS = 60_000;
@@ -58,12 +58,12 @@ class Crew {
     this.engine = new Engine(ends, (ms) => (this.nowMs += ms), dies);
   }
 
-  readonly start = (begin: { readonly bounds: Bounds }, heard: (report: Report) => void): { tell(order: Order): void; end(): void } => {
+  readonly start = (begin: { readonly bounds: Bounds }, heard: (report: Report) => void): { tell(order: WorkerRequest): void; end(): void } => {
     const post = (report: Report): void => {
       this.reports.push(report);
       heard(report);
     };
-    const toil = new Toil(begin, { open: () => this.engine, post, later: (work) => void this.todo.push(work), now: () => this.nowMs });
+    const toil = new ExhaustiveWorker(begin, { open: () => this.engine, post, later: (work) => void this.todo.push(work), now: () => this.nowMs });
     return { tell: (order) => void this.todo.push(() => toil.hear(order)), end: () => void (this.ended = true) };
   };
 
@@ -74,7 +74,7 @@ class Crew {
   }
 }
 
-const searchWith = (crew: Crew, forMs = MINUTE_MS): Everything => new Everything(BOUNDS, forMs, crew.start, () => crew.nowMs);
+const searchWith = (crew: Crew, forMs = MINUTE_MS): ExhaustiveSearch => new ExhaustiveSearch(BOUNDS, forMs, crew.start, () => crew.nowMs);
 
 test('everything is tried level by level; what each came to is kept, and how far it is is said ten times a second', () => {
   const crew = new Crew({ ended: 'depth', depth: 6 });
@@ -138,7 +138,7 @@ test('paused it does nothing and its time does not count; it goes on where it wa
 });
 
 test('cancelled, out of time, or silent for 20 s it ends, and what was known stays', () => {
-  const after = (act: (search: Everything, crew: Crew) => void, forMs?: number): Everything => {
+  const after = (act: (search: ExhaustiveSearch, crew: Crew) => void, forMs?: number): ExhaustiveSearch => {
     const crew = new Crew({ ended: 'depth', depth: 9 });
     const search = searchWith(crew, forMs);
     crew.turns(3);
@@ -180,8 +180,8 @@ test('a worker that dies ends the search, with its reason and what was tried bef
 
 test('what is written for a small world is what is asked, and what cannot be is named with its limits', () => {
   const none = new Set<Rule>();
-  assert.deepEqual(boundsOf(freshSmallWish(), none), { bounds: BOUNDS, forMs: MINUTE_MS });
-  const asked = (more: object, off = none): unknown => boundsOf({ ...freshSmallWish(), ...more }, off);
+  assert.deepEqual(boundsOf(initialExhaustiveFormState(), none), { bounds: BOUNDS, forMs: MINUTE_MS });
+  const asked = (more: object, off = none): unknown => boundsOf({ ...initialExhaustiveFormState(), ...more }, off);
   assert.deepEqual((asked({ noop: true, symmetry: false, memory: '20' }, new Set(['vote_persisted', 'one_vote_per_term'])) as { bounds: Bounds }).bounds, {
     ...BOUNDS,
     rules_off: ['one_vote_per_term', 'vote_persisted'],
@@ -199,7 +199,7 @@ test('what is written for a small world is what is asked, and what cannot be is 
   assert.match(String(asked({ memory: '161' })), /^Memory: .* from 1 to 160/);
   assert.match(String(asked({ seconds: '601' })), /^Seconds: .* from 1 to 600/);
   assert.match(String(asked({}, new Set([NOT_WITHOUT]))), /^Everything cannot be tried without the rule “Nothing is known of a follower.s log when a leadership begins”/);
-  assert.deepEqual(limitsOf('writes', { ...freshSmallWish(), terms: 'x' }), [0, 7]);
+  assert.deepEqual(limitsOf('writes', { ...initialExhaustiveFormState(), terms: 'x' }), [0, 7]);
 });
 
 test('the limits of the fields are those of raft-sim and raft-wasm', () => {

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { planFor } from '../src/views/diagram/layout';
 import { Model } from '../src/views/diagram/model';
 import { type Now, paint as paintDiagram } from '../src/views/diagram/paint';
-import { escaped, recording } from '../src/export/svg';
+import { escaped, recording } from '../src/ui/svg';
 import { momentName } from '../src/storage/file';
 import type { Step } from '../src/views/timeline/cause-chain';
 import { layoutFor } from '../src/stage/geometry';

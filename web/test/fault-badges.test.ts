@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { AILS, HELD, LINK } from '../src/engine/frame-layout';
 import { layoutFor } from '../src/stage/geometry';
-import { ailsOf, labelsOf } from '../src/stage/paint-fault-badges';
+import { faultBadgesOf, labelsOf } from '../src/stage/paint-fault-badges';
 import { type LinkItem, Scene, Way } from '../src/stage/scene';
 import { WORDS } from '../src/i18n/format';
 import { frameOf, type Sketch } from './frames';
@@ -18,9 +18,9 @@ const labels = (scene: Scene, chosen = 0): string[] =>
   labelsOf(linksOf(scene), WORDS, (server) => server === chosen).map(({ from, to, share, text }) => `${from}-${to} at ${share}: ${text}`);
 
 test('what ails a server is named, a pause first', () => {
-  assert.deepEqual(ailsOf({ up: true, paused: true, ails: AILS.slow + AILS.diskLies }, WORDS), ['paused', 'slow', 'disk lies']);
-  assert.deepEqual(ailsOf({ up: false, paused: false, ails: AILS.clockFast }, WORDS), ['clock fast'], 'a clock goes on while its server is down');
-  assert.deepEqual(ailsOf({ up: true, paused: false, ails: 0 }, WORDS), []);
+  assert.deepEqual(faultBadgesOf({ up: true, paused: true, ails: AILS.slow + AILS.diskLies }, WORDS), ['paused', 'slow', 'disk lies']);
+  assert.deepEqual(faultBadgesOf({ up: false, paused: false, ails: AILS.clockFast }, WORDS), ['clock fast'], 'a clock goes on while its server is down');
+  assert.deepEqual(faultBadgesOf({ up: true, paused: false, ails: 0 }, WORDS), []);
   const scene = sceneOf({ servers: [{ up: 2, ails: AILS.clockSlow }, {}] });
   assert.deepEqual([1, 2].map((id) => scene.server(id)?.ails), [AILS.clockSlow, 0]);
 });

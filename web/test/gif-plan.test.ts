@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { FILM_SPEEDS, type FilmPlan, nearestSpeed, planOf, SECONDS_MAX, type Unfit } from '../src/export/gif-plan';
+import { GIF_SPEEDS, type GifPlan, nearestSpeed, planOf, SECONDS_MAX, type Unfit } from '../src/export/gif-plan';
 import { fileOf, TraceTooLong } from '../src/export/trace-file';
 
-const planned = (fromUs: number, toUs: number, speed: number): FilmPlan => {
+const planned = (fromUs: number, toUs: number, speed: number): GifPlan => {
   const plan = planOf({ fromUs, toUs, speed });
   assert.ok('momentsUs' in plan, JSON.stringify(plan));
   return plan;
@@ -33,7 +33,7 @@ test('what is no film says why, and at which speed it would be one', () => {
 });
 
 test('the page’s speed leads to the nearest that a film can have', () => {
-  for (const speed of FILM_SPEEDS) assert.equal(nearestSpeed(speed), speed);
+  for (const speed of GIF_SPEEDS) assert.equal(nearestSpeed(speed), speed);
   assert.equal(nearestSpeed(0.001), 0.002);
   assert.equal(nearestSpeed(0.8), 1);
   assert.equal(nearestSpeed(0.6), 0.5);

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { EventRecord } from '../src/engine/types';
-import { Answers } from '../src/shell/last-read';
+import { LastRead } from '../src/controller/last-read';
 import type { Answer } from '../src/shell/selection-bar';
-import { outrun } from '../src/views/timeline/stale-read-note';
+import { staleReadNote } from '../src/views/timeline/stale-read-note';
 
 const told = (kind: string, server: number, more = {}): EventRecord => ({ number: 1, time_us: 0, kind, server, key: 'x', ...more });
-const asking = (server = 0): Answers => {
-  const answers = new Answers();
+const asking = (server = 0): LastRead => {
+  const answers = new LastRead();
   answers.asks('x', server);
   return answers;
 };
@@ -31,10 +31,10 @@ test('a server that was asked may give no answer; whoever looks for the leader a
 test('an older value that was read is told of, where whoever leads has applied more and holds another', () => {
   const read = (index: number): Answer => ({ key: 'x', asked: 4, state: 'answered', value: '1', by: 4, index });
   const leads = (last_applied: number, x: string) => ({ id: 5, last_applied, store: { x } });
-  assert.match(outrun(read(2), leads(4, '2')) ?? '', /^S5 already holds x = 2\. That write had not been answered/);
-  assert.equal(outrun(read(2), leads(4, '1')), null, 'the same value');
-  assert.equal(outrun(read(4), leads(4, '2')), null, 'nobody has applied more');
-  assert.equal(outrun(read(2), null), null);
+  assert.match(staleReadNote(read(2), leads(4, '2')) ?? '', /^S5 already holds x = 2\. That write had not been answered/);
+  assert.equal(staleReadNote(read(2), leads(4, '1')), null, 'the same value');
+  assert.equal(staleReadNote(read(4), leads(4, '2')), null, 'nobody has applied more');
+  assert.equal(staleReadNote(read(2), null), null);
 });
 
 test('an answer is fresh once', () => {

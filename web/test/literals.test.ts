@@ -84,7 +84,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly (readonly [literal: string | 
   'element/element.ts': [[/^(members|leader|commit)$/, 'what a word is about, for the narrator; it is not said']],
   'element/public-api.ts': [[/^up \$\{id\}$/, 'what a word is about, for the narrator; it is not said']],
   'element/messages.ts': [[/./, 'for who writes the page around a frame: nobody else sees an answer to a message']],
-  'export/svg.ts': [[/^the (painting is not finished|writer of SVG does not know)/, 'a mistake in the page itself']],
+  'ui/svg.ts': [[/^the (painting is not finished|writer of SVG does not know)/, 'a mistake in the page itself']],
   'views/violation-search/goals.ts': [
     [/^(leaders|split_votes|overwritten) > |^any\(L: /, 'the language that raft-sim reads, whatever the page speaks'],
     ['Linearizable Reads', 'a property by the name that raft-sim knows it by'],

@@ -3,13 +3,13 @@ import { test } from 'node:test';
 import { MEMBERS_BIT, NO_OP_BIT } from '../src/engine/frame-layout';
 import type { EntryState } from '../src/engine/types';
 import { cellLabel, classesOf, knownOf, type LogServer, MARK, marksOf, rowLabel, tellEntry, termOf } from '../src/views/logs/cells';
-import { atEnd, columnLeft, COLUMNS_MAX, columnsDrawn, endLeft, firstInSight, isNumbered, leftFor, originOf, pageOf, planeWidth, type Room, rowsDrawn, type Sizes, topFor, walked } from '../src/views/logs/columns';
+import { atEnd, columnLeft, COLUMNS_MAX, columnsDrawn, endLeft, firstInSight, isNumbered, leftFor, originOf, pageOf, planeWidth, type Viewport, rowsDrawn, type Sizes, topFor, walked } from '../src/views/logs/columns';
 import type { Frame } from '../src/engine/frame';
 import { type Fetch, LogSource } from '../src/views/logs/log-data';
 import { frameOf, type Sketch } from './frames';
 
 const sizes: Sizes = { cell: 24, pitch: 26, row: 31, names: 80, head: 20 };
-const room = (left: number, top = 0): Room => ({ left, top, width: 80 + 10 * 26, height: 20 + 5 * 31 });
+const room = (left: number, top = 0): Viewport => ({ left, top, width: 80 + 10 * 26, height: 20 + 5 * 31 });
 
 const entry = (index: number, term: number, command: string | null = `x=${index}`): EntryState => ({ index, term, command, configuration: null });
 const server = (id: number, more: Partial<LogServer> = {}): LogServer => ({

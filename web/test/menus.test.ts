@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Bench } from '../src/commands/actions';
+import type { ActionContext } from '../src/commands/actions';
 import type { ClusterState, Input, WorldOptions } from '../src/engine/types';
 import { settingsOf } from '../src/engine/fault-settings';
-import { doings } from '../src/commands/searchable-commands';
+import { searchableCommands } from '../src/commands/searchable-commands';
 import type { Item, Moment, Page } from '../src/commands/items';
 import { arrowAcross, pageOf } from '../src/commands/menu-pages';
 import { spotAt } from '../src/commands/hit-test';
@@ -22,7 +22,7 @@ function sceneOf(sketch: Sketch): Scene {
 }
 
 /** A moment with these servers chosen, and what is done from it. */
-function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: { state?: Partial<ClusterState>; bench?: Partial<Bench> } = {}): Moment & { done: Input[][]; calls: string[] } {
+function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: { state?: Partial<ClusterState>; context?: Partial<ActionContext> } = {}): Moment & { done: Input[][]; calls: string[] } {
   const scene = sceneOf({ servers: RING, ...sketch });
   const every = scene.servers.items.slice(0, scene.servers.count);
   const done: Input[][] = [];
@@ -34,7 +34,7 @@ function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: {
     walls: [],
     ...more.state,
   } as unknown as ClusterState;
-  const bench = {
+  const context = {
     ended: false,
     everyServer: every,
     targets: every.filter(({ id }) => chosen.includes(id)),
@@ -44,9 +44,9 @@ function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: {
     do: (inputs: Input[]) => void done.push(inputs),
     crash: (id: number) => void calls.push(`crash ${id}`),
     removeWall: (id: number) => void calls.push(`remove ${id}`),
-    ...more.bench,
-  } as unknown as Bench;
-  return { bench, scene, state, settings: settingsOf(state, OPTIONS, []), place: { x: 5_000, y: 5_000 }, dials: (from, to) => void calls.push(`dials ${from} ${to}`), edits: (server) => void calls.push(`edits ${server}`), asks: (question) => void calls.push(`asks ${JSON.stringify(question)}`), done, calls };
+    ...more.context,
+  } as unknown as ActionContext;
+  return { context, scene, state, settings: settingsOf(state, OPTIONS, []), place: { x: 5_000, y: 5_000 }, dials: (from, to) => void calls.push(`dials ${from} ${to}`), edits: (server) => void calls.push(`edits ${server}`), asks: (question) => void calls.push(`asks ${JSON.stringify(question)}`), done, calls };
 }
 
 /** The item at the end of a path of ids. */
@@ -98,14 +98,14 @@ test('the menu of one server leads to what its disk holds; for several, or when 
   item(serverMenu(now), 'edit-disk').run?.();
   assert.deepEqual(now.calls, ['edits 3']);
   assert.equal(item(serverMenu(moment([1, 2])), 'edit-disk').refusal, 'Choose one server.');
-  assert.match(item(serverMenu(moment([3], {}, { bench: { ended: true } })), 'edit-disk').refusal ?? '', /^A property is broken/);
-  assert.ok(doings(moment([])).some(({ name }) => name === 'S2: Edit what its disk holds'), 'the search box has it');
+  assert.match(item(serverMenu(moment([3], {}, { context: { ended: true } })), 'edit-disk').refusal ?? '', /^A property is broken/);
+  assert.ok(searchableCommands(moment([])).some(({ name }) => name === 'S2: Edit what its disk holds'), 'the search box has it');
 });
 
 test('what a server or a message is can be asked in its menu, also when all is over', () => {
-  const now = moment([3], {}, { bench: { ended: true } });
+  const now = moment([3], {}, { context: { ended: true } });
   const voted = moment([3]);
-  (voted.bench.targets[0] as ServerItem).votedFor = 1;
+  (voted.context.targets[0] as ServerItem).votedFor = 1;
   item(serverMenu(now), 'why', 'why-role').run?.();
   item(serverMenu(voted), 'why', 'why-vote').run?.();
   item(pageOf({ kind: 'message', id: 7 }, now), 'why').run?.();
@@ -114,7 +114,7 @@ test('what a server or a message is can be asked in its menu, also when all is o
   assert.equal(item(serverMenu(voted), 'why', 'why-vote').label, 'Why did it vote for S1?');
   assert.equal(item(serverMenu(now), 'why', 'why-vote').refusal, 'It has voted for nobody in its term.');
   assert.equal(item(serverMenu(moment([1, 2])), 'why').refusal, 'Choose one server.');
-  assert.ok(doings(moment([])).some(({ name, shows }) => shows && name === 'S2: Why is it as it is?: Why is it a follower?'), 'the search box has it');
+  assert.ok(searchableCommands(moment([])).some(({ name, shows }) => shows && name === 'S2: Why is it as it is?: Why is it a follower?'), 'the search box has it');
 });
 
 test('what a menu takes from the list of actions is theirs, with their refusals', () => {
@@ -239,7 +239,7 @@ test('arrows across a wall turn with it', () => {
 });
 
 test('when a property is broken, nothing that goes on with the run is offered', () => {
-  const now = moment([1], {}, { bench: { ended: true } });
+  const now = moment([1], {}, { context: { ended: true } });
   for (const { id, refusal } of serverMenu(now).items) if (!['links', 'messages', 'part', 'why'].includes(id)) assert.match(refusal ?? '', /^A property is broken/, id);
 });
 
@@ -265,7 +265,7 @@ test('a press means the disc, then a message, then a wall, then a line, then the
 
 test('the search box finds what menus and presets can do, for each server, with what stands against it', () => {
   const here = moment([], { servers: RING.map((server, at) => (at === 1 ? { ...server, up: 0 } : server)) });
-  const all = doings(here);
+  const all = searchableCommands(here);
   const named = (name: string) => all.filter((one) => one.name === name);
   assert.equal(named('S3: Pause').length, 1);
   named('S3: Pause')[0]?.run();
@@ -276,5 +276,5 @@ test('the search box finds what menus and presets can do, for each server, with 
   assert.equal(named('All links and disks: Flaky')[0]?.refusal, null);
   assert.equal(named('All links and disks: Calm')[0]?.refusal, 'All links and disks are so already.');
   assert.ok(all.some(({ name }) => name.startsWith('S1 – S4')), 'and for each link');
-  assert.deepEqual(here.bench.targets, [], 'nobody is chosen by it');
+  assert.deepEqual(here.context.targets, [], 'nobody is chosen by it');
 });

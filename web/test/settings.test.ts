@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import type { ClusterState, Input, ServerState, WorldOptions } from '../src/engine/types';
 import { allWell, applyPreset, cut, flap, linksIn, mend, pause, PRESETS, presetOf, resume, serversIn, setClocks, setDisks, setLinks, slow } from '../src/commands/fault-inputs';
 import { doneUpTo, type Settings, settingsOf } from '../src/engine/fault-settings';
-import { linesOf, linkText } from '../src/views/faults/fault-text';
+import { linesOf, linkText } from '../src/commands/fault-text';
 import { FAULTS } from '../src/i18n/en/faults';
 
 const OPTIONS = { delay_us_min: 15_000, delay_us_max: 25_000, delay_tail_us: 0, loss_ppm: 0, duplicate_ppm: 0, in_order: false, disk_us_min: 500, disk_us_max: 1_500 } as WorldOptions;

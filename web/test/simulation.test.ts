@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Cluster, Panicked } from '../src/engine/simulation';
+import { Simulation, Panicked } from '../src/engine/simulation';
 import { FLAG } from '../src/engine/frame-layout';
 import type { Input, Instance, Scenario } from '../src/engine/types';
 import { refuse } from '../src/engine/refusal';
@@ -92,7 +92,7 @@ function door(panicsAt: (story: string, call: string) => boolean): { open: () =>
   return { open, opened: () => opened };
 }
 
-const live = (cluster: Cluster): void => {
+const live = (cluster: Simulation): void => {
   cluster.advance(25, 100);
   cluster.apply({ kind: 'crash', server: 1 });
   cluster.step();
@@ -119,11 +119,11 @@ const live = (cluster: Cluster): void => {
 
 test('after a panic the run is lived again, to the same event', () => {
   const sound = door(() => false);
-  const untouched = Cluster.start(sound.open, { seed: 7 });
+  const untouched = Simulation.start(sound.open, { seed: 7 });
   live(untouched);
 
   const broken = door((story, call) => call === 'apply' && story.includes('time_out'));
-  const cluster = Cluster.start(broken.open, { seed: 7 });
+  const cluster = Simulation.start(broken.open, { seed: 7 });
   live(cluster);
   assert.throws(
     () => cluster.apply({ kind: 'crash', server: 3 }),
@@ -147,7 +147,7 @@ test('after a panic the run is lived again, to the same event', () => {
 
 test('a refusal is no panic: it is passed on and nothing is recorded', () => {
   const { open, opened } = door(() => false);
-  const cluster = Cluster.start(open, {});
+  const cluster = Simulation.start(open, {});
   assert.throws(() => cluster.apply({ kind: 'heal' }), RangeError);
   assert.throws(() => cluster.restart({ servers: 99 }), RangeError);
   assert.throws(() => cluster.seek(1), RangeError);
@@ -159,7 +159,7 @@ test('a refusal is no panic: it is passed on and nothing is recorded', () => {
 
 test('passing an hour takes as many calls as it needs, and ends at the microsecond', () => {
   const { open } = door(() => false);
-  const cluster = Cluster.start(open, {});
+  const cluster = Simulation.start(open, {});
   const flags = cluster.pass(1_000_003);
   assert.ok((flags & FLAG.reached) !== 0);
   assert.equal(cluster.timeUs, 1_000_003);

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Stall, stalledText } from '../src/views/timeline/no-progress-text';
+import { type Stall, stalledText } from '../src/controller/no-progress-text';
 
 const [enough, tooFew] = [{ have: 3, needed: 3 }, { have: 2, needed: 3 }];
 const idle: Stall = { connected: { voters: enough }, everyServerVotes: true, leader: { id: 2, commitIndex: 4, lastIndex: 4 } };

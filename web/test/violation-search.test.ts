@@ -2,16 +2,16 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { EXAMPLE, goalRefusal, NAMED, STALE_READ } from '../src/views/violation-search/goals';
-import { Hunt, SILENT_MS_MAX } from '../src/views/violation-search/parallel-search';
-import { Labour } from '../src/views/violation-search/random-worker';
-import type { Ask, Begin, Epoch, Order, Report, Story } from '../src/views/violation-search/worker-messages';
+import { ParallelSearch, SILENT_MS_MAX } from '../src/views/violation-search/parallel-search';
+import { RandomSearchWorker } from '../src/views/violation-search/random-worker';
+import type { SearchRequest, Begin, Epoch, WorkerRequest, Report, Story } from '../src/views/violation-search/worker-messages';
 import { stepAt } from '../src/views/violation-search/results';
-import { askOf, freshWish, seek } from '../src/views/violation-search/form-state';
+import { askOf, initialFormState, seek } from '../src/views/violation-search/form-state';
 import { HUNT } from '../src/i18n/en/violation-search';
 import { propertyCalled } from '../src/engine/properties';
 import { refuse } from '../src/engine/refusal';
 
-const ASK: Ask = { seed: 7, rules_off: ['one_vote_per_term'], on: 'rule', shares: { swarm: 1, weighted: 1, macros: 1, priorities: 1, coverage: 1 } };
+const ASK: SearchRequest = { seed: 7, rules_off: ['one_vote_per_term'], on: 'rule', shares: { swarm: 1, weighted: 1, macros: 1, priorities: 1, coverage: 1 } };
 const MINUTE_MS = 60_000;
 
 const storyOf = (epoch: number, at: number, steps: readonly string[]): Story => ({ property: 'Election Safety', bytes: new Uint8Array([epoch, at]), title: 't', text: '', steps, step_us: 10, ends_us: 10 * steps.length, replays: 1 });
@@ -29,16 +29,16 @@ class Crew {
   nowMs = 0;
   readonly begun: Begin[] = [];
   readonly lived: number[] = [];
-  readonly all: { begin: Begin; orders: Order[]; ended: boolean; labour: Labour; todo: (() => void)[] }[] = [];
+  readonly all: { begin: Begin; orders: WorkerRequest[]; ended: boolean; labour: RandomSearchWorker; todo: (() => void)[] }[] = [];
 
   constructor(private readonly world: World) {}
 
-  readonly start = (begin: Begin, heard: (report: Report) => void): { tell(order: Order): void; end(): void } => {
+  readonly start = (begin: Begin, heard: (report: Report) => void): { tell(order: WorkerRequest): void; end(): void } => {
     const { finds = {}, stories = (epoch, at) => storyOf(epoch, at, [`${at}`]), dead = [], mute = [] } = this.world;
     const todo: (() => void)[] = [];
-    const one = { begin, orders: [] as Order[], ended: false, todo } as unknown as Crew['all'][number];
+    const one = { begin, orders: [] as WorkerRequest[], ended: false, todo } as unknown as Crew['all'][number];
     this.begun.push(begin);
-    one.labour = new Labour(begin, {
+    one.labour = new RandomSearchWorker(begin, {
       open: () => ({
         epoch: (number): Epoch => {
           if (mute.includes(number)) return todo.splice(0), undefined as never;
@@ -65,7 +65,7 @@ class Crew {
   }
 
   /** All work until it is over, in an order drawn from a seed: some are faster than others. */
-  run(hunt: Hunt, seed = 1): void {
+  run(hunt: ParallelSearch, seed = 1): void {
     let draw = seed;
     for (let turns = 0; turns < 5_000 && !hunt.ending; turns += 1) {
       draw = (draw * 1_103_515_245 + 12_345) % 2_147_483_648;
@@ -75,7 +75,7 @@ class Crew {
   }
 }
 
-const huntWith = (crew: Crew, count: number, forMs = MINUTE_MS): Hunt => new Hunt(ASK, forMs, count, crew.start, () => crew.nowMs);
+const huntWith = (crew: Crew, count: number, forMs = MINUTE_MS): ParallelSearch => new ParallelSearch(ASK, forMs, count, crew.start, () => crew.nowMs);
 
 test('worker w takes the epochs w, w + N, w + 2N, ...', () => {
   const crew = new Crew({});
@@ -185,8 +185,8 @@ test('where every worker is lost the search ends and says why', () => {
 });
 
 test('what cannot be searched is refused with the engine’s words', () => {
-  const hunt = new Hunt(ASK, MINUTE_MS, 2, (begin, heard) => {
-    new Labour(begin, { open: () => { throw refuse(RangeError, 'servers: 1 to 7 was expected'); }, post: (report) => queueMicrotask(() => heard(report)), later: () => undefined, now: () => 0 });
+  const hunt = new ParallelSearch(ASK, MINUTE_MS, 2, (begin, heard) => {
+    new RandomSearchWorker(begin, { open: () => { throw refuse(RangeError, 'servers: 1 to 7 was expected'); }, post: (report) => queueMicrotask(() => heard(report)), later: () => undefined, now: () => 0 });
     return { tell: () => undefined, end: () => undefined };
   }, () => 0);
   return Promise.resolve().then(() => assert.deepEqual(hunt.ending, { kind: 'failed', why: 'servers: 1 to 7 was expected' }));
@@ -239,7 +239,7 @@ test('cancelled, all workers are ended and nothing more is heard', () => {
 });
 
 test('what is written in the form is what is asked, and what cannot be is named', () => {
-  const wish = freshWish(['vote_persisted', 'one_vote_per_term']);
+  const wish = initialFormState(['vote_persisted', 'one_vote_per_term']);
   assert.deepEqual(askOf(wish), { ask: { seed: 1, rules_off: ['one_vote_per_term', 'vote_persisted'], on: 'rule', shares: { swarm: 20, weighted: 10, macros: 60, priorities: 5, coverage: 5 } }, forMs: 10_000 });
   const wrong = (more: object): unknown => askOf({ ...wish, ...more });
   assert.match(String(wrong({ servers: '8' })), /^Servers: .* 1 to 7/);
@@ -248,7 +248,7 @@ test('what is written in the form is what is asked, and what cannot be is named'
   assert.match(String(wrong({ seconds: '' })), /^Seconds/);
   assert.match(String(wrong({ shares: { ...wish.shares, macros: '1.5' } })), /^Larger moves: /);
   assert.match(String(wrong({ shares: { swarm: '0', weighted: '0', macros: '0', priorities: '0', coverage: '0' } })), /above 0/);
-  assert.deepEqual((wrong({ servers: '5', seconds: '600' }) as { forMs: number; ask: Ask }).ask.servers, 5);
+  assert.deepEqual((wrong({ servers: '5', seconds: '600' }) as { forMs: number; ask: SearchRequest }).ask.servers, 5);
 });
 
 const engine = (path: string): string => readFileSync(`../raft-sim/src/explore/goal/${path}`, 'utf8');
@@ -269,7 +269,7 @@ test('what an expression can speak of is told name by name, and no more', () => 
 });
 
 test('a scene that is chosen is written as what it stands for, and asked for by its name; what is changed is asked for as it stands', () => {
-  const wish = freshWish(['vote_persisted']);
+  const wish = initialFormState(['vote_persisted']);
   const asked = (): unknown => {
     const found = askOf(wish);
     return typeof found === 'string' ? found : [found.ask.goal, found.ask.rules_off];

@@ -52,7 +52,7 @@ for (const [where, path] of [
 }
 
 test('an error that no handler catches surfaces on the playground’s own page', async ({ playground }) => {
-  await plantBug(playground, 'desk.run');
+  await plantBug(playground, 'ui.run');
   await playground.action('step').click();
   await expect(playground.panicSheet).toContainText('planted bug');
 });

@@ -11,7 +11,7 @@ import type { Membership, ServerItem } from '../stage/scene';
 import { serverNames } from '../i18n/format';
 
 /** What actions see and act on: the element. */
-export interface Bench {
+export interface ActionContext {
   readonly playing: boolean;
   readonly ended: boolean;
   /** The chosen servers, or the one that has the focus. */
@@ -80,31 +80,31 @@ export type Group = 'time' | 'server' | 'members' | 'network' | 'run' | 'page';
 export interface Action {
   readonly id: string;
   readonly group: Group;
-  readonly label: (bench: Bench) => string;
+  readonly label: (context: ActionContext) => string;
   /** Values of KeyboardEvent.key; letters in lower case, capitals need Shift. `Mod+` before one is Ctrl, or Command on a Mac. */
   readonly keys: readonly string[];
   /** For the help sheet. */
   readonly tells: string;
   /** Why it would change nothing now, or null. */
-  readonly refusal: (bench: Bench) => string | null;
-  readonly run: (bench: Bench) => void;
+  readonly refusal: (context: ActionContext) => string | null;
+  readonly run: (context: ActionContext) => void;
 }
 
 const always = (): null => null;
-const ended = (bench: Bench): string | null => (bench.ended ? REFUSALS.ended : null);
+const ended = (context: ActionContext): string | null => (context.ended ? REFUSALS.ended : null);
 
 /** Refuses without a choice, or when no chosen server passes `would`. */
 const forTargets =
   (would: (server: ServerItem) => boolean, why: (names: string, many: boolean) => string) =>
-  (bench: Bench): string | null => {
-    if (bench.ended) return ended(bench);
-    if (bench.targets.length === 0) return REFUSALS.chooseServer;
-    if (bench.targets.some(would)) return null;
-    return why(serverNames(bench.targets.map((server) => server.id)), bench.targets.length > 1);
+  (context: ActionContext): string | null => {
+    if (context.ended) return ended(context);
+    if (context.targets.length === 0) return REFUSALS.chooseServer;
+    if (context.targets.some(would)) return null;
+    return why(serverNames(context.targets.map((server) => server.id)), context.targets.length > 1);
   };
 
-const each = (would: (server: ServerItem) => boolean, act: (bench: Bench, id: number) => void) => (bench: Bench): void => {
-  for (const id of bench.targets.filter(would).map((server) => server.id)) act(bench, id);
+const each = (would: (server: ServerItem) => boolean, act: (context: ActionContext, id: number) => void) => (context: ActionContext): void => {
+  for (const id of context.targets.filter(would).map((server) => server.id)) act(context, id);
 };
 
 const isUp = (server: ServerItem): boolean => server.up;
@@ -112,51 +112,51 @@ const isDown = (server: ServerItem): boolean => !server.up;
 const hasNews = (server: ServerItem): boolean => server.up && server.lastApplied > server.snapshotIndex;
 const hasTimer = (server: ServerItem): boolean => server.up && server.role !== 'leader';
 /** From whom to whom the leadership would go: from the leader that the chosen server follows. Or why it cannot. */
-function handOverOf(bench: Bench): { from: number; to: number } | string {
-  const [to, ...others] = bench.targets;
-  if (bench.ended || !to) return ended(bench) ?? REFUSALS.chooseNextLeader;
+function handOverOf(context: ActionContext): { from: number; to: number } | string {
+  const [to, ...others] = context.targets;
+  if (context.ended || !to) return ended(context) ?? REFUSALS.chooseNextLeader;
   if (others.length > 0) return REFUSALS.chooseOneLeader;
   if (!to.up) return REFUSALS.down(`S${to.id}`, false);
   if (to.role === 'leader') return REFUSALS.leadsAlready(to.id);
-  const from = bench.everyServer.find((server) => server.id === to.leader);
+  const from = context.everyServer.find((server) => server.id === to.leader);
   if (!from) return REFUSALS.followsNobody(to.id);
   if (!from.up || from.role !== 'leader') return REFUSALS.leadsNoMore(from.id, to.id);
   return { from: from.id, to: to.id };
 }
 
 /** Why no one of the chosen servers can be asked for something, or null; without a choice a client asks. */
-function oneOrNone(bench: Bench): string | null {
-  const [first, ...others] = bench.targets;
-  if (bench.ended) return ended(bench);
+function oneOrNone(context: ActionContext): string | null {
+  const [first, ...others] = context.targets;
+  if (context.ended) return ended(context);
   if (others.length > 0) return REFUSALS.chooseOneOrNone;
   return first && !first.up ? REFUSALS.down(`S${first.id}`, false) : null;
 }
 
 /** Why the chosen servers cannot be handed a value, or null. */
-export function proposalRefusal(bench: Bench): string | null {
-  const [first] = bench.targets;
-  const refusal = oneOrNone(bench);
+export function proposalRefusal(context: ActionContext): string | null {
+  const [first] = context.targets;
+  const refusal = oneOrNone(context);
   if (refusal !== null || !first || first.role === 'leader') return refusal;
   return REFUSALS.onlyLeaderAppends(first.id);
 }
 
 /** The leader that would be asked to change the members. */
-export function leaderOf(bench: Bench): ServerItem | undefined {
-  return bench.everyServer.filter((server) => server.up && server.role === 'leader').sort((a, b) => b.term - a.term)[0];
+export function leaderOf(context: ActionContext): ServerItem | undefined {
+  return context.everyServer.filter((server) => server.up && server.role === 'leader').sort((a, b) => b.term - a.term)[0];
 }
 
 /** Why no change of members could begin, or null. */
-function changeRefusal(bench: Bench): string | null {
-  if (bench.ended) return ended(bench);
-  const leader = leaderOf(bench);
+function changeRefusal(context: ActionContext): string | null {
+  if (context.ended) return ended(context);
+  const leader = leaderOf(context);
   if (!leader) return REFUSALS.nobodyLeads;
   return leader.changing ? REFUSALS.changing : null;
 }
 
 /** Who would be in the cluster if the chosen servers were this to it. */
-function membersWith(bench: Bench, membership: Membership): { voters: number[]; learners: number[] } {
+function membersWith(context: ActionContext, membership: Membership): { voters: number[]; learners: number[] } {
   const all = (kind: Membership): number[] =>
-    bench.everyServer.filter((server) => (bench.targets.includes(server) ? membership : server.membership) === kind).map((server) => server.id);
+    context.everyServer.filter((server) => (context.targets.includes(server) ? membership : server.membership) === kind).map((server) => server.id);
   return { voters: all('voter'), learners: all('learner') };
 }
 
@@ -165,15 +165,15 @@ function memberAction(id: 'join' | 'learn' | 'leave', membership: Membership, ke
   return {
     id,
     group: 'members',
-    ...(id === 'learn' ? { label: (bench) => (bench.targets.length > 1 ? REFUSALS.learnMany : ACTION_TEXTS.learn[0]) } : {}),
+    ...(id === 'learn' ? { label: (context) => (context.targets.length > 1 ? REFUSALS.learnMany : ACTION_TEXTS.learn[0]) } : {}),
     keys: [key],
-    refusal: (bench) =>
-      forTargets((server) => server.membership !== membership, (names, many) => REFUSALS.memberAlready[id](names, many))(bench) ??
-      changeRefusal(bench) ??
-      (membersWith(bench, membership).voters.length === 0 ? REFUSALS.noVoterLeft : null),
-    run: (bench) => {
-      const { voters, learners } = membersWith(bench, membership);
-      bench.setMembers(voters, learners);
+    refusal: (context) =>
+      forTargets((server) => server.membership !== membership, (names, many) => REFUSALS.memberAlready[id](names, many))(context) ??
+      changeRefusal(context) ??
+      (membersWith(context, membership).voters.length === 0 ? REFUSALS.noVoterLeft : null),
+    run: (context) => {
+      const { voters, learners } = membersWith(context, membership);
+      context.setMembers(voters, learners);
     },
   };
 }
@@ -184,8 +184,8 @@ function backTo(name: 'election' | 'commit' | 'input', kind: keyof typeof REFUSA
     id: `previous-${name}`,
     group: 'time',
     keys: [key],
-    refusal: (bench) => (bench.passed(kind, false) ? null : REFUSALS.noneBehind[kind]),
-    run: (bench) => bench.jump(kind, false),
+    refusal: (context) => (context.passed(kind, false) ? null : REFUSALS.noneBehind[kind]),
+    run: (context) => context.jump(kind, false),
   };
 }
 
@@ -196,10 +196,10 @@ function toBookmark(name: 'previous' | 'next', key: string): Defined {
     id: `${name}-bookmark`,
     group: 'time',
     keys: [key],
-    refusal: (bench) => (bench.bookmark(where) ? null : REFUSALS.noBookmark[where]),
-    run: (bench) => {
-      const there = bench.bookmark(where);
-      if (there) bench.visit(there);
+    refusal: (context) => (context.bookmark(where) ? null : REFUSALS.noBookmark[where]),
+    run: (context) => {
+      const there = context.bookmark(where);
+      if (there) context.visit(there);
     },
   };
 }
@@ -211,26 +211,26 @@ const DEFINED: readonly Defined[] = [
   {
     id: 'play',
     group: 'time',
-    label: (bench) => (bench.playing ? REFUSALS.pause : ACTION_TEXTS.play[0]),
+    label: (context) => (context.playing ? REFUSALS.pause : ACTION_TEXTS.play[0]),
     keys: [' ', 'k'],
     refusal: ended,
-    run: (bench) => (bench.playing ? bench.pause() : bench.play()),
+    run: (context) => (context.playing ? context.pause() : context.play()),
   },
-  { id: 'step', group: 'time', keys: ['.'], refusal: ended, run: (bench) => bench.step() },
-  { id: 'step-back', group: 'time', keys: [','], refusal: (bench) => (bench.atBeginning ? REFUSALS.beginning : null), run: (bench) => bench.stepBack() },
+  { id: 'step', group: 'time', keys: ['.'], refusal: ended, run: (context) => context.step() },
+  { id: 'step-back', group: 'time', keys: [','], refusal: (context) => (context.atBeginning ? REFUSALS.beginning : null), run: (context) => context.stepBack() },
   {
     id: 'next-election',
     group: 'time',
     keys: ['e'],
     refusal: ended,
-    run: (bench) => bench.jump('leader', true),
+    run: (context) => context.jump('leader', true),
   },
   {
     id: 'next-commit',
     group: 'time',
     keys: ['m'],
     refusal: ended,
-    run: (bench) => bench.jump('commit', true),
+    run: (context) => context.jump('commit', true),
   },
   backTo('election', 'leader', 'E'),
   backTo('commit', 'commit', 'M'),
@@ -239,8 +239,8 @@ const DEFINED: readonly Defined[] = [
     id: 'next-input',
     group: 'time',
     keys: ['i'],
-    refusal: (bench) => (bench.passed('input', true) ? null : REFUSALS.noneAhead.input),
-    run: (bench) => bench.jump('input', true),
+    refusal: (context) => (context.passed('input', true) ? null : REFUSALS.noneAhead.input),
+    run: (context) => context.jump('input', true),
   },
   {
     id: 'undo',
@@ -248,56 +248,56 @@ const DEFINED: readonly Defined[] = [
     keys: ['u'],
     refusal: ({ lastDone }) =>
       lastDone === 'something' ? null : lastDone === 'nothing' ? REFUSALS.nothingDone : REFUSALS.doneAtBeginning,
-    run: (bench) => bench.undo(),
+    run: (context) => context.undo(),
   },
   {
     id: 'bookmark',
     group: 'time',
     keys: ['b'],
-    refusal: (bench) => {
-      const here = bench.bookmark('here');
+    refusal: (context) => {
+      const here = context.bookmark('here');
       if (here) return REFUSALS.marked(here.name);
-      return bench.bookmarked.length < BOOKMARKS_MAX ? null : REFUSALS.bookmarksMax(BOOKMARKS_MAX);
+      return context.bookmarked.length < BOOKMARKS_MAX ? null : REFUSALS.bookmarksMax(BOOKMARKS_MAX);
     },
-    run: (bench) => bench.mark(),
+    run: (context) => context.mark(),
   },
   toBookmark('previous', 'V'),
   toBookmark('next', 'v'),
-  { id: 'pair', group: 'time', keys: ['D'], refusal: (bench) => (bench.branchCount > 1 ? null : REFUSALS.oneBranch), run: (bench) => bench.reveal('pair') },
-  { id: 'slower', group: 'time', keys: ['-'], refusal: always, run: (bench) => bench.changeSpeed(false) },
-  { id: 'faster', group: 'time', keys: ['+', '='], refusal: always, run: (bench) => bench.changeSpeed(true) },
+  { id: 'pair', group: 'time', keys: ['D'], refusal: (context) => (context.branchCount > 1 ? null : REFUSALS.oneBranch), run: (context) => context.reveal('pair') },
+  { id: 'slower', group: 'time', keys: ['-'], refusal: always, run: (context) => context.changeSpeed(false) },
+  { id: 'faster', group: 'time', keys: ['+', '='], refusal: always, run: (context) => context.changeSpeed(true) },
   {
     id: 'crash',
     group: 'server',
     keys: ['c'],
     refusal: forTargets(isUp, (names, many) => REFUSALS.downAlready(names, many)),
-    run: each(isUp, (bench, id) => bench.crash(id)),
+    run: each(isUp, (context, id) => context.crash(id)),
   },
   {
     id: 'restart',
     group: 'server',
     keys: ['r'],
     refusal: forTargets(isDown, (names, many) => REFUSALS.running(names, many)),
-    run: each(isDown, (bench, id) => bench.restart(id)),
+    run: each(isDown, (context, id) => context.restart(id)),
   },
   {
     id: 'timeout',
     group: 'server',
     keys: ['t'],
     refusal: forTargets(hasTimer, (names, many) => REFUSALS.noTimer(names, many)),
-    run: each(hasTimer, (bench, id) => bench.timeout(id)),
+    run: each(hasTimer, (context, id) => context.timeout(id)),
   },
   {
     id: 'transfer',
     group: 'server',
     keys: ['l'],
-    refusal: (bench) => {
-      const handOver = handOverOf(bench);
+    refusal: (context) => {
+      const handOver = handOverOf(context);
       return typeof handOver === 'string' ? handOver : null;
     },
-    run: (bench) => {
-      const handOver = handOverOf(bench);
-      if (typeof handOver !== 'string') bench.transfer(handOver.from, handOver.to);
+    run: (context) => {
+      const handOver = handOverOf(context);
+      if (typeof handOver !== 'string') context.transfer(handOver.from, handOver.to);
     },
   },
   {
@@ -305,36 +305,36 @@ const DEFINED: readonly Defined[] = [
     group: 'server',
     keys: ['p'],
     refusal: always,
-    run: (bench) => bench.askForValue(),
+    run: (context) => context.askForValue(),
   },
   {
     id: 'read',
     group: 'server',
     keys: ['g'],
-    refusal: (bench) => {
-      const [server] = bench.targets;
-      const refusal = oneOrNone(bench);
+    refusal: (context) => {
+      const [server] = context.targets;
+      const refusal = oneOrNone(context);
       if (refusal !== null || !server) return refusal;
       return server.role === 'leader' || server.leader > 0 ? null : REFUSALS.asksNobody(server.id);
     },
-    run: (bench) => bench.read(),
+    run: (context) => context.read(),
   },
   {
     id: 'snapshot',
     group: 'server',
     keys: ['s'],
-    refusal: (bench) =>
-      forTargets(isUp, (names, many) => REFUSALS.down(names, many))(bench) ??
-      forTargets(hasNews, (names, many) => REFUSALS.nothingNew(names, many))(bench),
-    run: each(hasNews, (bench, id) => bench.compact(id)),
+    refusal: (context) =>
+      forTargets(isUp, (names, many) => REFUSALS.down(names, many))(context) ??
+      forTargets(hasNews, (names, many) => REFUSALS.nothingNew(names, many))(context),
+    run: each(hasNews, (context, id) => context.compact(id)),
   },
   {
     id: 'add-server',
     group: 'members',
     keys: ['a'],
-    refusal: (bench) =>
-      changeRefusal(bench) ?? (bench.everyServer.length >= LIMITS.servers ? REFUSALS.serversMax(LIMITS.servers) : null),
-    run: (bench) => bench.addServer(),
+    refusal: (context) =>
+      changeRefusal(context) ?? (context.everyServer.length >= LIMITS.servers ? REFUSALS.serversMax(LIMITS.servers) : null),
+    run: (context) => context.addServer(),
   },
   memberAction('join', 'voter', 'j'),
   memberAction('learn', 'learner', 'n'),
@@ -343,59 +343,59 @@ const DEFINED: readonly Defined[] = [
     id: 'part',
     group: 'network',
     keys: ['w'],
-    refusal: (bench) =>
-      bench.targets.length === 0
+    refusal: (context) =>
+      context.targets.length === 0
         ? REFUSALS.choosePart
-        : bench.targets.length === bench.everyServer.length
+        : context.targets.length === context.everyServer.length
           ? REFUSALS.allChosen
           : null,
-    run: (bench) => bench.partTargets(),
+    run: (context) => context.partTargets(),
   },
   {
     id: 'remove-wall',
     group: 'network',
     keys: ['Delete', 'Backspace'],
-    refusal: (bench) => (bench.wallChosen === 0 ? REFUSALS.chooseWall : null),
-    run: (bench) => bench.removeWall(bench.wallChosen),
+    refusal: (context) => (context.wallChosen === 0 ? REFUSALS.chooseWall : null),
+    run: (context) => context.removeWall(context.wallChosen),
   },
   {
     id: 'heal',
     group: 'network',
     keys: ['h'],
-    refusal: (bench) => (bench.anyCut ? null : REFUSALS.nothingCut),
-    run: (bench) => bench.heal(),
+    refusal: (context) => (context.anyCut ? null : REFUSALS.nothingCut),
+    run: (context) => context.heal(),
   },
-  { id: 'reset', group: 'run', keys: ['R'], refusal: always, run: (bench) => bench.reset() },
+  { id: 'reset', group: 'run', keys: ['R'], refusal: always, run: (context) => context.reset() },
   {
     id: 'fresh-seed',
     group: 'run',
     keys: ['f'],
     refusal: always,
-    run: (bench) => bench.freshSeed(),
+    run: (context) => context.freshSeed(),
   },
-  { id: 'hunt', group: 'run', keys: ['B'], refusal: always, run: (bench) => bench.reveal('hunt') },
+  { id: 'hunt', group: 'run', keys: ['B'], refusal: always, run: (context) => context.reveal('hunt') },
   {
     id: 'copy-link',
     group: 'page',
     keys: ['y'],
-    refusal: (bench) => (bench.hasAddress ? null : REFUSALS.notOurs),
-    run: (bench) => bench.copyLink(),
+    refusal: (context) => (context.hasAddress ? null : REFUSALS.notOurs),
+    run: (context) => context.copyLink(),
   },
-  { id: 'share', group: 'page', keys: ['o'], refusal: always, run: (bench) => bench.toggle('share') },
-  { id: 'print', group: 'page', keys: ['Mod+p'], refusal: always, run: (bench) => bench.print() },
-  { id: 'search', group: 'page', keys: ['/', 'Mod+k'], refusal: always, run: (bench) => bench.toggle('search') },
+  { id: 'share', group: 'page', keys: ['o'], refusal: always, run: (context) => context.toggle('share') },
+  { id: 'print', group: 'page', keys: ['Mod+p'], refusal: always, run: (context) => context.print() },
+  { id: 'search', group: 'page', keys: ['/', 'Mod+k'], refusal: always, run: (context) => context.toggle('search') },
   {
     id: 'present',
     group: 'page',
-    label: (bench) => (bench.presenting ? REFUSALS.leavePresenting : ACTION_TEXTS.present[0]),
+    label: (context) => (context.presenting ? REFUSALS.leavePresenting : ACTION_TEXTS.present[0]),
     keys: ['P'],
     refusal: always,
-    run: (bench) => bench.present(),
+    run: (context) => context.present(),
   },
-  { id: 'menu', group: 'page', keys: ['d'], refusal: always, run: (bench) => bench.reveal('menu') },
-  { id: 'faults', group: 'page', keys: ['F'], refusal: always, run: (bench) => bench.reveal('faults') },
-  { id: 'clear', group: 'page', keys: ['Escape'], refusal: always, run: (bench) => bench.clearChoice() },
-  { id: 'help', group: 'page', keys: ['?'], refusal: always, run: (bench) => bench.toggle('help') },
+  { id: 'menu', group: 'page', keys: ['d'], refusal: always, run: (context) => context.reveal('menu') },
+  { id: 'faults', group: 'page', keys: ['F'], refusal: always, run: (context) => context.reveal('faults') },
+  { id: 'clear', group: 'page', keys: ['Escape'], refusal: always, run: (context) => context.clearChoice() },
+  { id: 'help', group: 'page', keys: ['?'], refusal: always, run: (context) => context.toggle('help') },
 ];
 
 export const ACTIONS: readonly Action[] = DEFINED.map((it) => ({

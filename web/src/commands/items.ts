@@ -1,6 +1,6 @@
 /** What menus are made of: items from the one list of actions, and from what else can be done to a run. */
 
-import { type Action, type Bench, keyText, leaderOf } from './actions';
+import { type Action, type ActionContext, keyText, leaderOf } from './actions';
 import type { Standing } from '../engine/simulation';
 import type { Input } from '../engine/types';
 import type { Settings } from '../engine/fault-settings';
@@ -12,7 +12,7 @@ import { MENU } from '../i18n/en/faults';
 
 /** What the pages are made from: one moment. */
 export interface Moment {
-  readonly bench: Bench;
+  readonly context: ActionContext;
   readonly scene: Scene;
   readonly state: Standing;
   readonly settings: Settings;
@@ -50,15 +50,15 @@ export interface Page {
 }
 
 /** An action of the one list, as it stands there. */
-export function fromAction(bench: Bench, it: Action, more: Partial<Item> = {}): Item {
+export function fromAction(context: ActionContext, it: Action, more: Partial<Item> = {}): Item {
   const key = it.keys[0];
-  return { id: it.id, label: it.label(bench), refusal: it.refusal(bench), ...(key === undefined ? {} : { key: keyText(key) }), run: () => it.run(bench), ...more };
+  return { id: it.id, label: it.label(context), refusal: it.refusal(context), ...(key === undefined ? {} : { key: keyText(key) }), run: () => it.run(context), ...more };
 }
 
 /** Something that is an input, or several; refused when it would change nothing. */
-export function doing({ bench }: Moment, id: string, label: string, inputs: readonly Input[], why: string, more: Partial<Item> = {}): Item {
-  const refusal = bench.ended ? MENU.ended : inputs.length === 0 ? why : null;
-  return { id, label, refusal, run: () => bench.do(inputs), ...more };
+export function doing({ context }: Moment, id: string, label: string, inputs: readonly Input[], why: string, more: Partial<Item> = {}): Item {
+  const refusal = context.ended ? MENU.ended : inputs.length === 0 ? why : null;
+  return { id, label, refusal, run: () => context.do(inputs), ...more };
 }
 
 /** One of several settings: that which holds is marked. */
@@ -72,18 +72,18 @@ export function opening(id: string, label: string, refusal: string | null, page:
 }
 
 /** Asks a leader, 0 being that of the highest term, to leave joint consensus that stays until then. */
-export function leavesJoint({ bench, state }: Moment, server: number): Input[] {
-  const leader = server > 0 ? server : (leaderOf(bench)?.id ?? 0);
+export function leavesJoint({ context, state }: Moment, server: number): Input[] {
+  const leader = server > 0 ? server : (leaderOf(context)?.id ?? 0);
   const asked = state.servers[leader - 1];
   if (!asked?.up || asked.role !== 'leader' || !asked.configuration?.old_voters || !asked.configuration.stays_joint) return [];
   return [server > 0 ? { kind: 'leave_joint', server } : { kind: 'leave_joint' }];
 }
 
-export function notJoint({ bench, state }: Moment, server = 0): string {
-  const leader = server > 0 ? server : (leaderOf(bench)?.id ?? 0);
+export function notJoint({ context, state }: Moment, server = 0): string {
+  const leader = server > 0 ? server : (leaderOf(context)?.id ?? 0);
   const asked = state.servers[leader - 1];
   if (!asked?.up || asked.role !== 'leader') return MENU.joint.leadsNot(server);
   return asked.configuration?.old_voters ? MENU.joint.soon : MENU.joint.not;
 }
 
-export const namesOf = (bench: Bench): string => serverNames(bench.targets.map(({ id }) => id));
+export const namesOf = (context: ActionContext): string => serverNames(context.targets.map(({ id }) => id));

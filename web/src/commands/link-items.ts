@@ -1,6 +1,6 @@
 import { cut, flap, linksIn, mend, setLinks } from './fault-inputs';
 import { linkOf, type LinkNow, type LinkSetting, type Settings } from '../engine/fault-settings';
-import { linkText } from '../views/faults/fault-text';
+import { linkText } from './fault-text';
 import { FAULTS, MENU } from '../i18n/en/faults';
 import { WORDS } from '../i18n/format';
 import { choice, doing, type Item, type Moment, opening, type Page } from './items';

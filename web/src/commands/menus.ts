@@ -7,7 +7,7 @@ import type { Question } from '../views/timeline/asking';
 import styles from '../styles/menu.css';
 import { serverNames } from '../i18n/format';
 import { MENU } from '../i18n/en/faults';
-import { type Doing, doings } from './searchable-commands';
+import { type SearchableCommand, searchableCommands } from './searchable-commands';
 import type { Item, Moment, Page } from './items';
 import { pageOf } from './menu-pages';
 import { messageAt, type Spot, spotAt } from './hit-test';
@@ -72,11 +72,11 @@ export class Menus {
 
   /** The menu of what is chosen, or of the cluster. */
   openChosen(): void {
-    const { desk, stage } = this.owner;
+    const { ui, stage } = this.owner;
     if (!stage) return;
     const marked = stage.scene.message(this.message);
-    const [server] = desk.targets;
-    const wall = stage.scene.wall(desk.wallChosen);
+    const [server] = ui.targets;
+    const wall = stage.scene.wall(ui.wallChosen);
     const box = this.stageBox;
     const at = marked ?? server ?? (wall ? { x: (wall.ax + wall.bx) / 2, y: (wall.ay + wall.by) / 2 } : { x: box.width / 2, y: box.height / 2 });
     const spot: Spot = marked ? { kind: 'message', id: marked.id } : server ? { kind: 'server', id: server.id } : wall ? { kind: 'wall', id: wall.id } : { kind: 'stage' };
@@ -84,35 +84,35 @@ export class Menus {
   }
 
   /** All that could be done by menus and presets now. */
-  doings(): Doing[] {
-    const { desk, live, stage } = this.owner;
+  doings(): SearchableCommand[] {
+    const { ui, live, stage } = this.owner;
     if (!live || !stage) return [];
     const { state, settings } = live.guarded(() => readSettings(live.cluster));
-    return doings({ bench: desk, scene: stage.scene, state, settings, place: stage.placeOf(this.stageBox.width / 2, this.stageBox.height / 2), dials: this.dials, edits: this.edits, asks: this.asks });
+    return searchableCommands({ context: ui, scene: stage.scene, state, settings, place: stage.placeOf(this.stageBox.width / 2, this.stageBox.height / 2), dials: this.dials, edits: this.edits, asks: this.asks });
   }
 
   /** Another language is spoken: what is open is of the one before. */
-  respeak(): void {
+  onLanguageChange(): void {
     this.placed = '';
     this.close();
   }
 
   /** With each frame: the way to the menu stands beside what is chosen. */
   follow(): void {
-    const { desk, stage } = this.owner;
+    const { ui, stage } = this.owner;
     if (!stage) return;
     const marked = this.message > 0 ? stage.scene.message(this.message) : undefined;
     const message = marked?.state === 0 ? marked : undefined;
     if (!message) this.message = NO_MESSAGE;
-    const [id] = desk.chosen;
+    const [id] = ui.chosen;
     const server = id === undefined ? undefined : stage.scene.server(id);
     const { width, radius } = stage.layout;
     const away = message ? 16 : radius * 1.1 + 6;
     const at = message ?? server;
     const x = at ? (at.x + away < width - 16 ? at.x + away : at.x - away) : 0;
     const y = at ? Math.max(16, at.y - away) : 0;
-    const name = message ? MENU.more(this.nameOf(message.id)) : MENU.more(serverNames(desk.chosen));
-    const placed = at ? `${x.toFixed(1)} ${y.toFixed(1)} ${message?.id ?? ''} ${desk.choice}` : '';
+    const name = message ? MENU.more(this.nameOf(message.id)) : MENU.more(serverNames(ui.chosen));
+    const placed = at ? `${x.toFixed(1)} ${y.toFixed(1)} ${message?.id ?? ''} ${ui.choice}` : '';
     if (placed === this.placed) return;
     this.placed = placed;
     this.handle.hidden = !at;
@@ -174,22 +174,22 @@ export class Menus {
 
   private open(spot: Spot, x: number, y: number): void {
     const { owner } = this;
-    const { desk, live, stage } = owner;
+    const { ui, live, stage } = owner;
     if (!live || !stage) return;
     this.close();
     stage.hands.cancel();
     const from = (this.place.getRootNode() as ShadowRoot).activeElement as HTMLElement | null;
     const played = owner.playing;
-    if (played) desk.pause();
-    if (spot.kind === 'server' && !desk.chosen.has(spot.id)) desk.choose(spot.id, false);
-    else if (spot.kind === 'wall') desk.chooseWall(spot.id);
-    else if (spot.kind === 'stage') desk.chooseNothing();
+    if (played) ui.pause();
+    if (spot.kind === 'server' && !ui.chosen.has(spot.id)) ui.choose(spot.id, false);
+    else if (spot.kind === 'wall') ui.chooseWall(spot.id);
+    else if (spot.kind === 'stage') ui.chooseNothing();
     this.message = spot.kind === 'message' ? spot.id : NO_MESSAGE;
     const { left, top } = this.stageBox;
     try {
       const { state, settings } = live.guarded(() => readSettings(live.cluster));
       live.look();
-      const moment: Moment = { bench: desk, scene: stage.scene, state, settings, place: stage.placeOf(x - left, y - top), dials: this.dials, edits: this.edits, asks: this.asks };
+      const moment: Moment = { context: ui, scene: stage.scene, state, settings, place: stage.placeOf(x - left, y - top), dials: this.dials, edits: this.edits, asks: this.asks };
       this.opened = { path: [{ page: pageOf(spot, moment), at: 0 }], moment, x, y, from, played, openedMs: performance.now() };
     } catch (error) {
       if (!(error instanceof Panicked)) throw error;
@@ -207,7 +207,7 @@ export class Menus {
     const within = this.place.matches(':focus-within');
     render(nothing, this.place);
     if (within && opened.from?.isConnected) opened.from.focus();
-    if (goOn && opened.played && !this.owner.desk.ended) this.owner.desk.play();
+    if (goOn && opened.played && !this.owner.ui.ended) this.owner.ui.play();
     this.owner.invalidate();
   }
 
@@ -266,9 +266,9 @@ export class Menus {
     const last = opened?.path.at(-1);
     const item = last?.page.items[at];
     if (!opened || !last || !item) return;
-    const { desk } = this.owner;
+    const { ui } = this.owner;
     if (item.refusal !== null) {
-      desk.tell(item.refusal);
+      ui.tell(item.refusal);
       return;
     }
     last.at = at;
@@ -279,8 +279,8 @@ export class Menus {
     }
     this.close(false);
     const { run } = item;
-    if (run && desk.attempt(run) && desk.notice === '' && !item.shows) desk.tell(MENU.done(last.page.title, item.label), true);
-    if (opened.played && !desk.ended) desk.play();
+    if (run && ui.attempt(run) && ui.notice === '' && !item.shows) ui.tell(MENU.done(last.page.title, item.label), true);
+    if (opened.played && !ui.ended) ui.play();
   }
 
   private back(): void {

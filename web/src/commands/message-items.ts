@@ -57,7 +57,7 @@ export function messagePage(id: number, moment: Moment): Page {
       act(message.held ? 'release' : 'hold'),
       act('drop'),
       act('duplicate'),
-      opening('delay', words.delay, moment.bench.ended ? MENU.ended : message.held ? words.isHeld : null, () => ({
+      opening('delay', words.delay, moment.context.ended ? MENU.ended : message.held ? words.isHeld : null, () => ({
         title: `${messageText(message)}${WORDS.sign.colon}${words.delay}`,
         items: DELAYS_US.map((us) => doing(moment, `delay-${us / 1000}`, words.takes(us), [{ kind: 'set_delay', message: id, us }], '')),
       })),

@@ -1,6 +1,6 @@
 /** All that the menus and the presets of the drawer can do at a moment, one after the other: for the search box. */
 
-import type { Bench } from './actions';
+import type { ActionContext } from './actions';
 import { applyPreset, PRESETS } from './fault-inputs';
 import type { ServerItem } from '../stage/scene';
 import { FAULTS } from '../i18n/en/faults';
@@ -8,7 +8,7 @@ import { WORDS } from '../i18n/format';
 import { doing, type Item, type Moment, type Page } from './items';
 import { pageOf } from './menu-pages';
 
-export interface Doing {
+export interface SearchableCommand {
   /** What it is done to, and what: `S3: Clock: 90 %`. */
   readonly name: string;
   readonly title: string;
@@ -25,11 +25,11 @@ const LINKS_OF_SERVERS_MAX = 9;
 /** Messages come and go faster than anybody types. */
 const LEFT_OUT = 'messages';
 
-export function doings(moment: Moment): Doing[] {
-  const { bench, scene, settings } = moment;
-  const withLinks = bench.everyServer.length <= LINKS_OF_SERVERS_MAX;
-  const all = [...within(pageOf({ kind: 'stage' }, { ...moment, bench: choosing(bench, []) }), withLinks)];
-  for (const server of bench.everyServer) all.push(...within(pageOf({ kind: 'server', id: server.id }, { ...moment, bench: choosing(bench, [server]) }), withLinks));
+export function searchableCommands(moment: Moment): SearchableCommand[] {
+  const { context, scene, settings } = moment;
+  const withLinks = context.everyServer.length <= LINKS_OF_SERVERS_MAX;
+  const all = [...within(pageOf({ kind: 'stage' }, { ...moment, context: choosing(context, []) }), withLinks)];
+  for (const server of context.everyServer) all.push(...within(pageOf({ kind: 'server', id: server.id }, { ...moment, context: choosing(context, [server]) }), withLinks));
   for (let at = 0; at < scene.walls.count; at += 1) all.push(...within(pageOf({ kind: 'wall', id: scene.walls.at(at).id }, moment), withLinks));
   for (const preset of PRESETS) {
     const { head, already, list } = FAULTS.presets;
@@ -39,10 +39,10 @@ export function doings(moment: Moment): Doing[] {
 }
 
 /** The same bench, as if these servers were chosen: what is only looked for chooses nobody. */
-const choosing = (bench: Bench, targets: readonly ServerItem[]): Bench => Object.create(bench, { targets: { value: targets } }) as Bench;
+const choosing = (context: ActionContext, targets: readonly ServerItem[]): ActionContext => Object.create(context, { targets: { value: targets } }) as ActionContext;
 
 /** The items of a page and of those that it opens. A page that is refused is refused as one. */
-function* within({ title, items }: Page, withLinks: boolean): Generator<Doing> {
+function* within({ title, items }: Page, withLinks: boolean): Generator<SearchableCommand> {
   for (const item of items) {
     if (item.id === LEFT_OUT || (item.id === 'links' && !withLinks)) continue;
     if (item.page && item.refusal === null) yield* within(item.page(), withLinks);

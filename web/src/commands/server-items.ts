@@ -23,34 +23,34 @@ function idle(targets: readonly ServerItem[], names: string): string | null {
 
 /** What can be done with the chosen servers. */
 export function serverPage(moment: Moment): Page {
-  const { bench, settings } = moment;
+  const { context, settings } = moment;
   const words = MENU.server;
-  const names = namesOf(bench);
-  const chosen = new Set(bench.targets.map(({ id }) => id));
+  const names = namesOf(context);
+  const chosen = new Set(context.targets.map(({ id }) => id));
   const servers = settings.servers.filter(({ id }) => chosen.has(id));
-  const [one] = bench.targets.length === 1 ? bench.targets : [];
-  const asleep = idle(bench.targets, names);
+  const [one] = context.targets.length === 1 ? context.targets : [];
+  const asleep = idle(context.targets, names);
   const act = (id: string, more: Partial<Item> = {}): Item => {
-    const item = fromAction(bench, action(id), more);
+    const item = fromAction(context, action(id), more);
     return { ...item, refusal: item.refusal ?? (TOLD.has(id) ? asleep : null) };
   };
   const messages = messagesAt(one?.id ?? 0, moment);
   const page = (id: string, label: string, items: () => readonly Item[], refusal: string | null = null, more: Partial<Item> = {}): Item =>
-    opening(id, label, bench.ended ? MENU.ended : refusal, () => ({ title: `${names}${WORDS.sign.colon}${label}`, items: items() }), more);
-  const others = bench.everyServer.filter(({ id }) => id !== one?.id);
+    opening(id, label, context.ended ? MENU.ended : refusal, () => ({ title: `${names}${WORDS.sign.colon}${label}`, items: items() }), more);
+  const others = context.everyServer.filter(({ id }) => id !== one?.id);
   const isPaused = servers.some(({ paused }) => paused);
   return {
     title: names,
     items: [
-      bench.targets.some(({ up }) => up) ? act('crash') : act('restart'),
-      page('crash-in-save', words.crashInSave, () => PIECES.map((count) => doing(moment, `pieces-${count}`, words.pieces(count), crashing(bench.targets, count), '')), crashRefusal(bench.targets, names)),
+      context.targets.some(({ up }) => up) ? act('crash') : act('restart'),
+      page('crash-in-save', words.crashInSave, () => PIECES.map((count) => doing(moment, `pieces-${count}`, words.pieces(count), crashing(context.targets, count), '')), crashRefusal(context.targets, names)),
       isPaused
         ? doing(moment, 'resume', words.resume, resume(servers), words.nobodyPaused(names))
         : doing(moment, 'pause', words.pause, pause(servers), words.down(names)),
       act('timeout'),
       heartbeat(moment, names, asleep),
       act('transfer'),
-      act('propose', { refusal: proposalRefusal(bench), apart: true }),
+      act('propose', { refusal: proposalRefusal(context), apart: true }),
       act('read'),
       act('snapshot'),
       page('slow', words.slow, () => [choice(moment, 'slow-0', words.normal, slow(servers, 0)), ...STEPS_US.map((us) => choice(moment, `slow-${us / 1000}`, words.step(us), slow(servers, us)))], null, { apart: true }),
@@ -58,7 +58,7 @@ export function serverPage(moment: Moment): Page {
       {
         id: 'edit-disk',
         label: words.editDisk,
-        refusal: bench.ended ? MENU.ended : one ? null : words.chooseOne,
+        refusal: context.ended ? MENU.ended : one ? null : words.chooseOne,
         run: () => moment.edits(one?.id ?? 0),
       },
       page('clock', words.clock, () => clocks(servers, moment)),
@@ -84,7 +84,7 @@ export function serverPage(moment: Moment): Page {
 
 /** The leaders among the chosen servers send their heartbeats now. */
 function heartbeat(moment: Moment, names: string, asleep: string | null): Item {
-  const leaders = moment.bench.targets.filter(({ up, paused, role }) => up && !paused && role === 'leader');
+  const leaders = moment.context.targets.filter(({ up, paused, role }) => up && !paused && role === 'leader');
   const inputs = leaders.map(({ id }): Input => ({ kind: 'heartbeat', server: id }));
   return doing(moment, 'heartbeat', MENU.server.heartbeat, inputs, asleep ?? MENU.server.leadsNot(names));
 }
@@ -128,12 +128,12 @@ function clocks(servers: readonly ServerNow[], moment: Moment): Item[] {
 }
 
 function members(moment: Moment, act: (id: string, more?: Partial<Item>) => Item): Item[] {
-  const { bench } = moment;
+  const { context } = moment;
   const words = MENU.server;
   const leave = act('leave');
-  const [one] = bench.targets.length === 1 ? bench.targets : [];
-  const all = (kind: ServerItem['membership']): number[] => bench.everyServer.filter((server) => server.membership === kind && !bench.targets.includes(server)).map(({ id }) => id);
-  const voters = bench.targets.filter(({ membership }) => membership === 'voter');
+  const [one] = context.targets.length === 1 ? context.targets : [];
+  const all = (kind: ServerItem['membership']): number[] => context.everyServer.filter((server) => server.membership === kind && !context.targets.includes(server)).map(({ id }) => id);
+  const voters = context.targets.filter(({ membership }) => membership === 'voter');
   const joint: Input = { kind: 'set_members', voters: all('voter'), learners: all('learner'), stays_joint: true };
   return [
     act('join'),

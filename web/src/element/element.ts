@@ -1,18 +1,18 @@
 import { html, noChange, nothing, type TemplateResult } from 'lit';
-import { absentText } from '../ui/load-error';
+import { loadErrorText } from '../engine/load-error';
 import type { Revealed } from '../commands/actions';
-import { Desk, type Owner } from '../shell/ui-controller';
+import { UiController, type Owner } from '../controller/ui-controller';
 import { Panicked, type Panic } from '../engine/simulation';
 import type { Frame } from '../engine/frame';
-import { loadDoor } from '../engine/load';
+import { loadEngine } from '../engine/load';
 import type { Instance, Scenario, Violation } from '../engine/types';
 import { type ErrorReport, errorReport, isExpected, messageOf } from '../ui/errors';
 import type { Place } from '../storage/format-link';
 import { keep, type Kept } from '../storage/recent-runs';
 import type { Mark } from '../engine/timeline-marks';
-import { Narrator } from '../ui/live-region';
+import { LiveRegion } from '../ui/live-region';
 import { panicSheet } from '../shell/error-dialog';
-import { Panels } from '../shell/shell';
+import { Shell } from '../shell/shell';
 import { refuse } from '../engine/refusal';
 import { type Listener, Session } from '../engine/session';
 import type { Scene } from '../stage/scene';
@@ -21,11 +21,11 @@ import { STYLES } from './styles';
 import { type Colours, coloursFor, type ThemeName, worn } from '../ui/theme';
 import { WRONG } from '../i18n/en/argument-errors';
 import { ClockEvents } from './clock-events';
-import { Contract } from './public-api';
-import { type Look, lookFor } from './layout-mode';
-import { plainRun, tellOptions } from './scenario-from-attributes';
+import { PublicApi } from './public-api';
+import { type LayoutMode, layoutModeFor } from '../ui/layout-mode';
+import { scenarioFromAttributes, tellOptions } from './scenario-from-attributes';
 import { reflect, SETTABLE, SETTINGS } from './reflected';
-import type { Settings } from './playback-attributes';
+import type { PlaybackAttributes } from './playback-attributes';
 import { firstOf, type Language, remember, remembered, speakLanguage, spokenLanguage, whenSpoken } from '../i18n/languages';
 import { spokenVersion } from '../i18n/registry';
 import { membersText, WORDS } from '../i18n/format';
@@ -38,12 +38,12 @@ const MANY_SERVERS = 16;
 const UNCAUGHT = ['error', 'unhandledrejection'] as const;
 
 /** `<raft-playground>`: see raft-playground.d.ts. */
-export class RaftPlaygroundElement extends Contract implements Owner, Listener {
+export class RaftPlaygroundElement extends PublicApi implements Owner, Listener {
   declare readonly: boolean;
   static override styles = STYLES;
 
   readonly ready: Promise<void>;
-  readonly desk: Desk = new Desk(this);
+  readonly ui: UiController = new UiController(this);
   stage: Stage | undefined;
   violation: Violation | null = null;
   panic: Panic | ErrorReport | null = null;
@@ -66,7 +66,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   private turn = 0;
   private toldMembers = 0;
   private inSight = true;
-  private settings: Promise<Settings> | undefined;
+  private settings: Promise<PlaybackAttributes> | undefined;
   private room = { width: Infinity, height: Infinity };
   private spoken = spokenVersion();
   private speaking: Promise<void> | undefined;
@@ -76,8 +76,8 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     () => ({ time: this.time, running: this.session?.player.playing ?? false }),
     (type, detail) => this.emit(type, detail),
   );
-  protected readonly panels = new Panels(this);
-  protected readonly narrator = new Narrator((text) => this.say(text));
+  protected readonly panels = new Shell(this);
+  protected readonly narrator = new LiveRegion((text) => this.say(text));
   private readonly sight = new IntersectionObserver((entries) => {
     this.inSight = entries[entries.length - 1]?.isIntersecting ?? true;
     this.wake();
@@ -105,7 +105,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     // Whoever does not wait for it is told by the error event.
     this.ready.catch(() => undefined);
     this.addEventListener('keydown', (event) => {
-      if (this.getAttribute('keys') !== 'page') this.desk.key(event);
+      if (this.getAttribute('keys') !== 'page') this.ui.key(event);
     });
     for (const type of ['dragover', 'drop'] as const) {
       this.addEventListener(type, (event) => {
@@ -130,7 +130,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     if (!this.disposed) this.speak();
     super.connectedCallback();
     if (this.disposed) return;
-    this.unspoken = whenSpoken(this.respeak);
+    this.unspoken = whenSpoken(this.onLanguageChange);
     document.addEventListener('visibilitychange', this.wake);
     document.addEventListener('keydown', this.pageKey);
     document.addEventListener('visibilitychange', this.leave);
@@ -169,7 +169,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     } else if (name === 'loading') {
       if (value === 'eager' && this.isConnected) this.start();
     } else if (name === 'speed') {
-      if (this.session && value !== null) this.desk.attempt(() => (this.speed = Number(value)));
+      if (this.session && value !== null) this.ui.attempt(() => (this.speed = Number(value)));
     } else if (name === 'controls' || name === 'poster') this.invalidate();
     else if (this.begins) {
       this.failed = '';
@@ -183,7 +183,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     this.stage?.dispose();
     this.panels.dispose();
     this.narrator.dispose();
-    this.desk.dispose();
+    this.ui.dispose();
     this.session?.cluster.dispose();
     this.session = undefined;
     this.rejectReady(refuse(Error, WRONG.disposed));
@@ -213,8 +213,8 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     this.begun(scenario);
     this.wantsToPlay = false;
     this.moved();
-    this.desk.forget(this.serverCount);
-    this.desk.bookmarks.read(scenario.page);
+    this.ui.forget(this.serverCount);
+    this.ui.bookmarks.read(scenario.page);
     this.panels.forget();
     this.invalidate();
   }
@@ -225,8 +225,8 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   }
 
   /** How much is shown around the stage. */
-  get look(): Look {
-    return lookFor(this.getAttribute('controls'), this.room.width, this.room.height);
+  get look(): LayoutMode {
+    return layoutModeFor(this.getAttribute('controls'), this.room.width, this.room.height);
   }
 
   /** What is shown until the run is there. */
@@ -273,7 +273,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   /** Speaks another language, and remembers it where the page is this element's. */
   async choose(language: Language): Promise<void> {
     const why = await speakLanguage(language, true);
-    if (why) return this.desk.showError(why, () => absentText(language.name, why));
+    if (why) return this.ui.showError(why, () => loadErrorText(language.name, why));
     this.lang = spokenLanguage().tag;
     if (!this.ownsPage) return;
     remember(() => localStorage, language.tag);
@@ -402,7 +402,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
 
   panicked(panic: Panic): void {
     this.panic = panic;
-    if (!panic.rebuilt) this.desk.bookmarks.all = [];
+    if (!panic.rebuilt) this.ui.bookmarks.all = [];
     this.moved();
     this.wantsToPlay = false;
     this.panels.forget();
@@ -450,7 +450,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   /** Reports errors of event handlers and promises. In a host's page they may be the host's own, and are left to it. */
   private readonly uncaught = (event: ErrorEvent | PromiseRejectionEvent): void => {
     const error: unknown = 'reason' in event ? event.reason : event.error;
-    if (this.fillsPage && error instanceof Error && !error.stack?.includes('-extension:')) this.desk.showError(error);
+    if (this.fillsPage && error instanceof Error && !error.stack?.includes('-extension:')) this.ui.showError(error);
   };
 
   // ---- rendering ----
@@ -474,10 +474,10 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
 
   protected override firstUpdated(): void {
     const root = this.renderRoot.querySelector<HTMLElement>('.stage');
-    if (root) this.stage = new Stage(root, this.desk);
+    if (root) this.stage = new Stage(root, this.ui);
     // After the stage's own hands, which know by then what was pressed.
     for (const type of ['pointerdown', 'contextmenu']) root?.addEventListener(type, (event) => this.panels.reached(event));
-    this.renderRoot.addEventListener('click', this.desk.click);
+    this.renderRoot.addEventListener('click', this.ui.click);
   }
 
   private start(): void {
@@ -486,15 +486,15 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   }
 
   /** What attributes say beside servers and seed is read by a part of its own: most elements have none. */
-  protected set(): Promise<Settings> {
-    return (this.settings ??= import('./playback-attributes').then(({ Settings }) => new Settings(this as this & { live: Session })));
+  protected set(): Promise<PlaybackAttributes> {
+    return (this.settings ??= import('./playback-attributes').then(({ PlaybackAttributes }) => new PlaybackAttributes(this as this & { live: Session })));
   }
 
   private async load(): Promise<void> {
     this.asked = true;
     try {
       const set = this.readonly || SETTINGS.some((name) => this.getAttribute(name)) ? this.set() : undefined;
-      const open = await loadDoor();
+      const open = await loadEngine();
       await this.updateComplete;
       if (this.disposed) return;
       this.begin(open);
@@ -515,7 +515,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   }
 
   private begin(open: () => Instance): void {
-    const start = this.plainRun();
+    const start = this.scenarioFromAttributes();
     const session = new Session(open, start, this);
     this.begun(start);
     const speed = this.getAttribute('speed');
@@ -525,8 +525,8 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   }
 
   /** The run that servers, seed and options make. */
-  plainRun(): Scenario {
-    return plainRun(this);
+  scenarioFromAttributes(): Scenario {
+    return scenarioFromAttributes(this);
   }
 
   /** A run has begun: what the attributes say of its rules follows it. */
@@ -562,8 +562,8 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     const attribute = this.getAttribute('lang');
     const speaking = speakLanguage(attribute === null ? firstOf([...own, around]) : firstOf([attribute]), attribute !== null || this.fillsPage).then((why) => {
       if (this.speaking === speaking) this.speaking = undefined;
-      this.respeak();
-      if (why) this.desk.showError(why, () => absentText(firstOf([attribute, ...own, around]).name, why));
+      this.onLanguageChange();
+      if (why) this.ui.showError(why, () => loadErrorText(firstOf([attribute, ...own, around]).name, why));
     });
     this.speaking = speaking;
   }
@@ -577,7 +577,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   }
 
   /** Another language is spoken: everything says what it says in it. The run goes on. */
-  private readonly respeak = (): void => {
+  private readonly onLanguageChange = (): void => {
     const { tag } = spokenLanguage();
     if (this.lang !== tag) this.lang = tag;
     if (this.fillsPage) document.documentElement.lang = tag;
@@ -586,9 +586,9 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
     if (!again) return;
     this.stage?.name();
     this.narrator.forget();
-    this.desk.tell('');
+    this.ui.tell('');
     this.said = '';
-    this.panels.respeak();
+    this.panels.onLanguageChange();
     this.invalidate();
   };
 
@@ -620,7 +620,7 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
   };
 
   private readonly pageKey = (event: KeyboardEvent): void => {
-    if (this.getAttribute('keys') === 'page') this.desk.key(event);
+    if (this.getAttribute('keys') === 'page') this.ui.key(event);
   };
 
   private schedule(): void {
@@ -643,8 +643,8 @@ export class RaftPlaygroundElement extends Contract implements Owner, Listener {
         if (!(error instanceof Panicked)) throw error;
       }
       // Before the look: what belongs to a choice, such as a wall's ×, is placed with this frame and not the next.
-      stage.chosen = this.desk.chosen;
-      stage.chosenWall = this.desk.wallChosen;
+      stage.chosen = this.ui.chosen;
+      stage.chosenWall = this.ui.wallChosen;
       session.frame(timestamp);
       this.colours ??= worn(coloursFor(this.getAttribute('theme'), (query) => matchMedia(query).matches), getComputedStyle(this));
       stage.paint(this.colours);

@@ -1,7 +1,7 @@
 /** `element.holds()`: evaluates an expression in a replay of the run, with a wasm module that is fetched on first use. */
 
-import { freshGlue } from 'wasm-door-trace/glue';
-import wasmAddress from 'wasm-door-trace/wasm';
+import { freshGlue } from 'wasm-engine-trace/glue';
+import wasmAddress from 'wasm-engine-trace/wasm';
 import { compile } from '../engine/compile';
 import { type AnyGlue, instanceOf } from '../engine/instance';
 import type { Scenario } from '../engine/types';

@@ -1,6 +1,6 @@
 /** What attributes say of the run beside how it begins: where it stands first, how far it may go, what stops it. */
 
-import { shown } from './argument-checks';
+import { shown } from '../engine/argument-checks';
 import { FLAG } from '../engine/frame-layout';
 import type { Scenario } from '../engine/types';
 import { EMBED } from '../i18n/en/embed';
@@ -15,7 +15,7 @@ export interface Host extends Starter {
   readonly live: Session;
   hasAttribute(name: string): boolean;
   /** What servers, seed and the other attributes of old say. */
-  plainRun(): Scenario;
+  scenarioFromAttributes(): Scenario;
   play(): void;
   fail(error: unknown): void;
 }
@@ -51,7 +51,7 @@ export function readPauses(text: string | null): number {
   return flags;
 }
 
-export class Settings {
+export class PlaybackAttributes {
   /** What has been asked for so far: of several changes the last one counts, however long each takes. */
   private turn: Promise<void> = Promise.resolve();
 
@@ -84,7 +84,7 @@ export class Settings {
         this.goTo(host.live.within(host.live.cluster.timeUs));
       } else {
         host.live.bounds.readonly = false;
-        host.open(host.plainRun());
+        host.open(host.scenarioFromAttributes());
         await this.begin();
       }
     } catch (error) {

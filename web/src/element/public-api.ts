@@ -1,14 +1,14 @@
 /** What raft-playground.d.ts promises to the page around: methods that look at what they are handed before anything is done. */
 
 import { LitElement } from 'lit';
-import { anotherServer, branchName, groupsOf, jumpKind, keyToRead, membersOf, microseconds, proposal, wholeNumber } from './argument-checks';
-import type { Desk } from '../shell/ui-controller';
+import { anotherServer, branchName, groupsOf, jumpKind, keyToRead, membersOf, microseconds, proposal, wholeNumber } from '../engine/argument-checks';
+import type { UiController } from '../controller/ui-controller';
 import { LIMITS, STAGE_EXTENT } from '../engine/frame-layout';
 import type { Branch, ClusterState, Input, JumpKind, Reason, Scenario, WorldOptions } from '../engine/types';
 import { writeFragment } from '../storage/format-link';
 import { WRONG } from '../i18n/en/argument-errors';
-import type { Narrator } from '../ui/live-region';
-import type { Panels } from '../shell/shell';
+import type { LiveRegion } from '../ui/live-region';
+import type { Shell } from '../shell/shell';
 import { SPEED } from '../engine/player';
 import type { MembersWanted, PlaygroundState, RaftPlayground, Reflected, WallLine } from '../raft-playground';
 import { refuse } from '../engine/refusal';
@@ -17,7 +17,7 @@ import type { Scene } from '../stage/scene';
 import type { Stage } from '../stage/stage';
 import { WORDS } from '../i18n/format';
 import type { ClockEvents } from './clock-events';
-import type { Settings } from './playback-attributes';
+import type { PlaybackAttributes } from './playback-attributes';
 
 /** The methods that raft-playground.d.ts promises; what attributes are made of is in reflected.ts. */
 type Api = Omit<RaftPlayground, keyof HTMLElement | keyof Reflected>;
@@ -25,8 +25,8 @@ type Api = Omit<RaftPlayground, keyof HTMLElement | keyof Reflected>;
 const ADVANCE_MS_MAX = 3_600_000;
 const STEPS_MAX = 10_000;
 
-export abstract class Contract extends LitElement implements Omit<Api, 'ready' | 'seed' | 'dispose'> {
-  abstract readonly desk: Desk;
+export abstract class PublicApi extends LitElement implements Omit<Api, 'ready' | 'seed' | 'dispose'> {
+  abstract readonly ui: UiController;
   abstract readonly stage: Stage | undefined;
   protected session: Session | undefined;
   protected started: Scenario = {};
@@ -36,14 +36,14 @@ export abstract class Contract extends LitElement implements Omit<Api, 'ready' |
   protected wantedSpeed: number = SPEED.opening;
   protected disposed = false;
   protected abstract readonly clock: ClockEvents;
-  protected abstract readonly narrator: Narrator;
-  protected abstract readonly panels: Panels;
+  protected abstract readonly narrator: LiveRegion;
+  protected abstract readonly panels: Shell;
 
   abstract invalidate(soon?: boolean): void;
   /** Starts a run that is a scenario and nothing else; the one before goes on if it is refused. */
   abstract open(scenario: Scenario): void;
   protected abstract renew(session: Session, scenario: Scenario): void;
-  protected abstract set(): Promise<Settings>;
+  protected abstract set(): Promise<PlaybackAttributes>;
 
   get time(): number {
     return this.session ? this.session.cluster.timeUs / 1000 : 0;
@@ -348,7 +348,7 @@ export abstract class Contract extends LitElement implements Omit<Api, 'ready' |
 
   /** What is kept beside the run of the present branch. */
   protected keptBeside({ cluster }: Session): NonNullable<Scenario['page']> {
-    return this.desk.bookmarks.page(cluster.branches(), cluster.branch);
+    return this.ui.bookmarks.page(cluster.branches(), cluster.branch);
   }
 
   protected running(): Session {

@@ -1,13 +1,13 @@
 /** The run that an element's plain attributes make, and what they say once a run has begun. */
 
-import { wholeNumber } from './argument-checks';
+import { wholeNumber } from '../engine/argument-checks';
 import { LIMITS } from '../engine/frame-layout';
 import type { Scenario, WorldOptions } from '../engine/types';
 
 const SNAPSHOT_EVERY_MAX = 1_000_000;
 
 /** Servers, seed and options. */
-export function plainRun(element: HTMLElement): Scenario {
+export function scenarioFromAttributes(element: HTMLElement): Scenario {
   const attribute = (name: string, min: number, max: number, otherwise: number): number => {
     const text = element.getAttribute(name);
     return text === null ? otherwise : wholeNumber(name, Number(text), min, max);

@@ -1,6 +1,6 @@
 /** Fetches and compiles wasm modules that lie beside the script. */
 
-import { Absent } from '../ui/load-error';
+import { LoadError } from './load-error';
 import { WRONG } from '../i18n/en/argument-errors';
 
 /** Apart, as tools that bundle look for names of files where it stands within `new URL()`, and here is none. */
@@ -8,7 +8,7 @@ const here = import.meta.url;
 
 /** The address of a file beside the script. A script that is no file of its own has nothing beside it. */
 export function beside(name: string): URL {
-  if (!here) throw new Absent(WRONG.alone(name));
+  if (!here) throw new LoadError(WRONG.alone(name));
   return new URL(name, here);
 }
 
@@ -16,7 +16,7 @@ export function beside(name: string): URL {
 export async function compile(name: string): Promise<WebAssembly.Module> {
   const address = beside(name);
   const response = await fetch(address);
-  if (!response.ok) throw new Absent(WRONG.notLoaded(address.pathname, response.status));
+  if (!response.ok) throw new LoadError(WRONG.notLoaded(address.pathname, response.status));
   if (response.headers.get('content-type')?.startsWith('application/wasm')) {
     return WebAssembly.compileStreaming(response);
   }

@@ -1,5 +1,5 @@
 import type { EventRecord } from './types';
-import { type Gathered, KEPT_MAX } from './event-model';
+import { type EventModel, KEPT_MAX } from './event-model';
 
 /** Where a run stands, as the door tells it. */
 export interface Standing {
@@ -24,7 +24,7 @@ const FETCH_PAUSED_MAX = 1_000;
  * Keeps a model up with a run. What was lived after the present moment stays known as long as it is sure to come again:
  * until the branch is another, or something else happens in its place.
  */
-export class Source<M extends Gathered> {
+export class EventFeed<M extends EventModel> {
   model: M;
   /** Put together aside, until it is complete. */
   private next: M | undefined;

@@ -12,7 +12,7 @@ export const KEPT_MAX = 20_000;
 const FORGET_AT_ONCE = 2_000;
 
 /** What is gathered from the records of a run, one after the other, to be drawn. */
-export abstract class Gathered {
+export abstract class EventModel {
   /** Rises with each change. */
   version = 0;
   /** The number of the latest record, and its moment. */

@@ -1,7 +1,7 @@
 /** Compiles the page's wasm module, once for all elements. */
 
-import { freshGlue } from 'wasm-door/glue';
-import { Absent } from '../ui/load-error';
+import { freshGlue } from 'wasm-engine/glue';
+import { LoadError } from './load-error';
 import { engine } from './wasm-url';
 import { WRONG } from '../i18n/en/argument-errors';
 import { instanceOf } from './instance';
@@ -13,14 +13,14 @@ const isForbidden = (error: unknown): boolean => typeof WebAssembly === 'undefin
 let compiled: Promise<WebAssembly.Module> | undefined;
 
 /** A function that makes a fresh instance at once: after a panic there is no waiting. */
-export async function loadDoor(): Promise<() => Instance> {
+export async function loadEngine(): Promise<() => Instance> {
   compiled ??= engine();
   let module: WebAssembly.Module;
   try {
     module = await compiled;
   } catch (error) {
     compiled = undefined;
-    throw isForbidden(error) ? new Absent(WRONG.forbidden) : error;
+    throw isForbidden(error) ? new LoadError(WRONG.forbidden) : error;
   }
   return () => instanceOf<Glue>(freshGlue, module);
 }

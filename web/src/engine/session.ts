@@ -1,4 +1,4 @@
-import { Cluster, Panicked, type Panic } from './simulation';
+import { Simulation, Panicked, type Panic } from './simulation';
 import type { Frame } from './frame';
 import { FLAG } from './frame-layout';
 import type { Input, Instance, JumpKind, Scenario, Violation } from './types';
@@ -49,7 +49,7 @@ const UNTIL: Readonly<Record<JumpKind, number>> = { leader: FLAG.leader, commit:
 /** One run with its clock: drives the cluster, looks at what came of it, and says what has changed. */
 export class Session {
   readonly player: Player;
-  readonly cluster: Cluster;
+  readonly cluster: Simulation;
   readonly marks: Marks;
   ended = false;
   readonly bounds: Bounds = { firstUs: 0, lastUs: Infinity, pauseOn: 0, readonly: false };
@@ -69,7 +69,7 @@ export class Session {
     scenario: Scenario,
     private readonly listener: Listener,
   ) {
-    this.cluster = Cluster.start(open, scenario);
+    this.cluster = Simulation.start(open, scenario);
     this.marks = new Marks(scenario);
     this.player = new Player(
       {

@@ -48,7 +48,7 @@ export class Panicked extends Error {
  * A run, and the only way into wasm. It remembers what the run was started with and every input with its position, so
  * that after a panic, which leaves the instance's memory in an unknown state, the run can be lived again in a fresh one.
  */
-export class Cluster {
+export class Simulation {
   readonly frame = new Frame();
   private instance: Instance;
   private playground: Playground;
@@ -66,8 +66,8 @@ export class Cluster {
   }
 
   /** Starts a run. Throws the door's RangeError or TypeError when the scenario is not acceptable. */
-  static start(open: () => Instance, scenario: Scenario): Cluster {
-    return new Cluster(open, scenario);
+  static start(open: () => Instance, scenario: Scenario): Simulation {
+    return new Simulation(open, scenario);
   }
 
   /** A seed that nobody has chosen. */

@@ -1,26 +1,26 @@
-/** What bundling/door-plugin.mjs makes of wasm-bindgen's output; load.ts knows its shape. */
-declare module 'wasm-door/glue' {
+/** What bundling/engine-plugin.mjs makes of wasm-bindgen's output; load.ts knows its shape. */
+declare module 'wasm-engine/glue' {
   /** Runs the glue anew, as though its module had just been loaded; it reports to `console`. */
   export function freshGlue(console: unknown): unknown;
 }
-declare module 'wasm-door/wasm' {
+declare module 'wasm-engine/wasm' {
   /** The address of the wasm file, relative to the module. */
   const address: string;
   export default address;
 }
 /** The same for the module that also writes traces. */
-declare module 'wasm-door-trace/glue' {
+declare module 'wasm-engine-trace/glue' {
   export function freshGlue(console: unknown): unknown;
 }
-declare module 'wasm-door-trace/wasm' {
+declare module 'wasm-engine-trace/wasm' {
   const address: string;
   export default address;
 }
 /** The same for the module that also searches. */
-declare module 'wasm-door-explore/glue' {
+declare module 'wasm-engine-explore/glue' {
   export function freshGlue(console: unknown): unknown;
 }
-declare module 'wasm-door-explore/wasm' {
+declare module 'wasm-engine-explore/wasm' {
   const address: string;
   export default address;
 }

@@ -9,10 +9,10 @@ import type { Owner } from '../shell/host';
 import { type Colours, coloursFor } from '../ui/theme';
 import { WORDS } from '../i18n/format';
 import { EXPORTS } from '../i18n/en/exports';
-import { FilmForm } from './gif-form';
+import { GifForm } from './gif-form';
 import { TraceTooLong } from './trace-file';
 import { mermaid } from './mermaid';
-import { type Picture, png, svg } from './images';
+import { type Picture, png, svg } from '../ui/images';
 
 /** What the diagram has for others while its tab is open. */
 export interface Sight {
@@ -29,13 +29,13 @@ const RECORDS_AT_ONCE = 1_000;
 export class Exports {
   /** Whether a trace is being written. */
   private writing = false;
-  private readonly film: FilmForm;
+  private readonly film: GifForm;
 
   constructor(
     private readonly owner: Owner,
     private readonly diagram: () => Sight | undefined,
   ) {
-    this.film = new FilmForm(owner, () => this.name('stage', 'gif'));
+    this.film = new GifForm(owner, () => this.name('stage', 'gif'));
   }
 
   section(): TemplateResult {
@@ -55,7 +55,7 @@ export class Exports {
       <p id="about-mermaid" class="quiet">${EXPORTS.mermaid.tells}</p>
       <div class="exports-row">${this.button(EXPORTS.trace.save, stage ?? (this.writing ? EXPORTS.trace.busy : null), 'about-trace', () => this.saveTrace())}</div>
       <p id="about-trace" class="quiet">${EXPORTS.trace.tells}</p>
-      <div class="exports-row">${actionButton(this.owner.desk, 'present')}</div>
+      <div class="exports-row">${actionButton(this.owner.ui, 'present')}</div>
       <p class="quiet">${EXPORTS.presentTells}</p>
       <p class="quiet">${EXPORTS.printTells}</p>
     </section>`;
@@ -66,7 +66,7 @@ export class Exports {
       if (refusal !== null) return;
       // The dialog closes first: so the focus goes back, and what is told is seen.
       (event.currentTarget as Element).closest('dialog')?.close();
-      this.owner.desk.attempt(act);
+      this.owner.ui.attempt(act);
     };
     return html`<button type="button" aria-disabled=${refusal === null ? 'false' : 'true'} aria-describedby=${about} title=${refusal ?? ''} @click=${press}>${text}</button>`;
   }
@@ -86,17 +86,17 @@ export class Exports {
   }
 
   private copySequence(): void {
-    const { desk } = this.owner;
+    const { ui } = this.owner;
     void copyText(this.sequence()).then(
-      () => desk.tell(EXPORTS.mermaid.copied, true),
-      () => desk.tell(EXPORTS.mermaid.notCopied),
+      () => ui.tell(EXPORTS.mermaid.copied, true),
+      () => ui.tell(EXPORTS.mermaid.notCopied),
     );
   }
 
   private saveSequence(): void {
     const name = this.name('sequence', 'mmd');
     saveAs(new Blob([this.sequence()], { type: 'text/plain' }), name);
-    this.owner.desk.tell(EXPORTS.saved(name), true);
+    this.owner.ui.tell(EXPORTS.saved(name), true);
   }
 
   /** What the diagram shows of the run; while it is not open, the latest records. */
@@ -119,21 +119,21 @@ export class Exports {
   }
 
   private saveTrace(): void {
-    const { live, desk } = this.owner;
+    const { live, ui } = this.owner;
     if (!live) return;
     const { cluster } = live;
     const stand = live.guarded(() => ({ bytes: cluster.encode({ bookmarks: [] }), timeUs: cluster.timeUs, events: cluster.eventsOfNow }));
     const name = this.name('trace', 'jsonl');
     this.writing = true;
-    desk.tell(EXPORTS.trace.writes, true);
+    ui.tell(EXPORTS.trace.writes, true);
     void import('./trace')
       .then(({ traceOf }) => traceOf(stand))
       .then(
         (blob) => {
           saveAs(blob, name);
-          desk.tell(EXPORTS.saved(name), true);
+          ui.tell(EXPORTS.saved(name), true);
         },
-        (error: unknown) => (error instanceof TraceTooLong ? desk.tell(EXPORTS.trace.tooLong(error.megabytes)) : desk.showError(error, EXPORTS.trace.notSaved)),
+        (error: unknown) => (error instanceof TraceTooLong ? ui.tell(EXPORTS.trace.tooLong(error.megabytes)) : ui.showError(error, EXPORTS.trace.notSaved)),
       )
       .finally(() => {
         this.writing = false;
@@ -142,16 +142,16 @@ export class Exports {
   }
 
   private savePicture(picture: Picture, kind: Kind, what: string, title: string): void {
-    const { desk, themeName } = this.owner;
+    const { ui, themeName } = this.owner;
     const colours: Colours = coloursFor(themeName, (query) => matchMedia(query).matches);
     const name = this.name(what, kind);
     const made = kind === 'svg' ? Promise.resolve(svg(picture, colours, title)) : png(picture, colours);
     void made.then(
       (blob) => {
         saveAs(blob, name);
-        desk.tell(EXPORTS.saved(name), true);
+        ui.tell(EXPORTS.saved(name), true);
       },
-      (error: unknown) => desk.showError(error, EXPORTS.notSaved),
+      (error: unknown) => ui.showError(error, EXPORTS.notSaved),
     );
   }
 

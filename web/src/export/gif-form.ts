@@ -7,8 +7,8 @@ import type { Owner } from '../shell/host';
 import { saveAs } from '../storage/file';
 import { coloursFor } from '../ui/theme';
 import { speedText, timeText } from '../i18n/format';
-import { BEFORE_US, FILM_SPEEDS, type FilmPlan, nearestSpeed, planOf, SECONDS_MAX, type Stretch } from './gif-plan';
-import { FilmTooLarge, shoot } from './render-gif';
+import { BEFORE_US, GIF_SPEEDS, type GifPlan, nearestSpeed, planOf, SECONDS_MAX, type Stretch } from './gif-plan';
+import { GifTooLarge, renderGif } from './render-gif';
 
 /** How often its progress is told. */
 const TOLD_MS = 1_500;
@@ -19,7 +19,7 @@ class Stopped extends Error {}
 /** Moments as they are chosen: `begin`, `now`, `mark-2` (a bookmark), `before-500000` (so long before the end). */
 type Choice = string;
 
-export class FilmForm {
+export class GifForm {
   private from: Choice = 'before-200000';
   private to: Choice = 'now';
   private speed = 0;
@@ -37,7 +37,7 @@ export class FilmForm {
     this.speed ||= nearestSpeed(speed);
     const words = EXPORTS.film;
     const { cluster } = live;
-    const [nowUs, marks] = live.guarded(() => [cluster.timeUs, onLine(this.owner.desk.bookmarked, cluster.branches(), cluster.branch).filter(({ timeUs }) => timeUs <= cluster.timeUs)] as const);
+    const [nowUs, marks] = live.guarded(() => [cluster.timeUs, onLine(this.owner.ui.bookmarked, cluster.branches(), cluster.branch).filter(({ timeUs }) => timeUs <= cluster.timeUs)] as const);
     const bookmarks = marks.map(({ name }, at) => [`mark-${at}`, name] as const);
     const stretch = this.stretch(nowUs, marks);
     const plan = planOf(stretch);
@@ -55,7 +55,7 @@ export class FilmForm {
       <div class="film-row">
         ${this.choice(words.from, [['begin', words.begin], ...before, ...bookmarks], this.from, (value) => (this.from = value))}
         ${this.choice(words.to, [['now', words.now], ...bookmarks], this.to, (value) => (this.to = value))}
-        ${this.choice(words.speed, FILM_SPEEDS.map((one) => [String(one), speedText(one)]), String(this.speed), (value) => (this.speed = Number(value)))}
+        ${this.choice(words.speed, GIF_SPEEDS.map((one) => [String(one), speedText(one)]), String(this.speed), (value) => (this.speed = Number(value)))}
       </div>
       <button type="button" data-part="film" aria-disabled=${refusal === null ? 'false' : 'true'} aria-describedby="about-film" @click=${press}>${this.wanted ? words.stop : words.save}</button>
       <p id="about-film" class=${refusal === null ? 'quiet' : 'too-long'}>${refusal ?? ('why' in plan ? words.tells : `${words.long(plan.seconds, plan.momentsUs.length)} ${words.tells}`)}</p>
@@ -80,12 +80,12 @@ export class FilmForm {
 
   private stop(): void {
     this.wanted = null;
-    this.owner.desk.tell(EXPORTS.film.stopped);
+    this.owner.ui.tell(EXPORTS.film.stopped);
   }
 
-  private make({ speed }: Stretch, plan: FilmPlan): void {
+  private make({ speed }: Stretch, plan: GifPlan): void {
     const { owner } = this;
-    const { desk, live, seed } = owner;
+    const { ui, live, seed } = owner;
     if (!live) return;
     const words = EXPORTS.film;
     const wanted = (this.wanted = {});
@@ -94,7 +94,7 @@ export class FilmForm {
     const rest = async (share: number): Promise<void> => {
       if (performance.now() - toldAt > TOLD_MS) {
         toldAt = performance.now();
-        desk.tell(words.making(Math.round(share * 100)), true);
+        ui.tell(words.making(Math.round(share * 100)), true);
       }
       await new Promise((done) => setTimeout(done));
       if (this.wanted !== wanted) throw new Stopped();
@@ -103,17 +103,17 @@ export class FilmForm {
     const scenario = live.guarded(() => cluster.decode(cluster.encode({ bookmarks: [] })));
     const colours = coloursFor(owner.themeName, (query) => matchMedia(query).matches);
     const caption = (us: number): readonly [string, string] => [words.caption(seed, timeText(us)), speedText(speed)];
-    desk.tell(words.making(0), true);
-    void shoot({ scenario, momentsUs: plan.momentsUs, colours, caption, rest })
+    ui.tell(words.making(0), true);
+    void renderGif({ scenario, momentsUs: plan.momentsUs, colours, caption, rest })
       .then(
         (blob) => {
           saveAs(blob, name);
-          desk.tell(EXPORTS.saved(name), true);
+          ui.tell(EXPORTS.saved(name), true);
         },
         (error: unknown) => {
           if (error instanceof Stopped) return;
-          if (error instanceof FilmTooLarge) desk.tell(words.tooLarge(error.megabytes, Math.round(error.share * plan.seconds)));
-          else desk.showError(error, words.notMade);
+          if (error instanceof GifTooLarge) ui.tell(words.tooLarge(error.megabytes, Math.round(error.share * plan.seconds)));
+          else ui.showError(error, words.notMade);
         },
       )
       .finally(() => {

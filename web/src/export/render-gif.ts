@@ -1,7 +1,7 @@
 /** Makes a film: lives the run once more beside the one on the page, and paints it picture by picture. */
 
-import { Cluster } from '../engine/simulation';
-import { loadDoor } from '../engine/load';
+import { Simulation } from '../engine/simulation';
+import { loadEngine } from '../engine/load';
 import type { Scenario } from '../engine/types';
 import { layoutFor } from '../stage/geometry';
 import { type Marks, paint } from '../stage/paint';
@@ -10,10 +10,10 @@ import { NOTHING_MARKED } from '../stage/stage';
 import { type Colours, FONT } from '../ui/theme';
 import { LAST_HUNDREDTHS, PICTURE_HUNDREDTHS } from './gif-plan';
 import { ColourCount, GifWriter } from './gif';
-import { ground } from './images';
+import { ground } from '../ui/images';
 
 /** The same on every screen, so that the same run gives the same film. */
-export const FILM = { width: 960, height: 600 } as const;
+export const GIF_FORMAT = { width: 960, height: 600 } as const;
 /** More does not go by mail, and no chat shows it. */
 const BYTES_MAX = 25_000_000;
 /** Pictures that the colours are taken from. */
@@ -23,7 +23,7 @@ const CAPTION_PX = 16;
 /** So long the page waits at most. */
 const STRETCH_MS = 24;
 
-export interface Shooting {
+export interface GifJob {
   readonly scenario: Scenario;
   readonly momentsUs: readonly number[];
   readonly colours: Colours;
@@ -33,7 +33,7 @@ export interface Shooting {
   rest(share: number): Promise<void>;
 }
 
-export class FilmTooLarge extends Error {
+export class GifTooLarge extends Error {
   constructor(
     readonly megabytes: number,
     /** How much of it was made by then. */
@@ -43,20 +43,20 @@ export class FilmTooLarge extends Error {
   }
 }
 
-export async function shoot({ scenario, momentsUs, colours, caption, rest }: Shooting): Promise<Blob> {
-  const open = await loadDoor();
+export async function renderGif({ scenario, momentsUs, colours, caption, rest }: GifJob): Promise<Blob> {
+  const open = await loadEngine();
   const camera = new Camera(colours, caption);
   const counted = new ColourCount();
   const every = Math.max(1, Math.ceil(momentsUs.length / SAMPLES));
   const samples = momentsUs.filter((_, at) => at % every === 0 || at === momentsUs.length - 1);
-  await live(Cluster.start(open, scenario), samples, (cluster) => counted.add(camera.picture(cluster)), (share) => rest(share * 0.3));
-  const gif = new GifWriter(FILM.width, FILM.height, counted.palette());
+  await live(Simulation.start(open, scenario), samples, (cluster) => counted.add(camera.picture(cluster)), (share) => rest(share * 0.3));
+  const gif = new GifWriter(GIF_FORMAT.width, GIF_FORMAT.height, counted.palette());
   await live(
-    Cluster.start(open, scenario),
+    Simulation.start(open, scenario),
     momentsUs,
     (cluster, at) => {
       gif.add(camera.picture(cluster), at === momentsUs.length - 1 ? LAST_HUNDREDTHS : PICTURE_HUNDREDTHS);
-      if (gif.bytes > BYTES_MAX) throw new FilmTooLarge(BYTES_MAX / 1_000_000, at / momentsUs.length);
+      if (gif.bytes > BYTES_MAX) throw new GifTooLarge(BYTES_MAX / 1_000_000, at / momentsUs.length);
     },
     (share) => rest(0.3 + share * 0.7),
   );
@@ -64,7 +64,7 @@ export async function shoot({ scenario, momentsUs, colours, caption, rest }: Sho
 }
 
 /** Lives from moment to moment; where a property breaks before the last, the moments behind that look like it. */
-async function live(cluster: Cluster, momentsUs: readonly number[], look: (cluster: Cluster, at: number) => void, rest: (share: number) => Promise<void>): Promise<void> {
+async function live(cluster: Simulation, momentsUs: readonly number[], look: (cluster: Simulation, at: number) => void, rest: (share: number) => Promise<void>): Promise<void> {
   let since = performance.now();
   const pause = async (share: number): Promise<void> => {
     if (performance.now() - since < STRETCH_MS) return;
@@ -92,15 +92,15 @@ class Camera {
 
   constructor(
     private readonly colours: Colours,
-    private readonly caption: Shooting['caption'],
+    private readonly caption: GifJob['caption'],
   ) {
-    this.ctx = ground(FILM.width, FILM.height, true).ctx;
+    this.ctx = ground(GIF_FORMAT.width, GIF_FORMAT.height, true).ctx;
   }
 
   /** The stage as it is now, without what a hand has chosen. */
-  picture(cluster: Cluster): Uint32Array {
+  picture(cluster: Simulation): Uint32Array {
     const { ctx, scene, colours } = this;
-    const { width, height } = FILM;
+    const { width, height } = GIF_FORMAT;
     const frame = cluster.look();
     const layout = layoutFor(width, height, frame.serverCount);
     scene.build(frame, layout, 0);

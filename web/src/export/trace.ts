@@ -1,7 +1,7 @@
 /** A run as a trace: lived once more, by a module of its own that also writes down what happens. */
 
-import { freshGlue } from 'wasm-door-trace/glue';
-import wasmAddress from 'wasm-door-trace/wasm';
+import { freshGlue } from 'wasm-engine-trace/glue';
+import wasmAddress from 'wasm-engine-trace/wasm';
 import { instanceOf } from '../engine/instance';
 import { compile } from '../engine/compile';
 import { fileOf, type Lines } from './trace-file';

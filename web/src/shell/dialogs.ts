@@ -1,25 +1,25 @@
 import { nothing, type TemplateResult } from 'lit';
-import type { SheetName } from './ui-controller';
+import type { SheetName } from '../controller/ui-controller';
 import type { Diagram } from '../views/diagram/diagram';
 import type { Place } from '../storage/format-link';
 import { WORDS } from '../i18n/format';
 import type { Help } from './help';
-import type { Late } from '../ui/lazy';
+import type { Lazy } from '../ui/lazy';
 import type { Owner } from './host';
-import type { Parts } from '../ui/lazy-registry';
+import type { LazyRegistry } from '../ui/lazy-registry';
 import type { Search } from '../commands/palette/search';
 import type { Share } from './share';
 
 /** The sheets that come late: help, sharing, search. One lies open at a time. */
-export class LateSheets {
+export class Dialogs {
   private shown: SheetName | null = null;
-  private readonly help: Late<Help>;
-  private readonly share: Late<Share>;
+  private readonly help: Lazy<Help>;
+  private readonly share: Lazy<Share>;
 
   constructor(
     private readonly owner: Owner,
-    parts: Parts,
-    private readonly search: Late<Search>,
+    parts: LazyRegistry,
+    private readonly search: Lazy<Search>,
     diagram: () => Diagram | undefined,
   ) {
     this.help = parts.late(async () => new (await import('./help')).Help(owner), () => WORDS.sheets.help);
@@ -28,7 +28,7 @@ export class LateSheets {
 
   /** The sheet that lies open, once it is there. */
   render(): TemplateResult | typeof nothing {
-    const { sheet } = this.owner.desk;
+    const { sheet } = this.owner.ui;
     if (sheet !== this.shown) {
       if (this.shown !== null) this[this.shown].part?.forget();
       this.shown = sheet;
@@ -44,13 +44,13 @@ export class LateSheets {
   }
 
   /** Its close may be told late, when another lies open already. */
-  close(sheet = this.owner.desk.sheet): void {
-    if (this.owner.desk.sheet === sheet) this.owner.desk.sheet = null;
+  close(sheet = this.owner.ui.sheet): void {
+    if (this.owner.ui.sheet === sheet) this.owner.ui.sheet = null;
     this.owner.invalidate();
   }
 
   /** Another language is spoken. */
-  respeak(): void {
+  onLanguageChange(): void {
     this.help.again();
   }
 

@@ -1,6 +1,6 @@
-import type { Desk } from './ui-controller';
+import type { UiController } from '../controller/ui-controller';
 import type { Reason, Scenario, Violation, WorldOptions } from '../engine/types';
-import type { Look } from '../element/layout-mode';
+import type { LayoutMode } from '../ui/layout-mode';
 import type { Language } from '../i18n/languages';
 import type { Mark } from '../engine/timeline-marks';
 import type { Session } from '../engine/session';
@@ -9,7 +9,7 @@ import type { ThemeName } from '../ui/theme';
 
 /** What the panels show and act on: the element. */
 export interface Owner {
-  readonly desk: Desk;
+  readonly ui: UiController;
   readonly live: Session | undefined;
   readonly stage: Stage | undefined;
   readonly playing: boolean;
@@ -20,7 +20,7 @@ export interface Owner {
   readonly sceneTitle: string | undefined;
   readonly themeName: ThemeName;
   /** How much is shown around the stage. */
-  readonly look: Look;
+  readonly look: LayoutMode;
   /** What is shown until the run is there, and the page where it can be gone on with. */
   readonly picture: string | null;
   readonly elsewhere: string | null;

@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from 'lit';
 import { type Language, LANGUAGES, spokenLanguage } from '../i18n/languages';
 import { WORDS } from '../i18n/format';
-import { hangs } from './more-actions';
+import { hangs } from '../commands/action-buttons';
 
 const WIDTH_PX = 180;
 

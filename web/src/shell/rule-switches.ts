@@ -125,4 +125,4 @@ function toggle(
 }
 
 /** Their styles, for the root that they are shown in. */
-export const dress = (root: ParentNode): void => adopt(root, styles);
+export const adoptStyles = (root: ParentNode): void => adopt(root, styles);

@@ -1,10 +1,10 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { type Bench, proposalRefusal } from '../commands/actions';
+import { type ActionContext, proposalRefusal } from '../commands/actions';
 import { LIMITS } from '../engine/frame-layout';
 import type { ServerItem } from '../stage/scene';
 import { serverNames, WORDS } from '../i18n/format';
 import { actionButton } from './controls';
-import { moreButton } from './more-actions';
+import { moreButton } from '../commands/action-buttons';
 
 /** What became of the read that was asked for last: null values are keys that were never written. */
 export interface Answer {
@@ -18,34 +18,34 @@ export interface Answer {
 }
 
 /** The bar under the stage: what the chosen servers can be made to do, and a value to propose. */
-export function deck(bench: Bench, answer: Answer | null, propose: (value: string) => boolean): TemplateResult {
-  const [first] = bench.targets;
-  const refusal = proposalRefusal(bench);
+export function selectionBar(context: ActionContext, answer: Answer | null, propose: (value: string) => boolean): TemplateResult {
+  const [first] = context.targets;
+  const refusal = proposalRefusal(context);
   const submit = (event: Event): void => {
     event.preventDefault();
     const field = (event.target as HTMLFormElement).elements.namedItem('value') as HTMLInputElement;
     if (propose(field.value)) field.value = '';
   };
-  const one = bench.targets.length === 1 ? first : undefined;
-  return html`<div class="deck" part="deck" role="group" aria-label=${first ? serverNames(bench.targets.map((server) => server.id)) : WORDS.deck.nobody}>
+  const one = context.targets.length === 1 ? first : undefined;
+  return html`<div class="deck" part="deck" role="group" aria-label=${first ? serverNames(context.targets.map((server) => server.id)) : WORDS.deck.nobody}>
     <p class="who">
       ${first
-        ? html`<b>${serverNames(bench.targets.map((server) => server.id))}</b>
-            ${one ? html`<span title=${state(one)}>${state(one)}</span>` : html`<span>${WORDS.deck.servers(bench.targets.length)}</span>`}`
-        : bench.wallChosen > 0
-          ? html`<b>${WORDS.wall(bench.wallChosen)}</b>`
+        ? html`<b>${serverNames(context.targets.map((server) => server.id))}</b>
+            ${one ? html`<span title=${state(one)}>${state(one)}</span>` : html`<span>${WORDS.deck.servers(context.targets.length)}</span>`}`
+        : context.wallChosen > 0
+          ? html`<b>${WORDS.wall(context.wallChosen)}</b>`
           : html`<b>${WORDS.deck.nobody}</b>`}
     </p>
-    ${first ? html`${actionButton(bench, 'crash')} ${actionButton(bench, 'restart')} ${actionButton(bench, 'timeout', '', html`${WORDS.deck.timeOut.seen}<span class="unseen">${WORDS.deck.timeOut.unseen}</span>`)} ${actionButton(bench, 'transfer')} ${actionButton(bench, 'part')} ${moreButton()}` : nothing}
-    ${bench.wallChosen > 0 && !first ? actionButton(bench, 'remove-wall') : nothing}
-    ${first && !bench.anyCut ? nothing : actionButton(bench, 'heal')} ${first ? nothing : actionButton(bench, 'add-server')}
+    ${first ? html`${actionButton(context, 'crash')} ${actionButton(context, 'restart')} ${actionButton(context, 'timeout', '', html`${WORDS.deck.timeOut.seen}<span class="unseen">${WORDS.deck.timeOut.unseen}</span>`)} ${actionButton(context, 'transfer')} ${actionButton(context, 'part')} ${moreButton()}` : nothing}
+    ${context.wallChosen > 0 && !first ? actionButton(context, 'remove-wall') : nothing}
+    ${first && !context.anyCut ? nothing : actionButton(context, 'heal')} ${first ? nothing : actionButton(context, 'add-server')}
     ${answer ? answerText(answer) : nothing}
     <form class="propose" @submit=${submit}>
       <input name="value" type="text" autocomplete="off" spellcheck="false" maxlength=${LIMITS.valueLength} aria-label=${WORDS.deck.value} placeholder=${WORDS.deck.placeholder} />
       <button type="submit" data-part="propose" aria-disabled=${refusal === null ? 'false' : 'true'} title=${refusal ?? WORDS.deck.proposeAbout(one?.id ?? 0)}>
         ${WORDS.deck.propose.seen}<span class="unseen">${one && refusal === null ? WORDS.deck.propose.unseen(one.id) : ''}</span>
       </button>
-      ${first ? nothing : actionButton(bench, 'read')}
+      ${first ? nothing : actionButton(context, 'read')}
     </form>
   </div>`;
 }

@@ -16,7 +16,7 @@ import { SHARE } from '../i18n/en/share';
 import { spokenLanguage } from '../i18n/languages';
 import { WORDS } from '../i18n/format';
 import { adopt } from '../ui/adopt-styles';
-import { Late } from '../ui/lazy';
+import { Lazy } from '../ui/lazy';
 import type { Owner } from './host';
 
 const storage = (): Storage => localStorage;
@@ -25,7 +25,7 @@ const storage = (): Storage => localStorage;
 export class Share {
   private runs: Kept[] | null = null;
   private hash = '';
-  private readonly exports: Late<Exports>;
+  private readonly exports: Lazy<Exports>;
   private readonly traveller: Traveller;
 
   constructor(
@@ -33,17 +33,17 @@ export class Share {
     diagram: () => Sight | undefined,
   ) {
     adopt(owner.renderRoot, styles);
-    this.exports = new Late(
+    this.exports = new Lazy(
       async () => new (await import('../export/exports')).Exports(owner, diagram),
       () => owner.invalidate(),
-      (error) => owner.desk.showError(error, () => SHARE.noExports),
+      (error) => owner.ui.showError(error, () => SHARE.noExports),
     );
     void this.exports.want();
-    this.traveller = { tell: (notice, news) => owner.desk.tell(notice, news), invalidate: () => owner.invalidate() };
+    this.traveller = { tell: (notice, news) => owner.ui.tell(notice, news), invalidate: () => owner.invalidate() };
   }
 
   sheet(): TemplateResult {
-    const { desk, ownsPage, hasAddress } = this.owner;
+    const { ui, ownsPage, hasAddress } = this.owner;
     if (!this.runs) {
       this.runs = ownsPage ? recall(storage) : [];
       this.hash = hasAddress ? this.fragment() : '';
@@ -60,14 +60,14 @@ export class Share {
       <p id="about-link" class=${fits ? 'quiet' : 'too-long'}>
         ${hasAddress ? (fits ? SHARE.linkTells(this.hash.length) : SHARE.tooLong(this.hash.length, LINK_CHARACTERS_MAX)) : SHARE.notHere}
       </p>
-      <button type="button" data-part="save" aria-describedby="about-save" @click=${(event: Event) => (desk.attempt(() => this.save()), close(event))}>${SHARE.save}</button>
+      <button type="button" data-part="save" aria-describedby="about-save" @click=${(event: Event) => (ui.attempt(() => this.save()), close(event))}>${SHARE.save}</button>
       <p id="about-save" class="quiet">${SHARE.saveTells}</p>
-      <button type="button" data-part="save-page" aria-describedby="about-page" @click=${(event: Event) => (desk.attempt(() => this.savePage()), close(event))}>${SHARE.page}</button>
+      <button type="button" data-part="save-page" aria-describedby="about-page" @click=${(event: Event) => (ui.attempt(() => this.savePage()), close(event))}>${SHARE.page}</button>
       <p id="about-page" class="quiet">${SHARE.pageTells}</p>
       <button type="button" data-part="open" aria-describedby="about-open" @click=${(event: Event) => picker(event)?.click()}>${SHARE.openFile}</button>
       <p id="about-open" class="quiet">${SHARE.openTells}</p>
       <input type="file" hidden aria-label=${SHARE.openFile} accept=".json,application/json" @change=${(event: Event) => this.picked(event)} />
-      <button type="button" data-part="print" aria-describedby="about-print" @click=${() => desk.run(action('print'))}>${action('print').label(desk)}</button>
+      <button type="button" data-part="print" aria-describedby="about-print" @click=${() => ui.run(action('print'))}>${action('print').label(ui)}</button>
       <p id="about-print" class="quiet">${SHARE.printTells}</p>
       ${this.exports.part?.section() ?? nothing} ${ownsPage ? this.recent(this.runs) : nothing}
     </dialog>`;
@@ -95,12 +95,12 @@ export class Share {
 
   /** Copies a link to this very moment, or says why not and offers a file. */
   copyLink(): void {
-    const { desk, live, ownsPage, elsewhere } = this.owner;
+    const { ui, live, ownsPage, elsewhere } = this.owner;
     if (!live) return;
-    desk.attempt(() => {
+    ui.attempt(() => {
       const hash = this.fragment();
       if (hash.length > LINK_CHARACTERS_MAX) {
-        desk.sheet = 'share';
+        ui.sheet = 'share';
         throw refuse(RangeError, SHARE.tooLong(hash.length, LINK_CHARACTERS_MAX));
       }
       const us = live.cluster.timeUs;
@@ -108,8 +108,8 @@ export class Share {
       // A guest's moment can be gone on with where the whole playground is.
       const address = ownsPage ? location : new URL(hash, new URL(elsewhere ?? '', document.baseURI));
       void copyText(address.href).then(
-        () => desk.tell(SHARE.copied(hash.length, us), true),
-        () => desk.tell(ownsPage ? SHARE.notCopied : SHARE.notCopiedHere),
+        () => ui.tell(SHARE.copied(hash.length, us), true),
+        () => ui.tell(ownsPage ? SHARE.notCopied : SHARE.notCopiedHere),
       );
     });
   }
@@ -119,33 +119,33 @@ export class Share {
     try {
       link = readFragment(hash);
     } catch (error) {
-      this.owner.desk.showError(error, SHARE.badLink);
+      this.owner.ui.showError(error, SHARE.badLink);
       return;
     }
     if (link) await this.go(link, SHARE.badLink, SHARE.arrived);
   }
 
   async openFile(file: File): Promise<void> {
-    const { desk } = this.owner;
+    const { ui } = this.owner;
     const bad = (why: string): string => SHARE.badFile(file.name, why);
     try {
       this.owner.open(await readScenario(file));
       leaveAddress(this.owner.ownsPage);
-      desk.tell(SHARE.opened(file.name, desk.bookmarked.length), true);
+      ui.tell(SHARE.opened(file.name, ui.bookmarked.length), true);
     } catch (error) {
-      desk.showError(error, bad);
+      ui.showError(error, bad);
     }
   }
 
   /** Goes on to a moment that was not lived yet. */
   async liveTo(place: Place): Promise<void> {
-    const { desk, live } = this.owner;
+    const { ui, live } = this.owner;
     if (!live) return;
     try {
       const said = await arrive(live, place, this.traveller);
-      if (said !== null) desk.tell(said);
+      if (said !== null) ui.tell(said);
     } catch (error) {
-      desk.showError(error);
+      ui.showError(error);
     }
     this.owner.invalidate();
   }
@@ -168,31 +168,31 @@ export class Share {
   }
 
   private savePage(): void {
-    const { live, sceneTitle, seed, desk } = this.owner;
+    const { live, sceneTitle, seed, ui } = this.owner;
     if (!live) return;
     const name = fileName(sceneTitle, seed, 'html');
     void oneFile(this.here(live)).then(
       (file) => {
         saveAs(file, name);
-        desk.tell(SHARE.pageSaved(name), true);
+        ui.tell(SHARE.pageSaved(name), true);
       },
-      (error: unknown) => desk.showError(error, SHARE.pageNotSaved),
+      (error: unknown) => ui.showError(error, SHARE.pageNotSaved),
     );
   }
 
   /** Begins a run and goes to a moment of it; where that is refused, nothing has changed. */
   private async go(link: Link, bad: (why: string) => string, told?: (us: number) => string): Promise<void> {
     const { owner } = this;
-    const { desk, live } = owner;
+    const { ui, live } = owner;
     if (!live) return;
     try {
       owner.open(scenarioOf(live, link));
       if (!told) leaveAddress(owner.ownsPage);
       const said = await arrive(live, link, this.traveller);
-      if (said !== null) desk.tell(said);
-      else if (told) desk.tell(told(live.cluster.timeUs), true);
+      if (said !== null) ui.tell(said);
+      else if (told) ui.tell(told(live.cluster.timeUs), true);
     } catch (error) {
-      desk.showError(error, bad);
+      ui.showError(error, bad);
     }
     owner.invalidate();
   }
@@ -222,7 +222,7 @@ export class Share {
   }
 
   private closed(): void {
-    if (this.owner.desk.sheet === 'share') this.owner.desk.sheet = null;
+    if (this.owner.ui.sheet === 'share') this.owner.ui.sheet = null;
     this.owner.invalidate();
   }
 }

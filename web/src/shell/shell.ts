@@ -6,8 +6,8 @@ import type { Diagram } from '../views/diagram/diagram';
 import { ahead } from '../engine/prefetch';
 import { Panicked } from '../engine/simulation';
 import type { EventRecord, Scenario } from '../engine/types';
-import type { Look } from '../element/layout-mode';
-import type { HuntPanel } from '../views/violation-search/panel';
+import type { LayoutMode } from '../ui/layout-mode';
+import type { ViolationSearchPanel } from '../views/violation-search/panel';
 import type { Place } from '../storage/format-link';
 import { isFirstVisit } from '../storage/first-visit';
 import { ACTION_TEXTS } from '../i18n/en/actions';
@@ -18,55 +18,55 @@ import type { Print } from '../export/print/print';
 import type { Session } from '../engine/session';
 import type { StateView } from '../views/server/server-state';
 import type { Colours } from '../ui/theme';
-import type { Pair } from '../views/compare/branch-comparison';
+import type { BranchComparison } from '../views/compare/branch-comparison';
 import { WORDS } from '../i18n/format';
 import { failure } from './error-dialog';
-import { Answers } from './last-read';
+import { LastRead } from '../controller/last-read';
 import { controlBar, topBar } from './controls';
-import { deck } from './selection-bar';
+import { selectionBar } from './selection-bar';
 import { EventsPanel, rove } from '../views/events/events';
 import type { Faults } from '../views/faults/fault-drawer';
 import type { Hint } from './first-visit-hint';
 import { languageSheet } from './language-menu';
-import type { Late } from '../ui/lazy';
-import { LateSheets } from './dialogs';
+import type { Lazy } from '../ui/lazy';
+import { Dialogs } from './dialogs';
 import { legend } from './legend';
-import { Lived } from '../views/timeline/section';
-import { moreSheet } from './more-actions';
+import { TimelineSection } from '../views/timeline/section';
+import { moreSheet } from '../commands/action-buttons';
 import type { Owner } from './host';
-import { Parts } from '../ui/lazy-registry';
-import { Reasons } from '../views/timeline/explanation';
-import type { Room, RoomHost } from '../views/tab-view';
+import { LazyRegistry } from '../ui/lazy-registry';
+import { Explanation } from '../views/timeline/explanation';
+import type { TabView, TabViewHost } from '../views/tab-view';
 import { rulesSheet } from './rules-button';
 import { ScenesPanel } from './scene-list';
 import { type Tab, Tabs } from './tabs';
 
 /** Everything around the stage: fetches what it shows, at its own pace, and lays it out. */
-export class Panels {
-  private readonly parts: Parts;
-  private readonly logs: Late<LogGrid>;
+export class Shell {
+  private readonly parts: LazyRegistry;
+  private readonly logs: Lazy<LogGrid>;
   private readonly events: EventsPanel;
   private readonly scenes: ScenesPanel;
-  private readonly answers = new Answers();
-  private readonly sheets: LateSheets;
-  private readonly reasons: Reasons;
-  private readonly lived: Lived;
+  private readonly answers = new LastRead();
+  private readonly sheets: Dialogs;
+  private readonly reasons: Explanation;
+  private readonly lived: TimelineSection;
   private readonly tabs: Tabs;
-  private readonly rules: Late<typeof import('./rule-switches')>;
-  private readonly violation: Late<typeof import('../views/checks/violation')>;
-  private readonly eventLines: Late<typeof import('./event-lines')>;
-  private readonly past: Late<typeof import('../views/timeline/timeline-views')>;
-  private readonly state: Late<typeof import('../views/server/panel')>;
+  private readonly rules: Lazy<typeof import('./rule-switches')>;
+  private readonly violation: Lazy<typeof import('../views/checks/violation')>;
+  private readonly eventLines: Lazy<typeof import('../views/events/event-lines')>;
+  private readonly past: Lazy<typeof import('../views/timeline/timeline-views')>;
+  private readonly state: Lazy<typeof import('../views/server/panel')>;
   private held: StateView | undefined;
   /** Whether the form that writes a disk is to open with the panel of its server. */
   private editing = false;
-  private readonly rooms: Readonly<Record<'checks' | 'clients', Late<Room>>> & { readonly faults: Late<Faults>; readonly diagram: Late<Diagram>; readonly hunt: Late<HuntPanel> };
-  private readonly pair: Late<Pair>;
-  private readonly menus: Late<Menus>;
-  private readonly paper: Late<Print>;
-  private readonly bars: Late<typeof import('../element/compact-controls')>;
+  private readonly rooms: Readonly<Record<'checks' | 'clients', Lazy<TabView>>> & { readonly faults: Lazy<Faults>; readonly diagram: Lazy<Diagram>; readonly hunt: Lazy<ViolationSearchPanel> };
+  private readonly pair: Lazy<BranchComparison>;
+  private readonly menus: Lazy<Menus>;
+  private readonly paper: Lazy<Print>;
+  private readonly bars: Lazy<typeof import('./compact-controls')>;
   private presented = false;
-  private readonly hint: Late<Hint>;
+  private readonly hint: Lazy<Hint>;
   private hintIsOver = false;
   private disposed = false;
   private generation = 0;
@@ -74,14 +74,14 @@ export class Panels {
 
   constructor(private readonly owner: Owner) {
     const changed = (): void => owner.invalidate();
-    const parts = (this.parts = new Parts(changed, (why) => this.missing(why), (error) => owner.reportBug(error)));
+    const parts = (this.parts = new LazyRegistry(changed, (why) => this.missing(why), (error) => owner.reportBug(error)));
     this.events = new EventsPanel(changed, (record) => this.answers.hear(record));
     this.tabs = new Tabs(() => owner.renderRoot, (tab) => this.turn(tab));
     this.logs = parts.late(async () => new (await import('../views/logs/grid')).LogGrid(this.host()), () => WORDS.panels.logs);
-    this.eventLines = parts.late(() => import('./event-lines'), () => WORDS.panels.events);
+    this.eventLines = parts.late(() => import('../views/events/event-lines'), () => WORDS.panels.events);
     this.rules = parts.late(async () => {
       const switches = await import('./rule-switches');
-      switches.dress(owner.renderRoot);
+      switches.adoptStyles(owner.renderRoot);
       return switches;
     }, () => WORDS.rules.head);
     this.violation = parts.late(() => import('../views/checks/violation'), () => WORDS.violation.head);
@@ -92,19 +92,19 @@ export class Panels {
       checks: parts.late(async () => new (await import('../views/checks/checks')).Checks(this.host()), () => WORDS.panels.checks),
       clients: parts.late(async () => new (await import('../views/clients/clients')).Clients(this.host()), () => WORDS.panels.clients),
       faults: parts.late(async () => new (await import('./menus-and-faults')).Faults(owner), () => WORDS.panels.faults),
-      hunt: parts.late(async () => new (await import('../views/violation-search/panel')).HuntPanel(owner), () => ACTION_TEXTS.hunt[0]),
+      hunt: parts.late(async () => new (await import('../views/violation-search/panel')).ViolationSearchPanel(owner), () => ACTION_TEXTS.hunt[0]),
     };
     this.menus = parts.late(async () => new (await import('./menus-and-faults')).Menus(owner, (from, to) => this.dials(from, to), (server) => this.edits(server), (question) => this.reasons.askAbout(question)), () => WORDS.panels.menus);
-    this.pair = parts.late(async () => new (await import('../views/compare/branch-comparison')).Pair(owner), () => ACTION_TEXTS.pair[0]);
-    this.bars = parts.late(() => import('../element/compact-controls'), () => WORDS.controls.time);
+    this.pair = parts.late(async () => new (await import('../views/compare/branch-comparison')).BranchComparison(owner), () => ACTION_TEXTS.pair[0]);
+    this.bars = parts.late(() => import('./compact-controls'), () => WORDS.controls.time);
     this.past = parts.late(() => import('../views/timeline/timeline-views'), () => WORDS.panels.past);
-    this.lived = new Lived(owner, parts, this.past);
-    this.reasons = new Reasons(owner, parts, this.past, { shown: () => this.tabs.show('events'), drawn: () => this.tabs.goTo('diagram') });
+    this.lived = new TimelineSection(owner, parts, this.past);
+    this.reasons = new Explanation(owner, parts, this.past, { shown: () => this.tabs.show('events'), drawn: () => this.tabs.goTo('diagram') });
     const diagram = (): Diagram | undefined => (this.tabs.open === 'diagram' ? this.rooms.diagram.part : undefined);
     this.paper = parts.quiet(async () => new (await import('../export/print/print')).Print(owner, () => diagram()?.stretch), () => undefined);
     this.scenes = new ScenesPanel(changed, (scene) => this.renew({ seed: 0, ...scene }), parts.reportIfBug);
     const search = parts.late(async () => new (await import('../commands/palette/search')).Search(owner, this.scenes, () => Promise.all([this.rules.want(), this.menus.want()]), () => this.menus.part), () => WORDS.sheets.search);
-    this.sheets = new LateSheets(owner, parts, search, diagram);
+    this.sheets = new Dialogs(owner, parts, search, diagram);
   }
 
   /** The person asks for a key: the answer is one of the events to come. */
@@ -123,14 +123,14 @@ export class Panels {
   }
 
   /** Another language is spoken: what was made of texts is made anew, and stands where it stood. */
-  respeak(): void {
+  onLanguageChange(): void {
     this.events.clear();
-    this.menus.part?.respeak();
+    this.menus.part?.onLanguageChange();
     // A search goes on.
     const { hunt, ...rooms } = this.rooms;
-    hunt.part?.respeak();
+    hunt.part?.onLanguageChange();
     for (const room of Object.values(rooms)) room.part?.dispose();
-    this.sheets.respeak();
+    this.sheets.onLanguageChange();
     for (const part of [this.logs, ...Object.values(rooms)]) part.again();
   }
 
@@ -168,22 +168,22 @@ export class Panels {
     const answer = this.answers.fresh();
     const leader = this.owner.stage?.scene.leader();
     if (!answer || !leader || ended) return;
-    const text = this.past.part?.outrun(answer, cluster.server(leader.id));
-    if (text) this.owner.desk.tell(text, true);
+    const text = this.past.part?.staleReadNote(answer, cluster.server(leader.id));
+    if (text) this.owner.ui.tell(text, true);
   }
 
   private read({ cluster }: Session): StateView | undefined {
-    const { desk, serverCount, options } = this.owner;
-    const [server] = desk.targets;
+    const { ui, serverCount, options } = this.owner;
+    const [server] = ui.targets;
     return this.tabs.open === 'server' && server ? this.state.part?.readState(cluster, server, serverCount, options.lease_reads ?? false) : undefined;
   }
 
   /** After rendering: focus and scrollers. */
   settle(root: ParentNode): void {
-    if (this.presented !== this.owner.desk.presenting) {
+    if (this.presented !== this.owner.ui.presenting) {
       // What had the focus may be gone. The bar that takes it may be on its way.
       const play = root.querySelector<HTMLElement>('.controls [data-action="play"]');
-      if (play) this.presented = this.owner.desk.presenting;
+      if (play) this.presented = this.owner.ui.presenting;
       play?.focus();
     }
     const logs = root.querySelector('.logs-place');
@@ -194,9 +194,9 @@ export class Panels {
     }
     const place = root.querySelector('.room');
     if (place) this.room()?.get()?.mount(place);
-    this.state.part?.dress(root);
+    this.state.part?.adoptStyles(root);
     if (this.editing && this.state.part?.openEditor(root)) this.editing = false;
-    this.lived.dress(root);
+    this.lived.adoptStyles(root);
   }
 
   /** With each frame: what is drawn as smoothly as the stage. */
@@ -204,12 +204,12 @@ export class Panels {
     this.room()?.part?.frame(timestamp, colours);
     if (this.tabs.open !== 'hunt') this.rooms.hunt.part?.follow(colours);
     this.pair.part?.follow(colours);
-    (this.owner.desk.chosen.size > 0 ? this.parts.unasked(this.menus) : this.menus.part)?.follow();
+    (this.owner.ui.chosen.size > 0 ? this.parts.unasked(this.menus) : this.menus.part)?.follow();
   }
 
   /** What the tab that is open shows, if it is a room of its own. */
-  private room(): Late<Room> | undefined {
-    return (this.rooms as Partial<Record<Tab, Late<Room>>>)[this.tabs.open];
+  private room(): Lazy<TabView> | undefined {
+    return (this.rooms as Partial<Record<Tab, Lazy<TabView>>>)[this.tabs.open];
   }
 
   /** A browser that prints waits for nothing: what puts the moment on paper is fetched while nobody waits for anything else. */
@@ -229,7 +229,7 @@ export class Panels {
 
   render(): TemplateResult {
     const { owner } = this;
-    const { desk, live } = owner;
+    const { ui, live } = owner;
     const clock = {
       timeUs: live?.cluster.timeUs ?? 0,
       speed: owner.speed,
@@ -238,42 +238,42 @@ export class Panels {
     };
     const { oldVoters = 0, voters = 0, seen = { snapshot: false, read: false } } = owner.stage?.scene ?? {};
     const joint = oldVoters > 0 ? WORDS.twoMajorities(oldVoters, voters) : '';
-    const look = desk.presenting ? 'presenting' : owner.look;
+    const look = ui.presenting ? 'presenting' : owner.look;
     const full = look === 'full';
     return html`
       <div class=${`page ${look}${live ? ' live' : ''}`} part="page">
-        ${!full ? html`<div class="unseen"><slot name="title">${WORDS.title}</slot></div>` : topBar(desk, { servers: owner.serverCount, seed: owner.seed, options: owner.options, theme: owner.themeName }, this.scenes.button(owner.sceneTitle), {
+        ${!full ? html`<div class="unseen"><slot name="title">${WORDS.title}</slot></div>` : topBar(ui, { servers: owner.serverCount, seed: owner.seed, options: owner.options, theme: owner.themeName }, this.scenes.button(owner.sceneTitle), {
           servers: (servers) => this.renew({ servers }),
           seed: (seed) => this.renew({ seed }),
           theme: () => owner.setAttribute('theme', { auto: 'light', light: 'dark', dark: 'auto' }[owner.themeName]),
         })}
         ${!full || this.hintIsOver ? nothing : (this.hint.part?.bar() ?? nothing)}
         <div class="stage" part="stage">
-          ${legend(this.coarse.matches, desk.notice, desk.news, joint, { preVote: owner.options.pre_vote ?? false, ...seen })} ${live || owner.failed ? nothing : owner.picture ? html`<img class="poster" part="poster" alt="" src=${owner.picture} />` : html`<p class="loading">${WORDS.loading}</p>`}
+          ${legend(this.coarse.matches, ui.notice, ui.news, joint, { preVote: owner.options.pre_vote ?? false, ...seen })} ${live || owner.failed ? nothing : owner.picture ? html`<img class="poster" part="poster" alt="" src=${owner.picture} />` : html`<p class="loading">${WORDS.loading}</p>`}
           ${owner.failed ? failure(owner.failed, owner.failureReport ? () => this.copy(() => owner.failureReport) : undefined) : nothing}
         </div>
-        ${this.broken() ?? (full ? deck(desk, this.answers.latest, (value) => this.propose(value)) : nothing)}
+        ${this.broken() ?? (full ? selectionBar(ui, this.answers.latest, (value) => this.propose(value)) : nothing)}
         ${full ? this.side() : nothing}
         ${look === 'none' ? nothing : html`<div class="line-place" part="line">${this.lived.line()}</div>`}
-        ${full ? controlBar(desk, clock, (speed) => desk.attempt(() => (owner.speed = speed))) : this.bar(look, clock.timeUs)}
+        ${full ? controlBar(ui, clock, (speed) => ui.attempt(() => (owner.speed = speed))) : this.bar(look, clock.timeUs)}
       </div>
       <div class="told"><slot></slot></div>
       <p class="unseen" role="status" aria-live="polite">${owner.said}</p>
       ${guard([spokenVersion(), owner.options, this.rules.part], () => rulesSheet(this.rules.part?.ruleSwitches(owner.options, (options) => this.renew({ options: { ...owner.options, ...options } })), () => this.openRules()))}
       ${this.scenes.sheet(owner.sceneTitle)} ${languageSheet((language) => void owner.choose(language))}
-      ${desk.targets.length > 0 ? moreSheet(desk) : nothing} ${this.sheets.render()} ${this.lived.branches()}
+      ${ui.targets.length > 0 ? moreSheet(ui) : nothing} ${this.sheets.render()} ${this.lived.branches()}
       <div class="menus"></div>
       <div class="print"></div>
     `;
   }
 
   /** The bar where there is little else. */
-  private bar(look: Look | 'presenting', timeUs: number): TemplateResult | undefined {
+  private bar(look: LayoutMode | 'presenting', timeUs: number): TemplateResult | undefined {
     const { owner } = this;
     const bars = this.parts.unasked(this.bars);
-    if (look === 'presenting') return bars?.presenterBar(owner.desk, timeUs);
-    bars?.dress(owner.renderRoot);
-    return look === 'slim' ? bars?.slimBar(owner.desk, timeUs, { fullPage: owner.elsewhere, fragment: () => owner.getState().link }) : undefined;
+    if (look === 'presenting') return bars?.presenterBar(owner.ui, timeUs);
+    bars?.adoptStyles(owner.renderRoot);
+    return look === 'slim' ? bars?.slimBar(owner.ui, timeUs, { fullPage: owner.elsewhere, fragment: () => owner.getState().link }) : undefined;
   }
 
   private broken(): TemplateResult | undefined {
@@ -283,8 +283,8 @@ export class Panels {
   }
 
   private side(): TemplateResult {
-    const { desk } = this.owner;
-    const [server] = desk.targets;
+    const { ui } = this.owner;
+    const [server] = ui.targets;
     return html`<div class="side" part="side">
       <section class="panel top" aria-label=${WORDS.panels.logs}>
         <h2 class="head">${WORDS.panels.logs}</h2>
@@ -294,7 +294,7 @@ export class Panels {
         ${this.tabs.render(server?.id ?? 0)}
         <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${this.tabs.open}`} @click=${this.reasons.follow} @keydown=${rove}>
           ${this.tabs.open === 'events'
-            ? (this.reasons.panel(this.lived.number) ?? guard([spokenVersion(), this.events.version, desk.choice], () => this.events.render(desk.chosen, this.eventLines.part?.renderLines)))
+            ? (this.reasons.panel(this.lived.number) ?? guard([spokenVersion(), this.events.version, ui.choice], () => this.events.render(ui.chosen, this.eventLines.part?.renderLines)))
             : this.tabs.open === 'server'
               ? this.server()
               : html`<div class="room"></div>`}
@@ -304,10 +304,10 @@ export class Panels {
   }
 
   private server(): TemplateResult | typeof nothing {
-    const { desk } = this.owner;
+    const { ui } = this.owner;
     const part = this.state.get();
-    if (desk.targets.length === 0) return html`<p class="quiet">${WORDS.server.none}</p>`;
-    return part && this.held ? part.statePanel(this.held, desk.entry, desk) : nothing;
+    if (ui.targets.length === 0) return html`<p class="quiet">${WORDS.server.none}</p>`;
+    return part && this.held ? part.statePanel(this.held, ui.entry, ui) : nothing;
   }
 
   /** A press on the stage that may ask for a menu. */
@@ -325,16 +325,16 @@ export class Panels {
   }
 
   private dials(from: number, to: number): void {
-    this.owner.desk.presenting = false;
+    this.owner.ui.presenting = false;
     this.tabs.goTo('faults');
     void this.rooms.faults.want().then((faults) => faults?.dial(from, to));
   }
 
   /** The search for a violation takes its tab, with what is switched off at present. */
   private hunt(): void {
-    const { desk, renderRoot } = this.owner;
-    desk.presenting = false;
-    desk.sheet = null;
+    const { ui, renderRoot } = this.owner;
+    ui.presenting = false;
+    ui.sheet = null;
     this.tabs.hunts = true;
     renderRoot.querySelector<HTMLElement>('#rules:popover-open')?.hidePopover();
     this.tabs.show('hunt');
@@ -342,9 +342,9 @@ export class Panels {
   }
 
   private edits(server: number): void {
-    const { desk } = this.owner;
-    desk.presenting = false;
-    if (desk.chosen.size !== 1 || !desk.chosen.has(server)) desk.choose(server, false);
+    const { ui } = this.owner;
+    ui.presenting = false;
+    if (ui.chosen.size !== 1 || !ui.chosen.has(server)) ui.choose(server, false);
     this.tabs.show('server');
     this.editing = true;
     void this.state.want();
@@ -358,7 +358,7 @@ export class Panels {
   }
 
   /** What the views with a script of their own know of the playground. */
-  private host(): LogHost & RoomHost {
+  private host(): LogHost & TabViewHost {
     const { owner } = this;
     const { reasons, tabs } = this;
     return {
@@ -375,18 +375,18 @@ export class Panels {
         return owner.violation;
       },
       get entry() {
-        return owner.desk.entry;
+        return owner.ui.entry;
       },
       get reasons() {
         return reasons.open;
       },
-      chosen: owner.desk.chosen,
-      choose: (server, add) => owner.desk.choose(server, add),
-      chooseEntry: (entry) => owner.desk.chooseEntry(entry),
+      chosen: owner.ui.chosen,
+      choose: (server, add) => owner.ui.choose(server, add),
+      chooseEntry: (entry) => owner.ui.chooseEntry(entry),
       whyCommitted: (index) => reasons.ask(() => owner.whyCommitted(index)),
       whyHeld: (server, index) => reasons.askAbout({ about: 'entry', server, index }),
-      goTo: (us) => void owner.desk.attempt(() => owner.seek((owner.live?.within(us) ?? us) / 1000)),
-      goToEvent: (us, number) => void owner.desk.attempt(() => owner.goTo(us, number)),
+      goTo: (us) => void owner.ui.attempt(() => owner.seek((owner.live?.within(us) ?? us) / 1000)),
+      goToEvent: (us, number) => void owner.ui.attempt(() => owner.goTo(us, number)),
       showReasons: () => tabs.goTo('events'),
       closeReasons: () => reasons.close(),
       say: (text) => owner.say(text),
@@ -395,17 +395,17 @@ export class Panels {
   }
 
   private renew(scenario: Partial<Scenario>): void {
-    this.owner.desk.attempt(() => this.owner.reset(scenario));
+    this.owner.ui.attempt(() => this.owner.reset(scenario));
   }
 
   private propose(value: string): boolean {
-    const { desk } = this.owner;
-    const refusal = proposalRefusal(desk);
+    const { ui } = this.owner;
+    const refusal = proposalRefusal(ui);
     if (refusal !== null) {
-      desk.tell(refusal);
+      ui.tell(refusal);
       return false;
     }
-    return desk.attempt(() => this.owner.propose(value, desk.targets[0]?.id));
+    return ui.attempt(() => this.owner.propose(value, ui.targets[0]?.id));
   }
 
   private endHint(): void {
@@ -458,14 +458,14 @@ export class Panels {
   private missing(why: string): void {
     const room = this.room();
     if ((room && !room.part) || (this.tabs.open === 'server' && !this.state.part)) this.tabs.show('events');
-    this.owner.desk.sheet = null;
-    this.owner.desk.tell(why);
+    this.owner.ui.sheet = null;
+    this.owner.ui.tell(why);
   }
 
   copy(text: () => string | undefined): void {
     void copyText(text() ?? '').then(
-      () => this.owner.desk.tell(WORDS.panic.copied),
-      () => this.owner.desk.tell(WORDS.notCopied),
+      () => this.owner.ui.tell(WORDS.panic.copied),
+      () => this.owner.ui.tell(WORDS.notCopied),
     );
   }
 }

@@ -1,8 +1,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { WORDS } from '../i18n/format';
 
-export type RoomTab = 'diagram' | 'checks' | 'clients' | 'faults' | 'hunt';
-export type Tab = 'events' | 'server' | RoomTab;
+export type ViewTab = 'diagram' | 'checks' | 'clients' | 'faults' | 'hunt';
+export type Tab = 'events' | 'server' | ViewTab;
 const TABS: readonly Tab[] = ['events', 'server', 'diagram', 'checks', 'clients', 'faults', 'hunt'];
 
 /** The tabs beside the stage: which one is open, and the row of their names. */

@@ -3,7 +3,7 @@ import { FONT, type Colours } from '../ui/theme';
 import type { Layout } from './geometry';
 import type { LinkItem, Scene, ServerItem } from './scene';
 
-export interface AilingWords {
+export interface FaultBadgeTexts {
   readonly sign: { readonly list: string };
   readonly ails: Readonly<Record<keyof typeof AILS | 'paused', string>>;
   readonly link: (delayMs: number, lossPermille: number, flaps: boolean) => string;
@@ -15,7 +15,7 @@ const AILS_SHOWN = 2;
 const LABELLED_PAIRS_MAX = 4;
 
 /** What is not as it should be with a server, the most telling first. */
-export function ailsOf(server: { up: boolean; paused: boolean; ails: number }, words: AilingWords): string[] {
+export function faultBadgesOf(server: { up: boolean; paused: boolean; ails: number }, words: FaultBadgeTexts): string[] {
   const names = Object.entries(AILS) as [keyof typeof AILS, number][];
   const found = names.filter(([, bit]) => (server.ails & bit) !== 0).map(([name]) => words.ails[name]);
   return server.up && server.paused ? [words.ails.paused, ...found] : found;
@@ -30,7 +30,7 @@ export interface Label {
 }
 
 /** The labels of links: one in the middle where both directions are the same, else one near each sender. */
-export function labelsOf(links: readonly LinkItem[], words: AilingWords, chosen: (server: number) => boolean): Label[] {
+export function labelsOf(links: readonly LinkItem[], words: FaultBadgeTexts, chosen: (server: number) => boolean): Label[] {
   const pairs = new Map<string, LinkItem[]>();
   for (const link of links) {
     const pair = `${Math.min(link.from, link.to)} ${Math.max(link.from, link.to)}`;
@@ -52,7 +52,7 @@ export function paintLinks(
   scene: Scene,
   layout: Layout,
   colours: Colours,
-  marks: { selected: ReadonlySet<number>; hovered: number; ailing: AilingWords },
+  marks: { selected: ReadonlySet<number>; hovered: number; ailing: FaultBadgeTexts },
 ): void {
   if (scene.links.count === 0 || !layout.roomy) return;
   const chosen = (server: number): boolean => marks.selected.has(server) || marks.hovered === server;
@@ -63,8 +63,8 @@ export function paintLinks(
 }
 
 /** On the lower rim of a server. Where there is no room for words, two bars say that it is paused. */
-export function paintAils(ctx: CanvasRenderingContext2D, server: ServerItem, r: number, layout: Layout, colours: Colours, words: AilingWords): void {
-  const ails = ailsOf(server, words);
+export function paintFaultBadges(ctx: CanvasRenderingContext2D, server: ServerItem, r: number, layout: Layout, colours: Colours, words: FaultBadgeTexts): void {
+  const ails = faultBadgesOf(server, words);
   if (ails.length === 0) return;
   if (layout.roomy) {
     const text = ails.slice(0, AILS_SHOWN).join(words.sign.list) + (ails.length > AILS_SHOWN ? ' …' : '');

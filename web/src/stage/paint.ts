@@ -1,6 +1,6 @@
 import { FONT, ON_TERM, type Colours, mixed, termColour, termHatch, TEXT_PX_MIN } from '../ui/theme';
 import { type Layout } from './geometry';
-import { type AilingWords, paintAils, paintLinks, paintPause, paintPlate } from './paint-fault-badges';
+import { type FaultBadgeTexts, paintFaultBadges, paintLinks, paintPause, paintPlate } from './paint-fault-badges';
 import { paintMessages } from './paint-messages';
 import { paintWall, paintWallStroke } from './paint-walls';
 import { asksForVotes, type Membership, type Scene, type ServerItem, VOTE, Way } from './scene';
@@ -28,7 +28,7 @@ export interface Marks {
   /** Over servers that are no plain voters. */
   readonly memberMarks: Readonly<Record<Membership, string>>;
   readonly roleLetters: Readonly<Record<string, string>>;
-  readonly ailing: AilingWords;
+  readonly ailing: FaultBadgeTexts;
 }
 
 const TURN = Math.PI * 2;
@@ -143,7 +143,7 @@ function paintServer(ctx: CanvasRenderingContext2D, scene: Scene, server: Server
     paintPlate(ctx, mark, x, Math.max(layout.termSize, y - above - layout.termSize * 0.85), layout, colours);
   }
   if (asks) paintVotes(ctx, scene, server, layout, colours);
-  paintAils(ctx, server, r, layout, colours, marks.ailing);
+  paintFaultBadges(ctx, server, r, layout, colours, marks.ailing);
   paintStrip(ctx, server, layout, colours);
   paintPlaces(ctx, server, layout, colours, marks.explained.get(server.id));
 }

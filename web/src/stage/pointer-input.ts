@@ -4,7 +4,7 @@ import { clamp, distanceToLine, type Layout, type Line, standable, toStage } fro
 import type { Scene, WallItem } from './scene';
 
 /** What the hands act on. */
-export interface Grip {
+export interface PointerTarget {
   readonly scene: Scene;
   readonly layout: Layout;
   /** Does something to the run; refusals are shown elsewhere. */
@@ -87,13 +87,13 @@ interface Drag {
  * Turns what mouse, pen and finger do on the stage into inputs. Moves are kept until the next frame, so that a fast
  * pointer makes one input a frame.
  */
-export class Hands {
+export class PointerInput {
   hovered: Target = { kind: 'empty' };
   private drag: Drag | null = null;
 
   constructor(
     private readonly root: HTMLElement,
-    private readonly grip: Grip,
+    private readonly grip: PointerTarget,
   ) {
     root.addEventListener('pointerdown', this.down);
     root.addEventListener('pointermove', this.move);

@@ -3,7 +3,7 @@ import type { Input } from '../engine/types';
 import type { Colours } from '../ui/theme';
 import { WORDS } from '../i18n/format';
 import { type Layout, layoutFor, type Point, toStage } from './geometry';
-import { Hands, type Target, targetAt } from './pointer-input';
+import { PointerInput, type Target, targetAt } from './pointer-input';
 import { Overlay } from './overlay';
 import { type Marks, paint } from './paint';
 import { Scene } from './scene';
@@ -43,7 +43,7 @@ const REDUCED_STEPS = 5;
 /** The stage: a canvas that is painted, buttons over it, and the hands that act on it. */
 export class Stage {
   readonly scene = new Scene();
-  readonly hands: Hands;
+  readonly hands: PointerInput;
   readonly overlay: Overlay;
   layout: Layout = layoutFor(800, 600, 5);
   chosen: ReadonlySet<number> = new Set();
@@ -77,7 +77,7 @@ export class Stage {
     buttons.setAttribute('role', 'group');
     root.prepend(this.canvas, buttons);
     this.ctx = this.canvas.getContext('2d', { alpha: false });
-    this.hands = new Hands(root, this);
+    this.hands = new PointerInput(root, this);
     this.overlay = new Overlay(buttons, this);
     this.name = () => buttons.setAttribute('aria-label', WORDS.stage);
     this.name();

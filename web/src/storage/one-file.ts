@@ -1,6 +1,6 @@
 /** The whole page as one file, with a run in it. */
 
-import { Absent } from '../ui/load-error';
+import { LoadError } from '../engine/load-error';
 import { beside } from '../engine/compile';
 import { SHARE } from '../i18n/en/share';
 import { WRONG } from '../i18n/en/argument-errors';
@@ -14,14 +14,14 @@ async function page(): Promise<string> {
   if (raftPlaygroundFile !== undefined) return raftPlaygroundFile;
   const address = beside('./raft-playground.html');
   const response = await fetch(address);
-  if (!response.ok) throw new Absent(WRONG.notLoaded(address.pathname, response.status));
+  if (!response.ok) throw new LoadError(WRONG.notLoaded(address.pathname, response.status));
   return response.text();
 }
 
 /** The file with this run as an attribute of its element: letters, digits and few signs, none of which means anything to HTML. */
 export function withRun(html: string, link: Link): string {
   const run = writeFragment(link).replace(/[^#\w=&-]/g, '').replaceAll('&', '&amp;');
-  if (!TAG.test(html)) throw new Absent(SHARE.noPlace);
+  if (!TAG.test(html)) throw new LoadError(SHARE.noPlace);
   return html.replace(TAG, () => `<raft-playground scenario="${run}"`);
 }
 

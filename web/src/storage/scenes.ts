@@ -1,6 +1,6 @@
 /** The scenes that come with the playground. They lie beside the script: most readers never want one. */
 
-import { Absent } from '../ui/load-error';
+import { LoadError } from '../engine/load-error';
 import { beside } from '../engine/compile';
 import type { Scenario } from '../engine/types';
 import { WRONG } from '../i18n/en/argument-errors';
@@ -9,6 +9,6 @@ import { WRONG } from '../i18n/en/argument-errors';
 export async function fetchScenes(): Promise<Readonly<Record<string, Scenario>>> {
   const address = beside('./scenes.json');
   const response = await fetch(address);
-  if (!response.ok) throw new Absent(WRONG.notLoaded(address.pathname, response.status));
+  if (!response.ok) throw new LoadError(WRONG.notLoaded(address.pathname, response.status));
   return (await response.json()) as Record<string, Scenario>;
 }

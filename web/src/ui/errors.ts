@@ -1,6 +1,6 @@
 /** Separates expected errors, which get a one-line notice, from bugs, which get a report to copy. */
 
-import { Absent } from './load-error';
+import { LoadError } from '../engine/load-error';
 import { type Panic, Panicked } from '../engine/simulation';
 import { Refusal } from '../engine/refusal';
 
@@ -13,7 +13,7 @@ const LOAD_FAILURE = /^Failed to fetch|^NetworkError|^Load failed|dynamically im
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** True for a refusal and for something that could not be loaded. */
-export const isExpected = (error: unknown): boolean => error instanceof Refusal || error instanceof Absent || LOAD_FAILURE.test(messageOf(error));
+export const isExpected = (error: unknown): boolean => error instanceof Refusal || error instanceof LoadError || LOAD_FAILURE.test(messageOf(error));
 
 export type ErrorReport = Pick<Panic, 'message' | 'report'>;
 

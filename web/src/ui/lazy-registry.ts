@@ -1,9 +1,9 @@
-import { absentText } from './load-error';
+import { loadErrorText } from '../engine/load-error';
 import { isExpected } from './errors';
-import { Late } from './lazy';
+import { Lazy } from './lazy';
 
 /** The parts that come late, and what of them could not be had. */
-export class Parts {
+export class LazyRegistry {
   /** What could not be had, and is not tried again before somebody asks for it. */
   private readonly notThere = new Set<object>();
 
@@ -14,18 +14,18 @@ export class Parts {
   ) {}
 
   /** A part, and what it is called when it cannot be had. */
-  late<T>(load: () => Promise<T>, what: () => string): Late<T> {
-    const part: Late<T> = new Late(load, this.changed, (why) => {
+  late<T>(load: () => Promise<T>, what: () => string): Lazy<T> {
+    const part: Lazy<T> = new Lazy(load, this.changed, (why) => {
       this.notThere.add(part);
-      this.missing(absentText(what(), why));
+      this.missing(loadErrorText(what(), why));
       this.reportIfBug(why);
     });
     return part;
   }
 
   /** A part that nobody has asked for: where it cannot be had, nothing is said. */
-  quiet<T>(load: () => Promise<T>, changed = this.changed): Late<T> {
-    return new Late(load, changed, this.reportIfBug);
+  quiet<T>(load: () => Promise<T>, changed = this.changed): Lazy<T> {
+    return new Lazy(load, changed, this.reportIfBug);
   }
 
   /** Reports an error unless it only means that a part could not be fetched. */
@@ -34,7 +34,7 @@ export class Parts {
   };
 
   /** A part that is shown without being asked for. */
-  unasked<T>(part: Late<T>): T | undefined {
+  unasked<T>(part: Lazy<T>): T | undefined {
     return this.notThere.has(part) ? undefined : part.get();
   }
 

@@ -1,5 +1,5 @@
 /** A part of the page that is fetched when it is first wanted: whoever never wants it does not pay for it. */
-export class Late<T> {
+export class Lazy<T> {
   /** Once it is there. */
   part: T | undefined;
   private loading: Promise<T | undefined> | undefined;

@@ -1,5 +1,5 @@
 /** Says through a live region what has changed, politely: what comes close together is said together. */
-export class Narrator {
+export class LiveRegion {
   private readonly waiting: string[] = [];
   private timer: ReturnType<typeof setTimeout> | undefined;
 

@@ -4,7 +4,7 @@ import type { Stage } from '../stage/stage';
 import type { Colours } from '../ui/theme';
 
 /** What a room of the page, which comes when its tab is opened, needs of what is around it. */
-export interface RoomHost {
+export interface TabViewHost {
   readonly live: Session | undefined;
   readonly stage: Stage | undefined;
   readonly playing: boolean;
@@ -25,7 +25,7 @@ export interface RoomHost {
 }
 
 /** A view with a tab of its own. */
-export interface Room {
+export interface TabView {
   /** Stands there from now on; its style sheet with it. */
   mount(into: Element): void;
   /** It is not to be seen any more. */

@@ -1,10 +1,10 @@
 /**
  * The classic script in pieces. What it takes to show a scene and play it is the script itself; what only some ask for is a second
  * script beside it, another language a third. Each is fetched once for all elements, when somebody asks for what is in it. The
- * bundler makes them (bundling/pieces.mjs), and turns every `import()` into a call of `part`.
+ * bundler makes them (bundling/classic-chunks.mjs), and turns every `import()` into a call of `part`.
  */
 
-import { Absent } from '../../ui/load-error';
+import { LoadError } from '../../engine/load-error';
 import { ownScript } from '../../engine/script-url';
 import { beside } from '../../engine/compile';
 import { trusted } from '../../engine/trusted-types';
@@ -67,7 +67,7 @@ async function fetchPiece(piece: string): Promise<void> {
   const texts = textsFor(piece);
   const file = `raft-playground.${piece}.iife.js`;
   const address = addressOf(file);
-  if (!address) throw new Absent(texts.alone(file));
+  if (!address) throw new LoadError(texts.alone(file));
   const where = readable(new URL('.', address).href);
   // What a browser keeps of another build is not this one.
   address.search = BUILD;
@@ -75,7 +75,7 @@ async function fetchPiece(piece: string): Promise<void> {
   try {
     source = trusted(address);
   } catch {
-    throw new Absent(texts.refused(file));
+    throw new LoadError(texts.refused(file));
   }
   const script = document.createElement('script');
   // What the page says of this script holds for what it brings.
@@ -90,8 +90,8 @@ async function fetchPiece(piece: string): Promise<void> {
     document.head.append(script);
   });
   script.remove();
-  if (!loaded) throw new Absent(texts.missing(file, where));
-  if (!come[named(piece)]) throw new Absent(texts.otherBuild(file, where));
+  if (!loaded) throw new LoadError(texts.missing(file, where));
+  if (!come[named(piece)]) throw new LoadError(texts.otherBuild(file, where));
 }
 
 /** An address as somebody wrote it, who may have names of folders in any script. */

@@ -1,15 +1,15 @@
 /** What can be found on the page: what can be done, who is there, and what can be seen, chosen or set. */
 
-import { ACTIONS, type Bench } from '../actions';
+import { ACTIONS, type ActionContext } from '../actions';
 import type { Scenario } from '../../engine/types';
-import type { Doing } from '../searchable-commands';
+import type { SearchableCommand } from '../searchable-commands';
 import { serverLabel, WORDS } from '../../i18n/format';
 import { ACTION_TEXTS } from '../../i18n/en/actions';
 import { SEARCH } from '../../i18n/en/share';
 import { inEnglish } from '../../i18n/registry';
 import type { Findable } from './match';
 
-export interface Finding extends Findable {
+export interface PaletteItem extends Findable {
   readonly kind: keyof typeof SEARCH.kinds;
   readonly keys: readonly string[];
   /** Why it would change nothing now, or null. */
@@ -17,26 +17,26 @@ export interface Finding extends Findable {
   readonly run: () => void;
 }
 
-export function actionsOf(bench: Bench, run: (id: string) => void): Finding[] {
+export function actionsOf(context: ActionContext, run: (id: string) => void): PaletteItem[] {
   return ACTIONS.filter(({ id }) => id !== 'search').map((it) => {
-    const refusal = it.refusal(bench);
-    return { kind: 'action', name: it.label(bench), about: refusal ?? it.tells, english: inEnglish(ACTION_TEXTS)[it.id as keyof typeof ACTION_TEXTS][0], keys: it.keys, refusal, run: () => run(it.id) };
+    const refusal = it.refusal(context);
+    return { kind: 'action', name: it.label(context), about: refusal ?? it.tells, english: inEnglish(ACTION_TEXTS)[it.id as keyof typeof ACTION_TEXTS][0], keys: it.keys, refusal, run: () => run(it.id) };
   });
 }
 
 /** What menus and presets can do; `run` does it and says so. */
-export function doingsOf(doings: readonly Doing[], run: (doing: Doing) => void): Finding[] {
+export function doingsOf(doings: readonly SearchableCommand[], run: (doing: SearchableCommand) => void): PaletteItem[] {
   return doings.map((one) => ({ kind: 'doing', name: one.name, about: one.refusal ?? '', keys: [], refusal: one.refusal, run: () => run(one) }));
 }
 
-export function serversOf(bench: Bench, choose: (id: number) => void): Finding[] {
-  return bench.everyServer.map((server) => {
+export function serversOf(context: ActionContext, choose: (id: number) => void): PaletteItem[] {
+  return context.everyServer.map((server) => {
     const about = serverLabel(server).replace(/^S\d+[,，] ?/, '');
     return { kind: 'server', name: `S${server.id}`, about: `${SEARCH.server}${WORDS.sign.colon}${about}`, keys: server.id < 10 ? [String(server.id)] : [], refusal: null, run: () => choose(server.id) };
   });
 }
 
-export function scenesOf(scenes: readonly Scenario[], choose: (scene: Scenario) => void): Finding[] {
+export function scenesOf(scenes: readonly Scenario[], choose: (scene: Scenario) => void): PaletteItem[] {
   return scenes.map((scene) => ({ kind: 'scene', name: WORDS.scenes.title(scene.title ?? ''), about: WORDS.scenes.text(scene.title ?? '', scene.text ?? ''), english: scene.title ?? '', keys: [], refusal: null, run: () => choose(scene) }));
 }
 
@@ -48,7 +48,7 @@ export interface Place {
   readonly go: () => void;
 }
 
-export const placesOf = (places: readonly Place[]): Finding[] =>
+export const placesOf = (places: readonly Place[]): PaletteItem[] =>
   places.map(({ kind, name, about, go }) => ({ kind, name, about: about || SEARCH.view, keys: [], refusal: null, run: go }));
 
 const textOf = (thing: Element | null | undefined): string => (thing?.textContent ?? '').replace(/\s+/gu, ' ').trim();

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { action, keyText } from '../actions';
 import type { Scenario } from '../../engine/types';
-import { actionsOf, doingsOf, type Finding, placesIn, placesOf, scenesOf, serversOf } from './items';
+import { actionsOf, doingsOf, type PaletteItem, placesIn, placesOf, scenesOf, serversOf } from './items';
 import type { Menus } from '../menus';
 import { matching } from './match';
 import styles from '../../styles/search.css';
@@ -27,7 +27,7 @@ export class Search {
   private at = 0;
   private opened = false;
   private moment = '';
-  private found: Finding[] = [];
+  private found: PaletteItem[] = [];
 
   constructor(
     private readonly owner: Owner,
@@ -42,8 +42,8 @@ export class Search {
   sheet(): TemplateResult {
     if (!this.opened) {
       this.opened = true;
-      this.query = this.owner.desk.typedAhead;
-      this.owner.desk.typedAhead = '';
+      this.query = this.owner.ui.typedAhead;
+      this.owner.ui.typedAhead = '';
       // They are found on the page, where they stand with the next frame.
       void this.prepare().then(() => requestAnimationFrame(() => this.owner.invalidate()));
       void this.scenes.load();
@@ -75,15 +75,15 @@ export class Search {
     </dialog>`;
   }
 
-  private matching(): Finding[] {
-    const { desk, stage } = this.owner;
+  private matching(): PaletteItem[] {
+    const { ui, stage } = this.owner;
     const choose = (id: number): void => {
-      desk.choose(id, false);
+      ui.choose(id, false);
       stage?.overlay.focus(id);
     };
     return matching(this.query, [
-      ...actionsOf(desk, (id) => desk.run(action(id))),
-      ...serversOf(desk, choose),
+      ...actionsOf(ui, (id) => ui.run(action(id))),
+      ...serversOf(ui, choose),
       ...this.doings(),
       ...placesOf(placesIn(this.owner.renderRoot)),
       ...scenesOf(this.scenes.scenes, this.scenes.choose),
@@ -91,8 +91,8 @@ export class Search {
   }
 
   /** Only for who has typed something: there are hundreds. They are of the moment at which the run stands. */
-  private doings(): Finding[] {
-    const { desk, live } = this.owner;
+  private doings(): PaletteItem[] {
+    const { ui, live } = this.owner;
     const menus = this.menus();
     if (!menus || !live || this.query.trim() === '') return [];
     const { cluster, generation } = live;
@@ -100,7 +100,7 @@ export class Search {
     if (moment !== this.moment) {
       this.moment = moment;
       this.found = doingsOf(menus.doings(), ({ title, label, run, shows }) => {
-        if (desk.attempt(run) && desk.notice === '' && !shows) desk.tell(MENU.done(title, label), true);
+        if (ui.attempt(run) && ui.notice === '' && !shows) ui.tell(MENU.done(title, label), true);
       });
     }
     return this.found;
@@ -111,7 +111,7 @@ export class Search {
     this.move(0);
   }
 
-  private pressed(event: KeyboardEvent, shown: readonly Finding[], at: number): void {
+  private pressed(event: KeyboardEvent, shown: readonly PaletteItem[], at: number): void {
     const last = shown.length - 1;
     const to = { ArrowDown: at < last ? at + 1 : 0, ArrowUp: at > 0 ? at - 1 : last, PageDown: Math.min(last, at + 8), PageUp: Math.max(0, at - 8) }[event.key];
     const one = shown[at];
@@ -130,7 +130,7 @@ export class Search {
   }
 
   /** What would change nothing has said why, and the box stays. */
-  private choose(event: Event, one: Finding): void {
+  private choose(event: Event, one: PaletteItem): void {
     if (one.refusal !== null) return;
     (event.currentTarget as Element).closest('dialog')?.close();
     this.closed();
@@ -147,12 +147,12 @@ export class Search {
   }
 
   private closed(): void {
-    if (this.owner.desk.sheet === 'search') this.owner.desk.sheet = null;
+    if (this.owner.ui.sheet === 'search') this.owner.ui.sheet = null;
     this.owner.invalidate();
   }
 }
 
-function option(one: Finding, place: number, selected: boolean, choose: (event: Event) => void): TemplateResult {
+function option(one: PaletteItem, place: number, selected: boolean, choose: (event: Event) => void): TemplateResult {
   return html`<li id=${`found-${place}`} role="option" aria-selected=${selected ? 'true' : 'false'} aria-disabled=${one.refusal === null ? 'false' : 'true'} @click=${choose}>
     <span>${one.name}</span>
     <span>${one.keys.slice(0, 1).map((key) => html`<kbd>${keyText(key)}</kbd>`)}</span>

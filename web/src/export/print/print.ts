@@ -4,8 +4,8 @@ import { branchText, timeText, WORDS } from '../../i18n/format';
 import { planFor, spanUs, US_PER_PX, type View } from '../../views/diagram/layout';
 import { Model } from '../../views/diagram/model';
 import { paint as paintDiagram } from '../../views/diagram/paint';
-import { Source } from '../../engine/event-feed';
-import { painted, type Picture } from '../images';
+import { EventFeed } from '../../engine/event-feed';
+import { painted, type Picture } from '../../ui/images';
 import { LOGS } from '../../i18n/en/logs';
 import { PRINT } from '../../i18n/en/print';
 import { PROPERTIES, type Property } from '../../i18n/en/properties';
@@ -116,7 +116,7 @@ export class Print {
   }
 
   private diagram({ cluster, generation }: Session, scene: Scene): Picture {
-    const source = new Source((after) => new Model(after));
+    const source = new EventFeed((after) => new Model(after));
     const run = { count: cluster.eventCount, timeUs: cluster.timeUs, livedUs: cluster.livedUs, branch: cluster.branch, generation, playing: false };
     do source.catchUp(run, (after, max) => cluster.events(after, max));
     while (source.behind);

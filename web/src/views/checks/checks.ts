@@ -5,20 +5,20 @@ import { Panicked } from '../../engine/simulation';
 import type { Linearizability, Scenario } from '../../engine/types';
 import type { Mark } from '../../engine/timeline-marks';
 import { adopt } from '../../ui/adopt-styles';
-import type { Room, RoomHost } from '../tab-view';
+import type { TabView, TabViewHost } from '../tab-view';
 import type { Session } from '../../engine/session';
 import style from '../../styles/checks.css';
 import { sectionText, WORDS } from '../../i18n/format';
 import { CHECKS } from '../../i18n/en/checks';
 import { type Evidence, evidenceCard, gather } from './evidence';
-import { type Checked, countText, standings, type Standing, verdict } from './property-status';
+import { type Checked, countText, propertyStatuses, type PropertyStatus, verdict } from './property-status';
 
 /** While time runs, they are looked at about this often. */
 const LOOK_MS = 250;
-const SIGNS: Readonly<Record<Standing, string>> = { holds: '✓', open: '○', off: '–', broken: '✕' };
+const SIGNS: Readonly<Record<PropertyStatus, string>> = { holds: '✓', open: '○', off: '–', broken: '✕' };
 const NOTHING_ASKED: Linearizability = { asked: 0, answered: 0, unknown: 0, undecided: 0, undecided_since_us: null };
 
-export class Checks implements Room {
+export class Checks implements TabView {
   private readonly root = document.createElement('div');
   private looked = '';
   private dressed = false;
@@ -29,7 +29,7 @@ export class Checks implements Room {
   /** By the mark of its moment. */
   private readonly evidence = new WeakMap<Mark, Evidence>();
 
-  constructor(private readonly host: RoomHost) {
+  constructor(private readonly host: TabViewHost) {
     this.root.className = 'checks';
   }
 
@@ -89,7 +89,7 @@ export class Checks implements Room {
     const broken = live.ended ? (found?.violation.property ?? '') : '';
     const past = marks.of(branch).filter((mark) => mark.us <= us);
     const { options = {}, initial } = this.started;
-    const checked = standings({
+    const checked = propertyStatuses({
       servers: every,
       elections: past.filter(({ kind }) => kind === 'leader').length,
       begunWithState: initial !== undefined,

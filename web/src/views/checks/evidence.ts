@@ -1,12 +1,12 @@
 /** What shows that a property is broken: gathered where it breaks, and kept when one goes back to see how it came to that. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Cluster } from '../../engine/simulation';
+import type { Simulation } from '../../engine/simulation';
 import type { EventRecord, Violation } from '../../engine/types';
-import { line, stop } from '../../shell/event-lines';
+import { line, stop } from '../events/event-lines';
 import { placed } from '../events/events';
 import { chain } from '../timeline/cause-chain';
-import type { RoomHost } from '../tab-view';
+import type { TabViewHost } from '../tab-view';
 import { PROPERTIES } from '../../i18n/en/properties';
 import { propertyName } from '../../engine/properties';
 import { sentence } from '../../i18n/event-text';
@@ -36,7 +36,7 @@ const ENTRIES_MAX = 4;
 const BEHIND_MAX = 5;
 
 /** At the moment at which it breaks. */
-export function gather(cluster: Cluster, violation: Violation): Evidence {
+export function gather(cluster: Simulation, violation: Violation): Evidence {
   const count = cluster.eventCount;
   const own = cluster.events(Math.max(0, count - BEHIND_MAX), BEHIND_MAX).find(({ kind }) => kind === 'violated');
   const reasons = own ? (cluster.why(own.number) ?? []) : [];
@@ -56,7 +56,7 @@ export function gather(cluster: Cluster, violation: Violation): Evidence {
 const termOf = (record: EventRecord): number => Number((record['event'] as { term?: unknown } | undefined)?.term ?? 0);
 
 /** Of the servers that it is about; of all when it names none. */
-function heldAt(cluster: Cluster, index: number, servers: readonly number[]): Held[] {
+function heldAt(cluster: Simulation, index: number, servers: readonly number[]): Held[] {
   return cluster
     .standing()
     .servers.filter(({ id }) => servers.length === 0 || servers.includes(id))
@@ -68,7 +68,7 @@ function heldAt(cluster: Cluster, index: number, servers: readonly number[]): He
 }
 
 /** What broke, with ways to what shows it. */
-export function evidenceCard(us: number, here: boolean, evidence: Evidence | undefined, chosen: ReadonlySet<number>, host: RoomHost): TemplateResult {
+export function evidenceCard(us: number, here: boolean, evidence: Evidence | undefined, chosen: ReadonlySet<number>, host: TabViewHost): TemplateResult {
   const words = CHECKS.broken;
   const { violation, entries = [], events = [] } = evidence ?? {};
   const head = (text: string): TemplateResult => html`<h4 class="head">${text}</h4>`;

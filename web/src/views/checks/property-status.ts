@@ -22,14 +22,14 @@ export interface Facts {
   readonly broken: string;
 }
 
-export type Standing = 'holds' | 'open' | 'off' | 'broken';
+export type PropertyStatus = 'holds' | 'open' | 'off' | 'broken';
 
 export interface Checked {
   readonly property: string;
   readonly name: string;
   readonly says: string;
   readonly section: string;
-  readonly standing: Standing;
+  readonly standing: PropertyStatus;
   /** What has to happen first, or why it is not looked at. */
   readonly note: string;
 }
@@ -85,7 +85,7 @@ function met(need: Need, facts: Facts): boolean {
   }
 }
 
-export function standings(facts: Facts): Checked[] {
+export function propertyStatuses(facts: Facts): Checked[] {
   return (Object.keys(PROPERTY_NOTES) as Property[]).map((property) => {
     const [name, says] = PROPERTIES.list[property];
     const [section, need] = PROPERTY_NOTES[property];
@@ -98,7 +98,7 @@ export function standings(facts: Facts): Checked[] {
 
 /** "9 hold · 7 have nothing to check yet". */
 export function countText(checked: readonly Checked[]): string {
-  const all: readonly Standing[] = ['broken', 'holds', 'open', 'off'];
+  const all: readonly PropertyStatus[] = ['broken', 'holds', 'open', 'off'];
   return all
     .map((standing) => [checked.filter((one) => one.standing === standing).length, CHECKS.counts[standing]] as const)
     .filter(([count]) => count > 0)

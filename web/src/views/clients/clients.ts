@@ -1,12 +1,12 @@
 /** The clients' lanes: their operations as intervals over time, and the same as a table. They come when somebody opens them. */
 
 import { html, nothing, render, type TemplateResult } from 'lit';
-import { DiagramHands, type Grip } from '../diagram/pointer-input';
+import { DiagramPointerInput, type DiagramPointerTarget } from '../diagram/pointer-input';
 import { fitted, following, panned, type Plan, spanUs, timeAt, type View, xOf, yOf, zoomed } from '../diagram/layout';
-import { Source } from '../../engine/event-feed';
+import { EventFeed } from '../../engine/event-feed';
 import { Panicked } from '../../engine/simulation';
 import { adopt } from '../../ui/adopt-styles';
-import type { Room, RoomHost } from '../tab-view';
+import type { TabView, TabViewHost } from '../tab-view';
 import type { Session } from '../../engine/session';
 import style from '../../styles/clients.css';
 import diagramStyle from '../../styles/diagram.css';
@@ -23,15 +23,15 @@ const TABLE_MS = 300;
 const OPENING_US_PER_PX = 3_000;
 const TIP_GAP_PX = 10;
 
-export class Clients implements Room, Grip {
+export class Clients implements TabView, DiagramPointerTarget {
   private readonly root = document.createElement('div');
   private readonly plot = document.createElement('div');
   private readonly canvas = document.createElement('canvas');
   private readonly tip = document.createElement('div');
   private readonly told = document.createElement('div');
   private readonly ctx = this.canvas.getContext('2d', { alpha: false });
-  private readonly hands = new DiagramHands(this.canvas, this);
-  private readonly source = new Source((after) => new ClientModel(after));
+  private readonly hands = new DiagramPointerInput(this.canvas, this);
+  private readonly source = new EventFeed((after) => new ClientModel(after));
   private readonly motion = matchMedia('(prefers-reduced-motion: reduce)');
   private plan: Plan = planFor(400, 1);
   private view: View = { startUs: 0, usPerPx: OPENING_US_PER_PX };
@@ -43,7 +43,7 @@ export class Clients implements Room, Grip {
   private listedAt = -Infinity;
   private dressed = false;
 
-  constructor(private readonly host: RoomHost) {
+  constructor(private readonly host: TabViewHost) {
     this.root.className = 'lanes';
     this.plot.className = 'diagram-plot';
     this.tip.className = 'diagram-tip';

@@ -1,4 +1,4 @@
-import { drop, Gathered, num } from '../../engine/event-model';
+import { drop, EventModel, num } from '../../engine/event-model';
 import type { EventRecord, Input } from '../../engine/types';
 
 /** `unknown`: it ended without an answer. `unseen`: nobody looked at the records that tell. */
@@ -41,7 +41,7 @@ interface Direct {
 }
 
 /** The operations of all clients, gathered from the records of a run. */
-export class ClientModel extends Gathered {
+export class ClientModel extends EventModel {
   readonly operations: Operation[] = [];
   readonly lanes: Lane[] = [];
   /** Whether some are forgotten. */

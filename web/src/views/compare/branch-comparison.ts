@@ -1,7 +1,7 @@
 /** Two branches of the run on two stages, in step, each with the first event that the other does not have. */
 
 import { html, render, type TemplateResult } from 'lit';
-import type { Cluster } from '../../engine/simulation';
+import type { Simulation } from '../../engine/simulation';
 import type { Difference, EventRecord, Scenario } from '../../engine/types';
 import { PAST } from '../../i18n/en/timeline';
 import { spokenVersion } from '../../i18n/registry';
@@ -14,8 +14,8 @@ import type { Session } from '../../engine/session';
 import type { Scene } from '../../stage/scene';
 import type { Colours } from '../../ui/theme';
 import { branchText, timeText } from '../../i18n/format';
-import { apart, type Aspect, serversText } from './scene-diff';
-import { type Caption, leads, Twin } from './second-stage';
+import { sceneDiff, type Aspect, serversText } from './scene-diff';
+import { type Caption, leads, SecondStage } from './second-stage';
 
 /** Of two logs that end alike, so many of the last entries are held against each other. */
 const ENTRIES_COMPARED = 12;
@@ -25,8 +25,8 @@ const LOOK_MS = 100;
 /** The branch on the page's own stage, and the one beside it. */
 type Sides = readonly [here: number, there: number];
 
-export class Pair {
-  private twin: Twin | undefined;
+export class BranchComparison {
+  private twin: SecondStage | undefined;
   private sides: Sides = [0, 0];
   /** What all branches are called, as of the latest frame. */
   private names: readonly string[] = [];
@@ -43,20 +43,20 @@ export class Pair {
   constructor(private readonly owner: Owner) {
     this.swap.type = 'button';
     this.swap.dataset['part'] = 'swap-twin';
-    this.swap.addEventListener('click', () => owner.desk.attempt(() => owner.switchBranch(this.sides[1])));
+    this.swap.addEventListener('click', () => owner.ui.attempt(() => owner.switchBranch(this.sides[1])));
   }
 
   /** Opens these two; without a wish those that one would compare first, or closes what is open. */
   show(wanted?: Sides): void {
-    const { live, desk, renderRoot } = this.owner;
+    const { live, ui, renderRoot } = this.owner;
     if (!live) return;
     if (this.twin && !wanted) return this.close();
     renderRoot.querySelector<HTMLElement>('#branches:popover-open')?.hidePopover();
-    desk.attempt(() => {
+    ui.attempt(() => {
       const branches = live.guarded(() => live.cluster.branches());
       const { branch: present } = live.cluster;
       const [other, one] = wanted ?? pairOf(branches, present);
-      if (other === one) return desk.tell(PAST.compare.one);
+      if (other === one) return ui.tell(PAST.compare.one);
       if (present !== other && present !== one) this.owner.switchBranch(one);
       const here = live.cluster.branch;
       void this.open(live, [here, here === one ? other : one]);
@@ -72,7 +72,7 @@ export class Pair {
 
   /** With each frame: the second stage keeps step, with whichever branch is on the page. */
   follow(colours: Colours): void {
-    const { live, desk } = this.owner;
+    const { live, ui } = this.owner;
     const { twin } = this;
     if (!twin) return;
     if (!live || live.runs !== this.run) return this.close();
@@ -83,7 +83,7 @@ export class Pair {
       twin.follow(timeUs, colours, (there, violated) => this.tell(live, twin, there, violated));
     } catch (error) {
       this.close();
-      desk.showError(error);
+      ui.showError(error);
     }
   }
 
@@ -95,7 +95,7 @@ export class Pair {
     const around = { stage, name: () => TWIN.branches.name(this.name(this.sides[1])), close: () => this.close(), repaint: () => owner.repaint() };
     try {
       const { runs } = live;
-      const twin = await Twin.open(around, scenarioOf(live, sides[1]));
+      const twin = await SecondStage.open(around, scenarioOf(live, sides[1]));
       if (live !== owner.live || live.runs !== runs) return twin.dispose();
       this.twin = twin;
       this.run = runs;
@@ -104,14 +104,14 @@ export class Pair {
       twin.heads[1].append(swap);
       twin.root.append(now);
       for (const part of [stage, twin.root, ...twin.heads]) part.classList.add('of-branches');
-      owner.desk.tell(TWIN.branches.opened(this.name(sides[0]), this.name(sides[1])), true);
+      owner.ui.tell(TWIN.branches.opened(this.name(sides[0]), this.name(sides[1])), true);
     } catch (error) {
-      owner.desk.showError(error);
+      owner.ui.showError(error);
     }
   }
 
   /** Another branch is on the page: where that is the one beside it they change places, and else it takes the left one's. */
-  private turn(live: Session, twin: Twin, branch: number): void {
+  private turn(live: Session, twin: SecondStage, branch: number): void {
     const [left, right] = this.sides;
     if (branch !== right) return this.meet(live, [branch, right]);
     twin.begin(scenarioOf(live, left));
@@ -130,7 +130,7 @@ export class Pair {
     return this.names[branch] ?? '';
   }
 
-  private tell(live: Session, twin: Twin, there: Scene, violated: boolean): { captions: [Caption, Caption]; plates: ReadonlyMap<number, string> } {
+  private tell(live: Session, twin: SecondStage, there: Scene, violated: boolean): { captions: [Caption, Caption]; plates: ReadonlyMap<number, string> } {
     const { stage, violation } = this.owner;
     const here = stage?.scene;
     if (here) this.look(live, twin, here, there);
@@ -148,13 +148,13 @@ export class Pair {
   }
 
   /** In what servers differ now; while time runs, now and then. */
-  private look({ cluster, generation }: Session, twin: Twin, here: Scene, there: Scene): void {
+  private look({ cluster, generation }: Session, twin: SecondStage, here: Scene, there: Scene): void {
     const moment = `${generation} ${cluster.timeUs} ${cluster.eventCount} ${twin.cluster.eventCount}`;
     const now = performance.now();
     if (moment === this.moment || (this.owner.playing && now - this.lookedAt < LOOK_MS)) return;
     this.lookedAt = now;
     this.moment = moment;
-    this.apart = apart(here, there, (server, last) => lastEntries(cluster, server, last) === lastEntries(twin.cluster, server, last));
+    this.apart = sceneDiff(here, there, (server, last) => lastEntries(cluster, server, last) === lastEntries(twin.cluster, server, last));
     // What was the same until here may differ from here on.
     if (this.found && !this.found.first && this.apart.size > 0) this.found = cluster.diff(...this.sides);
   }
@@ -192,7 +192,7 @@ export class Pair {
   /** To the moment behind an event of the left branch, or of the right one: both stages stand there. */
   private go(at: 0 | 1, { time_us, number }: EventRecord): void {
     const { owner } = this;
-    owner.desk.attempt(() => (at === 0 ? owner.goTo(time_us, number) : owner.seek(time_us / 1000)));
+    owner.ui.attempt(() => (at === 0 ? owner.goTo(time_us, number) : owner.seek(time_us / 1000)));
   }
 }
 
@@ -217,5 +217,5 @@ function scenarioOf(live: Session, branch: number): Scenario {
   });
 }
 
-const lastEntries = (cluster: Cluster, server: number, last: number): string =>
+const lastEntries = (cluster: Simulation, server: number, last: number): string =>
   last === 0 ? '' : JSON.stringify(cluster.entries(server, Math.max(1, last - ENTRIES_COMPARED + 1), ENTRIES_COMPARED));

@@ -9,7 +9,7 @@ import { serverNames, WORDS } from '../../i18n/format';
 export type Aspect = Difference['servers'][number]['differs_in'][number];
 
 /** By their numbers, the servers that differ and in what. `sameEntries` is asked of a server whose logs end alike. */
-export function apart(one: Scene, other: Scene, sameEntries: (server: number, last: number) => boolean): Map<number, Aspect[]> {
+export function sceneDiff(one: Scene, other: Scene, sameEntries: (server: number, last: number) => boolean): Map<number, Aspect[]> {
   const found = new Map<number, Aspect[]>();
   for (let id = 1; id <= Math.max(one.servers.count, other.servers.count); id += 1) {
     const [a, b] = [one.server(id), other.server(id)];

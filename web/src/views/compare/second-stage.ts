@@ -1,8 +1,8 @@
 /** A second stage beside the page's own, on which another run is lived in step with it. */
 
-import { Cluster } from '../../engine/simulation';
+import { Simulation } from '../../engine/simulation';
 import { FLAG } from '../../engine/frame-layout';
-import { loadDoor } from '../../engine/load';
+import { loadEngine } from '../../engine/load';
 import type { Scenario } from '../../engine/types';
 import { TWIN } from '../../i18n/en/compare';
 import { adopt } from '../../ui/adopt-styles';
@@ -41,9 +41,9 @@ export interface Surroundings {
 }
 
 /** There is room for one second stage. */
-const beside = new WeakMap<HTMLElement, Twin>();
+const beside = new WeakMap<HTMLElement, SecondStage>();
 
-export class Twin {
+export class SecondStage {
   /** Over the page's stage and over the second one, from left to right. */
   readonly heads = [caption(), caption()] as const;
   readonly root = document.createElement('section');
@@ -56,7 +56,7 @@ export class Twin {
 
   private constructor(
     private readonly around: Surroundings,
-    readonly cluster: Cluster,
+    readonly cluster: Simulation,
   ) {
     const { stage, close, repaint } = around;
     const { root, canvas, button, heads } = this;
@@ -82,9 +82,9 @@ export class Twin {
   }
 
   /** Opens beside a stage. Rejects when the engine cannot be had or refuses the scenario. */
-  static async open(around: Surroundings, scenario: Scenario): Promise<Twin> {
-    const open = await loadDoor();
-    return new Twin(around, Cluster.start(open, scenario));
+  static async open(around: Surroundings, scenario: Scenario): Promise<SecondStage> {
+    const open = await loadEngine();
+    return new SecondStage(around, Simulation.start(open, scenario));
   }
 
   /** As of a moment of the run on the page. `tell` is asked once the second stage stands there. */

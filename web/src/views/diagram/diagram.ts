@@ -4,21 +4,21 @@ import { Panicked } from '../../engine/simulation';
 import type { EventRecord } from '../../engine/types';
 import { hereOf, type Step, stepsOf } from '../timeline/cause-chain';
 import { sentence } from '../../i18n/event-text';
-import type { Room, RoomHost } from '../tab-view';
-import type { Picture } from '../../export/images';
+import type { TabView, TabViewHost } from '../tab-view';
+import type { Picture } from '../../ui/images';
 import type { Session } from '../../engine/session';
 import type { Scene } from '../../stage/scene';
 import style from '../../styles/diagram.css';
 import type { Colours } from '../../ui/theme';
 import { DIAGRAM } from '../../i18n/en/diagram';
-import { DiagramHands, type Grip } from './pointer-input';
+import { DiagramPointerInput, type DiagramPointerTarget } from './pointer-input';
 import { fitted, following, heightFor, panned, type Plan, planFor, serverAt, spanUs, timeAt, US_PER_PX, type View, xOf, yOf, zoomed } from './layout';
 import { type MessageLine, Model } from './model';
 import { type Now, paint, shownText } from './paint';
 import { type Explained, markAt } from './paint-explanation';
-import { Source } from '../../engine/event-feed';
+import { EventFeed } from '../../engine/event-feed';
 import { momentOf, nextSpot, type Spot, spotAt, tellSpot } from './hit-test';
-import { WhyBar } from './explanation-bar';
+import { ExplanationBar } from './explanation-bar';
 
 /** The events that the diagram's description tells. */
 const TOLD = 4;
@@ -28,15 +28,15 @@ const HEAD_GAP_PX = 10;
 /** An explanation of one moment is shown with as much around it. */
 const WHY_SPAN_US_MIN = 20_000;
 
-export class Diagram implements Grip, Room {
+export class Diagram implements DiagramPointerTarget, TabView {
   private readonly root = document.createElement('div');
   private readonly plot = document.createElement('div');
   private readonly canvas = document.createElement('canvas');
   private readonly tip = document.createElement('div');
   private readonly description = document.createElement('p');
   private readonly ctx: CanvasRenderingContext2D | null;
-  private readonly hands: DiagramHands;
-  private readonly source = new Source((after) => new Model(after));
+  private readonly hands: DiagramPointerInput;
+  private readonly source = new EventFeed((after) => new Model(after));
   private readonly motion = matchMedia('(prefers-reduced-motion: reduce)');
   private plan: Plan = planFor(400, 300, 5);
   private view: View = { startUs: 0, usPerPx: US_PER_PX.opening };
@@ -58,11 +58,11 @@ export class Diagram implements Grip, Room {
   private generation = -1;
   /** How far each message on the stage has come, by its number. */
   private readonly shares = new Map<number, number>();
-  private readonly whyBar: WhyBar;
-  private reasons: RoomHost['reasons'] = null;
+  private readonly whyBar: ExplanationBar;
+  private reasons: TabViewHost['reasons'] = null;
   private explained: Explained = NOTHING;
 
-  constructor(private readonly host: RoomHost) {
+  constructor(private readonly host: TabViewHost) {
     const words = DIAGRAM;
     this.root.className = 'diagram';
     this.plot.className = 'diagram-plot';
@@ -77,10 +77,10 @@ export class Diagram implements Grip, Room {
     this.canvas.setAttribute('aria-label', words.name);
     this.canvas.setAttribute('aria-describedby', this.description.id);
     this.plot.append(this.canvas, this.tip);
-    this.whyBar = new WhyBar(host);
+    this.whyBar = new ExplanationBar(host);
     this.root.append(this.bar(), this.whyBar.root, this.plot, this.description);
     this.ctx = this.canvas.getContext('2d', { alpha: false });
-    this.hands = new DiagramHands(this.canvas, this);
+    this.hands = new DiagramPointerInput(this.canvas, this);
     new ResizeObserver(() => {
       this.room = { width: this.plot.clientWidth, height: this.plot.clientHeight };
       this.painted = '';

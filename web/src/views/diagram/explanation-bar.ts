@@ -9,7 +9,7 @@ export interface WhyHost {
   closeReasons(): void;
 }
 
-export class WhyBar {
+export class ExplanationBar {
   readonly root = document.createElement('div');
   private readonly told = document.createElement('p');
   private readonly earlier: HTMLButtonElement;

@@ -1,5 +1,5 @@
 import type { EventRecord, Input, Role } from '../../engine/types';
-import { drop, Gathered, num } from '../../engine/event-model';
+import { drop, EventModel, num } from '../../engine/event-model';
 
 /** What became of a message. Of one whose end fell into a stretch that nobody looked at, nothing is known. */
 export type Fate = 'open' | 'delivered' | 'lost' | 'blocked' | 'unknown';
@@ -81,7 +81,7 @@ const SHARE_MIN = 0.2;
 const SHARE_MAX = 0.85;
 
 /** What is drawn of a run, gathered from its records one after the other. */
-export class Model extends Gathered {
+export class Model extends EventModel {
   readonly messages: MessageLine[] = [];
   /** By a server's number. */
   readonly lanes: Span[][] = [];

@@ -69,7 +69,7 @@ export function markAt(plan: Plan, view: View, steps: readonly Step[], x: number
 export const stepBoxes = (plan: Plan, view: View, steps: readonly Step[]): { x: number; y: number; width: number; height: number }[] =>
   stepMarks(plan, view, steps).map(({ x, y, width }) => ({ x: x - width / 2, y, width, height: heightOf(plan) }));
 
-export function paintWhy(ctx: CanvasRenderingContext2D, plan: Plan, view: View, colours: Colours, { steps, here }: Explained): void {
+export function paintExplanation(ctx: CanvasRenderingContext2D, plan: Plan, view: View, colours: Colours, { steps, here }: Explained): void {
   if (steps.length === 0) return;
   ctx.save();
   ctx.beginPath();

@@ -6,7 +6,7 @@ import { commitHalf, labelsOf, markRadius } from './labels';
 import { inSight, type Line, lineOf, type Plan, spanUs, tickText, ticks, type View, xOf, yOf } from './layout';
 import type { Commit, MessageLine, Model, Span } from './model';
 import { isHead, paintLabel, setFont } from './paint-labels';
-import { type Explained, paintWhy } from './paint-explanation';
+import { type Explained, paintExplanation } from './paint-explanation';
 import { eachSpan, endOf, type Present } from './role-spans';
 import type { Spot } from './hit-test';
 
@@ -72,7 +72,7 @@ export function paint(ctx: CanvasRenderingContext2D, plan: Plan, view: View, mod
   paintSpot(ctx, plan, view, colours, now);
   paintPresent(ctx, plan, view, colours, nowUs);
   paintNames(ctx, plan, colours, now);
-  paintWhy(ctx, plan, view, colours, explained);
+  paintExplanation(ctx, plan, view, colours, explained);
   // Over the ways of an explanation, too; its marks are made room for.
   both(() => {
     for (const label of labels) if (!isHead(label)) paintLabel(ctx, colours, label);

@@ -1,6 +1,6 @@
 /** What a hand, a finger or a key does to the diagram; what it means is for the diagram to say. */
 
-export interface Grip {
+export interface DiagramPointerTarget {
   /** Moves what is in sight by so many pixels. */
   pan(px: number): void;
   zoom(factor: number, x: number): void;
@@ -25,7 +25,7 @@ const DOUBLE_MS = 240;
 const WHEEL_STEP = 0.0022;
 const KEY_PX = 60;
 
-export class DiagramHands {
+export class DiagramPointerInput {
   private readonly pointers = new Map<number, { x: number; y: number }>();
   private start = { x: 0, y: 0 };
   private dragging: 'no' | 'pan' | 'scrub' | 'pinch' = 'no';
@@ -34,7 +34,7 @@ export class DiagramHands {
 
   constructor(
     private readonly canvas: HTMLCanvasElement,
-    private readonly grip: Grip,
+    private readonly grip: DiagramPointerTarget,
   ) {
     canvas.addEventListener('pointerdown', this.down);
     canvas.addEventListener('pointermove', this.move);

@@ -5,13 +5,13 @@ import { allWell, applyPreset, cut, flap, linksIn, mend, pause, type Preset, PRE
 import { readSettings } from '../../engine/read-faults';
 import { traces } from './traces';
 import { CLOCK_RATE, type DiskSetting, type LinkNow, type LinkSetting, type ServerNow, type Settings } from '../../engine/fault-settings';
-import { linesOf } from './fault-text';
+import { linesOf } from '../../commands/fault-text';
 import styles from '../../styles/faults.css';
 import { sectionText, WORDS } from '../../i18n/format';
 import { FAULTS } from '../../i18n/en/faults';
 import { adopt } from '../../ui/adopt-styles';
 import type { Owner } from '../../shell/host';
-import type { Room } from '../tab-view';
+import type { TabView } from '../tab-view';
 
 /** While time runs, what is set is read only when a frame shows that it is another, no more often than this, and so small a part of time is spent on it. */
 const READ_EVERY_MS = 250;
@@ -22,7 +22,7 @@ const MINUTE_MS = 60_000;
 const HOUR_MS = 3_600_000;
 
 /** The drawer: what links, disks and clocks are like from now on, and what is set. */
-export class Faults implements Room {
+export class Faults implements TabView {
   private readonly root = document.createElement('div');
   private scope: Scope = { from: 0, to: 0 };
   private server = 0;
@@ -58,7 +58,7 @@ export class Faults implements Room {
 
   /** What is set now. To read it takes long in a large run, so while time runs it is read where something of it shows in the frame. */
   frame(): void {
-    const { live, playing, desk } = this.owner;
+    const { live, playing, ui } = this.owner;
     if (!live || !this.root.isConnected) return;
     const now = performance.now();
     if (playing && this.drawn !== '' && now - this.readAt < Math.max(READ_EVERY_MS, this.readMs / READ_PART)) return;
@@ -67,7 +67,7 @@ export class Faults implements Room {
         const { cluster } = live;
         const { branch, timeUs, eventCount } = cluster;
         const moment = playing ? `${live.marks.doneSoFar(branch, eventCount, timeUs)} ${traces(cluster.look())}` : `${timeUs} ${eventCount}`;
-        const key = `${moment} ${branch} ${live.generation} ${desk.choice}`;
+        const key = `${moment} ${branch} ${live.generation} ${ui.choice}`;
         if (key === this.drawn) return;
         this.drawn = key;
         this.readAt = now;
@@ -99,20 +99,20 @@ export class Faults implements Room {
 
   /** Whoever is chosen on the stage is meant here too. */
   private followChoice({ servers }: Settings): void {
-    const { desk } = this.owner;
+    const { ui } = this.owner;
     const last = servers.length;
     if (this.server > last) this.server = 0;
     if (this.scope.from > last || this.scope.to > last) this.scope = { from: 0, to: 0 };
-    if (desk.choice === this.choice) return;
-    this.choice = desk.choice;
-    const [one, ...others] = desk.chosen;
+    if (ui.choice === this.choice) return;
+    this.choice = ui.choice;
+    const [one, ...others] = ui.chosen;
     this.server = one !== undefined && others.length === 0 ? one : 0;
   }
 
   private do(inputs: readonly Input[], why: string): void {
-    const { desk } = this.owner;
-    if (inputs.length === 0) desk.tell(why);
-    else desk.attempt(() => desk.do(inputs));
+    const { ui } = this.owner;
+    if (inputs.length === 0) ui.tell(why);
+    else ui.attempt(() => ui.do(inputs));
     // Also when nothing came of it: a box that was ticked shows what holds.
     this.again();
   }

@@ -42,7 +42,7 @@ export class CellView {
     return same;
   }
 
-  dress(classes: string): void {
+  adoptStyles(classes: string): void {
     if (this.shown === classes) return;
     this.shown = classes;
     this.root.className = classes;
@@ -89,7 +89,7 @@ export class Spare {
 }
 
 /** The cells of one row behind its name. */
-export class Line {
+export class CellRow {
   readonly cells: CellView[] = [];
   private from = 0;
   private inOrder = true;

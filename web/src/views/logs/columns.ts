@@ -15,7 +15,7 @@ export interface Sizes {
 }
 
 /** How far the plane is scrolled, and how much of it there is room for. */
-export interface Room {
+export interface Viewport {
   readonly left: number;
   readonly top: number;
   readonly width: number;
@@ -38,13 +38,13 @@ const AHEAD = 4;
 export const originOf = (last: number): number => Math.max(0, Math.ceil((last - COLUMNS_MAX) / COLUMNS_STEP) * COLUMNS_STEP);
 
 /** How many columns there is room for, in parts too. */
-const columnsIn = (sizes: Sizes, room: Room): number => Math.max(1, (room.width - sizes.names) / sizes.pitch);
+const columnsIn = (sizes: Sizes, room: Viewport): number => Math.max(1, (room.width - sizes.names) / sizes.pitch);
 
 /** The last index that has a column: one empty column shows where nextIndex points, and a short log leaves no hole beside it. */
-export const lastColumn = (sizes: Sizes, room: Room, last: number): number => Math.max(last + 1, Math.floor(columnsIn(sizes, room)));
+export const lastColumn = (sizes: Sizes, room: Viewport, last: number): number => Math.max(last + 1, Math.floor(columnsIn(sizes, room)));
 
 /** The width of the plane. Where it is scrolled to its end, a whole column stands first: what is left over is behind the last. */
-export function planeWidth(sizes: Sizes, room: Room, last: number): number {
+export function planeWidth(sizes: Sizes, room: Viewport, last: number): number {
   const columns = sizes.names + (lastColumn(sizes, room, last) - originOf(last)) * sizes.pitch;
   return columns > room.width ? room.width + Math.ceil((columns - room.width) / sizes.pitch) * sizes.pitch : columns;
 }
@@ -53,13 +53,13 @@ export function planeWidth(sizes: Sizes, room: Room, last: number): number {
 export const columnLeft = (sizes: Sizes, index: number, origin: number): number => sizes.names + (index - origin - 1) * sizes.pitch;
 
 /** How far one can scroll. */
-export const endLeft = (sizes: Sizes, room: Room, last: number): number => Math.max(0, planeWidth(sizes, room, last) - room.width);
+export const endLeft = (sizes: Sizes, room: Viewport, last: number): number => Math.max(0, planeWidth(sizes, room, last) - room.width);
 
 /** Whether the end is in sight, up to half a column. */
-export const atEnd = (sizes: Sizes, room: Room, last: number): boolean => room.left >= endLeft(sizes, room, last) - sizes.pitch / 2;
+export const atEnd = (sizes: Sizes, room: Viewport, last: number): boolean => room.left >= endLeft(sizes, room, last) - sizes.pitch / 2;
 
 /** The indexes that are drawn: those in sight, and a few beside them. */
-export function columnsDrawn(sizes: Sizes, room: Room, last: number): Range {
+export function columnsDrawn(sizes: Sizes, room: Viewport, last: number): Range {
   const origin = originOf(last);
   const first = origin + 1 + Math.floor(room.left / sizes.pitch);
   const behind = first + Math.ceil(columnsIn(sizes, room)) + 1;
@@ -67,17 +67,17 @@ export function columnsDrawn(sizes: Sizes, room: Room, last: number): Range {
 }
 
 /** The first index of which more than half is in sight. */
-export const firstInSight = (sizes: Sizes, room: Room, last: number): number => originOf(last) + 1 + Math.round(room.left / sizes.pitch);
+export const firstInSight = (sizes: Sizes, room: Viewport, last: number): number => originOf(last) + 1 + Math.round(room.left / sizes.pitch);
 
 /** The rows that are drawn, counted from 0. */
-export function rowsDrawn(sizes: Sizes, room: Room, rows: number): Range {
+export function rowsDrawn(sizes: Sizes, room: Viewport, rows: number): Range {
   const first = Math.floor(room.top / sizes.row);
   const behind = Math.ceil((room.top + Math.max(0, room.height - sizes.head)) / sizes.row);
   return { from: Math.min(rows, Math.max(0, first - AHEAD)), to: Math.min(rows, behind + AHEAD) };
 }
 
 /** Where to scroll so that a column can be seen, moving no more than is needed; with the last entry the end comes into sight. */
-export function leftFor(sizes: Sizes, room: Room, index: number, last: number): number {
+export function leftFor(sizes: Sizes, room: Viewport, index: number, last: number): number {
   if (index >= last) return endLeft(sizes, room, last);
   const at = columnLeft(sizes, Math.max(index, originOf(last) + 1), originOf(last)) - sizes.names;
   const rightmost = at + sizes.pitch - (room.width - sizes.names);
@@ -85,7 +85,7 @@ export function leftFor(sizes: Sizes, room: Room, index: number, last: number): 
 }
 
 /** Where to scroll so that a row can be seen. */
-export function topFor(sizes: Sizes, room: Room, row: number): number {
+export function topFor(sizes: Sizes, room: Viewport, row: number): number {
   const at = row * sizes.row;
   return Math.max(0, Math.min(at, Math.max(room.top, at + sizes.row - (room.height - sizes.head))));
 }
@@ -126,4 +126,4 @@ export function walked(key: string, ctrl: boolean, { row, index }: Place, rows: 
 export const isNumbered = (index: number, last: number): boolean => last < 1_000 || index % 2 === 0;
 
 /** How many whole columns are in sight. */
-export const pageOf = (sizes: Sizes, room: Room): number => Math.max(1, Math.floor(columnsIn(sizes, room)));
+export const pageOf = (sizes: Sizes, room: Viewport): number => Math.max(1, Math.floor(columnsIn(sizes, room)));

@@ -10,8 +10,8 @@ import terms from '../../styles/terms.css';
 import { LOGS } from '../../i18n/en/logs';
 import { WORDS } from '../../i18n/format';
 import { type EntryChosen, knownOf, type LogServer, tellEntry, termOf } from './cells';
-import { atEnd, columnLeft, columnsDrawn, endLeft, firstInSight, isNumbered, lastColumn, leftFor, originOf, pageOf, type Place, planeWidth, type Range, type Room, rowsDrawn, type Sizes, topFor, walked } from './columns';
-import { Line, Spare } from './cell-row';
+import { atEnd, columnLeft, columnsDrawn, endLeft, firstInSight, isNumbered, lastColumn, leftFor, originOf, pageOf, type Place, planeWidth, type Range, type Viewport, rowsDrawn, type Sizes, topFor, walked } from './columns';
+import { CellRow, Spare } from './cell-row';
 import { RowView } from './server-row';
 import { LogSource } from './log-data';
 
@@ -42,7 +42,7 @@ export class LogGrid {
   private readonly scroller = div('logs-scroll');
   private readonly plane = div('logs-plane');
   private readonly head = div('logs-head');
-  private readonly indexes: Line;
+  private readonly indexes: CellRow;
   private readonly latest = button('logs-latest', LOGS.latest);
   private readonly told = div('logs-told');
   private readonly toldText = document.createElement('p');
@@ -52,7 +52,7 @@ export class LogGrid {
   private readonly source = new LogSource();
   private rows: RowView[] = [];
   private sizes: Sizes | undefined;
-  private room: Room = { left: 0, top: 0, width: 0, height: 0 };
+  private room: Viewport = { left: 0, top: 0, width: 0, height: 0 };
   /** Whether the end stays in sight while the logs grow. */
   private follows = true;
   private origin = 0;
@@ -89,7 +89,7 @@ export class LogGrid {
     server.textContent = LOGS.server;
     corner.append(server);
     this.head.append(corner);
-    this.indexes = new Line(this.head, corner, 'columnheader', this.spareHeads);
+    this.indexes = new CellRow(this.head, corner, 'columnheader', this.spareHeads);
     this.plane.append(this.head);
     scroller.append(this.plane);
     this.latest.title = LOGS.latestAbout;
@@ -275,7 +275,7 @@ export class LogGrid {
     this.indexes.cells.forEach((cell, at) => {
       const index = columns.from + at;
       cell.place(index, columnLeft(sizes, index, origin), index - origin + 1);
-      cell.dress(this.host.entry?.index === index ? 'logs-index chosen' : 'logs-index');
+      cell.adoptStyles(this.host.entry?.index === index ? 'logs-index chosen' : 'logs-index');
       cell.write(isNumbered(index, source.last) ? String(index) : '');
     });
   }

@@ -6,7 +6,7 @@ import { WORDS } from '../../i18n/format';
 import { LOGS } from '../../i18n/en/logs';
 import { cellLabel, classesOf, type EntryName, type Evidence, type Known, type LogServer, MARK, marksOf, roleText, rowLabel, termOf } from './cells';
 import { columnLeft, type Range, type Sizes } from './columns';
-import { CellView, Line, type Spare } from './cell-row';
+import { CellView, CellRow, type Spare } from './cell-row';
 
 /** What all rows have in common. */
 export interface Common {
@@ -26,7 +26,7 @@ export class RowView {
   private readonly told = document.createElement('span');
   /** Where its log ends, if that is further to the left than one sees. */
   private readonly behind = document.createElement('span');
-  private readonly line: Line;
+  private readonly line: CellRow;
   /** What a snapshot stands for is one cell, with its end written on it. */
   private readonly band = new CellView('gridcell');
   private looks = '';
@@ -49,7 +49,7 @@ export class RowView {
     this.name.append(`S${server} `, this.role, this.told);
     this.band.root.hidden = true;
     this.root.append(this.name, this.behind, this.band.root);
-    this.line = new Line(this.root, this.band.root, 'gridcell', spare);
+    this.line = new CellRow(this.root, this.band.root, 'gridcell', spare);
   }
 
   /** The name alone changes also while the row is out of sight. */
@@ -91,7 +91,7 @@ export class RowView {
       index += 1;
       if (cell.shows(marks, lane)) continue;
       const term = termOf(lane);
-      cell.dress(classesOf(marks, lane > 0 ? termClasses(term) : ''));
+      cell.adoptStyles(classesOf(marks, lane > 0 ? termClasses(term) : ''));
       cell.write(lane > 0 ? String(term) : '');
       cell.choose((marks & MARK.chosen) !== 0);
     }
@@ -124,7 +124,7 @@ export class RowView {
     band.root.style.width = `${(end - columns.from) * sizes.pitch + sizes.cell}px`;
     const isChosen = chosen !== null && chosen.index <= base;
     const marks = (within ? marksOf(server, 0, base, known, null, evidence) : 0) | (isChosen ? MARK.chosen : 0);
-    band.dress(classesOf(marks, '').replace('none', 'snapshot'));
+    band.adoptStyles(classesOf(marks, '').replace('none', 'snapshot'));
     band.write(`…${within ? base : ''}`);
     band.say(LOGS.row.snapshot(base));
     band.choose(isChosen);

@@ -8,7 +8,7 @@ import style from '../../styles/server.css';
 import { entryText, sectionText, WORDS } from '../../i18n/format';
 import type { Input } from '../../engine/types';
 import { DEFINITIONS, EDIT, STATE, type Term } from '../../i18n/en/state';
-import { hands } from './term-definition';
+import { definitionListeners } from './term-definition';
 import { editsOf, lastOnDisk, type Typed } from './edit';
 import { type Section, sectionsOf } from './fields';
 import type { StateView } from './server-state';
@@ -18,7 +18,7 @@ export { readState } from './server-state';
 const dressed = new WeakSet<object>();
 
 /** Gives a shadow root the looks of what is here. */
-export function dress(root: ParentNode): void {
+export function adoptStyles(root: ParentNode): void {
   if (dressed.has(root)) return;
   dressed.add(root);
   adopt(root, style);
@@ -47,7 +47,7 @@ export function statePanel(view: StateView, chosen: EntryName | null, pen: Pen):
   const { server } = view;
   const leads = server.up && server.role === 'leader';
   const state = server.up ? WORDS.roles[server.role] : WORDS.crashed;
-  return html`<div class="state" @pointerover=${hands.over} @pointerout=${hands.out} @focusin=${hands.focus} @focusout=${hands.blur} @click=${hands.click} @keydown=${hands.key}>
+  return html`<div class="state" @pointerover=${definitionListeners.over} @pointerout=${definitionListeners.out} @focusin=${definitionListeners.focus} @focusout=${definitionListeners.blur} @click=${definitionListeners.click} @keydown=${definitionListeners.key}>
     <p class="who"><b>S${server.id}</b> ${state}${server.paused ? `${WORDS.sign.comma}${WORDS.paused}` : nothing}
       ${leads ? html`<button type="button" class="ask" data-why-leader=${server.id}>${STATE.whyLeads}</button>` : nothing} ${questions(view)}
     </p>

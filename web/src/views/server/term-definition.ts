@@ -51,7 +51,7 @@ function hide(root: Element): boolean {
 
 const rootOf = (event: Event): Element => event.currentTarget as Element;
 
-export const hands = {
+export const definitionListeners = {
   over(event: PointerEvent): void {
     const term = termOf(event);
     if (term) show(rootOf(event), term);

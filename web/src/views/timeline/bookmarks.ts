@@ -1,15 +1,15 @@
 /** The list of moments with a name. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Bench } from '../../commands/actions';
-import { branchName } from '../../element/argument-checks';
+import type { ActionContext } from '../../commands/actions';
+import { branchName } from '../../engine/argument-checks';
 import type { Bookmark } from '../../engine/bookmarks';
 import { PAST } from '../../i18n/en/timeline';
 import { refuse } from '../../engine/refusal';
 import { actionButton } from '../../shell/controls';
-import { hangs } from '../../shell/more-actions';
+import { hangs } from '../../commands/action-buttons';
 import { branchText } from '../../i18n/format';
-import type { PastHost, PastView } from './timeline';
+import type { PastHost, TimelineState } from './timeline';
 
 const WIDTH_PX = 420;
 const NAME_LENGTH_MAX = 64;
@@ -22,9 +22,9 @@ export function bookmarkName(written: string): string {
 }
 
 /** All bookmarks, to be gone to, named otherwise or removed. */
-export function bookmarksSheet(bench: Bench, { branches }: PastView, host: PastHost): TemplateResult {
+export function bookmarksSheet(context: ActionContext, { branches }: TimelineState, host: PastHost): TemplateResult {
   const words = PAST.bookmarks;
-  const here = bench.bookmark('here');
+  const here = context.bookmark('here');
   const rename = (bookmark: Bookmark, event: Event): void => {
     const field = event.target as HTMLInputElement;
     const wanted = field.value;
@@ -40,13 +40,13 @@ export function bookmarksSheet(bench: Bench, { branches }: PastView, host: PastH
     <h2 id="bookmarks-head" class="head">${words.head}</h2>
     <p class="quiet">${words.about}</p>
     <div class="bookmarks-bar">
-      ${actionButton(bench, 'bookmark', '', words.mark)}
-      ${actionButton(bench, 'previous-bookmark', '', html`<span aria-hidden="true">‹</span> ${words.previous}`)}
-      ${actionButton(bench, 'next-bookmark', '', html`${words.next} <span aria-hidden="true">›</span>`)}
+      ${actionButton(context, 'bookmark', '', words.mark)}
+      ${actionButton(context, 'previous-bookmark', '', html`<span aria-hidden="true">‹</span> ${words.previous}`)}
+      ${actionButton(context, 'next-bookmark', '', html`${words.next} <span aria-hidden="true">›</span>`)}
     </div>
-    ${bench.bookmarked.length === 0 ? html`<p class="quiet">${words.none}</p>` : nothing}
+    ${context.bookmarked.length === 0 ? html`<p class="quiet">${words.none}</p>` : nothing}
     <ul>
-      ${bench.bookmarked.map(
+      ${context.bookmarked.map(
         (bookmark) => html`<li aria-current=${bookmark === here ? 'true' : nothing}>
           <input
             type="text"

@@ -3,7 +3,7 @@ import type { Reason } from '../../engine/types';
 import { sentence } from '../../i18n/event-text';
 import { PAST } from '../../i18n/en/timeline';
 import { WORDS } from '../../i18n/format';
-import { line, stop } from '../../shell/event-lines';
+import { line, stop } from '../events/event-lines';
 import { placed } from '../events/events';
 import { chain, hereOf } from './cause-chain';
 
@@ -11,7 +11,7 @@ import { chain, hereOf } from './cause-chain';
  * The chain of causes as sentences, newest first, each a way to its moment. Without reasons there is no such event; where there
  * are none, it was before all that is looked through. `now` is the number of the latest event.
  */
-export function whyPanel(reasons: readonly Reason[] | null, now: number, back: () => void, onDiagram: () => void): TemplateResult {
+export function explanationPanel(reasons: readonly Reason[] | null, now: number, back: () => void, onDiagram: () => void): TemplateResult {
   const words = PAST.why;
   const links = chain(reasons ?? []);
   const here = hereOf(links.map(({ reason }) => reason.record), now);

@@ -1,21 +1,21 @@
 import type { TemplateResult } from 'lit';
 import type { Reason } from '../../engine/types';
-import type { Late } from '../../ui/lazy';
+import type { Lazy } from '../../ui/lazy';
 import type { Owner } from '../../shell/host';
-import type { Parts } from '../../ui/lazy-registry';
+import type { LazyRegistry } from '../../ui/lazy-registry';
 import type { Question } from './asking';
 
 type Past = typeof import('./timeline-views');
 type Asked = { readonly reasons: Reason[] | null };
 
 /** The explanation that was asked for, as long as it is open. */
-export class Reasons {
+export class Explanation {
   private asked: Asked | undefined;
 
   constructor(
     private readonly owner: Owner,
-    private readonly parts: Parts,
-    private readonly past: Late<Past>,
+    private readonly parts: LazyRegistry,
+    private readonly past: Lazy<Past>,
     /** Where it stands, or where its steps are drawn. */
     private readonly on: { shown(): void; drawn(): void },
   ) {}
@@ -27,12 +27,12 @@ export class Reasons {
   /** The explanation in sentences, in place of the events. */
   panel(number: number): TemplateResult | undefined {
     const { asked } = this;
-    return asked && this.parts.unasked(this.past)?.whyPanel(asked.reasons, number, () => this.close(), () => this.on.drawn());
+    return asked && this.parts.unasked(this.past)?.explanationPanel(asked.reasons, number, () => this.close(), () => this.on.drawn());
   }
 
   ask(why: () => Reason[] | null): void {
     this.parts.tryAgain(this.past);
-    if (this.owner.desk.attempt(() => this.explain({ reasons: why() }))) this.on.shown();
+    if (this.owner.ui.attempt(() => this.explain({ reasons: why() }))) this.on.shown();
   }
 
   /** Explains what is no event of the list: it is looked for first. */
@@ -79,11 +79,11 @@ export class Reasons {
     else if (asks !== undefined) this.askAbout({ about: asks as 'role' | 'term' | 'vote', server: Number(button.dataset['of']) });
     else if (button.className === 'ask') this.ask(() => owner.why(Number(number)));
     else if (button.className === 'when') {
-      owner.desk.attempt(() => owner.goTo(Number(us), Number(number)));
+      owner.ui.attempt(() => owner.goTo(Number(us), Number(number)));
       const server = Number(about ?? 0);
       const [index = 0, term = 0] = entry?.split(' ').map(Number) ?? [];
-      if (server > 0) owner.desk.choose(server, false);
-      owner.desk.chooseEntry(index > 0 ? { index, term, server } : null);
+      if (server > 0) owner.ui.choose(server, false);
+      owner.ui.chooseEntry(index > 0 ? { index, term, server } : null);
     }
   };
 }

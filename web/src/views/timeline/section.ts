@@ -2,23 +2,23 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { spokenVersion } from '../../i18n/registry';
 import type { Session } from '../../engine/session';
-import type { Late } from '../../ui/lazy';
+import type { Lazy } from '../../ui/lazy';
 import type { Owner } from '../../shell/host';
-import type { Parts } from '../../ui/lazy-registry';
-import type { PastHost, PastView, TimeLine } from './timeline';
+import type { LazyRegistry } from '../../ui/lazy-registry';
+import type { PastHost, TimelineState, TimeLine } from './timeline';
 
 type Past = typeof import('./timeline-views');
 
 /** What was lived: its time line, and the list of its branches. */
-export class Lived {
+export class TimelineSection {
   private timeLine: TimeLine | undefined;
-  private view: PastView | undefined;
+  private view: TimelineState | undefined;
   private host: PastHost | undefined;
 
   constructor(
     private readonly owner: Owner,
-    private readonly parts: Parts,
-    private readonly past: Late<Past>,
+    private readonly parts: LazyRegistry,
+    private readonly past: Lazy<Past>,
   ) {}
 
   /** How many events led to the present. */
@@ -34,13 +34,13 @@ export class Lived {
   /** The time line, once something was lived: until then there is nothing to go to. */
   line(): TemplateResult | typeof nothing {
     const { view } = this;
-    const { desk } = this.owner;
+    const { ui } = this.owner;
     const past = view && view.livedUs > 0 ? this.parts.unasked(this.past) : undefined;
     if (!view || !past) return nothing;
     this.host ??= past.pastHost(this.owner);
     this.timeLine ??= new past.TimeLine(this.host);
     const { timeLine } = this;
-    return html`${guard([spokenVersion(), view, desk.choice], () => timeLine.render(desk, view))}`;
+    return html`${guard([spokenVersion(), view, ui.choice], () => timeLine.render(ui, view))}`;
   }
 
   branches(): TemplateResult | typeof nothing {
@@ -51,7 +51,7 @@ export class Lived {
   }
 
   /** After rendering. */
-  dress(root: ParentNode): void {
-    if (this.timeLine) this.parts.unasked(this.past)?.dress(root);
+  adoptStyles(root: ParentNode): void {
+    if (this.timeLine) this.parts.unasked(this.past)?.adoptStyles(root);
   }
 }

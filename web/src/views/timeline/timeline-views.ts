@@ -7,15 +7,15 @@ import { branchesSheet, TimeLine } from './timeline';
 import { begins } from './asking';
 import { placesByServer, stepsOf } from './cause-chain';
 import { pastHost } from './host';
-import { outrun } from './stale-read-note';
-import { whyPanel } from './explanation-panel';
+import { staleReadNote } from './stale-read-note';
+import { explanationPanel } from './explanation-panel';
 
-export { begins, branchesSheet, outrun, pastHost, placesByServer, stepsOf, TimeLine, whyPanel };
+export { begins, branchesSheet, staleReadNote, pastHost, placesByServer, stepsOf, TimeLine, explanationPanel };
 
 const adopted = new WeakSet<object>();
 
 /** Gives a shadow root the looks of what is here. */
-export function dress(root: ParentNode): void {
+export function adoptStyles(root: ParentNode): void {
   if (!(root instanceof ShadowRoot) || adopted.has(root)) return;
   adopted.add(root);
   adopt(root, terms);

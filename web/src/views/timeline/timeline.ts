@@ -1,11 +1,11 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import { action, type Bench } from '../../commands/actions';
+import { action, type ActionContext } from '../../commands/actions';
 import { type Bookmark, type Bookmarks, onLine } from '../../engine/bookmarks';
 import type { Branch } from '../../engine/types';
 import type { Mark } from '../../engine/timeline-marks';
 import { PAST } from '../../i18n/en/timeline';
 import { actionButton } from '../../shell/controls';
-import { actionSheet, hangs } from '../../shell/more-actions';
+import { actionSheet, hangs } from '../../commands/action-buttons';
 import { bookmarksSheet } from './bookmarks';
 import { Compare, type CompareHost } from './compare';
 import { layOut, markText, momentText, nearest } from './timeline-layout';
@@ -20,7 +20,7 @@ const PAGE = 0.1;
 const STEP_US_MIN = 1_000;
 const GO_TO = ['previous-election', 'next-election', 'previous-commit', 'next-commit', 'previous-input', 'next-input'] as const;
 
-export interface PastView {
+export interface TimelineState {
   readonly nowUs: number;
   readonly livedUs: number;
   /** The number of the latest event. */
@@ -43,20 +43,20 @@ export interface PastHost extends CompareHost {
 
 /** The time line: what was lived, from its beginning on, with the present moment as a handle. */
 export class TimeLine {
-  private view: PastView | undefined;
+  private view: TimelineState | undefined;
   private pressed = false;
   /** Those of the moments that the line shows. */
   private bookmarks: readonly Bookmark[] = [];
 
   constructor(private readonly host: PastHost) {}
 
-  render(bench: Bench, view: PastView): TemplateResult {
+  render(context: ActionContext, view: TimelineState): TemplateResult {
     this.view = view;
     const { nowUs, livedUs, marks, branches, present } = view;
     const { now, commits, inputs, elections, violation } = layOut(marks, nowUs, livedUs);
     // What a file brought and was not lived yet has no place on it.
     this.bookmarks = onLine(this.host.bookmarks.all, branches, present).filter(({ timeUs }) => timeUs <= livedUs);
-    const here = bench.bookmark('here');
+    const here = context.bookmark('here');
     const forkedUs = branches[present]?.forked_at?.time_us;
     const ticks = (places: readonly number[], from: number, to: number): string => places.map((at) => `M${at * 1000} ${from}V${to}`).join('');
     const percent = (at: number): string => `${(at * 100).toFixed(2)}%`;
@@ -97,7 +97,7 @@ export class TimeLine {
           <circle cx=${percent(now)} cy="23" r="7" />
         </svg>
       </div>
-      ${actionButton(bench, 'undo')}
+      ${actionButton(context, 'undo')}
       <button type="button" data-part="go-to" popovertarget="go-to" title=${PAST.goToAbout}>${PAST.goTo} <span aria-hidden="true">▾</span></button>
       <button type="button" data-part="bookmarks" popovertarget="bookmarks" title=${PAST.bookmarks.about}>
         <svg class="ribbon" viewBox="0 0 10 14" width="10" height="14" aria-hidden="true"><path d="M1 .5h8v13l-4-4-4 4z" /></svg>
@@ -110,7 +110,7 @@ export class TimeLine {
             </button>`
           : nothing
       }
-      ${actionSheet(bench, 'go-to', PAST.goToAbout, GO_TO.map(action))} ${bookmarksSheet(bench, view, this.host)}
+      ${actionSheet(context, 'go-to', PAST.goToAbout, GO_TO.map(action))} ${bookmarksSheet(context, view, this.host)}
     </div>`;
   }
 
@@ -196,7 +196,7 @@ const WIDTH_PX = 420;
 const compares = new WeakMap<PastHost, Compare>();
 
 /** The branches that forked off from one, or the first; each with its own below it. */
-function tree(view: PastView, host: PastHost, under: number | null): TemplateResult | typeof nothing {
+function tree(view: TimelineState, host: PastHost, under: number | null): TemplateResult | typeof nothing {
   const forked = view.branches.filter(({ parent }) => parent === under);
   if (forked.length === 0) return nothing;
   return html`<ul>
@@ -205,7 +205,7 @@ function tree(view: PastView, host: PastHost, under: number | null): TemplateRes
 }
 
 /** One branch: what it is called, the way there, and what of it was lived. */
-function named({ branch, name: called, parent, forked_at, lived }: Branch, { branches, present }: PastView, host: PastHost): TemplateResult {
+function named({ branch, name: called, parent, forked_at, lived }: Branch, { branches, present }: TimelineState, host: PastHost): TemplateResult {
   const words = PAST.branches;
   const name = branchText(called);
   const from = parent === null ? words.first : words.from(branchText(branches[parent]?.name ?? ''), forked_at?.time_us ?? 0);
@@ -227,7 +227,7 @@ function named({ branch, name: called, parent, forked_at, lived }: Branch, { bra
 }
 
 /** The tree of branches: where each forked off and how far it was lived, to be named and gone to. */
-export function branchesSheet(view: PastView, host: PastHost): TemplateResult {
+export function branchesSheet(view: TimelineState, host: PastHost): TemplateResult {
   const words = PAST.branches;
   const compare = compares.get(host) ?? new Compare(host);
   compares.set(host, compare);

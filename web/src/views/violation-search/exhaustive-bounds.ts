@@ -29,20 +29,20 @@ export const NOT_WITHOUT: Rule = 'match_starts_at_zero';
 export const notWithoutText = (): string => HUNT.small.notWithout(rulesText([NOT_WITHOUT]));
 
 /** Fields as they are written. */
-export interface SmallWish extends Record<Limited, string> {
+export interface ExhaustiveFormState extends Record<Limited, string> {
   noop: boolean;
   symmetry: boolean;
 }
 
-export const freshSmallWish = (): SmallWish => ({ servers: '3', depth: '10', terms: '3', writes: '1', crashes: '0', duplicates: '0', memory: '100', seconds: '60', noop: false, symmetry: true });
+export const initialExhaustiveFormState = (): ExhaustiveFormState => ({ servers: '3', depth: '10', terms: '3', writes: '1', crashes: '0', duplicates: '0', memory: '100', seconds: '60', noop: false, symmetry: true });
 
 /** The least and the most that a field may be, beside what is written in the others. */
-export function limitsOf(name: Limited, { terms }: SmallWish): readonly [number, number] {
+export function limitsOf(name: Limited, { terms }: ExhaustiveFormState): readonly [number, number] {
   return name === 'writes' ? [0, TERMS_AND_WRITES_MAX - (whole(terms, ...LIMITS.terms) ?? 1)] : LIMITS[name];
 }
 
 /** What is asked, and for how long; or the sentence that says what is wrong. */
-export function boundsOf(wish: SmallWish, off: ReadonlySet<Rule>): { readonly bounds: Bounds; readonly forMs: number } | string {
+export function boundsOf(wish: ExhaustiveFormState, off: ReadonlySet<Rule>): { readonly bounds: Bounds; readonly forMs: number } | string {
   if (off.has(NOT_WITHOUT)) return notWithoutText();
   const numbers = {} as Record<Limited, number>;
   for (const name of Object.keys(LIMITS) as Limited[]) {

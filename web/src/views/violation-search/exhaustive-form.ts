@@ -1,10 +1,10 @@
 import { html, type TemplateResult } from 'lit';
 import { HUNT } from '../../i18n/en/violation-search';
 import { field } from '../../ui/number-field';
-import { type Limited, limitsOf, type SmallWish } from './exhaustive-bounds';
+import { type Limited, limitsOf, type ExhaustiveFormState } from './exhaustive-bounds';
 
 /** The bounds within which everything is tried. */
-export function smallForm(wish: SmallWish, changed: () => void): TemplateResult {
+export function exhaustiveForm(wish: ExhaustiveFormState, changed: () => void): TemplateResult {
   const words = HUNT.small;
   const number = (name: Limited): TemplateResult => {
     const [least, most] = limitsOf(name, wish);

@@ -3,7 +3,7 @@
  * Knows nothing of workers but what they are told and report.
  */
 
-import { ASLEEP_MS, type Hands, SILENT_MS_MAX } from './parallel-search';
+import { ASLEEP_MS, type WorkerHandle, SILENT_MS_MAX } from './parallel-search';
 import type { BeginAll, Bounds, Came, Report, Story } from './worker-messages';
 
 /** What up to a number of steps came to. */
@@ -16,7 +16,7 @@ export type Ending =
 /** Before the first step. */
 const BEGIN: Came = { depth: 0, all: 1, unique: 1, beyond: [0, 1], bytes: 0, ended: null, property: null };
 
-export class Everything {
+export class ExhaustiveSearch {
   /** How far it is. */
   came = BEGIN;
   /** The shortest story there is, once it is found. */
@@ -24,7 +24,7 @@ export class Everything {
   ending: Ending | null = null;
   paused = false;
   readonly levels: Level[] = [];
-  private hands: Hands | undefined;
+  private hands: WorkerHandle | undefined;
   private spentMs = 0;
   private lookedAt: number;
   private heardAt: number;
@@ -32,7 +32,7 @@ export class Everything {
   constructor(
     readonly bounds: Bounds,
     private readonly forMs: number,
-    start: (begin: BeginAll, heard: (report: Report) => void) => Hands,
+    start: (begin: BeginAll, heard: (report: Report) => void) => WorkerHandle,
     private readonly now: () => number,
   ) {
     this.lookedAt = this.heardAt = now();

@@ -1,7 +1,7 @@
 /** What a worker does that tries everything: piece by piece, and between two of them whatever it is told. Knows nothing of workers. */
 
 import { attempt, type Surroundings } from './random-worker';
-import type { BeginAll, Bounds, Came, Order, Story } from './worker-messages';
+import type { BeginAll, Bounds, Came, WorkerRequest, Story } from './worker-messages';
 
 /** The engine's search: raft-wasm's `Everything`. */
 export interface Thorough {
@@ -14,7 +14,7 @@ const PIECE_MS = 100;
 /** Some 20 ms of work. */
 const CHUNKS = 4;
 
-export class Toil {
+export class ExhaustiveWorker {
   private readonly thorough: Thorough | undefined;
   private paused = false;
   private waits = false;
@@ -27,7 +27,7 @@ export class Toil {
     this.goOn();
   }
 
-  hear(order: Order): void {
+  hear(order: WorkerRequest): void {
     this.paused = order.kind === 'pause';
     this.goOn();
   }

@@ -4,7 +4,7 @@ import { LIMITS } from '../../engine/frame-layout';
 import { HUNT } from '../../i18n/en/violation-search';
 import type { Rule } from '../../engine/rules';
 import { goalOf, type Sought, STALE_READ, textOf } from './goals';
-import type { Ask, On, Shares } from './worker-messages';
+import type { SearchRequest, FeatureSet, Shares } from './worker-messages';
 
 export const SERVERS_MAX = 7;
 export const SECONDS_MAX = 600;
@@ -16,20 +16,20 @@ const SHARES: Shares = { swarm: 20, weighted: 10, macros: 60, priorities: 5, cov
 export type Way = 'chance' | 'everything';
 
 /** Fields as they are written. */
-export interface Wish {
+export interface FormState {
   way: Way;
   readonly off: Set<Rule>;
   sought: Sought;
   /** The expression, or the name of what is looked for. */
   goal: string;
-  on: On;
+  on: FeatureSet;
   servers: string;
   seed: string;
   seconds: string;
   readonly shares: Record<keyof Shares, string>;
 }
 
-export const freshWish = (off: Iterable<Rule>): Wish => ({
+export const initialFormState = (off: Iterable<Rule>): FormState => ({
   way: 'chance',
   off: new Set(off),
   sought: 'violation',
@@ -42,7 +42,7 @@ export const freshWish = (off: Iterable<Rule>): Wish => ({
 });
 
 /** Another choice of what to look for: what it stands for is written, and what it needs is switched off. */
-export function seek(wish: Wish, sought: Sought): void {
+export function seek(wish: FormState, sought: Sought): void {
   wish.sought = sought;
   wish.goal = textOf(sought, wish.goal);
   if (sought !== 'stale_read') return;
@@ -57,7 +57,7 @@ export const whole = (text: string, min: number, max: number): number | null => 
 };
 
 /** What is asked, and for how long; or the sentence that says what is wrong with a field. */
-export function askOf(wish: Wish): { readonly ask: Ask; readonly forMs: number } | string {
+export function askOf(wish: FormState): { readonly ask: SearchRequest; readonly forMs: number } | string {
   const words = HUNT.wrong;
   const goal = goalOf(wish.sought, wish.goal);
   if (goal === '') return words.goal;
@@ -74,6 +74,6 @@ export function askOf(wish: Wish): { readonly ask: Ask; readonly forMs: number }
     shares[name] = share;
   }
   if (Object.values(shares).every((share) => share === 0)) return HUNT.shares.none;
-  const ask: Ask = { seed, rules_off: [...wish.off].sort(), ...(goal === undefined ? {} : { goal }), on: wish.on, ...(servers === undefined ? {} : { servers }), shares };
+  const ask: SearchRequest = { seed, rules_off: [...wish.off].sort(), ...(goal === undefined ? {} : { goal }), on: wish.on, ...(servers === undefined ? {} : { servers }), shares };
   return { ask, forMs: seconds * 1_000 };
 }

@@ -5,18 +5,18 @@ import { type Rule, RULE_GROUPS } from '../../engine/rules';
 import { sectionText } from '../../i18n/format';
 import { field } from '../../ui/number-field';
 import { EXAMPLE, type Sought } from './goals';
-import type { On, Shares } from './worker-messages';
-import { NOT_WITHOUT, notWithoutText, type SmallWish } from './exhaustive-bounds';
-import { smallForm } from './exhaustive-form';
-import { SECONDS_MAX, SERVERS_MAX, seek, SHARE_MAX, type Way, type Wish } from './form-state';
+import type { FeatureSet, Shares } from './worker-messages';
+import { NOT_WITHOUT, notWithoutText, type ExhaustiveFormState } from './exhaustive-bounds';
+import { exhaustiveForm } from './exhaustive-form';
+import { SECONDS_MAX, SERVERS_MAX, seek, SHARE_MAX, type Way, type FormState } from './form-state';
 
 /** What to search for, and how. `wrong` is what the engine has against the goal. */
-export function form(wish: Wish, small: SmallWish, wrong: string, changed: () => void): TemplateResult {
+export function form(wish: FormState, small: ExhaustiveFormState, wrong: string, changed: () => void): TemplateResult {
   const byChance = wish.way === 'chance';
-  return html`${rules(wish, changed)} ${byChance ? sought(wish, wrong, changed) : nothing} ${ways(wish, changed)} ${byChance ? chance(wish, changed) : smallForm(small, changed)}`;
+  return html`${rules(wish, changed)} ${byChance ? sought(wish, wrong, changed) : nothing} ${ways(wish, changed)} ${byChance ? chance(wish, changed) : exhaustiveForm(small, changed)}`;
 }
 
-function ways(wish: Wish, changed: () => void): TemplateResult {
+function ways(wish: FormState, changed: () => void): TemplateResult {
   const words = HUNT.way;
   const way = (name: Way): TemplateResult => {
     const [label, tells] = words.list[name];
@@ -34,15 +34,15 @@ function ways(wish: Wish, changed: () => void): TemplateResult {
 }
 
 /** What may happen in a search by chance, and for how long it goes on. */
-function chance(wish: Wish, changed: () => void): TemplateResult {
-  const on = Object.keys(HUNT.on.list) as On[];
+function chance(wish: FormState, changed: () => void): TemplateResult {
+  const on = Object.keys(HUNT.on.list) as FeatureSet[];
   return html`<label class="hunt-on"
       >${HUNT.on.head}
       <select
         name="on"
         aria-describedby="hunt-on"
         @change=${(event: Event) => {
-          wish.on = (event.target as HTMLSelectElement).value as On;
+          wish.on = (event.target as HTMLSelectElement).value as FeatureSet;
           changed();
         }}
       >
@@ -67,7 +67,7 @@ function chance(wish: Wish, changed: () => void): TemplateResult {
 }
 
 /** What to look for: one of what is ready, each as the words that stand for it, so that one's own begin with them. */
-function sought(wish: Wish, wrong: string, changed: () => void): TemplateResult {
+function sought(wish: FormState, wrong: string, changed: () => void): TemplateResult {
   const words = HUNT.goal;
   return html`<label class="hunt-on"
       >${words.head}
@@ -127,7 +127,7 @@ function names(): TemplateResult {
   </details>`;
 }
 
-function rules(wish: Wish, changed: () => void): TemplateResult {
+function rules(wish: FormState, changed: () => void): TemplateResult {
   const words = HUNT.off;
   const names = RULE_GROUPS.flatMap(({ rules }) => rules.map(([name]) => name)).filter((name) => wish.off.has(name));
   const toggle = (name: Rule, off: boolean): void => {

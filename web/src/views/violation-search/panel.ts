@@ -10,7 +10,7 @@ import { TWIN } from '../../i18n/en/compare';
 import { SHARE } from '../../i18n/en/share';
 import { adopt } from '../../ui/adopt-styles';
 import type { Owner } from '../../shell/host';
-import type { Room } from '../tab-view';
+import type { TabView } from '../tab-view';
 import { propertyName } from '../../engine/properties';
 import { SPEED } from '../../engine/player';
 import type { Rule } from '../../engine/rules';
@@ -19,16 +19,16 @@ import { WORDS } from '../../i18n/format';
 import { keep } from '../../storage/recent-runs';
 import type { Colours } from '../../ui/theme';
 import { form } from './form';
-import { Everything } from './exhaustive-search';
+import { ExhaustiveSearch } from './exhaustive-search';
 import { goalRefusal } from './goals';
-import { Hunt } from './parallel-search';
+import { ParallelSearch } from './parallel-search';
 import type { Story } from './worker-messages';
 import { type Asked, progressOf, progressOfAll, statusOf, statusOfAll } from './progress';
-import { rulesText, type StoryHands, stepAt, type StoryKind, storyList } from './results';
-import { leads, Twin } from '../compare/second-stage';
+import { rulesText, type ResultActions, stepAt, type StoryKind, resultList } from './results';
+import { leads, SecondStage } from '../compare/second-stage';
 import { type StartAny, workerCount, workersReady } from './worker-pool';
-import { boundsOf, freshSmallWish } from './exhaustive-bounds';
-import { askOf, freshWish, type Wish } from './form-state';
+import { boundsOf, initialExhaustiveFormState } from './exhaustive-bounds';
+import { askOf, initialFormState, type FormState } from './form-state';
 
 const LOOK_MS = 250;
 
@@ -44,11 +44,11 @@ interface Played {
 }
 
 /** The search for a violation: what is asked of it, how far it is, and what it found, to be played. */
-export class HuntPanel implements Room {
+export class ViolationSearchPanel implements TabView {
   private readonly root = document.createElement('div');
-  private wish: Wish;
-  private readonly small = freshSmallWish();
-  private hunt: Hunt | Everything | undefined;
+  private wish: FormState;
+  private readonly small = initialExhaustiveFormState();
+  private hunt: ParallelSearch | ExhaustiveSearch | undefined;
   private asked: Asked = { seed: 0, forMs: 0, off: [], sought: 'violation', goal: '' };
   /** What the engine has against the expression. */
   private wrong = '';
@@ -56,14 +56,14 @@ export class HuntPanel implements Room {
   private ticking: ReturnType<typeof setInterval> | undefined;
   private toldEnding = false;
   private played: Played | undefined;
-  private twin: Twin | undefined;
+  private twin: SecondStage | undefined;
   private step = -1;
   private wantsFocus = false;
-  private readonly hands: StoryHands;
+  private readonly hands: ResultActions;
 
   constructor(private readonly owner: Owner) {
     this.root.className = 'hunt';
-    this.wish = freshWish(this.offAtPresent());
+    this.wish = initialFormState(this.offAtPresent());
     const panel = this;
     this.hands = {
       play: (story, manner) => this.play(story, manner),
@@ -96,7 +96,7 @@ export class HuntPanel implements Room {
   }
 
   /** Another language is spoken; the search goes on. */
-  respeak(): void {
+  onLanguageChange(): void {
     this.wrong = '';
     this.again();
   }
@@ -120,7 +120,7 @@ export class HuntPanel implements Room {
 
   /** With each frame, also while another tab is open: the second stage keeps step, and what no violation ends ends where its steps do. */
   follow(colours: Colours): void {
-    const { live, playing, desk } = this.owner;
+    const { live, playing, ui } = this.owner;
     const { played } = this;
     if (!live || !played || !this.isPlayed) {
       this.closeTwin();
@@ -134,8 +134,8 @@ export class HuntPanel implements Room {
     live.haltUs = ends && !played.over ? played.story.ends_us : Infinity;
     if (!ends || played.over || !playing || timeUs < played.story.ends_us) return;
     played.over = true;
-    desk.pause();
-    if (!live.ended) desk.tell(played.manner === 'whole' ? HUNT.story.wholeOver : HUNT.story.sceneOver, true);
+    ui.pause();
+    if (!live.ended) ui.tell(played.manner === 'whole' ? HUNT.story.wholeOver : HUNT.story.sceneOver, true);
   }
 
   private keepStep({ story }: Played, timeUs: number, colours: Colours): void {
@@ -151,7 +151,7 @@ export class HuntPanel implements Room {
       }));
     } catch (error) {
       this.closeTwin();
-      this.owner.desk.showError(error);
+      this.owner.ui.showError(error);
     }
   }
 
@@ -192,10 +192,10 @@ export class HuntPanel implements Room {
   // ---- the search ----
 
   private async begin(): Promise<void> {
-    const { desk } = this.owner;
+    const { ui } = this.owner;
     const search = this.searchFor();
-    if (typeof search === 'string') return desk.tell(search);
-    desk.tell('');
+    if (typeof search === 'string') return ui.tell(search);
+    ui.tell('');
     this.wrong = '';
     this.hunt = undefined;
     this.toldEnding = false;
@@ -203,13 +203,13 @@ export class HuntPanel implements Room {
     this.again();
     this.root.querySelector<HTMLElement>('[data-part="cancel"]')?.focus();
     try {
-      const start = await workersReady((error) => desk.showError(error));
+      const start = await workersReady((error) => ui.showError(error));
       // Cancelled meanwhile.
       if (!this.fetching) return;
       this.hunt = search(start);
       this.ticking = setInterval(() => this.tick(), LOOK_MS);
     } catch (error) {
-      desk.showError(error, HUNT.failed);
+      ui.showError(error, HUNT.failed);
     } finally {
       this.fetching = false;
       this.tick();
@@ -217,7 +217,7 @@ export class HuntPanel implements Room {
   }
 
   /** What is to be begun once there are workers; or the sentence that says what is wrong with a field. */
-  private searchFor(): ((start: StartAny) => Hunt | Everything) | string {
+  private searchFor(): ((start: StartAny) => ParallelSearch | ExhaustiveSearch) | string {
     const { wish } = this;
     const now = (): number => performance.now();
     if (wish.way === 'everything') {
@@ -225,13 +225,13 @@ export class HuntPanel implements Room {
       if (typeof asked === 'string') return asked;
       const { bounds, forMs } = asked;
       this.asked = { seed: 0, forMs, off: bounds.rules_off, sought: 'violation', goal: '' };
-      return (start) => new Everything(bounds, forMs, start, now);
+      return (start) => new ExhaustiveSearch(bounds, forMs, start, now);
     }
     const asked = askOf(wish);
     if (typeof asked === 'string') return asked;
     const { ask, forMs } = asked;
     this.asked = { seed: ask.seed, forMs, off: ask.rules_off, sought: wish.sought, goal: wish.goal.trim() };
-    return (start) => new Hunt(ask, forMs, workerCount(), start, now);
+    return (start) => new ParallelSearch(ask, forMs, workerCount(), start, now);
   }
 
   private tick(): void {
@@ -293,10 +293,10 @@ export class HuntPanel implements Room {
 
   private play(story: Story, manner: Manner): void {
     const { owner } = this;
-    const { desk, live } = owner;
+    const { ui, live } = owner;
     this.closeTwin();
     let scenario: Scenario | undefined;
-    const begun = desk.attempt(() => {
+    const begun = ui.attempt(() => {
       scenario = this.scenarioOf(story);
       if (scenario) owner.open(manner === 'whole' ? withRaftWhole(scenario, story.property) : scenario);
     });
@@ -308,8 +308,8 @@ export class HuntPanel implements Room {
     this.played = played;
     owner.speed = Math.min(SPEED.max, Math.max(SPEED.min, story.step_us / 1e6));
     if (manner === 'pair') void this.openTwin(played, withRaftWhole(scenario, story.property));
-    else desk.play();
-    desk.tell(manner === 'whole' ? HUNT.story.wholeTells : manner === 'pair' ? HUNT.story.pairTells : story.property === null ? HUNT.story.playingScene : HUNT.story.playing, true);
+    else ui.play();
+    ui.tell(manner === 'whole' ? HUNT.story.wholeTells : manner === 'pair' ? HUNT.story.pairTells : story.property === null ? HUNT.story.playingScene : HUNT.story.playing, true);
     owner.renderRoot.querySelector('.stage')?.scrollIntoView({ block: 'nearest' });
   }
 
@@ -319,28 +319,28 @@ export class HuntPanel implements Room {
     const stage = owner.renderRoot.querySelector<HTMLElement>('.stage');
     if (!stage) return;
     try {
-      const twin = await Twin.open({ stage, name: () => HUNT.twin.name, close: () => this.closeTwin(), repaint: () => owner.repaint() }, scenario);
+      const twin = await SecondStage.open({ stage, name: () => HUNT.twin.name, close: () => this.closeTwin(), repaint: () => owner.repaint() }, scenario);
       if (this.played !== played || !this.isPlayed) return twin.dispose();
       this.twin = twin;
-      owner.desk.play();
+      owner.ui.play();
     } catch (error) {
-      owner.desk.showError(error);
+      owner.ui.showError(error);
     }
   }
 
   private copyLink({ bytes }: Story): void {
-    const { desk, ownsPage } = this.owner;
-    if (!ownsPage) return desk.tell(REFUSALS.notOurs);
+    const { ui, ownsPage } = this.owner;
+    if (!ownsPage) return ui.tell(REFUSALS.notOurs);
     const hash = writeFragment({ bytes, time_us: 0 });
-    if (hash.length > LINK_CHARACTERS_MAX) return desk.tell(SHARE.tooLong(hash.length, LINK_CHARACTERS_MAX));
+    if (hash.length > LINK_CHARACTERS_MAX) return ui.tell(SHARE.tooLong(hash.length, LINK_CHARACTERS_MAX));
     void copyText(location.origin + location.pathname + location.search + hash).then(
-      () => desk.tell(HUNT.story.linkCopied(hash.length), true),
-      () => desk.tell(WORDS.notCopied),
+      () => ui.tell(HUNT.story.linkCopied(hash.length), true),
+      () => ui.tell(WORDS.notCopied),
     );
   }
 
   private save(story: Story): void {
-    this.owner.desk.attempt(() => {
+    this.owner.ui.attempt(() => {
       const scenario = this.scenarioOf(story);
       if (!scenario) return;
       saveAs(new Blob([`${JSON.stringify(scenario, null, 2)}\n`], { type: 'application/json' }), fileName(story.title, scenario.seed ?? 0));
@@ -362,7 +362,7 @@ export class HuntPanel implements Room {
   private template(): TemplateResult {
     const { hunt, busy, fetching } = this;
     const status = html`<p class="hunt-status">${this.status()}</p>`;
-    const progress = !hunt ? nothing : hunt instanceof Everything ? progressOfAll(hunt, this.asked) : progressOf(hunt, this.asked);
+    const progress = !hunt ? nothing : hunt instanceof ExhaustiveSearch ? progressOfAll(hunt, this.asked) : progressOf(hunt, this.asked);
     if (busy) {
       return html`<h3>${HUNT.head}</h3>
         <div class="hunt-do">
@@ -377,7 +377,7 @@ export class HuntPanel implements Room {
     // What was found comes first: whoever wants something else looks further down.
     if (!found) return html`<h3>${HUNT.head}</h3><p>${HUNT.tell}</p>${ask} ${status} ${progress}`;
     const under = this.isPlayed && this.played ? { story: this.played.story, step: this.step } : null;
-    return html`<h3>${HUNT.head}</h3>${status} ${storyList(hunt.stories, under, this.hands)} ${progress}
+    return html`<h3>${HUNT.head}</h3>${status} ${resultList(hunt.stories, under, this.hands)} ${progress}
       <section><p>${HUNT.tell}</p>${ask}</section>`;
   }
 
@@ -385,7 +385,7 @@ export class HuntPanel implements Room {
     const { hunt, asked } = this;
     if (this.fetching) return HUNT.loading;
     if (!hunt) return '';
-    return hunt instanceof Everything ? statusOfAll(hunt) : statusOf(hunt, asked);
+    return hunt instanceof ExhaustiveSearch ? statusOfAll(hunt) : statusOf(hunt, asked);
   }
 }
 

@@ -4,7 +4,7 @@
  * however many workers there are. Knows nothing of workers but what they are told and report.
  */
 
-import type { Ask, Begin, Order, Report, Story } from './worker-messages';
+import type { SearchRequest, Begin, WorkerRequest, Report, Story } from './worker-messages';
 
 /** Who says nothing for so long is ended. */
 export const SILENT_MS_MAX = 20_000;
@@ -15,16 +15,16 @@ const STORIES_MAX = 10;
 /** Where so many workers are lost, something is wrong with all of them. */
 const LOST_MAX = 20;
 
-export interface Hands {
-  tell(order: Order): void;
+export interface WorkerHandle {
+  tell(order: WorkerRequest): void;
   end(): void;
 }
 
 /** Starts a worker. What it reports is heard until it is ended. */
-export type Start = (begin: Begin, heard: (report: Report) => void) => Hands;
+export type Start = (begin: Begin, heard: (report: Report) => void) => WorkerHandle;
 
 interface Worker {
-  hands: Hands;
+  hands: WorkerHandle;
   /** The epoch that it lives now, or would. */
   next: number;
   /** The find that it makes short. */
@@ -43,7 +43,7 @@ export type Ending =
   | { readonly kind: 'found' | 'nothing' | 'cancelled' }
   | { readonly kind: 'failed'; readonly why: string };
 
-export class Hunt {
+export class ParallelSearch {
   runs = 0;
   actions = 0;
   /** By strategy, the runs and steps so far. */
@@ -64,7 +64,7 @@ export class Hunt {
   private lookedAt: number;
 
   constructor(
-    private readonly ask: Ask,
+    private readonly ask: SearchRequest,
     private readonly forMs: number,
     readonly count: number,
     private readonly start: Start,
@@ -221,7 +221,7 @@ export class Hunt {
     this.end({ kind: 'found' });
   }
 
-  private order(order: Order): void {
+  private order(order: WorkerRequest): void {
     for (const { hands } of this.workers) hands.tell(order);
   }
 

@@ -6,10 +6,10 @@ import { HUNT } from '../../i18n/en/violation-search';
 import type { Rule } from '../../engine/rules';
 import { WORDS } from '../../i18n/format';
 import { saidOf } from './coverage-text';
-import type { Everything } from './exhaustive-search';
+import type { ExhaustiveSearch } from './exhaustive-search';
 import { grouped, megabytes, secondsText } from '../../i18n/numbers';
 import type { Sought } from './goals';
-import type { Hunt } from './parallel-search';
+import type { ParallelSearch } from './parallel-search';
 
 /** What is asked of a search that goes on or was the last. */
 export interface Asked {
@@ -21,7 +21,7 @@ export interface Asked {
   readonly goal: string;
 }
 
-export function statusOf(hunt: Hunt, { sought, off }: Asked): string {
+export function statusOf(hunt: ParallelSearch, { sought, off }: Asked): string {
   const { ending } = hunt;
   if (!ending) {
     if (hunt.paused) return HUNT.paused;
@@ -41,7 +41,7 @@ export function statusOf(hunt: Hunt, { sought, off }: Asked): string {
   }
 }
 
-export function statusOfAll({ ending, paused, came, stories }: Everything): string {
+export function statusOfAll({ ending, paused, came, stories }: ExhaustiveSearch): string {
   const words = HUNT.came;
   if (!ending) return paused ? HUNT.paused : words.searching(came.depth + 1);
   switch (ending.kind) {
@@ -62,7 +62,7 @@ const figures = (rows: readonly (readonly [head: string, value: string])[]): Tem
 
 const pace = (count: number, elapsedMs: number): string => (elapsedMs > 0 ? grouped((count * 1_000) / elapsedMs) : '0');
 
-export function progressOf({ runs, actions, elapsedMs, strategies, lost, count }: Hunt, { forMs, seed }: Asked): TemplateResult {
+export function progressOf({ runs, actions, elapsedMs, strategies, lost, count }: ParallelSearch, { forMs, seed }: Asked): TemplateResult {
   const words = HUNT.progress;
   return html`<section aria-labelledby="hunt-progress">
     <h3 id="hunt-progress" class="head">${words.head}</h3>
@@ -88,7 +88,7 @@ function strategyName(strategy: string): string {
   return HUNT.shares.list[key]?.[0] ?? strategy;
 }
 
-export function progressOfAll({ bounds, came, ending, elapsedMs, levels }: Everything, { forMs }: Asked): TemplateResult {
+export function progressOfAll({ bounds, came, ending, elapsedMs, levels }: ExhaustiveSearch, { forMs }: Asked): TemplateResult {
   const words = HUNT.came;
   const [tried, of] = came.beyond;
   return html`${ending ? bound(saidOf(bounds, came)) : nothing}

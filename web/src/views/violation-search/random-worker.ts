@@ -1,7 +1,7 @@
 /** What a worker does: one epoch at a time, and between two of them whatever it is told. Knows nothing of workers. */
 
 import { Refusal } from '../../engine/refusal';
-import type { Ask, Begin, Epoch, Order, Report, Story } from './worker-messages';
+import type { SearchRequest, Begin, Epoch, WorkerRequest, Report, Story } from './worker-messages';
 
 /** The engine's search: raft-wasm's `Explorer`. */
 export interface Explorer {
@@ -28,7 +28,7 @@ export function attempt<T>(post: (report: Report) => void, work: () => T): T | u
   }
 }
 
-export class Labour {
+export class RandomSearchWorker {
   private readonly explorer: Explorer | undefined;
   private next: number;
   private upTo: number;
@@ -37,7 +37,7 @@ export class Labour {
 
   constructor(
     private readonly begin: Begin,
-    private readonly around: Surroundings<Ask, Explorer>,
+    private readonly around: Surroundings<SearchRequest, Explorer>,
   ) {
     this.next = begin.first;
     this.upTo = begin.upTo ?? Infinity;
@@ -45,7 +45,7 @@ export class Labour {
     this.goOn();
   }
 
-  hear(order: Order): void {
+  hear(order: WorkerRequest): void {
     if (order.kind === 'tell') {
       const story = attempt(this.around.post, () => this.explorer?.story(order.epoch, order.at));
       if (story !== undefined) this.around.post({ kind: 'story', at: order.at, story });

@@ -14,7 +14,7 @@ export interface StoryKind {
   readonly off: readonly Rule[];
 }
 
-export interface StoryHands {
+export interface ResultActions {
   play(story: Story, manner: Manner): void;
   kindOf(story: Story): StoryKind;
   copyLink(story: Story): void;
@@ -33,7 +33,7 @@ export function stepAt({ steps, step_us, ends_us }: Story, timeUs: number): numb
 }
 
 /** What was found, the shortest first. */
-export function storyList(stories: readonly Story[], under: { readonly story: Story; readonly step: number } | null, hands: StoryHands): TemplateResult {
+export function resultList(stories: readonly Story[], under: { readonly story: Story; readonly step: number } | null, hands: ResultActions): TemplateResult {
   const words = HUNT.story;
   return html`<section aria-labelledby="hunt-stories">
     <h3 id="hunt-stories" class="head">${words.head}</h3>

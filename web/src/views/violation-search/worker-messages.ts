@@ -11,15 +11,15 @@ export interface Shares {
   coverage: number;
 }
 
-export type On = 'rule' | 'plain' | 'full' | 'all';
+export type FeatureSet = 'rule' | 'plain' | 'full' | 'all';
 
 /** What is asked of a search: what raft-sim's `explore::Ask` reads. */
-export interface Ask {
+export interface SearchRequest {
   readonly seed: number;
   readonly rules_off: readonly Rule[];
   /** A name or an expression of docs/goals.md; left out, any violation. */
   readonly goal?: string;
-  readonly on: On;
+  readonly on: FeatureSet;
   readonly servers?: number;
   readonly shares: Shares;
 }
@@ -79,7 +79,7 @@ export interface Story {
 
 /** How a worker begins: it lives the epochs `first`, `first + stride`, ... up to the last one that is of use, if that is known. */
 export interface Begin {
-  readonly ask: Ask;
+  readonly ask: SearchRequest;
   readonly first: number;
   readonly stride: number;
   readonly upTo: number | null;
@@ -91,7 +91,7 @@ export interface BeginAll {
 }
 
 /** Heard between two epochs, or two pieces. */
-export type Order =
+export type WorkerRequest =
   | { readonly kind: 'pause' | 'resume' }
   /** Epochs behind this one are of no use any more. */
   | { readonly kind: 'limit'; readonly epoch: number }

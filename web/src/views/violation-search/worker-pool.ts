@@ -1,10 +1,10 @@
 /** The workers that search: made from the page's own script alone, each with an instance of a module that is compiled once. */
 
 import workerAddress from 'worker:views/violation-search/worker';
-import wasmAddress from 'wasm-door-explore/wasm';
+import wasmAddress from 'wasm-engine-explore/wasm';
 import { beside, compile } from '../../engine/compile';
 import { trusted } from '../../engine/trusted-types';
-import type { Hands } from './parallel-search';
+import type { WorkerHandle } from './parallel-search';
 import type { Begin, BeginAll, Report } from './worker-messages';
 
 /** More than this find little more, and each takes memory. */
@@ -14,7 +14,7 @@ const WORKERS_MAX = 8;
 export const workerCount = (): number => Math.max(1, Math.min(WORKERS_MAX, (navigator.hardwareConcurrency || 2) - 1));
 
 /** Starts a worker of either kind. */
-export type StartAny = (begin: Begin | BeginAll, heard: (report: Report) => void) => Hands;
+export type StartAny = (begin: Begin | BeginAll, heard: (report: Report) => void) => WorkerHandle;
 
 /** Fetches and compiles the module that searches. `onBug` is called for the first panic or exception that a worker reports. */
 export async function workersReady(onBug: (error: Error) => void): Promise<StartAny> {

@@ -1,14 +1,14 @@
 /** The script of a worker that searches. The module comes compiled with the first message, so no worker fetches anything. */
 
-import { freshGlue } from 'wasm-door-explore/glue';
+import { freshGlue } from 'wasm-engine-explore/glue';
 import { instanceOf } from '../../engine/instance';
-import { type Explorer, Labour } from './random-worker';
-import type { Ask, Begin, BeginAll, Bounds, Order, Report } from './worker-messages';
-import { type Thorough, Toil } from './exhaustive-worker';
+import { type Explorer, RandomSearchWorker } from './random-worker';
+import type { SearchRequest, Begin, BeginAll, Bounds, WorkerRequest, Report } from './worker-messages';
+import { type Thorough, ExhaustiveWorker } from './exhaustive-worker';
 
 interface Glue {
-  readonly Explorer: new (ask: Ask) => Explorer;
-  readonly Everything: new (bounds: Bounds) => Thorough;
+  readonly Explorer: new (ask: SearchRequest) => Explorer;
+  readonly ExhaustiveSearch: new (bounds: Bounds) => Thorough;
   initSync(options: { module: WebAssembly.Module }): { readonly memory: { readonly buffer: ArrayBuffer } };
 }
 
@@ -20,10 +20,10 @@ const scope = globalThis as unknown as {
 
 type First = (Begin | BeginAll) & { readonly module: WebAssembly.Module };
 
-let labour: Labour | Toil | undefined;
+let labour: RandomSearchWorker | ExhaustiveWorker | undefined;
 
-scope.onmessage = ({ data }: MessageEvent<First | Order>) => {
-  if (labour) return labour.hear(data as Order);
+scope.onmessage = ({ data }: MessageEvent<First | WorkerRequest>) => {
+  if (labour) return labour.hear(data as WorkerRequest);
   const { module, ...begin } = data as First;
   let said: readonly string[] = [];
   const glue = (): Glue => {
@@ -39,6 +39,6 @@ scope.onmessage = ({ data }: MessageEvent<First | Order>) => {
   };
   labour =
     'bounds' in begin
-      ? new Toil(begin, { ...around, open: (bounds) => new (glue().Everything)(bounds) })
-      : new Labour(begin, { ...around, open: (ask) => new (glue().Explorer)(ask) });
+      ? new ExhaustiveWorker(begin, { ...around, open: (bounds) => new (glue().ExhaustiveSearch)(bounds) })
+      : new RandomSearchWorker(begin, { ...around, open: (ask) => new (glue().Explorer)(ask) });
 };

@@ -1,8 +1,8 @@
 /** Checks of what the element's methods are handed: messages name the argument, what it was and what was expected. */
 
-import { LIMITS } from '../engine/frame-layout';
+import { LIMITS } from './frame-layout';
 import { WRONG } from '../i18n/en/argument-errors';
-import { refuse } from '../engine/refusal';
+import { refuse } from './refusal';
 
 export const shown = (value: unknown): string => (typeof value === 'string' ? JSON.stringify(value) : value === null ? 'null' : typeof value === 'object' ? WRONG.anObject : String(value));
 

@@ -1,8 +1,8 @@
 import type { EventRecord } from '../engine/types';
-import type { Answer } from './selection-bar';
+import type { Answer } from '../shell/selection-bar';
 
 /** What became of the read that the person asked for last, as the records tell it. */
-export class Answers {
+export class LastRead {
   latest: Answer | null = null;
   private seen: Answer | null = null;
 

@@ -1,10 +1,10 @@
 /** The lines of an event list. Loaded with the sentences, once there is an event to list. */
 
 import { repeat } from 'lit/directives/repeat.js';
-import { timeText, WORDS } from '../i18n/format';
-import type { Placed, Told } from '../views/events/events';
+import { timeText, WORDS } from '../../i18n/format';
+import type { Placed, Told } from './events';
 
-export { sentence } from '../i18n/event-text';
+export { sentence } from '../../i18n/event-text';
 
 function button(look: string, text: string, says: string): HTMLButtonElement {
   const made = document.createElement('button');

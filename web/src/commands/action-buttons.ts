@@ -1,7 +1,7 @@
 import { html, type TemplateResult } from 'lit';
-import { type Action, action, type Bench, keyText } from '../commands/actions';
+import { type Action, action, type ActionContext, keyText } from './actions';
 import { WORDS } from '../i18n/format';
-import { hang } from './rules-button';
+import { hang } from '../shell/rules-button';
 
 const WIDTH_PX = 300;
 const ACTIONS = ['join', 'learn', 'leave', 'snapshot', 'read'] as const;
@@ -12,16 +12,16 @@ export function moreButton(): TemplateResult {
 }
 
 /** What else can be done with the chosen servers. */
-export const moreSheet = (bench: Bench): TemplateResult => actionSheet(bench, 'more', WORDS.deck.moreAbout, ACTIONS.map(action));
+export const moreSheet = (context: ActionContext): TemplateResult => actionSheet(context, 'more', WORDS.deck.moreAbout, ACTIONS.map(action));
 
 /** Actions that hang from the button that names this sheet, each with its key or with the reason why it would change nothing. */
-export function actionSheet(bench: Bench, sheet: string, about: string, actions: readonly Action[]): TemplateResult {
+export function actionSheet(context: ActionContext, sheet: string, about: string, actions: readonly Action[]): TemplateResult {
   return html`<div id=${sheet} class="more" popover role="group" aria-label=${about} @beforetoggle=${hangs(WIDTH_PX)} @click=${close}>
     ${actions.map((it) => {
       const { id } = it;
-      const refusal = it.refusal(bench);
+      const refusal = it.refusal(context);
       return html`<button type="button" data-action=${id} aria-disabled=${refusal === null ? 'false' : 'true'} aria-describedby=${`why-${id}`}>
-          ${it.label(bench)} <kbd aria-hidden="true">${it.keys.map(keyText).join(' ')}</kbd>
+          ${it.label(context)} <kbd aria-hidden="true">${it.keys.map(keyText).join(' ')}</kbd>
         </button>
         <p class="quiet" id=${`why-${id}`}>${refusal ?? it.tells}</p>`;
     })}

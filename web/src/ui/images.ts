@@ -2,7 +2,7 @@
 
 import { EXPORTS } from '../i18n/en/exports';
 import { refuse } from '../engine/refusal';
-import type { Colours } from '../ui/theme';
+import type { Colours } from './theme';
 import { recording } from './svg';
 
 /** Something that can be painted, in CSS pixels. */

@@ -2,7 +2,7 @@
 
 import { WORDS } from '../i18n/format';
 
-export class Absent extends Error {}
+export class LoadError extends Error {}
 
 /** What is said of a part that did not come. */
-export const absentText = (what: string, error: unknown): string => (error instanceof Absent ? error.message : WORDS.late(what));
+export const loadErrorText = (what: string, error: unknown): string => (error instanceof LoadError ? error.message : WORDS.late(what));

@@ -1,10 +1,10 @@
 /** What is set now, in lines: what is as the run began is not told. */
 
-import type { Input } from '../../engine/types';
-import { FAULTS } from '../../i18n/en/faults';
-import { WORDS } from '../../i18n/format';
-import { mend, setClocks, setDisks, setLinks, slow } from '../../commands/fault-inputs';
-import { CLOCK_RATE, type LinkNow, type LinkSetting, sameDisk, sameLink, type ServerNow, type Settings } from '../../engine/fault-settings';
+import type { Input } from '../engine/types';
+import { FAULTS } from '../i18n/en/faults';
+import { WORDS } from '../i18n/format';
+import { mend, setClocks, setDisks, setLinks, slow } from './fault-inputs';
+import { CLOCK_RATE, type LinkNow, type LinkSetting, sameDisk, sameLink, type ServerNow, type Settings } from '../engine/fault-settings';
 
 export interface Line {
   /** "S1 → S2, S2 → S1". */

@@ -1,4 +1,4 @@
-import { type Action, action, actionForKey, type Bench, leaderOf, type Revealed } from '../commands/actions';
+import { type Action, action, actionForKey, type ActionContext, leaderOf, type Revealed } from '../commands/actions';
 import { type Bookmark, Bookmarks, type Moment } from '../engine/bookmarks';
 import type { Branch, Input, JumpKind } from '../engine/types';
 import { isExpected, messageOf } from '../ui/errors';
@@ -54,7 +54,7 @@ function presenterAction({ key, ctrlKey, altKey, metaKey }: KeyboardEvent): Acti
 }
 
 /** What the person at the page has chosen and is told; turns presses and gestures into calls of the element's methods. */
-export class Desk implements Bench, StageHost {
+export class UiController implements ActionContext, StageHost {
   readonly chosen = new Set<number>();
   /** Rises whenever another choice is made. */
   choice = 0;
@@ -176,7 +176,7 @@ export class Desk implements Bench, StageHost {
     if (this.ended) return;
     const live = this.owner.live as Session;
     const { eventCount } = live.cluster;
-    void import('../views/timeline/no-progress-text')
+    void import('./no-progress-text')
       .then(({ stallOf, stalledText }) => live.cluster.eventCount === eventCount && this.tell(stalledText(wanted, stallOf(live))))
       .catch((error: unknown) => this.showError(error, () => REFUSALS.noneAhead[wanted]));
   }
@@ -184,7 +184,7 @@ export class Desk implements Bench, StageHost {
   private tellCommit(): void {
     const { cluster } = this.owner.live as Session;
     const { eventCount } = cluster;
-    void import('../views/timeline/commit-text').then(({ committedText }) => cluster.eventCount === eventCount && this.tell(committedText(cluster), true)).catch((error: unknown) => this.showError(error, () => ''));
+    void import('./commit-text').then(({ committedText }) => cluster.eventCount === eventCount && this.tell(committedText(cluster), true)).catch((error: unknown) => this.showError(error, () => ''));
   }
   undo(): void {
     this.owner.undo();

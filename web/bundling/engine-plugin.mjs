@@ -5,15 +5,15 @@
 import { build } from 'esbuild';
 import { join } from 'node:path';
 
-export const doorPlugin = (pkg) => ({
-  name: 'wasm-door',
+export const enginePlugin = (pkg) => ({
+  name: 'wasm-engine',
   setup(plugin) {
     // The module that the page opens with, the one that also writes traces, and the one that also searches.
-    for (const [door, name] of [['wasm-door', 'raft_wasm'], ['wasm-door-trace', 'raft_wasm_trace'], ['wasm-door-explore', 'raft_wasm_explore']]) {
-      plugin.onResolve({ filter: new RegExp(`^${door}/glue$`) }, () => ({ path: join(pkg, `${name}.js`), namespace: 'wasm-door' }));
-      plugin.onResolve({ filter: new RegExp(`^${door}/wasm$`) }, () => ({ path: join(pkg, `${name}_bg.wasm`) }));
+    for (const [specifier, name] of [['wasm-engine', 'raft_wasm'], ['wasm-engine-trace', 'raft_wasm_trace'], ['wasm-engine-explore', 'raft_wasm_explore']]) {
+      plugin.onResolve({ filter: new RegExp(`^${specifier}/glue$`) }, () => ({ path: join(pkg, `${name}.js`), namespace: 'wasm-engine' }));
+      plugin.onResolve({ filter: new RegExp(`^${specifier}/wasm$`) }, () => ({ path: join(pkg, `${name}_bg.wasm`) }));
     }
-    plugin.onLoad({ filter: /.*/, namespace: 'wasm-door' }, async ({ path }) => {
+    plugin.onLoad({ filter: /.*/, namespace: 'wasm-engine' }, async ({ path }) => {
       const glue = await build({
         // Leaves out the default export, an asynchronous loader that the page does not use.
         stdin: { contents: `export * from ${JSON.stringify(path)};`, resolveDir: pkg },

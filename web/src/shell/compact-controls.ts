@@ -1,36 +1,36 @@
 /** The bars of an element that shows little more than its stage: while it is presented, and where it has little room. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { action, type Bench } from '../commands/actions';
+import { action, type ActionContext } from '../commands/actions';
 import { LINK_CHARACTERS_MAX } from '../storage/parse-link';
 import { BAR } from '../i18n/en/embed';
 import { adopt } from '../ui/adopt-styles';
-import { actionButton } from '../shell/controls';
+import { actionButton } from './controls';
 import styles from '../styles/compact-controls.css';
 import { timeText, WORDS } from '../i18n/format';
 
-const playButton = (bench: Bench): TemplateResult =>
-  actionButton(bench, 'play', 'primary', html`<span aria-hidden="true">${bench.playing ? '❚❚' : '▶'}</span> <span class="word">${action('play').label(bench)}</span>`);
+const playButton = (context: ActionContext): TemplateResult =>
+  actionButton(context, 'play', 'primary', html`<span aria-hidden="true">${context.playing ? '❚❚' : '▶'}</span> <span class="word">${action('play').label(context)}</span>`);
 
 const clock = (timeUs: number): TemplateResult => html`<span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${timeText(timeUs)}</span>`;
 
 /** A sign in the place of a name that is heard. */
-const signed = (bench: Bench, id: string, sign: string): TemplateResult => actionButton(bench, id, '', html`<span aria-hidden="true">${sign}</span><span class="unseen">${action(id).label(bench)}</span>`);
+const signed = (context: ActionContext, id: string, sign: string): TemplateResult => actionButton(context, id, '', html`<span aria-hidden="true">${sign}</span><span class="unseen">${action(id).label(context)}</span>`);
 
 /** From bookmark to bookmark, and back to the page. */
-export function presenterBar(bench: Bench, timeUs: number): TemplateResult {
-  const here = bench.bookmark('here');
-  const { bookmarked } = bench;
+export function presenterBar(context: ActionContext, timeUs: number): TemplateResult {
+  const here = context.bookmark('here');
+  const { bookmarked } = context;
   const where = here ? BAR.at(here.name, bookmarked.indexOf(here) + 1, bookmarked.length) : bookmarked.length > 0 ? BAR.between(bookmarked.length) : BAR.none;
   return html`<div class="controls" part="controls" role="group" aria-label=${WORDS.controls.time}>
-    ${playButton(bench)} ${signed(bench, 'previous-bookmark', '‹')} ${signed(bench, 'next-bookmark', '›')}
+    ${playButton(context)} ${signed(context, 'previous-bookmark', '‹')} ${signed(context, 'next-bookmark', '›')}
     <span class="presented" role="status">${where}</span>
     <span class="grow"></span>
-    ${clock(timeUs)} ${actionButton(bench, 'present')}
+    ${clock(timeUs)} ${actionButton(context, 'present')}
   </div>`;
 }
 
-export const dress = (root: ParentNode): void => adopt(root, styles);
+export const adoptStyles = (root: ParentNode): void => adopt(root, styles);
 
 /** Where the run of an element can be gone on with: the address of the full page, and the run's fragment. */
 export interface Elsewhere {
@@ -39,7 +39,7 @@ export interface Elsewhere {
 }
 
 /** What a reader needs who looks at a run in between: time, what is chosen, and the way to the full page. */
-export function slimBar(bench: Bench, timeUs: number, elsewhere: Elsewhere): TemplateResult {
+export function slimBar(context: ActionContext, timeUs: number, elsewhere: Elsewhere): TemplateResult {
   // The address is made when it is asked for: it holds the whole run.
   const leave = (event: Event): void => {
     const link = event.currentTarget as HTMLAnchorElement;
@@ -47,7 +47,7 @@ export function slimBar(bench: Bench, timeUs: number, elsewhere: Elsewhere): Tem
     link.href = new URL(fragment.length <= LINK_CHARACTERS_MAX ? fragment : '#', new URL(elsewhere.fullPage ?? '', document.baseURI)).href;
   };
   return html`<div class="controls" part="controls" role="group" aria-label=${WORDS.controls.time}>
-    ${playButton(bench)} ${signed(bench, 'step-back', '‹')} ${signed(bench, 'step', '›')} ${signed(bench, 'next-election', '›|')}
+    ${playButton(context)} ${signed(context, 'step-back', '‹')} ${signed(context, 'step', '›')} ${signed(context, 'next-election', '›|')}
     ${clock(timeUs)}
     <span class="grow"></span>
     ${elsewhere.fullPage === null

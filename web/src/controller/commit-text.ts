@@ -1,10 +1,10 @@
 /** What was committed at the moment that one has gone to, in a sentence. */
 
-import type { Cluster } from '../../engine/simulation';
-import type { EventRecord } from '../../engine/types';
-import { PAST } from '../../i18n/en/timeline';
-import { because, type Fields, n } from '../../i18n/event-fields';
-import { entryText, WORDS } from '../../i18n/format';
+import type { Simulation } from '../engine/simulation';
+import type { EventRecord } from '../engine/types';
+import { PAST } from '../i18n/en/timeline';
+import { because, type Fields, n } from '../i18n/event-fields';
+import { entryText, WORDS } from '../i18n/format';
 
 /** A step of the world may bring about so many events behind the commit. */
 const BEHIND_MAX = 200;
@@ -12,7 +12,7 @@ const BEHIND_MAX = 200;
 const TOLD_MAX = 3;
 
 /** Empty where no leader has committed anything with the last events. */
-export function committedText(cluster: Cluster): string {
+export function committedText(cluster: Simulation): string {
   const count = cluster.eventCount;
   const record = cluster.events(Math.max(0, count - BEHIND_MAX), BEHIND_MAX).reverse().find(isCommit);
   if (!record) return '';

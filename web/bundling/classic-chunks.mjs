@@ -6,14 +6,14 @@ import { createHash } from 'node:crypto';
 import { readFile, readdir } from 'node:fs/promises';
 import { basename, dirname, join, relative } from 'node:path';
 import { inside } from './classic.mjs';
-import { doorPlugin } from './door-plugin.mjs';
+import { enginePlugin } from './engine-plugin.mjs';
 import { shared, styleTexts, web, workers } from './settings.mjs';
-import { smaller } from './smaller.mjs';
+import { smaller } from './minify.mjs';
 
 const src = join(web, 'src');
 
 /** Imported late elsewhere, and by nearly all who play a scene: the scene itself, the bar, the time line, the logs, and words for what happened. */
-const AT_FIRST = ['views/timeline/commit-text', 'element/compact-controls', 'element/playback-attributes', 'i18n/engine-text', 'views/logs/grid', 'shell/event-lines', 'views/timeline/timeline-views', 'views/checks/violation', 'views/timeline/no-progress-text'];
+const AT_FIRST = ['controller/commit-text', 'shell/compact-controls', 'element/playback-attributes', 'i18n/engine-text', 'views/logs/grid', 'views/events/event-lines', 'views/timeline/timeline-views', 'views/checks/violation', 'controller/no-progress-text'];
 const LANGUAGE = /^i18n\/[a-z]{2,3}(-[A-Z]\w+)*$/;
 
 /** A mark that is bare of what it stands for until all pieces are made: the hash of the build, and the integrity of a piece. */
@@ -43,7 +43,7 @@ async function beginnings() {
   const languages = late.filter((path) => LANGUAGE.test(path));
   const others = late.filter((path) => !LANGUAGE.test(path) && !AT_FIRST.includes(path));
   const unknown = AT_FIRST.filter((path) => !late.includes(path));
-  if (unknown.length > 0) throw new Error(`Expected to be imported late somewhere, as bundling/pieces.mjs has it: ${unknown.join(', ')}`);
+  if (unknown.length > 0) throw new Error(`Expected to be imported late somewhere, as bundling/classic-chunks.mjs has it: ${unknown.join(', ')}`);
   // What comes later has all of the first piece at hand.
   const later = (paths) => `import 'piece:first';\n${gathered(paths, (modules) => `export const modules = ${modules};`)}`;
   const texts = {
@@ -92,7 +92,7 @@ export async function classicScripts(pkg, out) {
     loader: { '.wasm': 'file' },
     assetNames: '[name]-[hash]',
     legalComments: 'eof',
-    plugins: [inPieces(texts), doorPlugin(pkg), inside(pkg), styleTexts, workers(pkg)],
+    plugins: [inPieces(texts), enginePlugin(pkg), inside(pkg), styleTexts, workers(pkg)],
     metafile: true,
     write: false,
   });

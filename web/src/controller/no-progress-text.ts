@@ -1,10 +1,10 @@
 /** Explains why "Next election" or "Next commit" found nothing. */
 
-import type { ConnectedVoters } from '../../engine/types';
-import { REFUSALS } from '../../i18n/en/actions';
-import { PAST } from '../../i18n/en/timeline';
-import type { Session } from '../../engine/session';
-import type { ServerItem } from '../../stage/scene';
+import type { ConnectedVoters } from '../engine/types';
+import { REFUSALS } from '../i18n/en/actions';
+import { PAST } from '../i18n/en/timeline';
+import type { Session } from '../engine/session';
+import type { ServerItem } from '../stage/scene';
 
 /** The cluster at the moment from which the jump was tried. */
 export interface Stall {
