@@ -9,7 +9,7 @@ const WHOLE = 'raft-playground.pieces.js';
 
 /** What the package is, beside what web/package.json says of its name, version and license. */
 const manifest = (wasm) => ({
-  description: 'A live Raft cluster as a custom element, <raft-playground>, for pages of notes.',
+  description: 'An interactive Raft cluster as a custom element, <raft-playground>, for course notes.',
   keywords: ['raft', 'consensus', 'custom-element', 'web-component', 'visualization', 'education'],
   type: 'module',
   exports: {
@@ -32,28 +32,32 @@ const CLASSIC_TYPES = "import './raft-playground.js';\n";
 
 const README = (version) => `# raft-playground
 
-A live Raft cluster for a page of notes: \`<raft-playground>\`, with its WebAssembly beside it.
+An interactive Raft cluster as a custom element, \`<raft-playground>\`, simulated in WebAssembly.
 
 \`\`\`js
-import 'raft-playground'; // an ES module; its WebAssembly is fetched when somebody scrolls near
+import 'raft-playground'; // an ES module; its WebAssembly is fetched when the element nears the viewport
 \`\`\`
 
 \`\`\`html
 <raft-playground scenario="figure-8" style="height: 40rem"></raft-playground>
 \`\`\`
 
-Tools that understand \`new URL('./name', import.meta.url)\`, such as Vite and webpack 5, put the WebAssembly beside their own scripts.
-\`raft-playground/iife\` has everything inside, for tools that cannot do that. Without a tool, copy this folder beside your page:
+Bundlers that support \`new URL('./name', import.meta.url)\`, such as Vite and webpack 5, copy the WebAssembly automatically.
+For other bundlers, import the self-contained \`raft-playground/iife\`. Without a bundler, copy this folder next to your page:
 
 \`\`\`html
 <script type="module" src="raft-playground/raft-playground.js"></script>
 \`\`\`
 
-Where modules cannot be had, such as on a page that is opened from a disk, \`raft-playground.iife.js\` is a classic script with the WebAssembly inside.
-It fetches \`raft-playground.late.iife.js\` from beside it when somebody opens what few ask for, and \`raft-playground.zh-Hans.iife.js\` for Chinese.
+| file | use |
+| --- | --- |
+| \`raft-playground.iife.js\` | classic script with the WebAssembly inlined, for pages without modules, such as local files |
+| \`raft-playground.late.iife.js\`, \`raft-playground.zh-Hans.iife.js\` | further features and Chinese; the classic script loads them from its folder on demand |
+| \`raft-playground/widget\` | module for anywidget |
+| \`embed.html\` | page for frames |
+| \`raft-playground.html\` | the whole page as one file |
 
-\`raft-playground/widget\` is a module for anywidget. \`embed.html\` is a page for frames, \`raft-playground.html\` the whole page as one file. \`raft-playground.d.ts\` documents attributes,
-methods and events; their names change only with a major version. This is version ${version}.
+\`raft-playground.d.ts\` documents attributes, methods and events. Their names change only with a major version. This is version ${version}.
 
 MIT or Apache 2.0, at your option.
 `;

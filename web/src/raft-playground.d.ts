@@ -1,132 +1,132 @@
+// The public API of the element. It is one long file because it is published unchanged, next to raft-playground.js,
+// and users copy the two files together.
+
 /**
- * `<raft-playground>`: a live Raft cluster in a page.
+ * `<raft-playground>`: an interactive Raft cluster in a page.
  *
  * ```html
  * <script type="module" src="raft-playground.js"></script>
  * <raft-playground servers="5" seed="1" speed="0.02" theme="auto"></raft-playground>
  * ```
  *
- * docs/embed/attributes.md documents its attributes: `scenario` and `src` say what it begins with, `servers` and `seed` how large a
- * plain run is and which, `speed`, `start-at`, `autoplay`, `range` and `pause-on` how it goes, `readonly` and `controls` what may be
- * done to it, `loading`, `poster`, `theme` and `lang` how it looks. All elements of a page speak the same language, the one that was
- * set last. `pre-vote`, `check-quorum`, `lease-reads` (boolean) and `snapshot-every` (a number of entries) are the options `pre_vote`,
- * `check_quorum`, `lease_reads` and `snapshot_every` of the first run, and later which of them hold. `measure`: each frame's script
- * time is recorded as a `performance.measure` named `raft-frame`.
+ * Attributes (see docs/embed/attributes.md):
+ * - run: `scenario` or `src`, otherwise `servers` and `seed`;
+ * - playback: `speed`, `start-at`, `autoplay`, `range`, `pause-on`;
+ * - interaction: `readonly`, `controls`;
+ * - appearance: `loading`, `poster`, `theme`, `lang`. All elements of a page use the language that was set last;
+ * - Raft options: `pre-vote`, `check-quorum`, `lease-reads` (boolean) and `snapshot-every` (entries), as in `WorldOptions`;
+ * - `measure` records each frame's script time as a `performance.measure` named `raft-frame`.
  *
  * All times are virtual milliseconds since the start of the run. An argument outside its limits throws a `TypeError` or
- * `RangeError` whose message names it and what was expected; the run then goes on unharmed. Before `ready` has
+ * `RangeError` whose message names it and the expected value; the run is unchanged. Before `ready` has
  * resolved, every method but `play` and `pause` throws.
  */
 export declare class RaftPlayground extends HTMLElement {
-  /** How many servers there are now. Setting it starts another run with so many. */
+  /** The current number of servers. Setting it starts a new run. */
   servers: number;
   /** The seed of the run. Setting it starts another run. */
   seed: number;
-  /** Resolves when the run can be acted on; rejects when the wasm module cannot be loaded. */
+  /** Resolves when methods can be called; rejects if the wasm module cannot be loaded. */
   readonly ready: Promise<void>;
   /** Virtual milliseconds since the start of the run. */
   readonly time: number;
-  /** Whether virtual time goes on by itself. */
+  /** Whether playback is running. */
   readonly playing: boolean;
-  /** Virtual seconds a second, 0.001 to 100. */
+  /** Virtual seconds per real second, 0.001 to 100. */
   speed: number;
-  /** Up to which virtual millisecond the present branch of the run was lived. */
+  /** The virtual millisecond up to which the current branch has been simulated. */
   readonly livedMs: number;
 
-  /** Lets time run. It rests while the page is hidden or the element out of sight, and stops at a violation. */
+  /** Starts playback. It is suspended while the page is hidden or the element is out of view, and stops at a violation. */
   play(): void;
-  /** Stops time. */
+  /** Pauses playback. */
   pause(): void;
-  /** Goes to the next event, `count` times (1 to 10,000). Returns how many events there were. Pauses. */
+  /** Steps forward by `count` events (1 to 10,000) and pauses. Returns the number of events processed. */
   step(count?: number): number;
   /**
-   * Goes back to the event before; false at the beginning. Pauses. What is done then begins another branch of the run, and
-   * `scenario()` is that of the branch.
+   * Steps back by one event and pauses. Returns false at the start of the run. An input in the past starts a new branch, which
+   * `scenario()` then describes.
    */
   stepBack(): boolean;
   /**
-   * Goes to a moment that the present branch has lived (0 to `livedMs`, whole microseconds): after so many `events` of that
-   * very microsecond, or after all of them. Pauses. What was lived after it is lived again, and comes out the same, unless
-   * something is done before: that begins another branch.
+   * Goes to a time of the current branch (0 to `livedMs`, whole microseconds) and pauses. `events` is the number of events of
+   * that microsecond to include; by default, all. Continuing replays the same future, unless an input starts a new branch.
    */
   seek(time_ms: number, events?: number): void;
   /**
-   * Goes to the next election won, entry committed, property violated or thing done to the run, or back to the last one
-   * before this moment. Forward it goes on living where nothing of that kind was lived yet, for ten virtual seconds at most;
-   * not for `input`. Returns whether there was one; backward, nothing changes otherwise. Pauses.
+   * Goes to the next or previous election, commit, violation or input, and pauses. A forward jump simulates at most ten more
+   * virtual seconds, except for `input`. Returns whether one was found. A failed backward jump changes nothing.
    */
   jump(kind: JumpKind, forward?: boolean): boolean;
   /**
-   * Goes back to just before the last thing that was done to the run by hand, up to this moment; a drag counts as one. It is
-   * done again when time goes on, unless something else is done before. False when there is none, or it was done at the very
-   * beginning. Pauses.
+   * Goes to just before the latest user input and pauses; a drag counts as one input. Continuing replays that input, unless
+   * another input comes first. Returns false if there is none, or if it was made at the very start.
    */
   undo(): boolean;
-  /** All branches of the run, by their numbers from 0, and which of them is the present one. */
+  /** All branches of the run, numbered from 0, and the number of the current one. */
   branches(): { present: number; all: Branch[] };
-  /** Goes over to another branch: to this moment there, or to the end of what was lived of it. Pauses. */
+  /** Switches to another branch and pauses. Keeps the current time, or goes to the branch's end if that is earlier. */
   switchBranch(branch: number): void;
   /** Gives a branch a name of 1 to 64 characters. */
   renameBranch(branch: number, name: string): void;
   /**
-   * Why an event happened (its `number`, from 1): the events without which it would not have, itself first. Null when the
-   * present branch has no such event up to this moment.
+   * Explains an event, given its `number` (from 1). Returns the event followed by its causes, or null if the current branch
+   * has no such event up to this moment.
    */
   why(event: number): Reason[] | null;
-  /** Why server `id` leads, or did last, up to this moment. Null when it never did. */
+  /** Explains the latest election that server `id` won up to this moment. Null if it won none. */
   whyLeader(id: number): Reason[] | null;
-  /** Why the entry at an index is committed. Null when it is not, at this moment. */
+  /** Explains why the entry at `index` is committed. Null if it is not committed at this moment. */
   whyCommitted(index: number): Reason[] | null;
-  /** Lets exactly `ms` virtual milliseconds pass (0 to 3,600,000, whole microseconds) while paused. */
+  /** Advances by exactly `ms` virtual milliseconds (0 to 3,600,000, whole microseconds) while paused. */
   advance(ms: number): void;
   /**
-   * Starts a new run. What is left out stays as it was for this element; `options` count as a whole. The inputs of the old
-   * run are gone, unless it began with an `initial` state: such a scene stays whole until another number of servers ends it.
+   * Starts a new run. Omitted fields keep their values; `options` is replaced as a whole. The old inputs are discarded, unless
+   * the run has an `initial` state. Such a scene is kept until the number of servers changes.
    */
   reset(scenario?: Partial<Scenario>): void;
 
-  /** Server `id` loses its volatile state and is silent until it restarts. */
+  /** Crashes server `id`, which loses its volatile state. */
   crash(id: number): void;
-  /** Server `id` starts from what its disk holds. */
+  /** Restarts server `id` from its disk. */
   restart(id: number): void;
-  /** Server `id` acts as though its election timer had run out. */
+  /** Fires the election timer of server `id`. */
   timeout(id: number): void;
   /**
-   * Leader `id` hands its leadership over to server `to`: it brings its log up to date, then lets it start an election at
-   * once. Refused when `id` does not lead, is handing over already, or is `to` itself.
+   * Transfers leadership from `id` to `to`, which is brought up to date and then starts an election. Refused if `id` is not
+   * leader, is already transferring, or equals `to`.
    */
   transfer(id: number, to: number): void;
   /** Cuts all links between different groups; servers not named form one further group. `partition([[1, 2], [3, 4, 5]])` */
   partition(groups: readonly (readonly number[])[]): void;
-  /** Removes all walls and mends all links. */
+  /** Removes all walls and restores all links. */
   heal(): void;
   /**
-   * Proposes a value of 1 to 64 characters. With `id` it is handed to that server at once, and refused when that
-   * server is down or does not lead. Without, a client looks for the leader and retries. `key=value` writes that key,
-   * `key+=value` appends to what it holds.
+   * Proposes a value of 1 to 64 characters: `key=value` sets a key, and `key+=value` appends to it. With `id`, it goes
+   * directly to that server and is refused unless that is a running leader. Otherwise a client finds the leader and retries.
    */
   propose(value: string, id?: number): void;
   /**
-   * Asks for the value of a key, `x` when left out. With `id` that server is asked at once, leader or not, and refuses when it
-   * follows nobody. Without, a client looks for the leader. The answer is an event of the run.
+   * Reads a key, by default `x`. With `id`, the read goes directly to that server, which refuses it if it knows no leader.
+   * Otherwise a client finds the leader. The answer is an event of the run.
    */
   read(key?: string, id?: number): void;
-  /** One more server appears, with an empty disk and outside the cluster. Returns its number. At most 50 are there. */
+  /** Starts a server with an empty disk, outside the configuration, and returns its id. A run has at most 50 servers. */
   newServer(): number;
   /**
-   * Asks server `id`, or the running leader of the highest term, to change the members. Refused when it does not lead,
-   * when another change is under way, or when nothing would change.
+   * Requests a membership change from server `id`, by default the running leader of the highest term. Refused if that server
+   * is not leader, another change is in progress, or nothing would change.
    */
   setMembers(members: MembersWanted, id?: number): void;
-  /** Asks to leave a joint configuration that stays until then (`stays_joint`). */
+  /** Leaves a joint configuration that was entered with `stays_joint`. */
   leaveJoint(id?: number): void;
-  /** Server `id` takes a snapshot of its state machine, which stands for its log up to there. */
+  /** Compacts the applied entries of server `id` into a snapshot. */
   compact(id: number): void;
-  /** Moves server `id` to a place on the stage, 0 to 10,000 in both directions. */
+  /** Moves server `id` on the stage. Coordinates range from 0 to 10,000. */
   move(id: number, x: number, y: number): void;
-  /** Draws a wall, or moves one that is there. Returns its number. */
+  /** Adds a wall, or moves the existing wall with the number `wall`. Returns its number. */
   wall(line: WallLine, wall?: number): number;
-  /** Takes a wall away. */
+  /** Removes a wall. */
   removeWall(wall: number): void;
 
   /** The whole cluster as a plain object. */
@@ -136,17 +136,17 @@ export declare class RaftPlayground extends HTMLElement {
    * The first call fetches a module. Rejects with a TypeError if the expression is invalid, or an Error if the fetch fails.
    */
   holds(expression: string): Promise<boolean>;
-  /** The run so far: what started it and every input, to be handed to `reset`. */
+  /** The run so far, with all inputs, as a scenario that `reset` accepts. */
   scenario(): Scenario;
-  /** The run with all that was done to it, where it stands, and how it goes on: to be kept, and handed to `setState`. */
+  /** The current branch, moment and playback settings, for `setState`. */
   getState(): PlaygroundState;
-  /** Goes back to a state; rejects with what is wrong with it. Branches that were left are not part of it. */
+  /** Restores a result of `getState`, which holds only one branch. Rejects with the reason if the state is invalid. */
   setState(state: PlaygroundState): Promise<void>;
-  /** All that happened up to this moment, a fact a line, as docs/trace.md has it. Fetches a part of its own. */
+  /** The trace of the run up to this moment (docs/trace.md). Fetches an additional module. */
   exportTrace(): Promise<Blob>;
   /** `scenario()` as the text of a file. */
   exportScenario(): string;
-  /** Stops everything and frees the run. The element is of no use afterwards. */
+  /** Stops playback and frees the run. The element cannot be used afterwards. */
   dispose(): void;
 
   addEventListener<K extends keyof RaftPlaygroundEventMap>(
@@ -159,7 +159,7 @@ export declare class RaftPlayground extends HTMLElement {
 
 export interface RaftPlayground extends Reflected {}
 
-/** Attributes that are properties as well; empty or false where they are not set. docs/embedding.md says what each means. */
+/** Attributes reflected as properties; empty or false if unset. See docs/embed/attributes.md. */
 export interface Reflected {
   src: string;
   startAt: string;
@@ -174,25 +174,25 @@ export interface Reflected {
   readonly: boolean;
 }
 
-/** What `getState` returns: plain, so that it can be kept as JSON. */
+/** The result of `getState`. It can be stored as JSON. */
 export interface PlaygroundState {
   version: 1;
-  /** The run of the present branch and its moment, as the fragment of a link. */
+  /** The current branch and moment, as a link fragment. */
   link: string;
   speed: number;
   playing: boolean;
 }
 
-/** What the page around a frame may send to it; docs/embed/messages.md lists the commands. */
+/** A message to a frame. docs/embed/messages.md lists the commands. */
 export interface FrameCommand {
   raftPlayground: 1;
   command: string;
   arguments?: readonly unknown[];
-  /** With it there is an answer. */
+  /** If set, the frame replies with this id. */
   id?: number | string;
 }
 
-/** What the frame answers. */
+/** A frame's reply to a command. */
 export interface FrameAnswer {
   raftPlayground: 1;
   reply: number | string;
@@ -200,7 +200,7 @@ export interface FrameAnswer {
   error?: { name: string; message: string };
 }
 
-/** What the frame tells: the element's events, `resize` with `width` and `height`, and `busy`. */
+/** An event from a frame: one of the element's events, `resize` with `width` and `height`, or `busy`. */
 export interface FrameEvent {
   raftPlayground: 1;
   event: string;
@@ -209,92 +209,91 @@ export interface FrameEvent {
 
 /** All bubble and cross shadow roots. */
 export interface RaftPlaygroundEventMap extends Omit<HTMLElementEventMap, 'error' | 'play' | 'pause' | 'ended' | 'timeupdate'> {
-  /** The run can be acted on. */
+  /** Methods can now be called. */
   ready: CustomEvent<{ time_ms: number }>;
-  /** Time goes on by itself from here. */
+  /** Playback started. */
   play: CustomEvent<{ time_ms: number }>;
-  /** Time has stopped. */
+  /** Playback stopped. */
   pause: CustomEvent<{ time_ms: number }>;
-  /** The run cannot go on by itself: a property is broken, or this is the last moment of `range`. */
+  /** Playback reached a violation or the end of `range`. */
   ended: CustomEvent<{ time_ms: number }>;
-  /** This is another moment than before; four times a second at most while time runs. */
+  /** The time changed; at most four times per second during playback. */
   timeupdate: CustomEvent<{ time_ms: number }>;
-  /** Something happened; at most once a frame. */
+  /** The state changed; at most once per frame. */
   statechange: CustomEvent<{ time_ms: number }>;
-  /** A server began to lead. */
+  /** A server became leader. */
   leaderchange: CustomEvent<{ time_ms: number; leader: number; term: number }>;
   /** The highest commit index of the cluster rose. */
   commit: CustomEvent<{ time_ms: number; index: number; server: number }>;
-  /** A property of Raft is broken; time has stopped. */
+  /** A property is violated, and playback has stopped. */
   violation: CustomEvent<Violation>;
   /**
-   * Loading failed, the page hit a bug, or wasm panicked: `report` is the text that the page offers to copy.
-   * After a panic the run is lived again
-   * with all its branches, from what was done to it, and is at the same moment as before; if that fails too, it starts anew.
+   * Loading failed, the page hit a bug, or wasm panicked. `report` is the text that the page offers to copy. After a panic,
+   * all branches are rebuilt and the moment is restored. If that fails too, a new run starts.
    */
   error: CustomEvent<{ message: string; report: string }>;
 }
 
-/** What can be jumped to. */
+/** The targets of `jump`. */
 export type JumpKind = 'leader' | 'commit' | 'violation' | 'input';
 
-/** A place in a run: after so many events of a microsecond. */
+/** A position in a run: a microsecond, and the number of its events that have been processed. */
 export interface Moment {
   time_us: number;
   events: number;
 }
 
-/** One line of events among several: what is done in the past begins another. */
+/** A branch of the history. An input in the past starts a new one. */
 export interface Branch {
   branch: number;
   name: string;
-  /** The branch that it forked off from, and where; null for the first. */
+  /** The parent branch and the fork position; null for the first branch. */
   parent: number | null;
   forked_at: Moment | null;
-  /** How far it was lived. */
+  /** The position up to which it has been simulated. */
   lived: Moment;
 }
 
-/** Something that happened. The other fields depend on `kind`. */
+/** An event of the run. The other fields depend on `kind`. */
 export interface EventRecord {
   /** Counted from 1, along its branch from the beginning of the run. */
   readonly number: number;
   readonly time_us: number;
-  /** The number of the event that brought it about. */
+  /** The number of the event that caused it. */
   readonly cause?: number | null;
   readonly kind: string;
   readonly [field: string]: unknown;
 }
 
-/** An event of an explanation; the first is what was asked about. */
+/** One event of an explanation. The first is the event being explained. */
 export interface Reason {
   readonly record: EventRecord;
-  /** The place, in the explanation, of what this helped bring about. */
+  /** The index, in the explanation, of the event that this one helped to cause. */
   readonly explains: number | null;
-  /** Whether it was the last that was missing. */
+  /** Whether this was the last of the required causes. */
   readonly main: boolean;
 }
 
-/** How a run starts, and what is done to it. */
+/** The starting conditions and inputs of a run: see docs/scenario.md. */
 export interface Scenario {
-  /** Where docs/scenario.schema.json is, for editors; it says nothing of the run. */
+  /** The location of docs/scenario.schema.json, for editors. It does not affect the run. */
   $schema?: string;
   version?: 1;
   /** 0 to 2^53 - 1. */
   seed?: number;
   /** 1 to 50. */
   servers?: number;
-  /** What it is called: 1 to 64 characters. */
+  /** The name: 1 to 64 characters. */
   title?: string;
-  /** What there is to see: 1 to 1,000 characters. */
+  /** The description: 1 to 1,000 characters. */
   text?: string;
-  /** The state that the servers begin with; left out, all are fresh. */
+  /** The initial state. By default, all servers start empty. */
   initial?: Initial;
   options?: Partial<WorldOptions>;
   inputs?: readonly TimedInput[];
   /** At most 100 expectations for `raft-sim run`. `scenario()` and saved files keep them; links and `getState()` do not. */
   expect?: readonly Expectation[];
-  /** What a page keeps beside the run; it says nothing of the run. */
+  /** Data that the page stores with the run. It does not affect the run. */
   page?: {
     /** At most 100 moments, each with a name of 1 to 64 characters. */
     bookmarks?: readonly { at_us: number; after_events?: number; name: string }[];
@@ -311,7 +310,7 @@ export interface Expectation {
 
 /** The state that a run begins with: see docs/scenario-initial.md. */
 export interface Initial {
-  /** Who counts where logs begin; left out, all servers vote. */
+  /** The configuration before the first entry. By default, all servers are voters. */
   configuration?: InitialMembers;
   servers?: readonly InitialServer[];
   /** At most 1,000. */
@@ -320,17 +319,17 @@ export interface Initial {
 
 export interface InitialMembers {
   voters: readonly number[];
-  /** The old voters, while both majorities are needed. */
+  /** The old voters, in joint consensus. */
   old?: readonly number[];
   learners?: readonly number[];
 }
 
-/** A server as it begins. */
+/** The initial state of one server. */
 export interface InitialServer {
   server: number;
-  /** Left out: the highest anywhere in the state. */
+  /** Default: the highest term in the initial state. */
   term?: number;
-  /** 0: nobody. Left out: itself for a leader or candidate, else whom it must have voted for. */
+  /** 0 for no vote. Default: itself for a leader or candidate, otherwise inferred from the other servers. */
   voted_for?: number;
   log?: readonly InitialRun[];
   snapshot?: {
@@ -342,17 +341,17 @@ export interface InitialServer {
   };
   commit_index?: number;
   role?: 'follower' | 'candidate' | 'leader';
-  /** A follower's leader, 0: nobody. Left out: who leads its term. */
+  /** A follower's leader; 0 for none. Default: the leader of its term. */
   leader?: number;
-  /** A candidate's votes beside its own. */
+  /** A candidate's votes, other than its own. */
   votes?: readonly number[];
   down?: boolean;
 }
 
-/** A term, for one entry that carries nothing; or the term and what follows: how many such entries, values, configurations. */
+/** A log segment: a term (one no-op), or a term followed by counts of no-ops, commands and configurations. */
 export type InitialRun = number | readonly [number, ...(number | string | InitialMembers)[]];
 
-/** A message on its way. */
+/** A message in flight at time 0. */
 export interface InitialMessage {
   from: number;
   to: number;
@@ -365,87 +364,87 @@ export interface InitialMessage {
   arrives_us?: number;
 }
 
-/** An input and when it is made. */
+/** An input and its time. */
 export interface TimedInput {
   at_us: number;
-  /** After how many events of that very microsecond; left out: before the first of them. */
+  /** The number of events of that microsecond that precede the input. Default: 0. */
   after_events?: number;
   input: Input;
 }
 
-/** Times in microseconds, chances in parts of a million. */
+/** Times are in microseconds, probabilities in parts per million. */
 export interface WorldOptions {
   election_timeout_us_min: number;
   election_timeout_us_max: number;
   heartbeat_us: number;
   entries_per_append_max: number;
-  /** How many entries may be on their way to a follower, unacknowledged, at most (thesis §10.2.2). */
+  /** The maximum number of unacknowledged entries per follower (thesis §10.2.2). */
   entries_in_flight_max: number;
-  /** Followers are told at once of what is committed, rather than with the next append or heartbeat. */
+  /** The leader sends each new commit index immediately, instead of with the next append or heartbeat. */
   eager_commit: boolean;
-  /** How many bytes of a snapshot go into one message at most. */
+  /** The maximum number of snapshot bytes per message. */
   snapshot_chunk_bytes: number;
-  /** How many entries a server applies since its last snapshot before it takes one by itself; 0: it never does. */
+  /** The number of applied entries between automatic snapshots; 0 disables them. */
   snapshot_every: number;
   noop_on_election: boolean;
   /** A server asks whether it could win before it enters a new term (thesis §9.6). Set `check_quorum` too, or a partial partition can block all commits. */
   pre_vote: boolean;
-  /** A leader without a quorum steps down, and servers hold on to a leader that they hear from (thesis §6.2). */
+  /** A leader without a quorum steps down, and servers in contact with a leader grant no votes (thesis §6.2). */
   check_quorum: boolean;
-  /** A leader answers reads without asking anyone while no other can have been elected (thesis §6.4.1); takes `check_quorum`. */
+  /** The leader answers reads without confirmation while its lease is valid (thesis §6.4.1). Requires `check_quorum`. */
   lease_reads: boolean;
   clock_drift_ppm_max: number;
   delay_us_min: number;
   delay_us_max: number;
   loss_ppm: number;
   duplicate_ppm: number;
-  /** What is added to a message's time: exponentially distributed with this mean; 0 is nothing. */
+  /** The mean of an additional, exponentially distributed delay; 0 for none. */
   delay_tail_us: number;
   /** Messages in one direction of a link never overtake each other. */
   in_order: boolean;
   disk_us_min: number;
   disk_us_max: number;
-  /** How many clients write in the background, 0 to 200, each one thing at a time. */
+  /** The number of background clients, 0 to 200. Each has one request at a time. */
   clients: number;
-  /** They want something more some time after an answer (`closed`), or at random moments, answered or not (`open`). */
+  /** `closed`: the next request follows an answer. `open`: requests arise at random times. */
   client_loop: 'closed' | 'open';
-  /** From an answer to the next request; in an open loop, from one wish to the next on average. */
+  /** The pause after an answer; in an open loop, the mean time between requests. */
   client_pause_us: number;
-  /** How many of a million of the background clients' requests are reads. */
+  /** The share of background requests that are reads. */
   client_reads_ppm: number;
-  /** How many of a million of their other requests append to the key's value rather than set it. */
+  /** The share of the other requests that append to a value instead of setting it. */
   client_appends_ppm: number;
-  /** How many keys they share, 1 to 100; 0: each has a key of its own. */
+  /** The number of shared keys, 1 to 100; 0 gives each client its own key. */
   client_keys: number;
   /**
-   * How clients read: without an entry in the log (thesis §6.4), by an entry, or at once from the state machine of a server
-   * that believes that it leads. The last is not Raft: such a server may have been deposed without knowing.
+   * The read method: ReadIndex (thesis §6.4), a log entry, or a leader's local state without confirmation. Local reads can be
+   * stale, because that leader may have been replaced.
    */
   client_reads_by: 'read_index' | 'log' | 'local';
-  /** Clients ask again until they have their answer; otherwise they go on without knowing what became of it. */
+  /** Clients retry until they get an answer. Otherwise they abandon the request with an unknown outcome. */
   client_retries: boolean;
-  /** What the state machine has applied before it passes over, by each client's numbers (thesis §6.3). */
+  /** The state machine uses each client's sequence numbers to skip requests that it has already applied (thesis §6.3). */
   sessions: boolean;
-  /** How many of a million refusals name a wrong leader. */
+  /** The share of refusals that name a wrong leader. */
   wrong_hints_ppm: number;
-  /** Rules of Raft that are switched off, by name: `commit_only_own_term_by_count`, ... */
+  /** The names of disabled rules, such as `commit_only_own_term_by_count`. */
   rules_off: readonly string[];
 }
 
-/** Who shall be in the cluster: voters, at least one, and learners. */
+/** The target of a membership change: at least one voter, and any learners. */
 export interface MembersWanted {
   voters: readonly number[];
   learners?: readonly number[];
-  /** New voters are brought up to date before they count; true when left out. */
+  /** New voters catch up as learners first. Default: true. */
   catch_up?: boolean;
-  /** Joint consensus lasts until `leaveJoint`; false when left out. */
+  /** Joint consensus lasts until `leaveJoint`. Default: false. */
   stays_joint?: boolean;
 }
 
-/** Which messages a wall stops, as seen from its end a to its end b. */
+/** The direction that a wall blocks, looking from its end a to its end b. */
 export type WallStops = 'both' | 'rightward' | 'leftward';
 
-/** The ends of a wall, 0 to 10,000 in both directions. */
+/** The end points of a wall. Coordinates range from 0 to 10,000. */
 export interface WallLine {
   ax: number;
   ay: number;
@@ -453,20 +452,21 @@ export interface WallLine {
   by: number;
 }
 
-/** Everything that can be done to a run. */
+/** An input to a run: see docs/faults.md. */
 export type Input =
   | { kind: 'restart' | 'time_out' | 'heartbeat' | 'compact' | 'pause' | 'resume'; server: number }
-  /** The server takes `step_us` for each thing that it handles; 0 is normal. */
+  /** Sets the processing delay per event; 0 is normal. */
   | { kind: 'slow'; server: number; step_us: number }
-  /** How long a save takes, and whether the disk says too early that it is done; false when left out. */
+  /** Sets the duration of saves. With `lies` (default: false), saves are reported before they are durable. */
   | { kind: 'set_disk'; server: number; us_min: number; us_max: number; lies?: boolean }
-  /** How many microseconds the server's clock goes on in a second (500,000 to 2,000,000), and how far it is put ahead now. */
+  /** Edits the disk of a crashed server. Omitted values stay unchanged. */
   | { kind: 'edit_disk'; server: number; term?: number; voted_for?: number; keep?: number; log?: readonly InitialRun[] }
+  /** Sets the clock rate (500,000 to 2,000,000 microseconds per second) and moves the clock forward by `ahead_us`. */
   | { kind: 'set_clock'; server: number; rate_ppm: number; ahead_us?: number }
-  /** How many of the pieces that its disk is writing get onto it: of each save the term with the vote, a snapshot, each entry. */
+  /** `written` is the number of pending pieces that reach the disk. Per save: term and vote, the snapshot, then each entry. */
   | { kind: 'crash'; server: number; written?: number }
   | { kind: 'transfer'; server: number; to: number }
-  /** One more server appears, with the next number, an empty disk and nobody it knows. */
+  /** Starts a server with the next id, an empty disk and no configuration. */
   | { kind: 'new_server' }
   /** Asks a leader to change the members: `server`, or the running leader of the highest term. */
   | {
@@ -474,25 +474,25 @@ export type Input =
       voters: readonly number[];
       learners?: readonly number[];
       server?: number;
-      /** New voters are brought up to date before they count; true when left out. */
+      /** New voters catch up as learners first. Default: true. */
       catch_up?: boolean;
-      /** Joint consensus lasts until `leave_joint`; false when left out. */
+      /** Joint consensus lasts until `leave_joint`. Default: false. */
       stays_joint?: boolean;
     }
   | { kind: 'leave_joint'; server?: number }
   | { kind: 'propose'; value: string; server?: number }
-  /** Asks for the value of a key (`x` when left out), without an entry in the log. */
+  /** Reads a key (default: `x`) without a log entry. */
   | { kind: 'read'; key?: string; server?: number }
   | { kind: 'cut' | 'uncut'; from: number; to: number }
   | { kind: 'partition'; groups: readonly (readonly number[])[] }
   | { kind: 'heal' }
-  /** The direction is cut and mended by turns until it is cut or mended otherwise; each turn takes 1 ms to an hour. */
+  /** Alternately cuts and restores one direction, until another input does either. Each phase lasts 1 ms to an hour. */
   | { kind: 'flap'; from: number; to: number; up_us: number; down_us: number }
-  /** One message on its way, by its number: it stays where it is, goes on, is gone, is doubled, or arrives now. */
+  /** Acts on one message in flight, selected by number. */
   | { kind: 'hold' | 'release' | 'drop' | 'duplicate' | 'deliver'; message: number }
-  /** How long one takes for the rest of its way. */
+  /** Sets the remaining delay of a message. */
   | { kind: 'set_delay'; message: number; us: number }
-  /** The message that left last of those on their way in one direction. */
+  /** Holds the most recently sent message in flight in one direction. */
   | { kind: 'hold_latest'; from: number; to: number }
   | { kind: 'release_all' }
   | {
@@ -503,13 +503,13 @@ export type Input =
       delay_us_max: number;
       loss_ppm: number;
       duplicate_ppm: number;
-      /** As in `WorldOptions`; 0 and false when left out. */
+      /** As in `WorldOptions`. Defaults: 0 and false. */
       delay_tail_us?: number;
       in_order?: boolean;
     }
   | { kind: 'move'; server: number; x: number; y: number }
   | ({ kind: 'wall'; wall: number } & WallLine)
-  /** What a wall stops: in both directions unless it is said, seen from a to b; and all unless `loss_ppm` says otherwise. */
+  /** Sets the direction and the share of messages that a wall blocks. Default: both directions, all messages. */
   | { kind: 'set_wall'; wall: number; stops?: WallStops; loss_ppm?: number }
   | { kind: 'remove_wall'; wall: number };
 
@@ -528,30 +528,30 @@ export interface ClusterState {
   violation: Violation | null;
 }
 
-/** How the check of all that clients were answered stands: whether one order of their operations explains it. */
+/** The status of the linearizability check of the client history. */
 export interface Linearizability {
   asked: number;
   answered: number;
-  /** How many operations ended without an answer. */
+  /** The number of operations that ended without an answer. */
   unknown: number;
-  /** How often the search for an order was too large to be finished; 0: all that was answered is explained, or `violation` says what is not. */
+  /** The number of times the check exceeded its limits. If 0, the history is linearizable unless `violation` reports otherwise. */
   undecided: number;
   undecided_since_us: number | null;
 }
 
-/** One server. A crashed one shows what its disk holds. */
+/** One server. For a crashed server, the state on its disk. */
 export interface ServerState {
   id: number;
   up: boolean;
-  /** Frozen: what comes waits until it goes on. */
+  /** Whether it is frozen. Its inputs are queued until it resumes. */
   paused: boolean;
-  /** How long it takes for each thing that it handles; 0 is normal. */
+  /** The processing delay per event; 0 is normal. */
   step_ms: number;
-  /** How many things it has yet to handle. */
+  /** The number of queued inputs. */
   backlog: number;
-  /** Its own clock: how many microseconds it goes on in a second, and what it shows. */
+  /** The local clock: its rate in microseconds per second, and its current time. */
   clock: { rate_ppm: number; shows_ms: number };
-  /** How long a save takes, and whether it is said to be done too early. */
+  /** The duration of saves, and whether they are reported before they are durable. */
   disk: { ms_min: number; ms_max: number; lies: boolean };
   role: Role;
   current_term: number;
@@ -561,16 +561,16 @@ export interface ServerState {
   last_applied: number;
   durable_index: number;
   election_timer: { started_ms: number; deadline_ms: number } | null;
-  /** Of a pre-candidate: its pre-votes. */
+  /** A candidate's votes, or a pre-candidate's pre-votes. */
   votes: { granted: number[]; refused: number[]; needed: number };
   log: EntryState[];
   next_index: Record<string, number> | null;
   match_index: Record<string, number> | null;
-  /** How a leader sends each other member its log. */
+  /** A leader's replication mode for each other member. */
   flow: Record<string, 'probe' | 'replicate' | 'snapshot'> | null;
-  /** The configuration that it counts by; of a crashed server none. */
+  /** The active configuration; null for a crashed server. */
   configuration: Members | null;
-  /** What stands for its log before the first entry. */
+  /** The snapshot, which covers the log up to `index`. */
   snapshot: { index: number; term: number; bytes: number } | null;
   store: Record<string, string>;
   x: number;
@@ -585,13 +585,13 @@ export interface EntryState {
   configuration: Members | null;
 }
 
-/** Who counts, and who only learns. */
+/** A configuration: voters and learners. */
 export interface Members {
   voters: number[];
-  /** The old voters, while theirs is a majority that is needed too: joint consensus. */
+  /** The old voters, in joint consensus. */
   old_voters: number[] | null;
   learners: number[];
-  /** A joint configuration is left only when that is asked for. */
+  /** Whether joint consensus ends only on request. */
   stays_joint: boolean;
 }
 
@@ -603,11 +603,11 @@ export interface MessageState {
   term: number;
   sent_ms: number;
   arrives_ms: number;
-  /** It stays where it is until it is released. */
+  /** Whether it is held until a `release` input. */
   held: boolean;
 }
 
-/** What Raft guarantees and did not hold, be it of the paper's Figure 3 or what that rests on; and what shows it. */
+/** A violated property (docs/checks.md) and the evidence. */
 export interface Violation {
   property: string;
   section: string;
@@ -616,18 +616,18 @@ export interface Violation {
   servers: number[];
   indexes: number[];
   terms: number[];
-  /** Operations of clients, the last being the one that cannot be explained. */
+  /** The client operations involved. The last one is not linearizable. */
   operations: ClientOperation[];
 }
 
 /** An operation as its client saw it. */
 export interface ClientOperation {
-  /** 0 is you, asking a server directly; 1 is your client. */
+  /** 0 is a user's direct request to a server; 1 is the user's client. */
   client: number;
   sequence: number;
   kind: 'write' | 'append' | 'read';
   key: string;
-  /** What was to be written or appended; of a read what it showed, null when nothing was written to the key. */
+  /** The value to write or append, or the result of a read; null if the key was unset. */
   value: string | null;
   asked_us: number;
   answered_us: number | null;

@@ -2,13 +2,13 @@
 
 import './raft-playground.js';
 
-/** What a host hands over: of its model, what is used. */
+/** The arguments that the host passes to `render`. Only the model methods that the widget uses are listed. */
 export interface WidgetView {
   model: {
     get(trait: string): any;
     set(trait: string, value: any): void;
-    on(event: string, heard: (...values: any[]) => void): void;
-    off?(event?: string | null, heard?: ((...values: any[]) => void) | null): void;
+    on(event: string, listener: (...values: any[]) => void): void;
+    off?(event?: string | null, listener?: ((...values: any[]) => void) | null): void;
     save_changes?(): void;
     send?(content: any): void;
   };
@@ -17,7 +17,7 @@ export interface WidgetView {
 }
 
 declare const widget: {
-  /** Shows the run that the model's traits describe; the function returned takes it away. */
+  /** Shows the run that the model's traits describe. Returns a function that removes the view. */
   render(view: WidgetView): () => void;
 };
 export default widget;
