@@ -1,123 +1,131 @@
 //! Raft as a deterministic state machine: no I/O, no clock, no threads, no global randomness.
 //!
-//! This page is a short book on Raft, in the order in which one can understand it; every part names the types and files that
-//! hold it. "P" is the paper, *In Search of an Understandable Consensus Algorithm (Extended Version)* by Diego Ongaro and
+//! This page introduces Raft step by step. Each section names the types and files that implement its
+//! rules. "P" is the paper, *In Search of an Understandable Consensus Algorithm (Extended Version)* by Diego Ongaro and
 //! John Ousterhout; "D" is Ongaro's dissertation, *Consensus: Bridging Theory and Practice*.
 //!
-//! 1. [What Raft is for](#1-what-raft-is-for)
+//! 1. [Purpose and guarantees](#1-purpose-and-guarantees)
 //! 2. [Terms and elections](#2-terms-and-elections)
 //! 3. [The log](#3-the-log)
-//! 4. [Why nothing committed is lost](#4-why-nothing-committed-is-lost)
-//! 5. [What must be durable](#5-what-must-be-durable)
-//! 6. [Leaders that stay, leaders that go](#6-leaders-that-stay-leaders-that-go)
-//! 7. [Changing the members](#7-changing-the-members)
+//! 4. [Safety of committed entries](#4-safety-of-committed-entries)
+//! 5. [Durability](#5-durability)
+//! 6. [Leader stability and transfer](#6-leader-stability-and-transfer)
+//! 7. [Membership changes](#7-membership-changes)
 //! 8. [Snapshots](#8-snapshots)
 //! 9. [Reads](#9-reads)
 //! 10. [Driving a server](#10-driving-a-server)
-//! 11. [What is not believed](#11-what-is-not-believed)
-//! 12. [Rules that can be switched off](#12-rules-that-can-be-switched-off)
+//! 11. [Message validation](#11-message-validation)
+//! 12. [Events and disabled rules](#12-events-and-disabled-rules)
 //!
-//! # 1. What Raft is for
+//! # 1. Purpose and guarantees
 //!
-//! A few servers keep copies of one log. Each applies the log's commands, in order, to a state machine of its own; so as
-//! long as the logs agree, the servers are one machine that survives the loss of a minority of them (P§2). Raft is how the
-//! logs come to agree. It promises five things at all times (P Fig. 3), whatever is lost, delayed, doubled, reordered or
-//! restarted: a term has one leader at most (Election Safety); a leader only appends (Leader Append-Only); logs with the
-//! same entry are the same up to there (Log Matching); what is committed is in the log of every later leader (Leader
-//! Completeness); and no two servers apply different commands at one index (State Machine Safety). It promises progress
-//! only while a majority of the servers hear each other in good time.
+//! Several servers keep copies of one log, and each applies its commands in order to a state machine. While the logs agree, the
+//! cluster acts as one machine that survives the loss of a minority (P§2). Raft guarantees five properties (P Fig. 3), even if
+//! servers restart and messages are lost, delayed, duplicated or reordered:
+//!
+//! - Election Safety: a term has at most one leader.
+//! - Leader Append-Only: a leader only appends to its log.
+//! - Log Matching: logs that share an entry are identical up to that entry.
+//! - Leader Completeness: a committed entry is in the log of every later leader.
+//! - State Machine Safety: no two servers apply different commands at the same index.
+//!
+//! Progress additionally requires timely communication within a majority.
 //!
 //! # 2. Terms and elections
 //!
-//! Time is divided into terms, numbered upwards: [`Term`] (P§5.1). A [`Server`] begins as a follower ([`Role`]). When it has
-//! heard from no leader for the length of its election timeout, it enters a new term as a candidate and asks for votes
-//! ([`Body::RequestVote`]); a server votes once in a term, and whoever has more than half of the votes leads it (P§5.2). Two
-//! majorities share a server, so a term has one leader at most. Timeouts are drawn at random, so that mostly one server times
-//! out first. A server that sees a higher term enters it and follows; what comes from an older term is refused.
-//! `election.rs` has these rules.
+//! Time is divided into numbered [`Term`]s (P§5.1). A [`Server`] starts as a follower ([`Role`]). If its election timeout expires
+//! without contact from a leader, it becomes a candidate in a new term and sends [`Body::RequestVote`]. Each server votes once per
+//! term, and a candidate with a majority becomes leader (P§5.2). Any two majorities overlap, so a term has at most one leader.
+//!
+//! Timeouts are random, so usually one server times out first. A server that sees a higher term adopts it and becomes a follower.
+//! Requests from older terms are refused. See `election.rs`.
 //!
 //! # 3. The log
 //!
-//! Only the leader takes commands ([`Input::Propose`]). It appends them to its [`Log`] and sends them on
-//! ([`Body::AppendEntries`]); each append names the entry just before the new ones, and a follower that does not have that
-//! entry refuses and says where to look, whereupon the leader goes further back (P§5.3). So two logs with the same entry at
-//! the same index are the same up to there. An entry that more than half of the servers have made durable is committed, and
-//! is handed to the state machine ([`Effect::Apply`]); followers learn of it with the next append, or at once with
-//! [`Options::eager_commit`].
+//! Only the leader accepts commands ([`Input::Propose`]). It appends them to its [`Log`] and sends [`Body::AppendEntries`], which
+//! names the preceding entry. A follower without that entry refuses with a hint, and the leader retries further back (P§5.3).
+//! This ensures Log Matching. An entry that is durable on a majority is committed (but see section 4) and applied
+//! ([`Effect::Apply`]). Followers learn the commit index from the next append, or immediately with [`Options::eager_commit`].
 //!
-//! What a leader knows of a follower is its [`Progress`]: it looks for where the logs agree with one append at a time
-//! ([`Flow::Probe`]), and from there on sends without waiting ([`Flow::Replicate`], D§10.2.2), as far as a window in entries
-//! and bytes allows. What waits for room goes together. A leader writes its own disk while its appends travel (D§10.2.1).
-//! Entries rest and travel as [`Entries`]: runs of one term, shared rather than copied. `replication.rs` has the rules,
-//! `progress.rs` the window, `log.rs` the runs.
+//! The leader tracks each follower in a [`Progress`]. It first finds the last matching entry, one append at a time
+//! ([`Flow::Probe`]). It then pipelines appends within a window of entries and bytes ([`Flow::Replicate`], D§10.2.2). Entries that
+//! wait for the window are batched. The leader writes its own disk while its appends are in flight (D§10.2.1).
+//!
+//! Entries are stored and sent as [`Entries`]: shared sequences of one term. See `replication.rs` for the rules, `progress.rs` for
+//! the window and `log.rs` for the storage.
 //!
 //! If a follower's disk loses acknowledged entries, the leader reports [`Event::FollowerLostEntries`] and sends them again.
 //!
-//! # 4. Why nothing committed is lost
+//! # 4. Safety of committed entries
 //!
-//! A vote goes only to a candidate whose log is at least as up-to-date as the voter's: the last entries' terms are compared
-//! first, then the lengths ([`at_least_as_up_to_date`], P§5.4.1). A committed entry is on a majority, every election needs a
-//! majority, so some voter has the entry and refuses whoever lacks it. That is not quite enough: an entry of an older term
-//! can be on a majority and still be replaced by a leader that never saw it (P Figure 8). So a leader counts copies only of
-//! entries of its own term, and all before them are committed along (P§5.4.2). With [`Options::noop_on_election`] it begins
-//! its term with an entry of its own, so that it need not wait for a client to learn what is committed (P§8).
+//! A server votes only for a candidate whose log is [`at_least_as_up_to_date`] as its own: the last term decides, then the
+//! length (P§5.4.1). A committed entry is on a majority, so every election needs a voter that has it. That voter refuses a
+//! candidate without it.
 //!
-//! # 5. What must be durable
+//! However, an entry of an older term can be on a majority and still be replaced (P Fig. 8). A leader therefore counts replicas
+//! only for entries of its own term; earlier entries commit with them (P§5.4.2). With [`Options::noop_on_election`], a new leader
+//! appends a no-op, so it learns the commit index without waiting for a client (P§8).
 //!
-//! The term, the vote and the log, before anything is said that rests on them (P Fig. 2). A server that has lost them may
-//! vote twice, or forget what it acknowledged. [`Effect::Save`] asks for it, [`Effect::Send`] names the save that a message
-//! waits for, [`Input::Saved`] reports it done; a write that was overwritten since marks nothing. A caller that has written
-//! before it does anything else reports nothing ([`Effects::saved_at_once`]). What a disk holds is [`Durable`]. The commit
-//! index need not be saved: it is learned again. `saves.rs` has the rules.
+//! # 5. Durability
 //!
-//! # 6. Leaders that stay, leaders that go
+//! Term, vote and log must be durable before a message that depends on them is sent (P Fig. 2). Otherwise a restarted server could
+//! vote twice or lose acknowledged entries. The commit index is volatile and is learned again. [`Durable`] is the state on disk.
 //!
-//! A server that was cut off comes back with a high term and would depose a leader that works; with [`Options::pre_vote`] it
-//! asks first whether it could win (D§9.6). With [`Options::check_quorum`] servers hold on to a leader that they hear from
-//! (D§4.2.3), and a leader that hears from no quorum lets go (D§6.2): the one without the other can leave a cluster without a
-//! leader that can work. [`Input::Transfer`] hands the leadership over without waiting for a timeout (D§3.10).
-//! `contact.rs` and `transfer.rs` have the rules.
+//! [`Effect::Save`] requests a write, [`Effect::Send`] names the save that a message must wait for, and [`Input::Saved`] reports
+//! completion. Entries that were replaced in the meantime are not marked durable. A caller that saves synchronously uses
+//! [`Effects::saved_at_once`] and reports nothing. See `durability.rs`.
+//!
+//! # 6. Leader stability and transfer
+//!
+//! An isolated server returns with a high term and would depose a working leader. With [`Options::pre_vote`], it first checks
+//! whether it could win (D§9.6). With [`Options::check_quorum`], servers in contact with a leader grant no votes (D§4.2.3), and a
+//! leader without a quorum steps down (D§6.2). Either half alone can leave the cluster without a working leader.
+//!
+//! [`Input::Transfer`] transfers leadership without waiting for a timeout (D§3.10). See `leader_contact.rs` and `transfer.rs`.
 //!
 //! **Enable Pre-Vote together with CheckQuorum.** With Pre-Vote alone, a partial partition can block all commits although a
 //! majority can communicate; [`Options::pre_vote`] explains why.
 //!
-//! # 7. Changing the members
+//! # 7. Membership changes
 //!
-//! Who counts is a [`Configuration`], and every decision that takes a quorum is asked of it. A configuration is an entry of
-//! the log ([`Payload::Configuration`]); a server goes by the latest in its log, committed or not, and by the one before
-//! when that is cut off (P§6). [`Input::Reconfigure`] asks for new members. If the voters change by one server, any majority
-//! of the old shares a server with any of the new, and one step is enough (D§4.1). For any other change there is a
-//! configuration in between, C_old,new, in which both majorities are needed: joint consensus (P§6). New voters catch up as
-//! learners first, in rounds, so that the cluster need not wait for them (D§4.2.1). There is one change at a time, and none
-//! before the leader has committed an entry of its own term: two leaders' changes could part their majorities (a bug found in
-//! D§4.1 in 2015). A leader that is not among the new voters leads until the change is committed, without counting itself,
-//! and then steps down (D§4.2.2). `configuration.rs` has the quorums, `membership.rs` the rules.
+//! A [`Configuration`] lists the voters and computes every quorum. It is stored as a log entry ([`Payload::Configuration`]). A
+//! server uses the latest one in its log, committed or not, and reverts if that entry is removed (P§6).
+//!
+//! [`Input::Reconfigure`] requests a change. Adding or removing one voter takes one step, because old and new majorities overlap
+//! (D§4.1). Other changes pass through joint consensus, C_old,new, which needs both majorities (P§6). New voters first catch up
+//! as learners, in rounds, so that they do not delay commits (D§4.2.1).
+//!
+//! Only one change runs at a time, and only after the leader has committed an entry of its own term. Otherwise changes by two
+//! leaders could create disjoint majorities (a bug found in D§4.1 in 2015). A removed leader continues without counting itself,
+//! and steps down once the change is committed (D§4.2.2). See `configuration.rs` for quorums and `membership.rs` for the rules.
 //!
 //! # 8. Snapshots
 //!
-//! A log cannot grow for ever. The state machine writes down its state as of an applied index, and [`Input::Compact`] lets
-//! that stand for the log up to there (P§7): a [`Snapshot`], with the configuration as of then. A follower that needs entries
-//! which are gone is sent the snapshot instead, part by part ([`Body::InstallSnapshot`], P Fig. 13; [`Flow::Snapshot`]), each
-//! after the answer to the one before; it keeps what it has behind the snapshot's last entry if it has that entry, and
-//! passes over a snapshot that stands for no more than what it has committed. `snapshot.rs` has the rules.
+//! To bound the log, the caller serializes its state machine at an applied index and passes it in [`Input::Compact`]. The
+//! resulting [`Snapshot`] covers the log up to that index and includes the configuration there (P§7).
+//!
+//! A follower that needs compacted entries receives the snapshot in chunks, each after the reply to the previous one
+//! ([`Body::InstallSnapshot`], [`Flow::Snapshot`], P Fig. 13). If its log contains the snapshot's last entry, it keeps the later
+//! entries. It ignores a snapshot that ends at or before its commit index. See `snapshots.rs`.
 //!
 //! # 9. Reads
 //!
-//! A leader's state machine may be behind without the leader knowing, because another leads already. [`Input::Read`] asks
-//! what a read must have seen, without an entry in the log: the commit index, once a quorum has answered a [`Round`] of
-//! heartbeats that began after the read was asked for (D§6.4). Reads that come while a round is under way share the next. A
-//! follower asks its leader ([`Body::ReadIndex`]), and answers from its own state machine. With [`Options::lease_reads`] a
-//! leader asks nobody as long as no other can have been elected; that rests on clocks, whose drift
-//! [`Options::clock_drift_ppm_max`] bounds (D§6.4.1). `read.rs` has the rules.
+//! A leader may have been replaced without noticing, so its state can be stale. [`Input::Read`] finds the index that a read must
+//! reflect, without a log entry. This is the commit index, confirmed by a quorum in a [`Round`] of heartbeats that started after the
+//! request (D§6.4). Reads that arrive during a round share the next one. A follower gets the index from its leader
+//! ([`Body::ReadIndex`]) and answers from its own state machine.
+//!
+//! With [`Options::lease_reads`], the leader skips the confirmation while no other leader can have been elected. This assumes
+//! that clock drift stays within [`Options::clock_drift_ppm_max`] (D§6.4.1). See `reads.rs`.
 //!
 //! # 10. Driving a server
 //!
-//! A [`Server`] never asks for anything. It is handed an [`Input`] and the time with [`Server::step`], and leaves
-//! [`Effect`]s to be carried out in their order: something to make durable, a message to send (some only after a save),
-//! entries to apply, reads to answer. It says with [`Server::next_wake_up`] when it wants to be called again; nothing runs
-//! when nothing is due. An input that cannot be right is refused with a [`Rejected`] that says why, and then nothing has
-//! changed. Every proposal ends: its index is applied with its own term, or with another (it was replaced), or
-//! [`Effect::LeadershipLost`] says that this server cannot tell. Every read ends in [`Effect::ReadReady`] or
+//! Call [`Server::step`] with the time and an [`Input`], then execute the [`Effect`]s in order. They are saves, messages (some
+//! only after a save), entries to apply and reads to answer. [`Server::next_wake_up`] returns the next deadline, so no periodic tick
+//! is needed. An invalid input returns [`Rejected`] and changes nothing.
+//!
+//! A proposal has one of three outcomes. Its index is applied with its own term (success) or with another term (replaced), or
+//! [`Effect::LeadershipLost`] reports that the outcome is unknown. Every read ends in [`Effect::ReadReady`] or
 //! [`Effect::ReadFailed`].
 //!
 //! ```
@@ -134,10 +142,10 @@
 //! }
 //!
 //! impl Cluster {
-//!     /// Hands one server an input, and carries out what follows until nothing is left to do.
+//!     /// Passes an input to one server and executes all resulting effects.
 //!     fn run(&mut self, at: usize, input: Input, now: Time) -> Result<(), raft_core::Rejected> {
 //!         let mut inputs = VecDeque::from([(at, input)]);
-//!         // A disk that takes its time has each save reported with `Input::Saved`, and messages wait for it.
+//!         // With an asynchronous disk, report each save with `Input::Saved` and hold messages until then.
 //!         let mut effects = Effects::new().saved_at_once();
 //!         while let Some((at, input)) = inputs.pop_front() {
 //!             self.servers[at].step(now, input, &mut effects)?;
@@ -168,13 +176,13 @@
 //! let servers = ids.into_iter().map(start).collect::<Result<Vec<_>, _>>()?;
 //! let mut cluster = Cluster { servers, applied: vec![Vec::new(); 3], answered: Vec::new() };
 //!
-//! // Whoever's timeout is the shortest asks for votes, and leads.
+//! // The server with the shortest timeout starts an election and wins.
 //! let leader = (0..3).min_by_key(|&at| cluster.servers[at].next_wake_up()).unwrap();
 //! let now = cluster.servers[leader].next_wake_up();
 //! cluster.run(leader, Input::WakeUp, now)?;
 //! assert!(cluster.servers[leader].is_leader());
 //!
-//! // A command is committed at once on the leader, and the next heartbeat tells the others.
+//! // A command is committed at once on the leader, and the next heartbeat informs the others.
 //! cluster.run(leader, Input::Propose(Command::from("x=1")), now)?;
 //! assert_eq!(cluster.applied[leader], ["x=1"]);
 //! let now = cluster.servers[leader].next_wake_up();
@@ -192,24 +200,26 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! What is left to the caller: to make a save durable as a whole or not at all, and saves in order; to start a server again
-//! with another [`Options::seed`], or it repeats its draws; to restore the state machine from [`Durable::snapshot`]; and to
-//! let clients number their commands, so that one that is asked for twice is applied once (P§8).
-//! `examples/three_threads.rs` does so with threads, channels and files, and can be killed at any moment.
+//! The caller must also:
 //!
-//! # 11. What is not believed
+//! - make each save atomic, and complete saves in order;
+//! - restart a server with a new [`Options::seed`], or it repeats its random draws;
+//! - restore the state machine from [`Durable::snapshot`];
+//! - have clients number their commands, so that a retried command is applied once (P§8).
 //!
-//! Raft assumes servers that follow it. A message is looked at in full before anything of it is believed, and one that no
-//! correct server could have sent to this one in its state is refused by name: no message makes a server panic, replace what
-//! is committed or commit what it should not. `guard.rs` has what is asked. That a message comes from whom it says is for
-//! the transport to make sure: a server that is behind cannot know all members.
+//! `examples/three_threads.rs` does this with threads, channels and files, and recovers from being killed at any moment.
 //!
-//! # 12. Rules that can be switched off
+//! # 11. Message validation
 //!
-//! Every decision leaves an [`Event`] with its reason, the values compared and the section, when someone observes
-//! ([`Effects::observed`]). Each rule that could be forgotten is a [`Rule`], named at the line that it governs; with the
-//! feature `mutations` it can be switched off, to see what it guards against. Without the feature the rules leave nothing in
-//! the machine code.
+//! Raft assumes that all servers follow the protocol. Still, each message is fully validated first, and rejected with the reason
+//! if no correct server could have sent it. No message makes a server panic, replace committed entries or commit against the
+//! rules. See `message_checks.rs`. The transport must authenticate senders, because a lagging server cannot know all members.
+//!
+//! # 12. Events and disabled rules
+//!
+//! With [`Effects::observed`], every decision produces an [`Event`] with its reason, the values compared and the section. Each
+//! rule that an implementation could omit is a [`Rule`], named at the line that it governs. The feature `mutations` lets you
+//! disable it to see the consequences. Without that feature, the switches add no machine code.
 // `inline(always)` stands at functions that each entry passes through: a call costs as much as what some of them do. It is
 // measured by `instructions` in tests/bench. In the page's wasm size counts for more.
 #![no_std]

@@ -75,16 +75,16 @@ kinds!(HAPPENINGS, happening_kind: Happening {
     Happening::Sent { .. } => "sent",
     Happening::Duplicated { .. } => "duplicated",
     Happening::Delivered { .. } => "delivered",
-    Happening::Lost { why: Loss::Chance, .. } => "lost by chance",
+    Happening::Lost { why: Loss::Chance, .. } => "lost at random",
     Happening::Lost { why: Loss::ReceiverDown, .. } => "lost, the receiver is down",
     Happening::Lost { why: Loss::TooManyInFlight, .. } => "lost, too many in flight",
-    Happening::Lost { why: Loss::ByHand, .. } => "lost by hand",
-    Happening::Lost { why: Loss::BacklogFull, .. } => "lost, too much waits at the receiver",
+    Happening::Lost { why: Loss::ByHand, .. } => "dropped manually",
+    Happening::Lost { why: Loss::BacklogFull, .. } => "lost, the inbox is full",
     Happening::Waits { .. } => "waits",
     Happening::Held { .. } => "held",
     Happening::Released { .. } => "released",
-    Happening::LinkTurned { cut: true, .. } => "link turned: cut",
-    Happening::LinkTurned { cut: false, .. } => "link turned: whole",
+    Happening::LinkTurned { cut: true, .. } => "link flapped: cut",
+    Happening::LinkTurned { cut: false, .. } => "link flapped: restored",
     Happening::Blocked { wall: None, .. } => "blocked by a cut",
     Happening::Blocked { wall: Some(_), .. } => "blocked by a wall",
     Happening::Refused { .. } => "refused",
@@ -284,18 +284,21 @@ fn beyond(seen: &mut Seen) {
 /// has come to.
 const NEVER: &str = "client retries: replaced";
 
-const HEADING: &str = "## How often\n";
+const HEADING: &str = "## Coverage\n";
 
 fn documented(seen: &Seen) -> String {
     format!(
         "{HEADING}\n\
-         Counted in {SWARMS} runs of `swarm` of 40 s and {HUNTS} of `hunt` of 10 s; in {BY_NUMBER} of `hunt` in which, a hundred times a \
-         second, something\nis done to a message by its number, which no plan drawn ahead can know; and in a few runs of what is \
-         beyond Raft or beyond any\nplan: disks that lie or are written by hand, walls that let\nsomething through, overload, and messages that no server sends. Everything occurs somewhere, \
-         as a test in\n`raft-sim/src/soak/kind_coverage_tests.rs` sees to, which also writes this; but for `{NEVER}`: whoever waits at a leader is told\nwhen it \
-         ceases to lead, before it can apply another leader's entry.\n\n{}\n{}",
-        seen.inputs.table("input, applied"),
-        seen.happenings.table("what happened"),
+         `raft-sim/src/soak/kind_coverage_tests.rs` checks that every kind of input and event occurs, and writes these tables.\n\
+         The exception is `{NEVER}`: a leader notifies waiting clients when it steps down, before it can apply\n\
+         another leader's entry. The columns count:\n\
+         \n\
+         - **swarm**: {SWARMS} runs of 40 s;\n\
+         - **hunt**: {HUNTS} runs of 10 s;\n\
+         - **by number**: {BY_NUMBER} `hunt` runs with 100 inputs per second on message numbers, which are not known in advance;\n\
+         - **beyond**: a few runs with lying or edited disks, partial walls, overload and invalid messages.\n\n{}\n{}",
+        seen.inputs.table("applied input"),
+        seen.happenings.table("event"),
     )
 }
 
