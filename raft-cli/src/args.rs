@@ -8,8 +8,8 @@ use std::str::FromStr;
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{Parser, Subcommand, ValueEnum};
 use raft_core::Rule;
-use raft_sim::explore::{Goal, On, Shares, SmallWorld};
-use raft_sim::plans::Plan;
+use raft_sim::explore::{FeatureSet, Goal, Shares, SmallWorld};
+use raft_sim::soak::profiles::Plan;
 
 use crate::output::escape;
 
@@ -183,7 +183,7 @@ pub(crate) struct Explore {
     pub(crate) epochs: Range<u64>,
     /// What there is in it.
     #[arg(long, value_name = "WHAT", value_parser = on())]
-    pub(crate) on: Option<On>,
+    pub(crate) on: Option<FeatureSet>,
     /// How many servers vote at first.
     #[arg(long)]
     pub(crate) servers: Option<u32>,
@@ -276,17 +276,17 @@ fn size(text: &str) -> Result<u64, String> {
 }
 
 /// What there is in a search, by its name.
-fn on() -> impl TypedValueParser<Value = On> {
+fn on() -> impl TypedValueParser<Value = FeatureSet> {
     let about = [
         "what shows the absence of the rule that is switched off soonest",
         "elections, writes, crashes, and a network that loses and doubles messages",
         "Pre-Vote, CheckQuorum, leases, snapshots, changes of members and clocks as well",
         "with all features and without those that are optional, few servers and more, slow disks too",
     ];
-    let values = On::ALL.iter().zip(about).map(|((name, _), about)| PossibleValue::new(*name).help(about));
+    let values = FeatureSet::ALL.iter().zip(about).map(|((name, _), about)| PossibleValue::new(*name).help(about));
     // Whatever else is not let through.
     PossibleValuesParser::new(values)
-        .map(|name| On::ALL.iter().find(|(known, _)| *known == name).map_or(On::Rule, |&(_, on)| on))
+        .map(|name| FeatureSet::ALL.iter().find(|(known, _)| *known == name).map_or(FeatureSet::Rule, |&(_, on)| on))
 }
 
 fn shares(text: &str) -> Result<[u32; 5], String> {

@@ -2,7 +2,7 @@
 
 use std::io::Write;
 
-use raft_sim::trace::{Checked, Evidence, LeftOut, OnError, Verdict as Known};
+use raft_sim::trace::{Evidence, LeftOut, OnError, TraceReport, Verdict as Known};
 use raft_sim::{Linearizability, Property};
 use serde::Serialize;
 
@@ -52,7 +52,7 @@ pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error
     Ok(if checked.holds() { Verdict::Holds } else { Verdict::Fails })
 }
 
-fn write_for_people(checked: &Checked, out: &mut impl Write) -> Result<(), Error> {
+fn write_for_people(checked: &TraceReport, out: &mut impl Write) -> Result<(), Error> {
     writeln!(out, "{} lines, {} facts of {} servers at first", checked.lines, checked.facts, checked.header.servers)?;
     for LeftOut { line, why } in &checked.left_out {
         writeln!(out, "left out: line {line}: {}", escape(why))?;

@@ -3,7 +3,7 @@
 use std::io::Write;
 use std::time::{Duration, Instant};
 
-use raft_sim::explore::{Ended, Exhaustive, Level, Shrunk, SmallWorld, Story, Tally};
+use raft_sim::explore::{Counterexample, Ended, Exhaustive, Level, Shrunk, SmallWorld, Tally};
 use serde::Serialize;
 
 use crate::args::Exhaust;
@@ -113,7 +113,7 @@ fn tell(
     out: &mut impl Write,
 ) -> Result<Verdict, Error> {
     let property = found.as_ref().and_then(|found| Some((found.property?, found.actions.len())));
-    let says = search.says(&tally, property);
+    let says = search.summary(&tally, property);
     let line = Line {
         ended: Some(ended),
         property: property.map(|(property, _)| property.name()),
@@ -132,8 +132,8 @@ fn tell(
         writeln!(out, "{says}")?;
     }
     let Some(found) = found else { return Ok(Verdict::Holds) };
-    let story = found.story().map_err(|why| Error::Scenario(why.to_string()))?;
-    if let Some(Story { scenario, steps, .. }) = &story {
+    let story = found.counterexample().map_err(|why| Error::Scenario(why.to_string()))?;
+    if let Some(Counterexample { scenario, steps, .. }) = &story {
         if let Some(path) = &args.story {
             write_scenario(path, scenario)?;
         }

@@ -6,7 +6,7 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use raft_sim::Scenario;
-use raft_sim::explore::{Ask, Epoch, Found, Goal, On, Search, Shrunk, Story, shorten};
+use raft_sim::explore::{Counterexample, Epoch, FeatureSet, Found, Goal, Search, SearchRequest, Shrunk, shorten};
 use serde::{Deserialize, Serialize};
 
 use crate::args::{Explore, Shrink, shares_of};
@@ -101,7 +101,9 @@ pub(crate) fn explore(args: &Explore, out: &mut impl Write) -> Result<Verdict, E
 fn tell_the_shortest(search: &Search, epoch: u64, args: &Explore, out: &mut impl Write) -> Result<(), Error> {
     let unlivable = |why: raft_sim::ScenarioError| Error::Scenario(why.to_string());
     let found = search.epoch(epoch).map_err(unlivable)?.found;
-    let Some(Story { scenario, steps, .. }) = shortest_story(search, &found).map_err(unlivable)? else { return Ok(()) };
+    let Some(Counterexample { scenario, steps, .. }) = shortest_story(search, &found).map_err(unlivable)? else {
+        return Ok(());
+    };
     if let Some(path) = &args.story {
         write_scenario(path, &scenario)?;
     }
@@ -112,11 +114,14 @@ fn tell_the_shortest(search: &Search, epoch: u64, args: &Explore, out: &mut impl
 }
 
 /// The shortest of these that can be given times.
-pub(crate) fn shortest_story(search: &Search, found: &[Found]) -> Result<Option<Story>, raft_sim::ScenarioError> {
+pub(crate) fn shortest_story(
+    search: &Search,
+    found: &[Found],
+) -> Result<Option<Counterexample>, raft_sim::ScenarioError> {
     let mut all: Vec<Shrunk> = found.iter().map(|found| search.shrink(found)).collect::<Result<_, _>>()?;
     all.sort_by_key(|shrunk| shrunk.actions.len());
     for shrunk in all {
-        if let Some(story) = shrunk.story()? {
+        if let Some(story) = shrunk.counterexample()? {
             return Ok(Some(story));
         }
     }
@@ -138,15 +143,15 @@ pub(crate) fn write_scenario(path: &Path, scenario: &Scenario) -> Result<(), Err
 }
 
 fn search(args: &Explore) -> Result<Search, Error> {
-    let mut ask = Ask {
+    let mut ask = SearchRequest {
         seed: args.seed,
         rules_off: args.rules_off.clone(),
         goal: args.goal.clone(),
-        on: args.on.unwrap_or(On::Rule),
+        on: args.on.unwrap_or(FeatureSet::Rule),
         servers: args.servers,
         spares: args.spares,
         actions_max: args.actions,
-        ..Ask::default()
+        ..SearchRequest::default()
     };
     if let Some(shares) = args.shares {
         ask.shares = shares_of(shares);
@@ -159,7 +164,7 @@ fn name(args: &Explore) -> String {
     let rules = args.rules_off.iter().map(|rule| rule.name()).collect::<Vec<_>>().join("+");
     let or = |number: Option<u32>| number.map_or_else(|| "-".to_owned(), |number| number.to_string());
     let (servers, spares, actions) = (or(args.servers), or(args.spares), or(args.actions));
-    let on = On::ALL.iter().find(|&&(_, on)| Some(on) == args.on).map_or("-", |(name, _)| name);
+    let on = FeatureSet::ALL.iter().find(|&&(_, on)| Some(on) == args.on).map_or("-", |(name, _)| name);
     let shares = args.shares.map_or_else(|| "-".to_owned(), |shares| shares.map(|share| share.to_string()).join(","));
     let goal = if args.goal == Goal::Violation { String::new() } else { format!(", goal {}", args.goal) };
     let seed = args.seed;

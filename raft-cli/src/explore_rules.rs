@@ -5,7 +5,7 @@ use std::mem;
 
 use raft_core::Rule;
 use raft_sim::ScenarioError;
-use raft_sim::explore::{Ask, Found, Search, Story};
+use raft_sim::explore::{Counterexample, Found, Search, SearchRequest};
 use serde::Serialize;
 
 use crate::args::ExploreRules;
@@ -83,7 +83,8 @@ pub(crate) fn explore_rules(args: &ExploreRules, out: &mut impl Write) -> Result
 }
 
 fn search(args: &ExploreRules, rule: Rule, seed: u64) -> Result<Searched, ScenarioError> {
-    let search = Ask { seed, rules_off: vec![rule], shares: args.shares(), ..Ask::default() }.search()?;
+    let search =
+        SearchRequest { seed, rules_off: vec![rule], shares: args.shares(), ..SearchRequest::default() }.search()?;
     let begun = CpuTime::now();
     let mut searched = Searched { seed, ..Searched::default() };
     for number in 0.. {
@@ -103,7 +104,9 @@ fn search(args: &ExploreRules, rule: Rule, seed: u64) -> Result<Searched, Scenar
 /// The shortest of these that can be given times.
 fn tell(search: &Search, found: &[Found]) -> Result<Option<Told>, ScenarioError> {
     let begun = CpuTime::now();
-    let Some(Story { scenario, property, steps, .. }) = shortest_story(search, found)? else { return Ok(None) };
+    let Some(Counterexample { scenario, property, steps, .. }) = shortest_story(search, found)? else {
+        return Ok(None);
+    };
     let story = scenario.to_bytes().map(|bytes| base64::of(&bytes)).unwrap_or_default();
     let (steps, shrink_ms) = (steps.len(), begun.passed().as_millis() as u64);
     Ok(property.map(|property| Told { property: property.name(), steps, shrink_ms, story }))

@@ -7,7 +7,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use raft_sim::trace::{self, Checked, Limits, OnError, TraceError};
+use raft_sim::trace::{self, Limits, OnError, TraceError, TraceReport};
 use raft_sim::{Scenario, ScenarioFile, World};
 
 pub(crate) use results::{append_to, json_lines};
@@ -71,7 +71,7 @@ pub(crate) fn world(path: &Path, seed: Option<u64>) -> Result<(u64, World), Erro
 }
 
 /// The trace in a file, or on the standard input for `-`.
-pub(crate) fn trace(path: &Path, on_error: OnError) -> Result<Checked, Error> {
+pub(crate) fn trace(path: &Path, on_error: OnError) -> Result<TraceReport, Error> {
     let input = open(path).and_then(decode::stream).map_err(|error| Error::File { path: path.into(), error })?;
     trace::read(input, Limits::default(), on_error, false).map_err(|why| {
         let can_skip = on_error == OnError::Refuse && matches!(why, TraceError::Line { .. });

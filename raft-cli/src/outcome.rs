@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use raft_sim::plans::{Lived, Plan, Planned};
-use raft_sim::{Calm, Stall, Violation};
+use raft_sim::soak::profiles::{Plan, Planned, SoakResult};
+use raft_sim::{QuietPeriod, Stall, Violation};
 use serde::{Deserialize, Serialize};
 
 use crate::Verdict;
@@ -57,7 +57,7 @@ pub(crate) enum Kind {
 pub(crate) enum Ended {
     Holds,
     Violated { violation: Violation },
-    Stalled { calm: Calm, stall: Stall },
+    Stalled { calm: QuietPeriod, stall: Stall },
     Panicked,
     Unlivable { why: String },
 }
@@ -96,8 +96,8 @@ impl Outcome {
     }
 
     /// Of a run that was lived.
-    pub(crate) fn of_lived(plan: Plan, planned: &Planned, lived: &Lived) -> Self {
-        let Lived { world, progress, stalled } = lived;
+    pub(crate) fn of_lived(plan: Plan, planned: &Planned, lived: &SoakResult) -> Self {
+        let SoakResult { world, progress, stalled } = lived;
         let ended = match (world.violation(), stalled) {
             (Some(violation), _) => Ended::Violated { violation: violation.clone() },
             (None, Some((calm, stall))) => Ended::Stalled { calm: *calm, stall: stall.clone() },

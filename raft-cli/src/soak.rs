@@ -6,7 +6,7 @@ use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::path::Path;
 
 use raft_core::Rule;
-use raft_sim::plans::{Plan, Planned};
+use raft_sim::soak::profiles::{Plan, Planned};
 
 use crate::Verdict;
 use crate::args::{Merge, Soak};
@@ -53,7 +53,7 @@ pub(crate) fn live(plan: Plan, seed: u64, until_us: u64, rules_off: &[Rule]) -> 
 }
 
 fn live_planned(plan: Plan, planned: &Planned) -> Outcome {
-    match planned.live() {
+    match planned.run() {
         Ok(lived) => Outcome::of_lived(plan, planned, &lived),
         Err(why) => {
             Outcome::of(plan, planned.scenario.seed, planned.until_us, Ended::Unlivable { why: why.to_string() })

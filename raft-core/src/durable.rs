@@ -4,7 +4,7 @@ use alloc::sync::Arc;
 use core::fmt;
 
 use crate::options::InvalidOptions;
-use crate::start_state::InvalidStanding;
+use crate::start_state::InvalidStartState;
 use crate::{Configuration, EntryId, Index, Log, Save, ServerId, Term};
 
 /// The state machine's state at some index, in place of the log up to there (P§7).
@@ -142,7 +142,7 @@ pub enum InvalidStart {
         base: EntryId,
     },
     /// It cannot stand where it is said to in the middle of its life.
-    Standing(InvalidStanding),
+    Standing(InvalidStartState),
 }
 
 impl fmt::Display for InvalidStart {

@@ -158,7 +158,7 @@ impl Effects {
     }
 
     /// Notes an event; it is not even made when nobody observes.
-    pub(crate) fn tell(&mut self, event: impl FnOnce() -> Event) {
+    pub(crate) fn emit(&mut self, event: impl FnOnce() -> Event) {
         if self.observed {
             self.list.push(Effect::Event(event()));
         }

@@ -4,7 +4,7 @@ use alloc::vec::Vec;
 
 use crate::event::{Ignored, StepDown, TimerReset, VoteRefusal};
 use crate::message::at_least_as_up_to_date;
-use crate::progress::Leading;
+use crate::progress::LeaderState;
 use crate::reads::Reads;
 use crate::server::{Role, Votes};
 use crate::{Body, Effects, EntryId, Event, Payload, Rejected, Round, Rule, Server, ServerId, Term, Time};
@@ -42,12 +42,12 @@ impl Server {
 
     pub(crate) fn election_timed_out(&mut self, now: Time, forced: bool, effects: &mut Effects) {
         let waited_us = now.since(self.timer_started);
-        effects.tell(|| Event::ElectionTimedOut { waited_us, forced });
+        effects.emit(|| Event::ElectionTimedOut { waited_us, forced });
         match self.may_campaign() {
             Ok(()) if self.options.pre_vote => self.start_pre_vote(now, effects),
             Ok(()) => self.start_election(now, false, effects),
             Err(reason) => {
-                effects.tell(|| Event::ElectionNotStarted { reason });
+                effects.emit(|| Event::ElectionNotStarted { reason });
                 self.reset_timer(now, TimerReset::ElectionNotStarted, effects);
             }
         }
@@ -61,7 +61,7 @@ impl Server {
         self.set_term(self.current_term.next(), Some(self.id));
         self.votes = Votes::default();
         let (term, votes) = (self.current_term, self.tally(|_| false));
-        effects.tell(|| Event::BecameCandidate { term, votes });
+        effects.emit(|| Event::BecameCandidate { term, votes });
         self.reset_timer(now, TimerReset::StartedElection, effects);
         // The own vote counts like any other: only once it is durable.
         self.role = Role::Candidate { own_vote: self.save_number(effects) };
@@ -78,7 +78,7 @@ impl Server {
         self.votes = Votes::default();
         self.role = Role::PreCandidate;
         let (next_term, votes) = (self.current_term.next(), self.tally(|_| false));
-        effects.tell(|| Event::BecamePreCandidate { next_term, votes });
+        effects.emit(|| Event::BecamePreCandidate { next_term, votes });
         self.reset_timer(now, TimerReset::StartedElection, effects);
         let last = self.log.last();
         for peer in self.other_voters() {
@@ -100,14 +100,14 @@ impl Server {
         let decision = self.decide_pre_vote(now, next_term, candidate_last);
         match decision {
             Ok(()) => {
-                effects.tell(|| Event::PreVoteGranted { candidate, next_term, candidate_last, own_last });
+                effects.emit(|| Event::PreVoteGranted { candidate, next_term, candidate_last, own_last });
                 if let Role::Follower { heard_at, .. } = &mut self.role
                     && !self.options.follows(Rule::PreVoteIsNoContact)
                 {
                     *heard_at = now;
                 }
             }
-            Err(reason) => effects.tell(|| Event::PreVoteRefused { candidate, reason }),
+            Err(reason) => effects.emit(|| Event::PreVoteRefused { candidate, reason }),
         }
         let body = Body::PreVoteReply { next_term, vote_granted: decision.is_ok() };
         self.send_when_saved(candidate, body, effects);
@@ -122,12 +122,12 @@ impl Server {
         effects: &mut Effects,
     ) {
         if !matches!(self.role, Role::PreCandidate) {
-            return effects.tell(|| Event::ReplyIgnored { from, reason: Ignored::NotCandidate });
+            return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::NotCandidate });
         }
         let current_term = self.current_term;
         if next_term != current_term.next() {
             let reason = Ignored::OlderTerm { reply_term: next_term, current_term };
-            return effects.tell(|| Event::ReplyIgnored { from, reason });
+            return effects.emit(|| Event::ReplyIgnored { from, reason });
         }
         self.take_answer(now, from, vote_granted, effects);
     }
@@ -146,14 +146,14 @@ impl Server {
         match decision {
             Ok(()) => {
                 let again = self.voted_for == Some(candidate);
-                effects.tell(|| Event::VoteGranted { candidate, candidate_last, own_last, again });
+                effects.emit(|| Event::VoteGranted { candidate, candidate_last, own_last, again });
                 if !again {
                     self.set_vote(Some(candidate));
                 }
                 self.reset_timer(now, TimerReset::GrantedVote { candidate }, effects);
             }
             Err(reason) => {
-                effects.tell(|| Event::VoteRefused { candidate, reason });
+                effects.emit(|| Event::VoteRefused { candidate, reason });
                 if !self.is_leader() && !self.follows(Rule::TimerResetOnlyByLeaderOrVote) {
                     self.reset_timer(now, TimerReset::GrantedVote { candidate }, effects);
                 }
@@ -220,10 +220,10 @@ impl Server {
     ) {
         if reply_term < self.current_term && self.follows(Rule::VotesOfThisTermOnly) {
             let reason = Ignored::OlderTerm { reply_term, current_term: self.current_term };
-            return effects.tell(|| Event::ReplyIgnored { from, reason });
+            return effects.emit(|| Event::ReplyIgnored { from, reason });
         }
         if !matches!(self.role, Role::Candidate { .. }) {
-            return effects.tell(|| Event::ReplyIgnored { from, reason: Ignored::NotCandidate });
+            return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::NotCandidate });
         }
         self.take_answer(now, from, vote_granted, effects);
     }
@@ -231,16 +231,16 @@ impl Server {
     /// Counts an answer to the election or Pre-Vote under way.
     fn take_answer(&mut self, now: Time, from: ServerId, vote_granted: bool, effects: &mut Effects) {
         if !self.configuration.is_voter(from) {
-            return effects.tell(|| Event::ReplyIgnored { from, reason: Ignored::NotAVoter });
+            return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::NotAVoter });
         }
         if vote_granted || !self.follows(Rule::OnlyGrantedVotesCount) {
             if self.votes.granted.contains(&from) && self.follows(Rule::EachVoteCountsOnce) {
-                return effects.tell(|| Event::ReplyIgnored { from, reason: Ignored::CountedAlready });
+                return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::CountedAlready });
             }
             self.count_vote(now, from, effects);
         } else {
             let pre_vote = matches!(self.role, Role::PreCandidate);
-            effects.tell(|| if pre_vote { Event::PreVoteDenied { from } } else { Event::VoteDenied { from } });
+            effects.emit(|| if pre_vote { Event::PreVoteDenied { from } } else { Event::VoteDenied { from } });
             if !self.votes.refused.contains(&from) {
                 self.votes.refused.push(from);
             }
@@ -254,14 +254,14 @@ impl Server {
             votes.voters.have = self.votes.granted.len();
         }
         if matches!(self.role, Role::PreCandidate) {
-            effects.tell(|| Event::PreVoteCounted { from, votes });
+            effects.emit(|| Event::PreVoteCounted { from, votes });
             if votes.reached() {
                 self.start_election(now, false, effects);
             }
         } else {
-            effects.tell(|| Event::VoteCounted { from, votes });
+            effects.emit(|| Event::VoteCounted { from, votes });
             if votes.reached() {
-                effects.tell(|| Event::BecameLeader { term: self.current_term, votes });
+                effects.emit(|| Event::BecameLeader { term: self.current_term, votes });
                 self.become_leader(now, effects);
             }
         }
@@ -277,7 +277,7 @@ impl Server {
 
     /// Leads, as at an election, and has done nothing with it yet.
     pub(crate) fn begin_to_lead(&mut self, now: Time) {
-        self.role = Role::Leader(Leading {
+        self.role = Role::Leader(LeaderState {
             followers: Vec::new(),
             heartbeat_due: now,
             quorum_due: now.plus(self.options.election_timeout_us_max),

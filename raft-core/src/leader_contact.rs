@@ -67,7 +67,7 @@ impl Server {
             }
         }
         if heard.reached() {
-            effects.tell(|| Event::QuorumHeard { heard });
+            effects.emit(|| Event::QuorumHeard { heard });
         } else {
             self.become_follower(now, None, StepDown::NoQuorum { heard }, effects);
         }

@@ -228,6 +228,7 @@
 extern crate alloc;
 
 mod configuration;
+mod deprecated;
 mod durability;
 mod durable;
 mod effect;
@@ -252,6 +253,7 @@ mod transfer;
 mod types;
 
 pub use configuration::{Configuration, InvalidConfiguration, Majority, Members, Tally};
+pub use deprecated::*;
 pub use durable::{Durable, InvalidStart, Snapshot};
 pub use effect::{Effect, Effects, LogWrite, ReadFailure, Save};
 pub use event::{
@@ -262,10 +264,10 @@ pub use log::{Command, Entries, Entry, Log, Payload};
 pub use membership::{CatchUp, CatchingUp};
 pub use message::{AppendOutcome, Body, Message, SnapshotOutcome, at_least_as_up_to_date};
 pub use options::{InvalidOptions, Options};
-pub use progress::{Flow, Leading, Progress, Transfer};
+pub use progress::{Flow, LeaderState, Progress, Transfer};
 #[cfg(feature = "mutations")]
 pub use rule::RuleSet;
 pub use rule::{Rule, Section};
 pub use server::{ElectionTimer, Role, Server, Votes};
-pub use start_state::{InvalidStanding, Standing, StandingRole};
+pub use start_state::{InvalidStartState, StartRole, StartState};
 pub use types::{EntryId, Index, ReadId, Round, SaveNumber, ServerId, Term, Time};

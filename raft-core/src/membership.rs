@@ -73,7 +73,7 @@ impl Server {
         if newcomers.is_empty() || !catch_up {
             return Ok(Some(self.begin_change(&to, stays_joint, effects)));
         }
-        effects.tell(|| Event::CatchUpStarted { learners: newcomers.len() });
+        effects.emit(|| Event::CatchUpStarted { learners: newcomers.len() });
         let strangers = newcomers.iter().copied().filter(|&id| !self.configuration.is_member(id));
         let strangers: Vec<ServerId> = strangers.collect();
         let appended = (!strangers.is_empty()).then(|| {
@@ -141,7 +141,7 @@ impl Server {
             return;
         }
         let members = Members::from(&*self.configuration);
-        effects.tell(|| Event::ConfigurationInForce { index, members, reason });
+        effects.emit(|| Event::ConfigurationInForce { index, members, reason });
         self.keep_progress_of_members();
     }
 
@@ -227,7 +227,7 @@ impl Server {
         }
         let (round, took_us) = (catch_up.round, now.since(catch_up.began));
         let caught_up = took_us < short;
-        effects.tell(|| Event::CatchUpRound { learner, round, took_us, caught_up });
+        effects.emit(|| Event::CatchUpRound { learner, round, took_us, caught_up });
         if caught_up {
             catching_up.learners.remove(at);
             self.go_on_with_change(now, effects);
@@ -255,7 +255,7 @@ impl Server {
         if let Some(leading) = self.leading_mut() {
             leading.catching_up = None;
         }
-        effects.tell(|| Event::CatchUpAbandoned { learner, round });
+        effects.emit(|| Event::CatchUpAbandoned { learner, round });
         effects.push(Effect::ChangeAbandoned { learner });
     }
 

@@ -10,7 +10,7 @@ use crate::{Index, Options, Round, ServerId, Snapshot, Time};
 
 /// What belongs to leading.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Leading {
+pub struct LeaderState {
     /// What is known of each other member's log, learners included, by rising id.
     pub followers: Vec<Progress>,
     /// When the next heartbeats are due.
@@ -27,7 +27,7 @@ pub struct Leading {
     pub(crate) reads: Reads,
 }
 
-impl Leading {
+impl LeaderState {
     /// The place of a follower in the list.
     pub(crate) fn place_of(&self, id: ServerId) -> Option<usize> {
         self.followers.iter().position(|follower| follower.id == id)

@@ -81,7 +81,7 @@ impl Server {
                 let until = now.plus(self.options.election_timeout_us_max);
                 let context = self.next_context();
                 self.forwarded.push(Forwarded { context, read, read_index: None, until });
-                effects.tell(|| Event::ReadForwarded { read, leader });
+                effects.emit(|| Event::ReadForwarded { read, leader });
                 self.send_when_saved(leader, Body::ReadIndex { context }, effects);
             }
             _ => return Err(Rejected::NotLeader { leader: None }),
@@ -103,7 +103,7 @@ impl Server {
         let read_index = (knows || !self.follows(Rule::ReadAfterOwnTermCommit)).then_some(self.commit_index);
         if let Some(read_index) = read_index {
             if let Some(lease_until) = self.lease_until(now) {
-                effects.tell(|| Event::ReadByLease { asked_by, read_index, lease_until });
+                effects.emit(|| Event::ReadByLease { asked_by, read_index, lease_until });
                 return self.read_ready(asked_by, number, read_index, effects);
             }
             if !self.follows(Rule::ReadNeedsFreshConfirmation) {
@@ -116,7 +116,7 @@ impl Server {
             leading.reads.waiting.iter().any(|read| read.read_index.is_some() && read.round == leading.round);
         let round = leading.round.next();
         leading.reads.waiting.push(Waiting { asked_by, number, read_index, round, until });
-        effects.tell(|| Event::ReadWaits { asked_by, read_index, round });
+        effects.emit(|| Event::ReadWaits { asked_by, read_index, round });
         if read_index.is_some() && !under_way {
             self.send_heartbeats(now, effects);
         }
@@ -194,7 +194,7 @@ impl Server {
         let released: Vec<Waiting> = released;
         for Waiting { asked_by, number, read_index, round, .. } in released {
             let Some(read_index) = read_index else { continue };
-            effects.tell(|| Event::ReadConfirmed { asked_by, read_index, round });
+            effects.emit(|| Event::ReadConfirmed { asked_by, read_index, round });
             self.read_ready(asked_by, number, read_index, effects);
         }
         if next_is_wanted && !under_way {
@@ -231,7 +231,7 @@ impl Server {
 
     fn fail(&mut self, reads: Vec<Waiting>, reason: ReadFailure, effects: &mut Effects) {
         for Waiting { asked_by, number, .. } in reads {
-            effects.tell(|| Event::ReadGivenUp { asked_by, reason });
+            effects.emit(|| Event::ReadGivenUp { asked_by, reason });
             if asked_by == self.id {
                 effects.push(Effect::ReadFailed { read: ReadId(number), reason });
             } else {
@@ -261,13 +261,13 @@ impl Server {
         let unique = self.follows(Rule::ReadContextIsUnique);
         let asked = |read: &&mut Forwarded| read.read_index.is_none() && (read.context == context || !unique);
         let Some(read) = self.forwarded.iter_mut().find(asked) else {
-            return effects.tell(|| Event::ReplyIgnored { from, reason: Ignored::NotAsked });
+            return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::NotAsked });
         };
         match index {
             Some(read_index) => {
                 read.read_index = Some(read_index);
                 let (read, last_applied) = (read.read, self.last_applied);
-                effects.tell(|| Event::ReadIndexLearned { read, read_index, last_applied });
+                effects.emit(|| Event::ReadIndexLearned { read, read_index, last_applied });
                 self.answer_forwarded(effects);
             }
             None => {
@@ -303,7 +303,7 @@ impl Server {
         self.forwarded.retain(|read| {
             let failed = fails(read);
             if failed {
-                effects.tell(|| Event::ReadGivenUp { asked_by, reason });
+                effects.emit(|| Event::ReadGivenUp { asked_by, reason });
                 effects.push(Effect::ReadFailed { read: read.read, reason });
             }
             !failed

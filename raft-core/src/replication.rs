@@ -64,7 +64,7 @@ impl Server {
     pub(crate) fn append_all_to_own_log(&mut self, entries: Entries, effects: &mut Effects) -> EntryId {
         let first = EntryId { index: self.log.last_index().next(), term: entries.term() };
         let count = entries.len();
-        effects.tell(|| Event::EntriesAppended { first, count });
+        effects.emit(|| Event::EntriesAppended { first, count });
         self.push_entries(entries, effects);
         first
     }
@@ -156,12 +156,12 @@ impl Server {
     ) -> Option<usize> {
         if reply_term < self.current_term && self.follows(Rule::AppendReplyTermChecked) {
             let reason = Ignored::OlderTerm { reply_term, current_term: self.current_term };
-            effects.tell(|| Event::ReplyIgnored { from, reason });
+            effects.emit(|| Event::ReplyIgnored { from, reason });
             return None;
         }
         let unique = self.follows(Rule::ReadContextIsUnique);
         let Some(leading) = self.leading_mut() else {
-            effects.tell(|| Event::ReplyIgnored { from, reason: Ignored::NotLeader });
+            effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::NotLeader });
             return None;
         };
         let at = leading.place_of(from)?;
@@ -182,7 +182,7 @@ impl Server {
     ) {
         // It refuses an append of an older term of this server's; the term itself has been looked at before.
         if outcome == AppendOutcome::StaleTerm {
-            return effects.tell(|| Event::ReplyIgnored { from, reason: Ignored::AnsweredAlready });
+            return effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::AnsweredAlready });
         }
         let Some(at) = self.answered_by(from, reply_term, round, effects) else { return };
         match outcome {
@@ -210,7 +210,7 @@ impl Server {
             Flow::Replicate => {}
         }
         if news {
-            effects.tell(|| Event::FollowerMatches { follower: id, match_index });
+            effects.emit(|| Event::FollowerMatches { follower: id, match_index });
             if match_index > self.commit_index {
                 self.advance_commit(now, effects);
             }
@@ -249,9 +249,9 @@ impl Server {
         if may_repair && follower.needs_repair(prev_log_index, round) {
             // The disk may have changed anywhere, so no earlier acknowledgement counts towards a commit any more.
             let match_index_before = core::mem::replace(&mut follower.match_index, Index::ZERO);
-            effects.tell(|| Event::FollowerLostEntries { follower: id, match_index_before });
+            effects.emit(|| Event::FollowerLostEntries { follower: id, match_index_before });
         } else if !follower.is_conflict(prev_log_index) {
-            return effects.tell(|| Event::ReplyIgnored { from: id, reason: Ignored::AnsweredAlready });
+            return effects.emit(|| Event::ReplyIgnored { from: id, reason: Ignored::AnsweredAlready });
         }
         // A hint only ever moves back, and never behind what is known to match: whatever it says, this ends.
         let next_index = hint.min(prev_log_index).max(follower.match_index.next());
@@ -259,7 +259,7 @@ impl Server {
         if !hint_is_no_match {
             follower.match_index = next_index.previous();
         }
-        effects.tell(|| Event::FollowerConflicts {
+        effects.emit(|| Event::FollowerConflicts {
             follower: id,
             prev_log_index,
             conflict_term,
@@ -290,7 +290,7 @@ impl Server {
         // entry of this leader's own term.
         if self.follows(Rule::CommitOnlyOwnTermByCount) && term != self.current_term {
             let (entry, current_term) = (EntryId { index: reached, term }, self.current_term);
-            return effects.tell(|| Event::CommitWithheld { entry, current_term });
+            return effects.emit(|| Event::CommitWithheld { entry, current_term });
         }
         let holders = effects.are_observed().then(|| self.tally(|id| match_index(id) >= reached.0));
         let holders = holders.unwrap_or_default();
@@ -308,7 +308,7 @@ impl Server {
         for at in 0..followers {
             self.send_appends(at, effects);
             let last = self.log.last_index();
-            let all_sent = |leading: &crate::Leading| {
+            let all_sent = |leading: &crate::LeaderState| {
                 let follower = &leading.followers[at];
                 follower.flow == Flow::Replicate && follower.next_index > last
             };
@@ -335,7 +335,7 @@ impl Server {
         let Append { leader, leader_term, prev, round, .. } = append;
         if leader_term < self.current_term && self.follows(Rule::OldTermAppendRefused) {
             let reason = AppendRefusal::OlderTerm { leader_term, current_term: self.current_term };
-            effects.tell(|| Event::AppendRefused { leader, reason });
+            effects.emit(|| Event::AppendRefused { leader, reason });
             let body = Body::AppendEntriesReply { outcome: AppendOutcome::StaleTerm, round };
             return self.send_when_saved(leader, body, effects);
         }
@@ -345,7 +345,7 @@ impl Server {
         self.follow(now, leader, effects);
         let outcome = match self.find_conflict(prev) {
             Some((reason, outcome)) => {
-                effects.tell(|| Event::AppendRefused { leader, reason });
+                effects.emit(|| Event::AppendRefused { leader, reason });
                 outcome
             }
             None => self.accept_entries(append, effects),
@@ -398,12 +398,12 @@ impl Server {
             let first = EntryId { index: first_new, term: own_term };
             let last = self.log.last_index();
             let leaders_term = if known < carried { entries.term() } else { Term::ZERO };
-            effects.tell(|| Event::EntriesRemoved { first, last, leaders_term });
+            effects.emit(|| Event::EntriesRemoved { first, last, leaders_term });
             self.truncate_log(first_new, effects);
         }
         self.push_entries(entries.skip(known), effects);
         let appended = carried - known;
-        effects.tell(|| Event::AppendAccepted { leader, prev, carried, appended, match_index });
+        effects.emit(|| Event::AppendAccepted { leader, prev, carried, appended, match_index });
         // What lies behind the entries of this append may be someone else's, and the leader's commit says nothing of it.
         let verified = if self.follows(Rule::CommitOnlyWhatWasVerified) { match_index } else { self.log.last_index() };
         let reason = || CommitReason::LeaderCommitted { leader_commit, verified };

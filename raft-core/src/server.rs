@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use crate::configuration::{Configurations, Tally, reached_by};
 use crate::durability::Saves;
 use crate::event::{CommitReason, NewConfiguration, RoleName, StepDown, TimerReset};
-use crate::progress::Leading;
+use crate::progress::LeaderState;
 #[cfg(feature = "mutations")]
 use crate::progress::Progress;
 use crate::random::{draw, draw_on, scaled};
@@ -37,7 +37,7 @@ pub enum Role {
         own_vote: SaveNumber,
     },
     /// Appends and replicates.
-    Leader(Leading),
+    Leader(LeaderState),
 }
 
 /// The votes that a server was given and refused in its own latest election.
@@ -221,7 +221,7 @@ impl Server {
     /// again when it rings, need not know more, and is spared the draw of a timeout.
     #[must_use]
     #[inline]
-    pub fn wakes_not_before(&self) -> Time {
+    pub fn earliest_wake_up(&self) -> Time {
         match self.role {
             Role::Follower { .. } if self.forwarded.is_empty() => {
                 self.timer_started.plus(self.options.election_timeout_us_min)
@@ -373,14 +373,14 @@ impl Server {
         self.configuration.reached_by_quorum(reached)
     }
 
-    pub(crate) const fn leading(&self) -> Option<&Leading> {
+    pub(crate) const fn leading(&self) -> Option<&LeaderState> {
         match &self.role {
             Role::Leader(leading) => Some(leading),
             _ => None,
         }
     }
 
-    pub(crate) const fn leading_mut(&mut self) -> Option<&mut Leading> {
+    pub(crate) const fn leading_mut(&mut self) -> Option<&mut LeaderState> {
         match &mut self.role {
             Role::Leader(leading) => Some(leading),
             _ => None,
@@ -437,7 +437,7 @@ impl Server {
                 Body::PreVote { .. } => {}
                 Body::RequestVote { leadership_transfer, .. } => {
                     if let Some(reason) = self.holds_on_to_leader(now, leadership_transfer) {
-                        return effects.tell(|| Event::VoteRefused { candidate: from, reason });
+                        return effects.emit(|| Event::VoteRefused { candidate: from, reason });
                     }
                     self.adopt_term(now, term, from, effects);
                 }
@@ -492,7 +492,7 @@ impl Server {
     fn adopt_term(&mut self, now: Time, term: Term, from: ServerId, effects: &mut Effects) {
         let before = self.current_term;
         self.set_term(term, None);
-        effects.tell(|| Event::TermAdopted { from: before, to: term, because_of: from });
+        effects.emit(|| Event::TermAdopted { from: before, to: term, because_of: from });
         if self.is_leader() && !self.follows(Rule::HigherTermDeposes) {
             return;
         }
@@ -532,7 +532,7 @@ impl Server {
             Role::Leader(leading) => (RoleName::Leader, Some(leading)),
         };
         let term = self.current_term;
-        effects.tell(|| Event::BecameFollower { from, term, reason });
+        effects.emit(|| Event::BecameFollower { from, term, reason });
         if let Some(leading) = led {
             effects.push(Effect::LeadershipLost { uncertain_from: self.commit_index.next(), last: self.log.last() });
             self.fail_reads(leading.reads, effects);
@@ -549,7 +549,7 @@ impl Server {
     pub(crate) fn reset_timer(&mut self, now: Time, reason: TimerReset, effects: &mut Effects) {
         self.timer_started = now;
         self.timer_resets += 1;
-        effects.tell(|| Event::TimerReset { deadline: self.timer().deadline, reason });
+        effects.emit(|| Event::TimerReset { deadline: self.timer().deadline, reason });
     }
 
     /// The election timer as it was set last. Its timeout is drawn when someone looks: a follower sets its timer anew with
@@ -568,7 +568,7 @@ impl Server {
             return;
         }
         let from = core::mem::replace(&mut self.commit_index, to);
-        effects.tell(|| Event::Committed { from, to, reason: reason() });
+        effects.emit(|| Event::Committed { from, to, reason: reason() });
         while self.last_applied < to {
             let first = self.last_applied.next();
             let entries = self.log.share(first, to);

@@ -47,7 +47,7 @@ impl Server {
             return Err(Rejected::ConfigurationWithoutVoters);
         }
         let bytes = data.len();
-        effects.tell(|| Event::LogCompacted { last_included, bytes, entries: upto.since(before) as usize });
+        effects.emit(|| Event::LogCompacted { last_included, bytes, entries: upto.since(before) as usize });
         self.configurations.compact(upto);
         self.snapshot = Some(Snapshot { last_included, configuration, data });
         self.snapshot_changed(last_included, effects);
@@ -74,7 +74,7 @@ impl Server {
         follower.snapshot = Some(snapshot);
         let to = follower.id;
         let bytes = part.len();
-        effects.tell(|| Event::SnapshotSent { follower: to, last_included, offset: from, bytes, done });
+        effects.emit(|| Event::SnapshotSent { follower: to, last_included, offset: from, bytes, done });
         let body = Body::InstallSnapshot {
             last_included_index: last_included.index,
             last_included_term: last_included.term,
@@ -112,7 +112,7 @@ impl Server {
                         *sent = offset;
                         self.send_snapshot(at, effects);
                     }
-                    _ => effects.tell(|| Event::ReplyIgnored { from, reason: Ignored::AnsweredAlready }),
+                    _ => effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::AnsweredAlready }),
                 }
             }
         }
@@ -133,14 +133,14 @@ impl Server {
         let round = part.round;
         if leader_term < self.current_term {
             let reason = AppendRefusal::OlderTerm { leader_term, current_term: self.current_term };
-            effects.tell(|| Event::AppendRefused { leader, reason });
+            effects.emit(|| Event::AppendRefused { leader, reason });
             let body = Body::AppendEntriesReply { outcome: AppendOutcome::StaleTerm, round };
             return self.send_when_saved(leader, body, effects);
         }
         self.follow(now, leader, effects);
         let (last_included, commit_index) = (part.last_included, self.commit_index);
         let outcome = if last_included.index <= commit_index && self.follows(Rule::OlderSnapshotIgnored) {
-            effects.tell(|| Event::SnapshotIgnored { leader, last_included, commit_index });
+            effects.emit(|| Event::SnapshotIgnored { leader, last_included, commit_index });
             if self.arriving.as_ref().is_some_and(|arriving| arriving.last_included.index <= commit_index) {
                 self.arriving = None;
             }
@@ -160,7 +160,7 @@ impl Server {
         let newer = |arriving: &Arriving| arriving.term == term && arriving.last_included.index > last_included.index;
         if self.arriving.as_ref().is_some_and(newer) {
             // A late part: the leader has gone on to the newer snapshot.
-            effects.tell(|| Event::SnapshotPartTaken { leader, last_included, upto: 0, was_next: false });
+            effects.emit(|| Event::SnapshotPartTaken { leader, last_included, upto: 0, was_next: false });
             return SnapshotOutcome::Wants { offset: 0 };
         }
         if !self.arriving.as_ref().is_some_and(same) {
@@ -172,7 +172,7 @@ impl Server {
             arriving.data.extend_from_slice(&data);
         }
         let upto = arriving.data.len() as u64;
-        effects.tell(|| Event::SnapshotPartTaken { leader, last_included, upto, was_next });
+        effects.emit(|| Event::SnapshotPartTaken { leader, last_included, upto, was_next });
         if !(was_next && done) {
             return SnapshotOutcome::Wants { offset: upto };
         }
@@ -203,7 +203,7 @@ impl Server {
         }
         self.snapshot_changed(last_included, effects);
         let kept = self.log.len();
-        effects.tell(|| Event::SnapshotInstalled { leader, last_included, kept });
+        effects.emit(|| Event::SnapshotInstalled { leader, last_included, kept });
         self.commit_index = last_included.index;
         self.last_applied = last_included.index;
         effects.push(Effect::Restore(snapshot));

@@ -8,17 +8,17 @@ use crate::{Configuration, Durable, Index, InvalidStart, Options, SaveNumber, Se
 
 /// Where a server stands, beside what its disk holds: what [`Server::start`] leaves at its beginning.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub struct Standing {
+pub struct StartState {
     /// The highest index known to be committed: at least what the snapshot stands for, at most the log's last index. All
     /// up to it counts as applied; whoever drives the server has to bring its state machine there.
     pub commit_index: Index,
     /// What it is.
-    pub role: StandingRole,
+    pub role: StartRole,
 }
 
 /// What a server is as it starts in the middle of its life.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub enum StandingRole {
+pub enum StartRole {
     /// A follower, of this leader if it knows one: it has heard from it just now.
     Follower {
         /// Another server. Term 0 has no leader.
@@ -35,7 +35,7 @@ pub enum StandingRole {
     Leader,
 }
 
-impl Default for StandingRole {
+impl Default for StartRole {
     fn default() -> Self {
         Self::Follower { leader: None }
     }
@@ -43,7 +43,7 @@ impl Default for StandingRole {
 
 /// Why a server cannot stand where it is said to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum InvalidStanding {
+pub enum InvalidStartState {
     /// The commit index is before the snapshot's last entry or behind the log's.
     CommitIndex {
         /// What it was.
@@ -74,7 +74,7 @@ pub enum InvalidStanding {
     VotesEnough,
 }
 
-impl fmt::Display for InvalidStanding {
+impl fmt::Display for InvalidStartState {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::CommitIndex { found, at_least, at_most } => {
@@ -104,11 +104,11 @@ impl Server {
     /// look at.
     ///
     /// ```
-    /// use raft_core::{Configuration, Durable, Entry, Index, Options, Server, ServerId, Standing, StandingRole, Term, Time};
+    /// use raft_core::{Configuration, Durable, Entry, Index, Options, Server, ServerId, StartState, StartRole, Term, Time};
     /// let ids = [1, 2, 3].map(ServerId);
     /// let log = [Entry::command(Term(1), "x=1"), Entry::command(Term(2), "x=2")].into_iter().collect();
     /// let disk = Durable { current_term: Term(2), voted_for: Some(ids[0]), log, ..Durable::default() };
-    /// let standing = Standing { commit_index: Index(1), role: StandingRole::Leader };
+    /// let standing = StartState { commit_index: Index(1), role: StartRole::Leader };
     /// let members = Configuration::of_voters(ids)?;
     /// let leader = Server::start_as(ids[0], members, Options::default(), disk, standing, Time(0))?;
     /// assert!(leader.is_leader() && leader.commit_index() == Index(1) && leader.log().last_index() == Index(2));
@@ -122,7 +122,7 @@ impl Server {
         configuration: Configuration,
         options: Options,
         durable: Durable,
-        standing: Standing,
+        standing: StartState,
         now: Time,
     ) -> Result<Self, InvalidStart> {
         let mut server = Self::start(id, configuration, options, durable, now)?;
@@ -130,40 +130,40 @@ impl Server {
         Ok(server)
     }
 
-    fn stand(&mut self, Standing { commit_index, role }: Standing, now: Time) -> Result<(), InvalidStanding> {
+    fn stand(&mut self, StartState { commit_index, role }: StartState, now: Time) -> Result<(), InvalidStartState> {
         let (at_least, at_most) = (self.commit_index, self.log.last_index());
         if commit_index < at_least || commit_index > at_most {
-            return Err(InvalidStanding::CommitIndex { found: commit_index, at_least, at_most });
+            return Err(InvalidStartState::CommitIndex { found: commit_index, at_least, at_most });
         }
         (self.commit_index, self.last_applied) = (commit_index, commit_index);
         self.find_configuration_in_force();
         match role {
-            StandingRole::Follower { leader } => {
+            StartRole::Follower { leader } => {
                 if let Some(leader) = leader.filter(|&leader| leader == self.id || self.current_term == Term::ZERO) {
-                    return Err(InvalidStanding::LeaderCannotBe { leader });
+                    return Err(InvalidStartState::LeaderCannotBe { leader });
                 }
                 self.role = Role::Follower { leader, heard_at: now };
             }
-            StandingRole::Candidate { votes } => {
+            StartRole::Candidate { votes } => {
                 self.check_has_stood()?;
                 let mut granted: Vec<ServerId> =
                     self.configuration.is_voter(self.id).then_some(self.id).into_iter().collect();
                 for from in votes {
                     if !self.configuration.is_voter(from) {
-                        return Err(InvalidStanding::VoteOfNoVoter { from });
+                        return Err(InvalidStartState::VoteOfNoVoter { from });
                     }
                     if !granted.contains(&from) {
                         granted.push(from);
                     }
                 }
                 if self.tally(|voter| granted.contains(&voter)).reached() {
-                    return Err(InvalidStanding::VotesEnough);
+                    return Err(InvalidStartState::VotesEnough);
                 }
                 self.votes = Votes { granted, refused: Vec::new() };
                 // Its own vote is counted, so no save has to be waited for.
                 self.role = Role::Candidate { own_vote: SaveNumber::ZERO };
             }
-            StandingRole::Leader => {
+            StartRole::Leader => {
                 self.check_has_stood()?;
                 self.begin_to_lead(now);
             }
@@ -172,10 +172,10 @@ impl Server {
     }
 
     /// Whether it can have asked for votes in its current term.
-    fn check_has_stood(&self) -> Result<(), InvalidStanding> {
+    fn check_has_stood(&self) -> Result<(), InvalidStartState> {
         if self.voted_for != Some(self.id) {
-            return Err(InvalidStanding::VotedForAnother { voted_for: self.voted_for });
+            return Err(InvalidStartState::VotedForAnother { voted_for: self.voted_for });
         }
-        self.may_campaign().map_err(|_| InvalidStanding::NotAVoter)
+        self.may_campaign().map_err(|_| InvalidStartState::NotAVoter)
     }
 }

@@ -17,7 +17,7 @@ impl Server {
             return Err(Rejected::TransferUnderWay { to });
         }
         leading.transfer = Some(Transfer { to, until });
-        effects.tell(|| Event::TransferStarted { to });
+        effects.emit(|| Event::TransferStarted { to });
         self.go_on_with_transfer(effects);
         Ok(())
     }
@@ -32,7 +32,7 @@ impl Server {
         if match_index == last {
             // From now on another server may be elected without waiting for anything, however late this arrives.
             leading.reads.end_lease();
-            effects.tell(|| Event::TransferReady { to, match_index });
+            effects.emit(|| Event::TransferReady { to, match_index });
             self.send_now(to, Body::TimeoutNow, effects);
         }
     }
@@ -44,16 +44,16 @@ impl Server {
             && now >= until
         {
             leading.transfer = None;
-            effects.tell(|| Event::TransferAborted { to });
+            effects.emit(|| Event::TransferAborted { to });
         }
     }
 
     /// The leader wants this server to lead: it starts an election at once, as if its timer had run out.
     pub(crate) fn told_to_time_out(&mut self, now: Time, leader: ServerId, effects: &mut Effects) {
-        effects.tell(|| Event::ToldToTimeOut { leader });
+        effects.emit(|| Event::ToldToTimeOut { leader });
         match self.may_campaign() {
             Ok(()) => self.start_election(now, true, effects),
-            Err(reason) => effects.tell(|| Event::ElectionNotStarted { reason }),
+            Err(reason) => effects.emit(|| Event::ElectionNotStarted { reason }),
         }
     }
 }

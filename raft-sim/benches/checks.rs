@@ -10,7 +10,7 @@ mod scenes;
 
 use std::time::{Duration, Instant};
 
-use raft_sim::faults::{Intensities, random_inputs};
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
 use raft_sim::{Scenario, World, WorldOptions};
 
 const TURNS: usize = 41;

@@ -44,6 +44,7 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod checkers;
+mod deprecated;
 pub mod explore;
 pub mod format;
 mod history;
@@ -57,8 +58,8 @@ mod world;
 pub use checkers::client_history::Linearizability;
 pub use checkers::linearizability::{ClientOperation, OperationKind};
 pub use checkers::{Property, Violation};
+pub use deprecated::*;
 pub use explore::expectations::{Expectation, ExpectationResult, ExpectationStatus, ScenarioFile};
-pub use format::value as plain;
 pub use history::{Aspect, BranchView, Difference, History, HistoryError, Mark, Moment, Reason, ServerDifference};
 pub use scenario::bookmarks::{Bookmark, Page};
 pub use scenario::client_options::{ClientLoop, ReadsBy};
@@ -70,17 +71,16 @@ pub use scenario::initial::{
 pub use scenario::input::{Input, TimedInput, VALUE_CHARS_MAX};
 pub use scenario::input_error::{InputError, InvalidInput};
 pub use scenario::{Scenario, ScenarioError, WorldOptions};
-pub use soak::liveness::{Calm, Progress, Stall};
-pub use soak::{profiles as plans, random_faults as faults};
+pub use soak::liveness::{Progress, QuietPeriod, Stall};
 pub use util::fingerprint::Fingerprint;
 pub use util::kv_store::{Operation, READ_MARK, Store, VALUE_BYTES_MAX, Wanted};
-pub use util::sorted_map::ShortMap;
+pub use util::sorted_map::SortedMap;
 pub use world::clients::{ANSWER_WITHIN_US, WAITING_MAX};
 pub use world::clock::Clock;
 pub use world::disk::Disk;
 pub use world::inbox::BACKLOG_MAX;
 pub use world::network::{Fate, Flap, IN_FLIGHT_MAX, InFlight, Link, SEEN_AFTER_END_US};
 pub use world::node::Node;
-pub use world::record::{Happening, Label, Loss, NoRead, RECORDS_KEPT, Record, Retry};
+pub use world::record::{EventKind, Loss, MessageInfo, RECORDS_KEPT, ReadError, Record, Retry};
 pub use world::unfinished::{RefusedInput, UnansweredRequests};
 pub use world::{Advanced, World};

@@ -2,7 +2,7 @@
 
 use raft_core::Rule;
 use raft_sim::World;
-use raft_sim::plans::Plan;
+use raft_sim::soak::profiles::Plan;
 
 const DURATION_US: u64 = 10_000_000;
 

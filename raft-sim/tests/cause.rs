@@ -1,8 +1,8 @@
 //! Every record says what brought it about, and that is true.
 
 use raft_core::{Event, TimerReset};
-use raft_sim::faults::{Intensities, random_inputs};
-use raft_sim::{Happening, Record, Scenario, World, WorldOptions};
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
+use raft_sim::{EventKind, Record, Scenario, World, WorldOptions};
 
 /// A world in a storm of everything, observed, and all its records.
 fn storm(seed: u64, until_us: u64) -> Vec<Record> {
@@ -39,66 +39,66 @@ fn storm(seed: u64, until_us: u64) -> Vec<Record> {
 fn fits(effect: &Record, cause: &Record) -> bool {
     match (&effect.happening, &cause.happening) {
         (
-            Happening::Delivered { label } | Happening::Lost { label, .. } | Happening::Blocked { label, .. },
-            Happening::Sent { label: sent } | Happening::Duplicated { label: sent, .. },
+            EventKind::Delivered { label } | EventKind::Lost { label, .. } | EventKind::Blocked { label, .. },
+            EventKind::Sent { label: sent } | EventKind::Duplicated { label: sent, .. },
         ) => sent == label,
-        (Happening::Duplicated { copy_of, .. }, Happening::Sent { label }) => label.message == *copy_of,
-        (Happening::Sent { label }, Happening::Decision { server, .. } | Happening::Restarted { server }) => {
+        (EventKind::Duplicated { copy_of, .. }, EventKind::Sent { label }) => label.message == *copy_of,
+        (EventKind::Sent { label }, EventKind::Decision { server, .. } | EventKind::Restarted { server }) => {
             label.from == *server
         }
-        (Happening::Sent { label }, Happening::Delivered { label: delivered }) => label.from == delivered.to,
+        (EventKind::Sent { label }, EventKind::Delivered { label: delivered }) => label.from == delivered.to,
         (
-            Happening::Sent { .. } | Happening::ClientRequested { .. } | Happening::ClientRetries { .. },
-            Happening::InputApplied { .. },
+            EventKind::Sent { .. } | EventKind::ClientRequested { .. } | EventKind::ClientRetries { .. },
+            EventKind::InputApplied { .. },
         ) => true,
-        (Happening::Decision { server, .. }, Happening::Delivered { label }) => label.to == *server,
-        (Happening::Decision { server, event, .. }, Happening::Decision { server: before, event: asked, .. }) => {
+        (EventKind::Decision { server, .. }, EventKind::Delivered { label }) => label.to == *server,
+        (EventKind::Decision { server, event, .. }, EventKind::Decision { server: before, event: asked, .. }) => {
             let by_time = matches!(event, Event::ElectionTimedOut { .. } | Event::QuorumHeard { .. });
             server == before && (!by_time || matches!(asked, Event::TimerReset { .. } | Event::BecameLeader { .. }))
         }
-        (Happening::Decision { server, .. }, Happening::Restarted { server: life }) => server == life,
-        (Happening::Decision { server, .. }, Happening::ServerAppeared { server: life }) => server == life,
-        (Happening::Decision { .. }, Happening::InputApplied { .. }) => true,
+        (EventKind::Decision { server, .. }, EventKind::Restarted { server: life }) => server == life,
+        (EventKind::Decision { server, .. }, EventKind::ServerAppeared { server: life }) => server == life,
+        (EventKind::Decision { .. }, EventKind::InputApplied { .. }) => true,
         (
-            Happening::Decision { server, .. },
-            Happening::ClientRequested { server: asked, .. } | Happening::ClientRetries { server: asked, .. },
+            EventKind::Decision { server, .. },
+            EventKind::ClientRequested { server: asked, .. } | EventKind::ClientRetries { server: asked, .. },
         ) => server == asked,
         (
-            Happening::Sent { label },
-            Happening::ClientRequested { server, .. } | Happening::ClientRetries { server, .. },
+            EventKind::Sent { label },
+            EventKind::ClientRequested { server, .. } | EventKind::ClientRetries { server, .. },
         ) => label.from == *server,
-        (Happening::Refused { server, from, .. }, Happening::Delivered { label }) => {
+        (EventKind::Refused { server, from, .. }, EventKind::Delivered { label }) => {
             (label.to, label.from) == (*server, *from)
         }
         (
-            Happening::Crashed { .. } | Happening::Restarted { .. } | Happening::ServerAppeared { .. },
-            Happening::InputApplied { .. },
+            EventKind::Crashed { .. } | EventKind::Restarted { .. } | EventKind::ServerAppeared { .. },
+            EventKind::InputApplied { .. },
         ) => true,
-        (Happening::ReadFailed { .. }, Happening::InputApplied { .. }) => true,
+        (EventKind::ReadFailed { .. }, EventKind::InputApplied { .. }) => true,
         (
-            Happening::ReadAnswered { server, .. }
-            | Happening::ReadFailed { server, .. }
-            | Happening::LeadershipLost { server, .. }
-            | Happening::ChangeAbandoned { server, .. },
-            Happening::Decision { server: before, .. },
+            EventKind::ReadAnswered { server, .. }
+            | EventKind::ReadFailed { server, .. }
+            | EventKind::LeadershipLost { server, .. }
+            | EventKind::ChangeAbandoned { server, .. },
+            EventKind::Decision { server: before, .. },
         ) => server == before,
-        (Happening::ReadAnswered { server, .. }, Happening::Delivered { label }) => label.to == *server,
+        (EventKind::ReadAnswered { server, .. }, EventKind::Delivered { label }) => label.to == *server,
         // A client's next request follows its last answer, its answers and retries what it asked or what was decided.
-        (Happening::ClientRequested { client, .. }, Happening::ClientAnswered { client: before, .. }) => {
+        (EventKind::ClientRequested { client, .. }, EventKind::ClientAnswered { client: before, .. }) => {
             client == before
         }
         (
-            Happening::ClientAnswered { client, sequence, .. } | Happening::ClientRetries { client, sequence, .. },
-            Happening::ClientRequested { client: asked, sequence: of, .. }
-            | Happening::ClientRetries { client: asked, sequence: of, .. },
+            EventKind::ClientAnswered { client, sequence, .. } | EventKind::ClientRetries { client, sequence, .. },
+            EventKind::ClientRequested { client: asked, sequence: of, .. }
+            | EventKind::ClientRetries { client: asked, sequence: of, .. },
         ) => (client, sequence) == (asked, of),
         (
-            Happening::ClientAnswered { server, .. },
-            Happening::Decision { server: before, .. } | Happening::ReadAnswered { server: before, .. },
+            EventKind::ClientAnswered { server, .. },
+            EventKind::Decision { server: before, .. } | EventKind::ReadAnswered { server: before, .. },
         ) => server == before,
         (
-            Happening::ClientRetries { .. },
-            Happening::Decision { .. } | Happening::ReadFailed { .. } | Happening::Delivered { .. },
+            EventKind::ClientRetries { .. },
+            EventKind::Decision { .. } | EventKind::ReadFailed { .. } | EventKind::Delivered { .. },
         ) => true,
         _ => false,
     }
@@ -114,11 +114,11 @@ fn in_storms_every_cause_is_earlier_than_its_effect_and_can_have_brought_it_abou
                 // Only what comes from outside, from a client's own start, or from a timer that ran since the beginning.
                 assert!(
                     match &record.happening {
-                        Happening::InputApplied { .. } | Happening::InputRefused { .. } => true,
-                        Happening::ClientRequested { sequence, .. } => *sequence == 1,
-                        Happening::Decision { event, server, .. } => !records[..record.number as usize - 1]
+                        EventKind::InputApplied { .. } | EventKind::InputRefused { .. } => true,
+                        EventKind::ClientRequested { sequence, .. } => *sequence == 1,
+                        EventKind::Decision { event, server, .. } => !records[..record.number as usize - 1]
                             .iter()
-                            .any(|before| matches!(&before.happening, Happening::Decision { server: set, event: Event::TimerReset { .. }, .. } if set == server) && before.at < record.at)
+                            .any(|before| matches!(&before.happening, EventKind::Decision { server: set, event: Event::TimerReset { .. }, .. } if set == server) && before.at < record.at)
                             && !matches!(event, Event::VoteCounted { .. }),
                         _ => false,
                     },
@@ -140,12 +140,12 @@ fn what_waited_for_a_disk_is_put_down_to_the_decision_that_sent_it() {
     let records = storm(3, 10_000_000);
     let mut later = 0;
     for record in &records {
-        let Happening::Sent { label } = &record.happening else { continue };
+        let EventKind::Sent { label } = &record.happening else { continue };
         if label.name != "RequestVote reply" {
             continue;
         }
         let cause = &records[record.cause.unwrap() as usize - 1];
-        let Happening::Decision {
+        let EventKind::Decision {
             event: Event::VoteGranted { candidate, .. } | Event::VoteRefused { candidate, .. },
             ..
         } = &cause.happening
@@ -163,19 +163,19 @@ fn an_election_is_put_down_to_what_set_its_timer_last() {
     let records = storm(5, 20_000_000);
     let mut timeouts = 0;
     for record in &records {
-        let Happening::Decision { server, event: Event::ElectionTimedOut { forced: false, waited_us }, .. } =
+        let EventKind::Decision { server, event: Event::ElectionTimedOut { forced: false, waited_us }, .. } =
             &record.happening
         else {
             continue;
         };
         let Some(cause) = record.cause else { continue };
         let cause = &records[cause as usize - 1];
-        if let Happening::Decision { server: set, event: Event::TimerReset { deadline, reason }, .. } = &cause.happening
+        if let EventKind::Decision { server: set, event: Event::TimerReset { deadline, reason }, .. } = &cause.happening
         {
             assert_eq!((set, record.at.since(cause.at), record.at), (server, *waited_us, *deadline));
             timeouts += u32::from(matches!(reason, TimerReset::HeardFromLeader { .. }));
         } else {
-            assert!(matches!(cause.happening, Happening::Restarted { .. }), "{cause:?}");
+            assert!(matches!(cause.happening, EventKind::Restarted { .. }), "{cause:?}");
         }
     }
     assert!(timeouts > 5, "{timeouts} followers lost a leader");

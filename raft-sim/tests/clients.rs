@@ -1,7 +1,7 @@
 //! What clients ask comes true once, whoever leads and whatever breaks.
 
 use raft_core::{Payload, ServerId};
-use raft_sim::{ClientLoop, Happening, Input, Operation, Retry, Scenario, World, WorldOptions};
+use raft_sim::{ClientLoop, EventKind, Input, Operation, Retry, Scenario, World, WorldOptions};
 
 const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
@@ -23,14 +23,14 @@ fn ask(value: &str) -> Input {
 
 fn retries(world: &World) -> Vec<(ServerId, Retry)> {
     let retry = |record: &raft_sim::Record| match record.happening {
-        Happening::ClientRetries { client: 1, server, why, .. } => Some((server, why)),
+        EventKind::ClientRetries { client: 1, server, why, .. } => Some((server, why)),
         _ => None,
     };
     world.events_since(0).filter_map(retry).collect()
 }
 
 fn answers(world: &World) -> usize {
-    let answered = |record: &&raft_sim::Record| matches!(record.happening, Happening::ClientAnswered { client: 1, .. });
+    let answered = |record: &&raft_sim::Record| matches!(record.happening, EventKind::ClientAnswered { client: 1, .. });
     world.events_since(0).filter(answered).count()
 }
 
@@ -188,7 +188,7 @@ fn a_client_finds_its_way_out_of_a_minority_whose_leader_cannot_answer() {
 /// What each background client asked for first, client by client, and how often they did so at all.
 fn requested(world: &World, client: u32) -> Vec<String> {
     let asked = |record: &raft_sim::Record| match &record.happening {
-        Happening::ClientRequested { client: asks, value, .. } if *asks == client => Some(value.clone()),
+        EventKind::ClientRequested { client: asks, value, .. } if *asks == client => Some(value.clone()),
         _ => None,
     };
     world.events_since(0).filter_map(asked).collect()
@@ -262,7 +262,7 @@ fn a_client_that_does_not_ask_again_goes_on_without_knowing() {
     let ended: Vec<_> = world
         .events_since(0)
         .filter_map(|record| match record.happening {
-            Happening::ClientGaveUp { client, sequence, server } => Some((client, sequence, server)),
+            EventKind::ClientGaveUp { client, sequence, server } => Some((client, sequence, server)),
             _ => None,
         })
         .collect();

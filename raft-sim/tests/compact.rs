@@ -2,8 +2,8 @@
 
 use raft_core::random::draw_between;
 use raft_core::{Rule, ServerId};
-use raft_sim::faults::{Intensities, random_inputs};
-use raft_sim::plain::Wrong;
+use raft_sim::format::value::FieldError;
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
 use raft_sim::{Bookmark, Input, Page, Scenario, Stops, TimedInput, WorldOptions};
 
 fn comes_back(scenario: &Scenario) -> Vec<u8> {
@@ -13,7 +13,7 @@ fn comes_back(scenario: &Scenario) -> Vec<u8> {
 }
 
 fn refused(bytes: &[u8]) -> String {
-    Scenario::from_bytes(bytes).map_err(|wrong: Box<Wrong>| wrong.to_string()).unwrap_err()
+    Scenario::from_bytes(bytes).map_err(|wrong: Box<FieldError>| wrong.to_string()).unwrap_err()
 }
 
 /// An input of any kind, drawn.

@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use raft_core::{ServerId, Time};
-use raft_sim::faults::{Intensities, random_inputs};
-use raft_sim::{Happening, Input, Scenario, World, WorldOptions};
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
+use raft_sim::{EventKind, Input, Scenario, World, WorldOptions};
 
 const UNTIL_US: u64 = 8_000_000;
 
@@ -229,7 +229,7 @@ fn a_refused_input_of_the_scenario_is_told_and_passed_over() {
     let mut world = World::new(scenario).unwrap();
     world.advance(1_000_000, u64::MAX);
     let told = world.events_since(0).find_map(|record| match &record.happening {
-        Happening::InputRefused { input, why } => Some((record.at, input.clone(), why.clone())),
+        EventKind::InputRefused { input, why } => Some((record.at, input.clone(), why.clone())),
         _ => None,
     });
     assert_eq!(told, Some((Time(50_000), restart, "S1 is running; expected a crashed server".into())));

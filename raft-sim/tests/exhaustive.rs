@@ -4,8 +4,10 @@
 use crate::common::violated::violated;
 use raft_core::Rule;
 use raft_sim::Property;
-use raft_sim::explore::{Bounds, Ended, Exhaustive, Level, Pieces, Shrunk, SmallWorld, Story, Tally};
-use raft_sim::plain::Tree;
+use raft_sim::explore::{
+    Bounds, Counterexample, Ended, Exhaustive, IncrementalSearch, Level, Shrunk, SmallWorld, Tally,
+};
+use raft_sim::format::value::ValueTree;
 
 /// How many terms, writes and crashes there are at most.
 type Limits = (u32, u32, u32);
@@ -68,7 +70,7 @@ fn a_rule_that_is_switched_off_is_found_out_in_the_fewest_steps_and_the_story_ca
             steps - 1,
             "{rule}: found at the first depth at which it can be"
         );
-        let Some(Story { scenario, ends_us, .. }) = shrunk.story().unwrap() else {
+        let Some(Counterexample { scenario, ends_us, .. }) = shrunk.counterexample().unwrap() else {
             panic!("{rule}: the story goes another way with times: {:#?}", shrunk.actions)
         };
         assert_eq!(violated(&scenario, ends_us), Some(property), "{rule}");
@@ -126,14 +128,14 @@ fn a_small_world_has_an_end_and_it_is_said() {
     }
     let tally = search.tally(None);
     assert_eq!((tally.unique, tally.beyond), (3, (0, 0)), "it is there, it leads, it has written");
-    assert!(search.says(&tally, None).contains("no step leads to a new state"), "{}", search.says(&tally, None));
+    assert!(search.summary(&tally, None).contains("no step leads to a new state"), "{}", search.summary(&tally, None));
 }
 
 #[test]
 fn what_is_said_names_the_bound() {
     let (search, _) = search(small(&[], (2, 1, 0)), 4);
     let tally: Tally = search.tally(None);
-    let says = search.says(&tally, None);
+    let says = search.summary(&tally, None);
     for part in [
         "No property is violated by anything of up to 4 steps.",
         "3 servers, terms up to 2",
@@ -142,7 +144,7 @@ fn what_is_said_names_the_bound() {
     ] {
         assert!(says.contains(part), "{part:?} is not in {says:?}");
     }
-    let found = search.says(&tally, Some((Property::ElectionSafety, 5)));
+    let found = search.summary(&tally, Some((Property::ElectionSafety, 5)));
     assert!(found.starts_with("Election Safety is violated after 5 steps, and by no fewer"), "{found}");
 }
 
@@ -155,17 +157,17 @@ fn a_level_that_is_not_finished_is_not_taken_for_one_that_is() {
     let partly = search.tally(Some(&level));
     assert_eq!((partly.depth, partly.beyond), (6, (Exhaustive::CHUNK, before.beyond.1)));
     assert!(partly.unique > before.unique && partly.all > before.all && partly.bytes > before.bytes);
-    assert!(search.says(&partly, None).contains("256 were tried one step further"));
+    assert!(search.summary(&partly, None).contains("256 were tried one step further"));
     search.finish(level);
     assert_eq!(search.tally(None), before, "one step more would be too much to say");
 }
 
 /// Goes on by so many chunks at a time until it ends; how far it came with each level, and in all.
-fn piece_by_piece(bounds: Bounds, chunks: u32) -> (Vec<Tally>, Pieces) {
-    let mut pieces = Pieces::new(bounds).unwrap();
+fn piece_by_piece(bounds: Bounds, chunks: u32) -> (Vec<Tally>, IncrementalSearch) {
+    let mut pieces = IncrementalSearch::new(bounds).unwrap();
     let mut levels = Vec::new();
     while pieces.ended().is_none() {
-        pieces.go_on(chunks);
+        pieces.advance(chunks);
         let tally = pieces.tally();
         if tally.depth as usize > levels.len() {
             assert_eq!(tally.beyond.0, 0, "no piece goes beyond a level: {tally:?}");
@@ -212,22 +214,24 @@ fn piece_by_piece_a_search_ends_with_a_violation_with_nothing_more_or_where_the_
 
 #[test]
 fn bounds_are_read_from_plain_data_field_by_field() {
-    let read = |fields: &[(&'static str, Tree)]| {
-        Bounds::read_from(Tree::Fields(fields.iter().map(|(name, value)| ((*name).into(), value.clone())).collect()))
+    let read = |fields: &[(&'static str, ValueTree)]| {
+        Bounds::read_from(ValueTree::Fields(
+            fields.iter().map(|(name, value)| ((*name).into(), value.clone())).collect(),
+        ))
     };
     assert_eq!(read(&[]).unwrap(), Bounds::default());
-    let rules = Tree::List(vec![Tree::Text("one_vote_per_term".into())]);
+    let rules = ValueTree::List(vec![ValueTree::Text("one_vote_per_term".into())]);
     let bounds = read(&[
-        ("servers", Tree::Whole(2)),
+        ("servers", ValueTree::Whole(2)),
         ("rules_off", rules),
-        ("noop_on_election", Tree::Truth(true)),
-        ("terms", Tree::Whole(4)),
-        ("writes", Tree::Whole(3)),
-        ("crashes", Tree::Whole(5)),
-        ("duplicates", Tree::Whole(6)),
-        ("symmetry", Tree::Truth(false)),
-        ("depth", Tree::Whole(7)),
-        ("memory", Tree::Whole(8)),
+        ("noop_on_election", ValueTree::Truth(true)),
+        ("terms", ValueTree::Whole(4)),
+        ("writes", ValueTree::Whole(3)),
+        ("crashes", ValueTree::Whole(5)),
+        ("duplicates", ValueTree::Whole(6)),
+        ("symmetry", ValueTree::Truth(false)),
+        ("depth", ValueTree::Whole(7)),
+        ("memory", ValueTree::Whole(8)),
     ]);
     let small = SmallWorld {
         servers: 2,
@@ -240,12 +244,17 @@ fn bounds_are_read_from_plain_data_field_by_field() {
         symmetry: false,
     };
     assert_eq!(bounds.unwrap(), Bounds { small, depth: 7, memory: 8 });
-    let wrong = |name: &'static str, value: Tree| read(&[(name, value)]).unwrap_err().to_string();
-    assert_eq!(wrong("depth", Tree::Truth(true)), "depth is true; expected a whole number from 0 to 4294967295");
-    assert!(wrong("steps", Tree::Whole(1)).starts_with("steps is no known field; expected one of servers, rules_off"));
-    assert!(wrong("rules_off", Tree::List(vec![Tree::Whole(1)])).starts_with("rules_off[0] is 1; expected one of "));
-    assert_eq!(Bounds::read_from(Tree::Nothing).unwrap_err().to_string(), "search is null; expected an object");
-    let refused = |bounds: Bounds| Pieces::new(bounds).map(drop).unwrap_err().to_string();
+    let wrong = |name: &'static str, value: ValueTree| read(&[(name, value)]).unwrap_err().to_string();
+    assert_eq!(wrong("depth", ValueTree::Truth(true)), "depth is true; expected a whole number from 0 to 4294967295");
+    assert!(
+        wrong("steps", ValueTree::Whole(1)).starts_with("steps is no known field; expected one of servers, rules_off")
+    );
+    assert!(
+        wrong("rules_off", ValueTree::List(vec![ValueTree::Whole(1)]))
+            .starts_with("rules_off[0] is 1; expected one of ")
+    );
+    assert_eq!(Bounds::read_from(ValueTree::Nothing).unwrap_err().to_string(), "search is null; expected an object");
+    let refused = |bounds: Bounds| IncrementalSearch::new(bounds).map(drop).unwrap_err().to_string();
     assert_eq!(refused(Bounds { depth: 41, ..Bounds::default() }), "depth is 41; expected 1 to 40");
     assert_eq!(refused(Bounds { depth: 0, ..Bounds::default() }), "depth is 0; expected 1 to 40");
     assert_eq!(

@@ -2,8 +2,8 @@
 
 use raft_core::{Rule, ServerId};
 use raft_sim::ExpectationStatus::{Failed, Met, NotReached};
-use raft_sim::explore::{Ask, Expression, Replay};
-use raft_sim::plans::Plan;
+use raft_sim::explore::{Expression, Replay, SearchRequest};
+use raft_sim::soak::profiles::Plan;
 use raft_sim::{Expectation, ExpectationResult, History, Input, Property, Scenario, ScenarioFile, World};
 use serde_json::{Value, json};
 
@@ -98,10 +98,11 @@ fn expressions_measure_progress() {
 fn an_expression_names_the_violated_property() {
     assert_at_end(json!({}), &["not violated"]);
     let goal = "violated('Election Safety')".parse().unwrap();
-    let search = Ask { seed: 1, goal, rules_off: vec![Rule::QuorumIsMoreThanHalf], ..Ask::default() };
-    let search = Ask { servers: Some(4), ..search }.search().unwrap();
+    let search =
+        SearchRequest { seed: 1, goal, rules_off: vec![Rule::QuorumIsMoreThanHalf], ..SearchRequest::default() };
+    let search = SearchRequest { servers: Some(4), ..search }.search().unwrap();
     let found = (0..50).find_map(|epoch| search.epoch(epoch).unwrap().found.pop()).unwrap();
-    let story = search.shrink(&found).unwrap().story().unwrap().unwrap();
+    let story = search.shrink(&found).unwrap().counterexample().unwrap().unwrap();
     assert_at_end(
         serde_json::to_value(story.scenario).unwrap(),
         &["violated", "violated('election_safety')", "not violated('Log Matching')"],

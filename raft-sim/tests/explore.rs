@@ -3,7 +3,8 @@
 use crate::common::violated::violated;
 use raft_core::{Rule, ServerId, Term};
 use raft_sim::explore::{
-    Action, Epoch, Found, Goal, Ground, Kind, Search, Shares, Shrunk, Sign, Story, Strategy, shorten,
+    Action, Counterexample, Epoch, Found, Goal, Kind, MessageSignature, Search, SearchConfig, Shares, Shrunk, Strategy,
+    shorten,
 };
 use raft_sim::{Property, Scenario, World};
 
@@ -13,7 +14,7 @@ fn find(search: &Search, epochs: u64) -> Option<Found> {
 }
 
 fn search_for(rule: Rule, seed: u64) -> Search {
-    Search::new(seed, Ground::for_rule(rule)).unwrap()
+    Search::new(seed, SearchConfig::for_rule(rule)).unwrap()
 }
 
 /// All finds of the first epoch that has some, made short; the shortest of them.
@@ -74,7 +75,8 @@ fn a_rule_that_is_switched_off_is_found_out_and_its_story_can_be_played() {
         let steps = shrunk.actions.len();
         println!("{rule}: {steps} steps, {} replays, {:?}", shrunk.replays, shrunk.property);
         assert!(steps <= longest, "{rule}: {steps} steps: {:#?}", shrunk.actions);
-        let Some(Story { scenario, property, steps: words, ends_us, .. }) = shrunk.story().unwrap() else {
+        let Some(Counterexample { scenario, property, steps: words, ends_us, .. }) = shrunk.counterexample().unwrap()
+        else {
             panic!("{rule}: the story goes another way with times: {:#?}", shrunk.actions)
         };
         assert_eq!((property, words.len()), (shrunk.property, steps), "{rule}");
@@ -107,7 +109,7 @@ fn whatever_is_found_on_slow_disks_comes_to_the_same_again() {
 fn a_story_has_nothing_that_it_could_do_without() {
     let search = search_for(Rule::VoteOnlyForUpToDateLog, 5);
     let shrunk = shortest(&search, 40);
-    let Story { scenario, ends_us, .. } = shrunk.story().unwrap().unwrap();
+    let Counterexample { scenario, ends_us, .. } = shrunk.counterexample().unwrap().unwrap();
     // Among its inputs are times of messages; those that only set the pace can go, but no crash, timer or write.
     let shortened = shorten(&scenario, ends_us).unwrap();
     assert_eq!(shortened.property, shrunk.property);
@@ -129,8 +131,8 @@ fn a_scenario_that_violates_nothing_is_not_made_shorter() {
 fn correct_servers_give_a_search_nothing_to_find() {
     let mut grounds = Vec::new();
     for (servers, spares) in [(3, 0), (3, 1), (4, 1), (5, 0)] {
-        grounds.push(Ground::full(servers, spares, &[]));
-        let mut plain = Ground::plain(servers, &[]);
+        grounds.push(SearchConfig::full(servers, spares, &[]));
+        let mut plain = SearchConfig::plain(servers, &[]);
         plain.options.noop_on_election = spares > 0;
         (plain.disk_steps, plain.slow_disks) = (3, spares);
         grounds.push(plain);
@@ -169,8 +171,8 @@ fn each_strategy_finds_something_by_itself() {
 
 #[test]
 fn a_ground_that_cannot_be_is_refused_with_its_field() {
-    let refused = |change: &dyn Fn(&mut Ground)| {
-        let mut ground = Ground::plain(3, &[]);
+    let refused = |change: &dyn Fn(&mut SearchConfig)| {
+        let mut ground = SearchConfig::plain(3, &[]);
         change(&mut ground);
         Search::new(0, vec![ground]).unwrap_err().to_string()
     };
@@ -184,13 +186,13 @@ fn a_ground_that_cannot_be_is_refused_with_its_field() {
 }
 
 /// A message by what matters of it; the rest is found by likeness.
-fn message(kind: Kind, from: u32, to: u32) -> Sign {
-    Sign { kind, from: ServerId(from), to: ServerId(to), term: Term(0), place: 0, size: 0, more: [0; 2] }
+fn message(kind: Kind, from: u32, to: u32) -> MessageSignature {
+    MessageSignature { kind, from: ServerId(from), to: ServerId(to), term: Term(0), place: 0, size: 0, more: [0; 2] }
 }
 
 #[test]
 fn what_is_lost_doubled_and_waited_for_is_so_in_the_story() {
-    let mut ground = Ground::plain(4, &[Rule::QuorumIsMoreThanHalf]);
+    let mut ground = SearchConfig::plain(4, &[Rule::QuorumIsMoreThanHalf]);
     ground.weights.wait = 1;
     let actions = vec![
         Action::TimeOut(ServerId(1)),
@@ -205,7 +207,7 @@ fn what_is_lost_doubled_and_waited_for_is_so_in_the_story() {
     ];
     let (property, goal) = (Some(Property::CommittedIsDurable), Goal::Violation);
     let shrunk = Shrunk { ground: ground.into(), goal, property, actions, replays: 0 };
-    let Story { scenario, ends_us, .. } = shrunk.story().unwrap().unwrap();
+    let Counterexample { scenario, ends_us, .. } = shrunk.counterexample().unwrap().unwrap();
     assert_eq!(ends_us, 8 * 1_000 + 300_000);
     let at = |kind: &str| {
         let of_kind = scenario.inputs.iter().filter(|timed| timed.input.kind() == kind);
@@ -224,7 +226,7 @@ fn what_is_lost_doubled_and_waited_for_is_so_in_the_story() {
 fn steps_that_are_not_possible_make_no_story() {
     let actions = vec![Action::Propose(ServerId(1))];
     let property = Some(Property::ElectionSafety);
-    let (ground, goal) = (Ground::plain(3, &[]).into(), Goal::Violation);
+    let (ground, goal) = (SearchConfig::plain(3, &[]).into(), Goal::Violation);
     let shrunk = Shrunk { ground, goal, property, actions, replays: 0 };
-    assert_eq!(shrunk.story().unwrap(), None);
+    assert_eq!(shrunk.counterexample().unwrap(), None);
 }

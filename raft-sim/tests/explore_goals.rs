@@ -2,8 +2,8 @@
 //! a world driven by hand, and what it refuses.
 
 use raft_core::{Rule, ServerId};
-use raft_sim::explore::{Ask, Expression, Goal, Search, Shrunk, Story};
-use raft_sim::plain::Tree;
+use raft_sim::explore::{Counterexample, Expression, Goal, Search, SearchRequest, Shrunk};
+use raft_sim::format::value::ValueTree;
 use raft_sim::{Input, Property, Scenario, World, WorldOptions};
 
 fn goal(text: &str) -> Goal {
@@ -11,7 +11,9 @@ fn goal(text: &str) -> Goal {
 }
 
 fn search_for(text: &str, rules_off: &[Rule]) -> Search {
-    Ask { seed: 1, goal: goal(text), rules_off: rules_off.to_vec(), ..Ask::default() }.search().unwrap()
+    SearchRequest { seed: 1, goal: goal(text), rules_off: rules_off.to_vec(), ..SearchRequest::default() }
+        .search()
+        .unwrap()
 }
 
 /// The shortest find of the first epoch that has some.
@@ -45,7 +47,7 @@ fn a_goal_is_reached_on_correct_servers_and_in_its_story_at_the_last_step() {
         println!("{text}: {steps} steps, {} replays", shrunk.replays);
         assert_eq!(shrunk.property, None);
         assert!(steps <= longest, "{text}: {steps} steps: {:#?}", shrunk.actions);
-        let Some(Story { scenario, property, step_us, ends_us, .. }) = shrunk.story().unwrap() else {
+        let Some(Counterexample { scenario, property, step_us, ends_us, .. }) = shrunk.counterexample().unwrap() else {
             panic!("{text}: the story goes another way with times: {:#?}", shrunk.actions)
         };
         assert_eq!(property, None);
@@ -76,7 +78,7 @@ fn reached_at(text: &str, scenario: &Scenario, step_us: u64, until_us: u64) -> O
 #[test]
 fn a_story_that_does_not_come_to_its_goal_is_none() {
     let shrunk = shortest(&search_for("two_leaders", &[]), 20);
-    let told = |goal: Goal, property| Shrunk { goal, property, ..shrunk.clone() }.story().unwrap().is_some();
+    let told = |goal: Goal, property| Shrunk { goal, property, ..shrunk.clone() }.counterexample().unwrap().is_some();
     assert!(told(shrunk.goal.clone(), None));
     assert!(!told(goal("leaders > 2"), None), "there are but two leaders");
     assert!(!told(Goal::Violates(Property::ElectionSafety), Some(Property::ElectionSafety)));
@@ -103,7 +105,7 @@ fn a_property_that_is_looked_for_is_found_and_no_other() {
         assert!(found.iter().all(|&which| which == property), "{property}: {found:?}");
     }
     let shrunk = shortest(&search_for("Leader Completeness", &[rule]), 40);
-    let story = shrunk.story().unwrap().unwrap();
+    let story = shrunk.counterexample().unwrap().unwrap();
     assert_eq!(story.property, Some(Property::LeaderCompleteness));
     assert_eq!(story.scenario.title.as_deref(), Some("Leader Completeness, without “vote only for up to date log”"));
     assert!(story.scenario.text.unwrap().contains("Leader Completeness is violated"));
@@ -321,15 +323,15 @@ fn what_is_no_goal_is_refused_with_its_place() {
 
 #[test]
 fn a_goal_is_asked_for_in_a_text_beside_the_rest() {
-    let ask = |goal: Tree| Ask::read_from(Tree::Fields(vec![("goal".into(), goal)]));
-    let of = |text: &'static str| ask(Tree::Text(text.into())).unwrap();
-    assert_eq!(of("violation"), Ask::default());
+    let ask = |goal: ValueTree| SearchRequest::read_from(ValueTree::Fields(vec![("goal".into(), goal)]));
+    let of = |text: &'static str| ask(ValueTree::Text(text.into())).unwrap();
+    assert_eq!(of("violation"), SearchRequest::default());
     assert_eq!(of("Election Safety").goal, Goal::Violates(Property::ElectionSafety));
     assert_eq!(of(" two_leaders ").goal.to_string(), "two_leaders");
     assert_eq!(of("leaders  >\n1").goal.to_string(), "leaders > 1");
-    let wrong = ask(Tree::Text("leaders > 1 and".into())).unwrap_err();
+    let wrong = ask(ValueTree::Text("leaders > 1 and".into())).unwrap_err();
     assert!(wrong.to_string().starts_with("goal is cut off at character 16; expected a number, "), "{wrong}");
-    let wrong = ask(Tree::Whole(1)).unwrap_err();
+    let wrong = ask(ValueTree::Whole(1)).unwrap_err();
     assert_eq!(wrong.to_string(), "goal is 1; expected a text such as leaders > 1");
     // Servers that are nowhere, and what is so from the beginning.
     let refused = |text: &'static str| of(text).search().unwrap_err().to_string();
@@ -337,7 +339,7 @@ fn a_goal_is_asked_for_in_a_text_beside_the_rest() {
     assert_eq!(refused("leaders = 0"), "goal is reached before the first step; expected what takes steps to come to");
     let search = of("S5.leads").search().unwrap();
     for epoch in 0..20 {
-        assert_eq!(search.ground(epoch).servers, 5);
+        assert_eq!(search.config(epoch).servers, 5);
     }
 }
 

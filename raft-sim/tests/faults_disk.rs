@@ -1,8 +1,8 @@
 //! Power that fails in the middle of a save, and disks.
 
 use raft_core::{Durable, Index, Rule, ServerId, Term};
-use raft_sim::faults::{Intensities, random_inputs};
-use raft_sim::{Happening, Input, Scenario, World, WorldOptions};
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
+use raft_sim::{EventKind, Input, Scenario, World, WorldOptions};
 
 const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
@@ -24,7 +24,7 @@ fn vote_after(written: u32, rules_off: Vec<Rule>) -> (u64, Option<ServerId>, u32
     until(&mut world, 500);
     world.apply(Input::Crash { server: S1, written }).unwrap();
     let wrote = world.events_since(0).find_map(|record| match record.happening {
-        Happening::Crashed { written, .. } => Some(written),
+        EventKind::Crashed { written, .. } => Some(written),
         _ => None,
     });
     let durable = disk(&world, S1);
@@ -144,7 +144,7 @@ fn correct_servers_keep_every_property_when_power_fails_in_the_middle_of_saves()
             let seen = world.event_count();
             world.advance(500_000, u64::MAX);
             for record in world.events_since(seen) {
-                if let Happening::Crashed { written, .. } = record.happening {
+                if let EventKind::Crashed { written, .. } = record.happening {
                     crashes += 1;
                     torn += u32::from(written > 0);
                 }

@@ -1,7 +1,7 @@
 //! Messages by hand, delays, and links that flap.
 
 use raft_core::{ServerId, Term, Time};
-use raft_sim::{Fate, Happening, Input, Label, Loss, Scenario, World, WorldOptions};
+use raft_sim::{EventKind, Fate, Input, Loss, MessageInfo, Scenario, World, WorldOptions};
 
 const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
@@ -20,13 +20,13 @@ fn until(world: &mut World, us: u64) {
     world.advance(us - world.now().0, u64::MAX);
 }
 
-fn times(world: &World, is: impl Fn(&Happening) -> bool) -> Vec<u64> {
+fn times(world: &World, is: impl Fn(&EventKind) -> bool) -> Vec<u64> {
     world.events_since(0).filter(|record| is(&record.happening)).map(|record| record.at.0).collect()
 }
 
 /// When a message with this number was delivered.
 fn delivered(world: &World, number: u64) -> Vec<u64> {
-    times(world, |happening| matches!(happening, Happening::Delivered { label } if label.message == number))
+    times(world, |happening| matches!(happening, EventKind::Delivered { label } if label.message == number))
 }
 
 fn term(world: &World, server: ServerId) -> Term {
@@ -48,8 +48,8 @@ fn a_message_that_is_held_stays_where_it_is_and_then_goes_the_rest_of_its_way() 
     assert_eq!((goes_on.fate(), goes_on.sent_at(), goes_on.ends_at()), (Fate::Arrives, Time(90_000), Time(110_000)));
     until(&mut world, 200_000);
     assert_eq!(delivered(&world, 1), [110_000]);
-    assert_eq!(times(&world, |happening| matches!(happening, Happening::Held { .. })), [11_000]);
-    assert_eq!(times(&world, |happening| matches!(happening, Happening::Released { .. })), [100_000]);
+    assert_eq!(times(&world, |happening| matches!(happening, EventKind::Held { .. })), [11_000]);
+    assert_eq!(times(&world, |happening| matches!(happening, EventKind::Released { .. })), [100_000]);
 }
 
 #[test]
@@ -66,7 +66,7 @@ fn what_stands_in_the_way_of_a_message_counts_again_when_it_is_released() {
         world.apply(Input::Release { message: 1 }).unwrap();
         until(&mut world, 90_000);
         let blocked =
-            |happening: &Happening| matches!(happening, Happening::Blocked { label, .. } if label.message == 1);
+            |happening: &EventKind| matches!(happening, EventKind::Blocked { label, .. } if label.message == 1);
         let ends = (delivered(&world, 1), times(&world, blocked));
         let expected = if gets_through { (vec![66_000], vec![]) } else { (vec![], vec![66_000]) };
         assert_eq!(ends, expected, "held at {held_at}");
@@ -98,7 +98,7 @@ fn a_message_is_dropped_by_hand_held_or_not() {
         let gone = world.messages().find(|message| message.id() == 1).unwrap();
         assert_eq!((gone.fate(), gone.ends_at()), (Fate::Lost, Time(10_000)), "it can still be seen");
         until(&mut world, 30_000);
-        let by_hand = |happening: &Happening| matches!(happening, Happening::Lost { why: Loss::ByHand, .. });
+        let by_hand = |happening: &EventKind| matches!(happening, EventKind::Lost { why: Loss::ByHand, .. });
         assert_eq!(times(&world, by_hand), [10_000]);
         assert_eq!((term(&world, S2), term(&world, S3)), (Term(0), Term(1)));
     }
@@ -128,7 +128,7 @@ fn a_message_doubled_by_hand_arrives_twice_and_the_copy_is_held_with_it() {
     world.apply(Input::Duplicate { message: 2 }).unwrap();
     let copy_of = |number| {
         let doubled = world.events_since(0).find_map(|record| match record.happening {
-            Happening::Duplicated { label: Label { message, .. }, copy_of } if copy_of == number => Some(message),
+            EventKind::Duplicated { label: MessageInfo { message, .. }, copy_of } if copy_of == number => Some(message),
             _ => None,
         });
         doubled.unwrap()
@@ -226,10 +226,10 @@ fn travels(delay_tail_us: u64, in_order: bool) -> (Vec<u64>, usize) {
         world.advance(100_000, u64::MAX);
         for record in world.events_since(seen) {
             match &record.happening {
-                Happening::Sent { label } if (label.from, label.to) == (S1, S2) => {
+                EventKind::Sent { label } if (label.from, label.to) == (S1, S2) => {
                     sent.insert(label.message, record.at);
                 }
-                Happening::Delivered { label } if (label.from, label.to) == (S1, S2) => {
+                EventKind::Delivered { label } if (label.from, label.to) == (S1, S2) => {
                     took.push(record.at.since(sent[&label.message]));
                     passed += usize::from(label.message < latest);
                     latest = latest.max(label.message);
@@ -299,7 +299,7 @@ fn a_link_that_flaps_is_cut_and_mended_by_turns_until_it_is_set_otherwise() {
     let flap = Input::Flap { from: S1, to: S2, up_us: 30_000, down_us: 10_000 };
     let turns = |world: &World| {
         let turn = |record: &raft_sim::Record| match record.happening {
-            Happening::LinkTurned { from, to, cut } => Some((record.at.0, from, to, cut)),
+            EventKind::LinkTurned { from, to, cut } => Some((record.at.0, from, to, cut)),
             _ => None,
         };
         world.events_since(0).filter_map(turn).collect::<Vec<_>>()
@@ -338,7 +338,7 @@ fn flapping_anew_takes_the_place_of_the_turns_before() {
     until(&mut world, 5_000);
     world.apply(flap(50_000)).unwrap();
     until(&mut world, 70_000);
-    let turned = times(&world, |happening| matches!(happening, Happening::LinkTurned { .. }));
+    let turned = times(&world, |happening| matches!(happening, EventKind::LinkTurned { .. }));
     assert_eq!(turned, [1_000, 5_000, 15_000, 65_000]);
 }
 
@@ -381,7 +381,7 @@ fn a_cut_stops_a_message_also_at_its_new_pace() {
     world.apply(Input::Cut { from: S1, to: S3 }).unwrap();
     until(&mut world, 60_000);
     assert!(delivered(&world, 2).is_empty());
-    let blocked = |happening: &Happening| matches!(happening, Happening::Blocked { label, .. } if label.message == 2);
+    let blocked = |happening: &EventKind| matches!(happening, EventKind::Blocked { label, .. } if label.message == 2);
     assert_eq!(times(&world, blocked).len(), 1);
 }
 
@@ -389,7 +389,7 @@ fn a_cut_stops_a_message_also_at_its_new_pace() {
 fn a_leader_sends_heartbeats_when_it_is_told_to_and_nobody_else_does() {
     let mut world = asking();
     until(&mut world, 100_000);
-    let sent = |world: &World| times(world, |happening| matches!(happening, Happening::Sent { .. }));
+    let sent = |world: &World| times(world, |happening| matches!(happening, EventKind::Sent { .. }));
     let before = sent(&world).len();
     assert!(world.servers()[0].server().unwrap().is_leader());
     world.apply(Input::Heartbeat { server: S1 }).unwrap();

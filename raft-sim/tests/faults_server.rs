@@ -1,7 +1,7 @@
 //! Servers that are paused or slow, disks that are slow or lie, and clocks.
 
 use raft_core::{Event, Index, Rule, ServerId, Term, Time};
-use raft_sim::{Happening, Input, Loss, Property, Scenario, World, WorldOptions};
+use raft_sim::{EventKind, Input, Loss, Property, Scenario, World, WorldOptions};
 
 const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
@@ -32,19 +32,19 @@ fn server(world: &World, server: ServerId) -> &raft_core::Server {
     world.servers()[server.0 as usize - 1].server().unwrap()
 }
 
-fn times(world: &World, is: impl Fn(&Happening) -> bool) -> Vec<u64> {
+fn times(world: &World, is: impl Fn(&EventKind) -> bool) -> Vec<u64> {
     world.events_since(0).filter(|record| is(&record.happening)).map(|record| record.at.0).collect()
 }
 
 fn deliveries(world: &World, to: ServerId) -> Vec<u64> {
-    times(world, |happening| matches!(happening, Happening::Delivered { label } if label.to == to))
+    times(world, |happening| matches!(happening, EventKind::Delivered { label } if label.to == to))
 }
 
 /// When a server saw its own election timer run out.
 fn timeouts(world: &World, of: ServerId) -> Vec<u64> {
     times(
         world,
-        |happening| matches!(happening, Happening::Decision { server, event: Event::ElectionTimedOut { .. }, .. } if *server == of),
+        |happening| matches!(happening, EventKind::Decision { server, event: Event::ElectionTimedOut { .. }, .. } if *server == of),
     )
 }
 
@@ -60,7 +60,7 @@ fn what_comes_to_a_paused_server_waits_and_is_handled_in_order_when_it_goes_on()
     let node = &world.servers()[1];
     assert!(node.is_paused() && node.is_up());
     assert_eq!((deliveries(&world, S2).len(), server(&world, S2).log().last_index()), (before, Index(1)));
-    let waiting = times(&world, |happening| matches!(happening, Happening::Waits { label } if label.to == S2));
+    let waiting = times(&world, |happening| matches!(happening, EventKind::Waits { label } if label.to == S2));
     assert_eq!((world.servers()[1].backlog(), waiting.len()), (waiting.len(), waiting.len()));
     assert!(waiting.len() > 2, "{waiting:?}");
     assert_eq!(server(&world, S1).commit_index(), Index(3), "the others go on");
@@ -71,7 +71,7 @@ fn what_comes_to_a_paused_server_waits_and_is_handled_in_order_when_it_goes_on()
     let order: Vec<u64> = world
         .events_since(0)
         .filter_map(|record| match record.happening {
-            Happening::Delivered { label } if label.to == S2 => Some(label.message),
+            EventKind::Delivered { label } if label.to == S2 => Some(label.message),
             _ => None,
         })
         .collect();
@@ -120,7 +120,7 @@ fn a_crash_takes_what_waited_at_a_paused_server_and_the_pause_with_it() {
     let lost = |world: &World| {
         times(
             world,
-            |happening| matches!(happening, Happening::Lost { label, why: Loss::ReceiverDown } if label.to == S2),
+            |happening| matches!(happening, EventKind::Lost { label, why: Loss::ReceiverDown } if label.to == S2),
         )
     };
     assert_eq!(lost(&world), vec![300_000; waiting]);
@@ -147,7 +147,7 @@ fn a_slow_server_takes_its_time_for_each_thing_and_the_others_wait() {
     assert_eq!(deliveries(&world, S2)[before..], [123_000, 126_000, 129_000, 132_000]);
     world.apply(Input::Slow { server: S2, step_us: 0 }).unwrap();
     until(&mut world, 500_000);
-    let swift = times(&world, |happening| matches!(happening, Happening::Waits { .. }));
+    let swift = times(&world, |happening| matches!(happening, EventKind::Waits { .. }));
     assert!(swift.iter().all(|&at| at < 140_000), "nothing waits any more: {swift:?}");
     assert_eq!(server(&world, S2).log().last_index(), Index(5));
 }
@@ -176,7 +176,7 @@ fn no_more_than_five_thousand_things_wait_at_a_server() {
         let seen = world.event_count();
         world.advance(100_000, u64::MAX);
         let lost =
-            |record: &&raft_sim::Record| matches!(record.happening, Happening::Lost { why: Loss::BacklogFull, .. });
+            |record: &&raft_sim::Record| matches!(record.happening, EventKind::Lost { why: Loss::BacklogFull, .. });
         full += world.events_since(seen).filter(lost).count();
     }
     assert_eq!(world.servers()[1].backlog(), raft_sim::BACKLOG_MAX);
@@ -326,7 +326,7 @@ fn the_timers_that_are_shown_are_in_the_worlds_time() {
     world.apply(Input::SetClock { server: S1, rate_ppm: 2_000_000, ahead_us: 1_000_000 }).unwrap();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
     let shown = world.events_since(0).find_map(|record| match record.happening {
-        Happening::Decision { server, event: Event::TimerReset { deadline, .. }, .. } if server == S1 => Some(deadline),
+        EventKind::Decision { server, event: Event::TimerReset { deadline, .. }, .. } if server == S1 => Some(deadline),
         _ => None,
     });
     let timer = world.servers()[0].election_timer().unwrap();

@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 
 use raft_core::{Rule, ServerId};
-use raft_sim::faults::{Intensities, random_inputs};
-use raft_sim::plans::{Plan, Planned};
-use raft_sim::{Calm, Happening, Input, Scenario, TimedInput, World, WorldOptions};
+use raft_sim::soak::profiles::{Plan, Planned};
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
+use raft_sim::{EventKind, Input, QuietPeriod, Scenario, TimedInput, World, WorldOptions};
 
 #[test]
 fn correct_servers_come_through_swarms_of_all_faults_and_get_on_in_each_calm() {
@@ -19,9 +19,9 @@ fn correct_servers_come_through_swarms_of_all_faults_and_get_on_in_each_calm() {
         for calm in calms {
             world.advance(calm.from_us - world.now().0, u64::MAX);
             assert!(is_whole(&world), "seed {seed}: a fault lasts into the calm from {}", calm.from_us);
-            let lived = calm.live_through(&mut world);
+            let lived = calm.run_through(&mut world);
             assert_eq!(world.violation(), None, "seed {seed}");
-            if Calm::owes_progress(world.options()) {
+            if QuietPeriod::requires_progress(world.options()) {
                 let progress = lived.unwrap_or_else(|stall| panic!("seed {seed}, calm from {}: {stall}", calm.from_us));
                 slowest_us = slowest_us.max(progress.agreed_us).max(progress.answered_us);
                 calms_lived += 1;
@@ -67,7 +67,7 @@ fn correct_servers_come_through_hunts_and_get_on_in_each_calm() {
     for seed in 0..120 {
         let planned = Plan::Hunt.run(seed, 20_000_000, &[]);
         assert_eq!(planned.calms.len(), 2, "seed {seed}");
-        let lived = planned.live().unwrap();
+        let lived = planned.run().unwrap();
         assert_eq!((lived.world.violation(), lived.stalled), (None, None), "seed {seed}");
         assert_eq!(lived.world.now().0, 20_000_000);
         assert!(is_whole(&lived.world), "seed {seed}");
@@ -81,14 +81,14 @@ fn correct_servers_come_through_hunts_and_get_on_in_each_calm() {
 
 #[test]
 fn a_run_that_is_lived_ends_where_a_property_is_violated_or_nothing_gets_on() {
-    let broken = Plan::Hunt.run(0, 10_000_000, &[Rule::QuorumIsMoreThanHalf]).live().unwrap();
+    let broken = Plan::Hunt.run(0, 10_000_000, &[Rule::QuorumIsMoreThanHalf]).run().unwrap();
     assert!(broken.world.violation().is_some() && broken.stalled.is_none());
     // Nobody comes back from these crashes.
     let mut planned = Plan::Calm.run(1, 20_000_000, &[]);
     planned.scenario.options.check_quorum = true;
     let crashes = [1, 2, 3].map(|server| Input::Crash { server: ServerId(server), written: 0 });
     planned.scenario.inputs = crashes.map(|input| TimedInput { at_us: 4_000_000, after_events: 0, input }).to_vec();
-    let stuck = planned.live().unwrap();
+    let stuck = planned.run().unwrap();
     let (calm, _) = stuck.stalled.unwrap();
     assert_eq!((calm, stuck.world.now().0), (planned.calms[0], calm.until_us));
     assert!(stuck.progress.is_empty() && stuck.world.violation().is_none());
@@ -145,7 +145,7 @@ fn leases_hold_while_clocks_drift_no_further_than_they_allow_for() {
             let seen = world.event_count();
             world.advance(500_000, u64::MAX);
             let is_by_lease = |record: &&raft_sim::Record| {
-                matches!(record.happening, Happening::Decision { event: raft_core::Event::ReadByLease { .. }, .. })
+                matches!(record.happening, EventKind::Decision { event: raft_core::Event::ReadByLease { .. }, .. })
             };
             by_lease += world.events_since(seen).filter(is_by_lease).count();
         }

@@ -5,7 +5,7 @@
 
 use raft_core::random::{draw, draw_between};
 use raft_sim::Scenario;
-use raft_sim::plans::Plan;
+use raft_sim::soak::profiles::Plan;
 
 const MANY: u64 = 100_000;
 const VERY_MANY: u64 = 10_000_000;

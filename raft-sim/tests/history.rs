@@ -4,9 +4,9 @@ use std::collections::BTreeMap;
 
 use raft_core::random::draw_between;
 use raft_core::{Event, ServerId};
-use raft_sim::faults::{Intensities, random_inputs};
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
 use raft_sim::{
-    Aspect, Happening, History, HistoryError, Input, Mark, Moment, Record, Scenario, TimedInput, World, WorldOptions,
+    Aspect, EventKind, History, HistoryError, Input, Mark, Moment, Record, Scenario, TimedInput, World, WorldOptions,
 };
 
 const UNTIL_US: u64 = 6_000_000;
@@ -83,7 +83,7 @@ fn after_any_walk_through_the_past_a_moment_is_as_in_a_run_lived_straight_on() {
                 2 => drop(history.advance(1_000_000, draw(number, 3, 300))),
                 3 => drop((0..5).map(|_| history.step_event()).count()),
                 4 | 5 => {
-                    let (lived, before) = (history.lived(), history.moment());
+                    let (lived, before) = (history.simulated_until(), history.moment());
                     let to = Moment { time_us: draw(number, 3, lived.time_us), events: draw(number, 4, 3) as u32 };
                     history.seek(to).unwrap();
                     assert!(history.moment() <= to.min(lived), "walk {walk}: from {before:?} to {to:?}");
@@ -167,7 +167,7 @@ fn every_place_within_a_moment_can_be_sought() {
     }
     let beyond = Moment::end_of(1_500_001);
     let refused = history.seek(beyond).unwrap_err();
-    assert_eq!(refused, HistoryError::NotLived { moment: beyond, lived: history.lived() });
+    assert_eq!(refused, HistoryError::NotLived { moment: beyond, lived: history.simulated_until() });
     assert_eq!(refused.to_string(), "time_us is 1500001; expected at most 1500000, the latest lived");
 }
 
@@ -268,11 +268,11 @@ fn jumps_find_the_same_records_forward_and_back() {
         for (mark, is) in [
             (
                 Mark::Leader,
-                &(|happening: &Happening| {
-                    matches!(happening, Happening::Decision { event: Event::BecameLeader { .. }, .. })
-                }) as &dyn Fn(&Happening) -> bool,
+                &(|happening: &EventKind| {
+                    matches!(happening, EventKind::Decision { event: Event::BecameLeader { .. }, .. })
+                }) as &dyn Fn(&EventKind) -> bool,
             ),
-            (Mark::Input, &|happening: &Happening| matches!(happening, Happening::InputApplied { .. })),
+            (Mark::Input, &|happening: &EventKind| matches!(happening, EventKind::InputApplied { .. })),
         ] {
             let mut history = History::with_budget(stormy(seed), 3_000_000).unwrap();
             // A microsecond more: a jump back does not find what happened at the very moment where it begins.
@@ -294,7 +294,7 @@ fn jumps_find_the_same_records_forward_and_back() {
                 assert_eq!(expected.len(), all, "seed {seed}");
                 elections += all;
             }
-            history.seek(history.lived()).unwrap();
+            history.seek(history.simulated_until()).unwrap();
             let mut back = Vec::new();
             while let Some(number) = history.jump(mark, false) {
                 back.push(number);
@@ -323,7 +323,7 @@ fn a_commit_and_a_violation_can_be_jumped_to() {
     history.seek(Moment::default()).unwrap();
     let number = history.jump(Mark::Violation, true).unwrap();
     assert_eq!((history.moment(), history.world().violation().is_some()), (violated, true));
-    assert!(matches!(history.events_since(number - 1).next().unwrap().happening, Happening::Violated { .. }));
+    assert!(matches!(history.events_since(number - 1).next().unwrap().happening, EventKind::Violated { .. }));
 
     let mut history = History::new(Scenario { seed: 2, ..Scenario::default() }).unwrap();
     history.advance(2_000_000, u64::MAX);
@@ -333,7 +333,7 @@ fn a_commit_and_a_violation_can_be_jumped_to() {
     assert_eq!(history.world().committed().0, 2, "the no-op and the value");
     assert!(matches!(
         history.events_since(number - 1).next().unwrap().happening,
-        Happening::Decision { event: Event::Committed { .. }, .. }
+        EventKind::Decision { event: Event::Committed { .. }, .. }
     ));
     assert!(history.moment().time_us > 2_000_000);
 }
@@ -357,7 +357,7 @@ fn a_difference_names_the_first_event_and_what_is_not_the_same() {
     assert!(old.unwrap().at.0 >= 1_000_000);
     assert_eq!(
         new.unwrap().happening,
-        Happening::InputApplied { input: Input::Crash { server: follower, written: 0 } }
+        EventKind::InputApplied { input: Input::Crash { server: follower, written: 0 } }
     );
     let crashed = difference.servers.iter().find(|server| server.server == follower).unwrap();
     assert_eq!(crashed.differs_in[0], Aspect::Up);
@@ -389,7 +389,7 @@ fn a_difference_names_the_first_event_and_what_is_not_the_same() {
     let difference = history.diff(3, 4).unwrap();
     assert_eq!((difference.parted_at, difference.compared_at.time_us), (forked, 1_900_000));
     let (first, _) = difference.first.as_ref().unwrap();
-    assert!(matches!(first.as_ref().unwrap().happening, Happening::InputApplied { .. }));
+    assert!(matches!(first.as_ref().unwrap().happening, EventKind::InputApplied { .. }));
     assert_eq!(difference.servers.len(), 5);
     assert!(difference.servers.iter().all(|server| server.log_from == Some(2)), "{difference:?}");
     assert!(difference.servers.iter().all(|server| server.differs_in.contains(&Aspect::Store)));

@@ -3,9 +3,9 @@
 use std::time::Instant;
 
 use raft_core::ServerId;
-use raft_sim::faults::{Intensities, random_inputs};
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
 use raft_sim::{
-    ClientLoop, ClientOperation, Happening, Input, Linearizability, OperationKind, Property, ReadsBy, Scenario, World,
+    ClientLoop, ClientOperation, EventKind, Input, Linearizability, OperationKind, Property, ReadsBy, Scenario, World,
     WorldOptions,
 };
 
@@ -198,7 +198,7 @@ fn a_client_is_handed_what_was_read() {
         assert_eq!(world.waiting().collect::<Vec<_>>(), ["x?", "x=1", "x+=2", "x?"]);
         world.advance(2_000_000, u64::MAX);
         let answers = world.events_since(0).filter_map(|record| match &record.happening {
-            Happening::ClientAnswered { sequence, value, .. } => Some((*sequence, value.clone())),
+            EventKind::ClientAnswered { sequence, value, .. } => Some((*sequence, value.clone())),
             _ => None,
         });
         let expected = [(1, None), (2, None), (3, None), (4, Some("12".to_owned()))];
@@ -228,7 +228,7 @@ fn what_stood_in_logs_from_the_beginning_may_be_read_and_is_not_held_against_any
     let shown: Vec<Option<String>> = world
         .events_since(0)
         .filter_map(|record| match &record.happening {
-            Happening::ClientAnswered { value, .. } => Some(value.clone()),
+            EventKind::ClientAnswered { value, .. } => Some(value.clone()),
             _ => None,
         })
         .collect();

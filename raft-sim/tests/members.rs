@@ -1,7 +1,7 @@
 //! Servers come and go while the cluster works.
 
 use raft_core::{InvalidConfiguration, Rejected, ServerId};
-use raft_sim::{Happening, Input, InputError, Scenario, TimedInput, World, WorldOptions};
+use raft_sim::{EventKind, Input, InputError, Scenario, TimedInput, World, WorldOptions};
 
 const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
@@ -76,7 +76,7 @@ fn all_members_can_be_replaced_by_others_and_those_who_left_run_on() {
     world.advance(1_000_000, u64::MAX);
     assert!(!world.servers()[0].server().unwrap().is_leader(), "it has led its own removal to the end");
     let lost =
-        world.events_since(0).any(|record| matches!(record.happening, Happening::LeadershipLost { server: S1, .. }));
+        world.events_since(0).any(|record| matches!(record.happening, EventKind::LeadershipLost { server: S1, .. }));
     assert!(lost);
     assert_eq!(world.apply(set_voters(&[4, 5])), Err(InputError::NobodyLeads));
     world.apply(Input::TimeOut { server: ServerId(5) }).unwrap();
@@ -128,7 +128,7 @@ fn a_change_whose_new_voter_does_not_come_up_is_given_up_and_told() {
     world.apply(set_voters(&[1, 2, 3, 4])).unwrap();
     world.advance(250_000_000, u64::MAX);
     let given_up = world.events_since(0).find_map(|record| match record.happening {
-        Happening::ChangeAbandoned { server, learner } => Some((server, learner)),
+        EventKind::ChangeAbandoned { server, learner } => Some((server, learner)),
         _ => None,
     });
     assert_eq!(given_up, Some((S1, S4)));
@@ -227,7 +227,7 @@ fn a_scenario_names_servers_that_appear_in_it_and_is_lived_again() {
     let mut world = World::new(scenario.clone()).unwrap();
     world.advance(5_000_000, u64::MAX);
     let refused = world.events_since(0).find_map(|record| match &record.happening {
-        Happening::InputRefused { why, .. } => Some(why.clone()),
+        EventKind::InputRefused { why, .. } => Some(why.clone()),
         _ => None,
     });
     assert_eq!(refused.as_deref(), Some("server is 4; expected 1 to 3"), "S4 was not there yet");

@@ -8,7 +8,7 @@ use std::cell::Cell;
 
 use raft_core::random::draw_between;
 use raft_sim::Scenario;
-use raft_sim::plans::Plan;
+use raft_sim::soak::profiles::Plan;
 
 /// At its most, so many bytes for each byte of JSON, beside [`AT_LEAST`].
 const PER_BYTE_OF_JSON: usize = 64;

@@ -1,7 +1,7 @@
 //! Reads take no entry in the log, and are never older than what was answered before them.
 
 use raft_core::{Rejected, Rule, ServerId};
-use raft_sim::{Happening, Input, InputError, NoRead, Property, Retry, Scenario, World, WorldOptions};
+use raft_sim::{EventKind, Input, InputError, Property, ReadError, Retry, Scenario, World, WorldOptions};
 
 const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
@@ -22,15 +22,15 @@ fn read(key: &str, server: ServerId) -> Input {
 /// The server, the value and the index of each read that was answered.
 fn answered(world: &World) -> Vec<(ServerId, Option<String>, u64)> {
     let answer = |record: &raft_sim::Record| match &record.happening {
-        Happening::ReadAnswered { server, value, index, .. } => Some((*server, value.clone(), index.0)),
+        EventKind::ReadAnswered { server, value, index, .. } => Some((*server, value.clone(), index.0)),
         _ => None,
     };
     world.events_since(0).filter_map(answer).collect()
 }
 
-fn failed(world: &World) -> Vec<(ServerId, NoRead)> {
+fn failed(world: &World) -> Vec<(ServerId, ReadError)> {
     let failure = |record: &raft_sim::Record| match record.happening {
-        Happening::ReadFailed { server, why, .. } => Some((server, why)),
+        EventKind::ReadFailed { server, why, .. } => Some((server, why)),
         _ => None,
     };
     world.events_since(0).filter_map(failure).collect()
@@ -75,16 +75,16 @@ fn a_read_that_cannot_be_answered_fails_with_its_reason_and_a_client_goes_on() {
     world.apply(read("a", S1)).unwrap();
     world.apply(Input::Read { key: "a".into(), server: None }).unwrap();
     world.advance(3_000_000, u64::MAX);
-    assert_eq!(failed(&world)[..2], [(S1, NoRead::TimedOut), (S1, NoRead::TimedOut)]);
+    assert_eq!(failed(&world)[..2], [(S1, ReadError::TimedOut), (S1, ReadError::TimedOut)]);
     let retries = world.events_since(0).filter_map(|record| match record.happening {
-        Happening::ClientRetries { client: 1, why, .. } => Some(why),
+        EventKind::ClientRetries { client: 1, why, .. } => Some(why),
         _ => None,
     });
     assert_eq!(retries.take(1).collect::<Vec<_>>(), [Retry::NotRead]);
     assert_eq!((answered(&world).len(), world.waiting().count()), (1, 0), "the majority's leader answers the client");
     world.apply(read("a", S1)).unwrap();
     world.apply(Input::Crash { server: S1, written: 0 }).unwrap();
-    assert_eq!(failed(&world).last(), Some(&(S1, NoRead::Crashed)));
+    assert_eq!(failed(&world).last(), Some(&(S1, ReadError::Crashed)));
     assert_eq!(world.apply(read("a", S1)), Err(InputError::ServerIsDown(S1)));
 }
 

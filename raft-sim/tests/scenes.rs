@@ -1,7 +1,7 @@
 //! The scenes of `scenarios/`: each is lived, and shows what the paper says of it at each letter.
 
 use raft_core::{Event, Index, ServerId, Term};
-use raft_sim::{Happening, Property, Scenario, World};
+use raft_sim::{EventKind, Property, Scenario, World};
 
 macro_rules! scene {
     ($name:literal) => {
@@ -54,7 +54,7 @@ impl Scene {
     /// The terms that a server has stood for.
     fn stood(&self, server: u32) -> Vec<u64> {
         let records = self.0.events_since(0).filter_map(|record| match &record.happening {
-            Happening::Decision { server: by, event: Event::BecameCandidate { term, .. }, .. } if by.0 == server => {
+            EventKind::Decision { server: by, event: Event::BecameCandidate { term, .. }, .. } if by.0 == server => {
                 Some(term.0)
             }
             _ => None,
@@ -64,7 +64,7 @@ impl Scene {
 
     fn refused_inputs(&self) -> Vec<String> {
         let records = self.0.events_since(0).filter_map(|record| match &record.happening {
-            Happening::InputRefused { why, .. } => Some(why.clone()),
+            EventKind::InputRefused { why, .. } => Some(why.clone()),
             _ => None,
         });
         records.collect()
@@ -122,7 +122,7 @@ fn figure_7_all_followers_come_to_the_leaders_log() {
     assert_eq!((scene.logs(), scene.leaders()), (drawn.map(<[u64]>::to_vec).to_vec(), vec![(1, 8)]));
     scene.at(990);
     let refusals = |server: u32| {
-        let by = |happening: &Happening| matches!(happening, Happening::Decision { server: by, event: Event::AppendRefused { .. }, .. } if by.0 == server);
+        let by = |happening: &EventKind| matches!(happening, EventKind::Decision { server: by, event: Event::AppendRefused { .. }, .. } if by.0 == server);
         scene.0.events_since(0).filter(|record| by(&record.happening)).count()
     };
     // (a) to (f), with the follower's word for where its term begins (P§5.3, end).

@@ -1,7 +1,7 @@
 //! Snapshots take the place of the log, and nobody can tell.
 
 use raft_core::{Index, Rejected, ServerId};
-use raft_sim::{Happening, Input, InputError, Retry, Scenario, World, WorldOptions};
+use raft_sim::{EventKind, Input, InputError, Retry, Scenario, World, WorldOptions};
 
 const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
@@ -66,7 +66,7 @@ fn a_server_that_is_far_behind_is_sent_the_snapshot_part_by_part() {
         assert_eq!(value(&world, S3, key), Some(expected));
     }
     let parts = world.events_since(0).filter(|record| match &record.happening {
-        Happening::Delivered { label } => label.name == "InstallSnapshot",
+        EventKind::Delivered { label } => label.name == "InstallSnapshot",
         _ => false,
     });
     assert!(parts.count() >= 3);
@@ -104,7 +104,7 @@ fn who_waits_for_an_entry_whose_place_a_snapshot_takes_is_told_and_asks_again() 
     world.apply(Input::Heal {}).unwrap();
     world.advance(2_000_000, u64::MAX);
     let retries = world.events_since(0).filter_map(|record| match record.happening {
-        Happening::ClientRetries { client: 1, why, .. } => Some(why),
+        EventKind::ClientRetries { client: 1, why, .. } => Some(why),
         _ => None,
     });
     assert_eq!(retries.collect::<Vec<_>>(), [Retry::Unknown, Retry::NotLeader]);

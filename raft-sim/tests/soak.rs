@@ -4,7 +4,7 @@ use std::time::Instant;
 
 use raft_core::Rule;
 use raft_core::random::draw_between;
-use raft_sim::faults::{Intensities, random_inputs};
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
 use raft_sim::{Property, Scenario, World, WorldOptions};
 
 fn storm(seed: u64, until_us: u64, options: WorldOptions, intensities: &Intensities) -> World {

@@ -3,8 +3,8 @@
 use std::collections::BTreeSet;
 
 use raft_core::{Rule, ServerId};
-use raft_sim::plans::Plan;
-use raft_sim::trace::{Checked, Limits, OnError, read};
+use raft_sim::soak::profiles::Plan;
+use raft_sim::trace::{Limits, OnError, TraceReport, read};
 use raft_sim::{Input, Property, Scenario, World};
 
 /// A run and its trace.
@@ -23,7 +23,7 @@ fn lived(scenario: Scenario, until_us: u64) -> (World, String) {
 }
 
 #[track_caller]
-fn checked(text: &str) -> Checked {
+fn checked(text: &str) -> TraceReport {
     read(text.as_bytes(), Limits::default(), OnError::Refuse, true).unwrap_or_else(|why| panic!("{why}"))
 }
 

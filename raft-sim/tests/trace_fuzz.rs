@@ -5,8 +5,8 @@
 
 use raft_core::random::{draw, draw_between};
 use raft_sim::World;
-use raft_sim::plans::Plan;
-use raft_sim::trace::{Checked, Limits, OnError, read};
+use raft_sim::soak::profiles::Plan;
+use raft_sim::trace::{Limits, OnError, TraceReport, read};
 
 /// How many lines of each.
 const LINES: usize = 30;
@@ -142,8 +142,8 @@ fn try_all(count: u64, from: u64) -> [u64; 3] {
         if number % 8 == 0 {
             // Both modes agree unless an invalid line comes before the verdict. Then only an earlier violation is reported.
             let whole = read(text.as_slice(), small, OnError::Refuse, false).ok();
-            let is_cut_off = |kept: &Checked| kept.left_out[0].why.starts_with("the last line is cut off");
-            let came_to = |checked: &Checked| (checked.facts, checked.evidence.clone());
+            let is_cut_off = |kept: &TraceReport| kept.left_out[0].why.starts_with("the last line is cut off");
+            let came_to = |checked: &TraceReport| (checked.facts, checked.evidence.clone());
             match kept.as_ref().ok().filter(|kept| !kept.has_gaps() || is_cut_off(kept)) {
                 Some(kept) => assert_eq!(whole.as_ref().map(came_to), Some(came_to(kept)), "mutant {number}"),
                 None => assert!(whole.is_none_or(|whole| !whole.holds() && !whole.has_gaps()), "mutant {number}"),

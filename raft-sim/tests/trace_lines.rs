@@ -2,11 +2,11 @@
 //! asked for.
 
 use raft_sim::Property;
-use raft_sim::trace::{Checked, Fact, Limits, Line, OnError, Reader, TraceError, Verdict, read};
+use raft_sim::trace::{Limits, Line, OnError, Reader, TraceError, TraceEvent, TraceReport, Verdict, read};
 
 const HEADER: &str = r#"{"raft_trace":1,"servers":3,"observed":["apply","state","client"]}"#;
 
-fn with(lines: &[&str], on_error: OnError, limits: Limits) -> Result<Checked, TraceError> {
+fn with(lines: &[&str], on_error: OnError, limits: Limits) -> Result<TraceReport, TraceError> {
     let text = [&[HEADER], lines].concat().join("\n");
     read(text.as_bytes(), limits, on_error, false)
 }
@@ -255,7 +255,7 @@ fn what_is_read_is_written_alike() {
     // To cut a log off has two names.
     let truncate = r#"{"time_us":1,"server":4,"event":"truncate","from":7}"#;
     let read = Line::from_tree(serde_json::from_str(truncate).unwrap()).unwrap();
-    assert!(matches!(read.fact, Fact::Append(_, _, entries) if entries.is_empty()));
+    assert!(matches!(read.fact, TraceEvent::Append(_, _, entries) if entries.is_empty()));
     let mut reader = Reader::new(Limits::default(), OnError::Refuse, false);
     reader.line(HEADER.as_bytes()).unwrap();
     assert!(reader.end().unwrap().holds());

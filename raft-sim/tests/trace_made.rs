@@ -1,7 +1,7 @@
 //! Traces made by hand: those of somebody else's Raft, and each property broken in the smallest way there is.
 
 use raft_core::{EntryId, Index, Term, Time};
-use raft_sim::trace::{Checked, Limits, OnError, ServerRole, Verdict, read};
+use raft_sim::trace::{Limits, OnError, ServerRole, TraceReport, Verdict, read};
 use raft_sim::{OperationKind, Property};
 
 /// A trace from short notes, `server event field=value ...` with `-` for what clients do; 10 microseconds from line to line.
@@ -24,7 +24,7 @@ fn trace(header: &str, notes: &[&str]) -> String {
 }
 
 #[track_caller]
-fn checked(header: &str, notes: &[&str]) -> Checked {
+fn checked(header: &str, notes: &[&str]) -> TraceReport {
     let text = trace(header, notes);
     read(text.as_bytes(), Limits::default(), OnError::Refuse, true).unwrap_or_else(|why| panic!("{why}\n{text}"))
 }

@@ -1,7 +1,7 @@
 //! What votes rest on, looked at in all pairs of servers: too dear for every step of every run.
 
 use raft_core::{Index, Rule, Server, at_least_as_up_to_date};
-use raft_sim::faults::{Intensities, random_inputs};
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
 use raft_sim::{Node, Scenario, World, WorldOptions};
 
 /// Whether a log holds what another server knows to be committed. What a snapshot stands for is committed, so it is held.

@@ -1,8 +1,8 @@
 //! Why something happened: exact explanations, and that they hold together in storms.
 
 use raft_core::{Event, Index, ServerId};
-use raft_sim::faults::{Intensities, random_inputs};
-use raft_sim::{Happening, History, Input, Reason, Scenario, WorldOptions};
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
+use raft_sim::{EventKind, History, Input, Reason, Scenario, WorldOptions};
 
 use crate::common::calm_options;
 
@@ -11,15 +11,15 @@ fn calm() -> History {
 }
 
 /// What a record says, in a word or two.
-fn told(happening: &Happening) -> String {
+fn told(happening: &EventKind) -> String {
     match happening {
-        Happening::Decision { server, event, .. } => {
+        EventKind::Decision { server, event, .. } => {
             let value = serde_json::to_value(event).unwrap();
             format!("{server} {}", value["kind"].as_str().unwrap())
         }
-        Happening::Sent { label } => format!("{} sent to {}", label.name, label.to),
-        Happening::Delivered { label } => format!("{} from {} arrived", label.name, label.from),
-        Happening::InputApplied { .. } => "input".into(),
+        EventKind::Sent { label } => format!("{} sent to {}", label.name, label.to),
+        EventKind::Delivered { label } => format!("{} from {} arrived", label.name, label.from),
+        EventKind::InputApplied { .. } => "input".into(),
         other => serde_json::to_value(other).unwrap()["kind"].as_str().unwrap().into(),
     }
 }
@@ -45,7 +45,7 @@ fn outline(reasons: &[Reason]) -> Vec<String> {
 
 /// The latest record that a server decided so.
 fn latest(history: &mut History, server: u32, is: impl Fn(&Event) -> bool) -> u64 {
-    let decided = |happening: &Happening| matches!(happening, Happening::Decision { server: by, event, .. } if by.0 == server && is(event));
+    let decided = |happening: &EventKind| matches!(happening, EventKind::Decision { server: by, event, .. } if by.0 == server && is(event));
     let found = history.events_since(0).filter(|record| decided(&record.happening)).last();
     found.unwrap().number
 }
@@ -126,7 +126,7 @@ fn an_entry_is_held_because_of_its_proposal_whichever_append_brought_it() {
     for (index, value) in [(2, "x=1"), (3, "x=2")] {
         let reasons = history.why_entry(accepted, Index(index)).unwrap();
         assert_eq!(outline(&reasons)[0], "S3 append_accepted");
-        let Happening::InputApplied { input } = &reasons.last().unwrap().record.happening else {
+        let EventKind::InputApplied { input } = &reasons.last().unwrap().record.happening else {
             panic!("index {index} comes from {:?}", outline(&reasons));
         };
         assert!(matches!(input, Input::Propose { value: found, .. } if found == value), "index {index}: {input:?}");
@@ -203,7 +203,7 @@ fn in_storms_every_explanation_is_a_tree_of_earlier_records_and_ends_where_it_sh
         let asked: Vec<(u64, Event)> = history
             .events_since(0)
             .filter_map(|record| match record.happening {
-                Happening::Decision { event, .. } => Some((record.number, event)),
+                EventKind::Decision { event, .. } => Some((record.number, event)),
                 _ => None,
             })
             .collect();

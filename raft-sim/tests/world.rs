@@ -1,7 +1,7 @@
 //! The network, the disks, and what inputs do to them.
 
 use raft_core::{Body, Rejected, ServerId, Term, Time};
-use raft_sim::{Fate, Happening, Input, InputError, Label, Loss, Scenario, Stops, World, WorldOptions};
+use raft_sim::{EventKind, Fate, Input, InputError, Loss, MessageInfo, Scenario, Stops, World, WorldOptions};
 
 const S1: ServerId = ServerId(1);
 const S2: ServerId = ServerId(2);
@@ -38,10 +38,10 @@ const fn set_wall(wall: u32, stops: Stops, loss_ppm: u32) -> Input {
     Input::SetWall { wall, stops, loss_ppm }
 }
 
-fn end_of(world: &World, from: ServerId, to: ServerId) -> Option<(Time, Happening)> {
-    let of_it = |label: &Label| (label.from, label.to) == (from, to);
+fn end_of(world: &World, from: ServerId, to: ServerId) -> Option<(Time, EventKind)> {
+    let of_it = |label: &MessageInfo| (label.from, label.to) == (from, to);
     let found = world.events_since(0).find(|record| match &record.happening {
-        Happening::Delivered { label } | Happening::Lost { label, .. } | Happening::Blocked { label, .. } => {
+        EventKind::Delivered { label } | EventKind::Lost { label, .. } | EventKind::Blocked { label, .. } => {
             of_it(label)
         }
         _ => false,
@@ -51,14 +51,14 @@ fn end_of(world: &World, from: ServerId, to: ServerId) -> Option<(Time, Happenin
 
 fn blocked_at(world: &World, from: ServerId, to: ServerId) -> Option<(u64, Option<u32>)> {
     match end_of(world, from, to)? {
-        (at, Happening::Blocked { wall, .. }) => Some((at.0, wall)),
+        (at, EventKind::Blocked { wall, .. }) => Some((at.0, wall)),
         _ => None,
     }
 }
 
 fn delivered_at(world: &World, from: ServerId, to: ServerId) -> Option<u64> {
     match end_of(world, from, to)? {
-        (at, Happening::Delivered { .. }) => Some(at.0),
+        (at, EventKind::Delivered { .. }) => Some(at.0),
         _ => None,
     }
 }
@@ -154,11 +154,11 @@ fn a_wall_that_lets_some_through_stops_about_as_many_as_it_is_set_to() {
             world.advance(100_000, u64::MAX);
             for record in world.events_since(seen) {
                 match record.happening {
-                    Happening::Blocked { label, wall } => {
+                    EventKind::Blocked { label, wall } => {
                         assert_eq!(((label.from, label.to), wall), ((S1, S2), Some(1)));
                         blocked += 1;
                     }
-                    Happening::Delivered { label } if (label.from, label.to) == (S1, S2) => delivered += 1,
+                    EventKind::Delivered { label } if (label.from, label.to) == (S1, S2) => delivered += 1,
                     _ => {}
                 }
             }
@@ -212,7 +212,7 @@ fn a_cut_stops_one_direction_halfway_and_the_other_goes_on() {
     world.advance(30_000, u64::MAX);
     let delivered = world
         .events_since(0)
-        .any(|record| matches!(record.happening, Happening::Delivered { label } if (label.from, label.to) == (S1, S2)));
+        .any(|record| matches!(record.happening, EventKind::Delivered { label } if (label.from, label.to) == (S1, S2)));
     assert!(delivered);
 }
 
@@ -262,13 +262,13 @@ fn a_link_that_loses_everything_delivers_nothing_and_one_that_doubles_delivers_t
     world.apply(Input::TimeOut { server: S1 }).unwrap();
     until(&mut world, 12_000);
     let (at, lost) = end_of(&world, S1, S2).unwrap();
-    assert!(matches!(lost, Happening::Lost { why: Loss::Chance, .. }), "{lost:?}");
+    assert!(matches!(lost, EventKind::Lost { why: Loss::Chance, .. }), "{lost:?}");
     assert!((4_000..=9_000).contains(&at.0), "lost 30 to 80 % of the way along: {at}");
     let copies = world.events_since(0).filter(
-        |record| matches!(record.happening, Happening::Delivered { label } if (label.from, label.to) == (S1, S3)),
+        |record| matches!(record.happening, EventKind::Delivered { label } if (label.from, label.to) == (S1, S3)),
     );
     assert_eq!(copies.count(), 2);
-    let duplicated = world.events_since(0).any(|record| matches!(record.happening, Happening::Duplicated { .. }));
+    let duplicated = world.events_since(0).any(|record| matches!(record.happening, EventKind::Duplicated { .. }));
     assert!(duplicated);
 }
 
@@ -279,7 +279,7 @@ fn what_arrives_at_a_crashed_server_is_lost() {
     until(&mut world, 30_000);
     let (at, lost) = end_of(&world, S1, S2).unwrap();
     assert_eq!(at, Time(21_000));
-    assert!(matches!(lost, Happening::Lost { why: Loss::ReceiverDown, .. }), "{lost:?}");
+    assert!(matches!(lost, EventKind::Lost { why: Loss::ReceiverDown, .. }), "{lost:?}");
 }
 
 #[test]
@@ -355,7 +355,7 @@ fn at_most_five_thousand_messages_are_on_their_way() {
     world.advance(20_000, u64::MAX);
     assert_eq!(world.messages().count(), 5_000);
     let too_many =
-        |record: &&raft_sim::Record| matches!(record.happening, Happening::Lost { why: Loss::TooManyInFlight, .. });
+        |record: &&raft_sim::Record| matches!(record.happening, EventKind::Lost { why: Loss::TooManyInFlight, .. });
     assert_eq!(world.events_since(0).filter(too_many).count(), 3 * 50 * 49 - 5_000);
 }
 

@@ -1,6 +1,6 @@
 //! Searches, for a worker: in a module of its own, compiled for speed, since few who see the page ever search.
 
-use raft_sim::explore::{Ask, Bounds, Ended, Epoch, Pieces, Search, Shrunk, Tally};
+use raft_sim::explore::{Bounds, Ended, Epoch, IncrementalSearch, Search, SearchRequest, Shrunk, Tally};
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
@@ -60,7 +60,7 @@ impl Explorer {
     /// `TypeError` when the object asks for nothing that there is, `RangeError` when a value is out of its range.
     #[wasm_bindgen(constructor)]
     pub fn new(ask: &JsValue) -> Result<Self, JsValue> {
-        let ask = tree(ask).and_then(Ask::read_from).map_err(type_error)?;
+        let ask = tree(ask).and_then(SearchRequest::read_from).map_err(type_error)?;
         Ok(Self { search: ask.search().map_err(range_error)?, latest: None })
     }
 
@@ -102,7 +102,7 @@ impl Explorer {
 /// A search that tries everything in a small world, piece by piece.
 #[wasm_bindgen]
 pub struct Everything {
-    pieces: Pieces,
+    pieces: IncrementalSearch,
 }
 
 /// How far it came.
@@ -138,7 +138,7 @@ impl Everything {
         if bounds.memory > MEMORY_MAX {
             return Err(range_error(format!("memory is {}; expected at most {MEMORY_MAX}", bounds.memory)));
         }
-        Ok(Self { pieces: Pieces::new(bounds).map_err(range_error)? })
+        Ok(Self { pieces: IncrementalSearch::new(bounds).map_err(range_error)? })
     }
 
     /// Goes on by at most so many chunks of 256 states, and no further than to the end of a level; says how far it came.
@@ -146,7 +146,7 @@ impl Everything {
     /// # Errors
     /// `RangeError` unless it is a whole number from 0 to 2^53 - 1.
     pub fn go_on(&mut self, chunks: f64) -> Result<JsValue, JsValue> {
-        self.pieces.go_on(small_number(chunks, "chunks")?);
+        self.pieces.advance(small_number(chunks, "chunks")?);
         let Tally { depth, beyond, all, unique, bytes } = self.pieces.tally();
         let property = self.pieces.violation().and_then(|found| found.property).map(raft_sim::Property::name);
         told(&CameView { depth, all, unique, beyond, bytes, ended: self.pieces.ended(), property })
@@ -163,7 +163,7 @@ impl Everything {
 
 /// A find with times; null when it cannot be given any.
 fn story(shrunk: &Shrunk) -> Result<JsValue, JsValue> {
-    let Some(story) = shrunk.story().map_err(range_error)? else { return Ok(JsValue::NULL) };
+    let Some(story) = shrunk.counterexample().map_err(range_error)? else { return Ok(JsValue::NULL) };
     told(&StoryView {
         property: story.property.map(raft_sim::Property::name),
         bytes: story.scenario.to_bytes().map_err(range_error)?,

@@ -22,7 +22,7 @@ mod write;
 
 use js_sys::{Object, RangeError, Reflect, TypeError};
 use raft_core::{Index, ServerId};
-use raft_sim::plain::{Tree, Wrong};
+use raft_sim::format::value::{FieldError, ValueTree};
 use raft_sim::{BranchView, History, Input, Mark, Moment, Page, Record, Scenario};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
@@ -230,7 +230,7 @@ impl Playground {
         let (after, max) = (whole_number(after, "after")?, whole_number(max, "max")?);
         let max = usize::try_from(max).unwrap_or(usize::MAX);
         let records = self.history.events_since(after).take(max).map(Record::to_tree).collect::<Result<Vec<_>, _>>();
-        write::value(&Tree::List(records.map_err(range_error)?))
+        write::value(&ValueTree::List(records.map_err(range_error)?))
     }
 
     /// The run so far as few bytes, for a link, with what the page keeps beside it: left out, what came with the scenario.
@@ -370,7 +370,7 @@ impl Playground {
     #[must_use]
     #[allow(clippy::cast_precision_loss)] // A run of 285 years is still exact.
     pub fn lived_us(&self) -> f64 {
-        self.history.lived().time_us as f64
+        self.history.simulated_until().time_us as f64
     }
 }
 
@@ -390,7 +390,7 @@ impl Playground {
 }
 
 #[allow(clippy::needless_pass_by_value)] // For map_err.
-fn type_error(wrong: Box<Wrong>) -> JsValue {
+fn type_error(wrong: Box<FieldError>) -> JsValue {
     refusal(TypeError::new(&wrong.to_string()).into())
 }
 
@@ -403,7 +403,7 @@ fn refusal(error: JsValue) -> JsValue {
 }
 
 fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
-    write::value(&Tree::of(value).map_err(range_error)?)
+    write::value(&ValueTree::of(value).map_err(range_error)?)
 }
 
 #[allow(clippy::needless_pass_by_value)] // For map_err.

@@ -3,7 +3,7 @@
 use raft_core::{
     Command, Configuration, EntryId, Flow, Index, Payload, Progress, Role, RoleName, Server, ServerId, Term, Time,
 };
-use raft_sim::{ClientOperation, Linearizability, Node, Operation, ShortMap, Stops, Violation, Wall, World};
+use raft_sim::{ClientOperation, Linearizability, Node, Operation, SortedMap, Stops, Violation, Wall, World};
 use serde::Serialize;
 
 use crate::frame::{has_ended, log, votes_of};
@@ -46,7 +46,7 @@ pub(crate) struct ServerView<'a> {
     flow: Option<ByServer<&'static str>>,
     configuration: Option<MembersView>,
     snapshot: Option<SnapshotView>,
-    store: &'a ShortMap<String, String>,
+    store: &'a SortedMap<String, String>,
     x: u32,
     y: u32,
 }

@@ -3,7 +3,7 @@
 
 use js_sys::{JSON, Object, RangeError, Reflect, TypeError};
 use raft_sim::World;
-use raft_sim::plans::Plan;
+use raft_sim::soak::profiles::Plan;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_test::{wasm_bindgen_test, wasm_bindgen_test_configure};
 

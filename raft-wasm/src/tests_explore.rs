@@ -46,7 +46,7 @@ fn everything_finds_the_shortest_story_that_the_command_finds() {
 
     let rules = [raft_core::Rule::VotesOfThisTermOnly];
     let mut natively = Exhaustive::new(SmallWorld { terms: 2, writes: 0, ..SmallWorld::new(3, &rules) }).unwrap();
-    let found = (0..12).find_map(|_| natively.deepen()).unwrap().story().unwrap().unwrap();
+    let found = (0..12).find_map(|_| natively.deepen()).unwrap().counterexample().unwrap().unwrap();
     let bytes = Uint8Array::new(&get(&story, "bytes")).to_vec();
     assert_eq!(Scenario::from_bytes(&bytes).unwrap(), found.scenario);
     assert_eq!((number(&story, "steps.length"), text(&get(&story, "steps.6"))), (7.0, found.steps[6].clone()));

@@ -49,7 +49,7 @@ impl Trace {
             advanced.reached || advanced.violation
         });
         if there {
-            self.world.live_to(self.to);
+            self.world.run_until(self.to);
             self.done = true;
         }
         for line in self.world.take_trace() {

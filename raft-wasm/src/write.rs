@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use std::cell::RefCell;
 
 use js_sys::{Array, Object};
-use raft_sim::plain::{Text, Tree};
+use raft_sim::format::value::{Text, ValueTree};
 use wasm_bindgen::prelude::*;
 
 use crate::range_error;
@@ -31,11 +31,11 @@ thread_local! {
 ///
 /// # Errors
 /// `RangeError` when it holds a whole number that JavaScript cannot count to.
-pub(crate) fn value(tree: &Tree) -> Result<JsValue, JsValue> {
+pub(crate) fn value(tree: &ValueTree) -> Result<JsValue, JsValue> {
     Ok(match tree {
-        Tree::Nothing => JsValue::NULL,
-        Tree::Truth(truth) => JsValue::from_bool(*truth),
-        Tree::Whole(number) => {
+        ValueTree::Nothing => JsValue::NULL,
+        ValueTree::Truth(truth) => JsValue::from_bool(*truth),
+        ValueTree::Whole(number) => {
             #[allow(clippy::cast_precision_loss)] // It is checked right away.
             let exact = *number as f64;
             if exact.abs() > SAFE_INTEGER_MAX {
@@ -43,16 +43,16 @@ pub(crate) fn value(tree: &Tree) -> Result<JsValue, JsValue> {
             }
             JsValue::from_f64(exact)
         }
-        Tree::Fraction(number) => JsValue::from_f64(*number),
-        Tree::Text(text) => with_text(text, JsValue::clone),
-        Tree::List(items) => {
+        ValueTree::Fraction(number) => JsValue::from_f64(*number),
+        ValueTree::Text(text) => with_text(text, JsValue::clone),
+        ValueTree::List(items) => {
             let list = Array::new();
             for item in items {
                 list.push(&value(item)?);
             }
             list.into()
         }
-        Tree::Fields(fields) => {
+        ValueTree::Fields(fields) => {
             let object: Fields = Object::new().unchecked_into();
             for (name, field) in fields {
                 let field = value(field)?;
@@ -60,7 +60,7 @@ pub(crate) fn value(tree: &Tree) -> Result<JsValue, JsValue> {
             }
             object.into()
         }
-        Tree::Other(name) => JsValue::from_str(name),
+        ValueTree::Other(name) => JsValue::from_str(name),
     })
 }
 

@@ -7,8 +7,8 @@
 
 use std::path::Path;
 
-use raft_sim::faults::{Intensities, random_inputs};
-use raft_sim::plans::Plan;
+use raft_sim::soak::profiles::Plan;
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
 use raft_sim::{Scenario, World, WorldOptions};
 use serde_json::{Value, json};
 

@@ -1,7 +1,7 @@
 //! A leader repairs a follower whose disk lost acknowledged entries, and the checks still report what the loss broke.
 
 use raft_core::{AppendOutcome, Body, Configuration, Durable, Event, Index, Message, Options, ServerId};
-use raft_sim::{Happening, Property, Scenario, World};
+use raft_sim::{EventKind, Property, Scenario, World};
 use raft_tests::{Cluster, assert_sound, entries, ids, led};
 use serde_json::{Value, json};
 
@@ -148,7 +148,7 @@ fn simulate(options: &Value, inputs: &[(u64, Value)]) -> World {
 
 fn simulated_losses(world: &World) -> Vec<(u32, u64)> {
     let losses = world.events_since(0).filter_map(|record| match &record.happening {
-        Happening::Decision { event, .. } => loss(event),
+        EventKind::Decision { event, .. } => loss(event),
         _ => None,
     });
     losses.collect()

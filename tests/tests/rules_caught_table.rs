@@ -7,7 +7,7 @@ use std::fmt::Write;
 use std::path::Path;
 
 use raft_core::Rule;
-use raft_sim::plans::{Lived, Plan};
+use raft_sim::soak::profiles::{Plan, SoakResult};
 use serde_json::Value;
 
 fn root() -> &'static Path {
@@ -184,7 +184,7 @@ fn rules_that_showed_within_five_runs_still_do() {
             continue;
         }
         let shows = |seed: u64| {
-            let Lived { world, stalled, .. } = Plan::Hunt.run(seed, *duration_us, &[*rule]).live().unwrap();
+            let SoakResult { world, stalled, .. } = Plan::Hunt.run(seed, *duration_us, &[*rule]).run().unwrap();
             world.violation().is_some() || stalled.is_some()
         };
         let first = searches[0].first_seed;

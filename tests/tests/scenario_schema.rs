@@ -8,7 +8,7 @@ use std::path::Path;
 
 use jsonschema::Validator;
 use raft_sim::Scenario;
-use raft_sim::plans::Plan;
+use raft_sim::soak::profiles::Plan;
 use serde_json::{Value, json};
 
 fn root() -> &'static Path {

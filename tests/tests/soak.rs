@@ -6,7 +6,7 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use raft_core::Rule;
-use raft_sim::faults::{Intensities, random_inputs};
+use raft_sim::soak::random_faults::{Intensities, random_inputs};
 use raft_sim::{Scenario, World, WorldOptions};
 
 const SECOND_US: u64 = 1_000_000;

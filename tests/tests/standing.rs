@@ -2,7 +2,7 @@
 
 use raft_core::{
     Body, Configuration, Durable, Effect, Effects, Entry, EntryId, Index, Input, Message, Options, Server, ServerId,
-    Snapshot, Standing, StandingRole, Term, Time,
+    Snapshot, StartRole, StartState, Term, Time,
 };
 use raft_tests::{as_in_the_figures, entries, ids};
 
@@ -13,19 +13,19 @@ fn disk(term: u64, voted_for: Option<u32>, log: &[u64]) -> Durable {
     Durable { current_term: Term(term), voted_for: voted_for.map(ServerId), log, ..Durable::default() }
 }
 
-fn stand(durable: Durable, commit_index: u64, role: StandingRole) -> Result<Server, String> {
+fn stand(durable: Durable, commit_index: u64, role: StartRole) -> Result<Server, String> {
     let five = Configuration::of_voters(ids(&[1, 2, 3, 4, 5])).unwrap();
-    let standing = Standing { commit_index: Index(commit_index), role };
+    let standing = StartState { commit_index: Index(commit_index), role };
     Server::start_as(ServerId(1), five, as_in_the_figures(), durable, standing, NOW)
         .map_err(|invalid| invalid.to_string())
 }
 
-fn follower(leader: Option<u32>) -> StandingRole {
-    StandingRole::Follower { leader: leader.map(ServerId) }
+fn follower(leader: Option<u32>) -> StartRole {
+    StartRole::Follower { leader: leader.map(ServerId) }
 }
 
-fn candidate(votes: &[u32]) -> StandingRole {
-    StandingRole::Candidate { votes: ids(votes) }
+fn candidate(votes: &[u32]) -> StartRole {
+    StartRole::Candidate { votes: ids(votes) }
 }
 
 fn step(server: &mut Server, input: Input) -> Vec<Effect> {
@@ -43,7 +43,7 @@ fn vote(from: u32) -> Input {
 fn a_leader_stands_as_at_its_election_and_appends_nothing() {
     let options = Options { noop_on_election: true, ..Options::default() };
     let three = Configuration::of_voters(ids(&[1, 2, 3])).unwrap();
-    let standing = Standing { commit_index: Index(2), role: StandingRole::Leader };
+    let standing = StartState { commit_index: Index(2), role: StartRole::Leader };
     let disk = disk(3, Some(1), &[1, 2, 2]);
     let mut leader = Server::start_as(ServerId(1), three, options, disk, standing, NOW).unwrap();
     assert_eq!((leader.commit_index(), leader.last_applied(), leader.next_wake_up()), (Index(2), Index(2), NOW));
@@ -111,7 +111,7 @@ fn where_no_server_can_stand_is_refused_with_what_was_expected() {
         (
             disk(3, None, &[]),
             0,
-            StandingRole::Leader,
+            StartRole::Leader,
             "the vote went to nobody; expected a leader's and a candidate's own",
         ),
         (disk(3, Some(2), &[]), 0, candidate(&[]), "the vote went to S2; expected a leader's and a candidate's own"),
@@ -120,7 +120,7 @@ fn where_no_server_can_stand_is_refused_with_what_was_expected() {
         (
             out_of_cluster(disk(3, Some(1), &[])),
             1,
-            StandingRole::Leader,
+            StartRole::Leader,
             "the server is no voter; expected one that leads or asks for votes to be",
         ),
         (disk(1, None, &[1, 2]), 0, follower(None), "entry 2 has term 2; the server's own term is 1"),
@@ -129,5 +129,5 @@ fn where_no_server_can_stand_is_refused_with_what_was_expected() {
         assert_eq!(stand(durable, commit_index, role).map(drop), Err(expected.to_owned()));
     }
     // It leads until its own removal is committed (D§4.2.2).
-    assert!(stand(out_of_cluster(disk(3, Some(1), &[])), 0, StandingRole::Leader).unwrap().is_leader());
+    assert!(stand(out_of_cluster(disk(3, Some(1), &[])), 0, StartRole::Leader).unwrap().is_leader());
 }

@@ -205,9 +205,9 @@ test('what is written for a small world is what is asked, and what cannot be is 
 test('the limits of the fields are those of raft-sim and raft-wasm', () => {
   const read = (path: string): string => readFileSync(`../${path}`, 'utf8');
   const world = read('raft-sim/src/explore/small_world.rs');
-  const of = (name: string): number[] => (new RegExp(`within\\("${name}", [^,]+, (\\d+), (\\d+)\\)`).exec(world) ?? []).slice(1).map(Number);
+  const of = (name: string): number[] => (new RegExp(`check_range\\("${name}", [^,]+, (\\d+), (\\d+)\\)`).exec(world) ?? []).slice(1).map(Number);
   assert.deepEqual([of('terms'), of('crashes'), of('duplicates')], [LIMITS.terms, LIMITS.crashes, LIMITS.duplicates]);
-  assert.match(world, /within\("writes", self\.writes\.into\(\), 0, \(8 - self\.terms\)\.into\(\)\)/);
+  assert.match(world, /check_range\("writes", self\.writes\.into\(\), 0, \(8 - self\.terms\)\.into\(\)\)/);
   assert.match(world, new RegExp(`DEPTH_MAX: u32 = ${LIMITS.depth[1]};`));
   assert.match(world, new RegExp(`contains\\(&Rule::MatchStartsAtZero\\)`));
   assert.match(read('raft-sim/src/explore/state_hash.rs'), new RegExp(`SERVERS_MAX: usize = ${LIMITS.servers[1]};`));

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use raft_core::{Event, RoleName, ServerId, Time};
-use raft_sim::{Happening, Label, Record, World};
+use raft_sim::{EventKind, MessageInfo, Record, World};
 use serde::Serialize;
 use serde_json::Value;
 
@@ -43,7 +43,7 @@ impl Row {
 #[derive(PartialEq, Eq, Debug)]
 pub(super) enum What {
     /// A message came to the end of its way.
-    Message { label: Label, sent_at: Option<Time>, end: End },
+    Message { label: MessageInfo, sent_at: Option<Time>, end: End },
     /// Something happened at a server. `now` is what it is since then, when that changed.
     At { server: ServerId, now: Option<Standing>, text: String },
     /// An input was applied or refused, as the heading says.
@@ -82,7 +82,7 @@ impl Diagram {
                     waits = drawn;
                     continue;
                 }
-                if is_drawn || matches!(&record.happening, Happening::Decision { event, .. } if tells_something(event))
+                if is_drawn || matches!(&record.happening, EventKind::Decision { event, .. } if tells_something(event))
                 {
                     rows.extend(waits.take());
                 }
@@ -119,41 +119,42 @@ fn violation_note(world: &World, from_us: u64) -> Option<Row> {
 
 /// What a record is in a picture, if anything.
 fn what(record: &Record, all: bool, sent_at: &mut BTreeMap<u64, Time>, standing: &mut Vec<Standing>) -> Option<What> {
-    let mut ends = |label: Label, end| Some(What::Message { label, sent_at: sent_at.remove(&label.message), end });
+    let mut ends =
+        |label: MessageInfo, end| Some(What::Message { label, sent_at: sent_at.remove(&label.message), end });
     match &record.happening {
-        Happening::Sent { label } | Happening::Duplicated { label, .. } => {
+        EventKind::Sent { label } | EventKind::Duplicated { label, .. } => {
             sent_at.insert(label.message, record.at);
             None
         }
-        &Happening::Delivered { label } => ends(label, End::Arrived),
-        &Happening::Lost { label, .. } => ends(label, End::Lost),
-        &Happening::Blocked { label, .. } => ends(label, End::Blocked),
-        Happening::Decision { server, event, section } => {
+        &EventKind::Delivered { label } => ends(label, End::Arrived),
+        &EventKind::Lost { label, .. } => ends(label, End::Lost),
+        &EventKind::Blocked { label, .. } => ends(label, End::Blocked),
+        EventKind::Decision { server, event, section } => {
             let now = role_after(event).map(Standing::Is);
             become_(standing, *server, now);
             let is_drawn = all || now.is_some() || changes_something(event);
             is_drawn.then(|| at(*server, now, format!("{} ({section})", words(event))))
         }
-        &Happening::Crashed { server, .. } => {
+        &EventKind::Crashed { server, .. } => {
             become_(standing, server, Some(Standing::Crashed));
             Some(at(server, Some(Standing::Crashed), "crashed".into()))
         }
-        &Happening::Restarted { server } => {
+        &EventKind::Restarted { server } => {
             let now = Some(Standing::Is(RoleName::Follower));
             become_(standing, server, now);
             Some(at(server, now, "restarted".into()))
         }
-        &Happening::ServerAppeared { server } => {
+        &EventKind::ServerAppeared { server } => {
             let now = Standing::Is(RoleName::Follower);
             standing.resize(server.0 as usize, now);
             Some(at(server, Some(now), "appeared".into()))
         }
-        Happening::Refused { server, from, why } => Some(at(*server, None, format!("refuses {from}'s message: {why}"))),
-        Happening::InputApplied { input } => Some(What::Input { heading: "input", text: words(input) }),
-        Happening::InputRefused { input, why } => {
+        EventKind::Refused { server, from, why } => Some(at(*server, None, format!("refuses {from}'s message: {why}"))),
+        EventKind::InputApplied { input } => Some(What::Input { heading: "input", text: words(input) }),
+        EventKind::InputRefused { input, why } => {
             Some(What::Input { heading: "input refused", text: format!("{} ({why})", words(input)) })
         }
-        Happening::Violated { property } => Some(What::Around { text: format!("{property} is violated") }),
+        EventKind::Violated { property } => Some(What::Around { text: format!("{property} is violated") }),
         other if all => Some(What::Around { text: words(other) }),
         _ => None,
     }

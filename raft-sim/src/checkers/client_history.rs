@@ -11,7 +11,7 @@ use serde::Serialize;
 use crate::checkers::linearizability::{ClientOperation, KeyHistory, OperationKind, Verdict};
 use crate::checkers::{Check, Property, Violation};
 use crate::util::kv_store::{Operation, Wanted};
-use crate::util::sorted_map::ShortMap;
+use crate::util::sorted_map::SortedMap;
 
 /// Which operation: the client and its number for it.
 pub(crate) type Which = (u32, u64);
@@ -53,15 +53,15 @@ const LATEST: usize = 8;
 /// The history of all clients, as far as it is not decided.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ClientHistory {
-    keys: ShortMap<String, Key>,
+    keys: SortedMap<String, Key>,
     /// The key of each operation that is open or ended without an answer, and its number there.
-    open: ShortMap<Which, (String, u32)>,
+    open: SortedMap<Which, (String, u32)>,
     direct: u64,
     /// Whether keys start with unknown values.
     values_unknown: bool,
     answered_at_start: Index,
     /// The initial entries that no server has applied yet.
-    uncommitted_at_start: ShortMap<(Index, Term), ()>,
+    uncommitted_at_start: SortedMap<(Index, Term), ()>,
     /// Up to where it was noted what servers applied.
     applied: Index,
     counts: Linearizability,

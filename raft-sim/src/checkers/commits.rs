@@ -3,7 +3,7 @@
 use raft_core::{Configuration, Entries, EntryId, Index, Payload, ServerId, Term, Time};
 
 use super::{Check, Checkers, Disks, Property, Violation, extend};
-use crate::world::network::at;
+use crate::world::network::index_of;
 
 impl Checkers {
     /// A server that leads a term, or did so until this very step, has found all up to an index committed.
@@ -80,7 +80,7 @@ impl Checkers {
         configuration: Option<&Configuration>,
         disks: &D,
     ) -> Check {
-        let configuration = configuration.unwrap_or_else(|| self.ghosts[at(leader)].configuration().1);
+        let configuration = configuration.unwrap_or_else(|| self.ghosts[index_of(leader)].configuration().1);
         let tally = configuration.tally(|server| disks.hold(server, entry));
         if tally.reached() {
             return Ok(());
@@ -139,7 +139,7 @@ impl Checkers {
     /// A save of a server's is done, and its log on disk now ends with this entry.
     #[inline]
     pub(crate) fn saved<D: Disks + ?Sized>(&mut self, now: Time, server: ServerId, last: EntryId, disks: &D) -> Check {
-        let before = std::mem::replace(&mut self.ghosts[at(server)].on_disk, last);
+        let before = std::mem::replace(&mut self.ghosts[index_of(server)].on_disk, last);
         // What only grew has lost nothing; what was cut off and replaced ends with another term.
         if last.term == before.term && last.index >= before.index {
             return Ok(());
@@ -149,7 +149,7 @@ impl Checkers {
 
     /// A server has stopped, and what its disk holds now is all that is left.
     pub(crate) fn stopped<D: Disks + ?Sized>(&mut self, now: Time, server: ServerId, disks: &D) -> Check {
-        self.ghosts[at(server)].leads = None;
+        self.ghosts[index_of(server)].leads = None;
         self.disk_changed(now, server, disks)
     }
 
@@ -157,7 +157,7 @@ impl Checkers {
     #[inline(never)]
     pub(super) fn commits(&mut self, now: Time, server: ServerId, to: Index) -> Check {
         let Self { ghosts, chain, seen, .. } = self;
-        let ghost = &mut ghosts[at(server)];
+        let ghost = &mut ghosts[index_of(server)];
         let before = std::mem::replace(&mut ghost.committed, to);
         if to < before {
             let text = format!("{server} has taken its commit index back from {before} to {to}.");
@@ -212,7 +212,7 @@ impl Checkers {
 
     /// A server's state machine goes on from a snapshot.
     pub(super) fn restores(&mut self, now: Time, server: ServerId, index: Index) -> Check {
-        let ghost = &mut self.ghosts[at(server)];
+        let ghost = &mut self.ghosts[index_of(server)];
         let applied = std::mem::replace(&mut ghost.applied, index);
         if index < applied {
             let text = format!("{server} took its state machine back from index {applied} to {index}.");
@@ -248,7 +248,7 @@ impl Checkers {
     /// A server hands entries to its state machine.
     #[inline(never)]
     pub(super) fn applies(&mut self, now: Time, server: ServerId, first: Index, entries: &Entries) -> Check {
-        let expected = self.ghosts[at(server)].applied.next();
+        let expected = self.ghosts[index_of(server)].applied.next();
         if first != expected {
             let text = format!("{server} applied the entry at index {first}, where {expected} was next.");
             return Violation::new(Property::StateMachineSafety, now, text, &[server], &[expected, first], &[]);
@@ -272,7 +272,7 @@ impl Checkers {
             let text = format!("{server} applied another entry at index {index} than the committed one.");
             return Violation::new(Property::StateMachineSafety, now, text, &[server], &[index], &[term]);
         }
-        self.ghosts[at(server)].applied = applied;
+        self.ghosts[index_of(server)].applied = applied;
         Ok(())
     }
 }

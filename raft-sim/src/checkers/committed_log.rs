@@ -77,7 +77,7 @@ impl Chunks {
 
 /// The committed log.
 #[derive(Clone, Debug)]
-pub(super) struct Chain {
+pub(super) struct CommittedLog {
     /// The hash of the log up to each index.
     prefixes: Chunks,
     /// For each run of entries of one term, its first index; and for each run that one server committed first.
@@ -98,7 +98,7 @@ fn at<T>(runs: &[(Index, T)], index: Index) -> Option<&T> {
     runs[..upto].last().map(|(_, value)| value)
 }
 
-impl Chain {
+impl CommittedLog {
     pub(super) fn new(first: Arc<Configuration>) -> Self {
         Self {
             prefixes: Chunks::default(),
@@ -190,7 +190,7 @@ pub(super) struct OwnLog {
 
 impl OwnLog {
     /// The committed log up to an index, which is committed.
-    pub(super) fn committed_upto(index: Index, chain: &Chain) -> Self {
+    pub(super) fn committed_upto(index: Index, chain: &CommittedLog) -> Self {
         Self { agrees: index, last: index, terms: Vec::new(), whole: chain.prefix(index).unwrap_or_default() }
     }
 
@@ -214,7 +214,7 @@ impl OwnLog {
 
     /// The term of the entry at an index, if there is one; [`UNKNOWN`] where only a snapshot stands for it.
     #[inline]
-    pub(super) fn term(&self, index: Index, chain: &Chain) -> Option<Term> {
+    pub(super) fn term(&self, index: Index, chain: &CommittedLog) -> Option<Term> {
         if index <= self.agrees {
             chain.term(index)
         } else if index <= self.last {
@@ -226,7 +226,7 @@ impl OwnLog {
 
     /// Whether it is the committed log up to an index that is committed.
     #[inline]
-    pub(super) fn is_committed_upto(&self, index: Index, chain: &Chain) -> bool {
+    pub(super) fn is_committed_upto(&self, index: Index, chain: &CommittedLog) -> bool {
         let term = self.term(index, chain);
         term.is_some() && term == chain.term(index)
     }
@@ -251,7 +251,7 @@ impl OwnLog {
 
     /// Looks whether it is the committed log up to an index that both reach. If not, it is so up to before where it parts.
     #[inline]
-    pub(super) fn settle_upto(&mut self, index: Index, chain: &Chain) -> bool {
+    pub(super) fn settle_upto(&mut self, index: Index, chain: &CommittedLog) -> bool {
         if index > self.agrees {
             if !self.is_committed_upto(index, chain) {
                 return self.parts_before(index, chain);
@@ -263,7 +263,7 @@ impl OwnLog {
 
     /// It is the committed log up to before where it parts, which it does by this index.
     #[inline(never)]
-    fn parts_before(&mut self, index: Index, chain: &Chain) -> bool {
+    fn parts_before(&mut self, index: Index, chain: &CommittedLog) -> bool {
         let behind = (self.agrees.0 + 1..index.0).map(Index);
         let agrees = behind.take_while(|&index| self.is_committed_upto(index, chain)).last();
         self.agrees_upto(agrees.unwrap_or(self.agrees));
@@ -327,7 +327,7 @@ mod tests {
 
     #[test]
     fn a_log_agrees_with_the_committed_one_up_to_where_it_parts() {
-        let mut chain = Chain::new(Arc::default());
+        let mut chain = CommittedLog::new(Arc::default());
         let mut log = OwnLog::default();
         let (mut own, mut committed) = (0, 0);
         for (index, (own_term, term)) in (1..).zip([(1, 1), (1, 1), (3, 2), (3, 2)]) {
@@ -355,7 +355,7 @@ mod tests {
 
     #[test]
     fn of_what_is_committed_no_more_is_kept_than_the_run_that_goes_on() {
-        let mut chain = Chain::new(Arc::default());
+        let mut chain = CommittedLog::new(Arc::default());
         let mut log = OwnLog::default();
         let runs = [(1, 3), (2, 2), (5, 4), (6, 1)];
         for (term, count) in runs {

@@ -3,7 +3,7 @@
 use raft_core::{AppendOutcome, Body, Durable, Index, Message, ServerId, SnapshotOutcome, Term, Time};
 
 use super::{Check, Checkers, Property, Violation};
-use crate::world::network::at;
+use crate::world::network::index_of;
 
 /// What a message promises beyond its term.
 #[derive(Clone, Copy)]
@@ -46,7 +46,7 @@ impl Checkers {
         if !self.on {
             return Ok(());
         }
-        let ghost = &mut self.ghosts[at(message.from)];
+        let ghost = &mut self.ghosts[index_of(message.from)];
         let term = message.term;
         let acknowledged = match Promise::of(message) {
             Promise::Nothing => Index::ZERO,
@@ -79,7 +79,7 @@ impl Checkers {
         promise: Promise,
         disk: Option<OnDisk>,
     ) -> Check {
-        let ghost = &mut self.ghosts[at(server)];
+        let ghost = &mut self.ghosts[index_of(server)];
         if term > ghost.term {
             let own = ghost.term;
             let text = format!("{server} sends a message of term {term}, and is in term {own}.");

@@ -3,7 +3,7 @@
 use raft_core::{Index, Progress, Role, Server, ServerId, Term, Time};
 
 use super::{Check, Checkers, Property, Violation};
-use crate::world::network::at;
+use crate::world::network::index_of;
 
 /// What is remembered of a term that was won.
 #[derive(Clone, Copy, Debug)]
@@ -37,7 +37,7 @@ impl Checkers {
     /// A running server is in this term now.
     #[inline(never)]
     pub(super) fn in_term(&mut self, now: Time, server: ServerId, term: Term) -> Check {
-        let before = std::mem::replace(&mut self.ghosts[at(server)].term, term);
+        let before = std::mem::replace(&mut self.ghosts[index_of(server)].term, term);
         if term < before {
             let text = format!("{server} has gone back from term {before} to term {term}.");
             return Violation::new(Property::TermsNeverFall, now, text, &[server], &[], &[term, before]);
@@ -48,7 +48,7 @@ impl Checkers {
     /// A server has given its vote, and others may know.
     #[inline(never)]
     pub(super) fn voted(&mut self, now: Time, server: ServerId, term: Term, candidate: ServerId) -> Check {
-        let (voted_in, voted_for) = self.ghosts[at(server)].vote;
+        let (voted_in, voted_for) = self.ghosts[index_of(server)].vote;
         if voted_in == term
             && let Some(first) = voted_for
             && first != candidate
@@ -58,7 +58,7 @@ impl Checkers {
             return Violation::new(Property::OneVotePerTerm, now, text, servers, &[], &[term]);
         }
         if term >= voted_in {
-            self.ghosts[at(server)].vote = (term, Some(candidate));
+            self.ghosts[index_of(server)].vote = (term, Some(candidate));
         }
         Ok(())
     }
@@ -66,7 +66,7 @@ impl Checkers {
     /// A server has become leader.
     #[inline(never)]
     pub(super) fn won(&mut self, now: Time, server: ServerId, term: Term) -> Check {
-        self.ghosts[at(server)].leads = Some(term);
+        self.ghosts[index_of(server)].leads = Some(term);
         let first = self.leaderships.get_or_insert(term, Leadership { leader: server, wrote: Index::ZERO }).leader;
         if first != server {
             let text = format!("{first} and {server} were both elected leader in term {term}.");
@@ -81,7 +81,7 @@ impl Checkers {
 
     /// Whether the leader of `term` has all up to `index`, which was committed in an `earlier` term.
     pub(super) fn leader_has(&self, now: Time, leader: ServerId, term: Term, earlier: Term, index: Index) -> Check {
-        let log = &self.ghosts[at(leader)].log;
+        let log = &self.ghosts[index_of(leader)].log;
         if log.is_committed_upto(index, &self.chain) {
             return Ok(());
         }
@@ -119,7 +119,7 @@ impl Checkers {
         before: Index,
         (matched, next): (Index, Index),
     ) -> Check {
-        let fell_without_loss = matched < before && self.ghosts[at(follower)].lost_entries_in < term;
+        let fell_without_loss = matched < before && self.ghosts[index_of(follower)].lost_entries_in < term;
         let text = if fell_without_loss {
             format!("{id} knew {follower} to hold all up to index {before}, and takes it back to {matched}.")
         } else if next <= matched {

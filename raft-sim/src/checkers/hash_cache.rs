@@ -21,15 +21,15 @@ struct Known {
 /// The latest hashes of logs that were compared with what was seen elsewhere, and found to be the same. They follow from what
 /// is asked, so nothing depends on which are here; a clone begins without.
 #[derive(Debug, Default)]
-pub(super) struct Memo(Vec<Known>);
+pub(super) struct HashCache(Vec<Known>);
 
-impl Clone for Memo {
+impl Clone for HashCache {
     fn clone(&self) -> Self {
         Self::default()
     }
 }
 
-impl Memo {
+impl HashCache {
     /// Goes along a log with these entries behind what has the hash `prefix`, as far as they were noted: the hash of the log up to
     /// the last of those, and how many they are.
     #[inline]
@@ -75,8 +75,8 @@ mod tests {
 
     #[test]
     fn only_what_was_noted_of_the_very_same_entry_is_known() {
-        let mut memo = Memo::default();
-        let get = |memo: &Memo, before, index, term, payload: &Payload| {
+        let mut memo = HashCache::default();
+        let get = |memo: &HashCache, before, index, term, payload: &Payload| {
             let (last, count) = memo.follow(before, index, term, std::slice::from_ref(payload));
             assert!(count == 1 || last == before);
             (count > 0).then_some(last)
@@ -110,7 +110,7 @@ mod tests {
 
     #[test]
     fn a_run_is_followed_up_to_its_first_entry_that_was_not_noted() {
-        let mut memo = Memo::default();
+        let mut memo = HashCache::default();
         let run: Vec<Payload> = (0..5).map(|at| Payload::Command(Command::from(&[at][..]))).collect();
         let mut prefixes = vec![9];
         for (index, payload) in (KEPT as u64..).map(Index).zip(&run[..3]) {

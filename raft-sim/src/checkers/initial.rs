@@ -2,13 +2,13 @@
 
 use std::sync::Arc;
 
-use raft_core::{EntryId, Index, Log, Payload, StandingRole, Term, Time};
+use raft_core::{EntryId, Index, Log, Payload, StartRole, Term, Time};
 
 use super::committed_log::UNKNOWN;
-use super::{Checkers, Configuration, Ghost, Property, Violation, extend};
+use super::{Checkers, Configuration, Property, ServerShadow, Violation, extend};
 use crate::scenario::initial_state::Beginning;
 use crate::util::kv_store::Store;
-use crate::world::network::at;
+use crate::world::network::index_of;
 
 impl Checkers {
     /// What is remembered when these servers begin: their logs, what is committed as far as any of them knows, and who leads.
@@ -23,26 +23,27 @@ impl Checkers {
         committed: &[EntryId],
     ) -> Result<Self, Box<Violation>> {
         let mut begun = Self::new(first);
-        begun.ghosts = servers.iter().map(|server| Ghost::starting_with(Arc::new(server.first.clone()))).collect();
+        begun.ghosts =
+            servers.iter().map(|server| ServerShadow::starting_with(Arc::new(server.first.clone()))).collect();
         begun.unseen = servers.iter().map(|server| server.durable.current_term).max().unwrap_or_default();
         begun.note_committed(servers, committed);
         for Beginning { id, durable, standing, .. } in servers {
             let (term, base) = (durable.current_term, durable.log.base());
-            let ghost = &mut begun.ghosts[at(*id)];
+            let ghost = &mut begun.ghosts[index_of(*id)];
             (ghost.term, ghost.spoke, ghost.vote) = (term, term, (term, durable.voted_for));
             ghost.on_disk = durable.log.last();
             begun.rests_on(Time::ZERO, *id, base, &durable.log)?;
             if let Some(snapshot) = &durable.snapshot
-                && begun.ghosts[at(*id)].base != snapshot.configuration
+                && begun.ghosts[index_of(*id)].base != snapshot.configuration
             {
                 let text = format!("{id} has a snapshot with another configuration than the committed log up to it.");
                 Violation::new(Property::MembershipSafety, Time::ZERO, text, &[*id], &[base.index], &[])?;
             }
             begun.commits(Time::ZERO, *id, standing.commit_index)?;
-            begun.ghosts[at(*id)].applied = standing.commit_index;
+            begun.ghosts[index_of(*id)].applied = standing.commit_index;
         }
         for Beginning { id, durable, standing, .. } in servers {
-            if standing.role == StandingRole::Leader {
+            if standing.role == StartRole::Leader {
                 begun.won(Time::ZERO, *id, durable.current_term)?;
             }
         }
@@ -55,7 +56,7 @@ impl Checkers {
         self.unseen = Term::ZERO;
         let mut committed = EntryId::START;
         for Beginning { durable, standing, .. } in servers {
-            if standing.role == StandingRole::Leader
+            if standing.role == StartRole::Leader
                 && let Some(leadership) = self.leaderships.late_mut(&durable.current_term)
                 && durable.log.last().term == durable.current_term
             {
@@ -72,10 +73,10 @@ impl Checkers {
             }
         }
         let holds = |log: &Log| log.has(committed) || log.base().index >= committed.index;
-        let lacks = |id| !servers.get(at(id)).is_some_and(|server| holds(&server.durable.log));
+        let lacks = |id| !servers.get(index_of(id)).is_some_and(|server| holds(&server.durable.log));
         // A handwritten state may have a leader that lacks a committed entry of its own term, and will overwrite it.
         let overwrites = |server: &Beginning| {
-            server.standing.role == StandingRole::Leader
+            server.standing.role == StartRole::Leader
                 && server.durable.current_term == committed.term
                 && lacks(server.id)
         };

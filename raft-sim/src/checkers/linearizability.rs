@@ -23,7 +23,7 @@ use serde::Serialize;
 
 use crate::util::fingerprint::Fingerprint;
 use crate::util::kv_store::{VALUE_BYTES_MAX, appended};
-use crate::util::sorted_map::ShortMap;
+use crate::util::sorted_map::SortedMap;
 use discarded::Discarded;
 
 /// What a client's operation does to its key.
@@ -233,7 +233,7 @@ struct Step {
 /// What is known of one key.
 #[derive(Clone, Debug)]
 pub(crate) struct KeyHistory {
-    operations: ShortMap<u32, Known>,
+    operations: SortedMap<u32, Known>,
     asked: u32,
     applied: u64,
     /// The requests and answers since the oldest open read was asked for, and how many there ever were.
@@ -242,7 +242,7 @@ pub(crate) struct KeyHistory {
     /// As of the latest step.
     cases: Cases,
     /// As of each open read's request, by the read's number.
-    before_reads: ShortMap<u32, Cases>,
+    before_reads: SortedMap<u32, Cases>,
     given_up: bool,
     discarded: Discarded,
     /// Whether a discarded operation may have affected a read since the search last restarted.
@@ -253,13 +253,13 @@ impl KeyHistory {
     /// Nothing was written to the key.
     pub(crate) fn new() -> Self {
         Self {
-            operations: ShortMap::default(),
+            operations: SortedMap::default(),
             asked: 0,
             applied: 0,
             steps: Vec::new(),
             steps_ever: 0,
             cases: Cases::of(Value::Is(None)),
-            before_reads: ShortMap::default(),
+            before_reads: SortedMap::default(),
             given_up: false,
             discarded: Discarded::default(),
             depends_on_discarded: false,
@@ -427,7 +427,7 @@ impl KeyHistory {
 
 /// The cases in which an operation that is answered at a step has taken effect, and any of the others that are open
 /// before it.
-fn place(operations: &ShortMap<u32, Known>, cases: Cases, number: u32, at: u64) -> Cases {
+fn place(operations: &SortedMap<u32, Known>, cases: Cases, number: u32, at: u64) -> Cases {
     let Some(operation) = operations.get(&number) else { return cases };
     let open = |known: &Known| {
         let is_open = known.asked < at && known.answered.is_none_or(|answered| answered >= at);
@@ -480,7 +480,7 @@ fn place(operations: &ShortMap<u32, Known>, cases: Cases, number: u32, at: u64) 
 
 /// Cases that were come to, in their order.
 struct Gathered<'a> {
-    operations: &'a ShortMap<u32, Known>,
+    operations: &'a SortedMap<u32, Known>,
     list: Vec<Case>,
     /// Where those of the same value and operations are: most are come to again, by another order.
     same: Places,
@@ -489,7 +489,7 @@ struct Gathered<'a> {
 }
 
 impl<'a> Gathered<'a> {
-    const fn new(operations: &'a ShortMap<u32, Known>) -> Self {
+    const fn new(operations: &'a SortedMap<u32, Known>) -> Self {
         Self { operations, list: Vec::new(), same: Places::none(), alike: Places::none() }
     }
 

@@ -6,7 +6,7 @@ use raft_core::{Configuration, Entries, EntryId, Index, Log, Payload, ServerId, 
 
 use super::committed_log::{OwnLog, UNKNOWN};
 use super::{Check, Checkers, Property, Violation, extend};
-use crate::world::network::at;
+use crate::world::network::index_of;
 
 impl Checkers {
     /// A server started in this term, from this log.
@@ -15,7 +15,7 @@ impl Checkers {
         if !self.on {
             return Ok(());
         }
-        let ghost = &mut self.ghosts[at(server)];
+        let ghost = &mut self.ghosts[index_of(server)];
         let (acknowledged_in, index) = ghost.acknowledged;
         if index > log.base().index && log.term_at(index) != ghost.log.term(index, &self.chain) {
             ghost.lost_entries_in = acknowledged_in;
@@ -44,7 +44,7 @@ impl Checkers {
             let text = format!("{server} has a snapshot that ends with the entry {base}, which is not committed.");
             return Violation::new(Property::StateMachineSafety, now, text, &[server], &[index], &[base.term]);
         }
-        let ghost = &mut self.ghosts[at(server)];
+        let ghost = &mut self.ghosts[index_of(server)];
         // Whoever joined may have had entries without knowing who counts before them; a snapshot says it.
         ghost.base = if index == Index::ZERO { ghost.first.clone() } else { self.chain.configuration(index).clone() };
         if index > Index::ZERO && ghost.log.is_committed_upto(index, &self.chain) {
@@ -70,7 +70,7 @@ impl Checkers {
     /// what it puts in the place of other entries is not known.
     #[inline]
     fn copied(&mut self, server: ServerId, from: Index, entries: &Entries) -> bool {
-        let ghost = &mut self.ghosts[at(server)];
+        let ghost = &mut self.ghosts[index_of(server)];
         let (term, payloads) = (entries.term(), entries.payloads());
         if term > ghost.term || payloads.is_empty() {
             return false;
@@ -85,7 +85,7 @@ impl Checkers {
 
     #[inline(never)]
     fn wrote_otherwise(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
-        let ghost = &self.ghosts[at(server)];
+        let ghost = &self.ghosts[index_of(server)];
         let (last, leads, own_term, term) = (ghost.log.last(), ghost.leads, ghost.term, entries.term());
         // Nearly always they stand behind what is there.
         let appends = from == last.next();
@@ -101,7 +101,7 @@ impl Checkers {
         }
 
         let Self { ghosts, chain, seen, memo, .. } = self;
-        let ghost = &mut ghosts[at(server)];
+        let ghost = &mut ghosts[index_of(server)];
         if !appends {
             ghost.log.keep_upto(before, prefix);
             ghost.configurations.truncate(ghost.configurations.partition_point(|&(index, _)| index < from));
@@ -150,7 +150,7 @@ impl Checkers {
 
     /// The hash of a server's log up to an index, if it reaches there.
     pub(super) fn prefix(&self, server: ServerId, index: Index) -> Option<u64> {
-        let term = self.ghosts[at(server)].log.term(index, &self.chain)?;
+        let term = self.ghosts[index_of(server)].log.term(index, &self.chain)?;
         if self.chain.term(index) == Some(term) {
             self.chain.prefix(index)
         } else {
@@ -195,7 +195,7 @@ impl Checkers {
             }
             Some(leadership) => {
                 let leader = leadership.leader;
-                if leader == server && self.ghosts[at(server)].leads == Some(term) {
+                if leader == server && self.ghosts[index_of(server)].leads == Some(term) {
                     leadership.wrote = leadership.wrote.max(last);
                 }
                 let wrote = leadership.wrote;
@@ -215,7 +215,7 @@ impl Checkers {
     fn wrote_configurations(&mut self, now: Time, server: ServerId, from: Index, entries: Entries) -> Check {
         for (index, payload) in (from.0..).map(Index).zip(entries.payloads()) {
             if let Payload::Configuration(members) = payload {
-                let ghost = &mut self.ghosts[at(server)];
+                let ghost = &mut self.ghosts[index_of(server)];
                 let before: Arc<Configuration> = ghost.configuration().1.clone();
                 ghost.configurations.push((index, members.clone()));
                 if !self.predates_start(index, entries.term()) {

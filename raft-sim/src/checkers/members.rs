@@ -3,13 +3,13 @@
 use raft_core::{Configuration, Index, ServerId, Time};
 
 use super::{Check, Checkers, Property, Violation};
-use crate::world::network::at;
+use crate::world::network::index_of;
 
 impl Checkers {
     /// By which configuration a server counts.
     #[inline(never)]
     pub(super) fn counts_by(&self, now: Time, server: ServerId, configuration: &Configuration) -> Check {
-        let (index, latest) = self.ghosts[at(server)].configuration();
+        let (index, latest) = self.ghosts[index_of(server)].configuration();
         if !std::ptr::eq(configuration, &**latest) && *configuration != **latest {
             let text =
                 format!("{server} counts by another configuration than the latest of its log, at index {index}.");
@@ -34,7 +34,7 @@ impl Checkers {
             );
             return Violation::new(Property::MembershipSafety, now, text, &[server], &[index], &[]);
         }
-        let [.., (first, _), _] = self.ghosts[at(server)].configurations[..] else { return Ok(()) };
+        let [.., (first, _), _] = self.ghosts[index_of(server)].configurations[..] else { return Ok(()) };
         if first > self.chain.last() {
             let text =
                 format!("{server} has a configuration at index {index} before that at index {first} is committed.");

@@ -32,15 +32,15 @@ use std::sync::Arc;
 use raft_core::{Configuration, Effect, EntryId, Index, Payload, Rule, Server, ServerId, Term, Time};
 
 use crate::util::fingerprint::Fingerprint;
-use crate::util::sorted_map::ShortMap;
-use crate::world::network::at;
+use crate::util::sorted_map::SortedMap;
+use crate::world::network::index_of;
 use crate::world::node::Node;
-use committed_log::{Chain, Chunks, OwnLog};
+use committed_log::{Chunks, CommittedLog, OwnLog};
 #[cfg(feature = "trace")]
 pub(crate) use durability::OnDisk;
 pub(crate) use elections::Known;
 use elections::Leadership;
-use hash_cache::Memo;
+use hash_cache::HashCache;
 pub use property::{Property, Violation};
 #[cfg(feature = "trace")]
 pub(crate) use trace_events::ConfigurationFrom;
@@ -56,7 +56,7 @@ pub(crate) trait Disks {
 
 impl Disks for [Node] {
     fn hold(&self, server: ServerId, entry: EntryId) -> bool {
-        self.get(at(server)).is_some_and(|node| {
+        self.get(index_of(server)).is_some_and(|node| {
             let log = &node.durable().log;
             let in_log = log.has(entry) || (entry.term == committed_log::UNKNOWN && log.last_index() >= entry.index);
             log.base().index >= entry.index || in_log
@@ -66,7 +66,7 @@ impl Disks for [Node] {
 
 /// What is remembered of one server.
 #[derive(Clone, Debug)]
-struct Ghost {
+struct ServerShadow {
     log: OwnLog,
     /// Of this life: its latest term, the term that it leads, and how far it knows the log to be committed and has applied it.
     term: Term,
@@ -89,7 +89,7 @@ struct Ghost {
     configurations: Vec<(Index, Arc<Configuration>)>,
 }
 
-impl Ghost {
+impl ServerShadow {
     fn starting_with(first: Arc<Configuration>) -> Self {
         Self {
             log: OwnLog::default(),
@@ -150,13 +150,13 @@ fn extend(prefix: u64, term: Term, payload: &Payload) -> u64 {
 /// All that is remembered.
 #[derive(Clone, Debug)]
 pub(crate) struct Checkers {
-    ghosts: Vec<Ghost>,
-    leaderships: ShortMap<Term, Leadership>,
+    ghosts: Vec<ServerShadow>,
+    leaderships: SortedMap<Term, Leadership>,
     /// For each entry ever seen, the hash of the log up to it, and who had it first. The committed ones are not among them: they
     /// are in the chain.
-    seen: ShortMap<(Index, Term), (u64, ServerId)>,
-    chain: Chain,
-    memo: Memo,
+    seen: SortedMap<(Index, Term), (u64, ServerId)>,
+    chain: CommittedLog,
+    memo: HashCache,
     /// The digest of the state machine after each committed index.
     states: Chunks,
     /// How far leaders of each term committed, by rising term. A term that got no further than an earlier one is left out, so the last
@@ -185,11 +185,11 @@ impl Checkers {
         let members = first.voters().len();
         let first = Arc::new(first.clone());
         Self {
-            ghosts: (0..members).map(|_| Ghost::starting_with(first.clone())).collect(),
-            leaderships: ShortMap::default(),
-            seen: ShortMap::default(),
-            chain: Chain::new(first),
-            memo: Memo::default(),
+            ghosts: (0..members).map(|_| ServerShadow::starting_with(first.clone())).collect(),
+            leaderships: SortedMap::default(),
+            seen: SortedMap::default(),
+            chain: CommittedLog::new(first),
+            memo: HashCache::default(),
             states: Chunks::default(),
             committed_in: Vec::new(),
             acknowledged: Index::ZERO,
@@ -205,7 +205,7 @@ impl Checkers {
 
     /// One more server is there, which knows nobody.
     pub(crate) fn add_server(&mut self) {
-        self.ghosts.push(Ghost::starting_with(Arc::new(Configuration::unknown())));
+        self.ghosts.push(ServerShadow::starting_with(Arc::new(Configuration::unknown())));
     }
 
     /// Nothing is checked any more, nor remembered.
@@ -244,7 +244,7 @@ impl Checkers {
         if !self.on {
             return Ok(());
         }
-        let ghost = &self.ghosts[at(id)];
+        let ghost = &self.ghosts[index_of(id)];
         let leads = server.is_leader().then_some(term);
         let stands = term == ghost.term && leads == ghost.leads && commit_index == ghost.committed;
         if stands && !effects.iter().any(touches_log) {
@@ -264,7 +264,7 @@ impl Checkers {
         effects: &[Effect],
     ) -> Check {
         let (id, term, commit_index) = (server.id(), server.current_term(), server.commit_index());
-        let &Ghost { leads: led, term: before, committed, .. } = &self.ghosts[at(id)];
+        let &ServerShadow { leads: led, term: before, committed, .. } = &self.ghosts[index_of(id)];
         let leads = server.is_leader().then_some(term);
         if term != before {
             self.in_term(now, id, term)?;
@@ -272,7 +272,7 @@ impl Checkers {
         if leads != led {
             match leads {
                 Some(term) => self.won(now, id, term)?,
-                None => self.ghosts[at(id)].leads = None,
+                None => self.ghosts[index_of(id)].leads = None,
             }
         }
         // A leader commits by what was configured before, and may go on to change the members in the same step; or to step
@@ -302,9 +302,9 @@ impl Checkers {
         if commits && !by_counting {
             self.commits(now, id, commit_index)?;
         }
-        if changed && !Arc::ptr_eq(server.shared_configuration(), self.ghosts[at(id)].configuration().1) {
+        if changed && !Arc::ptr_eq(server.shared_configuration(), self.ghosts[index_of(id)].configuration().1) {
             self.counts_by(now, id, server.configuration())?;
-            self.ghosts[at(id)].share_configuration(server.shared_configuration());
+            self.ghosts[index_of(id)].share_configuration(server.shared_configuration());
         }
         if let (Some(known), true) = (of_follower, led == leads) {
             self.matches(now, server, known)?;

@@ -6,7 +6,7 @@ use raft_core::ServerId;
 
 use super::Checkers;
 use crate::util::fingerprint::Fingerprint;
-use crate::world::network::at;
+use crate::world::network::index_of;
 
 impl Checkers {
     /// Takes in what is remembered of the run, with servers called as is said. Left out is what only serves to word a violation (who
@@ -25,12 +25,12 @@ impl Checkers {
 
     /// Takes in what is remembered of one server whoever else there is: what its log holds, and what it promised in all its lives.
     pub(crate) fn recall_alone(&self, server: ServerId, hasher: &mut Fingerprint) {
-        let ghost = &self.ghosts[at(server)];
+        let ghost = &self.ghosts[index_of(server)];
         (ghost.log.last(), ghost.log.whole(), ghost.spoke, ghost.vote.0).hash(hasher);
     }
 
     /// For whom it voted last, in all its lives.
     pub(crate) fn recalls_vote(&self, server: ServerId) -> Option<ServerId> {
-        self.ghosts[at(server)].vote.1
+        self.ghosts[index_of(server)].vote.1
     }
 }

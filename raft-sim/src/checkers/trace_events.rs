@@ -9,8 +9,8 @@ use raft_core::{Configuration, Entries, EntryId, Index, Log, ServerId, Term, Tim
 
 use super::committed_log::UNKNOWN;
 use super::durability::{OnDisk, Promise};
-use super::{Check, Checkers, Disks, Ghost, Property, Violation};
-use crate::world::network::at;
+use super::{Check, Checkers, Disks, Property, ServerShadow, Violation};
+use crate::world::network::index_of;
 
 /// When a server starts to use a configuration entry of its log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -25,7 +25,7 @@ pub(crate) enum ConfigurationFrom {
     UnobservedApply,
 }
 
-impl Ghost {
+impl ServerShadow {
     /// The latest configuration at or before `index`, with the index of its entry.
     fn configuration_at(&self, index: Index) -> (Index, &Arc<Configuration>) {
         let count = self.configurations.partition_point(|&(at, _)| at <= index);
@@ -59,7 +59,7 @@ impl Checkers {
 
     /// A server is in this term now, and leads no more.
     pub(crate) fn told_term(&mut self, now: Time, server: ServerId, term: Term) -> Check {
-        let ghost = &mut self.ghosts[at(server)];
+        let ghost = &mut self.ghosts[index_of(server)];
         if ghost.leads.is_some_and(|leads| leads != term) {
             ghost.leads = None;
         }
@@ -71,7 +71,7 @@ impl Checkers {
     }
 
     pub(crate) fn told_step_down(&mut self, server: ServerId) {
-        self.ghosts[at(server)].leads = None;
+        self.ghosts[index_of(server)].leads = None;
     }
 
     pub(crate) fn told_append(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
@@ -92,10 +92,10 @@ impl Checkers {
         disks: &D,
     ) -> Check {
         self.furthest = self.furthest.max(index);
-        let ghost = &self.ghosts[at(server)];
+        let ghost = &self.ghosts[index_of(server)];
         // Entries that only another server's initial snapshot covers cannot be compared.
         if self.chain.term(index) == Some(UNKNOWN) && (ghost.committed..=ghost.log.last()).contains(&index) {
-            self.ghosts[at(server)].committed = index;
+            self.ghosts[index_of(server)].committed = index;
             return Ok(());
         }
         let Some(term) = ghost.leads else { return self.commits(now, server, index) };
@@ -118,7 +118,7 @@ impl Checkers {
             ConfigurationFrom::Apply => "applied",
         };
         let (index, expected) =
-            self.ghosts[at(server)].effective_configuration(from, |members| members == configuration);
+            self.ghosts[index_of(server)].effective_configuration(from, |members| members == configuration);
         if **expected == *configuration {
             return Ok(());
         }
@@ -136,15 +136,15 @@ impl Checkers {
         before: Index,
         knows: (Index, Index),
     ) -> Check {
-        let term = self.ghosts[at(leader)].term;
+        let term = self.ghosts[index_of(leader)].term;
         // A trace without `send` lines shows acknowledgements only here.
-        self.ghosts[at(follower)].record_acknowledgement(term, knows.0);
+        self.ghosts[index_of(follower)].record_acknowledgement(term, knows.0);
         self.knows(now, (leader, term), follower, before, knows)
     }
 
     /// A server applies the entry of its log at an index; the trace may say of which term.
     pub(crate) fn told_apply(&mut self, now: Time, server: ServerId, index: Index, term: Option<Term>) -> Check {
-        let ghost = &mut self.ghosts[at(server)];
+        let ghost = &mut self.ghosts[index_of(server)];
         let expected = ghost.applied.next();
         if index != expected {
             let text = format!("{server} applied the entry at index {index}, where {expected} was next.");
@@ -198,7 +198,7 @@ impl Checkers {
         let promise = match (vote, matched) {
             (Some(candidate), _) => Promise::Vote(candidate),
             (None, Some(index)) => {
-                self.ghosts[at(server)].record_acknowledgement(term, index);
+                self.ghosts[index_of(server)].record_acknowledgement(term, index);
                 Promise::Log(index)
             }
             (None, None) => Promise::Nothing,

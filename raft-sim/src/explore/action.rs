@@ -75,7 +75,7 @@ impl Kind {
 
 /// By what a message is known again in a run that went differently before: everything that it says, in a few numbers.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
-pub struct Sign {
+pub struct MessageSignature {
     /// Which kind.
     pub kind: Kind,
     /// Its sender.
@@ -92,7 +92,7 @@ pub struct Sign {
     pub more: [u64; 2],
 }
 
-impl Sign {
+impl MessageSignature {
     /// The sign of a message.
     #[must_use]
     pub fn of(message: &Message) -> Self {
@@ -158,11 +158,11 @@ impl Sign {
 #[derive(Clone, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub enum Action {
     /// A message arrives.
-    Deliver(Sign),
+    Deliver(MessageSignature),
     /// A message is lost.
-    Drop(Sign),
+    Drop(MessageSignature),
     /// A message is doubled.
-    Duplicate(Sign),
+    Duplicate(MessageSignature),
     /// A server's election timer runs out.
     TimeOut(ServerId),
     /// A leader sends its heartbeats.
@@ -268,7 +268,7 @@ impl Action {
     /// The same with other servers in the place of these.
     #[must_use]
     pub fn with_servers(&self, other: &dyn Fn(ServerId) -> ServerId) -> Self {
-        let sign = |sign: &Sign| Sign { from: other(sign.from), to: other(sign.to), ..*sign };
+        let sign = |sign: &MessageSignature| MessageSignature { from: other(sign.from), to: other(sign.to), ..*sign };
         let all = |servers: &[ServerId]| {
             let mut renamed: Vec<ServerId> = servers.iter().map(|&server| other(server)).collect();
             renamed.sort_unstable();

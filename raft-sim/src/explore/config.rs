@@ -2,7 +2,7 @@
 
 use raft_core::{Rule, ServerId};
 
-use crate::format::value::within;
+use crate::format::value::check_range;
 use crate::scenario::input::{Input, TimedInput};
 use crate::scenario::{MINUTE_US, Scenario, ScenarioError, WorldOptions};
 
@@ -99,7 +99,7 @@ impl Weights {
 
 /// Where a search takes place.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Ground {
+pub struct SearchConfig {
     /// How many servers vote at first, 1 to 7.
     pub servers: u32,
     /// How many more there are that belong to nothing yet, so that members can change; with them at most 9.
@@ -116,10 +116,10 @@ pub struct Ground {
     pub actions_max: u32,
     /// What servers do besides that they must not.
     #[cfg(test)]
-    pub(crate) breach: Option<super::injected_bugs::Breach>,
+    pub(crate) breach: Option<super::injected_bugs::InjectedBug>,
 }
 
-impl Ground {
+impl SearchConfig {
     /// The most servers with which a search begins.
     pub const SERVERS_MAX: u32 = 7;
     /// The most servers in all.
@@ -290,11 +290,11 @@ impl Ground {
     /// # Errors
     /// Names the first field that is out of its range.
     pub(crate) fn scenario(&self, shown: bool) -> Result<Scenario, ScenarioError> {
-        within("servers", self.servers.into(), 1, Self::SERVERS_MAX.into())?;
-        within("spares", self.spares.into(), 0, u64::from(Self::ALL_SERVERS_MAX) - u64::from(self.servers))?;
-        within("actions_max", self.actions_max.into(), 1, Self::ACTIONS_MAX.into())?;
-        within("disk_steps", self.disk_steps.into(), 0, Self::DISK_STEPS_MAX.into())?;
-        within("slow_disks", self.slow_disks.into(), 0, self.servers.into())?;
+        check_range("servers", self.servers.into(), 1, Self::SERVERS_MAX.into())?;
+        check_range("spares", self.spares.into(), 0, u64::from(Self::ALL_SERVERS_MAX) - u64::from(self.servers))?;
+        check_range("actions_max", self.actions_max.into(), 1, Self::ACTIONS_MAX.into())?;
+        check_range("disk_steps", self.disk_steps.into(), 0, Self::DISK_STEPS_MAX.into())?;
+        check_range("slow_disks", self.slow_disks.into(), 0, self.servers.into())?;
         let at_first = |input| TimedInput { at_us: 0, after_events: 0, input };
         let appear = (0..self.spares).map(|_| Input::NewServer {});
         // Done just before a step, so that it is no question which of the two comes first.

@@ -5,10 +5,10 @@ use std::sync::Arc;
 use raft_core::Time;
 
 use super::action::Action;
-use super::config::Ground;
+use super::config::SearchConfig;
 use super::description::{tell, title};
 use super::shrink_steps::Shrunk;
-use super::stepped_world::Field;
+use super::stepped_world::SteppedWorld;
 use crate::checkers::Property;
 use crate::scenario::input::Input;
 use crate::scenario::{MINUTE_US, Scenario, ScenarioError};
@@ -17,7 +17,7 @@ use crate::world::network::InFlight;
 
 /// Something that was found, to be played.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Story {
+pub struct Counterexample {
     /// The run, with a title and what happens in it.
     pub scenario: Scenario,
     /// What it violates at its end.
@@ -46,21 +46,21 @@ impl Shrunk {
     ///
     /// # Errors
     /// Names the first field of the ground that is out of its range.
-    pub fn story(&self) -> Result<Option<Story>, ScenarioError> {
+    pub fn counterexample(&self) -> Result<Option<Counterexample>, ScenarioError> {
         let Timetable { moments, endings, inputs } = Timetable::of(&self.ground, &self.actions)?;
         let mut stage = Playing { world: World::new(self.ground.scenario(true)?)?, endings, seen: 0, lost: Vec::new() };
-        stage.live_until(Time::ZERO, self.ground.step_us());
+        stage.run_until(Time::ZERO, self.ground.step_us());
         let mut ends = Time::ZERO;
         let mut watch = self.goal.watch();
         let mut reached = watch.reached(&stage.world);
         for (&moment, input) in moments.iter().zip(inputs) {
-            stage.live_until(moment, self.ground.step_us());
+            stage.run_until(moment, self.ground.step_us());
             if let Some(input) = input
                 && stage.world.apply(input).is_err()
             {
                 return Ok(None);
             }
-            stage.live_until(moment, self.ground.step_us());
+            stage.run_until(moment, self.ground.step_us());
             reached = watch.reached(&stage.world);
             ends = moment;
         }
@@ -75,7 +75,7 @@ impl Shrunk {
             ..world.scenario()
         };
         let steps = self.actions.iter().map(ToString::to_string).collect();
-        Ok(Some(Story { scenario, property, steps, step_us: self.ground.step_us(), ends_us: ends.0 }))
+        Ok(Some(Counterexample { scenario, property, steps, step_us: self.ground.step_us(), ends_us: ends.0 }))
     }
 }
 
@@ -87,8 +87,8 @@ struct Timetable {
 }
 
 impl Timetable {
-    fn of(ground: &Arc<Ground>, actions: &[Action]) -> Result<Self, ScenarioError> {
-        let mut field = Field::new(ground.clone())?;
+    fn of(ground: &Arc<SearchConfig>, actions: &[Action]) -> Result<Self, ScenarioError> {
+        let mut field = SteppedWorld::new(ground.clone())?;
         let mut table = Self { moments: Vec::new(), endings: Vec::new(), inputs: Vec::new() };
         for action in actions {
             field.perform(action);
@@ -125,7 +125,7 @@ struct Playing {
 
 impl Playing {
     /// Lives up to a moment, and sees to it that each message that leaves ends as it is meant to.
-    fn live_until(&mut self, until: Time, step_us: u64) {
+    fn run_until(&mut self, until: Time, step_us: u64) {
         self.see_to_new_messages(step_us);
         while self.world.violation().is_none() {
             self.lost.sort_unstable();

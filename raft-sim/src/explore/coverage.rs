@@ -6,7 +6,7 @@ use std::hash::{BuildHasherDefault, Hash, Hasher};
 use raft_core::{Index, Role, Term};
 
 use super::action::Action;
-use super::rng::Chance;
+use super::rng::Rng;
 use crate::util::fingerprint::Fingerprint;
 use crate::world::World;
 
@@ -59,7 +59,7 @@ impl Coverage {
     }
 
     /// A way to go on from. Later ones, which lead further, come more often.
-    pub(crate) fn a_way(&self, chance: &mut Chance) -> Option<&[Action]> {
+    pub(crate) fn a_way(&self, chance: &mut Rng) -> Option<&[Action]> {
         let count = self.ways.len();
         if count == 0 {
             return None;

@@ -5,7 +5,7 @@ use raft_core::{CommitReason, EntryId, Event, Index, NewConfiguration, Rule, Ser
 use crate::scenario::input::Input;
 use crate::scenario::{TEXT_CHARS_MAX, TITLE_CHARS_MAX};
 use crate::world::World;
-use crate::world::record::{Happening, Record};
+use crate::world::record::{EventKind, Record};
 
 /// What a story is called.
 pub(super) fn title(what: &str, rules_off: &[Rule]) -> String {
@@ -27,7 +27,7 @@ pub(super) fn tell(world: &World) -> String {
     let mut sentences: Vec<Sentence> = Vec::new();
     let mut voters: Vec<ServerId> = Vec::new();
     for record in world.events_since(0) {
-        if let Happening::Decision { server, event: Event::VoteGranted { again: false, .. }, .. } = record.happening {
+        if let EventKind::Decision { server, event: Event::VoteGranted { again: false, .. }, .. } = record.happening {
             voters.push(server);
             continue;
         }
@@ -47,7 +47,7 @@ fn sentence(record: &Record, voters: &mut Vec<ServerId>) -> Option<(String, u8)>
         if first == last { format!("entry {first}") } else { format!("entries {first} to {last}") }
     };
     Some(match &record.happening {
-        Happening::Decision { server, event, .. } => match event {
+        EventKind::Decision { server, event, .. } => match event {
             Event::BecameCandidate { term, .. } => {
                 voters.clear();
                 (format!("{server} stands in term {term}"), 3)
@@ -98,13 +98,13 @@ fn sentence(record: &Record, voters: &mut Vec<ServerId>) -> Option<(String, u8)>
             Event::ReadByLease { .. } => (format!("{server} reads on its lease"), 6),
             _ => return None,
         },
-        Happening::Crashed { server, .. } => (format!("{server} crashes"), 7),
-        Happening::Restarted { server } => (format!("{server} starts again"), 6),
-        Happening::ReadAnswered { server, key, value, .. } => {
+        EventKind::Crashed { server, .. } => (format!("{server} crashes"), 7),
+        EventKind::Restarted { server } => (format!("{server} starts again"), 6),
+        EventKind::ReadAnswered { server, key, value, .. } => {
             let value = value.as_deref().unwrap_or("nothing");
             (format!("{server} answers a read of {key} with {value}"), 8)
         }
-        Happening::InputApplied { input: Input::SetClock { server, rate_ppm, .. } } => {
+        EventKind::InputApplied { input: Input::SetClock { server, rate_ppm, .. } } => {
             (format!("{server}'s clock runs at {} %", rate_ppm / 10_000), 6)
         }
         _ => return None,

@@ -18,17 +18,17 @@ use std::sync::Arc;
 use raft_core::{Server, ServerId};
 
 use super::action::Action;
-use super::config::Ground;
+use super::config::SearchConfig;
 use super::goal::Goal;
-use super::hash_set::Parts;
-use super::paths::Ways;
+use super::hash_set::SegmentedSet;
+use super::paths::Paths;
 use super::shrink_steps::Shrunk;
 use super::small_world::SmallWorld;
-use super::state_hash::{Identity, OnTheWay};
-use super::stepped_world::Field;
+use super::state_hash::{HashedMessage, Identity};
+use super::stepped_world::SteppedWorld;
 use crate::checkers::Property;
 use crate::scenario::ScenarioError;
-use crate::world::network::at;
+use crate::world::network::index_of;
 
 /// What can be done next in some state.
 #[derive(Clone, Debug)]
@@ -41,7 +41,7 @@ enum Move {
 /// A state, with how much was done of what is bounded.
 #[derive(Clone, Debug)]
 struct Spot {
-    field: Field,
+    field: SteppedWorld,
     crashes: u32,
     duplicates: u32,
 }
@@ -74,12 +74,12 @@ impl Spot {
     fn moves(&self, small: &SmallWorld, identity: &mut Identity, moves: &mut Vec<Move>) {
         moves.clear();
         let world = self.field.world();
-        let says = |message: &OnTheWay| (message.from, message.to, message.says);
+        let says = |message: &HashedMessage| (message.from, message.to, message.says);
         let all = identity.on_the_way(&self.field);
         for message in all {
             // Of messages that say the same, the first that was sent arrives.
             let is_first = all.iter().all(|other| other.id >= message.id || says(other) != says(message));
-            if is_first && world.nodes[at(message.to)].is_up() {
+            if is_first && world.nodes[index_of(message.to)].is_up() {
                 moves.push(Move::Deliver(message.slot));
                 if self.duplicates < small.duplicates {
                     moves.push(Move::Duplicate(message.slot));
@@ -124,8 +124,8 @@ pub struct Expanded {
 /// A level as far as it is done: at first not at all.
 #[derive(Clone, Debug, Default)]
 pub struct Level {
-    fresh: Parts,
-    ways: Ways,
+    fresh: SegmentedSet,
+    ways: Paths,
     steps: u64,
     states: u64,
     violation: Option<Vec<u8>>,
@@ -150,12 +150,12 @@ pub struct Tally {
 #[derive(Debug)]
 pub struct Exhaustive {
     small: SmallWorld,
-    ground: Arc<Ground>,
+    ground: Arc<SearchConfig>,
     begin: Spot,
     depth: u32,
-    seen: Parts,
+    seen: SegmentedSet,
     /// The ways to the states of the latest level, each of `depth` bytes.
-    edge: Ways,
+    edge: Paths,
     all: u64,
 }
 
@@ -168,12 +168,12 @@ impl Exhaustive {
     /// # Errors
     /// Names the first bound that is out of its range.
     pub fn new(small: SmallWorld) -> Result<Self, ScenarioError> {
-        let ground = Arc::new(small.ground()?);
-        let begin = Spot { field: Field::new(ground.clone())?, crashes: 0, duplicates: 0 };
-        let mut seen = Parts::default();
+        let ground = Arc::new(small.config()?);
+        let begin = Spot { field: SteppedWorld::new(ground.clone())?, crashes: 0, duplicates: 0 };
+        let mut seen = SegmentedSet::default();
         let first = identity(&small).of(&begin.field, begin.spent());
         seen.insert(first);
-        let mut edge = Ways::default();
+        let mut edge = Paths::default();
         edge.push(&[]);
         Ok(Self { small, ground, begin, depth: 0, seen, edge, all: 1 })
     }
@@ -301,7 +301,7 @@ impl Exhaustive {
 
     /// What a search that came so far says, and what it does not.
     #[must_use]
-    pub fn says(&self, tally: &Tally, found: Option<(Property, usize)>) -> String {
+    pub fn summary(&self, tally: &Tally, found: Option<(Property, usize)>) -> String {
         let SmallWorld { servers, rules_off, noop_on_election, terms, writes, crashes, duplicates, symmetry } =
             &self.small;
         let mut text = match found {

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::explore::{Expression, Operand, Replay};
-use crate::format::value::{Object, Read, Tree, Wrong, not, read};
+use crate::format::value::{FieldError, Object, Read, ValueTree, invalid_field, read};
 use crate::history::Moment;
 use crate::scenario::input::check_text_of;
 use crate::scenario::{Scenario, ScenarioError};
@@ -20,7 +20,7 @@ use crate::world::World;
 /// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
-#[serde(try_from = "Tree")]
+#[serde(try_from = "ValueTree")]
 #[non_exhaustive]
 pub struct ScenarioFile {
     /// Everything that the run depends on.
@@ -84,7 +84,7 @@ impl Read for Expectation {
     const LISTED_MAX: usize = Self::COUNT_MAX;
 
     /// Leaves the expression unparsed, which keeps the parser out of the page's first wasm module.
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut object = Object::of(found);
         let expectation = Self { at_us: object.take("at_us"), holds: object.need("holds") };
         object.finish()?;
@@ -99,10 +99,10 @@ impl From<Scenario> for ScenarioFile {
     }
 }
 
-impl TryFrom<Tree> for ScenarioFile {
-    type Error = Box<Wrong>;
+impl TryFrom<ValueTree> for ScenarioFile {
+    type Error = Box<FieldError>;
 
-    fn try_from(tree: Tree) -> Result<Self, Box<Wrong>> {
+    fn try_from(tree: ValueTree) -> Result<Self, Box<FieldError>> {
         read("scenario", tree)
     }
 }
@@ -151,10 +151,10 @@ impl ScenarioFile {
         let parse = |(at, expectation): (usize, &Expectation)| {
             let field = format!("expect[{at}].holds");
             let expression = Expression::parse(&expectation.holds)
-                .map_err(|wrong| Wrong::new(&field, wrong.found, wrong.expected))?;
+                .map_err(|wrong| FieldError::new(&field, wrong.found, wrong.expected))?;
             match expression.servers_named() {
                 named if named > servers => {
-                    Err(not(&field, format!("about S{named}"), &format!("servers up to S{servers}")))
+                    Err(invalid_field(&field, format!("about S{named}"), &format!("servers up to S{servers}")))
                 }
                 _ => Ok(expression),
             }

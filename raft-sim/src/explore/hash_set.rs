@@ -30,15 +30,15 @@ const fn part(hash: u64) -> usize {
 
 /// A set of hashes.
 #[derive(Clone, Debug)]
-pub(super) struct Parts(Vec<Seen>);
+pub(super) struct SegmentedSet(Vec<Seen>);
 
-impl Default for Parts {
+impl Default for SegmentedSet {
     fn default() -> Self {
         Self(vec![Seen::default(); PARTS])
     }
 }
 
-impl Parts {
+impl SegmentedSet {
     /// Whether it was not in it.
     pub(super) fn insert(&mut self, hash: u64) -> bool {
         self.0[part(hash)].insert(hash)
@@ -77,8 +77,8 @@ mod tests {
 
     #[test]
     fn memory_grows_as_evenly_as_what_is_in_it() {
-        let per_hash = |parts: &Parts| parts.bytes() / parts.len();
-        let mut parts = Parts::default();
+        let per_hash = |parts: &SegmentedSet| parts.bytes() / parts.len();
+        let mut parts = SegmentedSet::default();
         for (number, hash) in (1..).zip(hashes(0, 300_000)) {
             assert!(parts.insert(hash) && parts.contains(hash));
             if number >= 20_000 && number % 1_000 == 0 {
@@ -87,7 +87,7 @@ mod tests {
         }
         // Also where much comes at once.
         for more in [50_000, 200_000, 400_000] {
-            let (mut large, mut fresh) = (parts.clone(), Parts::default());
+            let (mut large, mut fresh) = (parts.clone(), SegmentedSet::default());
             assert!(hashes(1_000_000, 1_000_000 + more).all(|hash| fresh.insert(hash)));
             let before = large.bytes() + fresh.bytes();
             large.extend(fresh);

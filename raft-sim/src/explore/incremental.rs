@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::exhaustive::{Exhaustive, Level, Tally};
 use super::shrink_steps::Shrunk;
 use super::small_world::{SmallWorld, fill};
-use crate::format::value::{Object, Read, Tree, Wrong, read, within};
+use crate::format::value::{FieldError, Object, Read, ValueTree, check_range, read};
 use crate::scenario::ScenarioError;
 
 /// Why a search that tries everything ended.
@@ -49,13 +49,13 @@ impl Bounds {
     ///
     /// # Errors
     /// Names the first field that is none of these, or holds what it cannot.
-    pub fn read_from(found: Tree) -> Result<Self, Box<Wrong>> {
+    pub fn read_from(found: ValueTree) -> Result<Self, Box<FieldError>> {
         read("search", found)
     }
 }
 
 impl Read for Bounds {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut object = Object::of(found);
         let mut bounds = Self::default();
         fill(&mut bounds.small, &mut object);
@@ -68,7 +68,7 @@ impl Read for Bounds {
 
 /// A search that tries everything, as far as it is. It comes to the same as one whose chunks are shared.
 #[derive(Debug)]
-pub struct Pieces {
+pub struct IncrementalSearch {
     search: Exhaustive,
     level: Level,
     /// The chunks of the level that are to come.
@@ -78,21 +78,21 @@ pub struct Pieces {
     ended: Option<Ended>,
 }
 
-impl Pieces {
+impl IncrementalSearch {
     /// A search at its beginning.
     ///
     /// # Errors
     /// Names the first bound that is out of its range.
     pub fn new(bounds: Bounds) -> Result<Self, ScenarioError> {
         let Bounds { small, depth, memory } = bounds;
-        within("depth", depth.into(), 1, SmallWorld::DEPTH_MAX.into())?;
+        check_range("depth", depth.into(), 1, SmallWorld::DEPTH_MAX.into())?;
         let search = Exhaustive::new(small)?;
         let chunks = search.chunks().into_iter();
         Ok(Self { search, level: Level::default(), chunks, depth, memory, ended: None })
     }
 
     /// Goes on by at most so many chunks, and no further than to the end of a level.
-    pub fn go_on(&mut self, chunks: u32) {
+    pub fn advance(&mut self, chunks: u32) {
         for _ in 0..chunks {
             if self.ended.is_some() {
                 return;

@@ -7,7 +7,7 @@ use raft_core::{Body, Effect, Entries, Server, Term};
 
 /// What a server does that it must not.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) enum Breach {
+pub(crate) enum InjectedBug {
     /// A candidate says that its last entry is of the term before the one that it stands in (P§5.4.1); of that very term nobody
     /// would believe it.
     CandidateBoasts,
@@ -19,7 +19,7 @@ pub(crate) enum Breach {
     ReadIndexOneShort,
 }
 
-impl Breach {
+impl InjectedBug {
     /// What comes of an effect of a server's.
     pub(crate) fn of(self, server: &Server, effect: Effect) -> Effect {
         let Effect::Send { mut message, after } = effect else { return effect };
@@ -49,14 +49,15 @@ impl Breach {
 mod tests {
     use super::*;
     use crate::checkers::Property;
-    use crate::explore::{Ground, Search};
+    use crate::explore::{Search, SearchConfig};
 
-    fn grounds(breach: Option<Breach>) -> Vec<Ground> {
-        let mut reads = Ground::plain(3, &[]);
+    fn grounds(breach: Option<InjectedBug>) -> Vec<SearchConfig> {
+        let mut reads = SearchConfig::plain(3, &[]);
         reads.weights.read = 80;
-        let mut bare = Ground::plain(3, &[]);
+        let mut bare = SearchConfig::plain(3, &[]);
         (bare.options.noop_on_election, bare.options.entries_per_append_max) = (false, 1);
-        let mut grounds = vec![Ground::plain(3, &[]), Ground::plain(5, &[]), bare, reads, Ground::full(3, 1, &[])];
+        let mut grounds =
+            vec![SearchConfig::plain(3, &[]), SearchConfig::plain(5, &[]), bare, reads, SearchConfig::full(3, 1, &[])];
         grounds.iter_mut().for_each(|ground| ground.breach = breach);
         grounds
     }
@@ -64,10 +65,10 @@ mod tests {
     #[test]
     fn breaches_that_are_in_no_table_are_found_and_made_short_too() {
         for (breach, epochs, longest, properties) in [
-            (Breach::CandidateBoasts, 60, 18, &[Property::LeaderCompleteness][..]),
-            (Breach::CommitRunsAhead, 20, 12, &[Property::StateMachineSafety, Property::CommittedIsDurable]),
-            (Breach::EntriesStampedAnew, 60, 20, &[Property::StateMachineSafety]),
-            (Breach::ReadIndexOneShort, 200, 24, &[Property::Linearizability, Property::LinearizableReads]),
+            (InjectedBug::CandidateBoasts, 60, 18, &[Property::LeaderCompleteness][..]),
+            (InjectedBug::CommitRunsAhead, 20, 12, &[Property::StateMachineSafety, Property::CommittedIsDurable]),
+            (InjectedBug::EntriesStampedAnew, 60, 20, &[Property::StateMachineSafety]),
+            (InjectedBug::ReadIndexOneShort, 200, 24, &[Property::Linearizability, Property::LinearizableReads]),
         ] {
             let search = Search::new(1, grounds(Some(breach))).unwrap();
             let found = (0..epochs).map(|number| search.epoch(number).unwrap().found).find(|found| !found.is_empty());

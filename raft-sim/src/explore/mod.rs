@@ -7,11 +7,11 @@
 //! after three elections takes a delay that long. Here, whatever could come next may ([`Action`]): any message on its way may
 //! arrive, any timer run out, any server crash. Each step takes the same little time, shorter than any timer, so
 //! nothing runs out by itself; where clocks are what matters, letting time pass is a step as well. What is found is given its
-//! times afterwards ([`Story`]), and is then a scenario like any other.
+//! times afterwards ([`Counterexample`]), and is then a scenario like any other.
 //!
 //! # A search can be repeated
 //!
-//! A [`Search`] is a seed, a [`Ground`] and a [`Goal`]. Its work is cut into epochs ([`Search::epoch`]), which rest on nothing but
+//! A [`Search`] is a seed, a [`SearchConfig`] and a [`Goal`]. Its work is cut into epochs ([`Search::epoch`]), which rest on nothing but
 //! their number: however many share the work, the same is found.
 //!
 //! # Everything, in a small world
@@ -42,13 +42,14 @@ mod state_hash;
 mod stepped_world;
 mod strategy;
 
-pub use action::{Action, Kind, Sign};
-pub use config::{Ground, Weights};
-pub use counterexample::Story;
+pub use crate::deprecated::explore_names::*;
+pub use action::{Action, Kind, MessageSignature};
+pub use config::{SearchConfig, Weights};
+pub use counterexample::Counterexample;
 pub use exhaustive::{Exhaustive, Expanded, Level, Tally};
 pub use goal::{Expression, Goal, NamedGoal, Operand, Replay, Watch};
-pub use incremental::{Bounds, Ended, Pieces};
-pub use request::{Ask, On};
+pub use incremental::{Bounds, Ended, IncrementalSearch};
+pub use request::{FeatureSet, SearchRequest};
 pub use search::{Epoch, Found, Search, Shares};
 pub use shrink_inputs::{Shortened, shorten};
 pub use shrink_steps::Shrunk;

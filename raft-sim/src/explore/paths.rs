@@ -2,12 +2,12 @@
 
 /// Ways that are all as long. In blocks, so that what is there is never copied to a larger place, which takes both meanwhile.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Ways {
+pub(super) struct Paths {
     blocks: Vec<Vec<u8>>,
     count: u64,
 }
 
-impl Ways {
+impl Paths {
     /// How many ways a block has.
     const BLOCK: u64 = 1_024;
 

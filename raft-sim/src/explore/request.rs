@@ -2,16 +2,16 @@
 
 use raft_core::Rule;
 
-use super::config::{Ground, Weights};
+use super::config::{SearchConfig, Weights};
 use super::goal::{Expression, Goal};
 use super::search::{Search, Shares};
-use super::stepped_world::Field;
-use crate::format::value::{Object, Read, Tree, Wrong, not, one_named, read};
+use super::stepped_world::SteppedWorld;
+use crate::format::value::{FieldError, Object, Read, ValueTree, invalid_field, one_named, read};
 use crate::scenario::ScenarioError;
 
 /// What there is on the grounds of a search.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum On {
+pub enum FeatureSet {
     /// What shows the absence of the rule that is switched off soonest; with several or none, as plain.
     Rule,
     /// Elections, writes, crashes, and a network that loses and doubles messages.
@@ -22,7 +22,7 @@ pub enum On {
     All,
 }
 
-impl On {
+impl FeatureSet {
     /// All of them, by their names.
     pub const ALL: [(&'static str, Self); 4] =
         [("rule", Self::Rule), ("plain", Self::Plain), ("full", Self::Full), ("all", Self::All)];
@@ -30,7 +30,7 @@ impl On {
 
 /// What is asked of a search. What is left open is as the grounds have it.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Ask {
+pub struct SearchRequest {
     /// Where all chance comes from, 0 to 2^53 - 1.
     pub seed: u64,
     /// Rules that no server follows.
@@ -38,7 +38,7 @@ pub struct Ask {
     /// What is looked for.
     pub goal: Goal,
     /// What there is.
-    pub on: On,
+    pub on: FeatureSet,
     /// How many servers vote at first.
     pub servers: Option<u32>,
     /// How many more there are that may come to vote.
@@ -51,13 +51,13 @@ pub struct Ask {
     pub weights: Option<Weights>,
 }
 
-impl Default for Ask {
+impl Default for SearchRequest {
     fn default() -> Self {
         Self {
             seed: 0,
             rules_off: Vec::new(),
             goal: Goal::Violation,
-            on: On::Rule,
+            on: FeatureSet::Rule,
             servers: None,
             spares: None,
             actions_max: None,
@@ -67,12 +67,12 @@ impl Default for Ask {
     }
 }
 
-impl Ask {
+impl SearchRequest {
     /// What is asked, from plain data such as `{ rules_off: ["one_vote_per_term"] }`.
     ///
     /// # Errors
     /// Names the first field that is none of these, or holds what it cannot.
-    pub fn read_from(found: Tree) -> Result<Self, Box<Wrong>> {
+    pub fn read_from(found: ValueTree) -> Result<Self, Box<FieldError>> {
         read("search", found)
     }
 
@@ -82,11 +82,11 @@ impl Ask {
     /// Names the first field that is out of its range.
     pub fn search(&self) -> Result<Search, ScenarioError> {
         let mut grounds = match (self.on, self.rules_off.as_slice()) {
-            (On::Rule, &[rule]) => Ground::for_rule(rule),
-            (On::Rule, rules_off) if matches!(self.goal, Goal::Reach(_)) => for_a_scene(rules_off),
-            (On::Rule | On::Plain, rules_off) => vec![Ground::plain(3, rules_off)],
-            (On::Full, rules_off) => vec![Ground::full(3, 1, rules_off)],
-            (On::All, rules_off) => everything(rules_off),
+            (FeatureSet::Rule, &[rule]) => SearchConfig::for_rule(rule),
+            (FeatureSet::Rule, rules_off) if matches!(self.goal, Goal::Reach(_)) => for_a_scene(rules_off),
+            (FeatureSet::Rule | FeatureSet::Plain, rules_off) => vec![SearchConfig::plain(3, rules_off)],
+            (FeatureSet::Full, rules_off) => vec![SearchConfig::full(3, 1, rules_off)],
+            (FeatureSet::All, rules_off) => everything(rules_off),
         };
         for ground in &mut grounds {
             ground.servers = self.servers.unwrap_or(ground.servers);
@@ -101,8 +101,8 @@ impl Ask {
         let mut search = Search::new(self.seed, grounds)?;
         (search.shares, search.goal) = (self.shares, self.goal.clone());
         for ground in search.grounds() {
-            if search.goal.watch().reached(Field::new(ground.clone())?.world()) {
-                return Err(not("goal", "reached before the first step", "what takes steps to come to"));
+            if search.goal.watch().reached(SteppedWorld::new(ground.clone())?.world()) {
+                return Err(invalid_field("goal", "reached before the first step", "what takes steps to come to"));
             }
         }
         Ok(search)
@@ -111,12 +111,12 @@ impl Ask {
 
 /// Where correct servers come to much: few servers and more, with and without an entry at the beginning of a term, entries one by
 /// one and many at once.
-fn for_a_scene(rules_off: &[Rule]) -> Vec<Ground> {
+fn for_a_scene(rules_off: &[Rule]) -> Vec<SearchConfig> {
     let mut grounds = Vec::new();
     for (servers, noop_on_election, entries_per_append_max) in
         [(3, true, 8), (3, false, 8), (3, true, 1), (5, true, 8), (5, false, 8)]
     {
-        let mut ground = Ground::plain(servers, rules_off);
+        let mut ground = SearchConfig::plain(servers, rules_off);
         ground.options.noop_on_election = noop_on_election;
         ground.options.entries_per_append_max = entries_per_append_max;
         grounds.push(ground);
@@ -125,21 +125,21 @@ fn for_a_scene(rules_off: &[Rule]) -> Vec<Ground> {
 }
 
 /// Leaves only those grounds on which there is every server that a goal names.
-fn suits(expression: &Expression, grounds: &mut Vec<Ground>) -> Result<(), ScenarioError> {
+fn suits(expression: &Expression, grounds: &mut Vec<SearchConfig>) -> Result<(), ScenarioError> {
     let named = expression.servers_named();
-    let most = grounds.iter().map(Ground::all_servers).max().unwrap_or_default();
+    let most = grounds.iter().map(SearchConfig::all_servers).max().unwrap_or_default();
     grounds.retain(|ground| ground.all_servers() >= named);
     if grounds.is_empty() {
-        return Err(not("goal", format!("about S{named}"), &format!("servers up to S{most}")));
+        return Err(invalid_field("goal", format!("about S{named}"), &format!("servers up to S{most}")));
     }
     Ok(())
 }
 
 /// Every feature, with few servers and more, with members that change, slow disks, and without what is optional.
-fn everything(rules_off: &[Rule]) -> Vec<Ground> {
+fn everything(rules_off: &[Rule]) -> Vec<SearchConfig> {
     let mut grounds = Vec::new();
     for (servers, spares) in [(1, 1), (2, 1), (3, 0), (3, 1), (4, 1), (5, 0), (5, 2)] {
-        let full = Ground::full(servers, spares, rules_off);
+        let full = SearchConfig::full(servers, spares, rules_off);
         let mut without = full.clone();
         (without.options.pre_vote, without.options.check_quorum, without.options.lease_reads) = (false, false, false);
         (without.options.noop_on_election, without.options.entries_per_append_max) = (false, 1);
@@ -151,14 +151,14 @@ fn everything(rules_off: &[Rule]) -> Vec<Ground> {
     grounds
 }
 
-impl Read for On {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+impl Read for FeatureSet {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         one_named(&found, &Self::ALL)
     }
 }
 
-impl Read for Ask {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+impl Read for SearchRequest {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut object = Object::of(found);
         let mut ask = Self::default();
         object.fill("seed", &mut ask.seed);
@@ -175,7 +175,7 @@ impl Read for Ask {
 }
 
 impl Read for Shares {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut shares = Self { swarm: 0, weighted: 0, macros: 0, priorities: 0, coverage: 0 };
         crate::format::value::fill_record!(shares: Self { swarm, weighted, macros, priorities, coverage } from found)?;
         Ok(shares)
@@ -183,7 +183,7 @@ impl Read for Shares {
 }
 
 impl Read for Weights {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut weights = Self::NOTHING;
         crate::format::value::fill_record!(weights: Self {
             deliver,

@@ -5,12 +5,12 @@ use raft_core::random::{draw, draw_on, scaled};
 use crate::util::draw_domains;
 
 #[derive(Clone, Debug)]
-pub(crate) struct Chance {
+pub(crate) struct Rng {
     run: u64,
     drawn: u64,
 }
 
-impl Chance {
+impl Rng {
     pub(crate) fn of_run(seed: u64, epoch: u64, run: u64) -> Self {
         Self { run: draw(&[seed, draw_domains::EXPLORE, epoch, run]), drawn: 0 }
     }

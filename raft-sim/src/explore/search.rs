@@ -3,14 +3,14 @@
 use std::sync::Arc;
 
 use super::action::Action;
-use super::config::Ground;
+use super::config::SearchConfig;
 use super::coverage::Coverage;
 use super::goal::Goal;
-use super::rng::Chance;
-use super::stepped_world::Field;
+use super::rng::Rng;
+use super::stepped_world::SteppedWorld;
 use super::strategy::{Chooser, Strategy};
 use crate::checkers::Property;
-use crate::format::value::not;
+use crate::format::value::invalid_field;
 use crate::scenario::ScenarioError;
 
 /// How large a share of the epochs goes to each strategy.
@@ -44,7 +44,7 @@ pub struct Search {
     pub shares: Shares,
     /// What is looked for.
     pub goal: Goal,
-    grounds: Vec<Arc<Ground>>,
+    grounds: Vec<Arc<SearchConfig>>,
 }
 
 /// What an epoch of runs came to.
@@ -72,7 +72,7 @@ pub struct Found {
     /// In which of its runs.
     pub run: u64,
     /// Where it took place.
-    pub ground: Arc<Ground>,
+    pub ground: Arc<SearchConfig>,
     /// How that run chose its steps.
     pub strategy: Strategy,
     /// The property that it violates; none where something else was looked for.
@@ -91,9 +91,9 @@ impl Search {
     ///
     /// # Errors
     /// Names the first field of a ground that is out of its range, or says that there is no ground.
-    pub fn new(seed: u64, grounds: Vec<Ground>) -> Result<Self, ScenarioError> {
+    pub fn new(seed: u64, grounds: Vec<SearchConfig>) -> Result<Self, ScenarioError> {
         if grounds.is_empty() {
-            return Err(not("grounds", "empty", "at least one"));
+            return Err(invalid_field("grounds", "empty", "at least one"));
         }
         for ground in &grounds {
             ground.scenario(false)?;
@@ -103,14 +103,14 @@ impl Search {
     }
 
     /// Where runs take place.
-    pub(super) fn grounds(&self) -> &[Arc<Ground>] {
+    pub(super) fn grounds(&self) -> &[Arc<SearchConfig>] {
         &self.grounds
     }
 
     /// Where the runs of an epoch take place.
     #[must_use]
-    pub fn ground(&self, epoch: u64) -> &Arc<Ground> {
-        let mut chance = Chance::of_run(self.seed, epoch, u64::MAX - 1);
+    pub fn config(&self, epoch: u64) -> &Arc<SearchConfig> {
+        let mut chance = Rng::of_run(self.seed, epoch, u64::MAX - 1);
         &self.grounds[chance.below(self.grounds.len())]
     }
 
@@ -118,7 +118,7 @@ impl Search {
     #[must_use]
     pub fn strategy(&self, epoch: u64) -> Strategy {
         let Shares { swarm, weighted, macros, priorities, coverage } = self.shares;
-        let mut chance = Chance::of_run(self.seed, epoch, u64::MAX);
+        let mut chance = Rng::of_run(self.seed, epoch, u64::MAX);
         let drawn = chance.weighted(&[swarm, weighted, macros, priorities, coverage]);
         Strategy::ALL[drawn.unwrap_or_default()]
     }
@@ -130,8 +130,8 @@ impl Search {
     /// None for a search that [`new`](Self::new) made.
     pub fn epoch(&self, number: u64) -> Result<Epoch, ScenarioError> {
         let strategy = self.strategy(number);
-        let ground = self.ground(number);
-        let mut field = Field::new(ground.clone())?;
+        let ground = self.config(number);
+        let mut field = SteppedWorld::new(ground.clone())?;
         let mut coverage = Coverage::default();
         let mut epoch = Epoch { number, strategy, runs: 0, actions: 0, states: 0, found: Vec::new() };
         for run in 0..Self::RUNS {
@@ -157,10 +157,10 @@ impl Search {
         epoch: u64,
         run: u64,
         strategy: Strategy,
-        field: &mut Field,
+        field: &mut SteppedWorld,
         coverage: &mut Coverage,
     ) -> (Vec<Action>, bool) {
-        let mut chance = Chance::of_run(self.seed, epoch, run);
+        let mut chance = Rng::of_run(self.seed, epoch, run);
         let covers = strategy == Strategy::Coverage;
         let mut actions = Vec::new();
         let mut watch = self.goal.watch();
@@ -181,7 +181,7 @@ impl Search {
         }
         let mut chooser = Chooser::new(strategy, field, chance);
         // A step may turn out not to be possible, and several may in a row.
-        let actions_max = field.ground().actions_max;
+        let actions_max = field.config().actions_max;
         for _ in 0..actions_max * 2 {
             if reached || field.world().violation().is_some() {
                 break;

@@ -5,21 +5,21 @@ use std::sync::Arc;
 
 use raft_core::{Server, ServerId, Term};
 
-use super::action::{Action, Sign};
-use super::config::Ground;
+use super::action::{Action, MessageSignature};
+use super::config::SearchConfig;
 use super::goal::Goal;
-use super::rng::Chance;
+use super::rng::Rng;
 use super::search::{Found, Search};
-use super::stepped_world::Field;
+use super::stepped_world::SteppedWorld;
 use crate::checkers::Property;
 use crate::scenario::ScenarioError;
-use crate::world::network::at;
+use crate::world::network::index_of;
 
 /// What was found, made short.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Shrunk {
     /// Where it takes place.
-    pub ground: Arc<Ground>,
+    pub ground: Arc<SearchConfig>,
     /// What was looked for.
     pub goal: Goal,
     /// The property that it violates, as what was found does; none where something else was looked for.
@@ -47,8 +47,8 @@ impl Search {
     /// # Errors
     /// None for a search that [`new`](Self::new) made.
     pub fn shrink(&self, found: &Found) -> Result<Shrunk, ScenarioError> {
-        let field = Field::new(found.ground.clone())?;
-        let chance = Chance::of_run(self.seed, found.epoch, u64::MAX - 2 - found.run);
+        let field = SteppedWorld::new(found.ground.clone())?;
+        let chance = Rng::of_run(self.seed, found.epoch, u64::MAX - 2 - found.run);
         let property = found.property;
         let mut shrinking = Shrinking { search: self, field, property, best: Vec::new(), replays: 0, chance };
         if let Some(performed) = shrinking.comes_to_it(&found.actions) {
@@ -64,11 +64,11 @@ impl Search {
 
 struct Shrinking<'a> {
     search: &'a Search,
-    field: Field,
+    field: SteppedWorld,
     property: Option<Property>,
     best: Vec<Action>,
     replays: u64,
-    chance: Chance,
+    chance: Rng,
 }
 
 impl Shrinking<'_> {
@@ -111,7 +111,7 @@ impl Shrinking<'_> {
         for class in 1..Action::CLASSES {
             self.without(|_, action| action.class() == class);
         }
-        for server in self.field.ground().servers().collect::<Vec<_>>() {
+        for server in self.field.config().servers().collect::<Vec<_>>() {
             self.without(|_, action| action.concerns(server));
             self.without(|_, action| *action == Action::TimeOut(server));
         }
@@ -153,7 +153,7 @@ impl Shrinking<'_> {
             match action {
                 Action::Deliver(sign) | Action::Drop(sign) | Action::Duplicate(sign) => sign.term,
                 Action::TimeOut(server) => {
-                    let node = field.world().servers().get(at(*server));
+                    let node = field.world().servers().get(index_of(*server));
                     node.and_then(|node| node.server()).map_or(Term::ZERO, Server::current_term)
                 }
                 _ => Term::ZERO,
@@ -205,7 +205,7 @@ impl Shrinking<'_> {
         for _ in 0..SOME_TRIES {
             let length = self.best.len();
             let (begin, width) = (self.chance.below(length), 2 + self.chance.below(length));
-            let server = ServerId(1 + self.chance.below(self.field.ground().all_servers() as usize) as u32);
+            let server = ServerId(1 + self.chance.below(self.field.config().all_servers() as usize) as u32);
             let by_server = self.chance.permille(500);
             let often = [200, 400, 700][self.chance.below(3)];
             let near = |at: usize| at >= begin && at < begin + width;
@@ -234,29 +234,29 @@ impl Shrinking<'_> {
     /// Gives the servers numbers in the order in which they appear, those of a kind among themselves, if it comes
     /// to the same then.
     fn renumber(&mut self) {
-        let voters = self.field.ground().servers;
+        let voters = self.field.config().servers;
         let mut order: Vec<ServerId> = Vec::new();
         for action in &self.best {
             let (first, second) = match action {
-                Action::Deliver(Sign { from, to, .. }) => (Some(*from), Some(*to)),
+                Action::Deliver(MessageSignature { from, to, .. }) => (Some(*from), Some(*to)),
                 other => (other.server(), None),
             };
             order.extend(
                 first.into_iter().chain(second).filter(|server| !order.contains(server)).collect::<BTreeSet<_>>(),
             );
         }
-        let unused = self.field.ground().servers().filter(|server| !order.contains(server)).collect::<Vec<_>>();
+        let unused = self.field.config().servers().filter(|server| !order.contains(server)).collect::<Vec<_>>();
         order.extend(unused);
         // Those with slow disks and those that do not vote at first are others, and stay among themselves.
-        let slow = self.field.ground().slow_disks;
+        let slow = self.field.config().slow_disks;
         let kind = |server: &ServerId| (server.0 > slow) as u8 + (server.0 > voters) as u8;
         order.sort_by_key(kind);
         let mut number = vec![ServerId(0); order.len()];
         for (place, server) in (1..).zip(order) {
-            number[at(server)] = ServerId(place);
+            number[index_of(server)] = ServerId(place);
         }
         let renamed: Vec<Action> =
-            self.best.iter().map(|action| action.with_servers(&|server| number[at(server)])).collect();
+            self.best.iter().map(|action| action.with_servers(&|server| number[index_of(server)])).collect();
         if let Some(performed) = self.comes_to_it(&renamed)
             && performed.len() == self.best.len()
         {

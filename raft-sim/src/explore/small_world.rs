@@ -2,9 +2,9 @@
 
 use raft_core::Rule;
 
-use super::config::Ground;
+use super::config::SearchConfig;
 use super::state_hash::SERVERS_MAX;
-use crate::format::value::{Object, not, within};
+use crate::format::value::{Object, check_range, invalid_field};
 use crate::scenario::ScenarioError;
 
 /// A world that is small enough to try everything in it, and up to where.
@@ -51,19 +51,23 @@ impl SmallWorld {
     ///
     /// # Errors
     /// Names the first bound that is out of its range.
-    pub(super) fn ground(&self) -> Result<Ground, ScenarioError> {
-        within("servers", self.servers.into(), 1, SERVERS_MAX as u64)?;
-        within("terms", self.terms.into(), 1, 7)?;
+    pub(super) fn config(&self) -> Result<SearchConfig, ScenarioError> {
+        check_range("servers", self.servers.into(), 1, SERVERS_MAX as u64)?;
+        check_range("terms", self.terms.into(), 1, 7)?;
         // A leader that has no more entries than these never holds any back, and what it has on its way decides nothing.
-        within("writes", self.writes.into(), 0, (8 - self.terms).into())?;
-        within("crashes", self.crashes.into(), 0, 8)?;
-        within("duplicates", self.duplicates.into(), 0, 8)?;
+        check_range("writes", self.writes.into(), 0, (8 - self.terms).into())?;
+        check_range("crashes", self.crashes.into(), 0, 8)?;
+        check_range("duplicates", self.duplicates.into(), 0, 8)?;
         if self.rules_off.contains(&Rule::MatchStartsAtZero) {
             // A server without it remembers followers from earlier leaderships, which is no part of a state here.
             let rule = Rule::MatchStartsAtZero.name();
-            return Err(not("rules_off", rule, "rules whose absence adds nothing to what a server remembers"));
+            return Err(invalid_field(
+                "rules_off",
+                rule,
+                "rules whose absence adds nothing to what a server remembers",
+            ));
         }
-        let mut ground = Ground::plain(self.servers, &self.rules_off);
+        let mut ground = SearchConfig::plain(self.servers, &self.rules_off);
         ground.options.noop_on_election = self.noop_on_election;
         Ok(ground)
     }

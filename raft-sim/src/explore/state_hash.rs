@@ -25,9 +25,9 @@ use std::hash::{Hash, Hasher};
 
 use raft_core::{Body, Flow, Role, Server, ServerId};
 
-use super::stepped_world::Field;
+use super::stepped_world::SteppedWorld;
 use crate::util::fingerprint::Fingerprint;
-use crate::world::network::at;
+use crate::world::network::index_of;
 use crate::world::node::Node;
 
 /// The most servers of a small world.
@@ -35,7 +35,7 @@ pub(super) const SERVERS_MAX: usize = 4;
 
 /// A message on its way: where it stands, its number, and what it says whoever says it to whom.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct OnTheWay {
+pub(super) struct HashedMessage {
     pub(super) slot: u32,
     pub(super) id: u64,
     pub(super) from: ServerId,
@@ -52,7 +52,7 @@ pub(super) struct Identity {
     /// Orders of the servers: the first is that in which they are.
     orders: Vec<Names>,
     rounds_count: bool,
-    on_the_way: Vec<OnTheWay>,
+    on_the_way: Vec<HashedMessage>,
 }
 
 impl Identity {
@@ -64,13 +64,13 @@ impl Identity {
     }
 
     /// All messages on their way, in the order of where they stand.
-    pub(super) fn on_the_way(&mut self, field: &Field) -> &[OnTheWay] {
+    pub(super) fn on_the_way(&mut self, field: &SteppedWorld) -> &[HashedMessage] {
         let all = field.world().network.slots_in_flight().map(|(slot, guest)| {
             let message = guest.message();
             let mut hasher = Fingerprint::new();
             message.term.hash(&mut hasher);
             says(&message.body, self.rounds_count, &mut hasher);
-            OnTheWay { slot, id: guest.id(), from: message.from, to: message.to, says: hasher.finish() }
+            HashedMessage { slot, id: guest.id(), from: message.from, to: message.to, says: hasher.finish() }
         });
         self.on_the_way.clear();
         self.on_the_way.extend(all);
@@ -78,7 +78,7 @@ impl Identity {
     }
 
     /// By what a state is known. `spent`: what else decides what may come: how much of what is bounded has been done.
-    pub(super) fn of(&mut self, field: &Field, spent: [u32; 3]) -> u64 {
+    pub(super) fn of(&mut self, field: &SteppedWorld, spent: [u32; 3]) -> u64 {
         self.on_the_way(field);
         let nodes = &field.world().nodes;
         let mut alone = [0; SERVERS_MAX];
@@ -99,7 +99,7 @@ impl Identity {
     }
 
     /// What a server is whatever it and the others are called.
-    fn alone(&self, field: &Field, node: &Node) -> u64 {
+    fn alone(&self, field: &SteppedWorld, node: &Node) -> u64 {
         let mut hasher = Fingerprint::new();
         let own = node.id();
         let relative = |other: Option<ServerId>| other.map(|other| other == own);
@@ -130,9 +130,9 @@ impl Identity {
     }
 
     /// The state with servers called by these names.
-    fn named(&self, field: &Field, alone: &[u64; SERVERS_MAX], names: &Names, spent: [u32; 3]) -> u64 {
+    fn named(&self, field: &SteppedWorld, alone: &[u64; SERVERS_MAX], names: &Names, spent: [u32; 3]) -> u64 {
         let world = field.world();
-        let called = |server: ServerId| names[at(server)];
+        let called = |server: ServerId| names[index_of(server)];
         let or_none = |server: Option<ServerId>| server.map_or(u64::MAX, called);
         // Sums, so that the order in which servers and messages stand does not count.
         let mut servers = 0_u64;
@@ -224,18 +224,18 @@ mod tests {
     use std::sync::Arc;
 
     use super::*;
-    use crate::explore::action::{Action, Kind, Sign};
-    use crate::explore::config::Ground;
+    use crate::explore::action::{Action, Kind, MessageSignature};
+    use crate::explore::config::SearchConfig;
 
     const S1: ServerId = ServerId(1);
     const S2: ServerId = ServerId(2);
     const S3: ServerId = ServerId(3);
 
-    fn field(actions: &[Action]) -> Field {
-        let mut ground = Ground::plain(3, &[]);
+    fn field(actions: &[Action]) -> SteppedWorld {
+        let mut ground = SearchConfig::plain(3, &[]);
         // A leader that has written nothing leaves no trace but that it led.
         ground.options.noop_on_election = false;
-        let mut field = Field::new(Arc::new(ground)).unwrap();
+        let mut field = SteppedWorld::new(Arc::new(ground)).unwrap();
         for action in actions {
             field.perform(action).unwrap_or_else(|| panic!("{action} is not possible"));
         }
@@ -243,35 +243,35 @@ mod tests {
     }
 
     /// The message of this kind on this way arrives.
-    fn receive(field: &mut Field, kind: Kind, from: ServerId, to: ServerId) {
-        let is_it = |sign: &Sign| (sign.kind, sign.from, sign.to) == (kind, from, to);
+    fn receive(field: &mut SteppedWorld, kind: Kind, from: ServerId, to: ServerId) {
+        let is_it = |sign: &MessageSignature| (sign.kind, sign.from, sign.to) == (kind, from, to);
         let sign = signs(field).into_iter().find(is_it).unwrap_or_else(|| panic!("no {kind:?} from {from} to {to}"));
         field.perform(&Action::Deliver(sign)).unwrap();
     }
 
-    fn signs(field: &Field) -> Vec<Sign> {
-        field.world().network.in_flight().map(|guest| Sign::of(guest.message())).collect()
+    fn signs(field: &SteppedWorld) -> Vec<MessageSignature> {
+        field.world().network.in_flight().map(|guest| MessageSignature::of(guest.message())).collect()
     }
 
-    fn lose_all(field: &mut Field) {
+    fn lose_all(field: &mut SteppedWorld) {
         for sign in signs(field) {
             field.perform(&Action::Drop(sign)).unwrap();
         }
     }
 
-    fn of(field: &Field, symmetry: bool) -> u64 {
+    fn of(field: &SteppedWorld, symmetry: bool) -> u64 {
         Identity::new(3, symmetry, false).of(field, [field.written(), 0, 0])
     }
 
     /// S1 and S2 stand in the same term, S3 votes for one of them, and nothing is on its way.
-    fn voted_for(candidate: ServerId) -> Field {
+    fn voted_for(candidate: ServerId) -> SteppedWorld {
         let mut field = field(&[Action::TimeOut(S1), Action::TimeOut(S2)]);
         receive(&mut field, Kind::RequestVote, candidate, S3);
         lose_all(&mut field);
         field
     }
 
-    fn leading() -> Field {
+    fn leading() -> SteppedWorld {
         let mut field = field(&[Action::TimeOut(S1)]);
         receive(&mut field, Kind::RequestVote, S1, S2);
         receive(&mut field, Kind::RequestVoteReply, S2, S1);

@@ -5,18 +5,18 @@ use std::sync::Arc;
 
 use raft_core::{Input as CoreInput, ServerId};
 
-use super::action::{Action, Sign};
-use super::config::Ground;
+use super::action::{Action, MessageSignature};
+use super::config::SearchConfig;
 use super::goal::Goal;
 use crate::scenario::input::Input;
 use crate::scenario::{MINUTE_US, ScenarioError};
 use crate::world::World;
-use crate::world::network::{Fate, at};
+use crate::world::network::{Fate, index_of};
 
 /// A world at some step of a run.
 #[derive(Clone, Debug)]
-pub(crate) struct Field {
-    ground: Arc<Ground>,
+pub(crate) struct SteppedWorld {
+    ground: Arc<SearchConfig>,
     /// Before the first step.
     start: World,
     world: World,
@@ -39,12 +39,12 @@ pub(crate) struct Field {
 /// The most time that is let pass in a run: no message arrives by itself within it.
 const WAITED_US_MAX: u64 = MINUTE_US - 5_000_000;
 
-impl Field {
+impl SteppedWorld {
     /// A world at its beginning.
     ///
     /// # Errors
     /// Names the first field of the ground that is out of its range.
-    pub(crate) fn new(ground: Arc<Ground>) -> Result<Self, ScenarioError> {
+    pub(crate) fn new(ground: Arc<SearchConfig>) -> Result<Self, ScenarioError> {
         let mut start = World::new(ground.scenario(false)?)?;
         start.observe(false);
         #[cfg(test)]
@@ -94,7 +94,7 @@ impl Field {
         &self.world
     }
 
-    pub(crate) fn ground(&self) -> &Ground {
+    pub(crate) fn config(&self) -> &SearchConfig {
         &self.ground
     }
 
@@ -120,9 +120,9 @@ impl Field {
 
     /// Where the message on its way stands that looks most like this; of several the one whose term is nearest, as all terms are
     /// lower where an election was left out; and of those the one that was sent first.
-    pub(crate) fn find(&self, sign: &Sign) -> Option<u32> {
+    pub(crate) fn find(&self, sign: &MessageSignature) -> Option<u32> {
         let alike = self.world.network.slots_in_flight().filter_map(|(slot, guest)| {
-            let found = Sign::of(guest.message());
+            let found = MessageSignature::of(guest.message());
             let likeness = found.likeness(sign);
             let apart = found.term.0.abs_diff(sign.term.0);
             (likeness > 0).then_some((likeness, Reverse(apart), Reverse(guest.id()), slot))
@@ -149,7 +149,7 @@ impl Field {
         // A timer that ran out meanwhile has not moved it, but it may have arrived by itself.
         let ended = self.world.network.get(slot).filter(|guest| guest.id() == id)?;
         let label = ended.label();
-        if self.world.nodes[at(label.to)].is_up() {
+        if self.world.nodes[index_of(label.to)].is_up() {
             if let Some(message) = self.world.network.take_message(slot) {
                 self.world.receive(label, message);
             }
@@ -194,10 +194,10 @@ impl Field {
         (us > 0 && matters).then_some(Action::Wait { us })
     }
 
-    fn signed(&mut self, slot: u32) -> Option<(u64, Sign)> {
+    fn signed(&mut self, slot: u32) -> Option<(u64, MessageSignature)> {
         let guest = self.world.network.get(slot)?;
         self.touched = Some(guest.id());
-        Some((guest.id(), Sign::of(guest.message())))
+        Some((guest.id(), MessageSignature::of(guest.message())))
     }
 
     /// Time passes, in which what is due happens.
@@ -230,7 +230,7 @@ impl Field {
     }
 
     fn hand(&mut self, server: ServerId, input: CoreInput) -> bool {
-        self.world.hand(at(server), input, None).is_ok()
+        self.world.hand(index_of(server), input, None).is_ok()
     }
 
     /// The action as an input of the world. What is done to messages has others.
@@ -264,7 +264,9 @@ impl Field {
 
     /// Whether it is worth a try: what is refused for certain takes no step.
     fn may(&self, action: &Action) -> bool {
-        let Some(node) = action.server().and_then(|server| self.world.nodes.get(at(server))) else { return false };
+        let Some(node) = action.server().and_then(|server| self.world.nodes.get(index_of(server))) else {
+            return false;
+        };
         let leads = node.server().is_some_and(raft_core::Server::is_leader);
         match action {
             Action::Restart(_) => !node.is_up(),
@@ -283,7 +285,7 @@ impl Field {
 
     /// What was brought about at this very moment happens: saves that take no time.
     fn settle(&mut self) {
-        self.world.forget_what_is_void();
+        self.world.discard_stale_events();
         self.world.advance(0, u64::MAX);
     }
 

@@ -2,11 +2,11 @@
 
 use raft_core::{Role, Server, ServerId};
 
-use super::action::{Action, Kind, Sign};
-use super::rng::Chance;
-use super::stepped_world::Field;
+use super::action::{Action, Kind, MessageSignature};
+use super::rng::Rng;
+use super::stepped_world::SteppedWorld;
 use crate::scenario::MILLION;
-use crate::world::network::{InFlight, at};
+use crate::world::network::{InFlight, index_of};
 
 /// How the runs of an epoch choose their steps.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
@@ -53,7 +53,7 @@ enum Order {
 /// One run's way of choosing.
 pub(crate) struct Chooser {
     strategy: Strategy,
-    chance: Chance,
+    chance: Rng,
     weights: [u32; 14],
     order: Order,
     /// How often of a thousand steps a link is cut or mended.
@@ -83,9 +83,9 @@ enum Move {
 }
 
 impl Chooser {
-    pub(crate) fn new(strategy: Strategy, field: &Field, mut chance: Chance) -> Self {
+    pub(crate) fn new(strategy: Strategy, field: &SteppedWorld, mut chance: Rng) -> Self {
         let servers = field.world().nodes.len();
-        let mut weights = field.ground().weights.by_class();
+        let mut weights = field.config().weights.by_class();
         let (mut order, mut cuts_permille) = (Order::Any, 0);
         if matches!(strategy, Strategy::Swarm | Strategy::Coverage) {
             for weight in &mut weights {
@@ -101,14 +101,14 @@ impl Chooser {
             cuts_permille = if chance.permille(500) { 30 } else { 0 };
         }
         let priorities = (0..servers * servers).map(|_| chance.next() as u32).collect();
-        let most = field.ground().actions_max as usize;
+        let most = field.config().actions_max as usize;
         let changes = [0; 3].map(|_: u32| chance.below(most) as u32);
         let (cut, moves, flying) = (vec![false; servers * servers], Vec::new(), Vec::new());
         Self { strategy, chance, weights, order, cuts_permille, cut, servers, moves, priorities, changes, flying }
     }
 
     /// Takes a step. None when it turned out not to be possible, or nothing is.
-    pub(crate) fn step(&mut self, field: &mut Field) -> Option<Action> {
+    pub(crate) fn step(&mut self, field: &mut SteppedWorld) -> Option<Action> {
         if self.cuts_permille > 0 && self.chance.permille(self.cuts_permille) {
             let link = self.chance.below(self.cut.len());
             self.cut[link] = !self.cut[link];
@@ -120,7 +120,7 @@ impl Chooser {
         }
     }
 
-    fn weighted_step(&mut self, field: &mut Field) -> Option<Action> {
+    fn weighted_step(&mut self, field: &mut SteppedWorld) -> Option<Action> {
         self.look(field);
         let mut weights = self.weights;
         if self.flying.is_empty() {
@@ -148,15 +148,15 @@ impl Chooser {
     }
 
     /// The messages that could arrive.
-    fn look(&mut self, field: &Field) {
+    fn look(&mut self, field: &SteppedWorld) {
         self.flying.clear();
         let (cut, servers) = (&self.cut, self.servers);
-        let goes = |guest: &InFlight| !cut[at(guest.message().from) * servers + at(guest.message().to)];
+        let goes = |guest: &InFlight| !cut[index_of(guest.message().from) * servers + index_of(guest.message().to)];
         self.flying
             .extend(field.world().network.slots_in_flight().filter(|(_, guest)| goes(guest)).map(|(slot, _)| slot));
     }
 
-    fn pick_message(&mut self, field: &Field) -> Option<u32> {
+    fn pick_message(&mut self, field: &SteppedWorld) -> Option<u32> {
         let one = *self.chance.one_of(&self.flying)?;
         if self.order == Order::Any {
             return Some(one);
@@ -168,7 +168,7 @@ impl Chooser {
     }
 
     /// Takes away what nobody could do, so that the draw is among what can be done.
-    fn without_the_impossible(&self, field: &Field, weights: &mut [u32; 14]) {
+    fn without_the_impossible(&self, field: &SteppedWorld, weights: &mut [u32; 14]) {
         let (mut leaders, mut up, mut down) = (0, 0, 0);
         for node in field.world().servers() {
             match node.server() {
@@ -201,12 +201,12 @@ impl Chooser {
     }
 
     /// What is done to a server, of a class that is no message's.
-    fn act(&mut self, field: &mut Field, class: usize) -> Option<Action> {
+    fn act(&mut self, field: &mut SteppedWorld, class: usize) -> Option<Action> {
         let action = self.draw(field, class)?;
         field.perform(&action)
     }
 
-    fn draw(&mut self, field: &Field, class: usize) -> Option<Action> {
+    fn draw(&mut self, field: &SteppedWorld, class: usize) -> Option<Action> {
         let some = |which: &dyn Fn(&Server) -> bool| -> Vec<ServerId> {
             let servers = field.world().servers().iter().filter_map(crate::world::node::Node::server);
             servers.filter(|server| which(server)).map(Server::id).collect()
@@ -248,13 +248,13 @@ impl Chooser {
                 let drift = field.world().options().clock_drift_ppm_max;
                 let slow = (u64::from(MILLION) * u64::from(MILLION) / u64::from(MILLION + drift)) as u32 + 1;
                 let rate_ppm = if self.chance.permille(700) { slow } else { MILLION };
-                if field.world().servers()[at(server)].clock().rate_ppm() == rate_ppm {
+                if field.world().servers()[index_of(server)].clock().rate_ppm() == rate_ppm {
                     return None;
                 }
                 Action::SetClock { server, rate_ppm }
             }
             WAIT => {
-                let timeout = field.ground().timeout_us_min();
+                let timeout = field.config().timeout_us_min();
                 let us = [timeout / 4, timeout / 2, timeout * 9 / 10, timeout, timeout * 3 / 2][self.chance.below(5)];
                 Action::Wait { us }
             }
@@ -263,10 +263,10 @@ impl Chooser {
     }
 
     /// Members that differ from those that a leader counts by one server, or sometimes by two.
-    fn other_members(&mut self, field: &Field, leader: ServerId) -> Option<Action> {
-        let configuration = field.world().servers()[at(leader)].server()?.configuration();
+    fn other_members(&mut self, field: &SteppedWorld, leader: ServerId) -> Option<Action> {
+        let configuration = field.world().servers()[index_of(leader)].server()?.configuration();
         let (mut voters, mut learners) = (configuration.voters().to_vec(), configuration.learners().to_vec());
-        let all: Vec<ServerId> = field.ground().servers().collect();
+        let all: Vec<ServerId> = field.config().servers().collect();
         for _ in 0..if self.chance.permille(250) { 2 } else { 1 } {
             let which = *self.chance.one_of(&all)?;
             let votes = voters.contains(&which);
@@ -283,7 +283,7 @@ impl Chooser {
     }
 
     /// Larger moves, broken off now and then, with single steps between them.
-    fn larger_step(&mut self, field: &mut Field) -> Option<Action> {
+    fn larger_step(&mut self, field: &mut SteppedWorld) -> Option<Action> {
         while let Some(next) = self.moves.pop() {
             let done = match next {
                 Move::Do(action) => field.perform(&action),
@@ -291,7 +291,7 @@ impl Chooser {
                     let wanted = |kind: Kind| kind.is_of_election() == election;
                     let messages = field.world().network.slots_in_flight().filter(|(_, guest)| {
                         let message = guest.message();
-                        (message.from, message.to) == (from, to) && wanted(Sign::of(message).kind)
+                        (message.from, message.to) == (from, to) && wanted(MessageSignature::of(message).kind)
                     });
                     let newest = messages.max_by_key(|(_, guest)| guest.id()).map(|(slot, _)| slot);
                     newest.and_then(|slot| field.deliver(slot))
@@ -324,13 +324,13 @@ impl Chooser {
     }
 
     /// A message that larger moves have left behind: an answer of a term that its receiver has left, or just an older one.
-    fn late(&mut self, field: &Field) -> Option<u32> {
+    fn late(&mut self, field: &SteppedWorld) -> Option<u32> {
         let of_the_past = |guest: &InFlight| {
             let message = guest.message();
-            let node = &field.world().nodes[at(message.to)];
+            let node = &field.world().nodes[index_of(message.to)];
             // Whoever asks nothing any more takes no answer.
             let asks = |server: &Server| !matches!(server.role(), Role::Follower { .. });
-            Sign::of(message).kind.is_reply()
+            MessageSignature::of(message).kind.is_reply()
                 && node.server().is_some_and(|server| message.term < server.current_term() && asks(server))
         };
         let only_those = self.chance.permille(500);
@@ -340,7 +340,7 @@ impl Chooser {
         Some(one.min(other).1)
     }
 
-    fn plan_a_move(&mut self, field: &Field) {
+    fn plan_a_move(&mut self, field: &SteppedWorld) {
         let up = field.world().servers().iter().filter_map(crate::world::node::Node::server);
         let (leaders, others): (Vec<_>, Vec<_>) = up.partition(|server| server.is_leader());
         let id = |server: &&Server| server.id();
@@ -376,8 +376,8 @@ impl Chooser {
     }
 
     /// Others than this one, each as often of a thousand times.
-    fn some_of(&mut self, field: &Field, one: ServerId, often: u32) -> Vec<ServerId> {
-        field.ground().servers().filter(|&server| server != one && self.chance.permille(often)).collect()
+    fn some_of(&mut self, field: &SteppedWorld, one: ServerId, often: u32) -> Vec<ServerId> {
+        field.config().servers().filter(|&server| server != one && self.chance.permille(often)).collect()
     }
 
     /// One asks some, and some of them answer. The last is done first.
@@ -387,7 +387,7 @@ impl Chooser {
     }
 
     /// A leader hears nothing more: the others elect another, who commits something. Then somebody asks the one of before.
-    fn leave_behind(&mut self, field: &Field, leader: ServerId, other: ServerId) {
+    fn leave_behind(&mut self, field: &SteppedWorld, leader: ServerId, other: ServerId) {
         let mut asked = self.some_of(field, other, 850);
         asked.retain(|&server| server != leader);
         self.commit_behind_its_back(field, leader, other, &asked);
@@ -396,12 +396,12 @@ impl Chooser {
         }
         self.moves.push(Move::Do(Action::TimeOut(other)));
         if self.weights[WAIT] > 0 {
-            self.moves.push(Move::Do(Action::Wait { us: field.ground().timeout_us_min() }));
+            self.moves.push(Move::Do(Action::Wait { us: field.config().timeout_us_min() }));
         }
     }
 
     /// A leader hands its leadership to another, whom some elect.
-    fn hand_over(&mut self, field: &Field, leader: ServerId, to: ServerId) {
+    fn hand_over(&mut self, field: &SteppedWorld, leader: ServerId, to: ServerId) {
         let mut asked = self.some_of(field, to, 700);
         if self.chance.permille(500) {
             asked.retain(|&server| server != leader);
@@ -413,7 +413,7 @@ impl Chooser {
     }
 
     /// A new leader commits something with some, of which the one of before hears nothing; and that one is read from.
-    fn commit_behind_its_back(&mut self, field: &Field, before: ServerId, leader: ServerId, asked: &[ServerId]) {
+    fn commit_behind_its_back(&mut self, field: &SteppedWorld, before: ServerId, leader: ServerId, asked: &[ServerId]) {
         if self.weights[READ] > 0 && field.read() < READ_MAX {
             self.moves.push(Move::Do(Action::Read(before)));
         }
@@ -427,7 +427,7 @@ impl Chooser {
     }
 
     /// The oldest message of the link with the highest priority, and single steps between.
-    fn step_by_priorities(&mut self, field: &mut Field) -> Option<Action> {
+    fn step_by_priorities(&mut self, field: &mut SteppedWorld) -> Option<Action> {
         if self.changes.contains(&field.taken()) {
             let highest = (0..self.priorities.len()).max_by_key(|&link| self.priorities[link])?;
             self.priorities[highest] = (self.chance.next() as u32) >> 8;
@@ -436,7 +436,8 @@ impl Chooser {
             return self.weighted_step(field);
         }
         let servers = self.servers;
-        let priority = |guest: &InFlight| self.priorities[at(guest.message().from) * servers + at(guest.message().to)];
+        let priority =
+            |guest: &InFlight| self.priorities[index_of(guest.message().from) * servers + index_of(guest.message().to)];
         let flying = field.world().network.slots_in_flight();
         let first = flying.max_by_key(|(_, guest)| (priority(guest), std::cmp::Reverse(guest.id())));
         match first.map(|(slot, _)| slot) {
@@ -475,7 +476,7 @@ const LEFT_BEHIND_PERMILLE: u32 = 120;
 const TRANSFER_PERMILLE: u32 = 120;
 
 /// How many rounds an election takes.
-fn elections(field: &Field) -> usize {
+fn elections(field: &SteppedWorld) -> usize {
     if field.world().options().pre_vote { 2 } else { 1 }
 }
 

@@ -7,13 +7,13 @@
 //! had the same fields, so a run's inputs are little more than their values. What is as by default is left out, and a
 //! time `at_us` is the difference to the one before it.
 //!
-//! What comes back is counted by a [`Meter`] while it is read and is then looked at as strictly as JSON is. Nothing is
+//! What comes back is counted by a [`SizeLimit`] while it is read and is then looked at as strictly as JSON is. Nothing is
 //! reserved for what is only announced: a list grows with the items that are there.
 
 use std::borrow::Cow;
 
 use crate::format::link_words::{WORDS, word};
-use crate::format::value::{Meter, Text, Tree, Unwritable, Wrong};
+use crate::format::value::{FieldError, SizeLimit, Text, Unwritable, ValueTree};
 use crate::scenario::Scenario;
 
 /// What the lowest three bits of a value's first number say.
@@ -52,7 +52,7 @@ impl Scenario {
     /// # Errors
     /// None that a scenario can cause.
     pub fn to_bytes(&self) -> Result<Vec<u8>, Unwritable> {
-        let tree = changed(Tree::of(self)?, &Tree::of(&Self::default())?);
+        let tree = changed(ValueTree::of(self)?, &ValueTree::of(&Self::default())?);
         let mut writer = Writer { bytes: vec![Self::VERSION as u8], shapes: Vec::new(), time: 0 };
         writer.value(&tree)?;
         Ok(writer.bytes)
@@ -64,14 +64,14 @@ impl Scenario {
     /// # Errors
     /// Names the byte at which no scenario can be read, or the field that holds what it cannot.
     pub fn from_bytes(bytes: &[u8]) -> Result<Self> {
-        let mut reader = Reader { bytes, at: 0, shapes: Vec::new(), time: 0, meter: Meter::for_links() };
+        let mut reader = Reader { bytes, at: 0, shapes: Vec::new(), time: 0, meter: SizeLimit::for_links() };
         reader.scenario().and_then(Self::read_from)
     }
 }
 
 /// What of an object's fields differs from the default, in the same way within its objects.
-fn changed(tree: Tree, default: &Tree) -> Tree {
-    let (Tree::Fields(fields), Tree::Fields(defaults)) = (&tree, default) else { return tree };
+fn changed(tree: ValueTree, default: &ValueTree) -> ValueTree {
+    let (ValueTree::Fields(fields), ValueTree::Fields(defaults)) = (&tree, default) else { return tree };
     let differing = fields.iter().filter_map(|(name, value)| {
         let usual = defaults.iter().find(|(usual, _)| usual == name).map(|(_, value)| value);
         match usual {
@@ -80,7 +80,7 @@ fn changed(tree: Tree, default: &Tree) -> Tree {
             None => Some((name.clone(), value.clone())),
         }
     });
-    Tree::Fields(differing.collect())
+    ValueTree::Fields(differing.collect())
 }
 
 struct Writer {
@@ -106,34 +106,34 @@ impl Writer {
         self.bytes.extend_from_slice(text.as_bytes());
     }
 
-    fn value(&mut self, value: &Tree) -> Result<(), Unwritable> {
+    fn value(&mut self, value: &ValueTree) -> Result<(), Unwritable> {
         match value {
-            Tree::Nothing => self.head(kind::SIMPLE, 0),
-            Tree::Truth(truth) => self.head(kind::SIMPLE, 1 + u64::from(*truth)),
+            ValueTree::Nothing => self.head(kind::SIMPLE, 0),
+            ValueTree::Truth(truth) => self.head(kind::SIMPLE, 1 + u64::from(*truth)),
             // Three bits are taken for the kind.
-            Tree::Whole(number) if number.unsigned_abs() > LARGEST => return Err(Unwritable),
-            Tree::Whole(number) if *number < 0 => self.head(kind::NEGATIVE, !number.cast_unsigned()),
-            Tree::Whole(number) => self.head(kind::WHOLE, number.cast_unsigned()),
-            Tree::Text(text) => match word(text) {
+            ValueTree::Whole(number) if number.unsigned_abs() > LARGEST => return Err(Unwritable),
+            ValueTree::Whole(number) if *number < 0 => self.head(kind::NEGATIVE, !number.cast_unsigned()),
+            ValueTree::Whole(number) => self.head(kind::WHOLE, number.cast_unsigned()),
+            ValueTree::Text(text) => match word(text) {
                 Some(place) => self.head(kind::WORD, place),
                 None => {
                     self.head(kind::TEXT, text.len() as u64);
                     self.text(text);
                 }
             },
-            Tree::List(items) => {
+            ValueTree::List(items) => {
                 self.head(kind::LIST, items.len() as u64);
                 for item in items {
                     self.value(item)?;
                 }
             }
-            Tree::Fields(fields) => self.fields(fields)?,
-            Tree::Fraction(_) | Tree::Other(_) => return Err(Unwritable),
+            ValueTree::Fields(fields) => self.fields(fields)?,
+            ValueTree::Fraction(_) | ValueTree::Other(_) => return Err(Unwritable),
         }
         Ok(())
     }
 
-    fn fields(&mut self, fields: &[(Text, Tree)]) -> Result<(), Unwritable> {
+    fn fields(&mut self, fields: &[(Text, ValueTree)]) -> Result<(), Unwritable> {
         let shape: Shape = fields.iter().map(|(name, value)| (name.clone(), known_word(value))).collect();
         let place = self.shapes.iter().position(|known| *known == shape).unwrap_or(self.shapes.len());
         self.head(kind::FIELDS, place as u64);
@@ -143,9 +143,9 @@ impl Writer {
         }
         for (name, value) in fields {
             match value {
-                Tree::Whole(time) if name == TIME => {
+                ValueTree::Whole(time) if name == TIME => {
                     let before = std::mem::replace(&mut self.time, *time);
-                    self.value(&Tree::Whole(time.wrapping_sub(before)))?;
+                    self.value(&ValueTree::Whole(time.wrapping_sub(before)))?;
                 }
                 value if known_word(value).is_none() => self.value(value)?,
                 _ => {}
@@ -170,9 +170,9 @@ impl Writer {
     }
 }
 
-fn known_word(value: &Tree) -> Option<Text> {
+fn known_word(value: &ValueTree) -> Option<Text> {
     match value {
-        Tree::Text(text) if word(text).is_some() => Some(text.clone()),
+        ValueTree::Text(text) if word(text).is_some() => Some(text.clone()),
         _ => None,
     }
 }
@@ -182,16 +182,16 @@ struct Reader<'a> {
     at: usize,
     shapes: Vec<Shape>,
     time: i64,
-    meter: Meter,
+    meter: SizeLimit,
 }
 
-type Result<T, E = Box<Wrong>> = std::result::Result<T, E>;
+type Result<T, E = Box<FieldError>> = std::result::Result<T, E>;
 
 impl<'a> Reader<'a> {
-    fn scenario(&mut self) -> Result<Tree> {
-        if self.bytes.len() > Meter::LINK_BYTES_MAX {
-            let expected = format!("at most {} bytes", Meter::LINK_BYTES_MAX);
-            return Err(Wrong::new("the link", format!("{} bytes long", self.bytes.len()), expected));
+    fn scenario(&mut self) -> Result<ValueTree> {
+        if self.bytes.len() > SizeLimit::LINK_BYTES_MAX {
+            let expected = format!("at most {} bytes", SizeLimit::LINK_BYTES_MAX);
+            return Err(FieldError::new("the link", format!("{} bytes long", self.bytes.len()), expected));
         }
         let version = self.byte()?;
         if u32::from(version) != Scenario::VERSION {
@@ -207,8 +207,8 @@ impl<'a> Reader<'a> {
 
     /// What is wrong with the byte that was read last.
     #[inline(never)]
-    fn wrong(&self, found: &str, expected: &str) -> Box<Wrong> {
-        Wrong::new(&format!("byte {}", self.at), found, expected)
+    fn wrong(&self, found: &str, expected: &str) -> Box<FieldError> {
+        FieldError::new(&format!("byte {}", self.at), found, expected)
     }
 
     fn byte(&mut self) -> Result<u8> {
@@ -268,26 +268,26 @@ impl<'a> Reader<'a> {
         Ok(Cow::Borrowed(word))
     }
 
-    fn value(&mut self) -> Result<Tree> {
+    fn value(&mut self) -> Result<ValueTree> {
         let head = self.number()?;
         let rest = head >> 3;
         if let kind::WHOLE | kind::NEGATIVE | kind::SIMPLE = head & 7 {
             self.meter.count(0)?;
         }
         Ok(match head & 7 {
-            kind::WHOLE => Tree::Whole(rest.cast_signed()),
-            kind::NEGATIVE => Tree::Whole(!rest.cast_signed()),
+            kind::WHOLE => ValueTree::Whole(rest.cast_signed()),
+            kind::NEGATIVE => ValueTree::Whole(!rest.cast_signed()),
             kind::SIMPLE => match rest {
-                0 => Tree::Nothing,
-                1 => Tree::Truth(false),
-                2 => Tree::Truth(true),
+                0 => ValueTree::Nothing,
+                1 => ValueTree::Truth(false),
+                2 => ValueTree::Truth(true),
                 _ => return Err(self.wrong(&format!("a simple value {rest}"), "0 to 2")),
             },
             kind::TEXT => {
                 let bytes = self.fitting(rest)?;
-                Tree::Text(self.text(bytes)?)
+                ValueTree::Text(self.text(bytes)?)
             }
-            kind::WORD => Tree::Text(self.word(rest)?),
+            kind::WORD => ValueTree::Text(self.word(rest)?),
             kind::LIST => {
                 self.meter.enter()?;
                 let count = self.fitting(rest)?;
@@ -296,19 +296,19 @@ impl<'a> Reader<'a> {
                     items.push(self.value()?);
                 }
                 self.meter.leave();
-                Tree::List(items)
+                ValueTree::List(items)
             }
             kind::FIELDS => {
                 self.meter.enter()?;
                 let fields = self.fields(rest)?;
                 self.meter.leave();
-                Tree::Fields(fields)
+                ValueTree::Fields(fields)
             }
             other => return Err(self.wrong(&format!("a value of kind {other}"), "a kind from 0 to 6")),
         })
     }
 
-    fn fields(&mut self, place: u64) -> Result<Vec<(Text, Tree)>> {
+    fn fields(&mut self, place: u64) -> Result<Vec<(Text, ValueTree)>> {
         if place == self.shapes.len() as u64 {
             let shape = self.shape()?;
             self.shapes.push(shape);
@@ -324,17 +324,17 @@ impl<'a> Reader<'a> {
             let value = match word {
                 Some(word) => {
                     self.meter.count(word.len())?;
-                    Tree::Text(word)
+                    ValueTree::Text(word)
                 }
                 None => self.value()?,
             };
             let value = match value {
-                Tree::Whole(since) if name == TIME => {
+                ValueTree::Whole(since) if name == TIME => {
                     self.time = self
                         .time
                         .checked_add(since)
                         .ok_or_else(|| self.wrong("a time beyond all numbers", "times within 2^53"))?;
-                    Tree::Whole(self.time)
+                    ValueTree::Whole(self.time)
                 }
                 value => value,
             };

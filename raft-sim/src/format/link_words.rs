@@ -217,7 +217,7 @@ mod tests {
 
     use raft_core::Rule;
 
-    use crate::format::value::{Object, Tree};
+    use crate::format::value::{Object, ValueTree};
     use crate::scenario::input_parser::{KINDS, read_kind};
     use crate::util::fingerprint::Fingerprint;
     use crate::{Input, Scenario};
@@ -250,7 +250,7 @@ mod tests {
         let mut names: Vec<String> = Rule::ALL.iter().map(|rule| rule.name().to_owned()).collect();
         for kind in KINDS.trim_start_matches("one of ").split(", ") {
             names.push(kind.to_owned());
-            let mut object = Object::of(Tree::Fields(Vec::new()));
+            let mut object = Object::of(ValueTree::Fields(Vec::new()));
             assert!(kind == "heal" || read_kind(kind, &mut object) != Input::Heal {}, "{kind} is known");
             names.extend(object.known().iter().map(|name| (*name).to_owned()));
         }

@@ -8,7 +8,7 @@ use serde::ser::{
     SerializeTupleStruct, SerializeTupleVariant, Serializer,
 };
 
-use crate::format::value::{Text, Tree};
+use crate::format::value::{Text, ValueTree};
 
 /// A value that has no form in plain data: its own way of being written refuses, or a map has keys that are no names.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -28,7 +28,7 @@ impl Error for Unwritable {
     }
 }
 
-impl Tree {
+impl ValueTree {
     /// The plain form of a value: what its JSON would hold.
     ///
     /// # Errors
@@ -44,9 +44,9 @@ impl Tree {
 /// more than a call for each field: nothing to move, to drop or to branch on.
 struct Writer {
     /// What was written last.
-    value: Tree,
+    value: ValueTree,
     /// The lists and objects around it, the innermost last.
-    open: Vec<Tree>,
+    open: Vec<ValueTree>,
     refused: bool,
 }
 
@@ -55,40 +55,40 @@ type Written = Result<(), Unwritable>;
 impl Writer {
     #[inline(never)]
     fn whole(&mut self, number: u64) {
-        self.value = i64::try_from(number).map_or_else(|_| Tree::Other(number.to_string()), Tree::Whole);
+        self.value = i64::try_from(number).map_or_else(|_| ValueTree::Other(number.to_string()), ValueTree::Whole);
     }
 
     #[inline(never)]
     fn text(&mut self, text: &str) {
-        self.value = Tree::Text(Cow::Owned(text.to_owned()));
+        self.value = ValueTree::Text(Cow::Owned(text.to_owned()));
     }
 
     #[inline(never)]
     fn name(&mut self, name: &'static str) {
-        self.value = Tree::Text(Cow::Borrowed(name));
+        self.value = ValueTree::Text(Cow::Borrowed(name));
     }
 
     #[inline(never)]
     fn open_list(&mut self, len: usize) {
-        self.open.push(Tree::List(Vec::with_capacity(len)));
+        self.open.push(ValueTree::List(Vec::with_capacity(len)));
     }
 
     #[inline(never)]
     fn open_fields(&mut self, len: usize) {
-        self.open.push(Tree::Fields(Vec::with_capacity(len)));
+        self.open.push(ValueTree::Fields(Vec::with_capacity(len)));
     }
 
     /// The innermost list or object is whole.
     #[inline(never)]
     fn close(&mut self) {
-        self.value = self.open.pop().unwrap_or(Tree::Nothing);
+        self.value = self.open.pop().unwrap_or(ValueTree::Nothing);
     }
 
     /// Puts what was written last into the innermost object.
     #[inline(never)]
     fn field(&mut self, name: Text) {
-        let value = mem::replace(&mut self.value, Tree::Nothing);
-        if let Some(Tree::Fields(fields)) = self.open.last_mut() {
+        let value = mem::replace(&mut self.value, ValueTree::Nothing);
+        if let Some(ValueTree::Fields(fields)) = self.open.last_mut() {
             fields.push((name, value));
         }
     }
@@ -101,18 +101,18 @@ impl Writer {
     /// Puts what was written last into the innermost list.
     #[inline(never)]
     fn item(&mut self) {
-        let value = mem::replace(&mut self.value, Tree::Nothing);
-        if let Some(Tree::List(items)) = self.open.last_mut() {
+        let value = mem::replace(&mut self.value, ValueTree::Nothing);
+        if let Some(ValueTree::List(items)) = self.open.last_mut() {
             items.push(value);
         }
     }
 
     /// Takes what was written last for the name of a field whose value is to come.
     fn key(&mut self) {
-        let name = match mem::replace(&mut self.value, Tree::Nothing) {
-            Tree::Text(text) => text,
+        let name = match mem::replace(&mut self.value, ValueTree::Nothing) {
+            ValueTree::Text(text) => text,
             // As JSON has it: every key is a text.
-            Tree::Whole(number) => Cow::Owned(number.to_string()),
+            ValueTree::Whole(number) => Cow::Owned(number.to_string()),
             _ => {
                 self.refused = true;
                 Cow::Borrowed("")
@@ -123,10 +123,10 @@ impl Writer {
 
     /// Puts what was written last into the innermost object, as the value of its last field.
     fn value_of_last(&mut self) {
-        if let Some(Tree::Fields(fields)) = self.open.last_mut()
+        if let Some(ValueTree::Fields(fields)) = self.open.last_mut()
             && let Some((_, place)) = fields.last_mut()
         {
-            *place = mem::replace(&mut self.value, Tree::Nothing);
+            *place = mem::replace(&mut self.value, ValueTree::Nothing);
         }
     }
 
@@ -154,7 +154,7 @@ impl Serializer for &mut Writer {
     type SerializeStructVariant = Self;
 
     fn serialize_bool(self, truth: bool) -> Written {
-        self.value = Tree::Truth(truth);
+        self.value = ValueTree::Truth(truth);
         Ok(())
     }
 
@@ -171,7 +171,7 @@ impl Serializer for &mut Writer {
     }
 
     fn serialize_i64(self, number: i64) -> Written {
-        self.value = Tree::Whole(number);
+        self.value = ValueTree::Whole(number);
         Ok(())
     }
 
@@ -197,7 +197,7 @@ impl Serializer for &mut Writer {
     }
 
     fn serialize_f64(self, number: f64) -> Written {
-        self.value = Tree::Fraction(number);
+        self.value = ValueTree::Fraction(number);
         Ok(())
     }
 
@@ -212,7 +212,7 @@ impl Serializer for &mut Writer {
     }
 
     fn serialize_bytes(self, bytes: &[u8]) -> Written {
-        self.value = Tree::List(bytes.iter().map(|byte| Tree::Whole((*byte).into())).collect());
+        self.value = ValueTree::List(bytes.iter().map(|byte| ValueTree::Whole((*byte).into())).collect());
         Ok(())
     }
 
@@ -225,7 +225,7 @@ impl Serializer for &mut Writer {
     }
 
     fn serialize_unit(self) -> Written {
-        self.value = Tree::Nothing;
+        self.value = ValueTree::Nothing;
         Ok(())
     }
 
@@ -356,7 +356,7 @@ impl SerializeMap for &mut Writer {
     }
 }
 
-impl Serialize for Tree {
+impl Serialize for ValueTree {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self {
             Self::Nothing => serializer.serialize_unit(),

@@ -1,6 +1,6 @@
 //! Plain data, and how records are read from it: strictly, with every error naming its place.
 //!
-//! All that comes from outside or goes there is a [`Tree`] on its way: JSON through serde, JavaScript's objects through
+//! All that comes from outside or goes there is a [`ValueTree`] on its way: JSON through serde, JavaScript's objects through
 //! raft-wasm, links through [`compact`](crate::format::link). So what serde and the readers generate for each record is compiled
 //! for one type, not for each format again; in the page's wasm that was a fifth of all.
 
@@ -17,7 +17,7 @@ pub type Text = Cow<'static, str>;
 
 /// A value of plain data.
 #[derive(Clone, PartialEq, Debug)]
-pub enum Tree {
+pub enum ValueTree {
     /// Nothing: null.
     Nothing,
     /// True or false.
@@ -38,7 +38,7 @@ pub enum Tree {
 
 /// What cannot be read: where it stands, what it is and what is expected there.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub struct Wrong {
+pub struct FieldError {
     /// The field, such as `options.loss_ppm` or `inputs[3].input.server`.
     pub field: String,
     /// What it holds.
@@ -47,30 +47,30 @@ pub struct Wrong {
     pub expected: String,
 }
 
-impl fmt::Display for Wrong {
+impl fmt::Display for FieldError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self { field, found, expected } = self;
         write!(f, "{field} is {found}; expected {expected}")
     }
 }
 
-impl std::error::Error for Wrong {}
+impl std::error::Error for FieldError {}
 
-impl Wrong {
+impl FieldError {
     pub(crate) fn new(field: &str, found: impl Into<String>, expected: impl Into<String>) -> Box<Self> {
         Box::new(Self { field: field.into(), found: found.into(), expected: expected.into() })
     }
 
-    pub(crate) fn unlike(found: &Tree, expected: impl Into<String>) -> Box<Self> {
+    pub(crate) fn unlike(found: &ValueTree, expected: impl Into<String>) -> Box<Self> {
         let found = match found {
-            Tree::Nothing => "null".into(),
-            Tree::Truth(truth) => if *truth { "true" } else { "false" }.into(),
-            Tree::Whole(number) => number.to_string(),
-            Tree::Fraction(_) => "a fraction".into(),
-            Tree::Text(text) => quoted(text),
-            Tree::List(_) => "a list".into(),
-            Tree::Fields(_) => "an object".into(),
-            Tree::Other(name) => name.clone(),
+            ValueTree::Nothing => "null".into(),
+            ValueTree::Truth(truth) => if *truth { "true" } else { "false" }.into(),
+            ValueTree::Whole(number) => number.to_string(),
+            ValueTree::Fraction(_) => "a fraction".into(),
+            ValueTree::Text(text) => quoted(text),
+            ValueTree::List(_) => "a list".into(),
+            ValueTree::Fields(_) => "an object".into(),
+            ValueTree::Other(name) => name.clone(),
         };
         Self::new("", found, expected)
     }
@@ -100,34 +100,34 @@ pub(crate) fn quoted(text: &str) -> String {
 const TEXT_SHOWN_MAX: usize = 64;
 
 /// What is wrong with a field.
-pub(crate) fn not(field: &str, found: impl fmt::Display, expected: &str) -> Box<Wrong> {
+pub(crate) fn invalid_field(field: &str, found: impl fmt::Display, expected: &str) -> Box<FieldError> {
     // Compiled once, for whatever is found.
     #[inline(never)]
-    fn not(field: &str, found: &dyn fmt::Display, expected: &str) -> Box<Wrong> {
-        Wrong::new(field, found.to_string(), expected)
+    fn invalid_field(field: &str, found: &dyn fmt::Display, expected: &str) -> Box<FieldError> {
+        FieldError::new(field, found.to_string(), expected)
     }
-    not(field, &found, expected)
+    invalid_field(field, &found, expected)
 }
 
 /// Whether a field holds what it may.
 #[inline(never)]
-pub(crate) fn within(field: &str, found: u64, at_least: u64, at_most: u64) -> Result<(), Box<Wrong>> {
+pub(crate) fn check_range(field: &str, found: u64, at_least: u64, at_most: u64) -> Result<(), Box<FieldError>> {
     if (at_least..=at_most).contains(&found) {
         Ok(())
     } else {
-        Err(not(field, found, &format!("{at_least} to {at_most}")))
+        Err(invalid_field(field, found, &format!("{at_least} to {at_most}")))
     }
 }
 
 /// Counts plain data while it is read, so that nothing grows beyond its limits before anybody has looked at it.
 #[derive(Debug)]
-pub struct Meter {
+pub struct SizeLimit {
     bytes_max: usize,
     bytes_left: usize,
     depth_left: u32,
 }
 
-impl Meter {
+impl SizeLimit {
     /// The most bytes of a file, and of the plain data in it.
     pub const FILE_BYTES_MAX: usize = 5_000_000;
     /// The most bytes of plain data in a link.
@@ -155,11 +155,11 @@ impl Meter {
     ///
     /// # Errors
     /// When that is more than may be.
-    pub fn count(&mut self, text_bytes: usize) -> Result<(), Box<Wrong>> {
+    pub fn count(&mut self, text_bytes: usize) -> Result<(), Box<FieldError>> {
         let left = self.bytes_left.checked_sub(text_bytes.saturating_add(2));
         self.bytes_left = left.ok_or_else(|| {
             let most = self.bytes_max.to_string();
-            Wrong::new("the plain data", format!("more than {most} bytes"), format!("at most {most} bytes"))
+            FieldError::new("the plain data", format!("more than {most} bytes"), format!("at most {most} bytes"))
         })?;
         Ok(())
     }
@@ -168,11 +168,11 @@ impl Meter {
     ///
     /// # Errors
     /// When it is one too many, or stands too deep in others.
-    pub fn enter(&mut self) -> Result<(), Box<Wrong>> {
+    pub fn enter(&mut self) -> Result<(), Box<FieldError>> {
         self.count(0)?;
         self.depth_left = self.depth_left.checked_sub(1).ok_or_else(|| {
             let most = Self::DEPTH_MAX.to_string();
-            Wrong::new("the plain data", format!("nested more than {most} deep"), format!("at most {most} levels"))
+            FieldError::new("the plain data", format!("nested more than {most} deep"), format!("at most {most} levels"))
         })?;
         Ok(())
     }
@@ -188,7 +188,7 @@ pub(crate) trait Read: Sized {
     /// How many of them a list holds at most. It is looked at before anything is reserved for them.
     const LISTED_MAX: usize = 1_000;
 
-    fn read(found: Tree) -> Result<Self, Box<Wrong>>;
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>>;
 }
 
 /// What stands in the place of a value that could not be read until the error is handed out.
@@ -197,36 +197,38 @@ pub(crate) trait Blank: Read {
 }
 
 /// Reads a whole value; `name` is what errors call it.
-pub(crate) fn read<T: Read>(name: &str, value: Tree) -> Result<T, Box<Wrong>> {
+pub(crate) fn read<T: Read>(name: &str, value: ValueTree) -> Result<T, Box<FieldError>> {
     T::read(value).map_err(|wrong| if wrong.field.is_empty() { wrong.within(name) } else { wrong })
 }
 
 /// An object whose fields are taken one by one, the first error being kept until [`finish`](Self::finish): so that to read
 /// one more field takes one call and no branch.
 pub(crate) struct Object {
-    fields: Vec<(Text, Tree)>,
+    fields: Vec<(Text, ValueTree)>,
     /// What was asked for.
     known: Vec<&'static str>,
-    wrong: Option<Box<Wrong>>,
+    wrong: Option<Box<FieldError>>,
 }
 
 impl Object {
-    pub(crate) fn of(found: Tree) -> Self {
+    pub(crate) fn of(found: ValueTree) -> Self {
         match found {
-            Tree::Fields(fields) => Self { fields, known: Vec::new(), wrong: None },
-            found => Self { fields: Vec::new(), known: Vec::new(), wrong: Some(Wrong::unlike(&found, "an object")) },
+            ValueTree::Fields(fields) => Self { fields, known: Vec::new(), wrong: None },
+            found => {
+                Self { fields: Vec::new(), known: Vec::new(), wrong: Some(FieldError::unlike(&found, "an object")) }
+            }
         }
     }
 
     #[inline(never)]
-    fn find(&mut self, name: &'static str) -> Option<Tree> {
+    fn find(&mut self, name: &'static str) -> Option<ValueTree> {
         self.known.push(name);
         let at = self.fields.iter().position(|(known, _)| known == name)?;
         Some(self.fields.remove(at).1)
     }
 
     #[inline(never)]
-    fn keep(&mut self, wrong: Box<Wrong>) {
+    fn keep(&mut self, wrong: Box<FieldError>) {
         if self.wrong.is_none() {
             self.wrong = Some(wrong);
         }
@@ -257,13 +259,13 @@ impl Object {
     pub(crate) fn need<T: Blank>(&mut self, name: &'static str) -> T {
         self.take(name).unwrap_or_else(|| {
             // Where the value itself was wrong, that is kept already.
-            self.keep(Wrong::new(name, "missing", "a value"));
+            self.keep(FieldError::new(name, "missing", "a value"));
             T::BLANK
         })
     }
 
     pub(crate) fn keep_wrong(&mut self, field: &str, found: impl Into<String>, expected: impl Into<String>) {
-        self.keep(Wrong::new(field, found, expected));
+        self.keep(FieldError::new(field, found, expected));
     }
 
     /// What was asked for.
@@ -274,14 +276,14 @@ impl Object {
 
     /// Nothing, unless something was wrong or a field is left that nobody asked for.
     #[inline(never)]
-    pub(crate) fn finish(self) -> Result<(), Box<Wrong>> {
+    pub(crate) fn finish(self) -> Result<(), Box<FieldError>> {
         if let Some(wrong) = self.wrong {
             return Err(wrong);
         }
         let Some((name, _)) = self.fields.first() else { return Ok(()) };
         let twice = self.known.iter().any(|known| known == name);
         let found = if twice { "given twice" } else { "no known field" };
-        Err(Wrong::new(&short(name), found, one_of(&mut self.known.iter().copied())))
+        Err(FieldError::new(&short(name), found, one_of(&mut self.known.iter().copied())))
     }
 }
 
@@ -306,36 +308,36 @@ pub(crate) fn one_of(names: &mut dyn Iterator<Item = &'static str>) -> String {
 }
 
 /// What a text names among these.
-pub(crate) fn one_named<T: Copy>(found: &Tree, names: &[(&'static str, T)]) -> Result<T, Box<Wrong>> {
-    if let Tree::Text(text) = found
+pub(crate) fn one_named<T: Copy>(found: &ValueTree, names: &[(&'static str, T)]) -> Result<T, Box<FieldError>> {
+    if let ValueTree::Text(text) = found
         && let Some(&(_, what)) = names.iter().find(|(name, _)| name == text)
     {
         return Ok(what);
     }
-    Err(Wrong::unlike(found, one_of(&mut names.iter().map(|&(name, _)| name))))
+    Err(FieldError::unlike(found, one_of(&mut names.iter().map(|&(name, _)| name))))
 }
 
 /// The largest whole number that JSON and JavaScript hold exactly with all below it.
 pub(crate) const EXACT: u64 = (1 << 53) - 1;
 
-fn whole(found: &Tree, at_most: u64) -> Result<u64, Box<Wrong>> {
-    if let Tree::Whole(number) = *found
+fn whole(found: &ValueTree, at_most: u64) -> Result<u64, Box<FieldError>> {
+    if let ValueTree::Whole(number) = *found
         && let Ok(number) = u64::try_from(number)
         && number <= at_most
     {
         return Ok(number);
     }
-    Err(Wrong::unlike(found, format!("a whole number from 0 to {at_most}")))
+    Err(FieldError::unlike(found, format!("a whole number from 0 to {at_most}")))
 }
 
 impl Read for u64 {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         whole(&found, EXACT)
     }
 }
 
 impl Read for u32 {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         whole(&found, Self::MAX.into()).map(|number| number as Self)
     }
 }
@@ -343,57 +345,61 @@ impl Read for u32 {
 impl Read for ServerId {
     const LISTED_MAX: usize = Scenario::SERVERS_MAX as usize;
 
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         u32::read(found).map(Self)
     }
 }
 
 impl Read for bool {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
-        if let Tree::Truth(truth) = found { Ok(truth) } else { Err(Wrong::unlike(&found, "true or false")) }
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        if let ValueTree::Truth(truth) = found { Ok(truth) } else { Err(FieldError::unlike(&found, "true or false")) }
     }
 }
 
 impl Read for String {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
-        if let Tree::Text(text) = found { Ok(text.into_owned()) } else { Err(Wrong::unlike(&found, "a text")) }
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        if let ValueTree::Text(text) = found {
+            Ok(text.into_owned())
+        } else {
+            Err(FieldError::unlike(&found, "a text"))
+        }
     }
 }
 
 impl Read for Rule {
     const LISTED_MAX: usize = Self::ALL.len();
 
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
-        if let Tree::Text(name) = &found
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        if let ValueTree::Text(name) = &found
             && let Some(rule) = Self::ALL.iter().find(|rule| rule.name() == name)
         {
             return Ok(*rule);
         }
-        Err(Wrong::unlike(&found, one_of(&mut Self::ALL.iter().map(|rule| rule.name()))))
+        Err(FieldError::unlike(&found, one_of(&mut Self::ALL.iter().map(|rule| rule.name()))))
     }
 }
 
 impl<T: Read> Read for Option<T> {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         T::read(found).map(Some)
     }
 }
 
 /// Whether a list is as long as it may be.
 #[inline(never)]
-pub(crate) fn fits(items: &[Tree], at_most: usize) -> Result<(), Box<Wrong>> {
+pub(crate) fn fits(items: &[ValueTree], at_most: usize) -> Result<(), Box<FieldError>> {
     if items.len() <= at_most {
         return Ok(());
     }
-    Err(not("", format!("a list of {}", items.len()), &format!("at most {at_most}")))
+    Err(invalid_field("", format!("a list of {}", items.len()), &format!("at most {at_most}")))
 }
 
 impl<T: Read> Read for Vec<T> {
     /// Lists of lists hold groups of servers.
     const LISTED_MAX: usize = Scenario::SERVERS_MAX as usize;
 
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
-        let Tree::List(items) = found else { return Err(Wrong::unlike(&found, "a list")) };
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        let ValueTree::List(items) = found else { return Err(FieldError::unlike(&found, "a list")) };
         fits(&items, T::LISTED_MAX)?;
         let mut list = Self::with_capacity(items.len());
         for (at, item) in items.into_iter().enumerate() {

@@ -4,11 +4,11 @@ use raft_core::{Log, Server, ServerId, Time};
 use serde::Serialize;
 
 use super::{History, HistoryError, Moment};
-use crate::format::value::Tree;
+use crate::format::value::ValueTree;
 use crate::world::World;
 use crate::world::network::InFlight;
 use crate::world::node::Node;
-use crate::world::record::{Label, Record};
+use crate::world::record::{MessageInfo, Record};
 
 /// In what a server differs.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -90,7 +90,7 @@ impl History {
         }
         // By what can be seen of them: their numbers may differ where nothing else does.
         let seen = |in_flight: &InFlight| {
-            let Label { from, to, name, term, .. } = in_flight.label();
+            let MessageInfo { from, to, name, term, .. } = in_flight.label();
             (from, to, name, term, in_flight.sent_at(), in_flight.ends_at())
         };
         let same = |message: &InFlight, in_other: &World| {
@@ -127,7 +127,7 @@ impl History {
             let of = |world: &World| world.events_since(compared).take((upto - compared) as usize).cloned().collect();
             let (in_a, in_b): (Vec<Record>, Vec<Record>) = (of(&a), of(&b));
             // As plain data: that is written for the page anyway, while another way to compare would be paid by every reader.
-            let plain = |records: &[Record], at: usize| records.get(at).and_then(|record| Tree::of(record).ok());
+            let plain = |records: &[Record], at: usize| records.get(at).and_then(|record| ValueTree::of(record).ok());
             for at in 0..in_a.len().max(in_b.len()) {
                 if plain(&in_a, at) != plain(&in_b, at) {
                     return Some((in_a.get(at).cloned(), in_b.get(at).cloned()));

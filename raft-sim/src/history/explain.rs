@@ -5,7 +5,7 @@ use serde::Serialize;
 
 use super::History;
 use crate::world::World;
-use crate::world::record::{Happening, Record};
+use crate::world::record::{EventKind, Record};
 
 /// A record of an explanation.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -46,7 +46,7 @@ impl History {
     #[must_use]
     pub fn why_committed(&self, index: Index) -> Option<Vec<Reason>> {
         let commits = |record: &Record| {
-            matches!(&record.happening, Happening::Decision {
+            matches!(&record.happening, EventKind::Decision {
                 event: Event::Committed { from, to, reason: CommitReason::QuorumHolds { .. } }, ..
             } if *from < index && index <= *to)
         };
@@ -71,7 +71,7 @@ impl History {
         let world = if self.world.forgotten() <= from {
             &self.world
         } else {
-            lived_again = self.lived_up_to_record(number, from);
+            lived_again = self.replayed_to_record(number, from);
             &lived_again
         };
         let records = world.events_since(from).take_while(|record| record.number <= number).collect();
@@ -98,7 +98,7 @@ impl History {
 /// What a server decided, if that is what the record says.
 fn of(record: &Record, by: ServerId) -> Option<&Event> {
     match &record.happening {
-        Happening::Decision { server, event, .. } if *server == by => Some(event),
+        EventKind::Decision { server, event, .. } if *server == by => Some(event),
         _ => None,
     }
 }
@@ -186,18 +186,18 @@ impl Search<'_> {
         let cause_is = |this: &mut Self, number: Option<u64>| this.add(number.or(cause), Some(at), true);
         match &record.happening {
             // Whichever append it was that reached the follower: what counts is the entry.
-            Happening::Sent { label } if self.index > Index::ZERO && label.name == "AppendEntries" => {
+            EventKind::Sent { label } if self.index > Index::ZERO && label.name == "AppendEntries" => {
                 let appended = self.written(label.from, self.index, record.number);
                 cause_is(self, appended);
             }
-            Happening::ClientRequested { .. } => {
+            EventKind::ClientRequested { .. } => {
                 // That it had its last answer does not explain what it asks next.
                 let by_hand = cause.and_then(|cause| self.get(cause)).filter(|record| record.cause.is_none());
                 let by_hand = by_hand.map(|record| record.number);
                 self.add(by_hand, Some(at), true);
             }
-            Happening::Decision { server, event, .. } => self.explain_decision(at, &record, *server, event, asked),
-            Happening::ClientAnswered { .. } if !asked => {}
+            EventKind::Decision { server, event, .. } => self.explain_decision(at, &record, *server, event, asked),
+            EventKind::ClientAnswered { .. } if !asked => {}
             _ => cause_is(self, None),
         }
     }
@@ -266,14 +266,14 @@ impl Search<'_> {
         let explained = self.reasons[at].explains.map(|of| &self.reasons[of].record.happening);
         match event {
             Event::FollowerMatches { .. } => {
-                matches!(explained, Some(Happening::Decision { event: Event::Committed { .. }, .. }))
+                matches!(explained, Some(EventKind::Decision { event: Event::Committed { .. }, .. }))
             }
             // What a follower learned of a commit is explained by its leader's.
             Event::Committed { reason: CommitReason::QuorumHolds { .. }, .. } => {
                 let asked = &self.reasons[0].record.happening;
                 let learned = matches!(
                     asked,
-                    Happening::Decision {
+                    EventKind::Decision {
                         event: Event::Committed { reason: CommitReason::LeaderCommitted { .. }, .. },
                         ..
                     }
@@ -281,7 +281,7 @@ impl Search<'_> {
                 let first = |reason: &super::explain::Reason| {
                     matches!(
                         reason.record.happening,
-                        Happening::Decision {
+                        EventKind::Decision {
                             event: Event::Committed { reason: CommitReason::QuorumHolds { .. }, .. },
                             ..
                         }

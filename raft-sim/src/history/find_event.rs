@@ -4,7 +4,7 @@ use raft_core::{CommitReason, Event};
 
 use super::{History, Moment};
 use crate::world::World;
-use crate::world::record::{Happening, Record};
+use crate::world::record::{EventKind, Record};
 
 /// What one can jump to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
@@ -23,8 +23,8 @@ impl Mark {
     /// Whether a record is one.
     const fn is(self, record: &Record) -> bool {
         match (self, &record.happening) {
-            (Self::Violation, Happening::Violated { .. }) | (Self::Input, Happening::InputApplied { .. }) => true,
-            (_, Happening::Decision { event, .. }) => match event {
+            (Self::Violation, EventKind::Violated { .. }) | (Self::Input, EventKind::InputApplied { .. }) => true,
+            (_, EventKind::Decision { event, .. }) => match event {
                 Event::BecameLeader { .. } => matches!(self, Self::Leader),
                 Event::Committed { reason: CommitReason::QuorumHolds { .. }, .. } => matches!(self, Self::Commit),
                 _ => false,
@@ -58,7 +58,7 @@ impl History {
     }
 
     fn next(&self, mark: Mark) -> Option<(Moment, u64)> {
-        let lived = self.lived();
+        let lived = self.simulated_until();
         let mut from = self.moment();
         while from < lived {
             // To the end of what one checkpoint covers.

@@ -171,7 +171,7 @@ impl History {
 
     /// How far the present branch was lived.
     #[must_use]
-    pub fn lived(&self) -> Moment {
+    pub fn simulated_until(&self) -> Moment {
         self.branches[self.current].lived
     }
 
@@ -220,7 +220,7 @@ impl History {
     /// # Errors
     /// When the branch was not lived so far.
     pub fn seek(&mut self, to: Moment) -> Result<(), HistoryError> {
-        let lived = self.lived();
+        let lived = self.simulated_until();
         if to.time_us > lived.time_us {
             return Err(HistoryError::NotLived { moment: to, lived });
         }
@@ -237,7 +237,7 @@ impl History {
         let here = self.moment();
         let done = self.world.planned_done();
         let by_hand = &self.branches[self.current].by_hand;
-        let goes_on = here == self.lived();
+        let goes_on = here == self.simulated_until();
         if goes_on {
             let (at, place) = (done, self.world.apply_by_hand(input).map_err(HistoryError::Input)?);
             let branch = &mut self.branches[self.current];
@@ -331,7 +331,7 @@ impl History {
         let here = self.moment();
         let nearest = self.checkpoint_before(self.current, to).moment();
         if here <= to && nearest <= here {
-            self.world.live_to(to);
+            self.world.run_until(to);
         } else {
             self.world = self.relive(self.current, to);
         }
@@ -346,7 +346,7 @@ impl History {
         let mut world = checkpoint.world.clone();
         world.set_plan(self.branches[branch].plan.clone());
         world.catch_up_with_plan();
-        world.live_to(to);
+        world.run_until(to);
         world
     }
 
@@ -356,7 +356,7 @@ impl History {
     }
 
     /// A world of the present branch just behind a record, with all records after another number.
-    fn lived_up_to_record(&self, number: u64, after: u64) -> World {
+    fn replayed_to_record(&self, number: u64, after: u64) -> World {
         let checkpoint = self.checkpoint_before_record(self.current, self.moment(), after);
         let mut world = self.relive_from(checkpoint, self.current, checkpoint.moment());
         while world.event_count() < number && world.step_event() {}
@@ -446,7 +446,7 @@ impl World {
     }
 
     /// Lives on to a moment, with all that happens up to it.
-    pub fn live_to(&mut self, to: Moment) {
+    pub fn run_until(&mut self, to: Moment) {
         let until = Time(to.time_us);
         if let Some(before) = to.time_us.checked_sub(1)
             && self.now < Time(before)

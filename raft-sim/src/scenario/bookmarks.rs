@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::format::value::{EXACT, Object, Read, Tree, Wrong, fill_record, read, within};
+use crate::format::value::{EXACT, FieldError, Object, Read, ValueTree, check_range, fill_record, read};
 use crate::scenario::TITLE_CHARS_MAX;
 use crate::scenario::input::{check_text_of, is_zero};
 
@@ -29,7 +29,7 @@ pub struct Bookmark {
 }
 
 impl Read for Page {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut page = Self::default();
         fill_record!(page: Self { bookmarks } from found)?;
         Ok(page)
@@ -39,7 +39,7 @@ impl Read for Page {
 impl Read for Bookmark {
     const LISTED_MAX: usize = Page::BOOKMARKS_MAX;
 
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut object = Object::of(found);
         let read = Self {
             at_us: object.need("at_us"),
@@ -51,10 +51,10 @@ impl Read for Bookmark {
     }
 }
 
-impl TryFrom<Tree> for Page {
-    type Error = Box<Wrong>;
+impl TryFrom<ValueTree> for Page {
+    type Error = Box<FieldError>;
 
-    fn try_from(tree: Tree) -> Result<Self, Box<Wrong>> {
+    fn try_from(tree: ValueTree) -> Result<Self, Box<FieldError>> {
         read("page", tree)
     }
 }
@@ -67,10 +67,10 @@ impl Page {
     ///
     /// # Errors
     /// Names the first field that is not as expected.
-    pub fn check(&self) -> Result<(), Box<Wrong>> {
+    pub fn check(&self) -> Result<(), Box<FieldError>> {
         for (at, bookmark) in self.bookmarks.iter().enumerate() {
-            let place = |wrong: Box<Wrong>| wrong.within(&format!("page.bookmarks[{at}]"));
-            within("at_us", bookmark.at_us, 0, EXACT).map_err(place)?;
+            let place = |wrong: Box<FieldError>| wrong.within(&format!("page.bookmarks[{at}]"));
+            check_range("at_us", bookmark.at_us, 0, EXACT).map_err(place)?;
             check_text_of("name", &bookmark.name, TITLE_CHARS_MAX).map_err(place)?;
         }
         Ok(())

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::format::value::{Read, Tree, Wrong, one_named};
+use crate::format::value::{FieldError, Read, ValueTree, one_named};
 
 /// When a background client wants something more.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
@@ -42,13 +42,13 @@ impl ReadsBy {
 }
 
 impl Read for ClientLoop {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         one_named(&found, &Self::ALL)
     }
 }
 
 impl Read for ReadsBy {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         one_named(&found, &Self::ALL)
     }
 }

@@ -4,10 +4,10 @@
 use raft_core::random::draw_between;
 use serde::Serialize;
 
-use crate::format::value::{Read, Tree, Wrong, one_named};
+use crate::format::value::{FieldError, Read, ValueTree, one_named};
 use crate::scenario::MILLION;
 use crate::util::draw_domains;
-use crate::util::sorted_map::ShortMap;
+use crate::util::sorted_map::SortedMap;
 
 /// A point of the stage: 0 to 10,000 from the left and from the top. The page stretches both axes to its own size,
 /// which changes no crossing.
@@ -59,7 +59,7 @@ impl Stops {
 }
 
 impl Read for Stops {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         one_named(&found, &Self::ALL)
     }
 }
@@ -112,7 +112,7 @@ pub struct Stage {
     positions: Vec<Position>,
     /// Whether somebody has put a server elsewhere by hand.
     moved: bool,
-    walls: ShortMap<u32, Wall>,
+    walls: SortedMap<u32, Wall>,
 }
 
 impl Stage {
@@ -128,7 +128,7 @@ impl Stage {
     /// A stage on which servers stand evenly around the middle, the first at the top, the others clockwise.
     pub(crate) fn with_servers(servers: u32) -> Self {
         let positions = (0..servers).map(|server| Self::place(server, servers)).collect();
-        Self { positions, moved: false, walls: ShortMap::default() }
+        Self { positions, moved: false, walls: SortedMap::default() }
     }
 
     /// One of so many places around the middle.
@@ -172,11 +172,11 @@ impl Stage {
         self.moved = true;
     }
 
-    pub(crate) const fn walls(&self) -> &ShortMap<u32, Wall> {
+    pub(crate) const fn walls(&self) -> &SortedMap<u32, Wall> {
         &self.walls
     }
 
-    pub(crate) const fn walls_mut(&mut self) -> &mut ShortMap<u32, Wall> {
+    pub(crate) const fn walls_mut(&mut self) -> &mut SortedMap<u32, Wall> {
         &mut self.walls
     }
 

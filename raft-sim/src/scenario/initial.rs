@@ -4,7 +4,7 @@
 use raft_core::ServerId;
 use serde::ser::{Serialize, SerializeSeq, Serializer};
 
-use crate::format::value::{Read, Tree, Wrong, fill_record, fits, one_named};
+use crate::format::value::{FieldError, Read, ValueTree, fill_record, fits, one_named};
 use crate::scenario::Scenario;
 #[cfg(feature = "schema")]
 use crate::scenario::schema::Server;
@@ -248,7 +248,7 @@ impl Default for InitialMessage {
 }
 
 impl Read for Initial {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut initial = Self::default();
         fill_record!(initial: Self { configuration, servers, messages } from found)?;
         Ok(initial)
@@ -256,7 +256,7 @@ impl Read for Initial {
 }
 
 impl Read for InitialMembers {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut members = Self::default();
         fill_record!(members: Self { voters, old, learners } from found)?;
         Ok(members)
@@ -266,7 +266,7 @@ impl Read for InitialMembers {
 impl Read for InitialServer {
     const LISTED_MAX: usize = Scenario::SERVERS_MAX as usize;
 
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut server = Self::default();
         fill_record!(server: Self {
             server, term, voted_for, log, snapshot, commit_index, role, leader, votes, down,
@@ -276,7 +276,7 @@ impl Read for InitialServer {
 }
 
 impl Read for InitialSnapshot {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut snapshot = Self::default();
         fill_record!(snapshot: Self { last_included_index, last_included_term, configuration, values } from found)?;
         Ok(snapshot)
@@ -284,7 +284,7 @@ impl Read for InitialSnapshot {
 }
 
 impl Read for InitialMessage {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut message = Self::default();
         fill_record!(message: Self {
             from, to, kind, term, refused, prev_log_index, entries, match_index, arrives_us,
@@ -294,14 +294,14 @@ impl Read for InitialMessage {
 }
 
 impl Read for InitialRole {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let names = [("follower", Self::Follower), ("candidate", Self::Candidate), ("leader", Self::Leader)];
         one_named(&found, &names)
     }
 }
 
 impl Read for InitialKind {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let names = [
             ("request_vote", Self::RequestVote),
             ("request_vote_reply", Self::RequestVoteReply),
@@ -314,13 +314,13 @@ impl Read for InitialKind {
 }
 
 impl Read for InitialRun {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
-        let Tree::List(mut items) = found else {
-            let term = u64::read(found).map_err(|wrong| Box::new(Wrong { expected: RUN.into(), ..*wrong }))?;
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        let ValueTree::List(mut items) = found else {
+            let term = u64::read(found).map_err(|wrong| Box::new(FieldError { expected: RUN.into(), ..*wrong }))?;
             return Ok(Self { term, entries: vec![InitialEntry::Nothing(1)] });
         };
         if items.len() < 2 {
-            return Err(Wrong::new("", format!("a list of {}", items.len()), RUN));
+            return Err(FieldError::new("", format!("a list of {}", items.len()), RUN));
         }
         let entries = items.split_off(1);
         fits(&entries, InitialEntry::LISTED_MAX)?;
@@ -338,13 +338,13 @@ impl Read for InitialRun {
 const RUN: &str = "a term, or a list of a term and what follows in it";
 
 impl Read for InitialEntry {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         match found {
-            Tree::Text(value) => Ok(Self::Value(value.into_owned())),
-            Tree::Fields(_) => InitialMembers::read(found).map(Self::Members),
+            ValueTree::Text(value) => Ok(Self::Value(value.into_owned())),
+            ValueTree::Fields(_) => InitialMembers::read(found).map(Self::Members),
             _ => u32::read(found).map(Self::Nothing).map_err(|wrong| {
                 let expected = "a number of entries that carry nothing, a value to be written or a configuration";
-                Box::new(Wrong { expected: expected.into(), ..*wrong })
+                Box::new(FieldError { expected: expected.into(), ..*wrong })
             }),
         }
     }

@@ -3,14 +3,14 @@
 
 use raft_core::{
     AppendOutcome, Body, Configuration, Durable, Entries, EntryId, Index, Log, Message, Payload, Round, ServerId,
-    StandingRole, Term, Time, at_least_as_up_to_date,
+    StartRole, Term, Time, at_least_as_up_to_date,
 };
 
-use crate::format::value::{not, within};
+use crate::format::value::{check_range, invalid_field};
 use crate::scenario::initial::{InitialKind, InitialMessage, InitialRole};
 use crate::scenario::initial_state::{Beginning, Outcome, Plain, known};
 use crate::scenario::{MINUTE_US, ScenarioError};
-use crate::world::network::at;
+use crate::world::network::index_of;
 
 /// All servers together, by their ids.
 pub(crate) struct State<'a> {
@@ -25,7 +25,7 @@ pub(crate) struct State<'a> {
 impl State<'_> {
     /// An error in a field of a server, or in the server as a whole if it is not written down.
     fn error(&self, server: usize, name: &str, found: impl std::fmt::Display, expected: &str) -> ScenarioError {
-        not(&format!("{}.{name}", self.servers[server].field()), found, expected)
+        invalid_field(&format!("{}.{name}", self.servers[server].field()), found, expected)
     }
 
     fn role(&self, server: usize) -> InitialRole {
@@ -111,17 +111,17 @@ impl State<'_> {
                     if now_leads != Some(server) {
                         return Err(self.error(server, "role", "leader", &format!("no second leader of term {term}")));
                     }
-                    StandingRole::Leader
+                    StartRole::Leader
                 }
                 InitialRole::Candidate => {
                     let id = plain.server;
                     let has_not =
-                        |from: ServerId| from.0 == 0 || from.0 > servers || !self.has_voted(at(from), term, id);
+                        |from: ServerId| from.0 == 0 || from.0 > servers || !self.has_voted(index_of(from), term, id);
                     if let Some((place, from)) = plain.votes.iter().enumerate().find(|&(_, &from)| has_not(from)) {
                         let expected = format!("a server that has voted for {id} in term {term}");
                         return Err(self.error(server, &format!("votes[{place}]"), from.0, &expected));
                     }
-                    StandingRole::Candidate { votes: plain.votes.clone() }
+                    StartRole::Candidate { votes: plain.votes.clone() }
                 }
                 InitialRole::Follower => {
                     let leads = now_leads.map(|leader| self.servers[leader].id);
@@ -134,7 +134,7 @@ impl State<'_> {
                         Some(other) => Some(other),
                         None => leads.filter(|_| !plain.down),
                     };
-                    StandingRole::Follower { leader }
+                    StartRole::Follower { leader }
                 }
             };
             let standing = &mut self.servers[server].standing;
@@ -175,7 +175,7 @@ impl State<'_> {
 
     /// Whether a majority may have voted for a server in a term.
     fn has_won(&self, candidate: ServerId, term: Term, voters: &Configuration) -> bool {
-        voters.tally(|voter| self.has_voted(at(voter), term, candidate)).reached()
+        voters.tally(|voter| self.has_voted(index_of(voter), term, candidate)).reached()
     }
 
     /// A term that someone leads, or that stands in a log, was given by a majority, and to one server.
@@ -253,11 +253,11 @@ impl State<'_> {
             }
             let voters = self.configuration_before(server, log.last_index().next());
             let votes: &[ServerId] = match &self.servers[server].standing.role {
-                StandingRole::Candidate { votes } => votes,
+                StartRole::Candidate { votes } => votes,
                 _ => &[],
             };
             let would = |voter: ServerId| {
-                votes.contains(&voter) || at_least_as_up_to_date(log.last(), self.log(at(voter)).last())
+                votes.contains(&voter) || at_least_as_up_to_date(log.last(), self.log(index_of(voter)).last())
             };
             if voters.tally(would).reached() {
                 let expected = format!(
@@ -276,32 +276,36 @@ impl State<'_> {
         known("from", from, servers)?;
         known("to", to, servers)?;
         if from == to {
-            return Err(not("to", to.0, "another server than from"));
+            return Err(invalid_field("to", to.0, "another server than from"));
         }
         let only = |field: &str, given: bool, of: InitialKind, name: &str| {
-            if given && kind != of { Err(not(field, "given", &format!("one of {name} only"))) } else { Ok(()) }
+            if given && kind != of {
+                Err(invalid_field(field, "given", &format!("one of {name} only")))
+            } else {
+                Ok(())
+            }
         };
         only("refused", refused, InitialKind::RequestVoteReply, "request_vote_reply")?;
         only("prev_log_index", prev_log_index.is_some(), InitialKind::AppendEntries, "append_entries")?;
         only("entries", entries > 0, InitialKind::AppendEntries, "append_entries")?;
         only("match_index", match_index.is_some(), InitialKind::AppendEntriesReply, "append_entries_reply")?;
         let arrives_us = plain.arrives_us.unwrap_or(delay_us);
-        within("arrives_us", arrives_us, 1, MINUTE_US)?;
-        let sender = &self.servers[at(from)];
+        check_range("arrives_us", arrives_us, 1, MINUTE_US)?;
+        let sender = &self.servers[index_of(from)];
         let log = &sender.durable.log;
         let now = sender.durable.current_term;
         let term = plain.term.map_or(now, Term);
-        within("term", term.0, 1, now.0)?;
+        check_range("term", term.0, 1, now.0)?;
         let stood = match kind {
-            InitialKind::RequestVote => self.has_voted(at(from), term, from),
+            InitialKind::RequestVote => self.has_voted(index_of(from), term, from),
             InitialKind::AppendEntries | InitialKind::TimeoutNow => match self.leader_of(term) {
-                Some(leader) => leader == at(from),
-                None => self.has_won(from, term, &self.voters_of(at(from), term)),
+                Some(leader) => leader == index_of(from),
+                None => self.has_won(from, term, &self.voters_of(index_of(from), term)),
             },
             InitialKind::RequestVoteReply | InitialKind::AppendEntriesReply => true,
         };
         if !stood {
-            return Err(not(
+            return Err(invalid_field(
                 "from",
                 from.0,
                 &format!("a server that has asked for votes or led in term {term}, as it does"),
@@ -309,12 +313,16 @@ impl State<'_> {
         }
         let body = match kind {
             InitialKind::RequestVote => {
-                let last = self.last_before(at(from), term);
+                let last = self.last_before(index_of(from), term);
                 Body::RequestVote { leadership_transfer: false, last_log_index: last.index, last_log_term: last.term }
             }
             InitialKind::RequestVoteReply => {
-                if !refused && !self.has_voted(at(from), term, to) {
-                    return Err(not("refused", false, &format!("true: {from} has not voted for {to} in term {term}")));
+                if !refused && !self.has_voted(index_of(from), term, to) {
+                    return Err(invalid_field(
+                        "refused",
+                        false,
+                        &format!("true: {from} has not voted for {to} in term {term}"),
+                    ));
                 }
                 Body::RequestVoteReply { vote_granted: !refused }
             }
@@ -322,13 +330,17 @@ impl State<'_> {
                 // What it had then: a server that has seen later terms may have more by now.
                 let upto = log.last_index_of_term_up_to(term);
                 let prev = prev_log_index.map_or(upto, Index);
-                within("prev_log_index", prev.0, log.base().index.0, upto.0)?;
-                within("entries", entries, 0, upto.since(prev))?;
+                check_range("prev_log_index", prev.0, log.base().index.0, upto.0)?;
+                check_range("entries", entries, 0, upto.since(prev))?;
                 let prev_log_term = log.term_at(prev).unwrap_or_default();
                 let run = log.between(prev.next(), prev.plus(entries)).map(|(_, run)| run).next();
                 let carried = run.unwrap_or(Entries::NONE);
                 if (carried.len() as u64) < entries {
-                    return Err(not("entries", entries, &format!("at most {}, which are of one term", carried.len())));
+                    return Err(invalid_field(
+                        "entries",
+                        entries,
+                        &format!("at most {}, which are of one term", carried.len()),
+                    ));
                 }
                 Body::AppendEntries {
                     prev_log_index: prev,
@@ -339,14 +351,14 @@ impl State<'_> {
                 }
             }
             InitialKind::AppendEntriesReply => {
-                let leaders = self.log(at(to));
+                let leaders = self.log(index_of(to));
                 let agree = (0..=log.last_index().0.min(leaders.last_index().0)).rev().map(Index);
                 let agree = agree
                     .into_iter()
                     .find(|&index| log.term_at(index).is_some() && log.term_at(index) == leaders.term_at(index));
                 let agree = agree.unwrap_or_default();
                 let match_index = match_index.map_or(agree, Index);
-                within("match_index", match_index.0, 0, agree.0)?;
+                check_range("match_index", match_index.0, 0, agree.0)?;
                 Body::AppendEntriesReply { outcome: AppendOutcome::Success { match_index }, round: Round::ZERO }
             }
             InitialKind::TimeoutNow => Body::TimeoutNow,

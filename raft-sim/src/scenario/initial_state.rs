@@ -12,17 +12,17 @@
 use std::sync::Arc;
 
 use raft_core::{
-    Configuration, Durable, Entry, EntryId, Index, InvalidConfiguration, Log, Message, ServerId, Snapshot, Standing,
+    Configuration, Durable, Entry, EntryId, Index, InvalidConfiguration, Log, Message, ServerId, Snapshot, StartState,
     Term, Time,
 };
 
-use crate::format::value::{not, within};
+use crate::format::value::{check_range, invalid_field};
 use crate::scenario::initial::{Initial, InitialEntry, InitialMembers, InitialRun, InitialServer, InitialSnapshot};
 use crate::scenario::initial_cluster::State;
 use crate::scenario::input::check_text;
 use crate::scenario::{Scenario, ScenarioError};
 use crate::util::kv_store::{Operation, Store};
-use crate::world::network::at;
+use crate::world::network::index_of;
 
 /// The most entries of a log.
 pub(crate) const LOG_MAX: u64 = 1_000;
@@ -38,7 +38,7 @@ pub(crate) struct Beginning {
     /// What its log begins with.
     pub(crate) first: Configuration,
     pub(crate) durable: Durable,
-    pub(crate) standing: Standing,
+    pub(crate) standing: StartState,
     pub(crate) down: bool,
     /// Where it stands among the servers that are written down: the name of its fields.
     pub(crate) place: Option<usize>,
@@ -72,13 +72,13 @@ impl Scenario {
     pub(crate) fn begin(&self) -> Outcome<Begun> {
         let all = || (1..=self.servers).map(ServerId);
         let of_all = Configuration::of_voters(all());
-        let first = of_all.map_err(|invalid| not("servers", self.servers, &invalid.to_string()))?;
+        let first = of_all.map_err(|invalid| invalid_field("servers", self.servers, &invalid.to_string()))?;
         let Some(initial) = &self.initial else {
             let fresh = |id| Beginning {
                 id,
                 first: first.clone(),
                 durable: Durable::default(),
-                standing: Standing::default(),
+                standing: StartState::default(),
                 down: false,
                 place: None,
             };
@@ -105,7 +105,7 @@ impl Scenario {
         state.check_committed()?;
         if initial.messages.len() > MESSAGES_MAX {
             let found = format!("a list of {}", initial.messages.len());
-            return Err(not("initial.messages", found, &format!("at most {MESSAGES_MAX}")));
+            return Err(invalid_field("initial.messages", found, &format!("at most {MESSAGES_MAX}")));
         }
         let messages = initial.messages.iter().enumerate();
         let messages = messages.map(|(at, message)| {
@@ -125,9 +125,9 @@ fn in_order_of_ids(initial: &Initial, servers: u32) -> Outcome<Vec<Plain>> {
     for (place, server) in initial.servers.iter().enumerate() {
         let field = format!("initial.servers[{place}].server");
         known(&field, server.server, servers)?;
-        let slot = &mut plain[at(server.server)];
+        let slot = &mut plain[index_of(server.server)];
         if slot.0.is_some() {
-            return Err(not(&field, format!("{} again", server.server), "each server once"));
+            return Err(invalid_field(&field, format!("{} again", server.server), "each server once"));
         }
         *slot = (Some(place), server.clone());
     }
@@ -135,7 +135,7 @@ fn in_order_of_ids(initial: &Initial, servers: u32) -> Outcome<Vec<Plain>> {
 }
 
 pub(crate) fn known(field: &str, server: ServerId, servers: u32) -> Outcome {
-    within(field, server.0.into(), 1, servers.into())
+    check_range(field, server.0.into(), 1, servers.into())
 }
 
 fn members_of(field: &str, members: &InitialMembers, servers: u32) -> Outcome<Configuration> {
@@ -145,8 +145,9 @@ fn members_of(field: &str, members: &InitialMembers, servers: u32) -> Outcome<Co
             known(&format!("{field}.{name}[{at}]"), server, servers)?;
         }
     }
-    let invalid =
-        |invalid: InvalidConfiguration| not(field, format!("impossible ({invalid})"), "members who can decide");
+    let invalid = |invalid: InvalidConfiguration| {
+        invalid_field(field, format!("impossible ({invalid})"), "members who can decide")
+    };
     let new = Configuration::new(voters.iter().copied(), learners.iter().copied()).map_err(invalid)?;
     if old.is_empty() {
         return Ok(new);
@@ -170,7 +171,7 @@ fn on_disk(
         durable.snapshot = Some(read);
     }
     put_behind(&field("log"), &plain.log, &mut durable.log, servers)?;
-    let standing = Standing { commit_index: durable.log.base().index, ..Standing::default() };
+    let standing = StartState { commit_index: durable.log.base().index, ..StartState::default() };
     let first = if first.is_member(id) { first.clone() } else { Configuration::unknown() };
     Ok(Beginning { id, first, durable, standing, down: plain.down, place })
 }
@@ -183,7 +184,7 @@ pub(crate) fn put_behind(field: &str, runs: &[InitialRun], log: &mut Log, server
         let after = log.last().term;
         if run.term < after.0.max(1) || run.term > Term::LIMIT.0 {
             let expected = format!("a term from {} on: terms never fall", after.0.max(1));
-            return Err(not(&place, run.term, &expected));
+            return Err(invalid_field(&place, run.term, &expected));
         }
         for (at, entry) in run.entries.iter().enumerate() {
             let place = format!("{place}[{}]", at + 1);
@@ -198,10 +199,10 @@ pub(crate) fn put_behind(field: &str, runs: &[InitialRun], log: &mut Log, server
                     (1, Entry::configuration(Term(run.term), members_of(&place, members, servers)?))
                 }
             };
-            within(&place, times, 1, LOG_MAX)?;
+            check_range(&place, times, 1, LOG_MAX)?;
             count += times;
             if count > LOG_MAX {
-                return Err(not(field, "a longer one", &format!("at most {LOG_MAX} entries")));
+                return Err(invalid_field(field, "a longer one", &format!("at most {LOG_MAX} entries")));
             }
             log.extend((0..times).map(|_| entry.clone()));
         }
@@ -211,8 +212,8 @@ pub(crate) fn put_behind(field: &str, runs: &[InitialRun], log: &mut Log, server
 
 fn snapshot_of(field: &str, plain: &InitialSnapshot, first: &Configuration, servers: u32) -> Outcome<Snapshot> {
     let &InitialSnapshot { last_included_index, last_included_term, ref configuration, ref values } = plain;
-    within(&format!("{field}.last_included_index"), last_included_index, 1, SNAPSHOT_MAX)?;
-    within(&format!("{field}.last_included_term"), last_included_term, 1, Term::LIMIT.0)?;
+    check_range(&format!("{field}.last_included_index"), last_included_index, 1, SNAPSHOT_MAX)?;
+    check_range(&format!("{field}.last_included_term"), last_included_term, 1, Term::LIMIT.0)?;
     let mut store = Store::default();
     for (at, value) in values.iter().enumerate() {
         check_text(&format!("{field}.values[{at}]"), value)?;

@@ -3,7 +3,7 @@
 use raft_core::{Index, Log, ServerId, Term};
 use serde::{Deserialize, Serialize};
 
-use crate::format::value::{EXACT, Object, Read, Tree, Wrong, not, read, within};
+use crate::format::value::{EXACT, FieldError, Object, Read, ValueTree, check_range, invalid_field, read};
 use crate::scenario::geometry::{Stage, Stops};
 use crate::scenario::initial::InitialRun;
 use crate::scenario::initial_state::put_behind;
@@ -14,7 +14,7 @@ use crate::scenario::{HOUR_US, MILLION, MINUTE_US, Scenario};
 
 /// An input and when it happens.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[serde(try_from = "Tree")]
+#[serde(try_from = "ValueTree")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!try_from, deny_unknown_fields))]
 pub struct TimedInput {
     /// The moment, in microseconds from the start.
@@ -30,7 +30,7 @@ pub struct TimedInput {
 impl Read for TimedInput {
     const LISTED_MAX: usize = Scenario::INPUTS_MAX;
 
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut object = Object::of(found);
         let read = Self {
             at_us: object.need("at_us"),
@@ -42,10 +42,10 @@ impl Read for TimedInput {
     }
 }
 
-impl TryFrom<Tree> for TimedInput {
-    type Error = Box<Wrong>;
+impl TryFrom<ValueTree> for TimedInput {
+    type Error = Box<FieldError>;
 
-    fn try_from(tree: Tree) -> Result<Self, Box<Wrong>> {
+    fn try_from(tree: ValueTree) -> Result<Self, Box<FieldError>> {
         read("timed input", tree)
     }
 }
@@ -64,7 +64,7 @@ pub(crate) fn is_zero<T: Copy + Into<u64>>(number: &T) -> bool {
 ///
 /// An input that would change nothing is refused ([`InputError`](crate::InputError)), and the world is then as it was.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[serde(tag = "kind", rename_all = "snake_case", try_from = "Tree")]
+#[serde(tag = "kind", rename_all = "snake_case", try_from = "ValueTree")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!try_from, deny_unknown_fields))]
 pub enum Input {
     /// Stops a running server. What it had not yet saved is gone, and so is what waited for a save.
@@ -382,10 +382,10 @@ pub(crate) const FLAP_US_MIN: u64 = 1_000;
 /// The most characters of a value.
 pub const VALUE_CHARS_MAX: usize = 64;
 
-impl TryFrom<Tree> for Input {
-    type Error = Box<Wrong>;
+impl TryFrom<ValueTree> for Input {
+    type Error = Box<FieldError>;
 
-    fn try_from(tree: Tree) -> Result<Self, Box<Wrong>> {
+    fn try_from(tree: ValueTree) -> Result<Self, Box<FieldError>> {
         Self::read_from(tree)
     }
 }
@@ -395,7 +395,7 @@ impl Input {
     ///
     /// # Errors
     /// Names the first field that is no field of an input, or holds what it cannot.
-    pub fn read_from(value: Tree) -> Result<Self, Box<Wrong>> {
+    pub fn read_from(value: ValueTree) -> Result<Self, Box<FieldError>> {
         read("input", value)
     }
 
@@ -446,13 +446,13 @@ impl Input {
     /// # Errors
     /// Names the first field that is out of its range.
     pub fn check(&self, servers: u32) -> Result<(), InvalidInput> {
-        let known = |field: &str, server: ServerId| within(field, server.0.into(), 1, servers.into());
+        let known = |field: &str, server: ServerId| check_range(field, server.0.into(), 1, servers.into());
         let link = |from: ServerId, to: ServerId| {
             known("from", from)?;
             known("to", to)?;
-            if from == to { Err(not("to", to.0, "another server than from")) } else { Ok(()) }
+            if from == to { Err(invalid_field("to", to.0, "another server than from")) } else { Ok(()) }
         };
-        let coordinate = |field: &str, value: u32| within(field, value.into(), 0, Stage::SIZE.into());
+        let coordinate = |field: &str, value: u32| check_range(field, value.into(), 0, Stage::SIZE.into());
         match self {
             &Self::Crash { server, written: _ }
             | &Self::Restart { server }
@@ -463,24 +463,24 @@ impl Input {
             | &Self::Compact { server } => known("server", server),
             &Self::Slow { server, step_us } => {
                 known("server", server)?;
-                within("step_us", step_us, 0, MINUTE_US)
+                check_range("step_us", step_us, 0, MINUTE_US)
             }
             &Self::SetDisk { server, us_min, us_max, lies: _ } => {
                 known("server", server)?;
-                within("us_min", us_min, 0, MINUTE_US)?;
-                within("us_max", us_max, us_min, MINUTE_US)
+                check_range("us_min", us_min, 0, MINUTE_US)?;
+                check_range("us_max", us_max, us_min, MINUTE_US)
             }
             &Self::EditDisk { server, term, voted_for, keep, ref log } => {
                 known("server", server)?;
-                within("term", term.unwrap_or_default(), 0, Term::LIMIT.0)?;
+                check_range("term", term.unwrap_or_default(), 0, Term::LIMIT.0)?;
                 voted_for.filter(|server| server.0 > 0).map_or(Ok(()), |server| known("voted_for", server))?;
-                within("keep", keep.unwrap_or_default(), 0, Index::LIMIT.0)?;
+                check_range("keep", keep.unwrap_or_default(), 0, Index::LIMIT.0)?;
                 put_behind("log", log, &mut Log::default(), servers)
             }
             &Self::SetClock { server, rate_ppm, ahead_us } => {
                 known("server", server)?;
-                within("rate_ppm", rate_ppm.into(), (MILLION / 2).into(), (2 * MILLION).into())?;
-                within("ahead_us", ahead_us, 0, HOUR_US)
+                check_range("rate_ppm", rate_ppm.into(), (MILLION / 2).into(), (2 * MILLION).into())?;
+                check_range("ahead_us", ahead_us, 0, HOUR_US)
             }
             // Whether it may go there is for the leader to say.
             &Self::Transfer { server, to } => known("server", server).and_then(|()| known("to", to)),
@@ -491,30 +491,30 @@ impl Input {
             Self::Read { key, server } => {
                 check_text("key", key)?;
                 if key.contains('=') {
-                    return Err(not("key", "a text with =", "no =, which ends a key"));
+                    return Err(invalid_field("key", "a text with =", "no =, which ends a key"));
                 }
                 server.map_or(Ok(()), |server| known("server", server))
             }
             &Self::Cut { from, to } | &Self::Uncut { from, to } | &Self::HoldLatest { from, to } => link(from, to),
             &Self::Flap { from, to, up_us, down_us } => {
                 link(from, to)?;
-                within("up_us", up_us, FLAP_US_MIN, HOUR_US)?;
-                within("down_us", down_us, FLAP_US_MIN, HOUR_US)
+                check_range("up_us", up_us, FLAP_US_MIN, HOUR_US)?;
+                check_range("down_us", down_us, FLAP_US_MIN, HOUR_US)
             }
             &Self::Hold { message }
             | &Self::Release { message }
             | &Self::Drop { message }
             | &Self::Duplicate { message }
-            | &Self::Deliver { message } => within("message", message, 1, EXACT),
+            | &Self::Deliver { message } => check_range("message", message, 1, EXACT),
             &Self::SetDelay { message, us } => {
-                within("message", message, 1, EXACT)?;
-                within("us", us, 1, MINUTE_US)
+                check_range("message", message, 1, EXACT)?;
+                check_range("us", us, 1, MINUTE_US)
             }
             Self::SetMembers { voters, learners, server, .. } => {
                 check_each_once("voters", voters, &mut vec![false; servers as usize])?;
                 check_each_once("learners", learners, &mut vec![false; servers as usize])?;
                 if voters.is_empty() {
-                    return Err(not("voters", "empty", "at least one server"));
+                    return Err(invalid_field("voters", "empty", "at least one server"));
                 }
                 server.map_or(Ok(()), |server| known("server", server))
             }
@@ -532,13 +532,15 @@ impl Input {
                 in_order: _,
             } => {
                 link(from, to)?;
-                within("delay_us_min", delay_us_min, 1, MINUTE_US)?;
-                within("delay_us_max", delay_us_max, delay_us_min, MINUTE_US)?;
-                within("loss_ppm", loss_ppm.into(), 0, MILLION.into())?;
-                within("duplicate_ppm", duplicate_ppm.into(), 0, MILLION.into())?;
-                within("delay_tail_us", delay_tail_us, 0, MINUTE_US)
+                check_range("delay_us_min", delay_us_min, 1, MINUTE_US)?;
+                check_range("delay_us_max", delay_us_max, delay_us_min, MINUTE_US)?;
+                check_range("loss_ppm", loss_ppm.into(), 0, MILLION.into())?;
+                check_range("duplicate_ppm", duplicate_ppm.into(), 0, MILLION.into())?;
+                check_range("delay_tail_us", delay_tail_us, 0, MINUTE_US)
             }
-            &Self::SetWall { wall: _, stops: _, loss_ppm } => within("loss_ppm", loss_ppm.into(), 0, MILLION.into()),
+            &Self::SetWall { wall: _, stops: _, loss_ppm } => {
+                check_range("loss_ppm", loss_ppm.into(), 0, MILLION.into())
+            }
             &Self::Move { server, x, y } => {
                 known("server", server)?;
                 coordinate("x", x)?;
@@ -549,7 +551,7 @@ impl Input {
                     coordinate(field, value)?;
                 }
                 if (ax, ay) == (bx, by) {
-                    return Err(not("bx, by", format!("{bx}, {by}"), "another point than ax, ay"));
+                    return Err(invalid_field("bx, by", format!("{bx}, {by}"), "another point than ax, ay"));
                 }
                 Ok(())
             }
@@ -565,12 +567,12 @@ pub(crate) fn check_text(field: &str, value: &str) -> Result<(), InvalidInput> {
 pub(crate) fn check_text_of(field: &str, value: &str, chars_max: usize) -> Result<(), InvalidInput> {
     let characters = value.chars().count();
     if characters == 0 || characters > chars_max {
-        return Err(not(field, format!("{characters} characters long"), &format!("1 to {chars_max}")));
+        return Err(invalid_field(field, format!("{characters} characters long"), &format!("1 to {chars_max}")));
     }
     match value.chars().find(|&character| is_control(character)) {
         Some(control) => {
             let expected = "no control or direction character";
-            Err(not(field, format!("a text with U+{:04X}", u32::from(control)), expected))
+            Err(invalid_field(field, format!("a text with U+{:04X}", u32::from(control)), expected))
         }
         None => Ok(()),
     }
@@ -588,19 +590,19 @@ fn check_groups(groups: &[Vec<ServerId>], servers: u32) -> Result<(), InvalidInp
     for (at, group) in groups.iter().enumerate() {
         check_each_once(&format!("groups[{at}]"), group, &mut seen)?;
         if group.is_empty() {
-            return Err(not(&format!("groups[{at}]"), "empty", "at least one server"));
+            return Err(invalid_field(&format!("groups[{at}]"), "empty", "at least one server"));
         }
     }
-    if groups.is_empty() { Err(not("groups", "empty", "at least one group")) } else { Ok(()) }
+    if groups.is_empty() { Err(invalid_field("groups", "empty", "at least one group")) } else { Ok(()) }
 }
 
 /// Servers that exist and were not seen before.
 fn check_each_once(list: &str, servers: &[ServerId], seen: &mut [bool]) -> Result<(), InvalidInput> {
     for (at, server) in servers.iter().enumerate() {
         let field = format!("{list}[{at}]");
-        within(&field, server.0.into(), 1, seen.len() as u64)?;
+        check_range(&field, server.0.into(), 1, seen.len() as u64)?;
         if std::mem::replace(&mut seen[server.0 as usize - 1], true) {
-            return Err(not(&field, format!("{server} again"), "each server once"));
+            return Err(invalid_field(&field, format!("{server} again"), "each server once"));
         }
     }
     Ok(())

@@ -4,10 +4,10 @@ use std::fmt;
 
 use raft_core::{InvalidStart, Rejected, ServerId};
 
-use crate::format::value::Wrong;
+use crate::format::value::FieldError;
 
 /// A field of an input that no world could accept.
-pub type InvalidInput = Box<Wrong>;
+pub type InvalidInput = Box<FieldError>;
 
 /// Why an input was refused. The world is as it was before.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -1,6 +1,6 @@
 //! How an input is read: each kind takes its own fields, and none may be left.
 
-use crate::format::value::{Blank, Object, Read, Tree, Wrong, quoted};
+use crate::format::value::{Blank, FieldError, Object, Read, ValueTree, quoted};
 use crate::scenario::MILLION;
 use crate::scenario::geometry::Stops;
 use crate::scenario::input::Input;
@@ -10,7 +10,7 @@ pub(crate) const KINDS: &str = "one of crash, restart, pause, resume, slow, set_
     hold_latest, release, release_all, drop, duplicate, deliver, set_delay, move, wall, set_wall, remove_wall";
 
 impl Read for Input {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut object = Object::of(found);
         let kind: String = object.need("kind");
         let input = read_kind(&kind, &mut object);

@@ -16,7 +16,7 @@ use raft_core::{Options, Rule, RuleSet};
 use serde::{Deserialize, Serialize};
 
 use crate::explore::expectations::ScenarioFile;
-use crate::format::value::{EXACT, Object, Read, Tree, Wrong, fill_record, not, read, within};
+use crate::format::value::{EXACT, FieldError, Object, Read, ValueTree, check_range, fill_record, invalid_field, read};
 use crate::scenario::bookmarks::Page;
 use crate::scenario::client_options::{ClientLoop, ReadsBy};
 use crate::scenario::initial::Initial;
@@ -33,7 +33,7 @@ use crate::world::start::Started;
 /// # Ok::<(), raft_sim::ScenarioError>(())
 /// ```
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
-#[serde(try_from = "Tree")]
+#[serde(try_from = "ValueTree")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!try_from, default, deny_unknown_fields))]
 pub struct Scenario {
     /// The format's version, [`Scenario::VERSION`]. Left out, it is that.
@@ -62,7 +62,7 @@ pub struct Scenario {
 
 /// The conditions of a run. Times are in microseconds, chances in parts per million.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
-#[serde(try_from = "Tree")]
+#[serde(try_from = "ValueTree")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!try_from, default, deny_unknown_fields))]
 pub struct WorldOptions {
     /// The shortest election timeout (P§5.2), 1,000 to an hour.
@@ -199,7 +199,7 @@ impl Default for WorldOptions {
 }
 
 impl Read for ScenarioFile {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut scenario = Scenario::default();
         let mut object = Object::of(found);
         // By it editors find the schema; it says nothing of the run.
@@ -221,7 +221,7 @@ impl Read for ScenarioFile {
 }
 
 impl Read for WorldOptions {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut options = Self::default();
         fill_record!(options: Self {
             election_timeout_us_min,
@@ -261,24 +261,24 @@ impl Read for WorldOptions {
     }
 }
 
-impl TryFrom<Tree> for Scenario {
-    type Error = Box<Wrong>;
+impl TryFrom<ValueTree> for Scenario {
+    type Error = Box<FieldError>;
 
-    fn try_from(tree: Tree) -> Result<Self, Box<Wrong>> {
+    fn try_from(tree: ValueTree) -> Result<Self, Box<FieldError>> {
         Self::read_from(tree)
     }
 }
 
-impl TryFrom<Tree> for WorldOptions {
-    type Error = Box<Wrong>;
+impl TryFrom<ValueTree> for WorldOptions {
+    type Error = Box<FieldError>;
 
-    fn try_from(tree: Tree) -> Result<Self, Box<Wrong>> {
+    fn try_from(tree: ValueTree) -> Result<Self, Box<FieldError>> {
         read("options", tree)
     }
 }
 
 /// Why a scenario cannot be lived: which field, what it held and what was expected.
-pub type ScenarioError = Box<Wrong>;
+pub type ScenarioError = Box<FieldError>;
 
 /// An hour: the longest time that can be chosen for a server or a client.
 pub(crate) const HOUR_US: u64 = Options::TIME_US_MAX;
@@ -303,7 +303,7 @@ impl Scenario {
     ///
     /// # Errors
     /// Names the first field that is no field of a scenario, or holds what it cannot.
-    pub fn read_from(value: Tree) -> Result<Self, Box<Wrong>> {
+    pub fn read_from(value: ValueTree) -> Result<Self, Box<FieldError>> {
         ScenarioFile::try_from(value).map(|file| file.scenario)
     }
 
@@ -319,24 +319,24 @@ impl Scenario {
     /// As above, but for what the initial state comes to.
     pub(crate) fn check_fields(&self) -> Result<(), ScenarioError> {
         if self.version != Self::VERSION {
-            return Err(not("version", self.version, &Self::VERSION.to_string()));
+            return Err(invalid_field("version", self.version, &Self::VERSION.to_string()));
         }
         for (field, text, chars_max) in [("title", &self.title, TITLE_CHARS_MAX), ("text", &self.text, TEXT_CHARS_MAX)]
         {
             text.as_ref().map_or(Ok(()), |text| check_text_of(field, text, chars_max))?;
         }
         self.page.as_ref().map_or(Ok(()), Page::check)?;
-        within("seed", self.seed, 0, EXACT)?;
-        within("servers", self.servers.into(), 1, Self::SERVERS_MAX.into())?;
+        check_range("seed", self.seed, 0, EXACT)?;
+        check_range("servers", self.servers.into(), 1, Self::SERVERS_MAX.into())?;
         self.options.check()?;
         if self.inputs.len() > Self::INPUTS_MAX {
             let found = format!("a list of {}", self.inputs.len());
-            return Err(not("inputs", found, &format!("at most {} inputs", Self::INPUTS_MAX)));
+            return Err(invalid_field("inputs", found, &format!("at most {} inputs", Self::INPUTS_MAX)));
         }
         // Inputs may name servers that appear in the run.
         let servers = self.servers_with_added();
         for (at, timed) in self.inputs.iter().enumerate() {
-            within(&format!("inputs[{at}].at_us"), timed.at_us, 0, EXACT)?;
+            check_range(&format!("inputs[{at}].at_us"), timed.at_us, 0, EXACT)?;
             timed.input.check(servers).map_err(|wrong| wrong.within(&format!("inputs[{at}].input")))?;
         }
         Ok(())
@@ -385,14 +385,18 @@ impl WorldOptions {
 
     fn check(&self) -> Result<(), ScenarioError> {
         for (option, found, at_least, at_most) in self.ranges() {
-            within(option, found, at_least, at_most).map_err(|wrong| wrong.within("options"))?;
+            check_range(option, found, at_least, at_most).map_err(|wrong| wrong.within("options"))?;
         }
         if self.lease_reads && !self.check_quorum {
-            return Err(not("options.lease_reads", true, "false without check_quorum"));
+            return Err(invalid_field("options.lease_reads", true, "false without check_quorum"));
         }
         for (at, rule) in self.rules_off.iter().enumerate() {
             if self.rules_off[..at].contains(rule) {
-                return Err(not(&format!("options.rules_off[{at}]"), format!("{rule} again"), "each rule once"));
+                return Err(invalid_field(
+                    &format!("options.rules_off[{at}]"),
+                    format!("{rule} again"),
+                    "each rule once",
+                ));
             }
         }
         Ok(())

@@ -16,7 +16,7 @@ use crate::scenario::{Scenario, WorldOptions};
 use crate::soak::profiles::Plan;
 use crate::soak::random_faults::{Intensities, random_inputs};
 use crate::world::World;
-use crate::world::record::{Happening, Loss, NoRead, Retry};
+use crate::world::record::{EventKind, Loss, ReadError, Retry};
 
 /// A name for each kind, and the list of all names. Nothing stands for what is not named, so a new kind does not compile.
 macro_rules! kinds {
@@ -70,47 +70,47 @@ kinds!(INPUTS, input_kind: Input {
     Input::RemoveWall { .. } => "`remove_wall`",
 });
 
-kinds!(HAPPENINGS, happening_kind: Happening {
-    Happening::Decision { .. } => "decision",
-    Happening::Sent { .. } => "sent",
-    Happening::Duplicated { .. } => "duplicated",
-    Happening::Delivered { .. } => "delivered",
-    Happening::Lost { why: Loss::Chance, .. } => "lost at random",
-    Happening::Lost { why: Loss::ReceiverDown, .. } => "lost, the receiver is down",
-    Happening::Lost { why: Loss::TooManyInFlight, .. } => "lost, too many in flight",
-    Happening::Lost { why: Loss::ByHand, .. } => "dropped manually",
-    Happening::Lost { why: Loss::BacklogFull, .. } => "lost, the inbox is full",
-    Happening::Waits { .. } => "waits",
-    Happening::Held { .. } => "held",
-    Happening::Released { .. } => "released",
-    Happening::LinkTurned { cut: true, .. } => "link flapped: cut",
-    Happening::LinkTurned { cut: false, .. } => "link flapped: restored",
-    Happening::Blocked { wall: None, .. } => "blocked by a cut",
-    Happening::Blocked { wall: Some(_), .. } => "blocked by a wall",
-    Happening::Refused { .. } => "refused",
-    Happening::Crashed { written: 0, .. } => "crashed",
-    Happening::Crashed { written: 1.., .. } => "crashed with a part of a save written",
-    Happening::Restarted { .. } => "restarted",
-    Happening::ReadAnswered { .. } => "read answered",
-    Happening::ReadFailed { why: NoRead::LeadershipLost, .. } => "read failed: leadership lost",
-    Happening::ReadFailed { why: NoRead::TimedOut, .. } => "read failed: timed out",
-    Happening::ReadFailed { why: NoRead::NotLeader, .. } => "read failed: not the leader",
-    Happening::ReadFailed { why: NoRead::Crashed, .. } => "read failed: crashed",
-    Happening::ServerAppeared { .. } => "server appeared",
-    Happening::ChangeAbandoned { .. } => "change of members abandoned",
-    Happening::LeadershipLost { .. } => "leadership lost",
-    Happening::SnapshotUnreadable { .. } => "snapshot unreadable",
-    Happening::InputApplied { .. } => "input applied",
-    Happening::InputRefused { .. } => "input refused",
-    Happening::ClientRequested { .. } => "client requested",
-    Happening::ClientAnswered { .. } => "client answered",
-    Happening::ClientGaveUp { .. } => "client gave up",
-    Happening::ClientRetries { why: Retry::NoAnswer, .. } => "client retries: no answer",
-    Happening::ClientRetries { why: Retry::NotLeader, .. } => "client retries: not the leader",
-    Happening::ClientRetries { why: Retry::Replaced, .. } => "client retries: replaced",
-    Happening::ClientRetries { why: Retry::Unknown, .. } => "client retries: unknown",
-    Happening::ClientRetries { why: Retry::NotRead, .. } => "client retries: not read",
-    Happening::Violated { .. } => "violated",
+kinds!(HAPPENINGS, happening_kind: EventKind {
+    EventKind::Decision { .. } => "decision",
+    EventKind::Sent { .. } => "sent",
+    EventKind::Duplicated { .. } => "duplicated",
+    EventKind::Delivered { .. } => "delivered",
+    EventKind::Lost { why: Loss::Chance, .. } => "lost at random",
+    EventKind::Lost { why: Loss::ReceiverDown, .. } => "lost, the receiver is down",
+    EventKind::Lost { why: Loss::TooManyInFlight, .. } => "lost, too many in flight",
+    EventKind::Lost { why: Loss::ByHand, .. } => "dropped manually",
+    EventKind::Lost { why: Loss::BacklogFull, .. } => "lost, the inbox is full",
+    EventKind::Waits { .. } => "waits",
+    EventKind::Held { .. } => "held",
+    EventKind::Released { .. } => "released",
+    EventKind::LinkTurned { cut: true, .. } => "link flapped: cut",
+    EventKind::LinkTurned { cut: false, .. } => "link flapped: restored",
+    EventKind::Blocked { wall: None, .. } => "blocked by a cut",
+    EventKind::Blocked { wall: Some(_), .. } => "blocked by a wall",
+    EventKind::Refused { .. } => "refused",
+    EventKind::Crashed { written: 0, .. } => "crashed",
+    EventKind::Crashed { written: 1.., .. } => "crashed with a part of a save written",
+    EventKind::Restarted { .. } => "restarted",
+    EventKind::ReadAnswered { .. } => "read answered",
+    EventKind::ReadFailed { why: ReadError::LeadershipLost, .. } => "read failed: leadership lost",
+    EventKind::ReadFailed { why: ReadError::TimedOut, .. } => "read failed: timed out",
+    EventKind::ReadFailed { why: ReadError::NotLeader, .. } => "read failed: not the leader",
+    EventKind::ReadFailed { why: ReadError::Crashed, .. } => "read failed: crashed",
+    EventKind::ServerAppeared { .. } => "server appeared",
+    EventKind::ChangeAbandoned { .. } => "change of members abandoned",
+    EventKind::LeadershipLost { .. } => "leadership lost",
+    EventKind::SnapshotUnreadable { .. } => "snapshot unreadable",
+    EventKind::InputApplied { .. } => "input applied",
+    EventKind::InputRefused { .. } => "input refused",
+    EventKind::ClientRequested { .. } => "client requested",
+    EventKind::ClientAnswered { .. } => "client answered",
+    EventKind::ClientGaveUp { .. } => "client gave up",
+    EventKind::ClientRetries { why: Retry::NoAnswer, .. } => "client retries: no answer",
+    EventKind::ClientRetries { why: Retry::NotLeader, .. } => "client retries: not the leader",
+    EventKind::ClientRetries { why: Retry::Replaced, .. } => "client retries: replaced",
+    EventKind::ClientRetries { why: Retry::Unknown, .. } => "client retries: unknown",
+    EventKind::ClientRetries { why: Retry::NotRead, .. } => "client retries: not read",
+    EventKind::Violated { .. } => "violated",
 });
 
 /// In which runs, with what the table calls them.
@@ -179,7 +179,7 @@ impl Seen {
             expected += 1;
             assert_eq!(record.number, expected, "none is forgotten");
             self.happenings.count(happening_kind(&record.happening), column);
-            if let Happening::InputApplied { input } = &record.happening {
+            if let EventKind::InputApplied { input } = &record.happening {
                 self.inputs.count(input_kind(input), column);
             }
         }

@@ -8,12 +8,12 @@ use serde::Serialize;
 
 use crate::scenario::WorldOptions;
 use crate::world::World;
-use crate::world::network::at;
+use crate::world::network::index_of;
 use crate::world::node::Node;
 
 /// A span of time in which no fault begins and none lasts.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-pub struct Calm {
+pub struct QuietPeriod {
     /// Its first microsecond.
     pub from_us: u64,
     /// Its last.
@@ -72,12 +72,12 @@ impl fmt::Display for Stall {
 /// How finely it is looked when something came true.
 const LOOK_EVERY_US: u64 = 10_000;
 
-impl Calm {
+impl QuietPeriod {
     /// Whether servers with these options owe progress at all. Without a new leader's own entry what earlier leaders left
     /// waits for someone who writes, and reads wait with it (P§5.4.2, D§6.4); without CheckQuorum servers that were removed go
     /// on disturbing the others (D§4.2.3).
     #[must_use]
-    pub const fn owes_progress(options: &WorldOptions) -> bool {
+    pub const fn requires_progress(options: &WorldOptions) -> bool {
         options.noop_on_election && options.check_quorum
     }
 
@@ -86,7 +86,7 @@ impl Calm {
     ///
     /// # Errors
     /// Names the first thing that is missing at the end.
-    pub fn live_through(self, world: &mut World) -> Result<Progress, Stall> {
+    pub fn run_through(self, world: &mut World) -> Result<Progress, Stall> {
         let began = Time(self.from_us);
         let committed = world.committed();
         let mut unanswered: Vec<(u32, u64)> = world.clients.under_way().collect();
@@ -136,7 +136,8 @@ fn leads(world: &World) -> Option<&Server> {
 fn behind(world: &World, leader: &Server, index: Index) -> Option<(ServerId, Index)> {
     let members = leader.configuration().voters().iter().chain(leader.configuration().learners());
     let applied = members.map(|&member| {
-        let applied = world.servers().get(at(member)).and_then(Node::server).map_or(Index::ZERO, Server::last_applied);
+        let applied =
+            world.servers().get(index_of(member)).and_then(Node::server).map_or(Index::ZERO, Server::last_applied);
         (member, applied)
     });
     applied.filter(|&(_, applied)| applied < index).min_by_key(|&(_, applied)| applied)

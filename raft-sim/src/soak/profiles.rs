@@ -7,7 +7,7 @@ use raft_core::random::draw_between;
 
 use crate::scenario::client_options::{ClientLoop, ReadsBy};
 use crate::scenario::{Scenario, ScenarioError, WorldOptions};
-use crate::soak::liveness::{Calm, Progress, Stall};
+use crate::soak::liveness::{Progress, QuietPeriod, Stall};
 use crate::soak::random_faults::{Intensities, random_inputs};
 use crate::util::draw_domains;
 use crate::world::World;
@@ -36,18 +36,18 @@ pub struct Planned {
     /// How long it is, in microseconds.
     pub until_us: u64,
     /// When progress is owed, in order; the last one ends with the run.
-    pub calms: Vec<Calm>,
+    pub calms: Vec<QuietPeriod>,
 }
 
 /// A run that was lived.
 #[derive(Clone, Debug)]
-pub struct Lived {
+pub struct SoakResult {
     /// The world at its end: where a property was violated, at the end of a calm in which nothing got on, or where the run ends.
     pub world: World,
     /// When what each calm owed came true, in order.
     pub progress: Vec<Progress>,
     /// The calm in which something that was owed did not come, and what that is. Then no property was violated before.
-    pub stalled: Option<(Calm, Stall)>,
+    pub stalled: Option<(QuietPeriod, Stall)>,
 }
 
 impl Planned {
@@ -55,23 +55,23 @@ impl Planned {
     ///
     /// # Errors
     /// Names the first field of the scenario that is not as expected. A plan's own scenarios have none.
-    pub fn live(&self) -> Result<Lived, ScenarioError> {
-        let owed = Calm::owes_progress(&self.scenario.options);
+    pub fn run(&self) -> Result<SoakResult, ScenarioError> {
+        let owed = QuietPeriod::requires_progress(&self.scenario.options);
         let mut world = World::new(self.scenario.clone())?;
         world.observe(false);
         let mut progress = Vec::new();
         for &calm in &self.calms {
             world.advance(calm.from_us.saturating_sub(world.now().0), u64::MAX);
-            match calm.live_through(&mut world) {
+            match calm.run_through(&mut world) {
                 Ok(made) => progress.push(made),
                 Err(stall) if owed && world.violation().is_none() => {
-                    return Ok(Lived { world, progress, stalled: Some((calm, stall)) });
+                    return Ok(SoakResult { world, progress, stalled: Some((calm, stall)) });
                 }
                 Err(_) => {}
             }
         }
         world.advance(self.until_us.saturating_sub(world.now().0), u64::MAX);
-        Ok(Lived { world, progress, stalled: None })
+        Ok(SoakResult { world, progress, stalled: None })
     }
 }
 
@@ -120,12 +120,16 @@ impl Plan {
         };
         options.rules_off = rules_off.to_vec();
         let calm_us = if self == Self::Hunt { dense_faults::CALM_US } else { CALM_US };
-        let last = Calm { from_us: until_us.saturating_sub(calm_us), until_us };
+        let last = QuietPeriod { from_us: until_us.saturating_sub(calm_us), until_us };
         let (mut calms, mut inputs) = (Vec::new(), Vec::new());
         if let Some(intensities) = intensities {
             inputs = random_inputs(seed, servers, last.from_us, &intensities);
             // One that the end of the storms cuts short goes over into the last.
-            calms = intensities.calms(last.from_us).into_iter().filter(|calm| calm.until_us < last.from_us).collect();
+            calms = intensities
+                .quiet_periods(last.from_us)
+                .into_iter()
+                .filter(|calm| calm.until_us < last.from_us)
+                .collect();
         }
         calms.push(last);
         let scenario = Scenario { seed, servers, options, inputs, ..Scenario::default() };

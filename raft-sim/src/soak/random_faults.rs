@@ -9,7 +9,7 @@ use raft_core::random::{draw, draw_between};
 use crate::scenario::geometry::Stage;
 use crate::scenario::input::{Input, TimedInput};
 use crate::scenario::{MILLION, Scenario};
-use crate::soak::liveness::Calm;
+use crate::soak::liveness::QuietPeriod;
 use crate::util::draw_domains;
 
 /// How much goes wrong. A fault of a kind begins, on average, each `..._every_us` microseconds; 0 is never.
@@ -152,11 +152,11 @@ impl Default for Intensities {
 impl Intensities {
     /// The calms up to `until_us`, in order.
     #[must_use]
-    pub fn calms(&self, until_us: u64) -> Vec<Calm> {
+    pub fn quiet_periods(&self, until_us: u64) -> Vec<QuietPeriod> {
         let mut calms = Vec::new();
         let mut from_us = self.storm_us;
         while self.storm_us > 0 && from_us < until_us && calms.len() < Scenario::INPUTS_MAX {
-            let calm = Calm { from_us, until_us: from_us.saturating_add(self.calm_us).min(until_us) };
+            let calm = QuietPeriod { from_us, until_us: from_us.saturating_add(self.calm_us).min(until_us) };
             calms.push(calm);
             from_us = calm.until_us.saturating_add(self.storm_us);
         }
@@ -181,7 +181,7 @@ impl Intensities {
 /// passes over those. There are never more than a scenario may hold.
 ///
 /// ```
-/// use raft_sim::faults::{Intensities, random_inputs};
+/// use raft_sim::soak::random_faults::{Intensities, random_inputs};
 /// use raft_sim::{Scenario, World};
 /// let inputs = random_inputs(1, 5, 10_000_000, &Intensities::default());
 /// let mut world = World::new(Scenario { inputs, ..Scenario::default() })?;

@@ -11,27 +11,27 @@ use raft_core::{Configuration, Entries, Entry, EntryId, Index, Log, Payload, Ser
 use disks::{Committed, Committing, Known};
 use initial::{beginning, covered_by_snapshots};
 
-use super::event::{Begin, Fact, Header, Line, Observed, OnDisk};
+use super::event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 use super::log_tree::{Place, START};
 use super::report::Evidence;
-use super::server_states::{Moments, ServerRole, ServerState};
+use super::server_states::{ServerRole, ServerState, ServerStates};
 use crate::checkers::client_history::{ClientHistory, Linearizability, Which};
 use crate::checkers::{Check, Checkers, ConfigurationFrom, OnDisk as Held, Property, Violation};
-use crate::format::value::{Wrong, not};
+use crate::format::value::{FieldError, invalid_field};
 use crate::scenario::initial_state::Beginning;
 use crate::util::fingerprint::Fingerprint;
-use crate::util::sorted_map::ShortMap;
-use crate::world::network::at;
+use crate::util::sorted_map::SortedMap;
+use crate::world::network::index_of;
 
 /// What a line cannot say.
-pub(super) type Taken = Result<(), Box<Wrong>>;
+pub(super) type Taken = Result<(), Box<FieldError>>;
 
 /// The Pre-Vote messages of etcd/raft and raft-rs. They carry the proposed term instead of the sender's, and promise nothing.
 const PRE_VOTES: [&str; 4] = ["MsgPreVote", "MsgPreVoteResp", "MsgRequestPreVote", "MsgRequestPreVoteResponse"];
 
 /// Takes facts.
 #[derive(Debug)]
-pub(super) struct Judge {
+pub(super) struct TraceChecker {
     observed: Vec<Observed>,
     configuration_from: ConfigurationFrom,
     states: Vec<ServerState>,
@@ -39,31 +39,32 @@ pub(super) struct Judge {
     checkers: Checkers,
     history: ClientHistory,
     /// The lines by which terms were won.
-    won: ShortMap<Term, u64>,
+    won: SortedMap<Term, u64>,
     /// Up to where each leader knows each follower's log to match.
-    progress: ShortMap<(ServerId, ServerId), Index>,
+    progress: SortedMap<(ServerId, ServerId), Index>,
     /// The latest number of each client's, and the lines by which its operations were asked for.
-    clients: ShortMap<u32, u64>,
+    clients: SortedMap<u32, u64>,
     asked: BTreeMap<Which, u64>,
-    pub(super) moments: Moments,
+    pub(super) moments: ServerStates,
     keeps: bool,
     pub(super) evidence: Option<Evidence>,
 }
 
-impl Judge {
+impl TraceChecker {
     /// Judges what follows these first lines.
     pub(super) fn new(
         header: &Header,
         configuration_from: ConfigurationFrom,
         begins: Vec<(u64, Time, ServerId, Begin)>,
         keeps: bool,
-    ) -> Result<Self, Box<Wrong>> {
+    ) -> Result<Self, Box<FieldError>> {
         let all = || (1..=header.servers).map(ServerId);
         let first = match &header.configuration {
             Some(configuration) => configuration.clone(),
-            None => Configuration::of_voters(all()).map_err(|why| not("servers", header.servers, &why.to_string()))?,
+            None => Configuration::of_voters(all())
+                .map_err(|why| invalid_field("servers", header.servers, &why.to_string()))?,
         };
-        let mut given = ShortMap::default();
+        let mut given = SortedMap::default();
         let (mut line, mut now) = (1, Time::ZERO);
         for (of, at, server, begin) in begins {
             (line, now) = (of, at);
@@ -83,11 +84,11 @@ impl Judge {
             committed: Committed { begun, places: Vec::new(), lines: Vec::new() },
             checkers,
             history: ClientHistory::default(),
-            won: ShortMap::default(),
-            progress: ShortMap::default(),
-            clients: ShortMap::default(),
+            won: SortedMap::default(),
+            progress: SortedMap::default(),
+            clients: SortedMap::default(),
             asked: BTreeMap::new(),
-            moments: Moments::default(),
+            moments: ServerStates::default(),
             keeps,
             evidence: None,
         };
@@ -168,7 +169,7 @@ impl Judge {
         let mut lines: Vec<u64> = violation.terms.iter().filter_map(|term| self.won.get(term).copied()).collect();
         lines.extend(violation.indexes.iter().filter_map(|&index| self.committed.line(index)));
         for &server in &violation.servers {
-            let Some(state) = self.states.get(at(server)) else { continue };
+            let Some(state) = self.states.get(index_of(server)) else { continue };
             let places = violation.indexes.iter().filter_map(|&index| self.moments.forest.at(state.last, index));
             lines.extend(places.map(|place| self.moments.forest.line(place)).filter(|&line| line > 0));
         }
@@ -184,7 +185,7 @@ impl Judge {
         if (1..=self.states.len() as u32).contains(&server.0) {
             return Ok(());
         }
-        Err(not(field, server, &format!("a server from S1 to S{}, or a `join` before", self.states.len())))
+        Err(invalid_field(field, server, &format!("a server from S1 to S{}, or a `join` before", self.states.len())))
     }
 
     fn know_all(&self, field: &str, configuration: &Configuration) -> Taken {
@@ -192,35 +193,38 @@ impl Judge {
     }
 
     /// The entry that a line names as the last one of a log.
-    fn place(&self, field: &str, id: EntryId) -> Result<Place, Box<Wrong>> {
+    fn place(&self, field: &str, id: EntryId) -> Result<Place, Box<FieldError>> {
         let expected = "an entry that stood in a log before, as [index, term]";
-        self.moments.forest.find(id).ok_or_else(|| not(field, format!("[{}, {}]", id.index, id.term), expected))
+        self.moments
+            .forest
+            .find(id)
+            .ok_or_else(|| invalid_field(field, format!("[{}, {}]", id.index, id.term), expected))
     }
 
     /// Takes a line, or says what is wrong with it; it has then changed nothing.
     pub(super) fn take(&mut self, line: u64, Line { at: now, fact }: Line) -> Taken {
         if let Some(missing) = fact.observed().filter(|&observed| !self.observes(observed)) {
             let expected = format!("\"{}\" among what the header says is observed", missing.name());
-            return Err(not("event", format!("\"{}\"", fact.name()), &expected));
+            return Err(invalid_field("event", format!("\"{}\"", fact.name()), &expected));
         }
         let Some(server) = fact.server() else { return self.client(line, now, fact) };
-        if let Fact::Join(_) = fact {
+        if let TraceEvent::Join(_) = fact {
             return self.join(line, now, server);
         }
         self.known("server", server)?;
-        let is_down = self.states[at(server)].role == ServerRole::Down;
-        if is_down != matches!(fact, Fact::Restart(..)) {
+        let is_down = self.states[index_of(server)].role == ServerRole::Down;
+        if is_down != matches!(fact, TraceEvent::Restart(..)) {
             let (found, expected) = if is_down {
                 ("which is crashed", "a running server, or a `restart` before")
             } else {
                 ("which runs", "a server that has crashed")
             };
-            return Err(not("server", format!("{server}, {found}"), expected));
+            return Err(invalid_field("server", format!("{server}, {found}"), expected));
         }
-        let before = self.states[at(server)];
+        let before = self.states[index_of(server)];
         let check = self.of_server(line, now, server, fact)?;
-        if self.states[at(server)] != before {
-            self.note(line, now, at(server));
+        if self.states[index_of(server)] != before {
+            self.note(line, now, index_of(server));
         }
         self.look(line, check);
         Ok(())
@@ -229,61 +233,65 @@ impl Judge {
     fn join(&mut self, line: u64, now: Time, server: ServerId) -> Taken {
         let next = ServerId(self.states.len() as u32 + 1);
         if server != next {
-            return Err(not("server", server, &format!("{next}, the next one")));
+            return Err(invalid_field("server", server, &format!("{next}, the next one")));
         }
         self.states.push(ServerState::NEW);
         self.checkers.add_server();
-        self.note(line, now, at(server));
+        self.note(line, now, index_of(server));
         Ok(())
     }
 
-    fn of_server(&mut self, line: u64, now: Time, id: ServerId, fact: Fact) -> Result<Check, Box<Wrong>> {
-        let (state, configuration_from) = (self.states[at(id)], self.configuration_from);
+    fn of_server(&mut self, line: u64, now: Time, id: ServerId, fact: TraceEvent) -> Result<Check, Box<FieldError>> {
+        let (state, configuration_from) = (self.states[index_of(id)], self.configuration_from);
         Ok(match fact {
-            Fact::Term(_, term) => {
+            TraceEvent::Term(_, term) => {
                 let check = self.ask(|checkers, _| checkers.told_term(now, id, term));
                 if term != state.term {
-                    let this = &mut self.states[at(id)];
+                    let this = &mut self.states[index_of(id)];
                     (this.term, this.role) = (term, ServerRole::Follower);
                 }
                 check
             }
-            Fact::Candidate(_) => {
-                self.states[at(id)].role = ServerRole::Candidate;
+            TraceEvent::Candidate(_) => {
+                self.states[index_of(id)].role = ServerRole::Candidate;
                 Ok(())
             }
-            Fact::Vote(_, term, candidate) => {
+            TraceEvent::Vote(_, term, candidate) => {
                 self.known("for", candidate)?;
                 let held = self.held(&state);
                 self.votes(id, term, candidate);
                 self.ask(|checkers, _| checkers.told_vote(now, id, (term, candidate), held))
             }
-            Fact::Leader(_, term) => {
+            TraceEvent::Leader(_, term) => {
                 if term != state.term {
-                    return Err(not("term", term, &format!("{}, the term that the server is in", state.term)));
+                    return Err(invalid_field(
+                        "term",
+                        term,
+                        &format!("{}, the term that the server is in", state.term),
+                    ));
                 }
-                self.states[at(id)].role = ServerRole::Leader;
+                self.states[index_of(id)].role = ServerRole::Leader;
                 self.progress.retain(|(leader, _), _| *leader != id);
                 let check = self.ask(|checkers, _| checkers.told_leader(now, id, term));
                 self.won.get_or_insert(term, line);
                 check
             }
-            Fact::StepDown(_) => {
+            TraceEvent::StepDown(_) => {
                 if self.judges() {
                     self.checkers.told_step_down(id);
                 }
-                self.states[at(id)].role = ServerRole::Follower;
+                self.states[index_of(id)].role = ServerRole::Follower;
                 Ok(())
             }
-            Fact::Append(_, from, entries) => self.append(line, now, id, from, entries)?,
-            Fact::Snapshot(_, last) => self.snapshot(line, now, id, last)?,
-            Fact::Configuration(_, members) => {
+            TraceEvent::Append(_, from, entries) => self.append(line, now, id, from, entries)?,
+            TraceEvent::Snapshot(_, last) => self.snapshot(line, now, id, last)?,
+            TraceEvent::Configuration(_, members) => {
                 self.know_all("voters", &members)?;
                 self.ask(|checkers, _| checkers.told_configuration(now, id, &members, configuration_from))
             }
-            Fact::Commit(_, index) if index == state.commit => Ok(()),
-            Fact::Commit(_, index) => {
-                self.states[at(id)].commit = index;
+            TraceEvent::Commit(_, index) if index == state.commit => Ok(()),
+            TraceEvent::Commit(_, index) => {
+                self.states[index_of(id)].commit = index;
                 let check = self.ask(|checkers, disks| {
                     // What is committed by this line is on disks as what it was before: entries of a log.
                     let disks = Committing { disks, last: state.last, index };
@@ -294,9 +302,9 @@ impl Judge {
                 }
                 check
             }
-            Fact::Apply { index, term, state: digest, .. } => {
+            TraceEvent::Apply { index, term, state: digest, .. } => {
                 let digest = self.digest(digest)?;
-                self.states[at(id)].applied = index;
+                self.states[index_of(id)].applied = index;
                 let check = self.ask(|checkers, _| {
                     checkers.told_apply(now, id, index, term)?;
                     digest.map_or(Ok(()), |digest| checkers.told_state(now, id, index, digest))
@@ -307,26 +315,26 @@ impl Judge {
                 }
                 check
             }
-            Fact::Restore(_, index, digest) => {
+            TraceEvent::Restore(_, index, digest) => {
                 let digest = self.digest(digest)?;
-                self.states[at(id)].applied = index;
+                self.states[index_of(id)].applied = index;
                 self.ask(|checkers, _| {
                     checkers.told_restore(now, id, index)?;
                     digest.map_or(Ok(()), |digest| checkers.told_state(now, id, index, digest))
                 })
             }
-            Fact::Save(_, disk) => {
+            TraceEvent::Save(_, disk) => {
                 self.write(id, disk)?;
                 match disk.last {
                     Some(last) => self.ask(|checkers, disks| checkers.saved(now, id, last, disks)),
                     None => Ok(()),
                 }
             }
-            Fact::Send { to, vote: None, matched: None, kind: Some(kind), .. } if PRE_VOTES.contains(&&*kind) => {
+            TraceEvent::Send { to, vote: None, matched: None, kind: Some(kind), .. } if PRE_VOTES.contains(&&*kind) => {
                 self.known("to", to)?;
                 Ok(())
             }
-            Fact::Send { to, term, vote, matched, .. } => {
+            TraceEvent::Send { to, term, vote, matched, .. } => {
                 self.known("to", to)?;
                 vote.map_or(Ok(()), |candidate| self.known("vote", candidate))?;
                 let held = self.held(&state);
@@ -335,30 +343,30 @@ impl Judge {
                 }
                 self.ask(|checkers, _| checkers.told_sent(now, id, term, (vote, matched), held))
             }
-            Fact::Progress { follower, matched, next, .. } => {
+            TraceEvent::Progress { follower, matched, next, .. } => {
                 self.known("follower", follower)?;
                 if state.role != ServerRole::Leader {
-                    return Err(not("server", format!("{id}, which does not lead"), "a leader"));
+                    return Err(invalid_field("server", format!("{id}, which does not lead"), "a leader"));
                 }
                 let before = self.progress.insert((id, follower), matched).unwrap_or_default();
                 self.ask(|checkers, _| checkers.told_progress(now, id, follower, before, (matched, next)))
             }
-            Fact::Crash(_, disk) => {
+            TraceEvent::Crash(_, disk) => {
                 self.write(id, disk)?;
-                self.states[at(id)].role = ServerRole::Down;
+                self.states[index_of(id)].role = ServerRole::Down;
                 self.progress.retain(|(leader, _), _| *leader != id);
                 self.ask(|checkers, disks| checkers.stopped(now, id, disks))
             }
-            Fact::Restart(_, snapshot, disk) => self.restart(line, now, id, snapshot, disk)?,
-            Fact::Acknowledge(_, entry) => self.ask(|checkers, _| checkers.acknowledged(now, id, entry)),
-            Fact::Read(_, index, answered) if index < answered && self.judges() => {
+            TraceEvent::Restart(_, snapshot, disk) => self.restart(line, now, id, snapshot, disk)?,
+            TraceEvent::Acknowledge(_, entry) => self.ask(|checkers, _| checkers.acknowledged(now, id, entry)),
+            TraceEvent::Read(_, index, answered) if index < answered && self.judges() => {
                 let text = format!(
                     "{id} answered a read from its state at index {index}; the operation at index {answered} had been \
                      answered before the read was asked for."
                 );
                 Violation::new(Property::LinearizableReads, now, text, &[id], &[index, answered], &[])
             }
-            Fact::Begin(..) => return Err(not("event", "\"begin\"", "no `begin` behind other events")),
+            TraceEvent::Begin(..) => return Err(invalid_field("event", "\"begin\"", "no `begin` behind other events")),
             _ => Ok(()),
         })
     }
@@ -370,20 +378,20 @@ impl Judge {
     }
 
     fn votes(&mut self, id: ServerId, term: Term, candidate: ServerId) {
-        let vote = &mut self.states[at(id)].vote;
+        let vote = &mut self.states[index_of(id)].vote;
         if vote.is_none_or(|(before, _)| before <= term) {
             *vote = Some((term, candidate));
         }
     }
 
     /// What stands for a state.
-    fn digest(&self, state: Option<String>) -> Result<Option<u64>, Box<Wrong>> {
+    fn digest(&self, state: Option<String>) -> Result<Option<u64>, Box<FieldError>> {
         if state.is_some() != self.observes(Observed::State) {
             let (found, expected) = match state {
                 Some(_) => ("given", "\"state\" among what the header says is observed"),
                 None => ("missing", "a text that stands for the state, as the header says that it is observed"),
             };
-            return Err(not("state", found, expected));
+            return Err(invalid_field("state", found, expected));
         }
         Ok(state.map(|text| {
             use std::hash::{Hash, Hasher};
@@ -400,14 +408,14 @@ impl Judge {
         id: ServerId,
         from: Index,
         entries: Vec<Entry>,
-    ) -> Result<Check, Box<Wrong>> {
-        let state = self.states[at(id)];
+    ) -> Result<Check, Box<FieldError>> {
+        let state = self.states[index_of(id)];
         if from <= state.base {
             let expected = format!("an index behind {}, up to which a snapshot stands for the log", state.base);
-            return Err(not("from", from, &expected));
+            return Err(invalid_field("from", from, &expected));
         }
         if from.plus(entries.len() as u64) > Index::LIMIT {
-            return Err(not("from", from, &format!("a log of at most {} entries", Index::LIMIT)));
+            return Err(invalid_field("from", from, &format!("a log of at most {} entries", Index::LIMIT)));
         }
         let mut members = None;
         for (place, entry) in entries.iter().enumerate() {
@@ -430,7 +438,7 @@ impl Judge {
         });
         // Behind a hole nothing can stand, which the checkers have found by now.
         if let Some(before) = self.moments.forest.at(state.last, from.previous()) {
-            self.states[at(id)].last = self.grow(before, from, entries, line);
+            self.states[index_of(id)].last = self.grow(before, from, entries, line);
         }
         // Of whoever was removed and is added again a leader knows nothing.
         if let (Some(members), ServerRole::Leader) = (members, state.role) {
@@ -439,15 +447,15 @@ impl Judge {
         Ok(check)
     }
 
-    fn snapshot(&mut self, line: u64, now: Time, id: ServerId, last: EntryId) -> Result<Check, Box<Wrong>> {
+    fn snapshot(&mut self, line: u64, now: Time, id: ServerId, last: EntryId) -> Result<Check, Box<FieldError>> {
         if last == EntryId::START {
-            return Err(not("last", "[0, 0]", "an entry, as [index, term]"));
+            return Err(invalid_field("last", "[0, 0]", "an entry, as [index, term]"));
         }
         let check = self.ask(|checkers, _| checkers.told_snapshot(now, id, last));
-        let state = self.states[at(id)];
+        let state = self.states[index_of(id)];
         let place = self.base(last, line);
         let stays = self.moments.forest.at(state.last, last.index).is_some_and(|at| self.moments.forest.id(at) == last);
-        let this = &mut self.states[at(id)];
+        let this = &mut self.states[index_of(id)];
         this.base = last.index;
         if !stays {
             this.last = place;
@@ -471,7 +479,7 @@ impl Judge {
     /// A server's disk holds this now.
     fn write(&mut self, id: ServerId, disk: OnDisk) -> Taken {
         let last = disk.last.map(|last| self.place("last", last)).transpose()?;
-        let this = &mut self.states[at(id)];
+        let this = &mut self.states[index_of(id)];
         if let Some(last) = last {
             this.disk_last = last;
         }
@@ -488,8 +496,8 @@ impl Judge {
         id: ServerId,
         snapshot: Option<EntryId>,
         disk: OnDisk,
-    ) -> Result<Check, Box<Wrong>> {
-        let state = self.states[at(id)];
+    ) -> Result<Check, Box<FieldError>> {
+        let state = self.states[index_of(id)];
         let base = snapshot.unwrap_or_default();
         let as_before = if self.observes(Observed::Save) { state.disk_last } else { state.last };
         let last = match disk.last {
@@ -501,12 +509,12 @@ impl Judge {
         let forest = &self.moments.forest;
         if forest.at(last, base.index).is_none_or(|place| forest.id(place) != base) {
             let found = format!("[{}, {}]", base.index, base.term);
-            return Err(not("snapshot", found, "an entry of the log that the server starts with"));
+            return Err(invalid_field("snapshot", found, "an entry of the log that the server starts with"));
         }
         let (term, vote) = disk.term.unwrap_or((state.disk_term, state.disk_vote));
         let log: Log = forest.log(base, last);
         let is_other = last != state.disk_last;
-        self.states[at(id)] = ServerState {
+        self.states[index_of(id)] = ServerState {
             role: ServerRole::Follower,
             term,
             vote: vote.map(|vote| (term, vote)),

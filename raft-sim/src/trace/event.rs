@@ -22,25 +22,25 @@ pub struct Header {
 /// What a trace may hold beside what every trace has. What is not observed is not checked.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Observed {
-    /// [`Fact::Vote`].
+    /// [`TraceEvent::Vote`].
     Vote,
-    /// [`Fact::Save`].
+    /// [`TraceEvent::Save`].
     Save,
-    /// [`Fact::Send`], with the votes and acknowledgements in them.
+    /// [`TraceEvent::Send`], with the votes and acknowledgements in them.
     Send,
-    /// [`Fact::Apply`] and [`Fact::Restore`].
+    /// [`TraceEvent::Apply`] and [`TraceEvent::Restore`].
     Apply,
     /// What the state machine's state is after what was applied or restored.
     State,
-    /// [`Fact::Progress`].
+    /// [`TraceEvent::Progress`].
     Progress,
-    /// [`Fact::Configuration`].
+    /// [`TraceEvent::Configuration`].
     Configuration,
-    /// [`Fact::Acknowledge`].
+    /// [`TraceEvent::Acknowledge`].
     Acknowledge,
-    /// [`Fact::Read`].
+    /// [`TraceEvent::Read`].
     Read,
-    /// [`Fact::Ask`], [`Fact::Answer`] and [`Fact::GiveUp`].
+    /// [`TraceEvent::Ask`], [`TraceEvent::Answer`] and [`TraceEvent::GiveUp`].
     Client,
 }
 
@@ -81,12 +81,12 @@ pub struct Line {
     /// When, in microseconds from an origin of the writer's choice.
     pub at: Time,
     /// What.
-    pub fact: Fact,
+    pub fact: TraceEvent,
 }
 
 /// What happened. `docs/trace.md` says of each when to write it down.
 #[derive(Clone, PartialEq, Eq, Debug)]
-pub enum Fact {
+pub enum TraceEvent {
     /// A server as the trace begins, if it begins in the middle of its life. Directly behind the header.
     Begin(ServerId, Box<Begin>),
     /// A server appears that was not there before, with the next number and an empty disk; it knows nobody.
@@ -200,7 +200,7 @@ pub struct Begin {
     pub leads: bool,
 }
 
-impl Fact {
+impl TraceEvent {
     /// The server whose doing it is; none of what clients do.
     #[must_use]
     pub const fn server(&self) -> Option<ServerId> {

@@ -4,7 +4,7 @@ use std::fmt::Write;
 
 use raft_core::{Configuration, Entry, EntryId, Payload, ServerId};
 
-use super::event::{Fact, Header, Line, OnDisk};
+use super::event::{Header, Line, OnDisk, TraceEvent};
 use super::text_of;
 use crate::checkers::linearizability::OperationKind;
 use crate::util::kv_store::Operation;
@@ -194,10 +194,10 @@ impl Json {
         self.number("sequence", sequence);
     }
 
-    fn fact(&mut self, fact: &Fact) {
+    fn fact(&mut self, fact: &TraceEvent) {
         match fact {
-            Fact::Join(_) | Fact::Candidate(_) | Fact::StepDown(_) => {}
-            Fact::Begin(_, begin) => {
+            TraceEvent::Join(_) | TraceEvent::Candidate(_) | TraceEvent::StepDown(_) => {}
+            TraceEvent::Begin(_, begin) => {
                 self.number("term", begin.term.0);
                 self.given("vote", begin.vote.map(|vote| vote.0.into()));
                 if begin.snapshot != EntryId::START {
@@ -214,36 +214,36 @@ impl Json {
                     self.truth("leads", true);
                 }
             }
-            Fact::Term(_, term) | Fact::Leader(_, term) => self.number("term", term.0),
-            Fact::Vote(_, term, candidate) => {
+            TraceEvent::Term(_, term) | TraceEvent::Leader(_, term) => self.number("term", term.0),
+            TraceEvent::Vote(_, term, candidate) => {
                 self.number("term", term.0);
                 self.number("for", candidate.0.into());
             }
-            Fact::Append(_, from, entries) => {
+            TraceEvent::Append(_, from, entries) => {
                 self.number("from", from.0);
                 self.key("entries");
                 self.list(entries, Self::entry);
             }
-            Fact::Snapshot(_, last) => self.id("last", *last),
-            Fact::Configuration(_, configuration) => self.members(configuration),
-            Fact::Commit(_, index) => self.number("index", index.0),
-            Fact::Apply { index, term, state, .. } => {
+            TraceEvent::Snapshot(_, last) => self.id("last", *last),
+            TraceEvent::Configuration(_, configuration) => self.members(configuration),
+            TraceEvent::Commit(_, index) => self.number("index", index.0),
+            TraceEvent::Apply { index, term, state, .. } => {
                 self.number("index", index.0);
                 self.given("term", term.map(|term| term.0));
                 self.given_text("state", state.as_deref());
             }
-            Fact::Restore(_, index, state) => {
+            TraceEvent::Restore(_, index, state) => {
                 self.number("index", index.0);
                 self.given_text("state", state.as_deref());
             }
-            Fact::Save(_, disk) | Fact::Crash(_, disk) => self.on_disk(disk),
-            Fact::Restart(_, snapshot, disk) => {
+            TraceEvent::Save(_, disk) | TraceEvent::Crash(_, disk) => self.on_disk(disk),
+            TraceEvent::Restart(_, snapshot, disk) => {
                 if let Some(snapshot) = snapshot {
                     self.id("snapshot", *snapshot);
                 }
                 self.on_disk(disk);
             }
-            Fact::Send { to, term, vote, matched, kind, message, .. } => {
+            TraceEvent::Send { to, term, vote, matched, kind, message, .. } => {
                 self.number("to", to.0.into());
                 self.number("term", term.0);
                 self.given("vote", vote.map(|vote| vote.0.into()));
@@ -251,31 +251,31 @@ impl Json {
                 self.given_text("kind", kind.as_deref());
                 self.given("message", *message);
             }
-            Fact::Receive(_, message) => self.number("message", *message),
-            Fact::Progress { follower, matched, next, .. } => {
+            TraceEvent::Receive(_, message) => self.number("message", *message),
+            TraceEvent::Progress { follower, matched, next, .. } => {
                 self.number("follower", follower.0.into());
                 self.number("match", matched.0);
                 self.number("next", next.0);
             }
-            Fact::Acknowledge(_, EntryId { index, term }) => {
+            TraceEvent::Acknowledge(_, EntryId { index, term }) => {
                 self.number("index", index.0);
                 self.number("term", term.0);
             }
-            Fact::Read(_, index, answered) => {
+            TraceEvent::Read(_, index, answered) => {
                 self.number("index", index.0);
                 self.number("answered", answered.0);
             }
-            Fact::Ask { which, kind, key, value } => {
+            TraceEvent::Ask { which, kind, key, value } => {
                 self.operation(*which);
                 self.text("kind", super::KINDS.iter().find(|(_, known)| known == kind).map_or("", |(name, _)| name));
                 self.text("key", key);
                 self.given_text("value", value.as_deref().filter(|_| *kind != OperationKind::Read));
             }
-            Fact::Answer(which, value) => {
+            TraceEvent::Answer(which, value) => {
                 self.operation(*which);
                 self.given_text("value", value.as_deref());
             }
-            Fact::GiveUp(which) => self.operation(*which),
+            TraceEvent::GiveUp(which) => self.operation(*which),
         }
     }
 }

@@ -24,20 +24,20 @@ struct Node {
 
 /// The entries.
 #[derive(Clone, Debug)]
-pub(crate) struct Forest {
+pub(crate) struct LogTree {
     nodes: Vec<Node>,
     /// The first entry that was seen with an index and a term. By Log Matching (P§5.3) there is no other.
     by_id: BTreeMap<(Index, Term), Place>,
 }
 
-impl Default for Forest {
+impl Default for LogTree {
     fn default() -> Self {
         let start = Node { parent: START, leap: START, id: EntryId::START, payload: Payload::Noop, line: 0 };
         Self { nodes: vec![start], by_id: BTreeMap::from([((Index::ZERO, Term::ZERO), START)]) }
     }
 }
 
-impl Forest {
+impl LogTree {
     fn node(&self, place: Place) -> &Node {
         &self.nodes[place as usize]
     }
@@ -130,7 +130,7 @@ mod tests {
 
     #[test]
     fn any_entry_of_any_log_is_found_as_by_going_up_one_by_one() {
-        let mut forest = Forest::default();
+        let mut forest = LogTree::default();
         let mut logs: Vec<Vec<Place>> = vec![Vec::new()];
         for step in 0..2_000 {
             let newest = logs.len() as u64 - 1;

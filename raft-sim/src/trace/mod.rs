@@ -3,11 +3,11 @@
 //!
 //! A trace says what servers did, not how they decided it. [`World::traced`](crate::World::traced) writes one from a run;
 //! [`read`] takes one line by line, whoever wrote it, lets the checkers look at each fact, and remembers what each server
-//! was at each line. What a trace does not say is not checked, and the [`Checked`] that comes of it says so.
+//! was at each line. What a trace does not say is not checked, and the [`TraceReport`] that comes of it says so.
 //!
-//! - [`Header`] and [`Line`] are what stands in a trace, with all kinds of [`Fact`].
+//! - [`Header`] and [`Line`] are what stands in a trace, with all kinds of [`TraceEvent`].
 //! - [`Reader`] takes lines; [`read`] feeds it from a file. Both keep within [`Limits`].
-//! - [`Checked`] is what came of it: a [`Verdict`] for each property, the evidence, and the [`Moments`] to look at.
+//! - [`TraceReport`] is what came of it: a [`Verdict`] for each property, the evidence, and the [`ServerStates`] to look at.
 
 mod checker;
 pub(crate) mod event;
@@ -21,12 +21,13 @@ mod syntax;
 
 use raft_core::Command;
 
+pub use crate::deprecated::trace_names::*;
 pub(crate) use crate::world::trace_recorder::{Tracer, UNTRACED, Was};
-pub use event::{Begin, Fact, Header, Line, Observed, OnDisk};
+pub use event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 pub use format_line::VERSION;
 pub use reader::{Limits, OnError, Reader, TraceError, read};
-pub use report::{Checked, Evidence, LeftOut, Verdict};
-pub use server_states::{LogEntry, Moments, ServerRole, ServerState};
+pub use report::{Evidence, LeftOut, TraceReport, Verdict};
+pub use server_states::{LogEntry, ServerRole, ServerState, ServerStates};
 
 use crate::checkers::linearizability::OperationKind;
 

@@ -4,12 +4,12 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, Entry, EntryId, Index, Payload, ServerId, Term, Time};
 
-use super::event::{Begin, Fact, Header, Line, Observed, OnDisk};
+use super::event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 use super::format_line::VERSION;
 use super::{KINDS, command_of};
 use crate::checkers::ConfigurationFrom;
 use crate::checkers::linearizability::OperationKind;
-use crate::format::value::{Blank, Object, Read, Tree, Wrong, not, one_named, one_of};
+use crate::format::value::{Blank, FieldError, Object, Read, ValueTree, invalid_field, one_named, one_of};
 use crate::util::kv_store::Operation;
 
 /// The names of all events.
@@ -46,19 +46,19 @@ impl Header {
     ///
     /// # Errors
     /// Names the field, what it is and what is expected there.
-    pub fn from_tree(tree: Tree) -> Result<Self, Box<Wrong>> {
+    pub fn from_tree(tree: ValueTree) -> Result<Self, Box<FieldError>> {
         Self::with_configuration_from(tree).map(|(header, _)| header)
     }
 
     /// The header, and when a configuration takes effect.
-    pub(super) fn with_configuration_from(tree: Tree) -> Result<(Self, ConfigurationFrom), Box<Wrong>> {
+    pub(super) fn with_configuration_from(tree: ValueTree) -> Result<(Self, ConfigurationFrom), Box<FieldError>> {
         let mut object = Object::of(tree);
         let version: u64 = object.need("raft_trace");
         if version != VERSION {
             // Before anything else: whatever a newer version means by its fields, it is not this.
             return Err(match object.finish() {
                 Err(wrong) if wrong.field.is_empty() || wrong.field == "raft_trace" => wrong,
-                _ => not("raft_trace", version, &format!("{VERSION}, the version that this program reads")),
+                _ => invalid_field("raft_trace", version, &format!("{VERSION}, the version that this program reads")),
             });
         }
         let header = Self {
@@ -84,19 +84,19 @@ impl Line {
     ///
     /// # Errors
     /// Names the field, what it is and what is expected there.
-    pub fn from_tree(tree: Tree) -> Result<Self, Box<Wrong>> {
+    pub fn from_tree(tree: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut object = Object::of(tree);
         let at = Time(object.need("time_us"));
         let event: String = object.need("event");
         let fact = match event.as_str() {
             "ask" => ask(&mut object),
-            "answer" => Fact::Answer(operation(&mut object), object.take("value")),
-            "give_up" => Fact::GiveUp(operation(&mut object)),
+            "answer" => TraceEvent::Answer(operation(&mut object), object.take("value")),
+            "give_up" => TraceEvent::GiveUp(operation(&mut object)),
             _ => match of_server(&mut object, &event) {
                 Some(fact) => fact,
                 None => {
                     object.keep_wrong("event", format!("\"{event}\""), one_of(&mut EVENTS.iter().copied()));
-                    Fact::GiveUp((0, 0))
+                    TraceEvent::GiveUp((0, 0))
                 }
             },
         };
@@ -105,13 +105,13 @@ impl Line {
     }
 }
 
-fn of_server(object: &mut Object, event: &str) -> Option<Fact> {
+fn of_server(object: &mut Object, event: &str) -> Option<TraceEvent> {
     if !EVENTS.contains(&event) {
         return None;
     }
     let server: ServerId = object.need("server");
     Some(match event {
-        "begin" => Fact::Begin(
+        "begin" => TraceEvent::Begin(
             server,
             Box::new(Begin {
                 term: Term(object.need("term")),
@@ -123,26 +123,26 @@ fn of_server(object: &mut Object, event: &str) -> Option<Fact> {
                 leads: object.take("leads").unwrap_or_default(),
             }),
         ),
-        "join" => Fact::Join(server),
-        "term" => Fact::Term(server, Term(object.need("term"))),
-        "candidate" => Fact::Candidate(server),
-        "vote" => Fact::Vote(server, Term(object.need("term")), object.need("for")),
-        "leader" => Fact::Leader(server, Term(object.need("term"))),
-        "step_down" => Fact::StepDown(server),
-        "append" => Fact::Append(server, from(object), object.need("entries")),
-        "truncate" => Fact::Append(server, from(object), Vec::new()),
-        "snapshot" => Fact::Snapshot(server, object.need("last")),
-        "configuration" => Fact::Configuration(server, Box::new(members(object))),
-        "commit" => Fact::Commit(server, Index(object.need("index"))),
-        "apply" => Fact::Apply {
+        "join" => TraceEvent::Join(server),
+        "term" => TraceEvent::Term(server, Term(object.need("term"))),
+        "candidate" => TraceEvent::Candidate(server),
+        "vote" => TraceEvent::Vote(server, Term(object.need("term")), object.need("for")),
+        "leader" => TraceEvent::Leader(server, Term(object.need("term"))),
+        "step_down" => TraceEvent::StepDown(server),
+        "append" => TraceEvent::Append(server, from(object), object.need("entries")),
+        "truncate" => TraceEvent::Append(server, from(object), Vec::new()),
+        "snapshot" => TraceEvent::Snapshot(server, object.need("last")),
+        "configuration" => TraceEvent::Configuration(server, Box::new(members(object))),
+        "commit" => TraceEvent::Commit(server, Index(object.need("index"))),
+        "apply" => TraceEvent::Apply {
             server,
             index: Index(object.need("index")),
             term: object.take("term").map(Term),
             state: object.take("state"),
         },
-        "restore" => Fact::Restore(server, Index(object.need("index")), object.take("state")),
-        "save" => Fact::Save(server, on_disk(object)),
-        "send" => Fact::Send {
+        "restore" => TraceEvent::Restore(server, Index(object.need("index")), object.take("state")),
+        "save" => TraceEvent::Save(server, on_disk(object)),
+        "send" => TraceEvent::Send {
             server,
             to: object.need("to"),
             term: Term(object.need("term")),
@@ -151,25 +151,26 @@ fn of_server(object: &mut Object, event: &str) -> Option<Fact> {
             kind: object.take("kind"),
             message: object.take("message"),
         },
-        "receive" => Fact::Receive(server, object.need("message")),
-        "progress" => Fact::Progress {
+        "receive" => TraceEvent::Receive(server, object.need("message")),
+        "progress" => TraceEvent::Progress {
             server,
             follower: object.need("follower"),
             matched: Index(object.need("match")),
             next: Index(object.need("next")),
         },
-        "crash" => Fact::Crash(server, on_disk(object)),
+        "crash" => TraceEvent::Crash(server, on_disk(object)),
         "restart" => {
             let snapshot = object.take("snapshot");
             // What it starts with is known to whoever started it.
             let term = Term(object.need("term"));
             let disk = OnDisk { term: Some((term, object.take("vote"))), last: object.take("last") };
-            Fact::Restart(server, snapshot, disk)
+            TraceEvent::Restart(server, snapshot, disk)
         }
-        "acknowledge" => {
-            Fact::Acknowledge(server, EntryId { index: Index(object.need("index")), term: Term(object.need("term")) })
-        }
-        _ => Fact::Read(server, Index(object.need("index")), Index(object.need("answered"))),
+        "acknowledge" => TraceEvent::Acknowledge(
+            server,
+            EntryId { index: Index(object.need("index")), term: Term(object.need("term")) },
+        ),
+        _ => TraceEvent::Read(server, Index(object.need("index")), Index(object.need("answered"))),
     })
 }
 
@@ -197,7 +198,7 @@ fn operation(object: &mut Object) -> (u32, u64) {
     (object.need("client"), object.need("sequence"))
 }
 
-fn ask(object: &mut Object) -> Fact {
+fn ask(object: &mut Object) -> TraceEvent {
     let which = operation(object);
     let kind = object.need("kind");
     let key = object.need("key");
@@ -211,7 +212,7 @@ fn ask(object: &mut Object) -> Fact {
         }
         _ => {}
     }
-    Fact::Ask { which, kind, key, value }
+    TraceEvent::Ask { which, kind, key, value }
 }
 
 /// Who counts. No voters at all are the configuration of a server that knows nobody.
@@ -237,7 +238,7 @@ fn members(object: &mut Object) -> Configuration {
 }
 
 impl Read for Configuration {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let mut object = Object::of(found);
         let configuration = members(&mut object);
         object.finish()?;
@@ -246,7 +247,7 @@ impl Read for Configuration {
 }
 
 impl Read for OperationKind {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         one_named(&found, KINDS)
     }
 }
@@ -256,25 +257,25 @@ impl Blank for OperationKind {
 }
 
 impl Read for ConfigurationFrom {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         one_named(&found, &[("append", Self::Append), ("commit", Self::Commit), ("apply", Self::Apply)])
     }
 }
 
 impl Read for Observed {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         one_named(&found, Self::ALL)
     }
 }
 
 /// An entry by its two numbers: `[index, term]`.
 impl Read for EntryId {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let Ok([index, term]) = <[u64; 2]>::try_from(Vec::<u64>::read(found)?) else {
-            return Err(Wrong::new("", "a list of another length", "[index, term]"));
+            return Err(FieldError::new("", "a list of another length", "[index, term]"));
         };
         if (index == 0) != (term == 0) {
-            return Err(Wrong::new("", format!("[{index}, {term}]"), "[index, term], both from 1 on or both 0"));
+            return Err(FieldError::new("", format!("[{index}, {term}]"), "[index, term], both from 1 on or both 0"));
         }
         Ok(Self::new(index, term))
     }
@@ -289,33 +290,33 @@ impl Read for Entry {
     /// A whole log may stand in a line; how long a line may be is limit enough.
     const LISTED_MAX: usize = usize::MAX;
 
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
-        let Tree::List(parts) = found else { return Err(Wrong::unlike(&found, "[term, value]")) };
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        let ValueTree::List(parts) = found else { return Err(FieldError::unlike(&found, "[term, value]")) };
         let mut parts = parts.into_iter();
         let term = match parts.next() {
             Some(term) => u64::read(term).map_err(|wrong| wrong.within("[0]"))?,
-            None => return Err(Wrong::new("", "an empty list", "[term, value]")),
+            None => return Err(FieldError::new("", "an empty list", "[term, value]")),
         };
         if term == 0 {
-            return Err(Wrong::new("[0]", "0", "a term from 1 on"));
+            return Err(FieldError::new("[0]", "0", "a term from 1 on"));
         }
         let payload = match parts.next() {
-            None | Some(Tree::Nothing) => Payload::Noop,
-            Some(Tree::Text(text)) => Payload::Command(command_of(&text)),
-            Some(fields @ Tree::Fields(_)) => in_fields(fields).map_err(|wrong| wrong.within("[1]"))?,
+            None | Some(ValueTree::Nothing) => Payload::Noop,
+            Some(ValueTree::Text(text)) => Payload::Command(command_of(&text)),
+            Some(fields @ ValueTree::Fields(_)) => in_fields(fields).map_err(|wrong| wrong.within("[1]"))?,
             Some(other) => {
-                return Err(Wrong::unlike(&other, "null, a text, an operation or a configuration").within("[1]"));
+                return Err(FieldError::unlike(&other, "null, a text, an operation or a configuration").within("[1]"));
             }
         };
         if parts.next().is_some() {
-            return Err(Wrong::new("", "a list of more than 2", "[term, value]"));
+            return Err(FieldError::new("", "a list of more than 2", "[term, value]"));
         }
         Ok(Self { term: Term(term), payload })
     }
 }
 
-fn in_fields(fields: Tree) -> Result<Payload, Box<Wrong>> {
-    if matches!(&fields, Tree::Fields(fields) if fields.iter().any(|(name, _)| name == "voters")) {
+fn in_fields(fields: ValueTree) -> Result<Payload, Box<FieldError>> {
+    if matches!(&fields, ValueTree::Fields(fields) if fields.iter().any(|(name, _)| name == "voters")) {
         return Ok(Payload::Configuration(Arc::new(Configuration::read(fields)?)));
     }
     let mut object = Object::of(fields);

@@ -5,12 +5,12 @@ use std::io::{self, BufRead, Read as _};
 
 use raft_core::{Index, ServerId, Time};
 
-use super::checker::Judge;
-use super::event::{Begin, Fact, Header, Line};
-use super::report::{Checked, LEFT_OUT_NAMED_MAX, LeftOut};
+use super::checker::TraceChecker;
+use super::event::{Begin, Header, Line, TraceEvent};
+use super::report::{LEFT_OUT_NAMED_MAX, LeftOut, TraceReport};
 use super::syntax;
 use crate::checkers::ConfigurationFrom;
-use crate::format::value::{Tree, Wrong, not, within};
+use crate::format::value::{FieldError, ValueTree, check_range, invalid_field};
 use crate::scenario::Scenario;
 
 /// How much is read at most. A trace beyond a limit is refused, unless it has shown a violation by then.
@@ -81,13 +81,13 @@ pub enum Why {
     /// It is no JSON.
     NoJson(String),
     /// A field is wrong.
-    Field(Box<Wrong>),
+    Field(Box<FieldError>),
     /// It is longer than this many bytes.
     TooLong(usize),
 }
 
-impl From<Box<Wrong>> for Why {
-    fn from(wrong: Box<Wrong>) -> Self {
+impl From<Box<FieldError>> for Why {
+    fn from(wrong: Box<FieldError>) -> Self {
         Self::Field(wrong)
     }
 }
@@ -127,7 +127,7 @@ enum Stage {
     Empty,
     /// The header, and the servers as the trace begins.
     Begins(Header, Vec<(u64, Time, ServerId, Begin)>),
-    Judges(Header, Box<Judge>),
+    Judges(Header, Box<TraceChecker>),
 }
 
 /// Takes the lines of a trace.
@@ -195,7 +195,7 @@ impl Reader {
         if text.iter().all(u8::is_ascii_whitespace) {
             return Ok(());
         }
-        let tree = serde_json::from_slice::<Tree>(text);
+        let tree = serde_json::from_slice::<ValueTree>(text);
         let no_json = |error| Why::NoJson(syntax::describe(text, &error));
         if matches!(self.stage, Stage::Empty) {
             return self.header(text, tree.map_err(no_json));
@@ -203,7 +203,7 @@ impl Reader {
         match tree.map(|tree| Line::from_tree(tree).and_then(|line| self.in_time(line))) {
             Ok(Ok(line)) => self.fact(line),
             Ok(Err(_)) if syntax::resembles_header(text) => {
-                self.wrong(not("", "a second header", "one trace per file").into())
+                self.wrong(invalid_field("", "a second header", "one trace per file").into())
             }
             Ok(Err(wrong)) => self.wrong(wrong.into()),
             Err(error) if !terminated && syntax::is_cut_off(text, &error) => {
@@ -215,10 +215,13 @@ impl Reader {
     }
 
     /// Takes a line while the header is still missing. Only lines that belong to no trace can be skipped.
-    fn header(&mut self, text: &[u8], tree: Result<Tree, Why>) -> Result<(), TraceError> {
+    fn header(&mut self, text: &[u8], tree: Result<ValueTree, Why>) -> Result<(), TraceError> {
         let line = self.line;
         if tree.as_ref().is_ok_and(|tree| Line::from_tree(tree.clone()).is_ok()) {
-            return Err(TraceError::Line { line, why: not("", "an event", "the header, with `raft_trace`").into() });
+            return Err(TraceError::Line {
+                line,
+                why: invalid_field("", "an event", "the header, with `raft_trace`").into(),
+            });
         }
         let header = tree.and_then(|tree| {
             let (header, from) = Header::with_configuration_from(tree)?;
@@ -305,7 +308,7 @@ impl Reader {
     /// Whether the lines so far show a violation. `begin` lines that are not checked yet are checked now.
     fn find_violation(&mut self) -> bool {
         if let Stage::Begins(header, begins) = &self.stage
-            && let Ok(judge) = Judge::new(header, self.configuration_from, begins.clone(), self.keeps)
+            && let Ok(judge) = TraceChecker::new(header, self.configuration_from, begins.clone(), self.keeps)
             && judge.evidence.is_some()
         {
             self.stage = Stage::Judges(header.clone(), Box::new(judge));
@@ -313,17 +316,17 @@ impl Reader {
         matches!(&self.stage, Stage::Judges(_, judge) if judge.evidence.is_some())
     }
 
-    fn in_time(&self, line: Line) -> Result<Line, Box<Wrong>> {
+    fn in_time(&self, line: Line) -> Result<Line, Box<FieldError>> {
         if line.at < self.now {
-            return Err(not("time_us", line.at, &format!("at least {}: lines stand in order", self.now)));
+            return Err(invalid_field("time_us", line.at, &format!("at least {}: lines stand in order", self.now)));
         }
         Ok(line)
     }
 
     fn fact(&mut self, line: Line) -> Result<(), TraceError> {
         let entries = match &line.fact {
-            Fact::Append(_, _, entries) => entries.len(),
-            Fact::Begin(_, begin) => begin.entries.len(),
+            TraceEvent::Append(_, _, entries) => entries.len(),
+            TraceEvent::Begin(_, begin) => begin.entries.len(),
             _ => 0,
         };
         self.entries += entries;
@@ -342,19 +345,19 @@ impl Reader {
         }
     }
 
-    fn take(&mut self, line: Line) -> Result<(), Box<Wrong>> {
+    fn take(&mut self, line: Line) -> Result<(), Box<FieldError>> {
         if let Stage::Begins(header, begins) = &mut self.stage {
-            if let Fact::Begin(server, begin) = line.fact {
+            if let TraceEvent::Begin(server, begin) = line.fact {
                 check_begin(header, begins, server, &begin)?;
                 begins.push((self.line, line.at, server, *begin));
                 return Ok(());
             }
-            let judge = Judge::new(header, self.configuration_from, std::mem::take(begins), self.keeps)?;
+            let judge = TraceChecker::new(header, self.configuration_from, std::mem::take(begins), self.keeps)?;
             self.stage = Stage::Judges(header.clone(), Box::new(judge));
         }
         let Stage::Judges(_, judge) = &mut self.stage else { return Ok(()) };
-        if matches!(line.fact, Fact::Join(_)) && judge.servers() >= Scenario::SERVERS_MAX as usize {
-            return Err(not("server", "one more", &format!("at most {} servers", Scenario::SERVERS_MAX)));
+        if matches!(line.fact, TraceEvent::Join(_)) && judge.servers() >= Scenario::SERVERS_MAX as usize {
+            return Err(invalid_field("server", "one more", &format!("at most {} servers", Scenario::SERVERS_MAX)));
         }
         judge.take(self.line, line)
     }
@@ -363,18 +366,18 @@ impl Reader {
     ///
     /// # Errors
     /// When there was no header.
-    pub fn end(self) -> Result<Checked, TraceError> {
-        let wrong = |why: Box<Wrong>| TraceError::Line { line: 1, why: why.into() };
+    pub fn end(self) -> Result<TraceReport, TraceError> {
+        let wrong = |why: Box<FieldError>| TraceError::Line { line: 1, why: why.into() };
         let (header, judge) = match self.stage {
             Stage::Empty => return Err(self.before_header.unwrap_or(TraceError::Empty)),
             Stage::Begins(header, begins) => {
-                let judge = Judge::new(&header, self.configuration_from, begins, self.keeps).map_err(wrong)?;
+                let judge = TraceChecker::new(&header, self.configuration_from, begins, self.keeps).map_err(wrong)?;
                 (header, Box::new(judge))
             }
             Stage::Judges(header, judge) => (header, judge),
         };
         let linearizability = judge.linearizability();
-        Ok(Checked {
+        Ok(TraceReport {
             header,
             lines: self.line,
             facts: self.facts,
@@ -387,13 +390,13 @@ impl Reader {
     }
 }
 
-fn checked_header(header: Header) -> Result<Header, Box<Wrong>> {
-    within("servers", header.servers.into(), 1, Scenario::SERVERS_MAX.into())?;
+fn checked_header(header: Header) -> Result<Header, Box<FieldError>> {
+    check_range("servers", header.servers.into(), 1, Scenario::SERVERS_MAX.into())?;
     for server in header.configuration.iter().flat_map(raft_core::Configuration::members) {
-        within("configuration", server.0.into(), 1, header.servers.into())?;
+        check_range("configuration", server.0.into(), 1, header.servers.into())?;
     }
     if header.configuration.as_ref().is_some_and(|members| members.voters().is_empty()) {
-        return Err(not("configuration.voters", "an empty list", "at least one voter"));
+        return Err(invalid_field("configuration.voters", "an empty list", "at least one voter"));
     }
     Ok(header)
 }
@@ -404,12 +407,12 @@ fn check_begin(
     begins: &[(u64, Time, ServerId, Begin)],
     server: ServerId,
     begin: &Begin,
-) -> Result<(), Box<Wrong>> {
-    within("server", server.0.into(), 1, header.servers.into())?;
+) -> Result<(), Box<FieldError>> {
+    check_range("server", server.0.into(), 1, header.servers.into())?;
     if begins.iter().any(|(_, _, before, _)| *before == server) {
-        return Err(not("server", format!("{server} again"), "each server once"));
+        return Err(invalid_field("server", format!("{server} again"), "each server once"));
     }
-    let known = |field: &str, id: ServerId| within(field, id.0.into(), 1, header.servers.into());
+    let known = |field: &str, id: ServerId| check_range(field, id.0.into(), 1, header.servers.into());
     begin.vote.map_or(Ok(()), |vote| known("vote", vote))?;
     let in_log = begin.entries.iter().filter_map(|entry| match &entry.payload {
         raft_core::Payload::Configuration(members) => Some(&**members),
@@ -420,16 +423,16 @@ fn check_begin(
     }
     let last = begin.snapshot.index.plus(begin.entries.len() as u64);
     if last > Index::LIMIT {
-        return Err(not("entries", "a longer log", &format!("at most {} entries", Index::LIMIT)));
+        return Err(invalid_field("entries", "a longer log", &format!("at most {} entries", Index::LIMIT)));
     }
-    within("commit", begin.commit.0, begin.snapshot.index.0, last.0)
+    check_range("commit", begin.commit.0, begin.snapshot.index.0, last.0)
 }
 
 /// Reads a whole trace in UTF-8.
 ///
 /// # Errors
 /// When it is refused.
-pub fn read(input: impl BufRead, limits: Limits, on_error: OnError, moments: bool) -> Result<Checked, TraceError> {
+pub fn read(input: impl BufRead, limits: Limits, on_error: OnError, moments: bool) -> Result<TraceReport, TraceError> {
     let mut reader = Reader::new(limits, on_error, moments);
     reader.read_all(input).or_else(|error| reader.stop(error))?;
     reader.end()

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::event::{Header, Observed};
-use super::server_states::Moments;
+use super::server_states::ServerStates;
 use crate::checkers::client_history::Linearizability;
 use crate::checkers::{Property, Violation};
 
@@ -52,7 +52,7 @@ pub(super) const LEFT_OUT_NAMED_MAX: usize = 1_000;
 
 /// What a trace came to.
 #[derive(Debug)]
-pub struct Checked {
+pub struct TraceReport {
     /// Its first line.
     pub header: Header,
     /// How many lines it has, and how many of them are facts that were taken.
@@ -68,7 +68,7 @@ pub struct Checked {
     /// What clients were answered, and whether it could be decided.
     pub linearizability: Linearizability,
     /// What each server was at each line, if that was asked for.
-    pub moments: Option<Moments>,
+    pub moments: Option<ServerStates>,
 }
 
 /// What a trace must say for a property to be looked at: any of these, or it is always looked at; and with each of those
@@ -120,7 +120,7 @@ const fn needs(property: Property) -> Needs {
     Needs { any, all, more }
 }
 
-impl Checked {
+impl TraceReport {
     /// Whether nothing that was looked at is violated.
     #[must_use]
     pub const fn holds(&self) -> bool {

@@ -2,7 +2,7 @@
 
 use raft_core::{EntryId, Index, Payload, ServerId, Term, Time};
 
-use super::log_tree::{Forest, Place, START};
+use super::log_tree::{LogTree, Place, START};
 use super::text_of;
 use crate::util::kv_store::Operation;
 
@@ -72,15 +72,15 @@ pub struct LogEntry {
 
 /// All moments of a trace. To look at one takes as long as to search a list by halves, once for each server.
 #[derive(Debug, Default)]
-pub struct Moments {
-    pub(super) forest: Forest,
+pub struct ServerStates {
+    pub(super) forest: LogTree,
     /// Of each server, what it was from a line on.
     states: Vec<Vec<(u64, ServerState)>>,
     /// The first line of each moment.
     times: Vec<(u64, Time)>,
 }
 
-impl Moments {
+impl ServerStates {
     /// How many servers there are at the end.
     #[must_use]
     pub const fn servers(&self) -> usize {

@@ -5,7 +5,7 @@ use std::hash::{Hash, Hasher};
 use raft_core::{Command, Payload};
 
 use crate::util::fingerprint::Fingerprint;
-use crate::util::sorted_map::ShortMap;
+use crate::util::sorted_map::SortedMap;
 
 /// A command, as the log carries it: who asks, with which number, and for what.
 ///
@@ -120,9 +120,9 @@ fn number(bytes: &[u8]) -> Option<(u64, &[u8])> {
 /// log anew.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Store {
-    values: ShortMap<String, String>,
+    values: SortedMap<String, String>,
     /// The number of each client's latest operation. A client asks for one thing at a time, so one number is enough.
-    sessions: ShortMap<u32, u64>,
+    sessions: SortedMap<u32, u64>,
     /// The sum of hashes of all that is held: by it two states are compared in one step.
     digest: u64,
 }
@@ -136,7 +136,7 @@ fn hash(held: impl Hash) -> u64 {
 impl Store {
     /// The value of every key.
     #[must_use]
-    pub const fn values(&self) -> &ShortMap<String, String> {
+    pub const fn values(&self) -> &SortedMap<String, String> {
         &self.values
     }
 

@@ -10,15 +10,15 @@ use serde::{Serialize, Serializer};
 /// of its keys, as everything that a run depends on must be. Beside a `BTreeMap` it is small in wasm, where each pair of
 /// types is compiled anew.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct ShortMap<K, V>(Vec<(K, V)>);
+pub struct SortedMap<K, V>(Vec<(K, V)>);
 
-impl<K, V> Default for ShortMap<K, V> {
+impl<K, V> Default for SortedMap<K, V> {
     fn default() -> Self {
         Self(Vec::new())
     }
 }
 
-impl<K: Ord, V> ShortMap<K, V> {
+impl<K: Ord, V> SortedMap<K, V> {
     fn find<Q: Ord + ?Sized>(&self, key: &Q) -> Result<usize, usize>
     where
         K: Borrow<Q>,
@@ -150,7 +150,7 @@ impl<K: Ord, V> ShortMap<K, V> {
     }
 }
 
-impl<K: Ord + Borrow<Q>, Q: Ord + ?Sized, V> Index<&Q> for ShortMap<K, V> {
+impl<K: Ord + Borrow<Q>, Q: Ord + ?Sized, V> Index<&Q> for SortedMap<K, V> {
     type Output = V;
 
     /// Panics when the key is missing, as a `BTreeMap` does.
@@ -160,7 +160,7 @@ impl<K: Ord + Borrow<Q>, Q: Ord + ?Sized, V> Index<&Q> for ShortMap<K, V> {
     }
 }
 
-impl<K: Ord + Serialize, V: Serialize> Serialize for ShortMap<K, V> {
+impl<K: Ord + Serialize, V: Serialize> Serialize for SortedMap<K, V> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_map(self.iter())
     }
@@ -176,7 +176,7 @@ mod tests {
 
     #[test]
     fn it_answers_as_a_btree_map_does() {
-        let (mut short, mut tree) = (ShortMap::default(), BTreeMap::new());
+        let (mut short, mut tree) = (SortedMap::default(), BTreeMap::new());
         for step in 0..2_000 {
             let key = draw_between(0, 20, &[1, step]);
             if draw_between(0, 3, &[2, step]) == 0 {

@@ -8,7 +8,7 @@ use crate::scenario::WorldOptions;
 use crate::scenario::geometry::{Position, Wall};
 use crate::scenario::input::TimedInput;
 use crate::world::World;
-use crate::world::network::{InFlight, Link, at};
+use crate::world::network::{InFlight, Link, index_of};
 use crate::world::node::Node;
 use crate::world::record::Record;
 
@@ -89,7 +89,8 @@ impl World {
     #[must_use]
     pub fn link(&self, from: ServerId, to: ServerId) -> Option<&Link> {
         let known = 1..=self.nodes.len() as u32;
-        (from != to && known.contains(&from.0) && known.contains(&to.0)).then(|| self.network.link(at(from), at(to)))
+        (from != to && known.contains(&from.0) && known.contains(&to.0))
+            .then(|| self.network.link(index_of(from), index_of(to)))
     }
 
     /// The values that wait at the person's client, the one under way first.

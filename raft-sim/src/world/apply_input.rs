@@ -10,10 +10,10 @@ use crate::scenario::input::{Input, TimedInput};
 use crate::scenario::input_error::InputError;
 use crate::util::kv_store::{Operation, Wanted};
 use crate::world::World;
-use crate::world::clients::{Awaited, DIRECT, PERSON, WAITING_MAX, Wish};
-use crate::world::network::{Flap, at};
+use crate::world::clients::{Awaited, DIRECT, PERSON, QueuedRequest, WAITING_MAX};
+use crate::world::network::{Flap, index_of};
 use crate::world::node::Node;
-use crate::world::record::Happening;
+use crate::world::record::EventKind;
 
 impl World {
     /// Does something to the world, now: after the events that have happened and before those to come. It is recorded
@@ -54,7 +54,7 @@ impl World {
             Input::Heartbeat { server } => self.hand_input(input, server, CoreInput::Heartbeat),
             Input::Transfer { server, to } => self.hand_input(input, server, CoreInput::Transfer(to)),
             Input::Compact { server } => {
-                let compact = self.nodes[at(server)].compact().ok_or(InputError::ServerIsDown(server))?;
+                let compact = self.nodes[index_of(server)].compact().ok_or(InputError::ServerIsDown(server))?;
                 self.hand_input(input, server, compact)
             }
             Input::NewServer {} => self.new_server(input),
@@ -64,9 +64,11 @@ impl World {
             }
             Input::LeaveJoint { server } => self.hand_to_leader(input, server, CoreInput::LeaveJoint),
             Input::Propose { ref value, server: Some(server) } => self.propose(input, server, value),
-            Input::Propose { ref value, server: None } => self.enqueue(input, Wish::to_write(self.now, value.clone())),
+            Input::Propose { ref value, server: None } => {
+                self.enqueue(input, QueuedRequest::to_write(self.now, value.clone()))
+            }
             Input::Read { ref key, server: Some(server) } => self.read(input, server, key),
-            Input::Read { ref key, server: None } => self.enqueue(input, Wish::to_read(self.now, key)),
+            Input::Read { ref key, server: None } => self.enqueue(input, QueuedRequest::to_read(self.now, key)),
             Input::Cut { from, to } => self.set_cut(input, from, to, true),
             Input::Uncut { from, to } => self.set_cut(input, from, to, false),
             Input::Partition { ref groups } => self.partition(input, groups),
@@ -94,26 +96,26 @@ impl World {
         let Time(at_us) = self.now;
         let done = TimedInput { at_us, after_events: self.events_at_now, input: input.clone() };
         Arc::make_mut(&mut self.applied).push(done);
-        self.forget_what_is_void();
+        self.discard_stale_events();
         Ok(())
     }
 
     /// Records that the input is being done; what follows from it comes after.
-    pub(crate) fn herald(&mut self, input: &Input) {
-        self.journal.note(self.now, || Happening::InputApplied { input: input.clone() });
+    pub(crate) fn record_input(&mut self, input: &Input) {
+        self.journal.note(self.now, || EventKind::InputApplied { input: input.clone() });
     }
 
     /// Hands a running server what the input says; it may refuse.
     fn hand_input(&mut self, input: &Input, server: ServerId, what: CoreInput) -> Result<(), InputError> {
-        if !self.nodes[at(server)].is_up() {
+        if !self.nodes[index_of(server)].is_up() {
             return Err(InputError::ServerIsDown(server));
         }
-        if self.nodes[at(server)].is_paused() {
+        if self.nodes[index_of(server)].is_paused() {
             return Err(InputError::ServerIsPaused(server));
         }
-        let herald = Happening::InputApplied { input: input.clone() };
+        let record_input = EventKind::InputApplied { input: input.clone() };
         let refused = |why: Rejected| InputError::Refused { server, why };
-        self.hand(at(server), what, Some(herald)).map(drop).map_err(refused)
+        self.hand(index_of(server), what, Some(record_input)).map(drop).map_err(refused)
     }
 
     /// Hands what the input says to a server, or to the running leader of the highest term.
@@ -124,18 +126,18 @@ impl World {
 
     /// Hands a leader a command without a session, and waits for it in the person's stead.
     fn propose(&mut self, input: &Input, server: ServerId, text: &str) -> Result<(), InputError> {
-        if !self.nodes[at(server)].is_up() {
+        if !self.nodes[index_of(server)].is_up() {
             return Err(InputError::ServerIsDown(server));
         }
-        if self.nodes[at(server)].is_paused() {
+        if self.nodes[index_of(server)].is_paused() {
             return Err(InputError::ServerIsPaused(server));
         }
         let operation = Operation { client: DIRECT, sequence: 0, text };
-        let herald = Happening::InputApplied { input: input.clone() };
-        let appended = self.hand(at(server), CoreInput::Propose(operation.encode()), Some(herald));
+        let record_input = EventKind::InputApplied { input: input.clone() };
+        let appended = self.hand(index_of(server), CoreInput::Propose(operation.encode()), Some(record_input));
         if let Some(EntryId { index, term }) = appended.map_err(|why| InputError::Refused { server, why })? {
             let asked = self.ask_directly(operation.wants());
-            self.nodes[at(server)].awaited.insert(index, Awaited { term, client: DIRECT, asked });
+            self.nodes[index_of(server)].awaited.insert(index, Awaited { term, client: DIRECT, asked });
         }
         Ok(())
     }
@@ -170,30 +172,30 @@ impl World {
         self.checkers.add_server();
         #[cfg(feature = "trace")]
         self.trace.joined(self.now, server);
-        self.herald(input);
-        self.journal.note(self.now, || Happening::ServerAppeared { server });
+        self.record_input(input);
+        self.journal.note(self.now, || EventKind::ServerAppeared { server });
         self.look_again(&|_, _| true);
-        self.schedule_wake_up(at(server));
+        self.schedule_wake_up(index_of(server));
         Ok(())
     }
 
-    fn enqueue(&mut self, input: &Input, wish: Wish) -> Result<(), InputError> {
+    fn enqueue(&mut self, input: &Input, wish: QueuedRequest) -> Result<(), InputError> {
         if self.clients.is_full(PERSON) {
             return Err(InputError::TooManyWaiting { at_most: WAITING_MAX });
         }
-        self.herald(input);
+        self.record_input(input);
         self.clients.enqueue(PERSON, wish);
         self.client_begins(PERSON);
         Ok(())
     }
 
     fn move_server(&mut self, input: &Input, server: ServerId, position: Position) -> Result<(), InputError> {
-        if self.stage.position(at(server)) == Some(position) {
+        if self.stage.position(index_of(server)) == Some(position) {
             return Err(InputError::NothingToChange { because: "the server stands there" });
         }
-        self.stage.put(at(server), position);
-        self.herald(input);
-        self.look_again(&|from, to| from == at(server) || to == at(server));
+        self.stage.put(index_of(server), position);
+        self.record_input(input);
+        self.look_again(&|from, to| from == index_of(server) || to == index_of(server));
         Ok(())
     }
 
@@ -218,7 +220,7 @@ impl World {
 
     fn wall_stands(&mut self, input: &Input, wall: Wall) {
         self.stage.walls_mut().insert(wall.id, wall);
-        self.herald(input);
+        self.record_input(input);
         self.look_again(&|_, _| true);
     }
 
@@ -226,7 +228,7 @@ impl World {
         if self.stage.walls_mut().remove(&wall).is_none() {
             return Err(InputError::NoSuchWall(wall));
         }
-        self.herald(input);
+        self.record_input(input);
         self.look_again(&|_, _| true);
         Ok(())
     }

@@ -5,16 +5,16 @@ use raft_core::ServerId;
 use crate::scenario::input::Input;
 use crate::scenario::input_error::InputError;
 use crate::world::World;
-use crate::world::network::{Fate, Flap, IN_FLIGHT_MAX, InFlight, at};
-use crate::world::record::{Happening, Loss};
+use crate::world::network::{Fate, Flap, IN_FLIGHT_MAX, InFlight, index_of};
+use crate::world::record::{EventKind, Loss};
 
 impl World {
     pub(crate) fn set_cut(&mut self, input: &Input, from: ServerId, to: ServerId, cut: bool) -> Result<(), InputError> {
-        if !self.network.set_cut(at(from), at(to), cut) {
+        if !self.network.set_cut(index_of(from), index_of(to), cut) {
             return Err(if cut { InputError::AlreadyCut { from, to } } else { InputError::NotCut { from, to } });
         }
-        self.herald(input);
-        self.look_again(&|sender, receiver| (sender, receiver) == (at(from), at(to)));
+        self.record_input(input);
+        self.look_again(&|sender, receiver| (sender, receiver) == (index_of(from), index_of(to)));
         Ok(())
     }
 
@@ -24,7 +24,7 @@ impl World {
         let mut group_of = vec![groups.len(); servers];
         for (number, group) in groups.iter().enumerate() {
             for &server in group {
-                group_of[at(server)] = number;
+                group_of[index_of(server)] = number;
             }
         }
         let mut changed = false;
@@ -37,7 +37,7 @@ impl World {
         if !changed {
             return Err(InputError::NothingToChange { because: "the links are cut in just this way" });
         }
-        self.herald(input);
+        self.record_input(input);
         self.look_again(&|_, _| true);
         Ok(())
     }
@@ -54,7 +54,7 @@ impl World {
         if !changed {
             return Err(InputError::NothingToChange { because: "no link is cut by hand and no wall stands" });
         }
-        self.herald(input);
+        self.record_input(input);
         self.look_again(&|_, _| true);
         Ok(())
     }
@@ -65,7 +65,7 @@ impl World {
         else {
             return Ok(());
         };
-        let link = self.network.link_mut(at(from), at(to));
+        let link = self.network.link_mut(index_of(from), index_of(to));
         let before = link.clone();
         (link.delay_us_min, link.delay_us_max) = (delay_us_min, delay_us_max);
         (link.loss_ppm, link.duplicate_ppm) = (loss_ppm, duplicate_ppm);
@@ -73,16 +73,16 @@ impl World {
         if *link == before {
             return Err(InputError::NothingToChange { because: "the link is set in just this way" });
         }
-        self.herald(input);
+        self.record_input(input);
         Ok(())
     }
 
     pub(crate) fn flap(&mut self, input: &Input, from: ServerId, to: ServerId, flap: Flap) -> Result<(), InputError> {
-        if !self.network.flap(at(from), at(to), flap) {
+        if !self.network.flap(index_of(from), index_of(to), flap) {
             return Err(InputError::NothingToChange { because: "the link flaps in just this way" });
         }
-        self.herald(input);
-        self.link_turns(at(from), at(to));
+        self.record_input(input);
+        self.link_turns(index_of(from), index_of(to));
         Ok(())
     }
 
@@ -90,7 +90,7 @@ impl World {
     pub(crate) fn link_turns(&mut self, from: usize, to: usize) {
         let cut = self.network.turn(self.now, from, to, &mut self.queue);
         let (sender, receiver) = (self.nodes[from].id(), self.nodes[to].id());
-        self.journal.note(self.now, || Happening::LinkTurned { from: sender, to: receiver, cut });
+        self.journal.note(self.now, || EventKind::LinkTurned { from: sender, to: receiver, cut });
         self.look_again(&|sender, receiver| (sender, receiver) == (from, to));
     }
 
@@ -105,9 +105,9 @@ impl World {
             return Err(InputError::NothingToChange { because: "the message is held" });
         }
         let label = guest.label();
-        self.herald(input);
+        self.record_input(input);
         self.network.hold(slot, self.now);
-        self.journal.note(self.now, || Happening::Held { label });
+        self.journal.note(self.now, || EventKind::Held { label });
         Ok(())
     }
 
@@ -123,7 +123,7 @@ impl World {
         if guest.held_at().is_none() {
             return Err(InputError::NothingToChange { because: "the message is not held" });
         }
-        self.herald(input);
+        self.record_input(input);
         self.let_go(slot);
         Ok(())
     }
@@ -133,7 +133,7 @@ impl World {
         if held.is_empty() {
             return Err(InputError::NothingToChange { because: "no message is held" });
         }
-        self.herald(input);
+        self.record_input(input);
         for slot in held {
             self.let_go(slot);
         }
@@ -143,7 +143,7 @@ impl World {
     fn let_go(&mut self, slot: u32) {
         self.network.release(slot, self.now, &self.stage, &mut self.queue);
         if let Some(label) = self.network.get(slot).map(InFlight::label) {
-            self.journal.note(self.now, || Happening::Released { label });
+            self.journal.note(self.now, || EventKind::Released { label });
         }
     }
 
@@ -151,7 +151,7 @@ impl World {
     fn take(&mut self, input: &Input, message: u64, fate: Fate) -> Result<InFlight, InputError> {
         let (slot, _) = self.find(message)?;
         let mut taken = self.network.take(slot).ok_or(InputError::NoSuchMessage(message))?;
-        self.herald(input);
+        self.record_input(input);
         taken.end(self.now, fate);
         Ok(taken)
     }
@@ -159,7 +159,7 @@ impl World {
     pub(crate) fn drop_message(&mut self, input: &Input, message: u64) -> Result<(), InputError> {
         let dropped = self.take(input, message, Fate::Lost)?;
         let label = dropped.label();
-        self.journal.note(self.now, || Happening::Lost { label, why: Loss::ByHand });
+        self.journal.note(self.now, || EventKind::Lost { label, why: Loss::ByHand });
         self.keep_in_sight(dropped);
         Ok(())
     }
@@ -178,7 +178,7 @@ impl World {
         if guest.arrives_at() == self.now.plus(us) {
             return Err(InputError::NothingToChange { because: "the message takes so long already" });
         }
-        self.herald(input);
+        self.record_input(input);
         self.network.set_delay(slot, self.now, us, &self.stage, &mut self.queue);
         Ok(())
     }
@@ -188,9 +188,9 @@ impl World {
         let label = original.label();
         let copy = self.network.duplicate(slot, self.now, &self.stage, &mut self.queue);
         let copy = copy.ok_or(InputError::TooManyInFlight { at_most: IN_FLIGHT_MAX })?;
-        self.herald(input);
-        let label = crate::world::record::Label { message: copy, ..label };
-        self.journal.note(self.now, || Happening::Duplicated { label, copy_of: message });
+        self.record_input(input);
+        let label = crate::world::record::MessageInfo { message: copy, ..label };
+        self.journal.note(self.now, || EventKind::Duplicated { label, copy_of: message });
         Ok(())
     }
 }

@@ -2,9 +2,9 @@
 
 use raft_core::{Durable, Entries, Index, LogWrite, Save, SaveNumber, ServerId, Term};
 
+use crate::format::value::check_range;
 #[cfg(feature = "trace")]
-use crate::format::value::not;
-use crate::format::value::within;
+use crate::format::value::invalid_field;
 use crate::scenario::initial::InitialRun;
 use crate::scenario::initial_state::put_behind;
 use crate::scenario::input::Input;
@@ -13,39 +13,39 @@ use crate::scenario::input_error::InputError;
 use crate::trace::UNTRACED;
 use crate::world::World;
 use crate::world::inbox::Work;
-use crate::world::network::at;
-use crate::world::record::{Happening, Loss};
+use crate::world::network::index_of;
+use crate::world::record::{EventKind, Loss};
 
 impl World {
     pub(crate) fn crash(&mut self, input: &Input, server: ServerId, written: u32) -> Result<(), InputError> {
-        if !self.nodes[at(server)].is_up() {
+        if !self.nodes[index_of(server)].is_up() {
             return Err(InputError::ServerIsDown(server));
         }
-        self.herald(input);
-        let backlog = std::mem::take(&mut self.nodes[at(server)].pace.backlog);
-        let written = self.stop(at(server), written);
-        self.journal.note(self.now, || Happening::Crashed { server, written });
+        self.record_input(input);
+        let backlog = std::mem::take(&mut self.nodes[index_of(server)].pace.backlog);
+        let written = self.stop(index_of(server), written);
+        self.journal.note(self.now, || EventKind::Crashed { server, written });
         for work in backlog {
             if let Work::Message(message) = work {
                 let label = message.label();
-                self.journal.note(self.now, || Happening::Lost { label, why: Loss::ReceiverDown });
+                self.journal.note(self.now, || EventKind::Lost { label, why: Loss::ReceiverDown });
             }
         }
         Ok(())
     }
 
     pub(crate) fn restart(&mut self, input: &Input, server: ServerId) -> Result<(), InputError> {
-        if self.nodes[at(server)].is_up() {
+        if self.nodes[index_of(server)].is_up() {
             return Err(InputError::ServerIsUp(server));
         }
-        self.start_again(at(server)).map_err(|why| InputError::CannotStart { server, why })?;
-        self.herald(input);
-        self.journal.note(self.now, || Happening::Restarted { server });
+        self.start_again(index_of(server)).map_err(|why| InputError::CannotStart { server, why })?;
+        self.record_input(input);
+        self.journal.note(self.now, || EventKind::Restarted { server });
         Ok(())
     }
 
     pub(crate) fn pause(&mut self, input: &Input, server: ServerId, paused: bool) -> Result<(), InputError> {
-        let node = &mut self.nodes[at(server)];
+        let node = &mut self.nodes[index_of(server)];
         if !node.is_up() {
             return Err(InputError::ServerIsDown(server));
         }
@@ -54,19 +54,19 @@ impl World {
             return Err(InputError::NothingToChange { because });
         }
         node.pace.paused = paused;
-        self.herald(input);
-        self.schedule_turn(at(server));
+        self.record_input(input);
+        self.schedule_turn(index_of(server));
         Ok(())
     }
 
     pub(crate) fn slow(&mut self, input: &Input, server: ServerId, step_us: u64) -> Result<(), InputError> {
-        let pace = &mut self.nodes[at(server)].pace;
+        let pace = &mut self.nodes[index_of(server)].pace;
         if pace.step_us == step_us {
             return Err(InputError::NothingToChange { because: "the server is just so slow" });
         }
         pace.step_us = step_us;
-        self.herald(input);
-        self.schedule_turn(at(server));
+        self.record_input(input);
+        self.schedule_turn(index_of(server));
         Ok(())
     }
 
@@ -77,10 +77,10 @@ impl World {
         us: (u64, u64),
         lies: bool,
     ) -> Result<(), InputError> {
-        if !self.nodes[at(server)].disk.set(us, lies) {
+        if !self.nodes[index_of(server)].disk.set(us, lies) {
             return Err(InputError::NothingToChange { because: "the disk is set in just this way" });
         }
-        self.herald(input);
+        self.record_input(input);
         Ok(())
     }
 
@@ -94,10 +94,10 @@ impl World {
     ) -> Result<(), InputError> {
         #[cfg(feature = "trace")]
         if self.trace.is_on() {
-            return Err(InputError::Invalid(not("kind", "edit_disk", UNTRACED)));
+            return Err(InputError::Invalid(invalid_field("kind", "edit_disk", UNTRACED)));
         }
         let servers = self.nodes.len() as u32;
-        let node = &mut self.nodes[at(server)];
+        let node = &mut self.nodes[index_of(server)];
         if node.is_up() {
             return Err(InputError::ServerIsUp(server));
         }
@@ -110,7 +110,7 @@ impl World {
         }
         if let Some(keep) = keep {
             let (base, last) = (durable.log.base().index, durable.log.last_index());
-            within("keep", keep, base.0, last.0)?;
+            check_range("keep", keep, base.0, last.0)?;
             let Durable { current_term, voted_for, .. } = durable;
             let log = Some(LogWrite { from: Index(keep).next(), entries: Entries::NONE });
             durable.write(&Save { number: SaveNumber::default(), current_term, voted_for, snapshot: None, log });
@@ -120,7 +120,7 @@ impl World {
         if !node.disk.edit(durable) {
             return Err(InputError::NothingToChange { because: "the disk holds just that" });
         }
-        self.herald(input);
+        self.record_input(input);
         let check = self.checkers.stopped(self.now, server, &self.nodes[..]);
         self.stop_unless(check);
         Ok(())
@@ -133,14 +133,14 @@ impl World {
         rate_ppm: u32,
         ahead_us: u64,
     ) -> Result<(), InputError> {
-        let clock = &mut self.nodes[at(server)].clock;
+        let clock = &mut self.nodes[index_of(server)].clock;
         if clock.rate_ppm() == rate_ppm && ahead_us == 0 {
             return Err(InputError::NothingToChange { because: "the clock runs at just this rate" });
         }
         clock.set(self.now, rate_ppm, ahead_us);
-        self.herald(input);
+        self.record_input(input);
         // What the server waits for may be nearer now.
-        self.schedule_wake_up(at(server));
+        self.schedule_wake_up(index_of(server));
         Ok(())
     }
 }

@@ -8,8 +8,8 @@ use std::collections::VecDeque;
 
 use raft_core::{CommitReason, Event, SaveNumber, ServerId};
 
-use crate::util::sorted_map::ShortMap;
-use crate::world::record::{Happening, Loss};
+use crate::util::sorted_map::SortedMap;
+use crate::world::record::{EventKind, Loss};
 
 /// A record's number; zero for none.
 type Number = u64;
@@ -27,7 +27,7 @@ struct OfServer {
 
 /// Which records can still bring something about.
 #[derive(Clone, Debug, Default)]
-pub(crate) struct Links {
+pub(crate) struct PendingCauses {
     /// What the event or input that is happening began with: what was handed to a server or a client.
     began_with: Number,
     /// What was decided in it last.
@@ -37,14 +37,14 @@ pub(crate) struct Links {
     /// The answer to a read that a client is about to be sent.
     read: Number,
     /// By the numbers of messages and copies on their way, what sent them.
-    messages: ShortMap<u64, Number>,
-    client_messages: ShortMap<u64, Number>,
+    messages: SortedMap<u64, Number>,
+    client_messages: SortedMap<u64, Number>,
     servers: Vec<OfServer>,
     /// By client, what it asked or was answered last.
-    clients: ShortMap<u32, Number>,
+    clients: SortedMap<u32, Number>,
 }
 
-impl Links {
+impl PendingCauses {
     fn of(&mut self, server: ServerId) -> &mut OfServer {
         let at = server.0 as usize;
         if self.servers.len() <= at {
@@ -123,32 +123,32 @@ impl Links {
     }
 
     /// Takes down what happens under this number, and says what brought it about.
-    pub(crate) fn link(&mut self, number: Number, happening: &Happening) -> Option<Number> {
+    pub(crate) fn link(&mut self, number: Number, happening: &EventKind) -> Option<Number> {
         let mut cause = self.present();
         match happening {
-            Happening::Sent { label } => {
+            EventKind::Sent { label } => {
                 if self.let_go > 0 {
                     cause = self.let_go;
                 }
                 self.messages.insert(label.message, number);
             }
-            Happening::Duplicated { label, copy_of } => {
+            EventKind::Duplicated { label, copy_of } => {
                 cause = self.messages.get(copy_of).copied().unwrap_or(0);
                 self.messages.insert(label.message, number);
             }
-            Happening::Lost { label, why: Loss::ByHand } => {
+            EventKind::Lost { label, why: Loss::ByHand } => {
                 self.messages.remove(&label.message);
             }
-            Happening::Delivered { label } | Happening::Lost { label, .. } | Happening::Blocked { label, .. } => {
+            EventKind::Delivered { label } | EventKind::Lost { label, .. } | EventKind::Blocked { label, .. } => {
                 cause = self.messages.remove(&label.message).unwrap_or(0);
-                if matches!(happening, Happening::Delivered { .. }) {
+                if matches!(happening, EventKind::Delivered { .. }) {
                     self.begin(number);
                 }
             }
-            Happening::Waits { label } => {
+            EventKind::Waits { label } => {
                 cause = self.messages.insert(label.message, number).unwrap_or(0);
             }
-            Happening::Decision { server, event, .. } => {
+            EventKind::Decision { server, event, .. } => {
                 cause = self.began_with;
                 match event {
                     Event::TimerReset { .. } => self.of(*server).timer = number,
@@ -163,37 +163,37 @@ impl Links {
                     }
                 }
             }
-            Happening::InputApplied { .. } => {
+            EventKind::InputApplied { .. } => {
                 cause = 0;
                 self.begin(number);
             }
-            Happening::InputRefused { .. } => cause = 0,
-            Happening::Crashed { server, .. } => {
+            EventKind::InputRefused { .. } => cause = 0,
+            EventKind::Crashed { server, .. } => {
                 cause = self.began_with;
                 let this = self.of(*server);
                 this.saves.clear();
                 this.held.clear();
             }
-            Happening::Restarted { server } | Happening::ServerAppeared { server } => {
+            EventKind::Restarted { server } | EventKind::ServerAppeared { server } => {
                 cause = self.began_with;
                 self.of(*server).timer = number;
             }
-            Happening::ClientRequested { client, .. }
-            | Happening::ClientAnswered { client, .. }
-            | Happening::ClientGaveUp { client, .. }
-            | Happening::ClientRetries { client, .. } => {
+            EventKind::ClientRequested { client, .. }
+            | EventKind::ClientAnswered { client, .. }
+            | EventKind::ClientGaveUp { client, .. }
+            | EventKind::ClientRetries { client, .. } => {
                 self.clients.insert(*client, number);
                 self.decided = number;
             }
-            Happening::ReadAnswered { .. } | Happening::ReadFailed { .. } => self.read = number,
-            Happening::Refused { .. }
-            | Happening::ChangeAbandoned { .. }
-            | Happening::LeadershipLost { .. }
-            | Happening::Held { .. }
-            | Happening::Released { .. }
-            | Happening::LinkTurned { .. }
-            | Happening::SnapshotUnreadable { .. }
-            | Happening::Violated { .. } => {}
+            EventKind::ReadAnswered { .. } | EventKind::ReadFailed { .. } => self.read = number,
+            EventKind::Refused { .. }
+            | EventKind::ChangeAbandoned { .. }
+            | EventKind::LeadershipLost { .. }
+            | EventKind::Held { .. }
+            | EventKind::Released { .. }
+            | EventKind::LinkTurned { .. }
+            | EventKind::SnapshotUnreadable { .. }
+            | EventKind::Violated { .. } => {}
         }
         (cause > 0).then_some(cause)
     }

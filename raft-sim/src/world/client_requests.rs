@@ -8,11 +8,13 @@ use crate::scenario::client_options::{ClientLoop, ReadsBy};
 use crate::util::draw_domains;
 use crate::util::kv_store::{Operation, Wanted};
 use crate::world::World;
-use crate::world::clients::{self, Answer, Asked, Awaited, ClientMessage, DIRECT, Outcome, PERSON, Request, Wish};
+use crate::world::clients::{
+    self, Answer, Asked, Awaited, ClientMessage, DIRECT, Outcome, PERSON, QueuedRequest, Request,
+};
 use crate::world::event_queue::Due;
-use crate::world::network::{at, chance};
+use crate::world::network::{chance, index_of};
 use crate::world::node::Node;
-use crate::world::record::{Happening, NoRead, Retry};
+use crate::world::record::{EventKind, ReadError, Retry};
 
 /// A read that a server was asked for and has not answered.
 #[derive(Clone, Hash, Debug)]
@@ -33,7 +35,7 @@ impl World {
         let Request { server, asked: Asked { sequence, .. }, ref wish } = request;
         self.journal.note(self.now, || {
             let (value, reads) = (wish.shown().to_owned(), wish.reads().is_some());
-            Happening::ClientRequested { client, sequence, server, value, reads }
+            EventKind::ClientRequested { client, sequence, server, value, reads }
         });
         let operation = Operation { client, sequence, text: &wish.text };
         #[cfg(feature = "trace")]
@@ -64,11 +66,11 @@ impl World {
             }
         };
         let wish = if chance(options.client_reads_ppm, &address(draw_domains::CLIENT_READS)) {
-            Wish::to_read(self.now, &key)
+            QueuedRequest::to_read(self.now, &key)
         } else if chance(options.client_appends_ppm, &address(draw_domains::CLIENT_APPENDS)) {
-            Wish::to_write(self.now, format!("{key}+=;{value}"))
+            QueuedRequest::to_write(self.now, format!("{key}+=;{value}"))
         } else {
-            Wish::to_write(self.now, format!("{key}={value}"))
+            QueuedRequest::to_write(self.now, format!("{key}={value}"))
         };
         self.clients.enqueue(client, wish);
         self.client_begins(client);
@@ -76,7 +78,7 @@ impl World {
 
     fn client_asks_again(&mut self, client: u32, request: Request, why: Retry) {
         let Request { server, asked: Asked { sequence, .. }, .. } = request;
-        self.journal.note(self.now, || Happening::ClientRetries { client, sequence, server, why });
+        self.journal.note(self.now, || EventKind::ClientRetries { client, sequence, server, why });
         self.send_request(client, request);
     }
 
@@ -102,10 +104,10 @@ impl World {
         client: u32,
         server: ServerId,
         asked: Asked,
-        wish: &Wish,
+        wish: &QueuedRequest,
         answered: Index,
     ) {
-        if !self.nodes[at(server)].is_up() {
+        if !self.nodes[index_of(server)].is_up() {
             // A crashed server answers nothing.
             return;
         }
@@ -113,7 +115,7 @@ impl World {
             match self.options.client_reads_by {
                 ReadsBy::ReadIndex => {
                     let read = self.new_read(server, key.to_owned(), answered, client, asked);
-                    if let Err(refused) = self.hand(at(server), CoreInput::Read(read), None) {
+                    if let Err(refused) = self.hand(index_of(server), CoreInput::Read(read), None) {
                         self.reads.remove(&read);
                         self.reads_refused += 1;
                         self.refuse(client, server, asked, refused);
@@ -125,9 +127,9 @@ impl World {
             }
         }
         let command = Operation { client, sequence: asked.sequence, text: &wish.text }.encode();
-        match self.hand(at(server), CoreInput::Propose(command), None) {
+        match self.hand(index_of(server), CoreInput::Propose(command), None) {
             Ok(Some(EntryId { index, term })) => {
-                self.nodes[at(server)].awaited.insert(index, Awaited { term, client, asked });
+                self.nodes[index_of(server)].awaited.insert(index, Awaited { term, client, asked });
             }
             // What is proposed is appended or refused.
             Ok(None) => {}
@@ -141,13 +143,13 @@ impl World {
     /// Answers a client's read from the state machine as it stands, if the server believes that it leads. What that
     /// shows to clients is for their history to say.
     fn read_locally(&mut self, client: u32, server: ServerId, asked: Asked, key: &str) {
-        let Some(believes) = self.nodes[at(server)].server() else { return };
+        let Some(believes) = self.nodes[index_of(server)].server() else { return };
         if !believes.is_leader() {
             let leader = believes.leader();
             self.reads_refused += 1;
             return self.refuse(client, server, asked, Rejected::NotLeader { leader });
         }
-        let answer = self.read_here(at(server), key.to_owned());
+        let answer = self.read_here(index_of(server), key.to_owned());
         self.send_to_or_from_client(client, ClientMessage::Answer { client, server, asked, answer });
     }
 
@@ -162,7 +164,7 @@ impl World {
         let Node { id: server, applied: index, ref store, .. } = self.nodes[node];
         let value = store.value(&key).map(str::to_owned);
         let answer = Answer::Done { index, value: value.clone() };
-        self.journal.note(self.now, || Happening::ReadAnswered { server, read, key, value, index });
+        self.journal.note(self.now, || EventKind::ReadAnswered { server, read, key, value, index });
         answer
     }
 
@@ -296,15 +298,15 @@ impl World {
     }
 
     /// A read gets no answer.
-    pub(crate) fn read_failed(&mut self, read: ReadId, why: NoRead) {
+    pub(crate) fn read_failed(&mut self, read: ReadId, why: ReadError) {
         let Some(PendingRead { server, key, client, asked, .. }) = self.reads.remove(&read) else { return };
-        self.reads_refused += u64::from(why != NoRead::Crashed);
-        self.journal.note(self.now, || Happening::ReadFailed { server, read, key, why });
+        self.reads_refused += u64::from(why != ReadError::Crashed);
+        self.journal.note(self.now, || EventKind::ReadFailed { server, read, key, why });
         if client == DIRECT {
             #[cfg(feature = "trace")]
             self.trace.ended(self.now, (client, asked.sequence));
             self.history.ended(self.now, (client, asked.sequence));
-        } else if why != NoRead::Crashed {
+        } else if why != ReadError::Crashed {
             // From a crashed server nobody hears anything.
             let answer = Answer::NotRead;
             self.send_to_or_from_client(client, ClientMessage::Answer { client, server, asked, answer });
@@ -316,7 +318,7 @@ impl World {
         let of_it = self.reads.iter().filter(|(_, read)| read.server == server);
         let gone: Vec<ReadId> = of_it.map(|(&read, _)| read).collect();
         for read in gone {
-            self.read_failed(read, NoRead::Crashed);
+            self.read_failed(read, ReadError::Crashed);
         }
     }
 
@@ -328,7 +330,7 @@ impl World {
                 #[cfg(feature = "trace")]
                 self.trace.answered(self.now, (client, sequence), value.as_deref());
                 let check = self.history.answered(self.now, (client, sequence), value.clone());
-                self.journal.note(self.now, || Happening::ClientAnswered { client, sequence, server, value });
+                self.journal.note(self.now, || EventKind::ClientAnswered { client, sequence, server, value });
                 self.stop_unless(check);
                 self.client_is_free(client);
             }
@@ -345,7 +347,7 @@ impl World {
                 #[cfg(feature = "trace")]
                 self.trace.ended(self.now, (client, sequence));
                 self.history.ended(self.now, (client, sequence));
-                self.journal.note(self.now, || Happening::ClientGaveUp { client, sequence, server });
+                self.journal.note(self.now, || EventKind::ClientGaveUp { client, sequence, server });
                 self.client_is_free(client);
             }
         }

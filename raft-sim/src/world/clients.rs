@@ -7,7 +7,7 @@ use std::hash::{Hash, Hasher};
 use raft_core::{Index, ServerId, Term, Time};
 
 use crate::util::kv_store::READ_MARK;
-use crate::util::sorted_map::ShortMap;
+use crate::util::sorted_map::SortedMap;
 use crate::world::record::Retry;
 
 /// How long a client waits for an answer before it asks the next server, in microseconds.
@@ -24,19 +24,19 @@ pub(crate) const PERSON: u32 = 1;
 
 /// What a client wants, as an operation's text has it.
 #[derive(Clone, Debug)]
-pub(crate) struct Wish {
+pub(crate) struct QueuedRequest {
     pub(crate) text: String,
     made_at: Time,
 }
 
-impl Hash for Wish {
+impl Hash for QueuedRequest {
     /// Omits the time, which is only reported and does not affect the run.
     fn hash<H: Hasher>(&self, state: &mut H) {
         self.text.hash(state);
     }
 }
 
-impl Wish {
+impl QueuedRequest {
     pub(crate) const fn to_write(made_at: Time, text: String) -> Self {
         Self { text, made_at }
     }
@@ -60,7 +60,7 @@ impl Wish {
 #[derive(Clone, Hash, Debug)]
 struct UnderWay {
     sequence: u64,
-    wish: Wish,
+    wish: QueuedRequest,
     attempt: u32,
     /// How long it waits for the answer to this attempt.
     until: Time,
@@ -76,7 +76,7 @@ pub(crate) struct Client {
     silent: Option<ServerId>,
     /// How many servers said since its latest answer that they do not lead.
     refusals: u32,
-    waiting: VecDeque<Wish>,
+    waiting: VecDeque<QueuedRequest>,
     under_way: Option<UnderWay>,
     sequence: u64,
     attempt: u32,
@@ -90,10 +90,10 @@ pub(crate) struct Client {
 impl Client {
     /// What waits, in order; what is under way first.
     pub(crate) fn waiting(&self) -> impl Iterator<Item = &str> {
-        self.requests().map(Wish::shown)
+        self.requests().map(QueuedRequest::shown)
     }
 
-    fn requests(&self) -> impl Iterator<Item = &Wish> {
+    fn requests(&self) -> impl Iterator<Item = &QueuedRequest> {
         self.under_way.iter().map(|under_way| &under_way.wish).chain(&self.waiting)
     }
 }
@@ -105,7 +105,7 @@ pub(crate) enum ClientMessage {
         client: u32,
         server: ServerId,
         asked: Asked,
-        wish: Wish,
+        wish: QueuedRequest,
         /// The furthest index that any client had been answered about when this left.
         answered: Index,
     },
@@ -149,13 +149,13 @@ pub(crate) struct Awaited {
 }
 
 /// Those who wait at one server, by the index of their entry.
-pub(crate) type AwaitedBy = ShortMap<Index, Awaited>;
+pub(crate) type AwaitedBy = SortedMap<Index, Awaited>;
 
 /// A request that a client makes now.
 pub(crate) struct Request {
     pub(crate) server: ServerId,
     pub(crate) asked: Asked,
-    pub(crate) wish: Wish,
+    pub(crate) wish: QueuedRequest,
 }
 
 /// What an answer, or that there is none, means for its client.
@@ -177,7 +177,7 @@ pub(crate) struct Clients {
     servers: u32,
     /// Whether they ask again for what may have been done.
     retries: bool,
-    on_the_way: ShortMap<u64, ClientMessage>,
+    on_the_way: SortedMap<u64, ClientMessage>,
     sent: u64,
 }
 
@@ -196,7 +196,7 @@ impl Clients {
             messages: 0,
         };
         let list = (0..=background).map(client).collect();
-        Self { list, servers, retries, on_the_way: ShortMap::default(), sent: 0 }
+        Self { list, servers, retries, on_the_way: SortedMap::default(), sent: 0 }
     }
 
     /// One more server is there to be asked.
@@ -207,7 +207,7 @@ impl Clients {
     /// How many bytes a clone of them takes, nearly.
     pub(crate) fn own_bytes(&self) -> usize {
         let waiting: usize =
-            self.list.iter().flat_map(Client::waiting).map(|text| text.len() + size_of::<Wish>() + 16).sum();
+            self.list.iter().flat_map(Client::waiting).map(|text| text.len() + size_of::<QueuedRequest>() + 16).sum();
         size_of_val(self.list.as_slice()) + waiting + self.on_the_way.len() * (size_of::<ClientMessage>() + 40)
     }
 
@@ -220,7 +220,7 @@ impl Clients {
     }
 
     /// Puts a wish into a client's queue.
-    pub(crate) fn enqueue(&mut self, client: u32, wish: Wish) {
+    pub(crate) fn enqueue(&mut self, client: u32, wish: QueuedRequest) {
         self.get(client).waiting.push_back(wish);
     }
 

@@ -4,7 +4,7 @@ use raft_core::{Server, ServerId, Tally};
 
 use crate::scenario::MILLION;
 use crate::world::World;
-use crate::world::network::{Link, at};
+use crate::world::network::{Link, index_of};
 use crate::world::node::Node;
 
 impl World {
@@ -51,7 +51,7 @@ impl World {
     fn can_send(&self, from: ServerId, to: ServerId) -> bool {
         let delivers =
             |link: &Link| (!link.cut || link.flap.is_some()) && link.wall.is_none() && link.loss_ppm < MILLION;
-        self.nodes.get(at(from)).is_some_and(|node| node.is_up() && !node.is_paused())
+        self.nodes.get(index_of(from)).is_some_and(|node| node.is_up() && !node.is_paused())
             && (from == to || self.link(from, to).is_some_and(delivers))
     }
 }

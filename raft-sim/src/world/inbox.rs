@@ -8,7 +8,7 @@ use crate::world::World;
 use crate::world::clients::ClientMessage;
 use crate::world::event_queue::Due;
 use crate::world::network::InFlight;
-use crate::world::record::{Happening, Loss};
+use crate::world::record::{EventKind, Loss};
 
 /// The most that waits at one server; further messages are lost.
 pub const BACKLOG_MAX: usize = 5_000;
@@ -60,10 +60,10 @@ impl World {
             Work::Message(message) => {
                 let label = message.label();
                 if is_full {
-                    return self.journal.note(self.now, || Happening::Lost { label, why: Loss::BacklogFull });
+                    return self.journal.note(self.now, || EventKind::Lost { label, why: Loss::BacklogFull });
                 }
                 pace.backlog.push_back(Work::Message(message));
-                self.journal.note(self.now, || Happening::Waits { label });
+                self.journal.note(self.now, || EventKind::Waits { label });
             }
             // Its client will ask elsewhere.
             Work::Request(..) if is_full => return,

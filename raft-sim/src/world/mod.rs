@@ -38,15 +38,15 @@ use crate::scenario::{Scenario, ScenarioError, WorldOptions};
 use crate::util::draw_domains;
 use crate::util::fingerprint::Fingerprint;
 use crate::util::kv_store::Store;
-use crate::util::sorted_map::ShortMap;
-use crate::world::causes::Links;
+use crate::util::sorted_map::SortedMap;
+use crate::world::causes::PendingCauses;
 use crate::world::client_requests::PendingRead;
 use crate::world::clients::{Answer, Awaited, ClientMessage, Clients, DIRECT, PERSON};
 use crate::world::event_queue::{Due, Queue};
 use crate::world::inbox::Work;
-use crate::world::network::{Ended, Fate, InFlight, Network, at};
+use crate::world::network::{Ended, Fate, InFlight, Network, index_of};
 use crate::world::node::Node;
-use crate::world::record::{Happening, Journal, Label, Loss};
+use crate::world::record::{EventKind, Journal, Loss, MessageInfo};
 use crate::world::start::{Started, seed_of_life};
 use crate::world::unfinished::Refusals;
 
@@ -79,7 +79,7 @@ pub struct World {
     pub(crate) stage: Stage,
     pub(crate) clients: Clients,
     /// Reads that servers were asked for, and how many there ever were.
-    pub(crate) reads: ShortMap<ReadId, PendingRead>,
+    pub(crate) reads: SortedMap<ReadId, PendingRead>,
     pub(crate) reads_asked: u64,
     /// The numbers of reads that servers answered and refused. Only expressions use them; they are not in the fingerprint.
     pub(crate) reads_answered: u64,
@@ -89,7 +89,7 @@ pub struct World {
     pub(crate) checkers: Checkers,
     /// What its servers do that they must not.
     #[cfg(test)]
-    pub(crate) breach: Option<crate::explore::injected_bugs::Breach>,
+    pub(crate) breach: Option<crate::explore::injected_bugs::InjectedBug>,
     /// What clients were answered, and whether it can be explained.
     pub(crate) history: ClientHistory,
     pub(crate) violation: Option<Violation>,
@@ -148,14 +148,14 @@ impl World {
     /// # Errors
     /// Names the first field of the scenario that is not as expected.
     pub fn new(scenario: Scenario) -> Result<Self, ScenarioError> {
-        Self::living(
+        Self::new_with_trace(
             scenario,
             #[cfg(feature = "trace")]
             crate::trace::Tracer::default(),
         )
     }
 
-    pub(crate) fn living(
+    pub(crate) fn new_with_trace(
         scenario: Scenario,
         #[cfg(feature = "trace")] trace: crate::trace::Tracer,
     ) -> Result<Self, ScenarioError> {
@@ -177,7 +177,7 @@ impl World {
             queue: Queue::default(),
             network: Network::new(seed, servers, &options),
             stage: Stage::with_servers(servers),
-            reads: ShortMap::default(),
+            reads: SortedMap::default(),
             reads_asked: 0,
             reads_answered: 0,
             reads_refused: 0,
@@ -331,8 +331,8 @@ impl World {
         self.pass_to(due_at);
         self.events += 1;
         self.events_at_now = self.events_at_now.saturating_add(1);
-        self.come_due(due);
-        self.forget_what_is_void();
+        self.dispatch(due);
+        self.discard_stale_events();
         if self.planned_done < self.planned.len() {
             self.apply_planned();
         }
@@ -359,14 +359,14 @@ impl World {
             if let Err(refused) = self.act(&input) {
                 let why = refused.to_string();
                 self.refusals.add(self.now, &input, &why);
-                self.journal.note(self.now, || Happening::InputRefused { input, why });
+                self.journal.note(self.now, || EventKind::InputRefused { input, why });
             }
         }
     }
 
     /// Drops from the head of the queue what nobody waits for any more, and puts off what was scheduled too early: what
     /// stands there is then the next event.
-    pub(crate) fn forget_what_is_void(&mut self) {
+    pub(crate) fn discard_stale_events(&mut self) {
         while let Some((due_at, due)) = self.queue.next() {
             let is_due = match due {
                 Due::WakeUp { server, generation } => {
@@ -407,7 +407,7 @@ impl World {
         }
     }
 
-    fn come_due(&mut self, due: Due) {
+    fn dispatch(&mut self, due: Due) {
         match due {
             Due::WakeUp { server, .. } => {
                 let node = server as usize;
@@ -447,8 +447,10 @@ impl World {
     /// A message to or from a client is at the end of its way.
     fn client_message_arrives(&mut self, number: u64, message: ClientMessage) {
         match message {
-            ClientMessage::Request { server, .. } if self.is_held_up(at(server)) && self.nodes[at(server)].is_up() => {
-                self.put_off(at(server), Work::Request(number, message));
+            ClientMessage::Request { server, .. }
+                if self.is_held_up(index_of(server)) && self.nodes[index_of(server)].is_up() =>
+            {
+                self.put_off(index_of(server), Work::Request(number, message));
             }
             message => self.hear_client(number, message),
         }
@@ -467,26 +469,26 @@ impl World {
         }
     }
 
-    /// Hands a server something, and carries out what it asks for in return. `herald` is recorded before what the server
+    /// Hands a server something, and carries out what it asks for in return. `record_input` is recorded before what the server
     /// decides, unless it refuses.
     pub(crate) fn hand(
         &mut self,
         node: usize,
         input: CoreInput,
-        herald: Option<Happening>,
+        record_input: Option<EventKind>,
     ) -> Result<Option<EntryId>, Rejected> {
-        let answer = self.hand_once(node, input, herald);
+        let answer = self.step_server(node, input, record_input);
         if answer.is_ok() {
             self.compact_if_due(node);
         }
         answer
     }
 
-    fn hand_once(
+    fn step_server(
         &mut self,
         node: usize,
         input: CoreInput,
-        herald: Option<Happening>,
+        record_input: Option<EventKind>,
     ) -> Result<Option<EntryId>, Rejected> {
         let Node { server: Some(server), clock, .. } = &mut self.nodes[node] else { return Ok(None) };
         // A trace tells it, too.
@@ -495,8 +497,8 @@ impl World {
         let mut effects = std::mem::take(&mut self.effects);
         let answer = server.step(clock.shows(self.now), input, &mut effects);
         if answer.is_ok() {
-            if let Some(herald) = herald {
-                self.journal.note(self.now, || herald);
+            if let Some(record_input) = record_input {
+                self.journal.note(self.now, || record_input);
             }
             self.after_step(node, before, &mut effects);
         }
@@ -513,7 +515,7 @@ impl World {
             && let Some(compact) = self.nodes[node].compact()
         {
             // A server that refuses is asked again after its next step.
-            let _ = self.hand_once(node, compact, None);
+            let _ = self.step_server(node, compact, None);
         }
     }
 
@@ -556,19 +558,19 @@ impl World {
                 }
                 Effect::LeadershipLost { uncertain_from, last } => {
                     let server = self.nodes[node].id;
-                    self.journal.note(self.now, || Happening::LeadershipLost { server, uncertain_from, last });
-                    self.cannot_say(node, Index::LIMIT);
+                    self.journal.note(self.now, || EventKind::LeadershipLost { server, uncertain_from, last });
+                    self.fail_pending_requests(node, Index::LIMIT);
                 }
                 Effect::ChangeAbandoned { learner } => {
                     let server = self.nodes[node].id;
-                    self.journal.note(self.now, || Happening::ChangeAbandoned { server, learner });
+                    self.journal.note(self.now, || EventKind::ChangeAbandoned { server, learner });
                 }
                 Effect::ReadReady { read, .. } => check = check.and(self.read_ready(node, read)),
                 Effect::ReadFailed { read, reason } => self.read_failed(read, reason.into()),
                 Effect::Event(event) => {
                     let (server, section) = (self.nodes[node].id, event.section());
                     let event = self.nodes[node].clock.in_the_worlds_time(event);
-                    self.journal.note(self.now, || Happening::Decision { server, section, event });
+                    self.journal.note(self.now, || EventKind::Decision { server, section, event });
                 }
             }
         }
@@ -582,7 +584,7 @@ impl World {
         if let Err(violation) = check
             && self.violation.is_none()
         {
-            self.journal.note(self.now, || Happening::Violated { property: violation.property });
+            self.journal.note(self.now, || EventKind::Violated { property: violation.property });
             self.violation = Some(*violation);
             if !self.stops_at_violation {
                 self.without_checkers();
@@ -636,7 +638,7 @@ impl World {
             self.journal.link(|links| links.lets_go(id, waited));
             check = check.and(self.send(node, message));
         }
-        self.journal.link(Links::all_let_go);
+        self.journal.link(PendingCauses::all_let_go);
         self.stop_unless(check);
         // The server asked for this save in this life, so it knows the number.
         let _ = self.hand(node, CoreInput::Saved(number), None);
@@ -660,17 +662,17 @@ impl World {
         let (restored, server) = (Store::restore(&snapshot.data), self.nodes[node].id);
         let last_included = snapshot.last_included;
         if restored.is_none() {
-            self.journal.note(self.now, || Happening::SnapshotUnreadable { server, last_included });
+            self.journal.note(self.now, || EventKind::SnapshotUnreadable { server, last_included });
         }
         self.nodes[node].store = restored.unwrap_or_default();
         self.nodes[node].applied = last_included.index;
         #[cfg(feature = "trace")]
         self.trace.restored(self.now, server, last_included.index, self.nodes[node].store.digest());
-        self.cannot_say(node, last_included.index);
+        self.fail_pending_requests(node, last_included.index);
     }
 
     /// Tells those who wait at a server for entries up to an index that it will never know what became of them.
-    fn cannot_say(&mut self, node: usize, upto: Index) {
+    fn fail_pending_requests(&mut self, node: usize, upto: Index) {
         let Node { id: server, awaited, .. } = &mut self.nodes[node];
         let server = *server;
         let (told, waiting) = std::mem::take(awaited).split_at(&upto);
@@ -690,10 +692,10 @@ impl World {
     pub(crate) fn schedule_wake_up(&mut self, node: usize) {
         let Node { server: Some(server), wake_up, clock, .. } = &mut self.nodes[node] else { return };
         // What is scheduled earlier is put off when it comes up; nearly every wish is later than the one before.
-        if wake_up.waits || wake_up.at.is_some_and(|scheduled| scheduled <= clock.shows_at(server.wakes_not_before())) {
+        if wake_up.waits || wake_up.at.is_some_and(|scheduled| scheduled <= clock.shows_at(server.earliest_wake_up())) {
             return;
         }
-        debug_assert!(server.wakes_not_before() <= server.next_wake_up(), "what is sooner than it may be");
+        debug_assert!(server.earliest_wake_up() <= server.next_wake_up(), "what is sooner than it may be");
         // A clock that was put ahead may be past it.
         let wanted = clock.shows_at(server.next_wake_up()).max(self.now);
         if wake_up.at.is_none_or(|scheduled| wanted < scheduled) {
@@ -707,7 +709,7 @@ impl World {
     fn message_at_its_end(&mut self, slot: u32) {
         let Some(ended) = self.network.get(slot) else { return };
         let (label, fate) = (ended.label(), ended.fate());
-        let node = &self.nodes[at(label.to)];
+        let node = &self.nodes[index_of(label.to)];
         if fate == Fate::Arrives && node.is_up() && !node.pace.is_held_up() {
             if let Some(message) = self.network.take_message(slot) {
                 self.receive(label, message);
@@ -719,19 +721,19 @@ impl World {
 
     pub(crate) fn message_ends(&mut self, ended: InFlight) {
         let label = ended.label();
-        let receiver = at(ended.message().to);
+        let receiver = index_of(ended.message().to);
         match ended.fate() {
             Fate::Arrives if self.is_held_up(receiver) && self.nodes[receiver].is_up() => {
                 self.put_off(receiver, Work::Message(ended));
             }
             Fate::Arrives if self.nodes[receiver].is_up() => self.receive(label, ended.into_message()),
-            Fate::Arrives => self.journal.note(self.now, || Happening::Lost { label, why: Loss::ReceiverDown }),
+            Fate::Arrives => self.journal.note(self.now, || EventKind::Lost { label, why: Loss::ReceiverDown }),
             Fate::Lost => {
-                self.journal.note(self.now, || Happening::Lost { label, why: Loss::Chance });
+                self.journal.note(self.now, || EventKind::Lost { label, why: Loss::Chance });
                 self.keep_in_sight(ended);
             }
             Fate::Blocked { wall } => {
-                self.journal.note(self.now, || Happening::Blocked { label, wall });
+                self.journal.note(self.now, || EventKind::Blocked { label, wall });
                 self.keep_in_sight(ended);
             }
             // What is held does not end.
@@ -740,13 +742,13 @@ impl World {
     }
 
     /// A server is handed a message that has arrived.
-    pub(crate) fn receive(&mut self, label: Label, message: Message) {
+    pub(crate) fn receive(&mut self, label: MessageInfo, message: Message) {
         let (server, from) = (label.to, label.from);
-        self.journal.note(self.now, || Happening::Delivered { label });
+        self.journal.note(self.now, || EventKind::Delivered { label });
         #[cfg(feature = "trace")]
         self.trace.received(self.now, server, label.message);
-        if let Err(why) = self.hand(at(server), CoreInput::Receive(message), None) {
-            self.journal.note(self.now, || Happening::Refused { server, from, why });
+        if let Err(why) = self.hand(index_of(server), CoreInput::Receive(message), None) {
+            self.journal.note(self.now, || EventKind::Refused { server, from, why });
         }
     }
 

@@ -10,7 +10,7 @@ use crate::scenario::{MILLION, MINUTE_US, WorldOptions};
 use crate::util::draw_domains;
 use crate::util::exponential::draw_exponential;
 use crate::world::event_queue::{Due, Queue};
-use crate::world::record::{Happening, Journal, Label, Loss};
+use crate::world::record::{EventKind, Journal, Loss, MessageInfo};
 
 /// The most messages that are on their way at a time; further ones are lost.
 pub const IN_FLIGHT_MAX: u32 = 5_000;
@@ -185,7 +185,7 @@ impl InFlight {
         self.message
     }
 
-    pub(crate) const fn label(&self) -> Label {
+    pub(crate) const fn label(&self) -> MessageInfo {
         label(self.id, &self.message)
     }
 
@@ -206,8 +206,8 @@ impl InFlight {
     }
 }
 
-const fn label(id: u64, message: &Message) -> Label {
-    Label { message: id, from: message.from, to: message.to, name: message.name(), term: message.term }
+const fn label(id: u64, message: &Message) -> MessageInfo {
+    MessageInfo { message: id, from: message.from, to: message.to, name: message.name(), term: message.term }
 }
 
 /// A place for a message on its way. Places are used again; the generation tells their guests, and the versions of one
@@ -340,7 +340,7 @@ impl Network {
         queue: &mut Queue,
         journal: &mut Journal,
     ) {
-        let (from, to, seed) = (at(message.from), at(message.to), self.seed);
+        let (from, to, seed) = (index_of(message.from), index_of(message.to), self.seed);
         let link = self.link_mut(from, to);
         let sent = link.sent;
         link.sent += 1;
@@ -367,14 +367,14 @@ impl Network {
         let id = self.latest_id;
         let label = label(id, &message);
         journal.note(now, || match copy_of {
-            None => Happening::Sent { label },
-            Some(copy_of) => Happening::Duplicated { label, copy_of },
+            None => EventKind::Sent { label },
+            Some(copy_of) => EventKind::Duplicated { label, copy_of },
         });
         if self.in_flight == IN_FLIGHT_MAX {
-            journal.note(now, || Happening::Lost { label, why: Loss::TooManyInFlight });
+            journal.note(now, || EventKind::Lost { label, why: Loss::TooManyInFlight });
             return id;
         }
-        let (from, to, seed) = (at(message.from), at(message.to), self.seed);
+        let (from, to, seed) = (index_of(message.from), index_of(message.to), self.seed);
         let of_a_copy = if copy_of.is_some() { draw_domains::OF_A_COPY } else { 0 };
         let address = |purpose: u64| [seed, purpose + of_a_copy, from as u64, to as u64, sent];
         let link = self.link_mut(from, to);
@@ -418,7 +418,7 @@ impl Network {
         self.latest_id += 1;
         let (id, sent_at) = (self.latest_id, Time::ZERO);
         let label = label(id, &message);
-        journal.note(sent_at, || Happening::Sent { label });
+        journal.note(sent_at, || EventKind::Sent { label });
         let (is_copy, lost_at, fate, held_at) = (false, None, Fate::Arrives, None);
         let (slot, generation, _) = self.admit(InFlight {
             id,
@@ -587,7 +587,7 @@ impl Network {
         }
         for slot in 0..self.slots.len() as u32 {
             let Some(guest) = self.get(slot) else { continue };
-            if concerns(at(guest.message.from), at(guest.message.to)) {
+            if concerns(index_of(guest.message.from), index_of(guest.message.to)) {
                 self.look_again(slot, now, stage, queue);
             }
         }
@@ -599,7 +599,7 @@ impl Network {
         if guest.held_at.is_some() {
             return;
         }
-        let (from, to) = (at(guest.message.from), at(guest.message.to));
+        let (from, to) = (index_of(guest.message.from), index_of(guest.message.to));
         let link = &self.links[from * self.servers as usize + to];
         let is_ahead = |fraction| guest.is_at(fraction) >= now;
         let stops = |wall: &Wall, fraction| is_ahead(fraction) && wall.catches(self.seed, guest.id);
@@ -641,7 +641,7 @@ impl Ended {
 }
 
 /// Where a server stands in lists: ids begin at 1.
-pub(crate) const fn at(server: ServerId) -> usize {
+pub(crate) const fn index_of(server: ServerId) -> usize {
     server.0 as usize - 1
 }
 

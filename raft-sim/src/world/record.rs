@@ -8,14 +8,14 @@ use serde::ser::Error;
 use serde::{Serialize, Serializer};
 
 use crate::checkers::Property;
-use crate::format::value::{Tree, Unwritable};
+use crate::format::value::{Unwritable, ValueTree};
 use crate::scenario::input::Input;
-use crate::world::causes::Links;
+use crate::world::causes::PendingCauses;
 
 /// Something that happened, with its number and moment.
 ///
 /// It is written as one flat object: its number, `time_us` and cause, then what happened, with the fields of a message's
-/// [`Label`] among the others.
+/// [`MessageInfo`] among the others.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub struct Record {
     /// Counted from 1.
@@ -27,7 +27,7 @@ pub struct Record {
     /// recorded brought about: the beginning, and what is done from outside.
     pub cause: Option<u64>,
     /// What.
-    pub happening: Happening,
+    pub happening: EventKind,
 }
 
 impl Record {
@@ -35,20 +35,20 @@ impl Record {
     ///
     /// # Errors
     /// None.
-    pub fn to_tree(&self) -> Result<Tree, Unwritable> {
+    pub fn to_tree(&self) -> Result<ValueTree, Unwritable> {
         let mut fields = vec![
-            (Cow::Borrowed("number"), Tree::of(&self.number)?),
-            (Cow::Borrowed("time_us"), Tree::of(&self.at)?),
-            (Cow::Borrowed("cause"), Tree::of(&self.cause)?),
+            (Cow::Borrowed("number"), ValueTree::of(&self.number)?),
+            (Cow::Borrowed("time_us"), ValueTree::of(&self.at)?),
+            (Cow::Borrowed("cause"), ValueTree::of(&self.cause)?),
         ];
-        let Tree::Fields(happening) = Tree::of(&self.happening)? else { return Err(Unwritable) };
+        let ValueTree::Fields(happening) = ValueTree::of(&self.happening)? else { return Err(Unwritable) };
         for (name, value) in happening {
             match value {
-                Tree::Fields(label) if name == "label" => fields.extend(label),
+                ValueTree::Fields(label) if name == "label" => fields.extend(label),
                 value => fields.push((name, value)),
             }
         }
-        Ok(Tree::Fields(fields))
+        Ok(ValueTree::Fields(fields))
     }
 }
 
@@ -94,7 +94,7 @@ pub enum Retry {
 /// Why a read gets no answer.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
-pub enum NoRead {
+pub enum ReadError {
     /// Whoever led when the read was asked for does so no longer, as far as the server knows.
     LeadershipLost,
     /// No quorum, or no leader, has answered for an election timeout.
@@ -105,7 +105,7 @@ pub enum NoRead {
     Crashed,
 }
 
-impl From<ReadFailure> for NoRead {
+impl From<ReadFailure> for ReadError {
     fn from(reason: ReadFailure) -> Self {
         match reason {
             ReadFailure::LeadershipLost => Self::LeadershipLost,
@@ -117,7 +117,7 @@ impl From<ReadFailure> for NoRead {
 
 /// Which message. Each copy of one has a number of its own.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-pub struct Label {
+pub struct MessageInfo {
     /// Its number, counted from 1.
     pub message: u64,
     /// Its sender.
@@ -134,7 +134,7 @@ pub struct Label {
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
-pub enum Happening {
+pub enum EventKind {
     /// A server decided something.
     Decision {
         /// Which.
@@ -147,24 +147,24 @@ pub enum Happening {
     /// A message left.
     Sent {
         /// Which message.
-        label: Label,
+        label: MessageInfo,
     },
     /// A message was doubled on its way.
     Duplicated {
         /// The copy.
-        label: Label,
+        label: MessageInfo,
         /// The number of the message it is a copy of.
         copy_of: u64,
     },
     /// A message arrived.
     Delivered {
         /// Which message.
-        label: Label,
+        label: MessageInfo,
     },
     /// A message did not arrive.
     Lost {
         /// Which message.
-        label: Label,
+        label: MessageInfo,
         /// Why.
         why: Loss,
     },
@@ -172,19 +172,19 @@ pub enum Happening {
     Waits {
         /// Which message.
         #[serde(flatten)]
-        label: Label,
+        label: MessageInfo,
     },
     /// A message is held where it is.
     Held {
         /// Which message.
         #[serde(flatten)]
-        label: Label,
+        label: MessageInfo,
     },
     /// A message that was held goes on.
     Released {
         /// Which message.
         #[serde(flatten)]
-        label: Label,
+        label: MessageInfo,
     },
     /// A direction of a link that flaps was cut or mended.
     LinkTurned {
@@ -198,7 +198,7 @@ pub enum Happening {
     /// A message ran into a wall or a link cut by hand.
     Blocked {
         /// Which message.
-        label: Label,
+        label: MessageInfo,
         /// The wall; none when the link was cut by hand.
         wall: Option<u32>,
     },
@@ -246,7 +246,7 @@ pub enum Happening {
         /// The key.
         key: String,
         /// Why.
-        why: NoRead,
+        why: ReadError,
     },
     /// A server that was not there before has an empty disk and knows nobody.
     ServerAppeared {
@@ -346,7 +346,7 @@ pub(crate) struct Journal {
     /// Only what is observed is counted: two runs of one scenario number alike when both are observed from the beginning.
     count: u64,
     observed: bool,
-    links: Links,
+    links: PendingCauses,
 }
 
 impl Clone for Journal {
@@ -361,19 +361,19 @@ pub const RECORDS_KEPT: usize = 20_000;
 
 impl Journal {
     pub(crate) fn new() -> Self {
-        Self { records: VecDeque::new(), count: 0, observed: true, links: Links::default() }
+        Self { records: VecDeque::new(), count: 0, observed: true, links: PendingCauses::default() }
     }
 
     pub(crate) fn observe(&mut self, observed: bool) {
         if observed != self.observed {
             // What was sent and set while nobody observed has no number.
-            self.links = Links::default();
+            self.links = PendingCauses::default();
         }
         self.observed = observed;
     }
 
     /// Notes what may still bring something about.
-    pub(crate) fn link(&mut self, note: impl FnOnce(&mut Links)) {
+    pub(crate) fn link(&mut self, note: impl FnOnce(&mut PendingCauses)) {
         if self.observed {
             note(&mut self.links);
         }
@@ -389,7 +389,7 @@ impl Journal {
     }
 
     /// Notes what happened; it is not even made when nobody observes.
-    pub(crate) fn note(&mut self, at: Time, happening: impl FnOnce() -> Happening) {
+    pub(crate) fn note(&mut self, at: Time, happening: impl FnOnce() -> EventKind) {
         if self.observed {
             self.push(at, happening());
         }
@@ -397,7 +397,7 @@ impl Journal {
 
     /// Not inlined: `note` is compiled for each of its callers.
     #[inline(never)]
-    fn push(&mut self, at: Time, happening: Happening) {
+    fn push(&mut self, at: Time, happening: EventKind) {
         self.count += 1;
         if self.records.len() == RECORDS_KEPT {
             self.records.pop_front();

@@ -5,7 +5,7 @@ use raft_core::{Configuration, Index, InvalidStart, Message, Server, ServerId, T
 
 use crate::checkers::client_history::ClientHistory;
 use crate::checkers::{Checkers, Violation};
-use crate::format::value::not;
+use crate::format::value::invalid_field;
 use crate::scenario::initial_state::{Beginning, Begun};
 use crate::scenario::{Scenario, ScenarioError};
 use crate::util::draw_domains;
@@ -36,16 +36,20 @@ impl Started {
         for beginning in &servers {
             nodes.push(node(scenario, beginning).map_err(|invalid| match invalid {
                 InvalidStart::Options(invalid) => {
-                    not("options", invalid.to_string(), "options that servers start with")
+                    invalid_field("options", invalid.to_string(), "options that servers start with")
                 }
-                invalid => not(&beginning.field(), format!("impossible ({invalid})"), "a server that can stand there"),
+                invalid => invalid_field(
+                    &beginning.field(),
+                    format!("impossible ({invalid})"),
+                    "a server that can stand there",
+                ),
             })?);
         }
         let impossible = |violation: Box<Violation>| {
             let named = violation.servers.last().and_then(|last| servers.iter().find(|server| server.id == *last));
             let field = named.map_or_else(|| "initial".to_owned(), Beginning::field);
             let found = format!("impossible ({})", violation.text.trim_end_matches('.'));
-            not(&field, found, "a state that correct servers can come to")
+            invalid_field(&field, found, "a state that correct servers can come to")
         };
         let mut checkers = Checkers::begin(&first, &servers).map_err(impossible)?;
         checkers.initial_state_is_complete(&servers);

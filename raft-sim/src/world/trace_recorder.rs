@@ -4,15 +4,15 @@ use std::sync::Arc;
 
 use raft_core::{
     AppendOutcome, Body, Configuration, Durable, Effect, Entries, Entry, EntryId, Index, Log, Message, Payload, Role,
-    Rule, Server, ServerId, SnapshotOutcome, StandingRole, Term, Time,
+    Rule, Server, ServerId, SnapshotOutcome, StartRole, Term, Time,
 };
 
 use crate::checkers::client_history::Which;
 use crate::checkers::linearizability::OperationKind;
-use crate::format::value::not;
+use crate::format::value::invalid_field;
 use crate::scenario::input::Input;
 use crate::scenario::{Scenario, ScenarioError};
-use crate::trace::event::{Begin, Fact, Header, Line, Observed, OnDisk};
+use crate::trace::event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 use crate::util::kv_store::Wanted;
 use crate::world::World;
 
@@ -68,7 +68,7 @@ impl World {
     pub fn traced(scenario: Scenario) -> Result<(Self, Header), ScenarioError> {
         scenario.check_fields()?;
         if let Some(at) = scenario.inputs.iter().position(|timed| matches!(timed.input, Input::EditDisk { .. })) {
-            return Err(not(&format!("inputs[{at}].input.kind"), "edit_disk", UNTRACED));
+            return Err(invalid_field(&format!("inputs[{at}].input.kind"), "edit_disk", UNTRACED));
         }
         let begun = scenario.begin()?;
         let (servers, own_term_commit) =
@@ -93,18 +93,18 @@ impl World {
                     configuration: snapshot.map(|snapshot| (*snapshot.configuration).clone()),
                     entries: durable.log.from(Index(1)).collect(),
                     commit: server.standing.commit_index,
-                    leads: server.standing.role == StandingRole::Leader,
+                    leads: server.standing.role == StartRole::Leader,
                 };
-                tracer.push(Time::ZERO, Fact::Begin(server.id, Box::new(begin)));
+                tracer.push(Time::ZERO, TraceEvent::Begin(server.id, Box::new(begin)));
                 let written = &mut tracer.written[server.id.0 as usize - 1];
                 (written.term, written.vote) = (durable.current_term, durable.voted_for);
                 (written.last, written.log_end) = (durable.log.last(), durable.log.last_index());
             }
             for server in begun.servers.iter().filter(|server| server.down) {
-                tracer.push(Time::ZERO, Fact::Crash(server.id, OnDisk::default()));
+                tracer.push(Time::ZERO, TraceEvent::Crash(server.id, OnDisk::default()));
             }
         }
-        Ok((Self::living(scenario, tracer)?, header))
+        Ok((Self::new_with_trace(scenario, tracer)?, header))
     }
 
     /// What happened since the last call, in order. Nothing unless the world was made by [`World::traced`].
@@ -124,11 +124,11 @@ pub(crate) struct Was {
 }
 
 impl Tracer {
-    fn push(&mut self, at: Time, fact: Fact) {
+    fn push(&mut self, at: Time, fact: TraceEvent) {
         self.lines.push(Line { at, fact });
     }
 
-    fn note(&mut self, at: Time, fact: impl FnOnce() -> Fact) {
+    fn note(&mut self, at: Time, fact: impl FnOnce() -> TraceEvent) {
         if self.on {
             let fact = fact();
             self.push(at, fact);
@@ -150,23 +150,23 @@ impl Tracer {
         let (id, term, commit) = (server.id(), server.current_term(), server.commit_index());
         let (leads, same_term) = (server.is_leader(), term == was.term);
         if !same_term {
-            self.push(now, Fact::Term(id, term));
+            self.push(now, TraceEvent::Term(id, term));
             if matches!(server.role(), Role::Candidate { .. }) {
-                self.push(now, Fact::Candidate(id));
+                self.push(now, TraceEvent::Candidate(id));
             }
         }
         let by_counting = was.leads && same_term && (leads || server.leader().is_none());
         if commit != was.commit && by_counting {
-            self.push(now, Fact::Commit(id, commit));
+            self.push(now, TraceEvent::Commit(id, commit));
         }
         if leads && !(was.leads && same_term) {
-            self.push(now, Fact::Leader(id, term));
+            self.push(now, TraceEvent::Leader(id, term));
         } else if was.leads && !leads && same_term {
-            self.push(now, Fact::StepDown(id));
+            self.push(now, TraceEvent::StepDown(id));
         }
         let mut look = self.wrote(now, server, effects);
         if commit != was.commit && !by_counting {
-            self.push(now, Fact::Commit(id, commit));
+            self.push(now, TraceEvent::Commit(id, commit));
         }
         let members = server.configuration();
         let written = self.written(id);
@@ -175,7 +175,7 @@ impl Tracer {
             if written.members.as_deref() != Some(members) {
                 written.members = Some(Arc::new(members.clone()));
             }
-            self.push(now, Fact::Configuration(id, Box::new(members.clone())));
+            self.push(now, TraceEvent::Configuration(id, Box::new(members.clone())));
         }
         if let (Some((follower, before)), true, Role::Leader(leading)) =
             (was.of_follower, was.leads && same_term, server.role())
@@ -183,7 +183,7 @@ impl Tracer {
             && (knows.match_index != before || knows.next_index <= knows.match_index)
         {
             let (matched, next) = (knows.match_index, knows.next_index);
-            self.push(now, Fact::Progress { server: id, follower, matched, next });
+            self.push(now, TraceEvent::Progress { server: id, follower, matched, next });
         }
     }
 
@@ -195,19 +195,19 @@ impl Tracer {
         for effect in effects {
             let Effect::Save(save) = effect else { continue };
             if let Some(snapshot) = &save.snapshot {
-                self.push(now, Fact::Snapshot(id, snapshot.last_included));
+                self.push(now, TraceEvent::Snapshot(id, snapshot.last_included));
                 let written = self.written(id);
                 written.log_end = written.log_end.max(snapshot.last_included.index);
                 if restored {
                     // What stays behind a leader's snapshot, rightly or not.
                     for (from, entries) in server.log().between(Index::ZERO, server.log().last_index()) {
-                        self.push(now, Fact::Append(id, from, listed(&entries)));
+                        self.push(now, TraceEvent::Append(id, from, listed(&entries)));
                     }
                 }
                 of_members = true;
             }
             if let Some(write) = &save.log {
-                self.push(now, Fact::Append(id, write.from, listed(&write.entries)));
+                self.push(now, TraceEvent::Append(id, write.from, listed(&write.entries)));
                 let written = self.written(id);
                 of_members |= write.from <= written.log_end
                     || write.entries.payloads().iter().any(|payload| matches!(payload, Payload::Configuration(_)));
@@ -220,12 +220,12 @@ impl Tracer {
     /// A server's state machine has come to an index, and its state then has this digest.
     pub(crate) fn applied(&mut self, now: Time, server: ServerId, index: Index, term: Term, digest: u64) {
         let state = || Some(format!("{digest:016x}"));
-        self.note(now, || Fact::Apply { server, index, term: Some(term), state: state() });
+        self.note(now, || TraceEvent::Apply { server, index, term: Some(term), state: state() });
     }
 
     /// A snapshot took the place of a server's state.
     pub(crate) fn restored(&mut self, now: Time, server: ServerId, index: Index, digest: u64) {
-        self.note(now, || Fact::Restore(server, index, Some(format!("{digest:016x}"))));
+        self.note(now, || TraceEvent::Restore(server, index, Some(format!("{digest:016x}"))));
     }
 
     /// A message leaves.
@@ -244,12 +244,12 @@ impl Tracer {
             _ => None,
         };
         let kind = || Some(message.name().to_owned());
-        self.note(now, || Fact::Send { server, to, term, vote, matched, kind: kind(), message: Some(number) });
+        self.note(now, || TraceEvent::Send { server, to, term, vote, matched, kind: kind(), message: Some(number) });
     }
 
     /// A server is handed a message.
     pub(crate) fn received(&mut self, now: Time, server: ServerId, number: u64) {
-        self.note(now, || Fact::Receive(server, number));
+        self.note(now, || TraceEvent::Receive(server, number));
     }
 
     /// What of a disk is another than was written down last.
@@ -271,7 +271,7 @@ impl Tracer {
         }
         let disk = self.disk(server, durable);
         if disk != OnDisk::default() {
-            self.push(now, Fact::Save(server, disk));
+            self.push(now, TraceEvent::Save(server, disk));
         }
     }
 
@@ -284,7 +284,7 @@ impl Tracer {
     pub(crate) fn stopped(&mut self, now: Time, server: ServerId, durable: &Durable) {
         if self.on {
             let disk = self.disk(server, durable);
-            self.push(now, Fact::Crash(server, disk));
+            self.push(now, TraceEvent::Crash(server, disk));
         }
     }
 
@@ -297,22 +297,22 @@ impl Tracer {
         let snapshot = (log.base() != EntryId::START).then_some(log.base());
         self.written(server).log_end = log.last_index();
         let disk = OnDisk { term: Some((durable.current_term, durable.voted_for)), last: Some(log.last()) };
-        self.push(now, Fact::Restart(server, snapshot, disk));
+        self.push(now, TraceEvent::Restart(server, snapshot, disk));
     }
 
     /// A server is there that was not.
     pub(crate) fn joined(&mut self, now: Time, server: ServerId) {
-        self.note(now, || Fact::Join(server));
+        self.note(now, || TraceEvent::Join(server));
     }
 
     /// A client is told that its write stands.
     pub(crate) fn acknowledged(&mut self, now: Time, server: ServerId, entry: EntryId) {
-        self.note(now, || Fact::Acknowledge(server, entry));
+        self.note(now, || TraceEvent::Acknowledge(server, entry));
     }
 
     /// A read is answered.
     pub(crate) fn read(&mut self, now: Time, server: ServerId, index: Index, answered: Index) {
-        self.note(now, || Fact::Read(server, index, answered));
+        self.note(now, || TraceEvent::Read(server, index, answered));
     }
 
     /// A client asks for something.
@@ -322,22 +322,22 @@ impl Tracer {
             Wanted::Append(key, text) => (OperationKind::Append, key, Some(text)),
             Wanted::Read(key) => (OperationKind::Read, key, None),
         };
-        self.note(now, || Fact::Ask { which, kind, key: key.to_owned(), value: value.map(str::to_owned) });
+        self.note(now, || TraceEvent::Ask { which, kind, key: key.to_owned(), value: value.map(str::to_owned) });
     }
 
     /// A client is answered.
     pub(crate) fn answered(&mut self, now: Time, which: Which, value: Option<&str>) {
-        self.note(now, || Fact::Answer(which, value.map(str::to_owned)));
+        self.note(now, || TraceEvent::Answer(which, value.map(str::to_owned)));
     }
 
     /// A client goes on without an answer.
     pub(crate) fn ended(&mut self, now: Time, which: Which) {
-        self.note(now, || Fact::GiveUp(which));
+        self.note(now, || TraceEvent::GiveUp(which));
     }
 
     /// What was asked for just now was refused at once: it is as though it had never been asked for.
     pub(crate) fn take_back(&mut self, which: Which) {
-        let asks = |line: &Line| matches!(line.fact, Fact::Ask { which: asked, .. } if asked == which);
+        let asks = |line: &Line| matches!(line.fact, TraceEvent::Ask { which: asked, .. } if asked == which);
         if let Some(at) = self.lines.iter().rposition(asks) {
             self.lines.remove(at);
         }

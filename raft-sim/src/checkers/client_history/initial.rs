@@ -1,6 +1,6 @@
 //! The client history of a run or trace that starts with existing logs and snapshots.
 
-use raft_core::{Index, Payload, StandingRole, Time};
+use raft_core::{Index, Payload, StartRole, Time};
 
 use super::{ClientHistory, Key, operation};
 use crate::checkers::linearizability::{KeyHistory, OperationKind, Verdict};
@@ -17,7 +17,7 @@ impl ClientHistory {
         // An initial state may give a follower a higher commit index than the leader that wrote the entry. Reads then only
         // have to reach that leader's commit index.
         let is_author = |server: &&Beginning| {
-            server.standing.role == StandingRole::Leader
+            server.standing.role == StartRole::Leader
                 && furthest.durable.log.term_at(committed) == Some(server.durable.current_term)
         };
         let Beginning { durable, standing, .. } = servers.iter().find(is_author).unwrap_or(furthest);

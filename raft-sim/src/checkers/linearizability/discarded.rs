@@ -6,7 +6,7 @@
 
 use super::{Case, Known, OperationKind, UNKNOWN_MAX, Value};
 use crate::util::kv_store::VALUE_BYTES_MAX;
-use crate::util::sorted_map::ShortMap;
+use crate::util::sorted_map::SortedMap;
 
 /// The texts of one key's discarded writes and appends.
 #[derive(Clone, Debug, Default)]
@@ -25,7 +25,7 @@ impl Discarded {
     ///
     /// Either a read contains its text, or its bytes make a later append exceed [`VALUE_BYTES_MAX`] and replace the value.
     /// Otherwise any order that explains the reads also explains them without the discarded operations.
-    pub(super) fn may_affect(&self, operations: &ShortMap<u32, Known>, cases: &[Case]) -> bool {
+    pub(super) fn may_affect(&self, operations: &SortedMap<u32, Known>, cases: &[Case]) -> bool {
         if self.0.is_empty() {
             return false;
         }

@@ -2,7 +2,7 @@
 
 use raft_core::random::draw_between;
 
-use super::tests::{Lived, brute_force};
+use super::tests::{RecordedOperation, brute_force};
 use super::*;
 use OperationKind::{Append, Read, Write};
 
@@ -33,7 +33,7 @@ enum Texts {
 /// A history of one key. The time of an event is its position.
 #[derive(Clone, Debug, Default)]
 struct History {
-    operations: Vec<Lived>,
+    operations: Vec<RecordedOperation>,
     events: Vec<(Event, usize)>,
     /// Each write or append that took effect, with the value after it.
     values: Vec<(usize, Option<String>)>,
@@ -101,7 +101,7 @@ impl History {
     /// Lets an operation take effect. With `reports_order`, the checker is notified as it is in a simulated run.
     fn apply(&mut self, at: usize, reports_order: bool) {
         let old = self.values.last().and_then(|(_, value)| value.clone());
-        let Lived { kind, text, .. } = &mut self.operations[at];
+        let RecordedOperation { kind, text, .. } = &mut self.operations[at];
         let value = match kind {
             Read => {
                 *text = old;
@@ -123,7 +123,7 @@ impl History {
     /// Adds a request. The text of a read is its result.
     fn ask(&mut self, kind: OperationKind, text: &str) -> usize {
         let (at, asked) = (self.operations.len(), self.events.len() as u64);
-        self.operations.push(Lived { kind, text: Some(text.to_owned()), asked, answered: None });
+        self.operations.push(RecordedOperation { kind, text: Some(text.to_owned()), asked, answered: None });
         self.events.push((Event::Ask, at));
         at
     }
@@ -146,7 +146,7 @@ impl History {
     }
 
     /// Replaces the result of one answered read. `None` if there is no such read, or no replacement for it.
-    fn with_result(&self, seed: u64, result: impl Fn(&Lived) -> Option<String>) -> Option<Self> {
+    fn with_result(&self, seed: u64, result: impl Fn(&RecordedOperation) -> Option<String>) -> Option<Self> {
         let is_read = |&at: &usize| self.operations[at].kind == Read && self.operations[at].answered.is_some();
         let reads: Vec<usize> = (0..self.operations.len()).filter(is_read).collect();
         let at = reads[draw_between(0, reads.len().checked_sub(1)? as u64, &[seed]) as usize];
@@ -156,9 +156,11 @@ impl History {
     }
 
     /// The latest value that every order replaces before the read. Requires unique texts.
-    fn stale_value(&self, read: &Lived) -> Option<String> {
-        let precedes = |first: &Lived, second: &Lived| first.answered.is_some_and(|answered| answered < second.asked);
-        let is_replaced = |old: &Lived| {
+    fn stale_value(&self, read: &RecordedOperation) -> Option<String> {
+        let precedes = |first: &RecordedOperation, second: &RecordedOperation| {
+            first.answered.is_some_and(|answered| answered < second.asked)
+        };
+        let is_replaced = |old: &RecordedOperation| {
             self.operations.iter().any(|new| new.kind != Read && precedes(old, new) && precedes(new, read))
         };
         self.values.iter().rfind(|(at, _)| is_replaced(&self.operations[*at]))?.1.clone()
@@ -167,7 +169,7 @@ impl History {
     fn check(&self) -> Outcome {
         let (mut checker, mut numbers, mut outcome) = (KeyHistory::new(), Vec::new(), Outcome::Holds);
         for (now, &(event, at)) in (0..).map(Time).zip(&self.events) {
-            let Lived { kind, ref text, .. } = self.operations[at];
+            let RecordedOperation { kind, ref text, .. } = self.operations[at];
             match event {
                 Event::Ask => numbers.push(checker.ask(ClientOperation {
                     client: at as u32,
@@ -220,7 +222,7 @@ fn a_million_linearizable_histories_give_no_false_violation() {
     check_linearizable_histories(1_000_000, 16);
 }
 
-fn check_planted_results(result: impl Fn(&History, &Lived) -> Option<String>) {
+fn check_planted_results(result: impl Fn(&History, &RecordedOperation) -> Option<String>) {
     let (mut planted, mut violated) = (0, 0);
     for seed in 0..1_500 {
         let history = History::generate(seed, 6 + seed as usize % 25, Texts::Unique);
@@ -255,7 +257,7 @@ fn small_histories_with_abandoned_operations_get_the_verdict_of_brute_force() {
     for seed in 0..20_000 {
         let texts = [Texts::Unique, Texts::Repeated, Texts::Long][seed as usize % 3];
         let history = History::generate(seed, 2 + seed as usize % 7, texts);
-        let any_value = |_: &Lived| history.values.get(draw_between(0, 3, &[seed, 0]) as usize)?.1.clone();
+        let any_value = |_: &RecordedOperation| history.values.get(draw_between(0, 3, &[seed, 0]) as usize)?.1.clone();
         let history = history.with_result(seed, any_value).unwrap_or_else(|| history.clone());
         let (outcome, holds) = (history.check(), brute_force(&history.operations));
         assert_ne!(outcome, if holds { Outcome::Violated } else { Outcome::Holds }, "seed {seed}: {history:?}");

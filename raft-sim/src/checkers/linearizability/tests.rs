@@ -10,26 +10,26 @@ use OperationKind::{Append, Read, Write};
 
 /// An operation of a history that is known as a whole: what it does, and from when to when; none: never answered.
 #[derive(Clone, Debug)]
-pub(super) struct Lived {
+pub(super) struct RecordedOperation {
     pub(super) kind: OperationKind,
     pub(super) text: Option<String>,
     pub(super) asked: u64,
     pub(super) answered: Option<u64>,
 }
 
-fn lived(kind: OperationKind, text: &str, asked: u64, answered: u64) -> Lived {
+fn lived(kind: OperationKind, text: &str, asked: u64, answered: u64) -> RecordedOperation {
     let text = (text != "-").then(|| text.to_owned());
-    Lived { kind, text, asked, answered: (answered > 0).then_some(answered) }
+    RecordedOperation { kind, text, asked, answered: (answered > 0).then_some(answered) }
 }
 
 /// What the checker says of a history, live. Moments are all different; 0 is none.
-fn judged(history: &[Lived]) -> (Verdict, KeyHistory) {
+fn judged(history: &[RecordedOperation]) -> (Verdict, KeyHistory) {
     let mut checker = KeyHistory::new();
     let verdict = judged_by(&mut checker, history);
     (verdict, checker)
 }
 
-fn judged_by(checker: &mut KeyHistory, history: &[Lived]) -> Verdict {
+fn judged_by(checker: &mut KeyHistory, history: &[RecordedOperation]) -> Verdict {
     let mut moments: Vec<(u64, usize)> = Vec::new();
     for (at, operation) in history.iter().enumerate() {
         moments.push((operation.asked, at));
@@ -65,8 +65,8 @@ fn judged_by(checker: &mut KeyHistory, history: &[Lived]) -> Verdict {
 }
 
 /// Tries every order of every choice of the operations that may or may not have taken effect.
-pub(super) fn brute_force(history: &[Lived]) -> bool {
-    fn goes_on(history: &[Lived], done: u32, value: Option<&str>) -> bool {
+pub(super) fn brute_force(history: &[RecordedOperation]) -> bool {
+    fn goes_on(history: &[RecordedOperation], done: u32, value: Option<&str>) -> bool {
         let left = || history.iter().enumerate().filter(|(at, _)| done >> at & 1 == 0);
         if left().all(|(_, operation)| operation.answered.is_none()) {
             return true;
@@ -86,17 +86,17 @@ pub(super) fn brute_force(history: &[Lived]) -> bool {
         })
     }
     // What was read without anybody seeing it explains itself.
-    let seen: Vec<Lived> =
+    let seen: Vec<RecordedOperation> =
         history.iter().filter(|operation| operation.kind != Read || operation.answered.is_some()).cloned().collect();
     goes_on(&seen, 0, None)
 }
 
 /// A history of so many operations, in which reads show what some order gives, or now and then something else.
-fn random_history(seed: u64, operations: u64) -> Vec<Lived> {
+fn random_history(seed: u64, operations: u64) -> Vec<RecordedOperation> {
     let draw = |low, high, at, what| draw_between(low, high, &[seed, at, what]);
     let moments = operations * 2 + 2;
     let mut free: BTreeSet<u64> = (1..=moments).collect();
-    let mut history: Vec<Lived> = Vec::new();
+    let mut history: Vec<RecordedOperation> = Vec::new();
     for at in 0..operations {
         let mut moment = |what| {
             let moments: Vec<u64> = free.iter().copied().collect();
@@ -110,11 +110,11 @@ fn random_history(seed: u64, operations: u64) -> Vec<Lived> {
         let kind = [Write, Append, Append, Read, Read][draw(0, 4, at, 3) as usize];
         let text = Some(if draw(0, 3, at, 4) == 0 { "a".to_owned() } else { format!("{at}") });
         let answered = (draw(0, 4, at, 5) > 0).then_some(one.max(other));
-        history.push(Lived { kind, text, asked: one.min(other), answered });
+        history.push(RecordedOperation { kind, text, asked: one.min(other), answered });
     }
     // Reads show the values of an order by moments drawn within each operation's life.
     let effect = |at: usize| {
-        let Lived { asked, answered, .. } = history[at];
+        let RecordedOperation { asked, answered, .. } = history[at];
         let last = answered.unwrap_or(moments + 3);
         (draw(asked, last, at as u64, 6), at)
     };
@@ -146,7 +146,7 @@ fn random_history(seed: u64, operations: u64) -> Vec<Lived> {
 
 #[test]
 fn it_says_of_twenty_thousand_small_histories_what_trying_everything_says() {
-    let (mut explained, mut not) = (0, 0);
+    let (mut explained, mut invalid_field) = (0, 0);
     for seed in 0..20_000 {
         let history = random_history(seed, 2 + seed % 6);
         let expected = brute_force(&history);
@@ -157,10 +157,10 @@ fn it_says_of_twenty_thousand_small_histories_what_trying_everything_says() {
             Verdict::LetGo => panic!("seed {seed}: undecided"),
         }
         explained += u32::from(expected);
-        not += u32::from(!expected);
+        invalid_field += u32::from(!expected);
     }
     println!("{explained} can be explained, {not} cannot");
-    assert!(explained > 5_000 && not > 3_000, "the test says little: {explained}, {not}");
+    assert!(explained > 5_000 && invalid_field > 3_000, "the test says little: {explained}, {not}");
 }
 
 #[test]
@@ -174,12 +174,12 @@ fn a_violation_is_seen_with_the_very_answer_that_makes_it_one() {
         // The history up to each answer, with everything later unknown.
         let mut answers: Vec<u64> = history.iter().filter_map(|operation| operation.answered).collect();
         answers.sort_unstable();
-        let upto = |moment: u64| -> Vec<Lived> {
+        let upto = |moment: u64| -> Vec<RecordedOperation> {
             let there = history.iter().filter(|operation| operation.asked < moment);
             there
                 .map(|operation| {
                     let answered = operation.answered.filter(|&answered| answered <= moment);
-                    Lived { answered, ..operation.clone() }
+                    RecordedOperation { answered, ..operation.clone() }
                 })
                 .collect()
         };
@@ -199,7 +199,7 @@ fn histories_from_the_literature_are_judged_as_they_are_there() {
         |text, asked, answered| lived(Read, text, asked, answered),
     );
     // Herlihy and Wing, 1990, told of a register instead of a queue: what may and may not be.
-    let table: [(&str, Vec<Lived>, bool); 12] = [
+    let table: [(&str, Vec<RecordedOperation>, bool); 12] = [
         ("a read overlaps a write and may show either side", vec![write("1", 1, 4), read("-", 2, 3)], true),
         ("or the other", vec![write("1", 1, 4), read("1", 2, 3)], true),
         ("new, then old: not one register", vec![write("1", 1, 6), read("1", 2, 3), read("-", 4, 5)], false),
@@ -275,7 +275,7 @@ fn what_was_let_go_is_not_held_against_what_comes_after() {
 fn a_search_that_is_too_large_ends_undecided_and_never_with_a_false_violation() {
     // Forty appends of which nobody ever hears: they may have come in any order or not at all.
     let unknown = |at: u64| lived(Append, &format!("{at};"), at + 1, 0);
-    let mut history: Vec<Lived> = (0..40).map(unknown).collect();
+    let mut history: Vec<RecordedOperation> = (0..40).map(unknown).collect();
     // A write among them, after which the order is open again.
     history.push(lived(Write, "w", 100, 101));
     let backwards: String = (0..40).rev().map(|at| format!("{at};")).collect();

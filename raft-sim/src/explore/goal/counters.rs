@@ -24,7 +24,7 @@ struct Sight {
 
 /// What there was in a run so far.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Seen {
+pub(super) struct Counters {
     /// By rising term.
     contests: Vec<Contest>,
     sights: Vec<Sight>,
@@ -35,7 +35,7 @@ pub(super) struct Seen {
     committed_at: Time,
 }
 
-impl Seen {
+impl Counters {
     /// Looks at a world once more. Twice at the same state is no more than once.
     pub(super) fn look(&mut self, world: &World) {
         if world.committed() > self.committed {

@@ -3,13 +3,13 @@
 use raft_core::{EntryId, Index, Log, Role, Server, ServerId};
 use serde::Serialize;
 
-use super::counters::Seen;
+use super::counters::Counters;
 use super::lookup::{NumberLookup, log_of, value_at};
 use super::parse::{self, Parsed};
 use crate::checkers::Property;
-use crate::format::value::Wrong;
+use crate::format::value::FieldError;
 use crate::world::World;
-use crate::world::network::at;
+use crate::world::network::index_of;
 use crate::world::node::Node;
 
 /// Something that holds in a state of a run or does not.
@@ -203,7 +203,7 @@ impl Expression {
     ///
     /// # Errors
     /// Says at which character something stands that cannot be there, and what is expected there.
-    pub fn parse(text: &str) -> Result<Self, Box<Wrong>> {
+    pub fn parse(text: &str) -> Result<Self, Box<FieldError>> {
         let Parsed { text, condition, operands, servers_named } = parse::parse(text)?;
         Ok(Self { text, condition: condition.into(), operands: operands.into(), servers_named })
     }
@@ -225,11 +225,11 @@ impl Expression {
         self.servers_named
     }
 
-    pub(super) fn holds(&self, world: &World, seen: &Seen) -> bool {
+    pub(super) fn holds(&self, world: &World, seen: &Counters) -> bool {
         self.condition.value(&Scene { world, seen }, [ServerId(0); EACH_MAX]) != 0
     }
 
-    pub(super) fn operands(&self, world: &World, seen: &Seen) -> Vec<Operand> {
+    pub(super) fn operands(&self, world: &World, seen: &Counters) -> Vec<Operand> {
         let (scene, each) = (Scene { world, seen }, [ServerId(0); EACH_MAX]);
         let quote = |text: String| format!("'{}'", text.replace('\'', "''"));
         let value = |operand: &Typed| match operand {
@@ -244,7 +244,7 @@ impl Expression {
 /// What an expression is about.
 struct Scene<'a> {
     world: &'a World,
-    seen: &'a Seen,
+    seen: &'a Counters,
 }
 
 impl Which {
@@ -382,7 +382,7 @@ impl Scene<'_> {
     }
 
     fn node(&self, server: ServerId) -> Option<&Node> {
-        self.world.nodes.get(at(server))
+        self.world.nodes.get(index_of(server))
     }
 
     /// What there is of a server; nothing of one that is not there.
@@ -428,7 +428,8 @@ impl Scene<'_> {
     /// The last entry of its log that a quorum of its members has in theirs.
     fn held(&self, server: &Server) -> EntryId {
         let log = server.log();
-        let reached = |of: ServerId| self.world.nodes.get(at(of)).map_or(0, |node| agree_up_to(log, log_of(node)).0);
+        let reached =
+            |of: ServerId| self.world.nodes.get(index_of(of)).map_or(0, |node| agree_up_to(log, log_of(node)).0);
         let index = Index(server.configuration().reached_by_quorum(reached));
         EntryId { index, term: log.term_at(index).unwrap_or_default() }
     }

@@ -10,11 +10,11 @@ use std::fmt;
 use std::str::FromStr;
 
 use crate::checkers::Property;
-use crate::format::value::{Read, Tree, Wrong, quoted};
+use crate::format::value::{FieldError, Read, ValueTree, quoted};
 use crate::scenario::TITLE_CHARS_MAX;
 use crate::world::World;
 
-use counters::Seen;
+use counters::Counters;
 pub use expression::{Expression, Operand};
 pub use replay::Replay;
 
@@ -46,7 +46,7 @@ pub struct NamedGoal {
 #[derive(Clone, Debug)]
 pub struct Watch<'a> {
     goal: &'a Goal,
-    seen: Seen,
+    seen: Counters,
 }
 
 impl Goal {
@@ -71,7 +71,7 @@ impl Goal {
     /// The goal, from a run's beginning on.
     #[must_use]
     pub fn watch(&self) -> Watch<'_> {
-        Watch { goal: self, seen: Seen::default() }
+        Watch { goal: self, seen: Counters::default() }
     }
 
     /// What a run that comes to it is called.
@@ -122,10 +122,10 @@ impl fmt::Display for Goal {
 }
 
 impl FromStr for Goal {
-    type Err = Box<Wrong>;
+    type Err = Box<FieldError>;
 
     /// `violation`, a property's name, a goal's name, or an expression.
-    fn from_str(text: &str) -> Result<Self, Box<Wrong>> {
+    fn from_str(text: &str) -> Result<Self, Box<FieldError>> {
         let text = text.trim();
         if text == "violation" {
             return Ok(Self::Violation);
@@ -148,7 +148,7 @@ impl FromStr for Goal {
                     Property::LeaderCompleteness,
                     names.join(", ")
                 );
-                Err(Wrong::new("goal", quoted(text), expected))
+                Err(FieldError::new("goal", quoted(text), expected))
             }
             Err(wrong) => Err(wrong),
         }
@@ -156,8 +156,10 @@ impl FromStr for Goal {
 }
 
 impl Read for Goal {
-    fn read(found: Tree) -> Result<Self, Box<Wrong>> {
-        let Tree::Text(text) = &found else { return Err(Wrong::unlike(&found, "a text such as leaders > 1")) };
-        text.parse().map_err(|wrong: Box<Wrong>| Wrong::new("", wrong.found, wrong.expected))
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        let ValueTree::Text(text) = &found else {
+            return Err(FieldError::unlike(&found, "a text such as leaders > 1"));
+        };
+        text.parse().map_err(|wrong: Box<FieldError>| FieldError::new("", wrong.found, wrong.expected))
     }
 }

@@ -5,7 +5,7 @@ use raft_core::ServerId;
 use super::expression::{EACH_MAX, Expression, FIELDS, FOLDS, Fold, Operator, Part, QUANTITIES, Text, Typed, Which};
 use super::lookup::{LOOKUPS, Lookup};
 use crate::checkers::Property;
-use crate::format::value::{EXACT, Wrong, one_of, quoted};
+use crate::format::value::{EXACT, FieldError, one_of, quoted};
 use crate::scenario::input::check_text_of;
 
 /// The fields of an [`Expression`].
@@ -16,11 +16,11 @@ pub(super) struct Parsed {
     pub(super) servers_named: u32,
 }
 
-pub(super) fn parse(text: &str) -> Result<Parsed, Box<Wrong>> {
+pub(super) fn parse(text: &str) -> Result<Parsed, Box<FieldError>> {
     let length = text.chars().count();
     if length > Expression::CHARS_MAX {
         let expected = format!("at most {}", Expression::CHARS_MAX);
-        return Err(Wrong::new("goal", format!("{length} characters"), expected));
+        return Err(FieldError::new("goal", format!("{length} characters"), expected));
     }
     let mut parser =
         Parser { tokens: tokens(text), next: 0, depth: 0, each: Vec::new(), operands: Vec::new(), servers_named: 0 };
@@ -106,28 +106,28 @@ struct Read {
 }
 
 impl Read {
-    fn truth(self) -> Result<Part, Box<Wrong>> {
+    fn truth(self) -> Result<Part, Box<FieldError>> {
         match self.typed {
             Typed::Truth(part) => Ok(part),
             _ => Err(self.wrong_type("something that is true or false, such as leaders > 1")),
         }
     }
 
-    fn number(self) -> Result<Part, Box<Wrong>> {
+    fn number(self) -> Result<Part, Box<FieldError>> {
         match self.typed {
             Typed::Number(part) => Ok(part),
             _ => Err(self.wrong_type("a number")),
         }
     }
 
-    fn text(self) -> Result<Text, Box<Wrong>> {
+    fn text(self) -> Result<Text, Box<FieldError>> {
         match self.typed {
             Typed::Text(text) => Ok(text),
             _ => Err(self.wrong_type("a text in quotes such as '1', or none")),
         }
     }
 
-    fn wrong_type(&self, expected: &str) -> Box<Wrong> {
+    fn wrong_type(&self, expected: &str) -> Box<FieldError> {
         let found = match self.typed {
             Typed::Truth(_) => "something that is true or false",
             Typed::Number(_) => "a number",
@@ -137,8 +137,8 @@ impl Read {
     }
 }
 
-fn wrong_at(found: &str, at: usize, expected: impl Into<String>) -> Box<Wrong> {
-    Wrong::new("goal", format!("{found} at character {at}"), expected)
+fn wrong_at(found: &str, at: usize, expected: impl Into<String>) -> Box<FieldError> {
+    FieldError::new("goal", format!("{found} at character {at}"), expected)
 }
 
 /// A name, as long as it is not taken by anything else, that stands for each server in turn.
@@ -192,12 +192,12 @@ impl<'a> Parser<'a> {
         operators.iter().find(|(text, _)| self.takes(text)).map(|&(_, operator)| operator)
     }
 
-    fn expect(&mut self, text: &str) -> Result<(), Box<Wrong>> {
+    fn expect(&mut self, text: &str) -> Result<(), Box<FieldError>> {
         if self.takes(text) { Ok(()) } else { Err(self.wrong(&quoted(text))) }
     }
 
     /// What stands here cannot stand here.
-    fn wrong(&self, expected: &str) -> Box<Wrong> {
+    fn wrong(&self, expected: &str) -> Box<FieldError> {
         let Token { what, text, at } = self.here();
         match what {
             What::End => wrong_at("cut off", at, expected),
@@ -206,7 +206,7 @@ impl<'a> Parser<'a> {
     }
 
     /// One level deeper.
-    fn within<T>(&mut self, read: impl FnOnce(&mut Self) -> Result<T, Box<Wrong>>) -> Result<T, Box<Wrong>> {
+    fn within<T>(&mut self, read: impl FnOnce(&mut Self) -> Result<T, Box<FieldError>>) -> Result<T, Box<FieldError>> {
         if self.depth == Expression::DEPTH_MAX {
             let found = format!("nested {} deep", self.depth + 1);
             return Err(wrong_at(&found, self.here().at, format!("at most {}", Expression::DEPTH_MAX)));
@@ -217,11 +217,11 @@ impl<'a> Parser<'a> {
         read
     }
 
-    fn either(&mut self) -> Result<Read, Box<Wrong>> {
+    fn either(&mut self) -> Result<Read, Box<FieldError>> {
         self.truths("or", Operator::Or, Self::every)
     }
 
-    fn every(&mut self) -> Result<Read, Box<Wrong>> {
+    fn every(&mut self) -> Result<Read, Box<FieldError>> {
         self.truths("and", Operator::And, Self::negation)
     }
 
@@ -230,8 +230,8 @@ impl<'a> Parser<'a> {
         &mut self,
         word: &str,
         operator: Operator,
-        one: impl Fn(&mut Self) -> Result<Read, Box<Wrong>>,
-    ) -> Result<Read, Box<Wrong>> {
+        one: impl Fn(&mut Self) -> Result<Read, Box<FieldError>>,
+    ) -> Result<Read, Box<FieldError>> {
         let mut read = one(self)?;
         while self.takes(word) {
             let at = read.at;
@@ -242,7 +242,7 @@ impl<'a> Parser<'a> {
         Ok(read)
     }
 
-    fn negation(&mut self) -> Result<Read, Box<Wrong>> {
+    fn negation(&mut self) -> Result<Read, Box<FieldError>> {
         let at = self.here().at;
         if !self.takes("not") {
             return self.comparison();
@@ -251,7 +251,7 @@ impl<'a> Parser<'a> {
         Ok(Read { typed: Typed::Truth(Part::Not(Box::new(part))), at })
     }
 
-    fn comparison(&mut self) -> Result<Read, Box<Wrong>> {
+    fn comparison(&mut self) -> Result<Read, Box<FieldError>> {
         let left = self.sum()?;
         let equality = self.takes_one_of(&[("=", Operator::Equal), ("!=", Operator::Unequal)]);
         let order = [
@@ -274,7 +274,7 @@ impl<'a> Parser<'a> {
         Ok(Read { typed: Typed::Truth(part), at })
     }
 
-    fn sum(&mut self) -> Result<Read, Box<Wrong>> {
+    fn sum(&mut self) -> Result<Read, Box<FieldError>> {
         let mut read = self.single()?;
         while let Some(operator) = self.takes_one_of(&[("+", Operator::Plus), ("-", Operator::Minus)]) {
             let at = read.at;
@@ -285,7 +285,7 @@ impl<'a> Parser<'a> {
         Ok(read)
     }
 
-    fn single(&mut self) -> Result<Read, Box<Wrong>> {
+    fn single(&mut self) -> Result<Read, Box<FieldError>> {
         let Token { what, text, at } = self.here();
         let typed = match what {
             What::Number => {
@@ -303,7 +303,10 @@ impl<'a> Parser<'a> {
         Ok(Read { typed, at })
     }
 
-    fn parenthesized<T>(&mut self, read: impl FnOnce(&mut Self) -> Result<T, Box<Wrong>>) -> Result<T, Box<Wrong>> {
+    fn parenthesized<T>(
+        &mut self,
+        read: impl FnOnce(&mut Self) -> Result<T, Box<FieldError>>,
+    ) -> Result<T, Box<FieldError>> {
         self.expect("(")?;
         let inside = self.within(read)?;
         self.expect(")")?;
@@ -311,7 +314,7 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses a text in quotes and returns its content.
-    fn literal(&mut self) -> Result<String, Box<Wrong>> {
+    fn literal(&mut self) -> Result<String, Box<FieldError>> {
         let Token { what, text, at } = self.here();
         match what {
             What::Text => {}
@@ -325,7 +328,7 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses a property's name in quotes, as printed (`Election Safety`) or as in JSON (`election_safety`).
-    fn property(&mut self) -> Result<Property, Box<Wrong>> {
+    fn property(&mut self) -> Result<Property, Box<FieldError>> {
         let at = self.here().at;
         let name = self.literal()?;
         let snake_case = |name: &str| name.to_ascii_lowercase().replace([' ', '-'], "_");
@@ -335,7 +338,7 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses an operand that starts with a word, and records it if its value can explain the result.
-    fn operand(&mut self, word: &'a str) -> Result<Typed, Box<Wrong>> {
+    fn operand(&mut self, word: &'a str) -> Result<Typed, Box<FieldError>> {
         let first = self.next;
         let typed = self.word(word)?;
         let name = source(&self.tokens[first..self.next]);
@@ -346,12 +349,12 @@ impl<'a> Parser<'a> {
         Ok(typed)
     }
 
-    fn what_may_begin(&self) -> Box<Wrong> {
+    fn what_may_begin(&self) -> Box<FieldError> {
         let (quantities, folds) = (names(QUANTITIES), names(FOLDS));
         self.wrong(&format!("a number, a server such as S1, one of {quantities}, {folds}, not, violated, a text in quotes, none, or a parenthesis"))
     }
 
-    fn word(&mut self, text: &'a str) -> Result<Typed, Box<Wrong>> {
+    fn word(&mut self, text: &'a str) -> Result<Typed, Box<FieldError>> {
         if let Some(&(_, quantity)) = QUANTITIES.iter().find(|(name, _)| *name == text) {
             self.next += 1;
             return Ok(Typed::Number(Part::Of(quantity)));
@@ -389,7 +392,7 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses the argument of a lookup.
-    fn lookup(&mut self, which: Which, lookup: Lookup) -> Result<Typed, Box<Wrong>> {
+    fn lookup(&mut self, which: Which, lookup: Lookup) -> Result<Typed, Box<FieldError>> {
         Ok(match lookup {
             Lookup::Number(lookup) => Typed::Number(Part::Lookup(which, lookup, self.sum()?.number()?.into())),
             Lookup::ValueAt => Typed::Text(Text::ValueAt(which, self.sum()?.number()?.into())),
@@ -398,7 +401,7 @@ impl<'a> Parser<'a> {
     }
 
     /// What goes over all servers: `(S: ...)`.
-    fn fold(&mut self, fold: Fold) -> Result<Typed, Box<Wrong>> {
+    fn fold(&mut self, fold: Fold) -> Result<Typed, Box<FieldError>> {
         self.expect("(")?;
         let name = self.here();
         if !may_stand_for_each(name.text) || self.each.contains(&name.text) {

@@ -2,7 +2,7 @@
 
 use raft_core::Time;
 
-use super::counters::Seen;
+use super::counters::Counters;
 use super::expression::{Expression, Operand};
 use crate::history::Moment;
 use crate::scenario::input::TimedInput;
@@ -27,7 +27,7 @@ pub struct Replay {
     world: World,
     /// The remaining inputs, with the next one last.
     inputs: Vec<TimedInput>,
-    seen: Seen,
+    seen: Counters,
 }
 
 impl Replay {
@@ -41,7 +41,7 @@ impl Replay {
         inputs.reverse();
         let mut world = World::new(Scenario { inputs: Vec::new(), ..scenario })?;
         world.observe(false);
-        let mut seen = Seen::default();
+        let mut seen = Counters::default();
         seen.look(&world);
         Ok(Self { world, inputs, seen })
     }

@@ -68,7 +68,7 @@ fn no_fault_begins_in_a_calm_or_lasts_into_it() {
         calm_us,
         ..Intensities::default()
     };
-    let calms = all.calms(17_000_000);
+    let calms = all.quiet_periods(17_000_000);
     let expected = [(3, 5), (8, 10), (13, 15)].map(|(from, until)| (from * 1_000_000, until * 1_000_000));
     assert_eq!(calms.iter().map(|calm| (calm.from_us, calm.until_us)).collect::<Vec<_>>(), expected);
     let inputs = random_inputs(5, 5, 17_000_000, &all);

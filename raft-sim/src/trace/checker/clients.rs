@@ -2,25 +2,27 @@
 
 use raft_core::Time;
 
-use super::super::event::Fact;
-use super::{Judge, Taken};
+use super::super::event::TraceEvent;
+use super::{Taken, TraceChecker};
 use crate::checkers::linearizability::OperationKind;
-use crate::format::value::not;
+use crate::format::value::invalid_field;
 use crate::util::kv_store::Wanted;
 
-impl Judge {
-    pub(super) fn client(&mut self, line: u64, now: Time, fact: Fact) -> Taken {
-        let (Fact::Ask { which, .. } | Fact::Answer(which, _) | Fact::GiveUp(which)) = fact else { return Ok(()) };
+impl TraceChecker {
+    pub(super) fn client(&mut self, line: u64, now: Time, fact: TraceEvent) -> Taken {
+        let (TraceEvent::Ask { which, .. } | TraceEvent::Answer(which, _) | TraceEvent::GiveUp(which)) = fact else {
+            return Ok(());
+        };
         let (client, sequence) = which;
         let latest = self.clients.get(&client).copied();
-        let asks = matches!(fact, Fact::Ask { .. });
+        let asks = matches!(fact, TraceEvent::Ask { .. });
         let is_in_order = if asks { latest.is_none_or(|latest| sequence > latest) } else { latest >= Some(sequence) };
         if !is_in_order {
             let expected = match (asks, latest) {
                 (true, Some(latest)) => format!("a number above {latest}, the client's latest"),
                 _ => "the number of something that the client has asked for".to_owned(),
             };
-            return Err(not("sequence", sequence, &expected));
+            return Err(invalid_field("sequence", sequence, &expected));
         }
         if asks {
             self.clients.insert(client, sequence);
@@ -29,7 +31,7 @@ impl Judge {
             return Ok(());
         }
         let check = match &fact {
-            Fact::Ask { kind, key, value, .. } => {
+            TraceEvent::Ask { kind, key, value, .. } => {
                 self.asked.insert(which, line);
                 let text = value.as_deref().unwrap_or_default();
                 let wanted = match kind {
@@ -40,7 +42,7 @@ impl Judge {
                 self.history.asked(now, which, wanted);
                 Ok(())
             }
-            Fact::Answer(_, value) => self.history.answered(now, which, value.clone()),
+            TraceEvent::Answer(_, value) => self.history.answered(now, which, value.clone()),
             _ => {
                 self.history.ended(now, which);
                 Ok(())

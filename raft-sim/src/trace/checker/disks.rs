@@ -2,10 +2,10 @@
 
 use raft_core::{EntryId, Index, ServerId};
 
-use super::super::log_tree::{Forest, Place};
+use super::super::log_tree::{LogTree, Place};
 use super::super::server_states::ServerState;
 use crate::checkers::Disks;
-use crate::world::network::at;
+use crate::world::network::index_of;
 
 /// What is committed, as entries of the forest.
 #[derive(Debug)]
@@ -38,14 +38,14 @@ impl Committed {
 /// What the disks hold by the trace. All of them hold everything if it does not say.
 pub(super) struct Known<'a> {
     pub(super) saves: bool,
-    pub(super) forest: &'a Forest,
+    pub(super) forest: &'a LogTree,
     pub(super) states: &'a [ServerState],
     pub(super) committed: &'a Committed,
 }
 
 impl Disks for Known<'_> {
     fn hold(&self, server: ServerId, entry: EntryId) -> bool {
-        let Some(state) = self.states.get(at(server)) else { return false };
+        let Some(state) = self.states.get(index_of(server)) else { return false };
         let is_committed = |place| {
             let index = self.forest.id(place).index;
             index <= self.committed.begun || self.committed.place(index) == Some(place)
@@ -64,7 +64,7 @@ pub(super) struct Committing<'a> {
 impl Disks for Committing<'_> {
     fn hold(&self, server: ServerId, entry: EntryId) -> bool {
         let Known { saves, forest, states, .. } = *self.disks;
-        let Some(state) = states.get(at(server)) else { return false };
+        let Some(state) = states.get(index_of(server)) else { return false };
         !saves
             || forest
                 .at(self.last, self.index)

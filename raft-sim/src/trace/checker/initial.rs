@@ -1,19 +1,19 @@
 //! Servers that are in the middle of their lives as a trace begins.
 
-use raft_core::{Configuration, Durable, EntryId, Log, ServerId, Snapshot, Standing, StandingRole};
+use raft_core::{Configuration, Durable, EntryId, Log, ServerId, Snapshot, StartRole, StartState};
 
 use super::super::event::Begin;
 use super::super::server_states::{ServerRole, ServerState};
-use super::Judge;
+use super::TraceChecker;
 use crate::scenario::initial_state::Beginning;
-use crate::world::network::at;
+use crate::world::network::index_of;
 
-impl Judge {
+impl TraceChecker {
     pub(super) fn begin(&mut self, id: ServerId, begin: &Begin, line: u64) {
         let last = self.base(begin.snapshot, line);
         let last = self.grow(last, begin.snapshot.index.next(), begin.entries.clone(), line);
         let role = if begin.leads { ServerRole::Leader } else { ServerRole::Follower };
-        self.states[at(id)] = ServerState {
+        self.states[index_of(id)] = ServerState {
             role,
             term: begin.term,
             vote: begin.vote.map(|vote| (begin.term, vote)),
@@ -48,7 +48,7 @@ pub(super) fn beginning(id: ServerId, first: &Configuration, given: Option<&Begi
     let unknown = Configuration::unknown();
     let own = if first.is_member(id) { first } else { &unknown };
     let mut durable = Durable::default();
-    let mut standing = Standing::default();
+    let mut standing = StartState::default();
     if let Some(begin) = given {
         (durable.current_term, durable.voted_for) = (begin.term, begin.vote);
         if begin.snapshot != EntryId::START {
@@ -59,7 +59,7 @@ pub(super) fn beginning(id: ServerId, first: &Configuration, given: Option<&Begi
         durable.log.extend(begin.entries.iter().cloned());
         standing.commit_index = begin.commit;
         if begin.leads {
-            standing.role = StandingRole::Leader;
+            standing.role = StartRole::Leader;
         }
     }
     Beginning { id, first: own.clone(), durable, standing, down: false, place: None }
