@@ -14,7 +14,8 @@
  * - playback: `speed`, `start-at`, `autoplay`, `range`, `pause-on`;
  * - interaction: `readonly`, `controls`;
  * - appearance: `loading`, `poster`, `theme`, `lang`. All elements of a page use the language that was set last;
- * - Raft options: `pre-vote`, `check-quorum`, `lease-reads` (boolean) and `snapshot-every` (entries), as in `WorldOptions`;
+ * - Raft options: `pre-vote`, `check-quorum`, `lease-reads` (boolean) and `snapshot-every` (entries). They set the
+ *   `WorldOptions` of the first run, and afterwards reflect the current ones;
  * - `measure` records each frame's script time as a `performance.measure` named `raft-frame`.
  *
  * All times are virtual milliseconds since the start of the run. An argument outside its limits throws a `TypeError` or
@@ -44,7 +45,7 @@ export declare class RaftPlayground extends HTMLElement {
   /** Steps forward by `count` events (1 to 10,000) and pauses. Returns the number of events processed. */
   step(count?: number): number;
   /**
-   * Steps back by one event and pauses. Returns false at the start of the run. An input in the past starts a new branch, which
+   * Steps back by one event and pauses. Returns false at the start of the run. An input at an earlier moment starts a new branch, which
    * `scenario()` then describes.
    */
   stepBack(): boolean;
@@ -243,7 +244,7 @@ export interface Moment {
   events: number;
 }
 
-/** A branch of the history. An input in the past starts a new one. */
+/** A branch of the history. An input at an earlier moment starts a new one. */
 export interface Branch {
   branch: number;
   name: string;
