@@ -20,7 +20,7 @@ import { Stage } from '../stage/stage';
 import { STYLES } from './styles';
 import { type Colours, coloursFor, type ThemeName, worn } from '../ui/theme';
 import { WRONG } from '../i18n/en/argument-errors';
-import { ClockEvents } from './clock-events';
+import { ClockEvents } from '../controller/clock-events';
 import { PublicApi } from './public-api';
 import { type LayoutMode, layoutModeFor } from '../ui/layout-mode';
 import { scenarioFromAttributes, tellOptions } from './scenario-from-attributes';

@@ -16,7 +16,7 @@ import type { Session } from '../engine/session';
 import type { Scene } from '../stage/scene';
 import type { Stage } from '../stage/stage';
 import { WORDS } from '../i18n/format';
-import type { ClockEvents } from './clock-events';
+import type { ClockEvents } from '../controller/clock-events';
 import type { PlaybackAttributes } from './playback-attributes';
 
 /** The methods that raft-playground.d.ts promises; what attributes are made of is in reflected.ts. */
