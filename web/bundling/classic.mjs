@@ -48,4 +48,4 @@ export const wholeScript = (pkg, out) =>
 
 /** The element as a widget: a module, which a notebook may hold as text. */
 export const widgetModule = (pkg, out) =>
-  whole(pkg, out, { entryPoints: [join(web, 'src/element/widget/widget.ts')], format: 'esm', inject: [...shared.inject, join(web, 'src/element/widget/module-url.ts')] });
+  whole(pkg, out, { entryPoints: [join(web, 'src/build/widget/widget.ts')], format: 'esm', inject: [...shared.inject, join(web, 'src/build/widget/module-url.ts')] });

@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { action, ACTIONS, actionForKey, type ActionContext, keyText } from '../src/commands/actions';
+import { action, ACTIONS, actionForKey, keyText } from '../src/commands/actions';
 import { ServerItem } from '../src/stage/scene';
+import type { UiController } from '../src/controller/ui-controller';
 
-function context(more: Partial<ActionContext> = {}): ActionContext & { calls: string[] } {
+function context(more: Partial<UiController> = {}): UiController & { calls: string[] } {
   const calls: string[] = [];
   const note = (name: string) => (...args: unknown[]): void => void calls.push([name, ...args].join(' '));
-  return {
-    calls,
+  const fake: Partial<UiController> = {
     playing: false,
     ended: false,
     targets: [],
@@ -16,28 +16,17 @@ function context(more: Partial<ActionContext> = {}): ActionContext & { calls: st
     anyCut: false,
     play: note('play'),
     pause: note('pause'),
-    step: note('step'),
-    stepBack: note('back'),
     atBeginning: true,
     lastDone: 'nothing',
     passed: () => false,
     jump: note('jump'),
-    undo: note('undo'),
     bookmarked: [],
     bookmark: () => undefined,
     mark: note('mark'),
     branchCount: 1,
-    visit: ({ name }) => void calls.push(`visit ${name}`),
-    changeSpeed: note('speed'),
+    visit: note('visit'),
     reset: note('reset'),
-    freshSeed: note('fresh'),
-    crash: note('crash'),
-    restart: note('restart'),
-    timeout: note('timeout'),
-    transfer: note('transfer'),
-    askForValue: note('ask'),
     read: note('read'),
-    compact: note('compact'),
     addServer: note('add'),
     setMembers: (voters, learners) => void calls.push(`members ${voters.join(',')}; ${learners.join(',')}`),
     partTargets: note('part'),
@@ -47,13 +36,11 @@ function context(more: Partial<ActionContext> = {}): ActionContext & { calls: st
     presenting: false,
     present: note('present'),
     hasAddress: true,
-    copyLink: note('link'),
-    print: note('print'),
     toggle: note('toggle'),
-    do: (inputs) => void calls.push(`do ${JSON.stringify(inputs)}`),
-    reveal: note('reveal'),
+    dispatch: (...inputs) => void calls.push(inputs.flatMap((input) => Object.values(input)).join(' ')),
     ...more,
   };
+  return Object.assign(fake as UiController, { calls });
 }
 
 function server(id: number, more: Partial<ServerItem> = {}): ServerItem {

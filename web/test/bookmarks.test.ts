@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { action, type ActionContext } from '../src/commands/actions';
+import { action } from '../src/commands/actions';
 import { type Bookmark, Bookmarks, BOOKMARKS_MAX, onLine } from '../src/engine/bookmarks';
 import type { Branch } from '../src/engine/types';
 import { bookmarkName } from '../src/views/timeline/bookmarks';
+import type { UiController } from '../src/controller/ui-controller';
 
 const mark = (name: string, branch: number, timeUs: number, events = 0): Bookmark => ({ name, branch, timeUs, events });
 const names = (all: readonly Bookmark[]): string => all.map(({ name }) => name).join(' ');
@@ -81,14 +82,14 @@ test('a name is one line of text; without one it is refused', () => {
 });
 
 test('what would change nothing says why', () => {
-  const context = (more: Partial<ActionContext>): ActionContext => ({ bookmarked: [], bookmark: () => undefined, ...more }) as ActionContext;
+  const context = (more: Partial<UiController>): UiController => ({ bookmarked: [], bookmark: () => undefined, ...more }) as UiController;
   assert.equal(action('bookmark').refusal(context({})), null);
   assert.equal(action('bookmark').refusal(context({ bookmark: () => mark('S1 leads', 0, 5) })), 'This moment is marked already: S1 leads.');
   assert.match(action('bookmark').refusal(context({ bookmarked: Array.from({ length: BOOKMARKS_MAX }, (_, at) => mark('', 0, at)) })) ?? '', /no more may be/);
   assert.equal(action('next-bookmark').refusal(context({})), 'No bookmark comes after this moment: B sets one.');
   assert.equal(action('previous-bookmark').refusal(context({})), 'No bookmark comes before this moment: B sets one.');
   const gone: string[] = [];
-  const at = context({ bookmark: (where) => (where === 'after' ? mark('later', 0, 5) : undefined), visit: ({ name }) => gone.push(name) });
+  const at = context({ bookmark: (where) => (where === 'after' ? mark('later', 0, 5) : undefined), visit: ({ name }: Bookmark) => gone.push(name) });
   assert.equal(action('next-bookmark').refusal(at), null);
   action('next-bookmark').run(at);
   assert.deepEqual(gone, ['later']);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { EventRecord } from '../src/engine/types';
 import { LastRead } from '../src/controller/last-read';
-import type { Answer } from '../src/shell/selection-bar';
+import type { Answer } from '../src/controller/last-read';
 import { staleReadNote } from '../src/views/timeline/stale-read-note';
 
 const told = (kind: string, server: number, more = {}): EventRecord => ({ number: 1, time_us: 0, kind, server, key: 'x', ...more });

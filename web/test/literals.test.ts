@@ -59,7 +59,7 @@ export function literals(source: string): string[] {
     /setAttribute\('(?:aria-label|aria-roledescription|aria-valuetext|title|placeholder|alt)', (?:'([^']*)'|`([^`]*)`)/g,
     /\.(?:textContent|title|ariaLabel|placeholder|innerText) = (?:'([^']*)'|`([^`]*)`)/g,
     /\.(?:tell|say|append|fillText|write)\((?:'([^']*)'|`([^`]*)`)/g,
-    /(?:new (?:\w*Error|Absent)\(|refuse\(\w*Error, )(?:'([^']*)'|`([^`]*)`)/g,
+    /(?:new (?:\w*Error)\(|refuse\(\w*Error, )(?:'([^']*)'|`([^`]*)`)/g,
     // A lower-case word by itself is a name for the page, not for people.
     /\b(?:label|tells|title|about|refusal|name|notice): (?:'([A-Z][^']*|[^']* [^']*)'|`([^`]*)`)/g,
     /(?:\?|:|\?\?|return) (?:'([A-Za-z][^']* [^']*)'|`([A-Za-z][^`]* [^`]*)`)/g,
@@ -81,8 +81,8 @@ const EXCEPTIONS: Readonly<Record<string, readonly (readonly [literal: string | 
   ],
   'ui/clipboard.ts': [['no clipboard', 'whoever copies says in its own words that it did not work']],
   'engine/frame.ts': [[/^the frame has /, 'page and wasm of two versions: for who has put them together']],
-  'element/element.ts': [[/^(members|leader|commit)$/, 'what a word is about, for the narrator; it is not said']],
-  'element/public-api.ts': [[/^up \$\{id\}$/, 'what a word is about, for the narrator; it is not said']],
+  'element/session-listener.ts': [[/^(members|leader|commit)$/, 'what a word is about, for the narrator; it is not said']],
+  'controller/run-controller.ts': [[/^up \$\{id\}$/, 'what a word is about, for the narrator; it is not said']],
   'element/messages.ts': [[/./, 'for who writes the page around a frame: nobody else sees an answer to a message']],
   'ui/svg.ts': [[/^the (painting is not finished|writer of SVG does not know)/, 'a mistake in the page itself']],
   'views/violation-search/goals.ts': [
@@ -95,7 +95,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly (readonly [literal: string | 
   'commands/searchable-commands.ts': [['S3: Clock: 90 %', 'an example in a comment']],
   'commands/items.ts': [['of several', 'a kind of item']],
   'shell/legend.ts': [['notice news', 'classes']],
-  'element/widget/traits.ts': [[/expected a text/, 'for who writes the notebook: raised and shown by its host']],
+  'build/widget/traits.ts': [[/expected a text/, 'for who writes the notebook: raised and shown by its host']],
 };
 
 function* sources(folder: string): Generator<string> {

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { ActionContext } from '../src/commands/actions';
 import type { ClusterState, Input, WorldOptions } from '../src/engine/types';
 import { settingsOf } from '../src/engine/fault-settings';
 import { searchableCommands } from '../src/commands/searchable-commands';
@@ -11,6 +10,7 @@ import { layoutFor } from '../src/stage/geometry';
 import { targetAt } from '../src/stage/pointer-input';
 import { Scene, type ServerItem } from '../src/stage/scene';
 import { frameOf, RING, type Sketch } from './frames';
+import type { UiController } from '../src/controller/ui-controller';
 
 const OPTIONS = { delay_us_min: 15_000, delay_us_max: 25_000, delay_tail_us: 0, loss_ppm: 0, duplicate_ppm: 0, in_order: false, disk_us_min: 500, disk_us_max: 1_500 } as WorldOptions;
 const layout = layoutFor(800, 600, 5);
@@ -22,7 +22,7 @@ function sceneOf(sketch: Sketch): Scene {
 }
 
 /** A moment with these servers chosen, and what is done from it. */
-function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: { state?: Partial<ClusterState>; context?: Partial<ActionContext> } = {}): Moment & { done: Input[][]; calls: string[] } {
+function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: { state?: Partial<ClusterState>; context?: Partial<UiController> } = {}): Moment & { done: Input[][]; calls: string[] } {
   const scene = sceneOf({ servers: RING, ...sketch });
   const every = scene.servers.items.slice(0, scene.servers.count);
   const done: Input[][] = [];
@@ -41,12 +41,12 @@ function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: {
     wallChosen: 0,
     anyCut: false,
     lastDone: 'nothing',
-    do: (inputs: Input[]) => void done.push(inputs),
-    crash: (id: number) => void calls.push(`crash ${id}`),
+    dispatch: (...inputs: Input[]) => void done.push(inputs),
+    emit: (name: string, ...args: unknown[]) => void calls.push([name, ...args.map((arg) => JSON.stringify(arg))].join(' ')),
     removeWall: (id: number) => void calls.push(`remove ${id}`),
     ...more.context,
-  } as unknown as ActionContext;
-  return { context, scene, state, settings: settingsOf(state, OPTIONS, []), place: { x: 5_000, y: 5_000 }, dials: (from, to) => void calls.push(`dials ${from} ${to}`), edits: (server) => void calls.push(`edits ${server}`), asks: (question) => void calls.push(`asks ${JSON.stringify(question)}`), done, calls };
+  } as unknown as UiController;
+  return { context, scene, state, settings: settingsOf(state, OPTIONS, []), place: { x: 5_000, y: 5_000 }, done, calls };
 }
 
 /** The item at the end of a path of ids. */
@@ -96,7 +96,7 @@ test('messages on their way to a server and from it are told with what they carr
 test('the menu of one server leads to what its disk holds; for several, or when all is over, it says why not', () => {
   const now = moment([3]);
   item(serverMenu(now), 'edit-disk').run?.();
-  assert.deepEqual(now.calls, ['edits 3']);
+  assert.deepEqual(now.calls, ['openDiskEditor 3']);
   assert.equal(item(serverMenu(moment([1, 2])), 'edit-disk').refusal, 'Choose one server.');
   assert.match(item(serverMenu(moment([3], {}, { context: { ended: true } })), 'edit-disk').refusal ?? '', /^A property is broken/);
   assert.ok(searchableCommands(moment([])).some(({ name }) => name === 'S2: Edit what its disk holds'), 'the search box has it');
@@ -109,8 +109,8 @@ test('what a server or a message is can be asked in its menu, also when all is o
   item(serverMenu(now), 'why', 'why-role').run?.();
   item(serverMenu(voted), 'why', 'why-vote').run?.();
   item(pageOf({ kind: 'message', id: 7 }, now), 'why').run?.();
-  assert.deepEqual(now.calls, ['asks {"about":"role","server":3}', 'asks {"about":"message","message":7}']);
-  assert.deepEqual(voted.calls, ['asks {"about":"vote","server":3}']);
+  assert.deepEqual(now.calls, ['explain {"about":"role","server":3}', 'explain {"about":"message","message":7}']);
+  assert.deepEqual(voted.calls, ['explain {"about":"vote","server":3}']);
   assert.equal(item(serverMenu(voted), 'why', 'why-vote').label, 'Why did it vote for S1?');
   assert.equal(item(serverMenu(now), 'why', 'why-vote').refusal, 'It has voted for nobody in its term.');
   assert.equal(item(serverMenu(moment([1, 2])), 'why').refusal, 'Choose one server.');
@@ -121,7 +121,7 @@ test('what a menu takes from the list of actions is theirs, with their refusals'
   const now = moment([1, 2]);
   assert.equal(serverMenu(now).title, 'S1 and S2');
   item(serverMenu(now), 'crash').run?.();
-  assert.deepEqual(now.calls, ['crash 1', 'crash 2']);
+  assert.deepEqual(now.done.splice(-2), [[{ kind: 'crash', server: 1 }], [{ kind: 'crash', server: 2 }]]);
   assert.equal(item(serverMenu(now), 'transfer').refusal, 'Choose one server only: the one that is to lead.');
   assert.equal(item(serverMenu(now), 'links').refusal, 'Choose one server.');
 });
@@ -190,7 +190,7 @@ test('each direction of a link is cut, mended, set and let flap by itself, or bo
   assert.equal(item(page, 'way-2-1', 'hold-latest').refusal, 'No message that is not held is on its way there.');
   item(page, 'way-2-1', 'dials').run?.();
   item(page, 'ways', 'delay', 'delay-60').run?.();
-  assert.deepEqual([now.calls, now.done.at(-1)?.length], [['dials 2 1'], 2]);
+  assert.deepEqual([now.calls, now.done.at(-1)?.length], [['openFaults 2 1'], 2]);
 });
 
 test('joint consensus that stays is entered with two that leave, and left when it is asked for', () => {

@@ -57,14 +57,14 @@ test('the servers that differ have a plate on both stages', async ({ playground 
   await playground.call((element) => element.advance(10));
   await expect(twin(playground).locator('.twin-now')).toContainText('runs in one only');
   await playground.settled();
-  const plates = await playground.host.evaluate((element) => [...(element as unknown as { stage: { plates: Map<number, string> } }).stage.plates]);
+  const plates = await playground.host.evaluate((element) => [...(element as unknown as { ui: { stage: { plates: Map<number, string> } } }).ui.stage.plates]);
   expect(plates.length).toBeGreaterThan(0);
   expect(plates.every(([, plate]) => plate === '≠')).toBe(true);
   expect(await twin(playground).screenshot()).not.toEqual(before[1]);
   // Closed, none is left.
   await playground.press('D');
   await expect(twin(playground)).toHaveCount(0);
-  expect(await playground.host.evaluate((element) => (element as unknown as { stage: { plates: Map<number, string> } }).stage.plates.size)).toBe(0);
+  expect(await playground.host.evaluate((element) => (element as unknown as { ui: { stage: { plates: Map<number, string> } } }).ui.stage.plates.size)).toBe(0);
 });
 
 test('they change places, what is done on the left begins a third, and another run ends it', async ({ playground }) => {

@@ -191,7 +191,7 @@ test('the row of times is a scrubber, and the marked event is gone to by Enter',
 test('hovering a message on its way lights it up on the stage', async ({ playground }) => {
   await playground.elect();
   await playground.call((element) => {
-    const { stage } = element as unknown as { stage: { scene: { messages: { count: number } } } };
+    const { stage } = (element as unknown as { ui: { stage: { scene: { messages: { count: number } } } } }).ui;
     while (stage.scene.messages.count < 2) element.advance(3);
   });
   const drawn = await new Drawn(playground).open();

@@ -23,11 +23,11 @@ async function embedded(page: Playground['page']): Promise<Playground> {
 }
 
 for (const [where, path] of [
-  ['the engine bindings', 'live.cluster.playground.step'],
-  ['an action', 'live.step'],
-  ['refreshing the panels', 'panels.events.catchUp'],
-  ['painting the stage', 'stage.paint'],
-  ['rendering', 'panels.render'],
+  ['the engine bindings', 'ui.live.cluster.playground.step'],
+  ['an action', 'ui.live.step'],
+  ['refreshing the panels', 'shell.side.events.catchUp'],
+  ['painting the stage', 'ui.stage.paint'],
+  ['rendering', 'shell.render'],
 ] as const) {
   test(`a TypeError in ${where} surfaces once, with a report to copy`, async ({ page }) => {
     const playground = await embedded(page);
@@ -70,7 +70,7 @@ test('a bug while an attribute is applied offers a report, and a wrong attribute
   await playground.call((element) => element.setAttribute('scenario', 'no-such-scene'));
   await expect(alert).toContainText('no-such-scene');
   await expect(alert.getByRole('button')).toHaveCount(0);
-  await plantBug(playground, 'live.restart');
+  await plantBug(playground, 'ui.live.restart');
   await playground.call((element) => element.setAttribute('scenario', 'figure-8'));
   await alert.getByRole('button', { name: 'Copy the report' }).click();
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('TypeError: planted bug');

@@ -149,7 +149,7 @@ test('whatever stands in the address, the page names what is wrong and goes on w
       history.replaceState(null, '', '#');
       const before = element.state().fingerprint;
       // What was said before is not what is waited for.
-      (element as unknown as { desk: { tell(text: string): void } }).desk.tell('');
+      (element as unknown as { ui: { tell(text: string): void } }).ui.tell('');
       await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
       location.hash = hash;
       const text = await told();

@@ -1,10 +1,28 @@
 import { html, type TemplateResult } from 'lit';
-import { type Action, action, type ActionContext, keyText } from './actions';
+import { type Action, action, keyText } from './actions';
 import { WORDS } from '../i18n/format';
-import { hang } from '../shell/rules-button';
+import { hang } from '../ui/popover';
+import type { UiController } from '../controller/ui-controller';
 
 const WIDTH_PX = 300;
 const ACTIONS = ['join', 'learn', 'leave', 'snapshot', 'read'] as const;
+
+/** A button for an action: greyed with its reason where it would change nothing, but never out of reach. */
+export function actionButton(context: UiController, id: string, look = '', text?: unknown): TemplateResult {
+  const it = action(id);
+  const refusal = it.refusal(context);
+  const key = it.keys[0];
+  const name = it.label(context);
+  return html`<button
+    type="button"
+    class=${look}
+    data-action=${id}
+    aria-disabled=${refusal === null ? 'false' : 'true'}
+    title=${refusal ?? `${it.tells}${key === undefined ? '' : ` (${keyText(key)})`}`}
+  >
+    ${text ?? name}
+  </button>`;
+}
 
 /** Opens what else can be done with the chosen servers. */
 export function moreButton(): TemplateResult {
@@ -12,10 +30,10 @@ export function moreButton(): TemplateResult {
 }
 
 /** What else can be done with the chosen servers. */
-export const moreSheet = (context: ActionContext): TemplateResult => actionSheet(context, 'more', WORDS.deck.moreAbout, ACTIONS.map(action));
+export const moreSheet = (context: UiController): TemplateResult => actionSheet(context, 'more', WORDS.deck.moreAbout, ACTIONS.map(action));
 
 /** Actions that hang from the button that names this sheet, each with its key or with the reason why it would change nothing. */
-export function actionSheet(context: ActionContext, sheet: string, about: string, actions: readonly Action[]): TemplateResult {
+export function actionSheet(context: UiController, sheet: string, about: string, actions: readonly Action[]): TemplateResult {
   return html`<div id=${sheet} class="more" popover role="group" aria-label=${about} @beforetoggle=${hangs(WIDTH_PX)} @click=${close}>
     ${actions.map((it) => {
       const { id } = it;

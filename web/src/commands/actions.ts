@@ -3,108 +3,46 @@
  * An action that would change nothing says why instead of running.
  */
 
-import { type Bookmark, BOOKMARKS_MAX } from '../engine/bookmarks';
+import { BOOKMARKS_MAX } from '../engine/bookmarks';
 import { LIMITS } from '../engine/frame-layout';
-import type { Input, JumpKind } from '../engine/types';
 import { ACTION_TEXTS, REFUSALS } from '../i18n/en/actions';
 import type { Membership, ServerItem } from '../stage/scene';
 import { serverNames } from '../i18n/format';
-
-/** What actions see and act on: the element. */
-export interface ActionContext {
-  readonly playing: boolean;
-  readonly ended: boolean;
-  /** The chosen servers, or the one that has the focus. */
-  readonly targets: readonly ServerItem[];
-  readonly everyServer: readonly ServerItem[];
-  readonly wallChosen: number;
-  readonly anyCut: boolean;
-  play(): void;
-  pause(): void;
-  step(): void;
-  stepBack(): void;
-  readonly atBeginning: boolean;
-  /** What would be undone: of what was done by hand up to this moment. */
-  readonly lastDone: 'nothing' | 'beginning' | 'something';
-  /** Whether something of this kind may lie behind this moment, or ahead of it in what was lived. */
-  passed(kind: JumpKind, forward: boolean): boolean;
-  jump(to: 'leader' | 'commit' | 'input', forward: boolean): void;
-  undo(): void;
-  /** All that were set in this run. */
-  readonly bookmarked: readonly Bookmark[];
-  /** How many branches the run has. */
-  readonly branchCount: number;
-  /** The bookmark at this moment, the last one before it or the next one behind it. */
-  bookmark(where: 'here' | 'before' | 'after'): Bookmark | undefined;
-  /** Marks this moment. */
-  mark(): void;
-  visit(bookmark: Bookmark): void;
-  changeSpeed(up: boolean): void;
-  reset(): void;
-  freshSeed(): void;
-  crash(id: number): void;
-  restart(id: number): void;
-  timeout(id: number): void;
-  transfer(id: number, to: number): void;
-  askForValue(): void;
-  /** Reads the key that is written in the field: at the chosen server, or by a client that looks for the leader. */
-  read(): void;
-  compact(id: number): void;
-  /** Starts a server and asks for it as a voter. */
-  addServer(): void;
-  setMembers(voters: readonly number[], learners: readonly number[]): void;
-  partTargets(): void;
-  removeWall(wall: number): void;
-  heal(): void;
-  clearChoice(): void;
-  /** Whether the address of the page may hold this run. */
-  readonly hasAddress: boolean;
-  copyLink(): void;
-  /** Puts the moment on paper. */
-  print(): void;
-  toggle(sheet: 'help' | 'share' | 'search'): void;
-  /** Whether the stage is shown large, with few controls. */
-  readonly presenting: boolean;
-  present(): void;
-  /** Does this to the run, all at this moment: it is undone as one. */
-  do(inputs: readonly Input[]): void;
-  /** Opens the menu of what is chosen, the drawer of faults, the search for a violation, or two branches side by side. */
-  reveal(what: Revealed): void;
-}
-
-/** What an action can open. */
-export type Revealed = 'menu' | 'faults' | 'hunt' | 'pair' | readonly [branch: number, beside: number];
+import { nextSpeed } from '../engine/player';
+import type { UiController } from '../controller/ui-controller';
 
 export type Group = 'time' | 'server' | 'members' | 'network' | 'run' | 'page';
 
 export interface Action {
   readonly id: string;
   readonly group: Group;
-  readonly label: (context: ActionContext) => string;
+  readonly label: (context: UiController) => string;
   /** Values of KeyboardEvent.key; letters in lower case, capitals need Shift. `Mod+` before one is Ctrl, or Command on a Mac. */
   readonly keys: readonly string[];
   /** For the help sheet. */
   readonly tells: string;
   /** Why it would change nothing now, or null. */
-  readonly refusal: (context: ActionContext) => string | null;
-  readonly run: (context: ActionContext) => void;
+  readonly refusal: (context: UiController) => string | null;
+  readonly run: (context: UiController) => void;
 }
 
+const valueField = (context: UiController): HTMLInputElement | null => context.renderRoot.querySelector('.propose input');
+
 const always = (): null => null;
-const ended = (context: ActionContext): string | null => (context.ended ? REFUSALS.ended : null);
+const ended = (context: UiController): string | null => (context.ended ? REFUSALS.ended : null);
 
 /** Refuses without a choice, or when no chosen server passes `would`. */
 const forTargets =
   (would: (server: ServerItem) => boolean, why: (names: string, many: boolean) => string) =>
-  (context: ActionContext): string | null => {
+  (context: UiController): string | null => {
     if (context.ended) return ended(context);
     if (context.targets.length === 0) return REFUSALS.chooseServer;
     if (context.targets.some(would)) return null;
     return why(serverNames(context.targets.map((server) => server.id)), context.targets.length > 1);
   };
 
-const each = (would: (server: ServerItem) => boolean, act: (context: ActionContext, id: number) => void) => (context: ActionContext): void => {
-  for (const id of context.targets.filter(would).map((server) => server.id)) act(context, id);
+const each = (would: (server: ServerItem) => boolean, kind: 'crash' | 'restart' | 'time_out' | 'compact') => (context: UiController): void => {
+  for (const id of context.targets.filter(would).map((server) => server.id)) context.dispatch({ kind, server: id });
 };
 
 const isUp = (server: ServerItem): boolean => server.up;
@@ -112,7 +50,7 @@ const isDown = (server: ServerItem): boolean => !server.up;
 const hasNews = (server: ServerItem): boolean => server.up && server.lastApplied > server.snapshotIndex;
 const hasTimer = (server: ServerItem): boolean => server.up && server.role !== 'leader';
 /** From whom to whom the leadership would go: from the leader that the chosen server follows. Or why it cannot. */
-function handOverOf(context: ActionContext): { from: number; to: number } | string {
+function handOverOf(context: UiController): { from: number; to: number } | string {
   const [to, ...others] = context.targets;
   if (context.ended || !to) return ended(context) ?? REFUSALS.chooseNextLeader;
   if (others.length > 0) return REFUSALS.chooseOneLeader;
@@ -125,7 +63,7 @@ function handOverOf(context: ActionContext): { from: number; to: number } | stri
 }
 
 /** Why no one of the chosen servers can be asked for something, or null; without a choice a client asks. */
-function oneOrNone(context: ActionContext): string | null {
+function oneOrNone(context: UiController): string | null {
   const [first, ...others] = context.targets;
   if (context.ended) return ended(context);
   if (others.length > 0) return REFUSALS.chooseOneOrNone;
@@ -133,7 +71,7 @@ function oneOrNone(context: ActionContext): string | null {
 }
 
 /** Why the chosen servers cannot be handed a value, or null. */
-export function proposalRefusal(context: ActionContext): string | null {
+export function proposalRefusal(context: UiController): string | null {
   const [first] = context.targets;
   const refusal = oneOrNone(context);
   if (refusal !== null || !first || first.role === 'leader') return refusal;
@@ -141,12 +79,12 @@ export function proposalRefusal(context: ActionContext): string | null {
 }
 
 /** The leader that would be asked to change the members. */
-export function leaderOf(context: ActionContext): ServerItem | undefined {
+export function leaderOf(context: UiController): ServerItem | undefined {
   return context.everyServer.filter((server) => server.up && server.role === 'leader').sort((a, b) => b.term - a.term)[0];
 }
 
 /** Why no change of members could begin, or null. */
-function changeRefusal(context: ActionContext): string | null {
+function changeRefusal(context: UiController): string | null {
   if (context.ended) return ended(context);
   const leader = leaderOf(context);
   if (!leader) return REFUSALS.nobodyLeads;
@@ -154,7 +92,7 @@ function changeRefusal(context: ActionContext): string | null {
 }
 
 /** Who would be in the cluster if the chosen servers were this to it. */
-function membersWith(context: ActionContext, membership: Membership): { voters: number[]; learners: number[] } {
+function membersWith(context: UiController, membership: Membership): { voters: number[]; learners: number[] } {
   const all = (kind: Membership): number[] =>
     context.everyServer.filter((server) => (context.targets.includes(server) ? membership : server.membership) === kind).map((server) => server.id);
   return { voters: all('voter'), learners: all('learner') };
@@ -216,8 +154,8 @@ const DEFINED: readonly Defined[] = [
     refusal: ended,
     run: (context) => (context.playing ? context.pause() : context.play()),
   },
-  { id: 'step', group: 'time', keys: ['.'], refusal: ended, run: (context) => context.step() },
-  { id: 'step-back', group: 'time', keys: [','], refusal: (context) => (context.atBeginning ? REFUSALS.beginning : null), run: (context) => context.stepBack() },
+  { id: 'step', group: 'time', keys: ['.'], refusal: ended, run: (context) => context.paused().step(1) },
+  { id: 'step-back', group: 'time', keys: [','], refusal: (context) => (context.atBeginning ? REFUSALS.beginning : null), run: (context) => context.paused().stepBack() },
   {
     id: 'next-election',
     group: 'time',
@@ -248,7 +186,7 @@ const DEFINED: readonly Defined[] = [
     keys: ['u'],
     refusal: ({ lastDone }) =>
       lastDone === 'something' ? null : lastDone === 'nothing' ? REFUSALS.nothingDone : REFUSALS.doneAtBeginning,
-    run: (context) => context.undo(),
+    run: (context) => context.paused().undo(),
   },
   {
     id: 'bookmark',
@@ -263,29 +201,29 @@ const DEFINED: readonly Defined[] = [
   },
   toBookmark('previous', 'V'),
   toBookmark('next', 'v'),
-  { id: 'pair', group: 'time', keys: ['D'], refusal: (context) => (context.branchCount > 1 ? null : REFUSALS.oneBranch), run: (context) => context.reveal('pair') },
-  { id: 'slower', group: 'time', keys: ['-'], refusal: always, run: (context) => context.changeSpeed(false) },
-  { id: 'faster', group: 'time', keys: ['+', '='], refusal: always, run: (context) => context.changeSpeed(true) },
+  { id: 'pair', group: 'time', keys: ['D'], refusal: (context) => (context.branchCount > 1 ? null : REFUSALS.oneBranch), run: (context) => context.emit('compareBranches') },
+  { id: 'slower', group: 'time', keys: ['-'], refusal: always, run: (context) => (context.speed = nextSpeed(context.speed, false)) },
+  { id: 'faster', group: 'time', keys: ['+', '='], refusal: always, run: (context) => (context.speed = nextSpeed(context.speed, true)) },
   {
     id: 'crash',
     group: 'server',
     keys: ['c'],
     refusal: forTargets(isUp, (names, many) => REFUSALS.downAlready(names, many)),
-    run: each(isUp, (context, id) => context.crash(id)),
+    run: each(isUp, 'crash'),
   },
   {
     id: 'restart',
     group: 'server',
     keys: ['r'],
     refusal: forTargets(isDown, (names, many) => REFUSALS.running(names, many)),
-    run: each(isDown, (context, id) => context.restart(id)),
+    run: each(isDown, 'restart'),
   },
   {
     id: 'timeout',
     group: 'server',
     keys: ['t'],
     refusal: forTargets(hasTimer, (names, many) => REFUSALS.noTimer(names, many)),
-    run: each(hasTimer, (context, id) => context.timeout(id)),
+    run: each(hasTimer, 'time_out'),
   },
   {
     id: 'transfer',
@@ -297,7 +235,7 @@ const DEFINED: readonly Defined[] = [
     },
     run: (context) => {
       const handOver = handOverOf(context);
-      if (typeof handOver !== 'string') context.transfer(handOver.from, handOver.to);
+      if (typeof handOver !== 'string') context.dispatch({ kind: 'transfer', server: handOver.from, to: handOver.to });
     },
   },
   {
@@ -305,7 +243,7 @@ const DEFINED: readonly Defined[] = [
     group: 'server',
     keys: ['p'],
     refusal: always,
-    run: (context) => context.askForValue(),
+    run: (context) => valueField(context)?.focus(),
   },
   {
     id: 'read',
@@ -317,7 +255,7 @@ const DEFINED: readonly Defined[] = [
       if (refusal !== null || !server) return refusal;
       return server.role === 'leader' || server.leader > 0 ? null : REFUSALS.asksNobody(server.id);
     },
-    run: (context) => context.read(),
+    run: (context) => context.read(valueField(context)?.value.split('=')[0]?.trim() || 'x', context.targets[0]?.id),
   },
   {
     id: 'snapshot',
@@ -326,7 +264,7 @@ const DEFINED: readonly Defined[] = [
     refusal: (context) =>
       forTargets(isUp, (names, many) => REFUSALS.down(names, many))(context) ??
       forTargets(hasNews, (names, many) => REFUSALS.nothingNew(names, many))(context),
-    run: each(hasNews, (context, id) => context.compact(id)),
+    run: each(hasNews, 'compact'),
   },
   {
     id: 'add-server',
@@ -371,18 +309,18 @@ const DEFINED: readonly Defined[] = [
     group: 'run',
     keys: ['f'],
     refusal: always,
-    run: (context) => context.freshSeed(),
+    run: (context) => context.reset({ seed: context.running().cluster.freshSeed() }),
   },
-  { id: 'hunt', group: 'run', keys: ['B'], refusal: always, run: (context) => context.reveal('hunt') },
+  { id: 'hunt', group: 'run', keys: ['B'], refusal: always, run: (context) => context.emit('openViolationSearch') },
   {
     id: 'copy-link',
     group: 'page',
     keys: ['y'],
     refusal: (context) => (context.hasAddress ? null : REFUSALS.notOurs),
-    run: (context) => context.copyLink(),
+    run: (context) => context.emit('copyLink'),
   },
   { id: 'share', group: 'page', keys: ['o'], refusal: always, run: (context) => context.toggle('share') },
-  { id: 'print', group: 'page', keys: ['Mod+p'], refusal: always, run: (context) => context.print() },
+  { id: 'print', group: 'page', keys: ['Mod+p'], refusal: always, run: (context) => context.emit('print') },
   { id: 'search', group: 'page', keys: ['/', 'Mod+k'], refusal: always, run: (context) => context.toggle('search') },
   {
     id: 'present',
@@ -392,8 +330,8 @@ const DEFINED: readonly Defined[] = [
     refusal: always,
     run: (context) => context.present(),
   },
-  { id: 'menu', group: 'page', keys: ['d'], refusal: always, run: (context) => context.reveal('menu') },
-  { id: 'faults', group: 'page', keys: ['F'], refusal: always, run: (context) => context.reveal('faults') },
+  { id: 'menu', group: 'page', keys: ['d'], refusal: always, run: (context) => context.emit('openMenu') },
+  { id: 'faults', group: 'page', keys: ['F'], refusal: always, run: (context) => context.emit('openFaults', 0, 0) },
   { id: 'clear', group: 'page', keys: ['Escape'], refusal: always, run: (context) => context.clearChoice() },
   { id: 'help', group: 'page', keys: ['?'], refusal: always, run: (context) => context.toggle('help') },
 ];

@@ -1,29 +1,23 @@
 /** What menus are made of: items from the one list of actions, and from what else can be done to a run. */
 
-import { type Action, type ActionContext, keyText, leaderOf } from './actions';
+import { type Action, keyText, leaderOf } from './actions';
 import type { Standing } from '../engine/simulation';
 import type { Input } from '../engine/types';
 import type { Settings } from '../engine/fault-settings';
-import type { Question } from '../views/timeline/asking';
 import type { Point } from '../stage/geometry';
 import type { Scene } from '../stage/scene';
 import { serverNames } from '../i18n/format';
 import { MENU } from '../i18n/en/faults';
+import type { UiController } from '../controller/ui-controller';
 
 /** What the pages are made from: one moment. */
 export interface Moment {
-  readonly context: ActionContext;
+  readonly context: UiController;
   readonly scene: Scene;
   readonly state: Standing;
   readonly settings: Settings;
   /** Where a press was, on the stage; in the middle without one. */
   readonly place: Point;
-  /** Opens the drawer with the dials of these links: 0 is anyone's. */
-  dials(from: number, to: number): void;
-  /** Opens the form that writes what a server's disk holds. */
-  edits(server: number): void;
-  /** Explains something. */
-  asks(question: Question): void;
 }
 
 export interface Item {
@@ -50,7 +44,7 @@ export interface Page {
 }
 
 /** An action of the one list, as it stands there. */
-export function fromAction(context: ActionContext, it: Action, more: Partial<Item> = {}): Item {
+export function fromAction(context: UiController, it: Action, more: Partial<Item> = {}): Item {
   const key = it.keys[0];
   return { id: it.id, label: it.label(context), refusal: it.refusal(context), ...(key === undefined ? {} : { key: keyText(key) }), run: () => it.run(context), ...more };
 }
@@ -58,7 +52,7 @@ export function fromAction(context: ActionContext, it: Action, more: Partial<Ite
 /** Something that is an input, or several; refused when it would change nothing. */
 export function doing({ context }: Moment, id: string, label: string, inputs: readonly Input[], why: string, more: Partial<Item> = {}): Item {
   const refusal = context.ended ? MENU.ended : inputs.length === 0 ? why : null;
-  return { id, label, refusal, run: () => context.do(inputs), ...more };
+  return { id, label, refusal, run: () => context.dispatch(...inputs), ...more };
 }
 
 /** One of several settings: that which holds is marked. */
@@ -86,4 +80,4 @@ export function notJoint({ context, state }: Moment, server = 0): string {
   return asked.configuration?.old_voters ? MENU.joint.soon : MENU.joint.not;
 }
 
-export const namesOf = (context: ActionContext): string => serverNames(context.targets.map(({ id }) => id));
+export const namesOf = (context: UiController): string => serverNames(context.targets.map(({ id }) => id));

@@ -2,8 +2,6 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import { Panicked } from '../engine/simulation';
 import { readSettings } from '../engine/read-faults';
 import { adopt } from '../ui/adopt-styles';
-import type { Owner } from '../shell/host';
-import type { Question } from '../views/timeline/asking';
 import styles from '../styles/menu.css';
 import { serverNames } from '../i18n/format';
 import { MENU } from '../i18n/en/faults';
@@ -11,6 +9,7 @@ import { type SearchableCommand, searchableCommands } from './searchable-command
 import type { Item, Moment, Page } from './items';
 import { pageOf } from './menu-pages';
 import { messageAt, type Spot, spotAt } from './hit-test';
+import type { UiController } from '../controller/ui-controller';
 
 /** For how long a finger rests before it means the menu. */
 const LONG_PRESS_MS = 480;
@@ -42,17 +41,9 @@ export class Menus {
   private message = NO_MESSAGE;
   private placed = '';
 
-  constructor(
-    private readonly owner: Owner,
-    /** Opens the drawer with the dials of these links. */
-    private readonly dials: (from: number, to: number) => void,
-    /** Opens the form that writes what a server's disk holds. */
-    private readonly edits: (server: number) => void,
-    /** Explains something. */
-    private readonly asks: (question: Question) => void,
-  ) {
-    adopt(owner.renderRoot, styles);
-    this.place = owner.renderRoot.querySelector('.menus') as HTMLElement;
+  constructor(private readonly ui: UiController) {
+    adopt(ui.renderRoot, styles);
+    this.place = ui.renderRoot.querySelector('.menus') as HTMLElement;
     this.handle = document.createElement('button');
     this.handle.type = 'button';
     this.handle.className = 'handle';
@@ -61,7 +52,7 @@ export class Menus {
     this.handle.dataset['control'] = 'menu';
     this.handle.setAttribute('aria-haspopup', 'menu');
     this.handle.addEventListener('click', () => this.openChosen());
-    owner.renderRoot.querySelector('.stage .overlay')?.after(this.handle);
+    ui.renderRoot.querySelector('.stage .overlay')?.after(this.handle);
   }
 
   /** A press on the stage: with the other button or a menu key it opens the menu, a finger that rests does so too. */
@@ -72,7 +63,8 @@ export class Menus {
 
   /** The menu of what is chosen, or of the cluster. */
   openChosen(): void {
-    const { ui, stage } = this.owner;
+    const { ui } = this;
+    const { stage } = ui;
     if (!stage) return;
     const marked = stage.scene.message(this.message);
     const [server] = ui.targets;
@@ -85,10 +77,11 @@ export class Menus {
 
   /** All that could be done by menus and presets now. */
   doings(): SearchableCommand[] {
-    const { ui, live, stage } = this.owner;
+    const { ui } = this;
+    const { live, stage } = ui;
     if (!live || !stage) return [];
     const { state, settings } = live.guarded(() => readSettings(live.cluster));
-    return searchableCommands({ context: ui, scene: stage.scene, state, settings, place: stage.placeOf(this.stageBox.width / 2, this.stageBox.height / 2), dials: this.dials, edits: this.edits, asks: this.asks });
+    return searchableCommands({ context: ui, scene: stage.scene, state, settings, place: stage.placeOf(this.stageBox.width / 2, this.stageBox.height / 2) });
   }
 
   /** Another language is spoken: what is open is of the one before. */
@@ -99,7 +92,8 @@ export class Menus {
 
   /** With each frame: the way to the menu stands beside what is chosen. */
   follow(): void {
-    const { ui, stage } = this.owner;
+    const { ui } = this;
+    const { stage } = ui;
     if (!stage) return;
     const marked = this.message > 0 ? stage.scene.message(this.message) : undefined;
     const message = marked?.state === 0 ? marked : undefined;
@@ -123,7 +117,7 @@ export class Menus {
   }
 
   private nameOf(message: number): string {
-    const found = this.owner.stage?.scene.message(message);
+    const found = this.ui.stage?.scene.message(message);
     return found ? MENU.message(found.reply ? MENU.reply(MENU.kinds[found.kind]) : MENU.kinds[found.kind], found.from, found.to) : '';
   }
 
@@ -134,7 +128,7 @@ export class Menus {
   // ---- what asks for it ----
 
   private asked(event: PointerEvent, target: HTMLElement): void {
-    const { stage } = this.owner;
+    const { stage } = this.ui;
     const byFinger = event.pointerType === 'touch' || event.pointerType === 'pen';
     // A long press that this has taken for one already.
     if (!stage || (this.opened && performance.now() - this.opened.openedMs < SAME_PRESS_MS)) return;
@@ -147,7 +141,7 @@ export class Menus {
   }
 
   private pressed(event: PointerEvent): void {
-    const { stage } = this.owner;
+    const { stage } = this.ui;
     if (!stage || event.button !== 0) return;
     const { left, top } = this.stageBox;
     const byFinger = event.pointerType !== 'mouse';
@@ -163,7 +157,7 @@ export class Menus {
   }
 
   private openAt(x: number, y: number, byFinger: boolean): void {
-    const { stage } = this.owner;
+    const { stage } = this.ui;
     if (!stage) return;
     const { left, top } = this.stageBox;
     const [px, py] = [x - left, y - top];
@@ -173,13 +167,13 @@ export class Menus {
   // ---- open and closed ----
 
   private open(spot: Spot, x: number, y: number): void {
-    const { owner } = this;
-    const { ui, live, stage } = owner;
+    const { ui } = this;
+    const { live, stage } = ui;
     if (!live || !stage) return;
     this.close();
     stage.hands.cancel();
     const from = (this.place.getRootNode() as ShadowRoot).activeElement as HTMLElement | null;
-    const played = owner.playing;
+    const played = ui.playing;
     if (played) ui.pause();
     if (spot.kind === 'server' && !ui.chosen.has(spot.id)) ui.choose(spot.id, false);
     else if (spot.kind === 'wall') ui.chooseWall(spot.id);
@@ -189,7 +183,7 @@ export class Menus {
     try {
       const { state, settings } = live.guarded(() => readSettings(live.cluster));
       live.look();
-      const moment: Moment = { context: ui, scene: stage.scene, state, settings, place: stage.placeOf(x - left, y - top), dials: this.dials, edits: this.edits, asks: this.asks };
+      const moment: Moment = { context: ui, scene: stage.scene, state, settings, place: stage.placeOf(x - left, y - top) };
       this.opened = { path: [{ page: pageOf(spot, moment), at: 0 }], moment, x, y, from, played, openedMs: performance.now() };
     } catch (error) {
       if (!(error instanceof Panicked)) throw error;
@@ -207,8 +201,8 @@ export class Menus {
     const within = this.place.matches(':focus-within');
     render(nothing, this.place);
     if (within && opened.from?.isConnected) opened.from.focus();
-    if (goOn && opened.played && !this.owner.ui.ended) this.owner.ui.play();
-    this.owner.invalidate();
+    if (goOn && opened.played && !this.ui.ended) this.ui.play();
+    this.ui.invalidate();
   }
 
   private readonly outside = (event: Event): void => {
@@ -266,7 +260,7 @@ export class Menus {
     const last = opened?.path.at(-1);
     const item = last?.page.items[at];
     if (!opened || !last || !item) return;
-    const { ui } = this.owner;
+    const { ui } = this;
     if (item.refusal !== null) {
       ui.tell(item.refusal);
       return;

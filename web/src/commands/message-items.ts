@@ -61,7 +61,7 @@ export function messagePage(id: number, moment: Moment): Page {
         title: `${messageText(message)}${WORDS.sign.colon}${words.delay}`,
         items: DELAYS_US.map((us) => doing(moment, `delay-${us / 1000}`, words.takes(us), [{ kind: 'set_delay', message: id, us }], '')),
       })),
-      { id: 'why', label: WORDS.ask.message, refusal: null, run: () => moment.asks({ about: 'message', message: id }), shows: true, apart: true },
+      { id: 'why', label: WORDS.ask.message, refusal: null, run: () => moment.context.emit('explain', { about: 'message', message: id }), shows: true, apart: true },
       opening('link', words.link, null, () => linkPage(from, to, moment)),
     ],
   };

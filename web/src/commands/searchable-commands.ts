@@ -1,12 +1,12 @@
 /** All that the menus and the presets of the drawer can do at a moment, one after the other: for the search box. */
 
-import type { ActionContext } from './actions';
 import { applyPreset, PRESETS } from './fault-inputs';
 import type { ServerItem } from '../stage/scene';
 import { FAULTS } from '../i18n/en/faults';
 import { WORDS } from '../i18n/format';
 import { doing, type Item, type Moment, type Page } from './items';
 import { pageOf } from './menu-pages';
+import type { UiController } from '../controller/ui-controller';
 
 export interface SearchableCommand {
   /** What it is done to, and what: `S3: Clock: 90 %`. */
@@ -38,8 +38,9 @@ export function searchableCommands(moment: Moment): SearchableCommand[] {
   return all;
 }
 
-/** The same bench, as if these servers were chosen: what is only looked for chooses nobody. */
-const choosing = (context: ActionContext, targets: readonly ServerItem[]): ActionContext => Object.create(context, { targets: { value: targets } }) as ActionContext;
+/** The same controller, as if these servers were chosen: what is only looked for chooses nobody. */
+const choosing = (context: UiController, targets: readonly ServerItem[]): UiController =>
+  new Proxy(context, { get: (target, name, proxy): unknown => (name === 'targets' ? targets : Reflect.get(target, name, proxy)) });
 
 /** The items of a page and of those that it opens. A page that is refused is refused as one. */
 function* within({ title, items }: Page, withLinks: boolean): Generator<SearchableCommand> {

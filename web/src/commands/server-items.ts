@@ -59,7 +59,7 @@ export function serverPage(moment: Moment): Page {
         id: 'edit-disk',
         label: words.editDisk,
         refusal: context.ended ? MENU.ended : one ? null : words.chooseOne,
-        run: () => moment.edits(one?.id ?? 0),
+        run: () => moment.context.emit('openDiskEditor', one?.id ?? 0),
       },
       page('clock', words.clock, () => clocks(servers, moment)),
       page('members', words.members, () => members(moment, act), null, { apart: true }),
@@ -90,9 +90,9 @@ function heartbeat(moment: Moment, names: string, asleep: string | null): Item {
 }
 
 /** What of a server can be explained. */
-function whys({ id, up, role, term, votedFor }: ServerItem, { asks }: Moment): Item[] {
+function whys({ id, up, role, term, votedFor }: ServerItem, { context }: Moment): Item[] {
   const words = WORDS.ask;
-  const ask = (about: 'role' | 'term' | 'vote', label: string, refusal: string | null = null): Item => ({ id: `why-${about}`, label, refusal, run: () => asks({ about, server: id }), shows: true });
+  const ask = (about: 'role' | 'term' | 'vote', label: string, refusal: string | null = null): Item => ({ id: `why-${about}`, label, refusal, run: () => context.emit('explain', { about, server: id }), shows: true });
   return [
     ask('role', words.role[role], up ? null : MENU.server.down(`S${id}`)),
     ask('term', words.term(term)),

@@ -1,5 +1,15 @@
 import type { EventRecord } from '../engine/types';
-import type { Answer } from '../shell/selection-bar';
+
+/** What became of the read that was asked for last: null values are keys that were never written. */
+export interface Answer {
+  readonly key: string;
+  /** The server that is asked, or 0: whoever the client finds. */
+  readonly asked: number;
+  readonly state: 'waits' | 'answered' | 'failed';
+  readonly value: string | null;
+  readonly by: number;
+  readonly index: number;
+}
 
 /** What became of the read that the person asked for last, as the records tell it. */
 export class LastRead {

@@ -8,15 +8,7 @@ import { readFragment } from '../storage/parse-link';
 import { fetchScenes } from '../storage/scenes';
 import { EMBED } from '../i18n/en/embed';
 import { refuse } from '../engine/refusal';
-import type { Session } from '../engine/session';
-
-/** What is set up: the element. */
-export interface Starter {
-  readonly live: Session | undefined;
-  getAttribute(name: string): string | null;
-  open(scenario: Scenario): void;
-  invalidate(): void;
-}
+import type { UiController } from '../controller/ui-controller';
 
 /** A file with one run in it holds a run of any length that the door reads; an address could not. */
 const CHARACTERS_MAX = 400_000;
@@ -25,33 +17,33 @@ const CHARACTERS_MAX = 400_000;
 const explained = (error: unknown, text: (why: string) => string): unknown => (isExpected(error) ? refuse(Error, text(messageOf(error))) : error);
 
 /** Opens what `src` or `scenario` names. Throws an error that says what is wrong with it. */
-export async function start(element: Starter): Promise<void> {
-  const [src, scenario] = ['src', 'scenario'].map((name) => element.getAttribute(name) ?? null);
+export async function start(ui: UiController): Promise<void> {
+  const [src, scenario] = ['src', 'scenario'].map((name) => ui.element.getAttribute(name) ?? null);
   if (src && scenario) throw refuse(TypeError, EMBED.twoBeginnings);
-  if (src) await openFile(element, src);
-  else if (scenario && /^#?[rtn]=/.test(scenario)) await openLink(element, scenario);
-  else if (scenario) element.open(await scene(scenario));
+  if (src) await openFile(ui, src);
+  else if (scenario && /^#?[rtn]=/.test(scenario)) await openLink(ui, scenario);
+  else if (scenario) ui.open(await scene(scenario));
 }
 
-async function openFile(element: Starter, src: string): Promise<void> {
+async function openFile(ui: UiController, src: string): Promise<void> {
   try {
     const response = await fetch(src).catch((error: unknown) => Promise.reject(refuse(Error, messageOf(error))));
     if (!response.ok) throw refuse(Error, EMBED.status(response.status));
-    element.open(await readScenario(await response.blob()));
+    ui.open(await readScenario(await response.blob()));
   } catch (error) {
     throw explained(error, (why) => EMBED.badFile(src, why));
   }
 }
 
 /** Goes to the moment that the fragment of a link stands for. */
-export async function openLink(element: Starter, text: string): Promise<void> {
-  const { live } = element;
+export async function openLink(ui: UiController, text: string): Promise<void> {
+  const { live } = ui;
   if (!live) return;
   try {
     const link = readFragment(text.startsWith('#') ? text : `#${text}`, CHARACTERS_MAX);
     if (!link) return;
-    element.open(scenarioOf(live, link));
-    await arrive(live, link, { tell: () => undefined, invalidate: () => element.invalidate() });
+    ui.open(scenarioOf(live, link));
+    await arrive(live, link, { tell: () => undefined, invalidate: () => ui.invalidate() });
   } catch (error) {
     throw explained(error, EMBED.badLink);
   }

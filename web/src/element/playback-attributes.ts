@@ -2,23 +2,14 @@
 
 import { shown } from '../engine/argument-checks';
 import { FLAG } from '../engine/frame-layout';
-import type { Scenario } from '../engine/types';
 import { EMBED } from '../i18n/en/embed';
 import { refuse } from '../engine/refusal';
 import type { Session } from '../engine/session';
 import { SPEED } from '../engine/player';
 import type { PlaygroundState } from '../raft-playground';
-import { openLink, start, type Starter } from './load-scenario';
-
-/** What is set: the element. */
-export interface Host extends Starter {
-  readonly live: Session;
-  hasAttribute(name: string): boolean;
-  /** What servers, seed and the other attributes of old say. */
-  scenarioFromAttributes(): Scenario;
-  play(): void;
-  fail(error: unknown): void;
-}
+import { openLink, start } from './load-scenario';
+import { scenarioFromAttributes } from './scenario-from-attributes';
+import type { UiController } from '../controller/ui-controller';
 
 const MS_MAX = 3_600_000;
 const PAUSES: Readonly<Record<string, number>> = { election: FLAG.leader, commit: FLAG.commit, violation: FLAG.violation };
@@ -55,20 +46,20 @@ export class PlaybackAttributes {
   /** What has been asked for so far: of several changes the last one counts, however long each takes. */
   private turn: Promise<void> = Promise.resolve();
 
-  constructor(private readonly host: Host) {}
+  constructor(private readonly ui: UiController) {}
 
   /** The run is as its attributes say from here on. */
   async begin(): Promise<void> {
-    const { host } = this;
+    const { ui } = this;
     const bounds = this.bounds();
-    await start(host);
-    const { live } = host;
+    await start(ui);
+    const live = ui.running();
     Object.assign(live.bounds, { readonly: false }, bounds);
-    const at = host.getAttribute('start-at');
+    const at = ui.element.getAttribute('start-at');
     // A link stands at a moment already.
     const us = at === null ? live.cluster.timeUs : milliseconds('start-at', at);
     this.goTo(live.within(us));
-    host.invalidate();
+    ui.invalidate();
   }
 
   /** An attribute has changed. */
@@ -77,20 +68,20 @@ export class PlaybackAttributes {
   }
 
   private async change(name: string): Promise<void> {
-    const { host } = this;
+    const { ui } = this;
     try {
       if (name === 'range' || name === 'pause-on' || name === 'readonly') {
-        Object.assign(host.live.bounds, this.bounds());
-        this.goTo(host.live.within(host.live.cluster.timeUs));
+        Object.assign(ui.running().bounds, this.bounds());
+        this.goTo(ui.running().within(ui.running().cluster.timeUs));
       } else {
-        host.live.bounds.readonly = false;
-        host.open(host.scenarioFromAttributes());
+        ui.running().bounds.readonly = false;
+        ui.open(scenarioFromAttributes(ui.element));
         await this.begin();
       }
     } catch (error) {
-      host.fail(error);
+      ui.fail(error);
     }
-    host.invalidate();
+    ui.invalidate();
   }
 
   /** Goes back to what `getState()` told of. */
@@ -98,16 +89,16 @@ export class PlaybackAttributes {
     const { version, link, speed, playing } = (state ?? {}) as Partial<PlaygroundState>;
     const known = version === 1 && typeof link === 'string' && typeof speed === 'number' && typeof playing === 'boolean';
     if (!known || !(speed >= SPEED.min && speed <= SPEED.max)) throw refuse(TypeError, EMBED.state(shown(state)));
-    await openLink(this.host, link);
+    await openLink(this.ui, link);
   }
 
   private bounds(): Session['bounds'] {
-    const { host } = this;
-    return { ...readRange(host.getAttribute('range')), pauseOn: readPauses(host.getAttribute('pause-on')), readonly: host.hasAttribute('readonly') };
+    const { ui } = this;
+    return { ...readRange(ui.element.getAttribute('range')), pauseOn: readPauses(ui.element.getAttribute('pause-on')), readonly: ui.element.hasAttribute('readonly') };
   }
 
   private goTo(us: number): void {
-    const { live } = this.host;
+    const live = this.ui.running();
     const now = live.cluster.timeUs;
     if (us > live.cluster.livedUs) live.pass(us - now);
     else if (us !== now) live.seek(us);

@@ -4,8 +4,6 @@ import { html, type TemplateResult } from 'lit';
 import { copyText } from '../ui/clipboard';
 import type { EventRecord } from '../engine/types';
 import { momentName, saveAs } from '../storage/file';
-import { actionButton } from '../shell/controls';
-import type { Owner } from '../shell/host';
 import { type Colours, coloursFor } from '../ui/theme';
 import { WORDS } from '../i18n/format';
 import { EXPORTS } from '../i18n/en/exports';
@@ -13,6 +11,8 @@ import { GifForm } from './gif-form';
 import { TraceTooLong } from './trace-file';
 import { mermaid } from './mermaid';
 import { type Picture, png, svg } from '../ui/images';
+import { actionButton } from '../commands/action-buttons';
+import type { UiController } from '../controller/ui-controller';
 
 /** What the diagram has for others while its tab is open. */
 export interface Sight {
@@ -32,14 +32,14 @@ export class Exports {
   private readonly film: GifForm;
 
   constructor(
-    private readonly owner: Owner,
+    private readonly ui: UiController,
     private readonly diagram: () => Sight | undefined,
   ) {
-    this.film = new GifForm(owner, () => this.name('stage', 'gif'));
+    this.film = new GifForm(ui, () => this.name('stage', 'gif'));
   }
 
   section(): TemplateResult {
-    const stage = this.owner.stage && this.owner.live ? null : EXPORTS.noStage;
+    const stage = this.ui.stage && this.ui.live ? null : EXPORTS.noStage;
     const diagram = this.diagram()?.picture ? null : EXPORTS.noDiagram;
     return html`<section class="exports" aria-labelledby="exports-head">
       <h3 class="head" id="exports-head">${EXPORTS.head}</h3>
@@ -55,7 +55,7 @@ export class Exports {
       <p id="about-mermaid" class="quiet">${EXPORTS.mermaid.tells}</p>
       <div class="exports-row">${this.button(EXPORTS.trace.save, stage ?? (this.writing ? EXPORTS.trace.busy : null), 'about-trace', () => this.saveTrace())}</div>
       <p id="about-trace" class="quiet">${EXPORTS.trace.tells}</p>
-      <div class="exports-row">${actionButton(this.owner.ui, 'present')}</div>
+      <div class="exports-row">${actionButton(this.ui, 'present')}</div>
       <p class="quiet">${EXPORTS.presentTells}</p>
       <p class="quiet">${EXPORTS.printTells}</p>
     </section>`;
@@ -66,13 +66,13 @@ export class Exports {
       if (refusal !== null) return;
       // The dialog closes first: so the focus goes back, and what is told is seen.
       (event.currentTarget as Element).closest('dialog')?.close();
-      this.owner.ui.attempt(act);
+      this.ui.attempt(act);
     };
     return html`<button type="button" aria-disabled=${refusal === null ? 'false' : 'true'} aria-describedby=${about} title=${refusal ?? ''} @click=${press}>${text}</button>`;
   }
 
   private saveStage(kind: Kind): void {
-    const { stage, seed, live } = this.owner;
+    const { stage, seed, live } = this.ui;
     if (!stage || !live) return;
     const { width, height } = stage.layout;
     this.savePicture({ width, height, paint: (ctx, colours) => stage.paintOn(ctx, colours) }, kind, 'stage', EXPORTS.stageAt(seed, live.cluster.timeUs));
@@ -82,11 +82,11 @@ export class Exports {
     const sight = this.diagram();
     if (!sight?.picture) return;
     const { fromUs, toUs } = sight.stretch;
-    this.savePicture(sight.picture, kind, 'diagram', EXPORTS.diagramAt(this.owner.seed, Math.max(0, fromUs), Math.max(0, toUs)));
+    this.savePicture(sight.picture, kind, 'diagram', EXPORTS.diagramAt(this.ui.seed, Math.max(0, fromUs), Math.max(0, toUs)));
   }
 
   private copySequence(): void {
-    const { ui } = this.owner;
+    const { ui } = this;
     void copyText(this.sequence()).then(
       () => ui.tell(EXPORTS.mermaid.copied, true),
       () => ui.tell(EXPORTS.mermaid.notCopied),
@@ -96,12 +96,12 @@ export class Exports {
   private saveSequence(): void {
     const name = this.name('sequence', 'mmd');
     saveAs(new Blob([this.sequence()], { type: 'text/plain' }), name);
-    this.owner.ui.tell(EXPORTS.saved(name), true);
+    this.ui.tell(EXPORTS.saved(name), true);
   }
 
   /** What the diagram shows of the run; while it is not open, the latest records. */
   private sequence(): string {
-    const { live, serverCount } = this.owner;
+    const { live, serverCount } = this.ui;
     if (!live) return '';
     const { fromUs, toUs } = this.diagram()?.stretch ?? { fromUs: 0, toUs: Infinity };
     return live.guarded(() => {
@@ -119,7 +119,8 @@ export class Exports {
   }
 
   private saveTrace(): void {
-    const { live, ui } = this.owner;
+    const { ui } = this;
+    const { live } = ui;
     if (!live) return;
     const { cluster } = live;
     const stand = live.guarded(() => ({ bytes: cluster.encode({ bookmarks: [] }), timeUs: cluster.timeUs, events: cluster.eventsOfNow }));
@@ -137,12 +138,13 @@ export class Exports {
       )
       .finally(() => {
         this.writing = false;
-        this.owner.invalidate();
+        this.ui.invalidate();
       });
   }
 
   private savePicture(picture: Picture, kind: Kind, what: string, title: string): void {
-    const { ui, themeName } = this.owner;
+    const { ui } = this;
+    const { themeName } = ui;
     const colours: Colours = coloursFor(themeName, (query) => matchMedia(query).matches);
     const name = this.name(what, kind);
     const made = kind === 'svg' ? Promise.resolve(svg(picture, colours, title)) : png(picture, colours);
@@ -156,7 +158,7 @@ export class Exports {
   }
 
   private name(what: string, ending: string): string {
-    const { sceneTitle, seed, live } = this.owner;
+    const { sceneTitle, seed, live } = this.ui;
     return momentName(sceneTitle, seed, live?.cluster.timeUs ?? 0, what, ending);
   }
 }

@@ -3,12 +3,12 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { type Bookmark, onLine } from '../engine/bookmarks';
 import { EXPORTS } from '../i18n/en/exports';
-import type { Owner } from '../shell/host';
 import { saveAs } from '../storage/file';
 import { coloursFor } from '../ui/theme';
 import { speedText, timeText } from '../i18n/format';
 import { BEFORE_US, GIF_SPEEDS, type GifPlan, nearestSpeed, planOf, SECONDS_MAX, type Stretch } from './gif-plan';
 import { GifTooLarge, renderGif } from './render-gif';
+import type { UiController } from '../controller/ui-controller';
 
 /** How often its progress is told. */
 const TOLD_MS = 1_500;
@@ -27,17 +27,17 @@ export class GifForm {
   private wanted: object | null = null;
 
   constructor(
-    private readonly owner: Owner,
+    private readonly ui: UiController,
     private readonly name: () => string,
   ) {}
 
   section(): TemplateResult | typeof nothing {
-    const { live, speed } = this.owner;
+    const { live, speed } = this.ui;
     if (!live) return nothing;
     this.speed ||= nearestSpeed(speed);
     const words = EXPORTS.film;
     const { cluster } = live;
-    const [nowUs, marks] = live.guarded(() => [cluster.timeUs, onLine(this.owner.ui.bookmarked, cluster.branches(), cluster.branch).filter(({ timeUs }) => timeUs <= cluster.timeUs)] as const);
+    const [nowUs, marks] = live.guarded(() => [cluster.timeUs, onLine(this.ui.bookmarked, cluster.branches(), cluster.branch).filter(({ timeUs }) => timeUs <= cluster.timeUs)] as const);
     const bookmarks = marks.map(({ name }, at) => [`mark-${at}`, name] as const);
     const stretch = this.stretch(nowUs, marks);
     const plan = planOf(stretch);
@@ -66,7 +66,7 @@ export class GifForm {
     // A bookmark that was chosen may be gone.
     const there = options.some(([value]) => value === chosen);
     return html`<label>${label}
-      <select @change=${(event: Event) => (choose((event.target as HTMLSelectElement).value), this.owner.invalidate())}>
+      <select @change=${(event: Event) => (choose((event.target as HTMLSelectElement).value), this.ui.invalidate())}>
         ${options.map(([value, text], at) => html`<option value=${value} ?selected=${there ? value === chosen : at === 0}>${text}</option>`)}
       </select></label>`;
   }
@@ -80,12 +80,12 @@ export class GifForm {
 
   private stop(): void {
     this.wanted = null;
-    this.owner.ui.tell(EXPORTS.film.stopped);
+    this.ui.tell(EXPORTS.film.stopped);
   }
 
   private make({ speed }: Stretch, plan: GifPlan): void {
-    const { owner } = this;
-    const { ui, live, seed } = owner;
+    const { ui } = this;
+    const { live, seed } = ui;
     if (!live) return;
     const words = EXPORTS.film;
     const wanted = (this.wanted = {});
@@ -101,7 +101,7 @@ export class GifForm {
     };
     const { cluster } = live;
     const scenario = live.guarded(() => cluster.decode(cluster.encode({ bookmarks: [] })));
-    const colours = coloursFor(owner.themeName, (query) => matchMedia(query).matches);
+    const colours = coloursFor(ui.themeName, (query) => matchMedia(query).matches);
     const caption = (us: number): readonly [string, string] => [words.caption(seed, timeText(us)), speedText(speed)];
     ui.tell(words.making(0), true);
     void renderGif({ scenario, momentsUs: plan.momentsUs, colours, caption, rest })
@@ -118,7 +118,7 @@ export class GifForm {
       )
       .finally(() => {
         if (this.wanted === wanted) this.wanted = null;
-        owner.invalidate();
+        ui.invalidate();
       });
   }
 }

@@ -1,24 +1,25 @@
 /** The bars of an element that shows little more than its stage: while it is presented, and where it has little room. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { action, type ActionContext } from '../commands/actions';
+import { action } from '../commands/actions';
 import { LINK_CHARACTERS_MAX } from '../storage/parse-link';
 import { BAR } from '../i18n/en/embed';
 import { adopt } from '../ui/adopt-styles';
-import { actionButton } from './controls';
 import styles from '../styles/compact-controls.css';
 import { timeText, WORDS } from '../i18n/format';
+import { actionButton } from '../commands/action-buttons';
+import type { UiController } from '../controller/ui-controller';
 
-const playButton = (context: ActionContext): TemplateResult =>
+const playButton = (context: UiController): TemplateResult =>
   actionButton(context, 'play', 'primary', html`<span aria-hidden="true">${context.playing ? '❚❚' : '▶'}</span> <span class="word">${action('play').label(context)}</span>`);
 
 const clock = (timeUs: number): TemplateResult => html`<span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${timeText(timeUs)}</span>`;
 
 /** A sign in the place of a name that is heard. */
-const signed = (context: ActionContext, id: string, sign: string): TemplateResult => actionButton(context, id, '', html`<span aria-hidden="true">${sign}</span><span class="unseen">${action(id).label(context)}</span>`);
+const signed = (context: UiController, id: string, sign: string): TemplateResult => actionButton(context, id, '', html`<span aria-hidden="true">${sign}</span><span class="unseen">${action(id).label(context)}</span>`);
 
 /** From bookmark to bookmark, and back to the page. */
-export function presenterBar(context: ActionContext, timeUs: number): TemplateResult {
+export function presenterBar(context: UiController, timeUs: number): TemplateResult {
   const here = context.bookmark('here');
   const { bookmarked } = context;
   const where = here ? BAR.at(here.name, bookmarked.indexOf(here) + 1, bookmarked.length) : bookmarked.length > 0 ? BAR.between(bookmarked.length) : BAR.none;
@@ -32,27 +33,21 @@ export function presenterBar(context: ActionContext, timeUs: number): TemplateRe
 
 export const adoptStyles = (root: ParentNode): void => adopt(root, styles);
 
-/** Where the run of an element can be gone on with: the address of the full page, and the run's fragment. */
-export interface Elsewhere {
-  readonly fullPage: string | null;
-  fragment(): string;
-}
-
 /** What a reader needs who looks at a run in between: time, what is chosen, and the way to the full page. */
-export function slimBar(context: ActionContext, timeUs: number, elsewhere: Elsewhere): TemplateResult {
+export function slimBar(context: UiController, timeUs: number): TemplateResult {
   // The address is made when it is asked for: it holds the whole run.
   const leave = (event: Event): void => {
     const link = event.currentTarget as HTMLAnchorElement;
-    const fragment = elsewhere.fragment();
-    link.href = new URL(fragment.length <= LINK_CHARACTERS_MAX ? fragment : '#', new URL(elsewhere.fullPage ?? '', document.baseURI)).href;
+    const fragment = context.linkFragment();
+    link.href = new URL(fragment.length <= LINK_CHARACTERS_MAX ? fragment : '#', new URL(context.elsewhere ?? '', document.baseURI)).href;
   };
   return html`<div class="controls" part="controls" role="group" aria-label=${WORDS.controls.time}>
     ${playButton(context)} ${signed(context, 'step-back', '‹')} ${signed(context, 'step', '›')} ${signed(context, 'next-election', '›|')}
     ${clock(timeUs)}
     <span class="grow"></span>
-    ${elsewhere.fullPage === null
+    ${context.elsewhere === null
       ? nothing
-      : html`<a class="remix" part="remix" href=${elsewhere.fullPage} target="_blank" rel="noopener" title=${BAR.remixTells} @pointerdown=${leave} @focus=${leave} @click=${leave}>
+      : html`<a class="remix" part="remix" href=${context.elsewhere} target="_blank" rel="noopener" title=${BAR.remixTells} @pointerdown=${leave} @focus=${leave} @click=${leave}>
           <span class="word">${BAR.remix}</span> <span aria-hidden="true">↗</span><span class="unseen short">${BAR.remix}</span>
         </a>`}
   </div>`;

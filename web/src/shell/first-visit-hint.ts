@@ -2,17 +2,17 @@ import { html, type TemplateResult } from 'lit';
 import styles from '../styles/hint.css';
 import { HINT } from '../i18n/en/hint';
 import { adopt } from '../ui/adopt-styles';
-import type { Owner } from './host';
+import type { UiController } from '../controller/ui-controller';
 
 /** What to do first, in three steps, for whoever is here for the first time. It stands beside the stage, not over it. */
 export class Hint {
   private step = 0;
 
   constructor(
-    private readonly owner: Owner,
+    private readonly ui: UiController,
     private readonly over: () => void,
   ) {
-    adopt(owner.renderRoot, styles);
+    adopt(ui.renderRoot, styles);
   }
 
   bar(): TemplateResult {
@@ -27,12 +27,12 @@ export class Hint {
 
   private go(): void {
     this.step += 1;
-    this.owner.invalidate();
+    this.ui.invalidate();
   }
 
   /** The button that was pressed goes: what to press next is Play. */
   private end(): void {
     this.over();
-    this.owner.renderRoot.querySelector<HTMLElement>('.controls [data-action="play"]')?.focus();
+    this.ui.renderRoot.querySelector<HTMLElement>('.controls [data-action="play"]')?.focus();
   }
 }

@@ -4,15 +4,15 @@ import { WORDS } from '../i18n/format';
 import { HELP } from '../i18n/en/help';
 import styles from '../styles/help.css';
 import { adopt } from '../ui/adopt-styles';
-import type { Owner } from './host';
+import type { UiController } from '../controller/ui-controller';
 
 /** Every shortcut and gesture, how the stage is read, and the words of Raft; a few letters find what is looked for. */
 export class Help {
   private query = '';
   private readonly all = sections();
 
-  constructor(private readonly owner: Owner) {
-    adopt(owner.renderRoot, styles);
+  constructor(private readonly ui: UiController) {
+    adopt(ui.renderRoot, styles);
   }
 
   sheet(close: () => void): TemplateResult {
@@ -50,14 +50,14 @@ export class Help {
 
   private typed(event: Event): void {
     this.query = (event.target as HTMLInputElement).value;
-    this.owner.invalidate();
+    this.ui.invalidate();
   }
 
   /** Escape takes away what was typed, and closes the sheet only after that. */
   private pressed(event: KeyboardEvent): void {
     if (event.key !== 'Escape' || this.query === '') return;
     this.forget();
-    this.owner.invalidate();
+    this.ui.invalidate();
     event.preventDefault();
   }
 }

@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Scenario } from '../engine/types';
 import { fetchScenes } from '../storage/scenes';
 import { WORDS } from '../i18n/format';
-import { hang } from './rules-button';
+import { hang } from '../ui/popover';
 
 const WIDTH_PX = 480;
 

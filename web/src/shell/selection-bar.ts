@@ -1,30 +1,24 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { type ActionContext, proposalRefusal } from '../commands/actions';
+import { proposalRefusal } from '../commands/actions';
 import { LIMITS } from '../engine/frame-layout';
 import type { ServerItem } from '../stage/scene';
 import { serverNames, WORDS } from '../i18n/format';
-import { actionButton } from './controls';
-import { moreButton } from '../commands/action-buttons';
-
-/** What became of the read that was asked for last: null values are keys that were never written. */
-export interface Answer {
-  readonly key: string;
-  /** The server that is asked, or 0: whoever the client finds. */
-  readonly asked: number;
-  readonly state: 'waits' | 'answered' | 'failed';
-  readonly value: string | null;
-  readonly by: number;
-  readonly index: number;
-}
+import { moreButton, actionButton } from '../commands/action-buttons';
+import type { Answer } from '../controller/last-read';
+import type { UiController } from '../controller/ui-controller';
 
 /** The bar under the stage: what the chosen servers can be made to do, and a value to propose. */
-export function selectionBar(context: ActionContext, answer: Answer | null, propose: (value: string) => boolean): TemplateResult {
+export function selectionBar(context: UiController): TemplateResult {
+  const answer = context.lastRead.latest;
   const [first] = context.targets;
   const refusal = proposalRefusal(context);
   const submit = (event: Event): void => {
     event.preventDefault();
     const field = (event.target as HTMLFormElement).elements.namedItem('value') as HTMLInputElement;
-    if (propose(field.value)) field.value = '';
+    // The run may have advanced since this was rendered.
+    const refusalNow = proposalRefusal(context);
+    if (refusalNow !== null) context.tell(refusalNow);
+    else if (context.attempt(() => context.propose(field.value, context.targets[0]?.id))) field.value = '';
   };
   const one = context.targets.length === 1 ? first : undefined;
   return html`<div class="deck" part="deck" role="group" aria-label=${first ? serverNames(context.targets.map((server) => server.id)) : WORDS.deck.nobody}>

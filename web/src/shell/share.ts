@@ -2,7 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { action } from '../commands/actions';
 import { copyText } from '../ui/clipboard';
 import type { Exports, Sight } from '../export/exports';
-import { arrive, scenarioOf, type Traveller } from '../storage/open-link';
+import { arrive, scenarioOf } from '../storage/open-link';
 import { fileName, readScenario, saveAs } from '../storage/file';
 import { LINK_CHARACTERS_MAX, leaveAddress, readFragment } from '../storage/parse-link';
 import { type Link, type Place, writeFragment } from '../storage/format-link';
@@ -17,7 +17,7 @@ import { spokenLanguage } from '../i18n/languages';
 import { WORDS } from '../i18n/format';
 import { adopt } from '../ui/adopt-styles';
 import { Lazy } from '../ui/lazy';
-import type { Owner } from './host';
+import type { UiController } from '../controller/ui-controller';
 
 const storage = (): Storage => localStorage;
 
@@ -26,24 +26,23 @@ export class Share {
   private runs: Kept[] | null = null;
   private hash = '';
   private readonly exports: Lazy<Exports>;
-  private readonly traveller: Traveller;
 
   constructor(
-    private readonly owner: Owner,
+    private readonly ui: UiController,
     diagram: () => Sight | undefined,
   ) {
-    adopt(owner.renderRoot, styles);
+    adopt(ui.renderRoot, styles);
     this.exports = new Lazy(
-      async () => new (await import('../export/exports')).Exports(owner, diagram),
-      () => owner.invalidate(),
-      (error) => owner.ui.showError(error, () => SHARE.noExports),
+      async () => new (await import('../export/exports')).Exports(ui, diagram),
+      () => ui.invalidate(),
+      (error) => ui.showError(error, () => SHARE.noExports),
     );
     void this.exports.want();
-    this.traveller = { tell: (notice, news) => owner.ui.tell(notice, news), invalidate: () => owner.invalidate() };
   }
 
   sheet(): TemplateResult {
-    const { ui, ownsPage, hasAddress } = this.owner;
+    const { ui } = this;
+    const { ownsPage, hasAddress } = ui;
     if (!this.runs) {
       this.runs = ownsPage ? recall(storage) : [];
       this.hash = hasAddress ? this.fragment() : '';
@@ -95,7 +94,8 @@ export class Share {
 
   /** Copies a link to this very moment, or says why not and offers a file. */
   copyLink(): void {
-    const { ui, live, ownsPage, elsewhere } = this.owner;
+    const { ui } = this;
+    const { live, ownsPage, elsewhere } = ui;
     if (!live) return;
     ui.attempt(() => {
       const hash = this.fragment();
@@ -119,18 +119,18 @@ export class Share {
     try {
       link = readFragment(hash);
     } catch (error) {
-      this.owner.ui.showError(error, SHARE.badLink);
+      this.ui.showError(error, SHARE.badLink);
       return;
     }
     if (link) await this.go(link, SHARE.badLink, SHARE.arrived);
   }
 
   async openFile(file: File): Promise<void> {
-    const { ui } = this.owner;
+    const { ui } = this;
     const bad = (why: string): string => SHARE.badFile(file.name, why);
     try {
-      this.owner.open(await readScenario(file));
-      leaveAddress(this.owner.ownsPage);
+      this.ui.open(await readScenario(file));
+      leaveAddress(this.ui.ownsPage);
       ui.tell(SHARE.opened(file.name, ui.bookmarked.length), true);
     } catch (error) {
       ui.showError(error, bad);
@@ -139,36 +139,38 @@ export class Share {
 
   /** Goes on to a moment that was not lived yet. */
   async liveTo(place: Place): Promise<void> {
-    const { ui, live } = this.owner;
+    const { ui } = this;
+    const { live } = ui;
     if (!live) return;
     try {
-      const said = await arrive(live, place, this.traveller);
+      const said = await arrive(live, place, this.ui);
       if (said !== null) ui.tell(said);
     } catch (error) {
       ui.showError(error);
     }
-    this.owner.invalidate();
+    this.ui.invalidate();
   }
 
   private fragment(): string {
-    const { live } = this.owner;
+    const { live } = this.ui;
     return live ? writeFragment(this.here(live)) : '';
   }
 
   private here(live: Session): Link {
     const { cluster } = live;
-    return live.guarded(() => ({ bytes: this.owner.encode(), time_us: cluster.timeUs, events: cluster.eventsOfNow }));
+    return live.guarded(() => ({ bytes: this.ui.encode(), time_us: cluster.timeUs, events: cluster.eventsOfNow }));
   }
 
   private save(): void {
-    const { live, sceneTitle, seed } = this.owner;
+    const { live, sceneTitle, seed } = this.ui;
     if (!live) return;
-    const text = JSON.stringify(this.owner.scenario(), null, 2);
+    const text = JSON.stringify(this.ui.scenario(), null, 2);
     saveAs(new Blob([`${text}\n`], { type: 'application/json' }), fileName(sceneTitle, seed));
   }
 
   private savePage(): void {
-    const { live, sceneTitle, seed, ui } = this.owner;
+    const { ui } = this;
+    const { live, sceneTitle, seed } = ui;
     if (!live) return;
     const name = fileName(sceneTitle, seed, 'html');
     void oneFile(this.here(live)).then(
@@ -182,19 +184,19 @@ export class Share {
 
   /** Begins a run and goes to a moment of it; where that is refused, nothing has changed. */
   private async go(link: Link, bad: (why: string) => string, told?: (us: number) => string): Promise<void> {
-    const { owner } = this;
-    const { ui, live } = owner;
+    const { ui } = this;
+    const { live } = ui;
     if (!live) return;
     try {
-      owner.open(scenarioOf(live, link));
-      if (!told) leaveAddress(owner.ownsPage);
-      const said = await arrive(live, link, this.traveller);
+      ui.open(scenarioOf(live, link));
+      if (!told) leaveAddress(ui.ownsPage);
+      const said = await arrive(live, link, this.ui);
       if (said !== null) ui.tell(said);
       else if (told) ui.tell(told(live.cluster.timeUs), true);
     } catch (error) {
       ui.showError(error, bad);
     }
-    owner.invalidate();
+    ui.invalidate();
   }
 
   private picked(event: Event): void {
@@ -213,7 +215,7 @@ export class Share {
   private clear(): void {
     forgetAll(storage);
     this.runs = [];
-    this.owner.invalidate();
+    this.ui.invalidate();
   }
 
   /** The sheet is no longer to be seen: the next time it shows what is so then. */
@@ -222,8 +224,8 @@ export class Share {
   }
 
   private closed(): void {
-    if (this.owner.ui.sheet === 'share') this.owner.ui.sheet = null;
-    this.owner.invalidate();
+    if (this.ui.sheet === 'share') this.ui.sheet = null;
+    this.ui.invalidate();
   }
 }
 

@@ -1,19 +1,9 @@
 import { STAGE_EXTENT } from '../engine/frame-layout';
-import type { Input } from '../engine/types';
 import { serverLabel, WORDS } from '../i18n/format';
 import { clamp, type Layout, standable } from './geometry';
 import { ARROW_STEP, shifted } from './pointer-input';
 import type { Scene, ServerItem, WallItem } from './scene';
-
-/** What the overlay acts on. */
-export interface Reach {
-  readonly scene: Scene;
-  readonly layout: Layout;
-  input(input: Input): void;
-  choose(server: number, add: boolean): void;
-  chooseWall(wall: number): void;
-  removeWall(wall: number): void;
-}
+import type { Stage } from './stage';
 
 const ARROWS: Readonly<Record<string, readonly [number, number]>> = {
   ArrowLeft: [-1, 0],
@@ -40,7 +30,7 @@ export class Overlay {
 
   constructor(
     private readonly root: HTMLElement,
-    private readonly reach: Reach,
+    private readonly stage: Stage,
   ) {
     root.addEventListener('keydown', this.key);
     root.addEventListener('click', this.click);
@@ -153,16 +143,16 @@ export class Overlay {
   /** A click that no pointer made, by a screen reader for instance; pointers are the hands' affair. */
   private readonly click = (event: MouseEvent): void => {
     const data = (event.target as HTMLElement).dataset;
-    if (data['control'] === 'remove') this.reach.removeWall(Number(data['wall']));
-    else if (event.detail === 0 && data['server']) this.reach.choose(Number(data['server']), event.shiftKey);
-    else if (event.detail === 0 && data['wall']) this.reach.chooseWall(Number(data['wall']));
+    if (data['control'] === 'remove') this.stage.host.removeWall(Number(data['wall']));
+    else if (event.detail === 0 && data['server']) this.stage.host.choose(Number(data['server']), event.shiftKey);
+    else if (event.detail === 0 && data['wall']) this.stage.host.chooseWall(Number(data['wall']));
   };
 
   private readonly key = (event: KeyboardEvent): void => {
     if (event.ctrlKey || event.altKey || event.metaKey) return;
     const data = (event.target as HTMLElement).dataset;
     if (data['control']) return;
-    const { scene } = this.reach;
+    const { scene } = this.stage;
     const server = scene.server(Number(data['server'] ?? 0));
     const wall = scene.wall(Number(data['wall'] ?? 0));
     const arrow = ARROWS[event.key];
@@ -171,18 +161,18 @@ export class Overlay {
       if (server) this.nudge(server, arrow[0] * by, arrow[1] * by);
       else if (wall) this.nudgeWall(wall, data['end'], arrow[0] * by, arrow[1] * by);
     } else if (event.key === 'Enter' || (event.key === ' ' && event.shiftKey)) {
-      if (server) this.reach.choose(server.id, event.shiftKey);
-      else if (wall) this.reach.chooseWall(wall.id);
+      if (server) this.stage.host.choose(server.id, event.shiftKey);
+      else if (wall) this.stage.host.chooseWall(wall.id);
     } else if ((event.key === 'Delete' || event.key === 'Backspace') && wall) {
-      this.reach.removeWall(wall.id);
+      this.stage.host.removeWall(wall.id);
     } else return;
     event.preventDefault();
     event.stopPropagation();
   };
 
   private nudge(server: ServerItem, dx: number, dy: number): void {
-    const place = standable(this.reach.layout, { x: server.stageX + dx, y: server.stageY + dy });
-    if (place.x !== server.stageX || place.y !== server.stageY) this.reach.input({ kind: 'move', server: server.id, ...place });
+    const place = standable(this.stage.layout, { x: server.stageX + dx, y: server.stageY + dy });
+    if (place.x !== server.stageX || place.y !== server.stageY) this.stage.host.tryDispatch({ kind: 'move', server: server.id, ...place });
   }
 
   private nudgeWall(wall: WallItem, end: string | undefined, dx: number, dy: number): void {
@@ -194,6 +184,6 @@ export class Overlay {
         : end === 'b'
           ? { ax, ay, bx: on(bx + dx), by: on(by + dy) }
           : shifted(wall.stage, dx, dy);
-    if (line.ax !== line.bx || line.ay !== line.by) this.reach.input({ kind: 'wall', wall: wall.id, ...line });
+    if (line.ax !== line.bx || line.ay !== line.by) this.stage.host.tryDispatch({ kind: 'wall', wall: wall.id, ...line });
   }
 }

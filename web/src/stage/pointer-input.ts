@@ -1,20 +1,7 @@
 import { STAGE_EXTENT } from '../engine/frame-layout';
-import type { Input } from '../engine/types';
 import { clamp, distanceToLine, type Layout, type Line, standable, toStage } from './geometry';
 import type { Scene, WallItem } from './scene';
-
-/** What the hands act on. */
-export interface PointerTarget {
-  readonly scene: Scene;
-  readonly layout: Layout;
-  /** Does something to the run; refusals are shown elsewhere. */
-  input(input: Input): void;
-  choose(server: number, add: boolean): void;
-  chooseWall(wall: number): void;
-  chooseNothing(): void;
-  /** Something shown has changed. */
-  invalidate(): void;
-}
+import type { Stage } from './stage';
 
 export type Target =
   | { kind: 'server'; id: number }
@@ -93,7 +80,7 @@ export class PointerInput {
 
   constructor(
     private readonly root: HTMLElement,
-    private readonly grip: PointerTarget,
+    private readonly stage: Stage,
   ) {
     root.addEventListener('pointerdown', this.down);
     root.addEventListener('pointermove', this.move);
@@ -118,7 +105,7 @@ export class PointerInput {
   readonly cancel = (): void => {
     if (!this.drag) return;
     this.drag = null;
-    this.grip.invalidate();
+    this.stage.host.invalidate(true);
   };
 
   /** Sends what the hand has moved since the last frame. */
@@ -126,13 +113,13 @@ export class PointerInput {
     const drag = this.drag;
     if (!drag?.dirty) return;
     drag.dirty = false;
-    const { scene, layout } = this.grip;
+    const { scene, layout } = this.stage;
     const target = drag.target;
     if (target.kind === 'server') {
       const place = standable(layout, toStage(layout, drag.x + drag.holdX, drag.y + drag.holdY));
       const server = scene.server(target.id);
       if (server && (server.stageX !== place.x || server.stageY !== place.y)) {
-        this.grip.input({ kind: 'move', server: target.id, ...place });
+        this.stage.host.tryDispatch({ kind: 'move', server: target.id, ...place });
       }
     } else if (target.kind === 'end') {
       const wall = scene.wall(target.wall);
@@ -140,15 +127,15 @@ export class PointerInput {
     } else if (target.kind === 'wall' && drag.from) {
       const dx = Math.round(((drag.x - drag.startX) / layout.width) * STAGE_EXTENT);
       const dy = Math.round(((drag.y - drag.startY) / layout.floor) * STAGE_EXTENT);
-      this.grip.input({ kind: 'wall', wall: target.wall, ...shifted(drag.from, dx, dy) });
+      this.stage.host.tryDispatch({ kind: 'wall', wall: target.wall, ...shifted(drag.from, dx, dy) });
     }
   }
 
   private moveEnd(wall: WallItem, end: 'a' | 'b', drag: Drag): void {
-    const place = toStage(this.grip.layout, drag.x + drag.holdX, drag.y + drag.holdY);
+    const place = toStage(this.stage.layout, drag.x + drag.holdX, drag.y + drag.holdY);
     const { ax, ay, bx, by } = wall.stage;
     const line = end === 'a' ? { ax: place.x, ay: place.y, bx, by } : { ax, ay, bx: place.x, by: place.y };
-    if (line.ax !== line.bx || line.ay !== line.by) this.grip.input({ kind: 'wall', wall: wall.id, ...line });
+    if (line.ax !== line.bx || line.ay !== line.by) this.stage.host.tryDispatch({ kind: 'wall', wall: wall.id, ...line });
   }
 
   private place(event: PointerEvent): { x: number; y: number } {
@@ -160,7 +147,7 @@ export class PointerInput {
     if (this.drag || event.button !== 0 || isControl(event)) return;
     const { x, y } = this.place(event);
     const reach = event.pointerType === 'mouse' ? REACH.mouse : REACH.touch;
-    const { scene, layout } = this.grip;
+    const { scene, layout } = this.stage;
     const target = targetAt(scene, layout, x, y, reach);
     let holdX = 0;
     let holdY = 0;
@@ -186,17 +173,17 @@ export class PointerInput {
     const { x, y } = this.place(event);
     const drag = this.drag;
     if (!drag) {
-      if (event.pointerType === 'mouse') this.hover(isControl(event) ? { kind: 'empty' } : targetAt(this.grip.scene, this.grip.layout, x, y));
+      if (event.pointerType === 'mouse') this.hover(isControl(event) ? { kind: 'empty' } : targetAt(this.stage.scene, this.stage.layout, x, y));
       return;
     }
     if (event.pointerId !== drag.pointer) return;
     if (!drag.moved && Math.hypot(x - drag.startX, y - drag.startY) < drag.reach.slip) return;
     drag.moved = true;
     drag.dirty = true;
-    const { width, floor } = this.grip.layout;
+    const { width, floor } = this.stage.layout;
     drag.x = clamp(x, 0, width);
     drag.y = clamp(y, 0, floor);
-    this.grip.invalidate();
+    this.stage.host.invalidate(true);
   };
 
   private readonly up = (event: PointerEvent): void => {
@@ -206,22 +193,22 @@ export class PointerInput {
     this.drag = null;
     const { target } = drag;
     if (!drag.moved) {
-      if (target.kind === 'server') this.grip.choose(target.id, drag.add);
-      else if (target.kind === 'empty') this.grip.chooseNothing();
-      else this.grip.chooseWall(target.wall);
+      if (target.kind === 'server') this.stage.host.choose(target.id, drag.add);
+      else if (target.kind === 'empty') this.stage.host.chooseNothing();
+      else this.stage.host.chooseWall(target.wall);
     } else if (target.kind === 'empty' && Math.hypot(drag.x - drag.startX, drag.y - drag.startY) >= WALL_PX_MIN) {
       this.drawWall(drag);
     }
-    this.grip.invalidate();
+    this.stage.host.invalidate(true);
   };
 
   private drawWall(drag: Drag): void {
-    const { layout, scene } = this.grip;
+    const { layout, scene } = this.stage;
     const a = toStage(layout, drag.startX, drag.startY);
     const b = toStage(layout, drag.x, drag.y);
     const wall = scene.freeWall;
-    this.grip.input({ kind: 'wall', wall, ax: a.x, ay: a.y, bx: b.x, by: b.y });
-    this.grip.chooseWall(wall);
+    this.stage.host.tryDispatch({ kind: 'wall', wall, ax: a.x, ay: a.y, bx: b.x, by: b.y });
+    this.stage.host.chooseWall(wall);
   }
 
   private readonly leave = (): void => this.hover({ kind: 'empty' });
@@ -230,7 +217,7 @@ export class PointerInput {
     if (JSON.stringify(target) === JSON.stringify(this.hovered)) return;
     this.hovered = target;
     this.root.dataset['over'] = target.kind;
-    this.grip.invalidate();
+    this.stage.host.invalidate(true);
   }
 }
 

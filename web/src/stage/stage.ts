@@ -8,14 +8,14 @@ import { Overlay } from './overlay';
 import { type Marks, paint } from './paint';
 import { Scene } from './scene';
 
-/** What the stage needs of the element. */
+/** The part of `UiController` that the stage calls. The controller owns the stage, so the stage cannot import it. */
 export interface StageHost {
-  input(input: Input): void;
+  tryDispatch(input: Input): void;
   choose(server: number, add: boolean): void;
   chooseWall(wall: number): void;
   chooseNothing(): void;
   removeWall(wall: number): void;
-  invalidate(): void;
+  invalidate(soon: boolean): void;
 }
 
 /** What is painted besides the run: the words, and nothing that is chosen or pointed at. */
@@ -68,7 +68,7 @@ export class Stage {
 
   constructor(
     root: HTMLElement,
-    private readonly host: StageHost,
+    readonly host: StageHost,
   ) {
     this.canvas = document.createElement('canvas');
     this.canvas.setAttribute('aria-hidden', 'true');
@@ -85,7 +85,7 @@ export class Stage {
       this.width = Math.max(1, root.clientWidth);
       this.height = Math.max(1, root.clientHeight);
       this.servers = 0;
-      host.invalidate();
+      host.invalidate(true);
     });
     this.sizes.observe(root);
   }
@@ -147,24 +147,5 @@ export class Stage {
   dispose(): void {
     this.sizes.disconnect();
     this.hands.cancel();
-  }
-
-  input(input: Input): void {
-    this.host.input(input);
-  }
-  choose(server: number, add: boolean): void {
-    this.host.choose(server, add);
-  }
-  chooseWall(wall: number): void {
-    this.host.chooseWall(wall);
-  }
-  chooseNothing(): void {
-    this.host.chooseNothing();
-  }
-  removeWall(wall: number): void {
-    this.host.removeWall(wall);
-  }
-  invalidate(): void {
-    this.host.invalidate();
   }
 }

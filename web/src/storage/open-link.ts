@@ -27,13 +27,13 @@ export function scenarioOf(live: Session, { bytes }: Link): Scenario {
 }
 
 /** Who is told on the way: that it takes long, and that there is something new to be drawn. */
-export interface Traveller {
+export interface ProgressListener {
   tell(notice: string, news: boolean): void;
   invalidate(): void;
 }
 
 /** Lives up to a moment, unless somebody does something meanwhile. Returns what there is to say about it. */
-export async function arrive(live: Session, { time_us, events }: Place, traveller: Traveller): Promise<string | null> {
+export async function arrive(live: Session, { time_us, events }: Place, listener: ProgressListener): Promise<string | null> {
   const { cluster, generation, player } = live;
   let worked = 0;
   for (let told = false; ; ) {
@@ -45,9 +45,9 @@ export async function arrive(live: Session, { time_us, events }: Place, travelle
     if (worked > WORK_MS_MAX) return SHARE.tooFar(cluster.timeUs, time_us);
     if (worked > QUIET_MS && !told) {
       told = true;
-      traveller.tell(SHARE.living(time_us), true);
+      listener.tell(SHARE.living(time_us), true);
     }
-    traveller.invalidate();
+    listener.invalidate();
     const [us, count] = [cluster.timeUs, cluster.eventCount];
     await new Promise((done) => setTimeout(done));
     if (live.generation !== generation || player.playing || cluster.timeUs !== us || cluster.eventCount !== count) return '';

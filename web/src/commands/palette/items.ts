@@ -1,6 +1,6 @@
 /** What can be found on the page: what can be done, who is there, and what can be seen, chosen or set. */
 
-import { ACTIONS, type ActionContext } from '../actions';
+import { ACTIONS } from '../actions';
 import type { Scenario } from '../../engine/types';
 import type { SearchableCommand } from '../searchable-commands';
 import { serverLabel, WORDS } from '../../i18n/format';
@@ -8,6 +8,7 @@ import { ACTION_TEXTS } from '../../i18n/en/actions';
 import { SEARCH } from '../../i18n/en/share';
 import { inEnglish } from '../../i18n/registry';
 import type { Findable } from './match';
+import type { UiController } from '../../controller/ui-controller';
 
 export interface PaletteItem extends Findable {
   readonly kind: keyof typeof SEARCH.kinds;
@@ -17,7 +18,7 @@ export interface PaletteItem extends Findable {
   readonly run: () => void;
 }
 
-export function actionsOf(context: ActionContext, run: (id: string) => void): PaletteItem[] {
+export function actionsOf(context: UiController, run: (id: string) => void): PaletteItem[] {
   return ACTIONS.filter(({ id }) => id !== 'search').map((it) => {
     const refusal = it.refusal(context);
     return { kind: 'action', name: it.label(context), about: refusal ?? it.tells, english: inEnglish(ACTION_TEXTS)[it.id as keyof typeof ACTION_TEXTS][0], keys: it.keys, refusal, run: () => run(it.id) };
@@ -29,7 +30,7 @@ export function doingsOf(doings: readonly SearchableCommand[], run: (doing: Sear
   return doings.map((one) => ({ kind: 'doing', name: one.name, about: one.refusal ?? '', keys: [], refusal: one.refusal, run: () => run(one) }));
 }
 
-export function serversOf(context: ActionContext, choose: (id: number) => void): PaletteItem[] {
+export function serversOf(context: UiController, choose: (id: number) => void): PaletteItem[] {
   return context.everyServer.map((server) => {
     const about = serverLabel(server).replace(/^S\d+[,，] ?/, '');
     return { kind: 'server', name: `S${server.id}`, about: `${SEARCH.server}${WORDS.sign.colon}${about}`, keys: server.id < 10 ? [String(server.id)] : [], refusal: null, run: () => choose(server.id) };

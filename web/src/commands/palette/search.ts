@@ -9,7 +9,7 @@ import { MENU } from '../../i18n/en/faults';
 import { glossary } from '../../i18n/registry';
 import { SEARCH } from '../../i18n/en/share';
 import { adopt } from '../../ui/adopt-styles';
-import type { Owner } from '../../shell/host';
+import type { UiController } from '../../controller/ui-controller';
 
 /** More than this nobody reads. */
 const SHOWN_MAX = 50;
@@ -30,22 +30,22 @@ export class Search {
   private found: PaletteItem[] = [];
 
   constructor(
-    private readonly owner: Owner,
+    private readonly ui: UiController,
     private readonly scenes: Scenes,
     /** Fetches those settings that are not on the page yet. */
     private readonly prepare: () => Promise<unknown>,
     private readonly menus: () => Menus | undefined,
   ) {
-    adopt(owner.renderRoot, styles);
+    adopt(ui.renderRoot, styles);
   }
 
   sheet(): TemplateResult {
     if (!this.opened) {
       this.opened = true;
-      this.query = this.owner.ui.typedAhead;
-      this.owner.ui.typedAhead = '';
+      this.query = this.ui.typedAhead;
+      this.ui.typedAhead = '';
       // They are found on the page, where they stand with the next frame.
-      void this.prepare().then(() => requestAnimationFrame(() => this.owner.invalidate()));
+      void this.prepare().then(() => requestAnimationFrame(() => this.ui.invalidate()));
       void this.scenes.load();
     }
     const all = this.matching();
@@ -76,7 +76,8 @@ export class Search {
   }
 
   private matching(): PaletteItem[] {
-    const { ui, stage } = this.owner;
+    const { ui } = this;
+    const { stage } = ui;
     const choose = (id: number): void => {
       ui.choose(id, false);
       stage?.overlay.focus(id);
@@ -85,14 +86,15 @@ export class Search {
       ...actionsOf(ui, (id) => ui.run(action(id))),
       ...serversOf(ui, choose),
       ...this.doings(),
-      ...placesOf(placesIn(this.owner.renderRoot)),
+      ...placesOf(placesIn(this.ui.renderRoot)),
       ...scenesOf(this.scenes.scenes, this.scenes.choose),
     ], glossary());
   }
 
   /** Only for who has typed something: there are hundreds. They are of the moment at which the run stands. */
   private doings(): PaletteItem[] {
-    const { ui, live } = this.owner;
+    const { ui } = this;
+    const { live } = ui;
     const menus = this.menus();
     if (!menus || !live || this.query.trim() === '') return [];
     const { cluster, generation } = live;
@@ -125,8 +127,8 @@ export class Search {
   /** The list follows what is selected. */
   private move(to: number): void {
     this.at = Math.max(0, to);
-    this.owner.invalidate();
-    requestAnimationFrame(() => this.owner.renderRoot.querySelector(`#found-${this.at}`)?.scrollIntoView({ block: 'nearest' }));
+    this.ui.invalidate();
+    requestAnimationFrame(() => this.ui.renderRoot.querySelector(`#found-${this.at}`)?.scrollIntoView({ block: 'nearest' }));
   }
 
   /** What would change nothing has said why, and the box stays. */
@@ -147,8 +149,8 @@ export class Search {
   }
 
   private closed(): void {
-    if (this.owner.ui.sheet === 'search') this.owner.ui.sheet = null;
-    this.owner.invalidate();
+    if (this.ui.sheet === 'search') this.ui.sheet = null;
+    this.ui.invalidate();
   }
 }
 

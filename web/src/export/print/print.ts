@@ -12,7 +12,6 @@ import { PROPERTIES, type Property } from '../../i18n/en/properties';
 import { roleText } from '../../views/logs/cells';
 import { LogSource } from '../../views/logs/log-data';
 import { adopt } from '../../ui/adopt-styles';
-import type { Owner } from '../../shell/host';
 import type { Session } from '../../engine/session';
 import { layoutFor } from '../../stage/geometry';
 import { paint as paintStage } from '../../stage/paint';
@@ -22,6 +21,7 @@ import styles from '../../styles/print.css';
 import terms from '../../styles/terms.css';
 import { type Colours, LIGHT } from '../../ui/theme';
 import { cellsOf, indexesOf } from './logs';
+import type { UiController } from '../../controller/ui-controller';
 
 /** Black on white. */
 const ON_PAPER: Colours = { ...LIGHT, paper: '#FFFFFF', panel: '#FFFFFF', stage: '#FFFFFF', ink: '#000000', soft: '#3A424C' };
@@ -36,12 +36,12 @@ export class Print {
   private readonly media = matchMedia('print');
 
   constructor(
-    private readonly owner: Owner,
+    private readonly ui: UiController,
     /** What the diagram has in sight, while it is open. */
     private readonly stretch: () => { readonly fromUs: number; readonly toUs: number } | undefined,
   ) {
-    adopt(owner.renderRoot, terms);
-    adopt(owner.renderRoot, styles);
+    adopt(ui.renderRoot, terms);
+    adopt(ui.renderRoot, styles);
     window.addEventListener('beforeprint', this.fill);
     window.addEventListener('afterprint', this.empty);
     this.media.addEventListener('change', this.changed);
@@ -55,7 +55,7 @@ export class Print {
   }
 
   private get place(): Element | null {
-    return this.owner.renderRoot.querySelector('.print');
+    return this.ui.renderRoot.querySelector('.print');
   }
 
   private readonly changed = (): void => (this.media.matches ? this.fill() : this.empty());
@@ -64,7 +64,7 @@ export class Print {
 
   /** At once: a browser that is about to print waits for nothing. */
   private readonly fill = (): void => {
-    const { live } = this.owner;
+    const { live } = this.ui;
     const { place } = this;
     // What somebody has put between the element's tags for those who print stands in place of the moment.
     if (!live || !place || [...(place.getRootNode() as ShadowRoot).host.children].some((child) => !child.matches('[slot], noscript, script, style, template'))) return;
@@ -73,14 +73,14 @@ export class Print {
       const frame = live.cluster.look();
       const layout = layoutFor(WIDTH, STAGE_HEIGHT, frame.serverCount);
       scene.build(frame, layout, 0);
-      const marks = { ...NOTHING_MARKED(), evidence: new Set(this.owner.violation?.servers) };
+      const marks = { ...NOTHING_MARKED(), evidence: new Set(this.ui.violation?.servers) };
       const stage: Picture = { width: WIDTH, height: layout.floor, paint: (ctx, colours) => paintStage(ctx, scene, layout, colours, marks) };
       place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, picture(stage)), figure('logs', PRINT.logs, ...this.logs(live)), figure('diagram', PRINT.diagram, picture(this.diagram(live, scene))));
     });
   };
 
   private head(live: Session, servers: number): HTMLElement[] {
-    const { sceneTitle, seed, violation } = this.owner;
+    const { sceneTitle, seed, violation } = this.ui;
     const { cluster } = live;
     const branches = cluster.branches();
     const branch = branches.length > 1 ? branchText(branches[cluster.branch]?.name ?? '') : '';

@@ -5,13 +5,14 @@ import { Panicked } from '../../engine/simulation';
 import type { Linearizability, Scenario } from '../../engine/types';
 import type { Mark } from '../../engine/timeline-marks';
 import { adopt } from '../../ui/adopt-styles';
-import type { TabView, TabViewHost } from '../tab-view';
+import type { TabView } from '../tab-view';
 import type { Session } from '../../engine/session';
 import style from '../../styles/checks.css';
 import { sectionText, WORDS } from '../../i18n/format';
 import { CHECKS } from '../../i18n/en/checks';
 import { type Evidence, evidenceCard, gather } from './evidence';
 import { type Checked, countText, propertyStatuses, type PropertyStatus, verdict } from './property-status';
+import type { UiController } from '../../controller/ui-controller';
 
 /** While time runs, they are looked at about this often. */
 const LOOK_MS = 250;
@@ -29,7 +30,7 @@ export class Checks implements TabView {
   /** By the mark of its moment. */
   private readonly evidence = new WeakMap<Mark, Evidence>();
 
-  constructor(private readonly host: TabViewHost) {
+  constructor(private readonly ui: UiController) {
     this.root.className = 'checks';
   }
 
@@ -42,7 +43,7 @@ export class Checks implements TabView {
     }
     into.replaceChildren(this.root);
     this.lookedAt = -Infinity;
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   hide(): void {
@@ -54,7 +55,7 @@ export class Checks implements TabView {
   }
 
   frame(timestamp: number): void {
-    const { live, playing } = this.host;
+    const { live, playing } = this.ui;
     if (!live || (playing && timestamp - this.lookedAt < LOOK_MS)) return;
     this.lookedAt = timestamp;
     try {
@@ -67,7 +68,7 @@ export class Checks implements TabView {
 
   private look(live: Session): void {
     const { cluster, marks, generation } = live;
-    const { stage, playing, chosen } = this.host;
+    const { stage, playing, chosen } = this.ui;
     if (!stage) return;
     const { servers } = stage.scene;
     const [us, count, branch] = [cluster.timeUs, cluster.eventCount, cluster.branch];
@@ -100,7 +101,7 @@ export class Checks implements TabView {
       broken,
     });
     render(
-      html`${breaks ? evidenceCard(breaks.us, live.ended, found, chosen, this.host) : nothing}
+      html`${breaks ? evidenceCard(breaks.us, live.ended, found, chosen, this.ui) : nothing}
         <p class="checks-count">${countText(checked)}</p>
         <p class="quiet">${CHECKS.about}</p>
         ${this.history(broken.startsWith('Lineariz'))}

@@ -6,12 +6,12 @@ import type { EventRecord, Violation } from '../../engine/types';
 import { line, stop } from '../events/event-lines';
 import { placed } from '../events/events';
 import { chain } from '../timeline/cause-chain';
-import type { TabViewHost } from '../tab-view';
 import { PROPERTIES } from '../../i18n/en/properties';
 import { propertyName } from '../../engine/properties';
 import { sentence } from '../../i18n/event-text';
 import { entryText, sectionText, WORDS } from '../../i18n/format';
 import { CHECKS } from '../../i18n/en/checks';
+import type { UiController } from '../../controller/ui-controller';
 
 /** What one server holds at an index. */
 interface Held {
@@ -68,20 +68,20 @@ function heldAt(cluster: Simulation, index: number, servers: readonly number[]):
 }
 
 /** What broke, with ways to what shows it. */
-export function evidenceCard(us: number, here: boolean, evidence: Evidence | undefined, chosen: ReadonlySet<number>, host: TabViewHost): TemplateResult {
+export function evidenceCard(us: number, here: boolean, evidence: Evidence | undefined, chosen: ReadonlySet<number>, ui: UiController): TemplateResult {
   const words = CHECKS.broken;
   const { violation, entries = [], events = [] } = evidence ?? {};
   const head = (text: string): TemplateResult => html`<h4 class="head">${text}</h4>`;
   return html`<section class="evidence" aria-labelledby="evidence-head">
     <h3 id="evidence-head"><i aria-hidden="true">✕</i> ${violation ? words.head(propertyName(violation.property)) : words.some} <span class="section">${violation ? sectionText(violation.section) : ''}</span></h3>
     <p>${violation ? PROPERTIES.found(violation) : ''}${WORDS.sign.gap}${here ? words.at(us) : words.later(us)}</p>
-    ${here ? nothing : html`<button type="button" data-part="go-to-violation" @click=${() => host.goTo(us)}>${words.goThere}</button>`}
+    ${here ? nothing : html`<button type="button" data-part="go-to-violation" @click=${() => ui.goToTime(us)}>${words.goThere}</button>`}
     ${violation && violation.servers.length > 0
       ? html`${head(words.servers)}
           <p class="servers">
             ${violation.servers.map(
               (server) =>
-                html`<button type="button" data-server=${server} aria-pressed=${chosen.has(server) ? 'true' : 'false'} aria-label=${words.choose(server)} @click=${() => host.choose(server, false)}>S${server}</button>`,
+                html`<button type="button" data-server=${server} aria-pressed=${chosen.has(server) ? 'true' : 'false'} aria-label=${words.choose(server)} @click=${() => ui.choose(server, false)}>S${server}</button>`,
             )}
           </p>`
       : nothing}
@@ -108,9 +108,9 @@ export function evidenceCard(us: number, here: boolean, evidence: Evidence | und
               (operation, at, all) => html`<li class=${at === all.length - 1 ? 'odd' : ''}>
                 <b>${words.operation(operation)}</b>${at === all.length - 1 ? html` <span class="standing">${words.odd}</span>` : nothing}
                 <span class="quiet"
-                  ><button type="button" @click=${() => host.goTo(operation.asked_us)}>${words.asked(operation.asked_us)}</button>${operation.answered_us === null
+                  ><button type="button" @click=${() => ui.goToTime(operation.asked_us)}>${words.asked(operation.asked_us)}</button>${operation.answered_us === null
                     ? html`${WORDS.sign.comma}${words.answered(null)}`
-                    : html`${WORDS.sign.comma}<button type="button" @click=${() => host.goTo(operation.answered_us ?? 0)}>${words.answered(operation.answered_us)}</button>`}</span
+                    : html`${WORDS.sign.comma}<button type="button" @click=${() => ui.goToTime(operation.answered_us ?? 0)}>${words.answered(operation.answered_us)}</button>`}</span
                 >
               </li>`,
             )}

@@ -6,7 +6,7 @@ import { fitted, following, panned, type Plan, spanUs, timeAt, type View, xOf, y
 import { EventFeed } from '../../engine/event-feed';
 import { Panicked } from '../../engine/simulation';
 import { adopt } from '../../ui/adopt-styles';
-import type { TabView, TabViewHost } from '../tab-view';
+import type { TabView } from '../tab-view';
 import type { Session } from '../../engine/session';
 import style from '../../styles/clients.css';
 import diagramStyle from '../../styles/diagram.css';
@@ -17,6 +17,7 @@ import { DIAGRAM } from '../../i18n/en/diagram';
 import { type Bar, barAt, barsIn, heightFor, laneOf, listed, momentAt, nextOf, planFor } from './lane-layout';
 import { ClientModel, type Operation } from './model';
 import { paint } from './paint';
+import type { UiController } from '../../controller/ui-controller';
 
 const LISTED_MAX = 40;
 const TABLE_MS = 300;
@@ -43,7 +44,7 @@ export class Clients implements TabView, DiagramPointerTarget {
   private listedAt = -Infinity;
   private dressed = false;
 
-  constructor(private readonly host: TabViewHost) {
+  constructor(private readonly ui: UiController) {
     this.root.className = 'lanes';
     this.plot.className = 'diagram-plot';
     this.tip.className = 'diagram-tip';
@@ -59,7 +60,7 @@ export class Clients implements TabView, DiagramPointerTarget {
     new ResizeObserver(() => {
       this.width = this.plot.clientWidth;
       this.painted = '';
-      host.repaint();
+      ui.repaint();
     }).observe(this.plot);
   }
 
@@ -73,7 +74,7 @@ export class Clients implements TabView, DiagramPointerTarget {
     }
     into.replaceChildren(this.root);
     this.painted = '';
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   hide(): void {
@@ -86,7 +87,7 @@ export class Clients implements TabView, DiagramPointerTarget {
   }
 
   frame(timestamp: number, colours: Colours): void {
-    const { live, playing } = this.host;
+    const { live, playing } = this.ui;
     if (!live || this.width < 40 || !this.ctx) return;
     try {
       live.guarded(() => this.catchUp(live));
@@ -95,7 +96,7 @@ export class Clients implements TabView, DiagramPointerTarget {
       if (!(error instanceof Panicked)) throw error;
       return;
     }
-    if (this.source.behind) this.host.repaint();
+    if (this.source.behind) this.ui.repaint();
     const { model } = this.source;
     const { nowUs } = this;
     this.measure();
@@ -121,32 +122,32 @@ export class Clients implements TabView, DiagramPointerTarget {
   pan(px: number): void {
     this.follows = false;
     this.view = panned(this.plan, this.view, px, 0, Math.max(this.nowUs, this.source.model.endUs));
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   zoom(factor: number, x: number): void {
     this.follows = false;
     this.view = zoomed(this.plan, this.view, factor, x);
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   fit(): void {
     this.follows = false;
     const { operations, endUs } = this.source.model;
     this.view = fitted(this.plan, operations[0]?.fromUs ?? 0, Math.max(this.nowUs, endUs, 1));
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   toPresent(): void {
     this.follows = true;
     this.view = { ...this.view, startUs: Math.max(0, this.nowUs - spanUs(this.plan, this.view)) };
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   point(x: number, y: number): void {
     this.pointer = { x, y };
     if (x >= 0) this.walked = null;
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   click(x: number, y: number): void {
@@ -172,8 +173,8 @@ export class Clients implements TabView, DiagramPointerTarget {
       this.view = { ...this.view, startUs: next.fromUs - spanUs(this.plan, this.view) / 2 };
     }
     this.plot.scrollTop = Math.max(0, yOf(this.plan, laneOf(this.source.model.lanes, next)) - this.plot.clientHeight / 2);
-    this.host.say(tell(next).join('. '));
-    this.host.repaint();
+    this.ui.say(tell(next).join('. '));
+    this.ui.repaint();
   }
 
   enter(): void {
@@ -183,22 +184,22 @@ export class Clients implements TabView, DiagramPointerTarget {
   leave(): boolean {
     const { walked } = this;
     this.walked = null;
-    this.host.repaint();
+    this.ui.repaint();
     return walked !== null;
   }
 
   private go(us: number): void {
     this.follows = false;
-    this.host.goTo(Math.max(0, Math.min(Math.round(us), Math.max(this.nowUs, this.host.live?.cluster.livedUs ?? 0))));
+    this.ui.goToTime(Math.max(0, Math.min(Math.round(us), Math.max(this.nowUs, this.ui.live?.cluster.livedUs ?? 0))));
   }
 
   private get nowUs(): number {
-    return this.host.stage?.scene.timeUs ?? 0;
+    return this.ui.stage?.scene.timeUs ?? 0;
   }
 
   private catchUp(live: Session): void {
     const { cluster, generation } = live;
-    const run = { count: cluster.eventCount, timeUs: cluster.timeUs, livedUs: cluster.livedUs, branch: cluster.branch, generation, playing: this.host.playing };
+    const run = { count: cluster.eventCount, timeUs: cluster.timeUs, livedUs: cluster.livedUs, branch: cluster.branch, generation, playing: this.ui.playing };
     this.source.catchUp(run, (after, max) => cluster.events(after, max));
   }
 

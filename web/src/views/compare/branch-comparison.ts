@@ -6,7 +6,6 @@ import type { Difference, EventRecord, Scenario } from '../../engine/types';
 import { PAST } from '../../i18n/en/timeline';
 import { spokenVersion } from '../../i18n/registry';
 import { TWIN } from '../../i18n/en/compare';
-import type { Owner } from '../../shell/host';
 import { pairOf } from '../timeline/compare';
 import { propertyName } from '../../engine/properties';
 import { sentence } from '../../i18n/event-text';
@@ -16,6 +15,7 @@ import type { Colours } from '../../ui/theme';
 import { branchText, timeText } from '../../i18n/format';
 import { sceneDiff, type Aspect, serversText } from './scene-diff';
 import { type Caption, leads, SecondStage } from './second-stage';
+import type { UiController } from '../../controller/ui-controller';
 
 /** Of two logs that end alike, so many of the last entries are held against each other. */
 const ENTRIES_COMPARED = 12;
@@ -40,15 +40,16 @@ export class BranchComparison {
   private readonly now = foot('twin-now');
   private readonly swap = document.createElement('button');
 
-  constructor(private readonly owner: Owner) {
+  constructor(private readonly ui: UiController) {
     this.swap.type = 'button';
     this.swap.dataset['part'] = 'swap-twin';
-    this.swap.addEventListener('click', () => owner.ui.attempt(() => owner.switchBranch(this.sides[1])));
+    this.swap.addEventListener('click', () => ui.attempt(() => ui.paused().switchBranch(this.sides[1])));
   }
 
   /** Opens these two; without a wish those that one would compare first, or closes what is open. */
   show(wanted?: Sides): void {
-    const { live, ui, renderRoot } = this.owner;
+    const { ui } = this;
+    const { live, renderRoot } = ui;
     if (!live) return;
     if (this.twin && !wanted) return this.close();
     renderRoot.querySelector<HTMLElement>('#branches:popover-open')?.hidePopover();
@@ -57,7 +58,7 @@ export class BranchComparison {
       const { branch: present } = live.cluster;
       const [other, one] = wanted ?? pairOf(branches, present);
       if (other === one) return ui.tell(PAST.compare.one);
-      if (present !== other && present !== one) this.owner.switchBranch(one);
+      if (present !== other && present !== one) this.ui.paused().switchBranch(one);
       const here = live.cluster.branch;
       void this.open(live, [here, here === one ? other : one]);
     });
@@ -66,13 +67,14 @@ export class BranchComparison {
   close(): void {
     this.twin?.dispose();
     this.twin = undefined;
-    if (this.owner.stage) this.owner.stage.plates = new Map();
-    this.owner.invalidate();
+    if (this.ui.stage) this.ui.stage.plates = new Map();
+    this.ui.invalidate();
   }
 
   /** With each frame: the second stage keeps step, with whichever branch is on the page. */
   follow(colours: Colours): void {
-    const { live, ui } = this.owner;
+    const { ui } = this;
+    const { live } = ui;
     const { twin } = this;
     if (!twin) return;
     if (!live || live.runs !== this.run) return this.close();
@@ -88,15 +90,15 @@ export class BranchComparison {
   }
 
   private async open(live: Session, sides: Sides): Promise<void> {
-    const { owner, feet, now, swap } = this;
-    const stage = owner.renderRoot.querySelector<HTMLElement>('.stage');
+    const { ui, feet, now, swap } = this;
+    const stage = ui.renderRoot.querySelector<HTMLElement>('.stage');
     if (!stage) return;
     this.names = namesOf(live);
-    const around = { stage, name: () => TWIN.branches.name(this.name(this.sides[1])), close: () => this.close(), repaint: () => owner.repaint() };
+    const around = { stage, name: () => TWIN.branches.name(this.name(this.sides[1])), close: () => this.close(), repaint: () => ui.repaint() };
     try {
       const { runs } = live;
       const twin = await SecondStage.open(around, scenarioOf(live, sides[1]));
-      if (live !== owner.live || live.runs !== runs) return twin.dispose();
+      if (live !== ui.live || live.runs !== runs) return twin.dispose();
       this.twin = twin;
       this.run = runs;
       this.meet(live, sides);
@@ -104,9 +106,9 @@ export class BranchComparison {
       twin.heads[1].append(swap);
       twin.root.append(now);
       for (const part of [stage, twin.root, ...twin.heads]) part.classList.add('of-branches');
-      owner.ui.tell(TWIN.branches.opened(this.name(sides[0]), this.name(sides[1])), true);
+      ui.tell(TWIN.branches.opened(this.name(sides[0]), this.name(sides[1])), true);
     } catch (error) {
-      owner.ui.showError(error);
+      ui.showError(error);
     }
   }
 
@@ -123,7 +125,7 @@ export class BranchComparison {
     this.found = live.guarded(() => live.cluster.diff(...sides));
     this.told = '';
     this.moment = '';
-    this.owner.invalidate();
+    this.ui.invalidate();
   }
 
   private name(branch: number): string {
@@ -131,7 +133,7 @@ export class BranchComparison {
   }
 
   private tell(live: Session, twin: SecondStage, there: Scene, violated: boolean): { captions: [Caption, Caption]; plates: ReadonlyMap<number, string> } {
-    const { stage, violation } = this.owner;
+    const { stage, violation } = this.ui;
     const here = stage?.scene;
     if (here) this.look(live, twin, here, there);
     const plates = new Map([...this.apart.keys()].map((id) => [id, '≠']));
@@ -151,7 +153,7 @@ export class BranchComparison {
   private look({ cluster, generation }: Session, twin: SecondStage, here: Scene, there: Scene): void {
     const moment = `${generation} ${cluster.timeUs} ${cluster.eventCount} ${twin.cluster.eventCount}`;
     const now = performance.now();
-    if (moment === this.moment || (this.owner.playing && now - this.lookedAt < LOOK_MS)) return;
+    if (moment === this.moment || (this.ui.playing && now - this.lookedAt < LOOK_MS)) return;
     this.lookedAt = now;
     this.moment = moment;
     this.apart = sceneDiff(here, there, (server, last) => lastEntries(cluster, server, last) === lastEntries(twin.cluster, server, last));
@@ -191,8 +193,8 @@ export class BranchComparison {
 
   /** To the moment behind an event of the left branch, or of the right one: both stages stand there. */
   private go(at: 0 | 1, { time_us, number }: EventRecord): void {
-    const { owner } = this;
-    owner.ui.attempt(() => (at === 0 ? owner.goTo(time_us, number) : owner.seek(time_us / 1000)));
+    const { ui } = this;
+    ui.attempt(() => (at === 0 ? ui.paused().goTo(time_us, number) : ui.seek(time_us / 1000)));
   }
 }
 

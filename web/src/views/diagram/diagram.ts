@@ -4,7 +4,7 @@ import { Panicked } from '../../engine/simulation';
 import type { EventRecord } from '../../engine/types';
 import { hereOf, type Step, stepsOf } from '../timeline/cause-chain';
 import { sentence } from '../../i18n/event-text';
-import type { TabView, TabViewHost } from '../tab-view';
+import type { TabView } from '../tab-view';
 import type { Picture } from '../../ui/images';
 import type { Session } from '../../engine/session';
 import type { Scene } from '../../stage/scene';
@@ -19,6 +19,7 @@ import { type Explained, markAt } from './paint-explanation';
 import { EventFeed } from '../../engine/event-feed';
 import { momentOf, nextSpot, type Spot, spotAt, tellSpot } from './hit-test';
 import { ExplanationBar } from './explanation-bar';
+import type { UiController } from '../../controller/ui-controller';
 
 /** The events that the diagram's description tells. */
 const TOLD = 4;
@@ -59,10 +60,10 @@ export class Diagram implements DiagramPointerTarget, TabView {
   /** How far each message on the stage has come, by its number. */
   private readonly shares = new Map<number, number>();
   private readonly whyBar: ExplanationBar;
-  private reasons: TabViewHost['reasons'] = null;
+  private reasons: UiController['reasons'] = null;
   private explained: Explained = NOTHING;
 
-  constructor(private readonly host: TabViewHost) {
+  constructor(private readonly ui: UiController) {
     const words = DIAGRAM;
     this.root.className = 'diagram';
     this.plot.className = 'diagram-plot';
@@ -77,14 +78,14 @@ export class Diagram implements DiagramPointerTarget, TabView {
     this.canvas.setAttribute('aria-label', words.name);
     this.canvas.setAttribute('aria-describedby', this.description.id);
     this.plot.append(this.canvas, this.tip);
-    this.whyBar = new ExplanationBar(host);
+    this.whyBar = new ExplanationBar(ui);
     this.root.append(this.bar(), this.whyBar.root, this.plot, this.description);
     this.ctx = this.canvas.getContext('2d', { alpha: false });
     this.hands = new DiagramPointerInput(this.canvas, this);
     new ResizeObserver(() => {
       this.room = { width: this.plot.clientWidth, height: this.plot.clientHeight };
       this.painted = '';
-      host.repaint();
+      ui.repaint();
     }).observe(this.plot);
   }
 
@@ -95,7 +96,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
     if (tree instanceof ShadowRoot && !tree.adoptedStyleSheets.includes(sheet())) tree.adoptedStyleSheets.push(sheet());
     into.replaceChildren(this.root);
     this.painted = '';
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   /** It is not to be seen any more: nothing on the stage is lit by it. */
@@ -111,7 +112,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
 
   /** Looks at what has happened, and draws what is in sight if anything of it is another. */
   frame(timestamp: number, colours: Colours): void {
-    const { live, stage } = this.host;
+    const { live, stage } = this.ui;
     if (!live || !stage || this.room.width < 40 || !this.ctx) return;
     try {
       live.guarded(() => this.catchUp(live));
@@ -120,7 +121,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
       if (!(error instanceof Panicked)) throw error;
       return;
     }
-    if (this.source.behind) this.host.repaint();
+    if (this.source.behind) this.ui.repaint();
     this.lookAtShares(stage.scene);
     const { timeUs, servers } = stage.scene;
     this.measure(servers.count);
@@ -130,8 +131,8 @@ export class Diagram implements DiagramPointerTarget, TabView {
       this.walked = false;
     }
     // Time was set going: the present is what counts, unless it is in sight already.
-    if (this.host.playing && !this.played) this.follows = true;
-    this.played = this.host.playing;
+    if (this.ui.playing && !this.played) this.follows = true;
+    this.played = this.ui.playing;
     this.explain(live);
     if (this.follows) this.view = following(this.plan, this.view, timeUs, this.motion.matches);
     if (!this.walked) this.spot = this.pointer.x < 0 || this.hands.busy ? null : this.pointedAt(this.pointer.x, this.pointer.y);
@@ -139,15 +140,15 @@ export class Diagram implements DiagramPointerTarget, TabView {
     const hovered = stage.hands.hovered.kind === 'server' ? stage.hands.hovered.id : this.spot?.kind === 'span' ? this.spot.server : 0;
     const spot = this.spot;
     const subject = spot?.kind === 'message' ? `m${spot.message.id}` : spot ? `${spot.kind} ${this.pointer.x} ${this.pointer.y} ${this.walked}` : '';
-    const look = [this.explained.here, this.explained.steps[0]?.number, timeUs, this.source.model.version, this.view.startUs, this.view.usPerPx, this.plan.width, this.plan.height, this.density, servers.count, hovered, subject, [...this.host.chosen].join(' '), colours.panel, colours.ink].join('|');
+    const look = [this.explained.here, this.explained.steps[0]?.number, timeUs, this.source.model.version, this.view.startUs, this.view.usPerPx, this.plan.width, this.plan.height, this.density, servers.count, hovered, subject, [...this.ui.chosen].join(' '), colours.panel, colours.ink].join('|');
     if (look !== this.painted) {
       this.painted = look;
-      const now: Now = (this.now = { nowUs: timeUs, present: this.present, shareOf: this.shareOf, chosen: this.host.chosen, hovered, spot, explained: this.explained });
+      const now: Now = (this.now = { nowUs: timeUs, present: this.present, shareOf: this.shareOf, chosen: this.ui.chosen, hovered, spot, explained: this.explained });
       this.ctx.setTransform(this.density, 0, 0, this.density, 0, 0);
       paint(this.ctx, this.plan, this.view, this.source.model, colours, now);
       this.tell(timeUs);
     }
-    if (!this.host.playing || timestamp - this.describedAt > DESCRIBE_MS) this.describe(timestamp, live);
+    if (!this.ui.playing || timestamp - this.describedAt > DESCRIBE_MS) this.describe(timestamp, live);
   }
 
   /** As it is seen, for any ground; nothing before it was drawn. */
@@ -166,47 +167,47 @@ export class Diagram implements DiagramPointerTarget, TabView {
   pan(px: number): void {
     this.follows = false;
     this.view = panned(this.plan, this.view, px, this.source.model.fromUs, this.lastUs);
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   zoom(factor: number, x: number): void {
     const now = xOf(this.plan, this.view, this.nowUs);
     // While it follows, the present stays where it is.
     this.view = zoomed(this.plan, this.view, factor, this.follows && now <= this.plan.right ? now : x);
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   fit(): void {
     this.follows = false;
     this.view = fitted(this.plan, this.source.model.fromUs, Math.max(this.lastUs, this.source.model.fromUs + 50_000));
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   toPresent(): void {
     const span = spanUs(this.plan, this.view);
     this.follows = true;
     this.view = { ...this.view, startUs: Math.max(0, this.nowUs - span) };
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   point(x: number, y: number): void {
     this.walked = false;
     this.pointer = { x, y };
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   click(x: number, y: number, add: boolean): void {
-    const { plan, view, host } = this;
+    const { plan, view, ui } = this;
     if (x < plan.left) {
       const server = serverAt(plan, y);
-      if (server > 0) host.choose(server, add);
+      if (server > 0) ui.choose(server, add);
       return;
     }
     const spot = this.pointedAt(x, y);
     const step = spot?.kind === 'step' ? spot.mark.steps[spot.mark.steps.length - 1] : undefined;
     if (step) {
       this.follows = false;
-      return host.goToEvent(step.timeUs, step.number);
+      return ui.goToEvent(step.timeUs, step.number);
     }
     this.go(momentOf(spot, timeAt(plan, view, x), this.nowUs));
   }
@@ -230,8 +231,8 @@ export class Diagram implements DiagramPointerTarget, TabView {
       this.follows = false;
       this.view = { ...this.view, startUs: next.us - spanUs(this.plan, this.view) / 2 };
     }
-    this.host.say(tellSpot(next.spot, this.present).join('. '));
-    this.host.repaint();
+    this.ui.say(tellSpot(next.spot, this.present).join('. '));
+    this.ui.repaint();
   }
 
   enter(): void {
@@ -243,15 +244,15 @@ export class Diagram implements DiagramPointerTarget, TabView {
     const walked = this.walked;
     this.walked = false;
     this.spot = null;
-    this.host.repaint();
+    this.ui.repaint();
     return walked;
   }
 
   private go(us: number): void {
     // What is clicked stays under the hand.
     this.follows = false;
-    const most = this.host.live ? Math.max(this.nowUs, this.host.live.cluster.livedUs) : this.nowUs;
-    this.host.goTo(Math.max(0, Math.min(Math.round(us), most)));
+    const most = this.ui.live ? Math.max(this.nowUs, this.ui.live.cluster.livedUs) : this.nowUs;
+    this.ui.goToTime(Math.max(0, Math.min(Math.round(us), most)));
   }
 
   /** What lies under a point: the steps of an explanation lie over everything else. */
@@ -262,7 +263,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
 
   /** What is explained, as of now. An explanation that is new here comes into sight as a whole. */
   private explain({ cluster }: Session): void {
-    const { reasons } = this.host;
+    const { reasons } = this.ui;
     let { steps } = this.explained;
     if (reasons !== this.reasons) {
       this.reasons = reasons;
@@ -285,7 +286,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
   }
 
   private get nowUs(): number {
-    return this.host.stage?.scene.timeUs ?? 0;
+    return this.ui.stage?.scene.timeUs ?? 0;
   }
 
   /** The last moment that anything is known of. */
@@ -295,11 +296,11 @@ export class Diagram implements DiagramPointerTarget, TabView {
 
   private catchUp(live: Session): void {
     const { cluster, generation } = live;
-    const run = { count: cluster.eventCount, timeUs: cluster.timeUs, livedUs: cluster.livedUs, branch: cluster.branch, generation, playing: this.host.playing };
+    const run = { count: cluster.eventCount, timeUs: cluster.timeUs, livedUs: cluster.livedUs, branch: cluster.branch, generation, playing: this.ui.playing };
     this.source.catchUp(run, (after, max) => cluster.events(after, max));
   }
 
-  private readonly present = (server: number): { role: 'follower' | 'pre_candidate' | 'candidate' | 'leader'; term: number; up: boolean } | undefined => this.host.stage?.scene.server(server);
+  private readonly present = (server: number): { role: 'follower' | 'pre_candidate' | 'candidate' | 'leader'; term: number; up: boolean } | undefined => this.ui.stage?.scene.server(server);
 
   /** As far as on the stage; a message that the stage does not show is as far as its time suggests. */
   private readonly shareOf = (message: MessageLine): number => {
@@ -314,14 +315,14 @@ export class Diagram implements DiagramPointerTarget, TabView {
   }
 
   private light(): void {
-    const { stage } = this.host;
+    const { stage } = this.ui;
     if (!stage) return;
     const message = this.spot?.kind === 'message' ? this.spot.message.id : 0;
     const server = this.spot?.kind === 'span' ? this.spot.server : this.pointer.x >= 0 && this.pointer.x < this.plan.left ? serverAt(this.plan, this.pointer.y) : 0;
     if (this.lit.message === message && this.lit.server === server) return;
     stage.lit = this.lit = { message, server };
     // The stage has been painted already in this frame.
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   private measure(servers: number): void {

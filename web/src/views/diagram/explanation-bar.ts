@@ -2,12 +2,7 @@
 
 import { DIAGRAM } from '../../i18n/en/diagram';
 import type { Step } from '../timeline/cause-chain';
-
-export interface WhyHost {
-  goToEvent(us: number, number: number): void;
-  showReasons(): void;
-  closeReasons(): void;
-}
+import type { UiController } from '../../controller/ui-controller';
 
 export class ExplanationBar {
   readonly root = document.createElement('div');
@@ -17,7 +12,7 @@ export class ExplanationBar {
   private steps: readonly Step[] = [];
   private nowUs = 0;
 
-  constructor(private readonly host: WhyHost) {
+  constructor(private readonly ui: UiController) {
     const words = DIAGRAM.why;
     this.root.className = 'diagram-why';
     this.root.setAttribute('role', 'group');
@@ -26,8 +21,8 @@ export class ExplanationBar {
     this.told.setAttribute('aria-live', 'polite');
     this.earlier = button('why-earlier', '‹', words.earlier, () => this.go(before(this.steps, this.nowUs)));
     this.later = button('why-later', '›', words.later, () => this.go(after(this.steps, this.nowUs)));
-    const reasons = button('why-reasons', words.reasons, '', () => host.showReasons());
-    this.root.append(this.earlier, this.later, this.told, reasons, button('why-close', '×', words.close, () => host.closeReasons()));
+    const reasons = button('why-reasons', words.reasons, '', () => ui.emit('focusTab', 'events'));
+    this.root.append(this.earlier, this.later, this.told, reasons, button('why-close', '×', words.close, () => ui.emit('closeExplanation')));
   }
 
   /** `here` is the place of the step that happened last. */
@@ -42,7 +37,7 @@ export class ExplanationBar {
   }
 
   private go(step: Step | undefined): void {
-    if (step) this.host.goToEvent(step.timeUs, step.number);
+    if (step) this.ui.goToEvent(step.timeUs, step.number);
   }
 }
 

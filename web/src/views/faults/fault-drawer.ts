@@ -10,8 +10,8 @@ import styles from '../../styles/faults.css';
 import { sectionText, WORDS } from '../../i18n/format';
 import { FAULTS } from '../../i18n/en/faults';
 import { adopt } from '../../ui/adopt-styles';
-import type { Owner } from '../../shell/host';
 import type { TabView } from '../tab-view';
+import type { UiController } from '../../controller/ui-controller';
 
 /** While time runs, what is set is read only when a frame shows that it is another, no more often than this, and so small a part of time is spent on it. */
 const READ_EVERY_MS = 250;
@@ -35,7 +35,7 @@ export class Faults implements TabView {
   private readAt = -Infinity;
   private readMs = 0;
 
-  constructor(private readonly owner: Owner) {
+  constructor(private readonly ui: UiController) {
     this.root.className = 'faults';
   }
 
@@ -58,7 +58,8 @@ export class Faults implements TabView {
 
   /** What is set now. To read it takes long in a large run, so while time runs it is read where something of it shows in the frame. */
   frame(): void {
-    const { live, playing, ui } = this.owner;
+    const { ui } = this;
+    const { live, playing } = ui;
     if (!live || !this.root.isConnected) return;
     const now = performance.now();
     if (playing && this.drawn !== '' && now - this.readAt < Math.max(READ_EVERY_MS, this.readMs / READ_PART)) return;
@@ -88,7 +89,7 @@ export class Faults implements TabView {
 
   private again(): void {
     this.drawn = '';
-    this.owner.repaint();
+    this.ui.repaint();
   }
 
   private template(settings: Settings): TemplateResult {
@@ -99,7 +100,7 @@ export class Faults implements TabView {
 
   /** Whoever is chosen on the stage is meant here too. */
   private followChoice({ servers }: Settings): void {
-    const { ui } = this.owner;
+    const { ui } = this;
     const last = servers.length;
     if (this.server > last) this.server = 0;
     if (this.scope.from > last || this.scope.to > last) this.scope = { from: 0, to: 0 };
@@ -110,9 +111,9 @@ export class Faults implements TabView {
   }
 
   private do(inputs: readonly Input[], why: string): void {
-    const { ui } = this.owner;
+    const { ui } = this;
     if (inputs.length === 0) ui.tell(why);
-    else ui.attempt(() => ui.do(inputs));
+    else ui.tryDispatch(...inputs);
     // Also when nothing came of it: a box that was ticked shows what holds.
     this.again();
   }

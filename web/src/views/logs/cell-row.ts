@@ -42,7 +42,7 @@ export class CellView {
     return same;
   }
 
-  adoptStyles(classes: string): void {
+  setClasses(classes: string): void {
     if (this.shown === classes) return;
     this.shown = classes;
     this.root.className = classes;

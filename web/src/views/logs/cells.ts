@@ -11,11 +11,6 @@ export interface EntryName {
   readonly term: number;
 }
 
-/** An entry, and the server in whose log it was pointed out. */
-export interface EntryChosen extends EntryName {
-  readonly server: number;
-}
-
 /** A server, as far as its row shows it. */
 export interface LogServer {
   readonly id: number;

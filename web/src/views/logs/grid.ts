@@ -2,33 +2,17 @@
 
 import { adopt } from '../../ui/adopt-styles';
 import { Panicked } from '../../engine/simulation';
-import type { Violation } from '../../engine/types';
 import type { Session } from '../../engine/session';
-import type { Stage } from '../../stage/stage';
 import style from '../../styles/logs.css';
 import terms from '../../styles/terms.css';
 import { LOGS } from '../../i18n/en/logs';
 import { WORDS } from '../../i18n/format';
-import { type EntryChosen, knownOf, type LogServer, tellEntry, termOf } from './cells';
+import { knownOf, type LogServer, tellEntry, termOf } from './cells';
 import { atEnd, columnLeft, columnsDrawn, endLeft, firstInSight, isNumbered, lastColumn, leftFor, originOf, pageOf, type Place, planeWidth, type Range, type Viewport, rowsDrawn, type Sizes, topFor, walked } from './columns';
 import { CellRow, Spare } from './cell-row';
 import { RowView } from './server-row';
 import { LogSource } from './log-data';
-
-/** What the grid needs of the page around it. */
-export interface LogHost {
-  readonly live: Session | undefined;
-  readonly stage: Stage | undefined;
-  readonly violation: Violation | null;
-  readonly chosen: ReadonlySet<number>;
-  readonly entry: EntryChosen | null;
-  choose(server: number, add: boolean): void;
-  chooseEntry(entry: EntryChosen | null): void;
-  whyCommitted(index: number): void;
-  whyHeld(server: number, index: number): void;
-  /** Asks for another frame. */
-  repaint(): void;
-}
+import type { EntryChosen, UiController } from '../../controller/ui-controller';
 
 /** With more servers than this, other views may need its room more. */
 const MANY = 12;
@@ -72,7 +56,7 @@ export class LogGrid {
   private scrolledMs = -Infinity;
   private resting: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(private readonly host: LogHost) {
+  constructor(private readonly ui: UiController) {
     const { scroller } = this;
     scroller.tabIndex = 0;
     scroller.setAttribute('role', 'grid');
@@ -105,8 +89,8 @@ export class LogGrid {
     scroller.addEventListener('pointerover', this.over);
     scroller.addEventListener('pointerleave', () => this.light(0));
     this.latest.addEventListener('click', () => this.toEnd());
-    this.held.addEventListener('click', () => host.entry && host.whyHeld(host.entry.server, host.entry.index));
-    this.why.addEventListener('click', () => host.entry && host.whyCommitted(host.entry.index));
+    this.held.addEventListener('click', () => ui.entry && ui.emit('explain', { about: 'entry', server: ui.entry.server, index: ui.entry.index }));
+    this.why.addEventListener('click', () => ui.entry && ui.emit('explainCommit', ui.entry.index));
     new ResizeObserver(() => this.measure()).observe(scroller);
   }
 
@@ -136,7 +120,7 @@ export class LogGrid {
 
   /** Draws what is in sight, and of that only what is not drawn yet. */
   draw(): void {
-    const { live } = this.host;
+    const { live } = this.ui;
     const { sizes } = this;
     if (!live || !sizes) return;
     try {
@@ -165,7 +149,7 @@ export class LogGrid {
   }
 
   private lay(live: Session, sizes: Sizes): void {
-    const { host, source } = this;
+    const { ui, source } = this;
     this.reveal(live, sizes);
     if (!this.differs()) return;
     const { room, origin } = this;
@@ -179,7 +163,7 @@ export class LogGrid {
     // Rows that go out of sight leave their cells to those that come into it.
     for (let at = this.shown.from; at < this.shown.to; at += 1) if (at < shown.from || at >= shown.to) this.rows[at]?.clear();
     this.shown = shown;
-    const common = { sizes, origin, columns, first: firstInSight(sizes, room, last), chosen: host.entry, evidence: host.violation };
+    const common = { sizes, origin, columns, first: firstInSight(sizes, room, last), chosen: ui.entry, evidence: ui.violation };
     const leader = this.leader();
     for (let at = shown.from; at < shown.to; at += 1) {
       const server = servers[at];
@@ -195,22 +179,22 @@ export class LogGrid {
   }
 
   private leader(): LogServer | undefined {
-    const leading = this.host.stage?.scene.leader()?.id ?? 0;
+    const leading = this.ui.stage?.scene.leader()?.id ?? 0;
     return this.source.servers[leading - 1];
   }
 
   /** The names of all rows: they have nothing to do with how far one has scrolled. */
   private drawHeads(): void {
-    const { host, source } = this;
-    const scene = host.stage?.scene;
-    const over = host.stage?.hands.hovered;
+    const { ui, source } = this;
+    const scene = ui.stage?.scene;
+    const over = ui.stage?.hands.hovered;
     const hovered = over?.kind === 'server' ? over.id : 0;
-    const heads: readonly unknown[] = [source.moment, hovered, [...host.chosen].join()];
+    const heads: readonly unknown[] = [source.moment, hovered, [...ui.chosen].join()];
     if (heads.every((one, at) => one === this.heads[at])) return;
     this.heads = heads;
     const leader = this.leader();
     source.servers.forEach((server, at) => {
-      this.rows[at]?.head(server, knownOf(leader, server.id), scene?.server(server.id)?.paused ?? false, host.chosen.has(server.id), hovered === server.id);
+      this.rows[at]?.head(server, knownOf(leader, server.id), scene?.server(server.id)?.paused ?? false, ui.chosen.has(server.id), hovered === server.id);
     });
   }
 
@@ -223,9 +207,9 @@ export class LogGrid {
   }
 
   private settle(live: Session): void {
-    const { host, source, shown } = this;
+    const { ui, source, shown } = this;
     // Meanwhile it may be another run, which is drawn by itself.
-    if (live !== host.live) return;
+    if (live !== ui.live) return;
     try {
       live.guarded(() => {
         const leader = this.leader();
@@ -243,10 +227,10 @@ export class LogGrid {
 
   /** Whether anything that is drawn is another than at the last time. */
   private differs(): boolean {
-    const { host, source, sizes, place, follows } = this;
+    const { ui, source, sizes, place, follows } = this;
     const { left, top, width, height } = this.room;
-    const over = host.stage?.hands.hovered;
-    const looks: readonly unknown[] = [source.moment, left, top, width, height, sizes, place, follows, host.entry, host.violation, [...host.chosen].join(), over?.kind === 'server' ? over.id : 0];
+    const over = ui.stage?.hands.hovered;
+    const looks: readonly unknown[] = [source.moment, left, top, width, height, sizes, place, follows, ui.entry, ui.violation, [...ui.chosen].join(), over?.kind === 'server' ? over.id : 0];
     const differs = looks.some((one, at) => one !== this.looks[at]);
     this.looks = looks;
     return differs;
@@ -275,7 +259,7 @@ export class LogGrid {
     this.indexes.cells.forEach((cell, at) => {
       const index = columns.from + at;
       cell.place(index, columnLeft(sizes, index, origin), index - origin + 1);
-      cell.adoptStyles(this.host.entry?.index === index ? 'logs-index chosen' : 'logs-index');
+      cell.setClasses(this.ui.entry?.index === index ? 'logs-index chosen' : 'logs-index');
       cell.write(isNumbered(index, source.last) ? String(index) : '');
     });
   }
@@ -297,7 +281,7 @@ export class LogGrid {
 
   /** An entry that was pointed out elsewhere comes into sight. */
   private reveal(live: Session, sizes: Sizes): void {
-    const { entry } = this.host;
+    const { entry } = this.ui;
     if (entry === this.shownEntry) return;
     this.shownEntry = entry;
     if (!entry) return;
@@ -370,19 +354,19 @@ export class LogGrid {
   private enter(): void {
     const { servers, last } = this.source;
     if (this.place && this.place.row < servers.length) return;
-    const [chosen = 1] = this.host.chosen;
+    const [chosen = 1] = this.ui.chosen;
     this.place = { row: Math.max(0, servers.findIndex(({ id }) => id === chosen)), index: last };
     this.mark();
   }
 
   private choose(add: boolean): void {
-    const { place, host, source } = this;
+    const { place, ui, source } = this;
     const server = place && source.servers[place.row]?.id;
     if (!place || !server) return;
     const lane = source.cell(place.row, place.index);
     const within = place.index > 0 && place.index <= (source.servers[place.row]?.snapshot_index ?? 0);
-    host.choose(server, add);
-    host.chooseEntry(lane > 0 ? { index: place.index, term: termOf(lane), server } : within ? { index: place.index, term: 0, server } : null);
+    ui.choose(server, add);
+    ui.chooseEntry(lane > 0 ? { index: place.index, term: termOf(lane), server } : within ? { index: place.index, term: 0, server } : null);
   }
 
   private readonly over = (event: PointerEvent): void => {
@@ -393,10 +377,10 @@ export class LogGrid {
   };
 
   private light(server: number): void {
-    const { stage } = this.host;
+    const { stage } = this.ui;
     if (!stage || stage.lit.server === server) return;
     stage.lit = { message: 0, server };
-    this.host.repaint();
+    this.ui.repaint();
   }
 
   private placeOf(target: EventTarget | null): Place | undefined {
@@ -421,7 +405,7 @@ export class LogGrid {
 
   /** Says of the entry that is pointed out who holds it and who knows it to be committed. */
   private tell({ cluster }: Session): void {
-    const { entry } = this.host;
+    const { entry } = this.ui;
     const { moment } = this.source;
     if (entry === this.toldOf.entry && moment === this.toldOf.moment) return;
     this.toldOf = { entry, moment };

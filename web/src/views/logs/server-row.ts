@@ -91,7 +91,7 @@ export class RowView {
       index += 1;
       if (cell.shows(marks, lane)) continue;
       const term = termOf(lane);
-      cell.adoptStyles(classesOf(marks, lane > 0 ? termClasses(term) : ''));
+      cell.setClasses(classesOf(marks, lane > 0 ? termClasses(term) : ''));
       cell.write(lane > 0 ? String(term) : '');
       cell.choose((marks & MARK.chosen) !== 0);
     }
@@ -124,7 +124,7 @@ export class RowView {
     band.root.style.width = `${(end - columns.from) * sizes.pitch + sizes.cell}px`;
     const isChosen = chosen !== null && chosen.index <= base;
     const marks = (within ? marksOf(server, 0, base, known, null, evidence) : 0) | (isChosen ? MARK.chosen : 0);
-    band.adoptStyles(classesOf(marks, '').replace('none', 'snapshot'));
+    band.setClasses(classesOf(marks, '').replace('none', 'snapshot'));
     band.write(`…${within ? base : ''}`);
     band.say(LOGS.row.snapshot(base));
     band.choose(isChosen);

@@ -6,12 +6,12 @@ import { type EntryName, isSame } from '../logs/cells';
 import { adopt } from '../../ui/adopt-styles';
 import style from '../../styles/server.css';
 import { entryText, sectionText, WORDS } from '../../i18n/format';
-import type { Input } from '../../engine/types';
 import { DEFINITIONS, EDIT, STATE, type Term } from '../../i18n/en/state';
 import { definitionListeners } from './term-definition';
 import { editsOf, lastOnDisk, type Typed } from './edit';
 import { type Section, sectionsOf } from './fields';
 import type { StateView } from './server-state';
+import type { UiController } from '../../controller/ui-controller';
 
 export { readState } from './server-state';
 
@@ -34,16 +34,7 @@ export function openEditor(root: ParentNode): boolean {
   return true;
 }
 
-/** Whom the form gives what comes of it, or tells why nothing does: the desk. */
-interface Pen {
-  readonly everyServer: readonly unknown[];
-  readonly ended: boolean;
-  attempt(act: () => void): boolean;
-  do(inputs: readonly Input[]): void;
-  tell(why: string): void;
-}
-
-export function statePanel(view: StateView, chosen: EntryName | null, pen: Pen): TemplateResult {
+export function statePanel(view: StateView, chosen: EntryName | null, ui: UiController): TemplateResult {
   const { server } = view;
   const leads = server.up && server.role === 'leader';
   const state = server.up ? WORDS.roles[server.role] : WORDS.crashed;
@@ -51,7 +42,7 @@ export function statePanel(view: StateView, chosen: EntryName | null, pen: Pen):
     <p class="who"><b>S${server.id}</b> ${state}${server.paused ? `${WORDS.sign.comma}${WORDS.paused}` : nothing}
       ${leads ? html`<button type="button" class="ask" data-why-leader=${server.id}>${STATE.whyLeads}</button>` : nothing} ${questions(view)}
     </p>
-    ${sectionsOf(view).map((section) => [sectionPart(section, view), section.head === STATE.heads.persistent ? keyed(view.server.id, editor(view, pen)) : nothing])}
+    ${sectionsOf(view).map((section) => [sectionPart(section, view), section.head === STATE.heads.persistent ? keyed(view.server.id, editor(view, ui)) : nothing])}
     ${entryList(view, chosen)}
     <div class="term-tip" popover="manual" aria-hidden="true"></div>
   </div>`;
@@ -78,16 +69,16 @@ function questions({ server }: StateView): TemplateResult[] {
   return asked.map(([asks, text]) => html`<button type="button" class="ask" data-asks=${asks} data-of=${server.id}>${text}</button> `);
 }
 
-function editor(view: StateView, pen: Pen): TemplateResult {
+function editor(view: StateView, ui: UiController): TemplateResult {
   const { server } = view;
   const last = lastOnDisk(view);
   const submit = (event: Event): void => {
     event.preventDefault();
     const form = event.target as HTMLFormElement;
     const typed = Object.fromEntries([...new FormData(form)].map(([name, value]) => [name, String(value)])) as unknown as Typed;
-    const edits = pen.ended ? EDIT.ended : editsOf(view, typed);
-    if (typeof edits === 'string') pen.tell(edits);
-    else if (pen.attempt(() => pen.do(edits))) {
+    const edits = ui.ended ? EDIT.ended : editsOf(view, typed);
+    if (typeof edits === 'string') ui.tell(edits);
+    else if (ui.tryDispatch(...edits)) {
       form.reset();
       (form.parentElement as HTMLDetailsElement).open = false;
     }
@@ -104,7 +95,7 @@ function editor(view: StateView, pen: Pen): TemplateResult {
         <select name="vote">
           <option value="">${EDIT.stays(vote)}</option>
           <option value="0">${STATE.nobody}</option>
-          ${pen.everyServer.map((_, at) => html`<option value=${at + 1}>S${at + 1}</option>`)}
+          ${ui.everyServer.map((_, at) => html`<option value=${at + 1}>S${at + 1}</option>`)}
         </select></label>
       ${field('keep', EDIT.upTo, EDIT.stays(String(last)), true)} ${field('behind', EDIT.behind, EDIT.behindExample, false)}
       <button type="submit">${EDIT.write}</button>

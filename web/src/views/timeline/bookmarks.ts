@@ -1,15 +1,14 @@
 /** The list of moments with a name. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { ActionContext } from '../../commands/actions';
 import { branchName } from '../../engine/argument-checks';
 import type { Bookmark } from '../../engine/bookmarks';
 import { PAST } from '../../i18n/en/timeline';
 import { refuse } from '../../engine/refusal';
-import { actionButton } from '../../shell/controls';
-import { hangs } from '../../commands/action-buttons';
+import { hangs, actionButton } from '../../commands/action-buttons';
 import { branchText } from '../../i18n/format';
-import type { PastHost, TimelineState } from './timeline';
+import type { TimelineState } from './timeline';
+import type { UiController } from '../../controller/ui-controller';
 
 const WIDTH_PX = 420;
 const NAME_LENGTH_MAX = 64;
@@ -22,19 +21,19 @@ export function bookmarkName(written: string): string {
 }
 
 /** All bookmarks, to be gone to, named otherwise or removed. */
-export function bookmarksSheet(context: ActionContext, { branches }: TimelineState, host: PastHost): TemplateResult {
+export function bookmarksSheet(context: UiController, { branches }: TimelineState): TemplateResult {
   const words = PAST.bookmarks;
   const here = context.bookmark('here');
   const rename = (bookmark: Bookmark, event: Event): void => {
     const field = event.target as HTMLInputElement;
     const wanted = field.value;
     field.value = bookmark.name;
-    host.attempt(() => host.bookmarks.put({ ...bookmark, name: bookmarkName(wanted) }));
+    context.attempt(() => context.bookmarks.put({ ...bookmark, name: bookmarkName(wanted) }));
   };
   const remove = (bookmark: Bookmark, event: Event): void => {
     // The button that was pressed goes; the focus stays in the sheet.
     (event.currentTarget as HTMLElement).closest('.bookmarks')?.querySelector('button')?.focus();
-    host.attempt(() => host.bookmarks.remove(bookmark));
+    context.attempt(() => context.bookmarks.remove(bookmark));
   };
   return html`<div id="bookmarks" class="more bookmarks" popover role="group" aria-labelledby="bookmarks-head" @beforetoggle=${hangs(WIDTH_PX)}>
     <h2 id="bookmarks-head" class="head">${words.head}</h2>
@@ -60,7 +59,7 @@ export function bookmarksSheet(context: ActionContext, { branches }: TimelineSta
           ${
             bookmark === here
               ? html`<b>${words.here}</b>`
-              : html`<button type="button" data-part="visit" aria-label=${words.goTo(bookmark.name)} @click=${() => host.visit(bookmark.branch, bookmark.timeUs, bookmark)}>${words.go}</button>`
+              : html`<button type="button" data-part="visit" aria-label=${words.goTo(bookmark.name)} @click=${() => context.attempt(() => context.visit(bookmark))}>${words.go}</button>`
           }
           <button type="button" data-part="remove" aria-label=${words.removeIt(bookmark.name)} title=${words.remove} @click=${(event: Event) => remove(bookmark, event)}>×</button>
           <p class="quiet">${words.at(bookmark.timeUs, branchText(branches[bookmark.branch]?.name ?? ''))}</p>

@@ -5,15 +5,7 @@ import type { Branch, Difference, EventRecord } from '../../engine/types';
 import { sentence } from '../../i18n/event-text';
 import { branchText, timeText, WORDS } from '../../i18n/format';
 import { PAST } from '../../i18n/en/timeline';
-
-/** What comparing needs of the run. */
-export interface CompareHost {
-  diff(a: number, b: number): Difference | undefined;
-  /** Goes to a moment of a branch: just behind an event, or after so many events of its microsecond. */
-  /** Shows two on two stages, in step. */
-  beside(a: number, b: number): void;
-  visit(branch: number, timeUs: number, at: { readonly number: number } | { readonly events: number }): void;
-}
+import type { UiController } from '../../controller/ui-controller';
 
 /** What is not the same, line by line. */
 export function differences({ servers, messages, network }: Difference): string[] {
@@ -39,7 +31,7 @@ export class Compare {
   /** How far the two were lived when they were compared. */
   private foundAt = '';
 
-  constructor(private readonly host: CompareHost) {}
+  constructor(private readonly ui: UiController) {}
 
   render(branches: readonly Branch[], present: number): TemplateResult {
     const words = PAST.compare;
@@ -60,7 +52,7 @@ export class Compare {
       <p class="compare-pair">
         ${choose(0)} ${choose(1)}
         <button type="button" data-part="compare" @click=${() => this.compare(branches, pair)}>${words.compare}</button>
-        <button type="button" data-part="beside" title=${words.besideTells} @click=${() => this.host.beside(...pair)}>${words.beside}</button>
+        <button type="button" data-part="beside" title=${words.besideTells} @click=${() => this.ui.emit('compareBranches', pair)}>${words.beside}</button>
       </p>
       <div aria-live="polite">${found ? this.tell(branches, pair, found) : nothing}</div>
     </section>`;
@@ -69,7 +61,8 @@ export class Compare {
   private compare(branches: readonly Branch[], pair: readonly [number, number]): void {
     this.pair = pair;
     this.foundAt = stand(branches, pair);
-    this.found = this.host.diff(...pair);
+    this.found = undefined;
+    this.ui.attempt(() => (this.found = this.ui.withEngine((simulation) => simulation.diff(...pair))));
   }
 
   private tell(branches: readonly Branch[], pair: readonly [number, number], found: Difference): TemplateResult {
@@ -85,7 +78,7 @@ export class Compare {
       </ul>
       <p class="compare-pair">
         ${pair.map(
-          (branch) => html`<button type="button" data-see=${branch} aria-label=${words.seeIn(name(branch), compared_at.time_us)} @click=${() => this.host.visit(branch, compared_at.time_us, compared_at)}>${words.see(name(branch))}</button>`,
+          (branch) => html`<button type="button" data-see=${branch} aria-label=${words.seeIn(name(branch), compared_at.time_us)} @click=${() => this.ui.attempt(() => this.ui.visit({ branch, timeUs: compared_at.time_us, events: compared_at.events }))}>${words.see(name(branch))}</button>`,
         )}
       </p>`;
   }
@@ -95,7 +88,7 @@ export class Compare {
     return html`<dt>${name}</dt>
       <dd data-first=${branch}>
         ${record
-          ? html`<button type="button" class="when" title=${words.goTo} aria-label=${words.goToIn(name, record.time_us)} @click=${() => this.host.visit(branch, record.time_us, record)}>${timeText(record.time_us)}</button>
+          ? html`<button type="button" class="when" title=${words.goTo} aria-label=${words.goToIn(name, record.time_us)} @click=${() => this.ui.goToEvent(record.time_us, record.number, branch)}>${timeText(record.time_us)}</button>
               ${sentence(record).text}`
           : words.nothingMore}
       </dd>`;

@@ -1,9 +1,10 @@
 import type { TemplateResult } from 'lit';
 import type { Reason } from '../../engine/types';
 import type { Lazy } from '../../ui/lazy';
-import type { Owner } from '../../shell/host';
 import type { LazyRegistry } from '../../ui/lazy-registry';
 import type { Question } from './asking';
+import type { Simulation } from '../../engine/simulation';
+import type { UiController } from '../../controller/ui-controller';
 
 type Past = typeof import('./timeline-views');
 type Asked = { readonly reasons: Reason[] | null };
@@ -13,32 +14,32 @@ export class Explanation {
   private asked: Asked | undefined;
 
   constructor(
-    private readonly owner: Owner,
+    private readonly ui: UiController,
     private readonly parts: LazyRegistry,
     private readonly past: Lazy<Past>,
-    /** Where it stands, or where its steps are drawn. */
-    private readonly on: { shown(): void; drawn(): void },
-  ) {}
-
-  get open(): readonly Reason[] | null {
-    return this.asked?.reasons ?? null;
+  ) {
+    ui.subscribe({
+      explain: (question) => this.askAbout(question),
+      explainCommit: (index) => this.ask((simulation) => simulation.whyCommitted(index)),
+      closeExplanation: () => this.close(),
+    });
   }
 
   /** The explanation in sentences, in place of the events. */
   panel(number: number): TemplateResult | undefined {
     const { asked } = this;
-    return asked && this.parts.unasked(this.past)?.explanationPanel(asked.reasons, number, () => this.close(), () => this.on.drawn());
+    return asked && this.parts.unasked(this.past)?.explanationPanel(asked.reasons, number, () => this.close(), () => this.ui.emit('focusTab', 'diagram'));
   }
 
-  ask(why: () => Reason[] | null): void {
+  private ask(why: (simulation: Simulation) => Reason[] | null): void {
     this.parts.tryAgain(this.past);
-    if (this.owner.ui.attempt(() => this.explain({ reasons: why() }))) this.on.shown();
+    if (this.ui.attempt(() => this.explain({ reasons: this.ui.withEngine(why) }))) this.ui.emit('showTab', 'events');
   }
 
   /** Explains what is no event of the list: it is looked for first. */
   askAbout(question: Question): void {
     void this.past.want().then((past) => {
-      const { live } = this.owner;
+      const { live } = this.ui;
       if (!past || !live) return;
       const { cluster } = live;
       this.ask(() =>
@@ -58,9 +59,10 @@ export class Explanation {
   private explain(asked: Asked | undefined): void {
     if (asked === this.asked) return;
     this.asked = asked;
+    this.ui.reasons = asked?.reasons ?? null;
     const mark = (places: ReadonlyMap<number, string>): void => {
-      if (this.owner.stage) this.owner.stage.explained = places;
-      this.owner.invalidate();
+      if (this.ui.stage) this.ui.stage.explained = places;
+      this.ui.invalidate();
     };
     if (!asked?.reasons) return mark(new Map());
     const { reasons } = asked;
@@ -69,21 +71,21 @@ export class Explanation {
 
   /** A press on a moment goes there; one on "why?" asks. */
   readonly follow = (event: Event): void => {
-    const { owner } = this;
+    const { ui } = this;
     const button = (event.target as Element).closest('button');
     if (!button) return;
     const { whyLeader, whyCommitted, asks } = button.dataset;
     const { number, us, about, entry } = button.closest('li')?.dataset ?? {};
-    if (whyLeader !== undefined) this.ask(() => owner.whyLeader(Number(whyLeader)));
-    else if (whyCommitted !== undefined) this.ask(() => owner.whyCommitted(Number(whyCommitted)));
+    if (whyLeader !== undefined) this.ask((simulation) => simulation.whyLeader(Number(whyLeader)));
+    else if (whyCommitted !== undefined) this.ask((simulation) => simulation.whyCommitted(Number(whyCommitted)));
     else if (asks !== undefined) this.askAbout({ about: asks as 'role' | 'term' | 'vote', server: Number(button.dataset['of']) });
-    else if (button.className === 'ask') this.ask(() => owner.why(Number(number)));
+    else if (button.className === 'ask') this.ask((simulation) => simulation.why(Number(number)));
     else if (button.className === 'when') {
-      owner.ui.attempt(() => owner.goTo(Number(us), Number(number)));
+      ui.goToEvent(Number(us), Number(number));
       const server = Number(about ?? 0);
       const [index = 0, term = 0] = entry?.split(' ').map(Number) ?? [];
-      if (server > 0) owner.ui.choose(server, false);
-      owner.ui.chooseEntry(index > 0 ? { index, term, server } : null);
+      if (server > 0) ui.choose(server, false);
+      ui.chooseEntry(index > 0 ? { index, term, server } : null);
     }
   };
 }

@@ -3,9 +3,9 @@ import { guard } from 'lit/directives/guard.js';
 import { spokenVersion } from '../../i18n/registry';
 import type { Session } from '../../engine/session';
 import type { Lazy } from '../../ui/lazy';
-import type { Owner } from '../../shell/host';
 import type { LazyRegistry } from '../../ui/lazy-registry';
-import type { PastHost, TimelineState, TimeLine } from './timeline';
+import type { TimelineState, TimeLine } from './timeline';
+import type { UiController } from '../../controller/ui-controller';
 
 type Past = typeof import('./timeline-views');
 
@@ -13,10 +13,9 @@ type Past = typeof import('./timeline-views');
 export class TimelineSection {
   private timeLine: TimeLine | undefined;
   private view: TimelineState | undefined;
-  private host: PastHost | undefined;
 
   constructor(
-    private readonly owner: Owner,
+    private readonly ui: UiController,
     private readonly parts: LazyRegistry,
     private readonly past: Lazy<Past>,
   ) {}
@@ -34,20 +33,19 @@ export class TimelineSection {
   /** The time line, once something was lived: until then there is nothing to go to. */
   line(): TemplateResult | typeof nothing {
     const { view } = this;
-    const { ui } = this.owner;
+    const { ui } = this;
     const past = view && view.livedUs > 0 ? this.parts.unasked(this.past) : undefined;
     if (!view || !past) return nothing;
-    this.host ??= past.pastHost(this.owner);
-    this.timeLine ??= new past.TimeLine(this.host);
+    this.timeLine ??= new past.TimeLine(this.ui);
     const { timeLine } = this;
-    return html`${guard([spokenVersion(), view, ui.choice], () => timeLine.render(ui, view))}`;
+    return html`${guard([spokenVersion(), view, ui.choice], () => timeLine.render(view))}`;
   }
 
   branches(): TemplateResult | typeof nothing {
-    const { view, host } = this;
+    const { view, ui } = this;
     // The time line comes first.
-    if (!view || !host || view.branches.length < 2) return nothing;
-    return html`${guard([spokenVersion(), view], () => this.past.part?.branchesSheet(view, host) ?? nothing)}`;
+    if (!view || !this.timeLine || view.branches.length < 2) return nothing;
+    return html`${guard([spokenVersion(), view], () => this.past.part?.branchesSheet(view, ui) ?? nothing)}`;
   }
 
   /** After rendering. */

@@ -6,11 +6,10 @@ import { adopt } from '../../ui/adopt-styles';
 import { branchesSheet, TimeLine } from './timeline';
 import { begins } from './asking';
 import { placesByServer, stepsOf } from './cause-chain';
-import { pastHost } from './host';
 import { staleReadNote } from './stale-read-note';
 import { explanationPanel } from './explanation-panel';
 
-export { begins, branchesSheet, staleReadNote, pastHost, placesByServer, stepsOf, TimeLine, explanationPanel };
+export { begins, branchesSheet, staleReadNote, placesByServer, stepsOf, TimeLine, explanationPanel };
 
 const adopted = new WeakSet<object>();
 

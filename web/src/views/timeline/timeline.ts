@@ -1,15 +1,16 @@
 import { html, nothing, svg, type TemplateResult } from 'lit';
-import { action, type ActionContext } from '../../commands/actions';
-import { type Bookmark, type Bookmarks, onLine } from '../../engine/bookmarks';
+import { action } from '../../commands/actions';
+import { type Bookmark, onLine } from '../../engine/bookmarks';
 import type { Branch } from '../../engine/types';
 import type { Mark } from '../../engine/timeline-marks';
 import { PAST } from '../../i18n/en/timeline';
-import { actionButton } from '../../shell/controls';
-import { actionSheet, hangs } from '../../commands/action-buttons';
+import { actionSheet, hangs, actionButton } from '../../commands/action-buttons';
 import { bookmarksSheet } from './bookmarks';
-import { Compare, type CompareHost } from './compare';
+import { Compare } from './compare';
 import { layOut, markText, momentText, nearest } from './timeline-layout';
 import { branchText, WORDS } from '../../i18n/format';
+import { branchName } from '../../engine/argument-checks';
+import type { UiController } from '../../controller/ui-controller';
 
 /** So near to a mark, a press means the mark. */
 const REACH_PX = 6;
@@ -30,17 +31,6 @@ export interface TimelineState {
   readonly branches: readonly Branch[];
 }
 
-/** What the time line does to the run. */
-export interface PastHost extends CompareHost {
-  readonly bookmarks: Bookmarks;
-  /** Does what may be refused, and tells the reason. */
-  attempt(act: () => void): void;
-  seek(us: number): void;
-  goToMark(mark: Mark): void;
-  switchBranch(branch: number): void;
-  renameBranch(branch: number, name: string): void;
-}
-
 /** The time line: what was lived, from its beginning on, with the present moment as a handle. */
 export class TimeLine {
   private view: TimelineState | undefined;
@@ -48,15 +38,15 @@ export class TimeLine {
   /** Those of the moments that the line shows. */
   private bookmarks: readonly Bookmark[] = [];
 
-  constructor(private readonly host: PastHost) {}
+  constructor(private readonly ui: UiController) {}
 
-  render(context: ActionContext, view: TimelineState): TemplateResult {
+  render(view: TimelineState): TemplateResult {
     this.view = view;
     const { nowUs, livedUs, marks, branches, present } = view;
     const { now, commits, inputs, elections, violation } = layOut(marks, nowUs, livedUs);
     // What a file brought and was not lived yet has no place on it.
-    this.bookmarks = onLine(this.host.bookmarks.all, branches, present).filter(({ timeUs }) => timeUs <= livedUs);
-    const here = context.bookmark('here');
+    this.bookmarks = onLine(this.ui.bookmarks.all, branches, present).filter(({ timeUs }) => timeUs <= livedUs);
+    const here = this.ui.bookmark('here');
     const forkedUs = branches[present]?.forked_at?.time_us;
     const ticks = (places: readonly number[], from: number, to: number): string => places.map((at) => `M${at * 1000} ${from}V${to}`).join('');
     const percent = (at: number): string => `${(at * 100).toFixed(2)}%`;
@@ -97,7 +87,7 @@ export class TimeLine {
           <circle cx=${percent(now)} cy="23" r="7" />
         </svg>
       </div>
-      ${actionButton(context, 'undo')}
+      ${actionButton(this.ui, 'undo')}
       <button type="button" data-part="go-to" popovertarget="go-to" title=${PAST.goToAbout}>${PAST.goTo} <span aria-hidden="true">▾</span></button>
       <button type="button" data-part="bookmarks" popovertarget="bookmarks" title=${PAST.bookmarks.about}>
         <svg class="ribbon" viewBox="0 0 10 14" width="10" height="14" aria-hidden="true"><path d="M1 .5h8v13l-4-4-4 4z" /></svg>
@@ -110,7 +100,7 @@ export class TimeLine {
             </button>`
           : nothing
       }
-      ${actionSheet(context, 'go-to', PAST.goToAbout, GO_TO.map(action))} ${bookmarksSheet(context, view, this.host)}
+      ${actionSheet(this.ui, 'go-to', PAST.goToAbout, GO_TO.map(action))} ${bookmarksSheet(this.ui, view)}
     </div>`;
   }
 
@@ -123,8 +113,8 @@ export class TimeLine {
     const bookmark = this.bookmarkAt(event);
     const mark = this.markAt(event);
     // One of an earlier branch lies in this one too.
-    if (bookmark) this.host.visit(this.view.present, bookmark.timeUs, bookmark);
-    else if (mark) this.host.goToMark(mark);
+    if (bookmark) this.ui.attempt(() => this.ui.visit({ ...bookmark, branch: this.ui.running().cluster.branch }));
+    else if (mark) this.ui.attempt(() => this.ui.paused().goToMark(mark));
     else this.go(this.placeOf(event) * this.view.livedUs);
   };
 
@@ -166,7 +156,7 @@ export class TimeLine {
 
   private go(us: number): void {
     const { livedUs = 0 } = this.view ?? {};
-    this.host.seek(Math.round(Math.max(0, Math.min(livedUs, us))));
+    this.ui.goToTime(Math.round(Math.max(0, Math.min(livedUs, us))));
   }
 
   private placeOf(event: PointerEvent): number {
@@ -193,19 +183,19 @@ export class TimeLine {
 
 const WIDTH_PX = 420;
 /** Of each element on the page, what it compares. */
-const compares = new WeakMap<PastHost, Compare>();
+const compares = new WeakMap<UiController, Compare>();
 
 /** The branches that forked off from one, or the first; each with its own below it. */
-function tree(view: TimelineState, host: PastHost, under: number | null): TemplateResult | typeof nothing {
+function tree(view: TimelineState, ui: UiController, under: number | null): TemplateResult | typeof nothing {
   const forked = view.branches.filter(({ parent }) => parent === under);
   if (forked.length === 0) return nothing;
   return html`<ul>
-    ${forked.map((branch) => html`<li aria-current=${branch.branch === view.present ? 'true' : nothing}>${named(branch, view, host)} ${tree(view, host, branch.branch)}</li>`)}
+    ${forked.map((branch) => html`<li aria-current=${branch.branch === view.present ? 'true' : nothing}>${named(branch, view, ui)} ${tree(view, ui, branch.branch)}</li>`)}
   </ul>`;
 }
 
 /** One branch: what it is called, the way there, and what of it was lived. */
-function named({ branch, name: called, parent, forked_at, lived }: Branch, { branches, present }: TimelineState, host: PastHost): TemplateResult {
+function named({ branch, name: called, parent, forked_at, lived }: Branch, { branches, present }: TimelineState, ui: UiController): TemplateResult {
   const words = PAST.branches;
   const name = branchText(called);
   const from = parent === null ? words.first : words.from(branchText(branches[parent]?.name ?? ''), forked_at?.time_us ?? 0);
@@ -213,27 +203,27 @@ function named({ branch, name: called, parent, forked_at, lived }: Branch, { bra
     const field = event.target as HTMLInputElement;
     const wanted = field.value;
     field.value = name;
-    host.renameBranch(branch, wanted);
+    ui.attempt(() => ui.withEngine((simulation) => simulation.renameBranch(branch, branchName(wanted))));
   };
   return html`<div class="branch">
     <input type="text" maxlength="64" autocomplete="off" spellcheck="false" aria-label=${words.name(name)} .value=${name} @change=${rename} />
     ${
       branch === present
         ? html`<b>${words.here}</b>`
-        : html`<button type="button" data-branch=${branch} aria-label=${words.goTo(name)} @click=${() => host.switchBranch(branch)}>${words.go}</button>`
+        : html`<button type="button" data-branch=${branch} aria-label=${words.goTo(name)} @click=${() => ui.attempt(() => ui.paused().switchBranch(branch))}>${words.go}</button>`
     }
     <p class="quiet">${from} · ${words.lived(lived.time_us)}</p>
   </div>`;
 }
 
 /** The tree of branches: where each forked off and how far it was lived, to be named and gone to. */
-export function branchesSheet(view: TimelineState, host: PastHost): TemplateResult {
+export function branchesSheet(view: TimelineState, ui: UiController): TemplateResult {
   const words = PAST.branches;
-  const compare = compares.get(host) ?? new Compare(host);
-  compares.set(host, compare);
+  const compare = compares.get(ui) ?? new Compare(ui);
+  compares.set(ui, compare);
   return html`<div id="branches" class="more branches" popover role="group" aria-labelledby="branches-head" @beforetoggle=${hangs(WIDTH_PX)}>
     <h2 id="branches-head" class="head">${words.head}</h2>
     <p class="quiet">${words.about}</p>
-    ${tree(view, host, null)} ${compare.render(view.branches, view.present)}
+    ${tree(view, ui, null)} ${compare.render(view.branches, view.present)}
   </div>`;
 }

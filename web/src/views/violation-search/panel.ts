@@ -9,7 +9,6 @@ import { HUNT } from '../../i18n/en/violation-search';
 import { TWIN } from '../../i18n/en/compare';
 import { SHARE } from '../../i18n/en/share';
 import { adopt } from '../../ui/adopt-styles';
-import type { Owner } from '../../shell/host';
 import type { TabView } from '../tab-view';
 import { propertyName } from '../../engine/properties';
 import { SPEED } from '../../engine/player';
@@ -29,6 +28,7 @@ import { leads, SecondStage } from '../compare/second-stage';
 import { type StartAny, workerCount, workersReady } from './worker-pool';
 import { boundsOf, initialExhaustiveFormState } from './exhaustive-bounds';
 import { askOf, initialFormState, type FormState } from './form-state';
+import type { UiController } from '../../controller/ui-controller';
 
 const LOOK_MS = 250;
 
@@ -61,7 +61,7 @@ export class ViolationSearchPanel implements TabView {
   private wantsFocus = false;
   private readonly hands: ResultActions;
 
-  constructor(private readonly owner: Owner) {
+  constructor(private readonly ui: UiController) {
     this.root.className = 'hunt';
     this.wish = initialFormState(this.offAtPresent());
     const panel = this;
@@ -71,7 +71,7 @@ export class ViolationSearchPanel implements TabView {
       copyLink: (story) => this.copyLink(story),
       save: (story) => this.save(story),
       get noLink() {
-        return panel.owner.ownsPage ? null : REFUSALS.notOurs;
+        return panel.ui.ownsPage ? null : REFUSALS.notOurs;
       },
     };
   }
@@ -81,7 +81,7 @@ export class ViolationSearchPanel implements TabView {
     adopt(into.getRootNode() as ShadowRoot, styles);
     into.replaceChildren(this.root);
     this.again();
-    this.owner.repaint();
+    this.ui.repaint();
   }
 
   hide(): void {
@@ -106,7 +106,7 @@ export class ViolationSearchPanel implements TabView {
     if (!this.busy && !this.isPlayed) this.wish = { ...this.wish, off: new Set(this.offAtPresent()) };
     this.wantsFocus = true;
     this.again();
-    this.owner.repaint();
+    this.ui.repaint();
   }
 
   frame(_timestamp: number, colours: Colours): void {
@@ -120,7 +120,8 @@ export class ViolationSearchPanel implements TabView {
 
   /** With each frame, also while another tab is open: the second stage keeps step, and what no violation ends ends where its steps do. */
   follow(colours: Colours): void {
-    const { live, playing, ui } = this.owner;
+    const { ui } = this;
+    const { live, playing } = ui;
     const { played } = this;
     if (!live || !played || !this.isPlayed) {
       this.closeTwin();
@@ -141,17 +142,17 @@ export class ViolationSearchPanel implements TabView {
   private keepStep({ story }: Played, timeUs: number, colours: Colours): void {
     const { twin } = this;
     if (!twin) return;
-    const ended = this.owner.violation !== null;
+    const ended = this.ui.violation !== null;
     try {
       twin.follow(timeUs, colours, (there, violated) => ({
         captions: [
-          { head: HUNT.twin.without(rulesText(this.offAtPresent())), now: ended ? TWIN.broken(propertyName(story.property ?? '')) : leads(this.owner.stage?.scene), broken: ended },
+          { head: HUNT.twin.without(rulesText(this.offAtPresent())), now: ended ? TWIN.broken(propertyName(story.property ?? '')) : leads(this.ui.stage?.scene), broken: ended },
           { head: HUNT.twin.whole, now: `${leads(there)}${ended && !violated ? ` · ${HUNT.twin.holds}` : ''}`, broken: false },
         ],
       }));
     } catch (error) {
       this.closeTwin();
-      this.owner.ui.showError(error);
+      this.ui.showError(error);
     }
   }
 
@@ -178,7 +179,7 @@ export class ViolationSearchPanel implements TabView {
   }
 
   private get isPlayed(): boolean {
-    return this.played !== undefined && this.played.generation === this.owner.live?.generation;
+    return this.played !== undefined && this.played.generation === this.ui.live?.generation;
   }
 
   private get busy(): boolean {
@@ -186,13 +187,13 @@ export class ViolationSearchPanel implements TabView {
   }
 
   private offAtPresent(): readonly Rule[] {
-    return (this.owner.options.rules_off ?? []) as readonly Rule[];
+    return (this.ui.options.rules_off ?? []) as readonly Rule[];
   }
 
   // ---- the search ----
 
   private async begin(): Promise<void> {
-    const { ui } = this.owner;
+    const { ui } = this;
     const search = this.searchFor();
     if (typeof search === 'string') return ui.tell(search);
     ui.tell('');
@@ -243,7 +244,7 @@ export class ViolationSearchPanel implements TabView {
       if (hunt.ending.kind === 'failed' && this.refused(hunt.ending.why)) return;
       const inside = this.root.contains((this.root.getRootNode() as ShadowRoot).activeElement);
       this.again();
-      this.owner.say(this.status());
+      this.ui.say(this.status());
       // The button that had the focus is gone.
       if (inside) this.root.querySelector<HTMLElement>('[data-part="play-story"], [data-part="start"]')?.focus();
       return;
@@ -281,7 +282,7 @@ export class ViolationSearchPanel implements TabView {
   // ---- what was found ----
 
   private scenarioOf({ bytes }: Story): Scenario | undefined {
-    const { live } = this.owner;
+    const { live } = this.ui;
     return live?.guarded(() => live.cluster.decode(bytes));
   }
 
@@ -292,44 +293,45 @@ export class ViolationSearchPanel implements TabView {
   }
 
   private play(story: Story, manner: Manner): void {
-    const { owner } = this;
-    const { ui, live } = owner;
+    const { ui } = this;
+    const { live } = ui;
     this.closeTwin();
     let scenario: Scenario | undefined;
     const begun = ui.attempt(() => {
       scenario = this.scenarioOf(story);
-      if (scenario) owner.open(manner === 'whole' ? withRaftWhole(scenario, story.property) : scenario);
+      if (scenario) ui.open(manner === 'whole' ? withRaftWhole(scenario, story.property) : scenario);
     });
     if (!begun || !live || !scenario) return;
-    leaveAddress(owner.ownsPage);
+    leaveAddress(ui.ownsPage);
     // Nobody has done anything to it yet, so that it would not be kept when it is left.
-    if (owner.ownsPage && manner !== 'whole') keep(() => localStorage, { bytes: story.bytes, time_us: 0, when: Date.now(), title: scenario.title ?? '', seed: scenario.seed ?? 0, servers: owner.serverCount });
+    if (ui.ownsPage && manner !== 'whole') keep(() => localStorage, { bytes: story.bytes, time_us: 0, when: Date.now(), title: scenario.title ?? '', seed: scenario.seed ?? 0, servers: ui.serverCount });
     const played: Played = { story, manner, generation: live.generation, over: false };
     this.played = played;
-    owner.speed = Math.min(SPEED.max, Math.max(SPEED.min, story.step_us / 1e6));
+    ui.speed = Math.min(SPEED.max, Math.max(SPEED.min, story.step_us / 1e6));
     if (manner === 'pair') void this.openTwin(played, withRaftWhole(scenario, story.property));
     else ui.play();
     ui.tell(manner === 'whole' ? HUNT.story.wholeTells : manner === 'pair' ? HUNT.story.pairTells : story.property === null ? HUNT.story.playingScene : HUNT.story.playing, true);
-    owner.renderRoot.querySelector('.stage')?.scrollIntoView({ block: 'nearest' });
+    ui.renderRoot.querySelector('.stage')?.scrollIntoView({ block: 'nearest' });
   }
 
   /** The same with Raft whole on a second stage; both begin once it is there. */
   private async openTwin(played: Played, scenario: Scenario): Promise<void> {
-    const { owner } = this;
-    const stage = owner.renderRoot.querySelector<HTMLElement>('.stage');
+    const { ui } = this;
+    const stage = ui.renderRoot.querySelector<HTMLElement>('.stage');
     if (!stage) return;
     try {
-      const twin = await SecondStage.open({ stage, name: () => HUNT.twin.name, close: () => this.closeTwin(), repaint: () => owner.repaint() }, scenario);
+      const twin = await SecondStage.open({ stage, name: () => HUNT.twin.name, close: () => this.closeTwin(), repaint: () => ui.repaint() }, scenario);
       if (this.played !== played || !this.isPlayed) return twin.dispose();
       this.twin = twin;
-      owner.ui.play();
+      ui.play();
     } catch (error) {
-      owner.ui.showError(error);
+      ui.showError(error);
     }
   }
 
   private copyLink({ bytes }: Story): void {
-    const { ui, ownsPage } = this.owner;
+    const { ui } = this;
+    const { ownsPage } = ui;
     if (!ownsPage) return ui.tell(REFUSALS.notOurs);
     const hash = writeFragment({ bytes, time_us: 0 });
     if (hash.length > LINK_CHARACTERS_MAX) return ui.tell(SHARE.tooLong(hash.length, LINK_CHARACTERS_MAX));
@@ -340,7 +342,7 @@ export class ViolationSearchPanel implements TabView {
   }
 
   private save(story: Story): void {
-    this.owner.ui.attempt(() => {
+    this.ui.attempt(() => {
       const scenario = this.scenarioOf(story);
       if (!scenario) return;
       saveAs(new Blob([`${JSON.stringify(scenario, null, 2)}\n`], { type: 'application/json' }), fileName(story.title, scenario.seed ?? 0));

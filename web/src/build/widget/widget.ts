@@ -4,7 +4,7 @@
  */
 
 import '../../main';
-import { type Driven, Messages } from '../messages';
+import { type Driven, Messages } from '../../element/messages';
 import { attributeText, TRAITS } from './traits';
 
 /** What every host has of a model. Some have no kernel, and nobody to send to. */

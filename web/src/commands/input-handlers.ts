@@ -1,0 +1,57 @@
+/** Turns key presses and button clicks into actions. */
+
+import { type Action, action, actionForKey } from './actions';
+import type { UiController } from '../controller/ui-controller';
+
+/** What the keys of a presenter's remote ask for. With Ctrl and the like they are the browser's. */
+function presenterAction({ key, ctrlKey, altKey, metaKey }: KeyboardEvent): Action | undefined {
+  if (ctrlKey || altKey || metaKey) return undefined;
+  return key === 'PageDown' ? action('next-bookmark') : key === 'PageUp' ? action('previous-bookmark') : undefined;
+}
+
+export function handleKey(ui: UiController, event: KeyboardEvent): void {
+  if (event.defaultPrevented || event.isComposing) return;
+  const target = event.composedPath()[0];
+  if (!(target instanceof Element)) return;
+  // Wherever somebody writes: this is no letter.
+  const found = (ui.presenting ? presenterAction(event) : undefined) ?? actionForKey(event);
+  if (found && (event.ctrlKey || event.metaKey)) {
+    event.preventDefault();
+    ui.run(found);
+    return;
+  }
+  if (ui.sheet !== null && !ui.renderRoot.querySelector('dialog')) {
+    // It is on its way, and no other is just closing: what is typed meanwhile is for it, and does nothing else.
+    if (event.key === 'Escape') ui.toggle(ui.sheet);
+    else if (event.key.length === 1 && ui.sheet === 'search') ui.typedAhead += event.key;
+    event.preventDefault();
+    return;
+  }
+  if (target instanceof HTMLInputElement && !/^(range|checkbox|radio)$/.test(target.type) && event.key !== 'Escape') return;
+  if (target.closest('textarea, select, [contenteditable]')) return;
+  if (target.closest('dialog, [popover]') && event.key !== '?') return;
+  const onStage = target instanceof HTMLElement && (target.dataset['server'] !== undefined || target.dataset['wall'] !== undefined);
+  const pressable = target.closest('button, a, input, summary, [role="tab"]') !== null && !onStage;
+  if (pressable && (event.key === ' ' || event.key === 'Enter')) return;
+  if (!event.ctrlKey && !event.altKey && !event.metaKey && /^[1-9]$/.test(event.key)) {
+    const id = Number(event.key);
+    if (id > ui.everyServer.length) return;
+    ui.choose(id, false);
+    ui.stage?.overlay.focus(id);
+    event.preventDefault();
+    return;
+  }
+  if (!found) return;
+  // What hangs from a button goes first, by the browser, wherever the focus is.
+  if (found.id === 'clear' && ui.renderRoot.querySelector('[popover=""]:popover-open')) return;
+  event.preventDefault();
+  if (target instanceof HTMLInputElement && event.key === 'Escape') target.blur();
+  ui.run(found);
+}
+
+/** Runs the action that the clicked button names in `data-action`. */
+export function handleClick(ui: UiController, event: Event): void {
+  const target = event.composedPath()[0];
+  const id = target instanceof Element ? target.closest<HTMLElement>('[data-action]')?.dataset['action'] : undefined;
+  if (id) ui.run(action(id));
+}

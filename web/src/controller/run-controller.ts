@@ -1,0 +1,313 @@
+import type { LitElement } from 'lit';
+import { keyToRead, microseconds, proposal, wholeNumber } from '../engine/argument-checks';
+import { Bookmarks } from '../engine/bookmarks';
+import { LIMITS } from '../engine/frame-layout';
+import { SPEED } from '../engine/player';
+import { refuse } from '../engine/refusal';
+import type { Session } from '../engine/session';
+import type { Simulation } from '../engine/simulation';
+import type { Input, Scenario, Violation, WorldOptions } from '../engine/types';
+import { WRONG } from '../i18n/en/argument-errors';
+import { WORDS } from '../i18n/format';
+import type { Scene } from '../stage/scene';
+import type { Stage } from '../stage/stage';
+import { writeFragment } from '../storage/format-link';
+import { keep, type Kept } from '../storage/recent-runs';
+import { isExpected } from '../ui/errors';
+import { LiveRegion } from '../ui/live-region';
+import { ClockEvents } from './clock-events';
+import { LastRead } from './last-read';
+import type { UiEvents, UiListeners } from './ui-events';
+
+/** The base of `UiController`: the run, its inputs, playback and time travel. These methods throw when they are refused. */
+export abstract class RunController {
+  /** Undefined until the engine has loaded, and after disposal. */
+  live: Session | undefined;
+  stage: Stage | undefined;
+  violation: Violation | null = null;
+  wantsToPlay = false;
+  disposed = false;
+  /** The current text for screen readers. */
+  said = '';
+  readonly bookmarks = new Bookmarks();
+  readonly lastRead = new LastRead();
+  readonly liveRegion = new LiveRegion((text) => this.say(text));
+  readonly clock = new ClockEvents(
+    () => ({ time: this.time, running: this.live?.player.playing ?? false }),
+    (type, detail) => this.emitDomEvent(type, detail),
+  );
+  private started: Scenario = {};
+  private begunAt = 0;
+  /** The options before a scene was opened. Changing the number of servers restores them. */
+  private optionsBefore: Partial<WorldOptions> = {};
+  private wantedSpeed: number = SPEED.opening;
+  private readonly listeners: UiListeners[] = [];
+
+  constructor(readonly element: LitElement) {}
+
+  abstract reportBug(error: unknown): void;
+
+  // ---- events ----
+
+  /** Listeners stay for the lifetime of the element. */
+  subscribe(listeners: UiListeners): void {
+    this.listeners.push(listeners);
+  }
+
+  emit<Name extends keyof UiEvents>(name: Name, ...args: UiEvents[Name]): void {
+    for (const listeners of this.listeners) listeners[name]?.(...args);
+  }
+
+  /** Fires one of the element's public events. */
+  emitDomEvent(type: string, detail: unknown): void {
+    this.element.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));
+  }
+
+  invalidate(soon = false): void {
+    this.emit('invalidate', soon);
+  }
+
+  repaint(): void {
+    this.emit('repaint');
+  }
+
+  say(text: string): void {
+    this.said = text;
+    this.invalidate(true);
+  }
+
+  // ---- inputs ----
+
+  /** Applies inputs at the current moment, as one undo step. Every input of the page and of the public API goes through here. */
+  dispatch(...inputs: readonly Input[]): void {
+    this.running().input(...inputs);
+    const announce = (id: number, text: (id: number) => string): void => this.liveRegion.tell(`up ${id}`, text(id));
+    for (const input of inputs) {
+      if (input.kind === 'crash') announce(input.server, WORDS.said.crashed);
+      else if (input.kind === 'restart') announce(input.server, WORDS.said.restarted);
+      else if (input.kind === 'new_server') announce(this.serverCount, WORDS.said.appeared);
+    }
+    this.invalidate(true);
+  }
+
+  propose(value: string, id?: number): void {
+    this.dispatch({ kind: 'propose', value: proposal(value), ...this.recipient(id) });
+  }
+
+  read(key: string, id?: number): void {
+    const input: Input = { kind: 'read', key: keyToRead(key), ...this.recipient(id) };
+    this.lastRead.asks(key, id);
+    this.dispatch(input);
+  }
+
+  /** Validates a server number. */
+  serverId(id: unknown): number {
+    return wholeNumber('id', id, 1, this.serverCount);
+  }
+
+  /** The optional `server` field of an input. */
+  recipient(id: number | undefined): { server?: number } {
+    return id === undefined ? {} : { server: this.serverId(id) };
+  }
+
+  // ---- playback and time travel ----
+
+  get time(): number {
+    return this.live ? this.live.cluster.timeUs / 1000 : 0;
+  }
+
+  get livedMs(): number {
+    return this.live ? this.live.cluster.livedUs / 1000 : 0;
+  }
+
+  get playing(): boolean {
+    return this.live ? this.live.player.playing : this.wantsToPlay;
+  }
+
+  get ended(): boolean {
+    return this.live?.ended ?? false;
+  }
+
+  get speed(): number {
+    return this.live?.player.speed ?? this.wantedSpeed;
+  }
+
+  set speed(speed: number) {
+    if (this.live) this.live.player.speed = speed;
+    else this.wantedSpeed = speed;
+    this.invalidate();
+  }
+
+  play(): void {
+    this.wantsToPlay = true;
+    const session = this.live;
+    if (!session || this.ended) return;
+    // As with a film: after the last moment comes the first.
+    if (session.atLast) session.seek(session.bounds.firstUs);
+    session.player.play();
+    this.clock.turned();
+    this.invalidate();
+  }
+
+  pause(): void {
+    this.wantsToPlay = false;
+    this.live?.player.pause();
+    this.clock.turned();
+    this.invalidate();
+  }
+
+  /** Pauses, requests a redraw, and returns the session for a move in time. */
+  paused(): Session {
+    const session = this.running();
+    this.pause();
+    return session;
+  }
+
+  seek(time_ms: number, events?: number): void {
+    const { firstUs, lastUs } = this.running().bounds;
+    const us = microseconds('time_ms', time_ms, Math.min(this.livedMs, lastUs / 1000), firstUs / 1000);
+    if (events !== undefined) wholeNumber('events', events, 0, 0xffff_ffff);
+    this.paused().seek(us, events);
+  }
+
+  /** Marks the servers of a violation on the stage, or removes the marks. */
+  setViolation(violation: Violation | null): void {
+    this.violation = violation;
+    (this.stage as Stage).evidence = new Set(violation?.servers);
+  }
+
+  // ---- reading the run ----
+
+  running(): Session {
+    if (!this.live) throw refuse(Error, this.disposed ? WRONG.disposed : WRONG.loading);
+    return this.live;
+  }
+
+  get scene(): Scene {
+    this.running();
+    return (this.stage as Stage).scene;
+  }
+
+  /** Calls the engine. A panic is reported, then thrown. */
+  withEngine<T>(call: (simulation: Simulation) => T): T {
+    const session = this.running();
+    return session.guarded(() => call(session.cluster));
+  }
+
+  /** How many there are now: more than the run began with once some have joined. */
+  get serverCount(): number {
+    return this.live ? this.scene.servers.count : (this.started.servers ?? 5);
+  }
+
+  get options(): Partial<WorldOptions> {
+    return this.started.options ?? {};
+  }
+
+  get seed(): number {
+    return this.started.seed ?? 0;
+  }
+
+  get sceneTitle(): string | undefined {
+    return this.started.title;
+  }
+
+  scenario(): Scenario {
+    const session = this.running();
+    return session.guarded(() => {
+      const scenario = session.cluster.scenario();
+      delete scenario.page;
+      const page = this.keptBeside(session);
+      // The engine discards expectations, since they do not affect the run.
+      if (this.started.expect) scenario.expect = this.started.expect.map((expectation) => ({ ...expectation }));
+      return page.bookmarks ? { ...scenario, page } : scenario;
+    });
+  }
+
+  /** The run of the present branch so far, with what is kept beside it. */
+  encode(): Uint8Array {
+    const session = this.running();
+    return session.guarded(() => session.cluster.encode(this.keptBeside(session)));
+  }
+
+  /** What is kept beside the run of the present branch. */
+  private keptBeside({ cluster }: Session): NonNullable<Scenario['page']> {
+    return this.bookmarks.page(cluster.branches(), cluster.branch);
+  }
+
+  /** The URL fragment of a link to the current moment. */
+  linkFragment(): string {
+    return this.withEngine((simulation) => writeFragment({ bytes: this.encode(), time_us: simulation.timeUs, events: simulation.eventsOfNow }));
+  }
+
+  // ---- replacing the run ----
+
+  reset(scenario: Partial<Scenario> = {}): void {
+    this.running();
+    if (typeof scenario !== 'object' || scenario === null) throw refuse(TypeError, WRONG.scenario);
+    if (scenario.servers !== undefined) wholeNumber('servers', scenario.servers, 1, LIMITS.servers);
+    if (scenario.seed !== undefined) wholeNumber('seed', scenario.seed, 0, LIMITS.seed);
+    const { page, ...started } = this.started;
+    const { initial, ...plain } = started;
+    for (const field of ['inputs', 'title', 'text', 'expect'] as const) delete plain[field];
+    const left = scenario.servers !== undefined || scenario.initial !== undefined;
+    // Another number of servers ends a scene, and the conditions go back to what they were before it.
+    const kept: Scenario = initial === undefined ? plain : left ? { ...plain, options: this.optionsBefore } : started;
+    // In another run, what its moments were called may not be so.
+    const same = kept === started && page && Object.keys(scenario).length === 0;
+    const next: Scenario = { ...kept, ...(same ? { page } : {}), ...scenario, version: 1 };
+    // A run that is only to be looked at may be looked at again.
+    if (same || Object.keys(scenario).length === 0) this.renew(this.running(), next);
+    else this.open(next);
+  }
+
+  /** Starts a run that is a scenario and nothing else; the one before goes on if it is refused. */
+  open(scenario: Scenario): void {
+    const session = this.running();
+    if (session.bounds.readonly) throw refuse(Error, WRONG.readonly);
+    this.renew(session, scenario);
+  }
+
+  private renew(session: Session, scenario: Scenario): void {
+    const left = this.recentRun();
+    session.restart(scenario);
+    if (left) keep(() => localStorage, left);
+    session.player.pause();
+    if (this.started.initial === undefined && scenario.initial !== undefined) this.optionsBefore = this.options;
+    this.recordStart(scenario);
+    this.wantsToPlay = false;
+    this.setViolation(null);
+    this.bookmarks.all = [];
+    this.bookmarks.read(scenario.page);
+    this.emit('runReplaced');
+    this.invalidate();
+  }
+
+  /** Stores the scenario that the run started from. */
+  recordStart(scenario: Scenario): void {
+    this.started = scenario;
+    this.begunAt = Date.now();
+  }
+
+  /** Whether the address of the page and what its browser remembers are this element's. */
+  get ownsPage(): boolean {
+    return this.element.getAttribute('fragment') === 'page';
+  }
+
+  /** The run as it is kept when it is left: where something was done to it. */
+  recentRun(): Kept | null {
+    const session = this.live;
+    if (!session || !this.ownsPage) return null;
+    try {
+      return session.guarded(() => {
+        const { cluster } = session;
+        if (!cluster.touched) return null;
+        const { title = '' } = this.started;
+        return { bytes: this.encode(), time_us: cluster.timeUs, events: cluster.eventsOfNow, when: this.begunAt, title, seed: this.seed, servers: this.serverCount };
+      });
+    } catch (error) {
+      // A run that the engine refuses to encode is not stored.
+      if (!isExpected(error)) this.reportBug(error);
+      return null;
+    }
+  }
+}

@@ -1,0 +1,34 @@
+import type { Question } from '../views/timeline/asking';
+import type { Language } from '../i18n/languages';
+import type { Place } from '../storage/format-link';
+
+/** Events of the controller, with their arguments. The folders above the controller subscribe to them, so it never imports those. */
+export interface UiEvents {
+  /** The displayed state changed. With `soon`, panels may wait for their next regular update. */
+  invalidate: [soon: boolean];
+  /** Only canvases need drawing. */
+  repaint: [];
+  /** Another run replaced the current one. */
+  runReplaced: [];
+  chooseLanguage: [language: Language];
+  showTab: [tab: 'events'];
+  focusTab: [tab: 'events' | 'diagram'];
+  /** Open the menu of the selection. */
+  openMenu: [];
+  /** Open the fault settings of a link; 0 means any server. */
+  openFaults: [from: number, to: number];
+  openDiskEditor: [server: number];
+  openViolationSearch: [];
+  compareBranches: [branches?: readonly [number, number]];
+  explain: [question: Question];
+  explainCommit: [index: number];
+  closeExplanation: [];
+  /** Simulate up to a moment that lies beyond the end of the branch. */
+  runTo: [place: Place];
+  openAddress: [hash: string];
+  openFile: [file: File];
+  copyLink: [];
+  print: [];
+}
+
+export type UiListeners = { readonly [Name in keyof UiEvents]?: (...args: UiEvents[Name]) => unknown };

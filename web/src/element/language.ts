@@ -1,0 +1,62 @@
+import { loadErrorText } from '../engine/load-error';
+import type { UiController } from '../controller/ui-controller';
+import type { Shell } from '../shell/shell';
+import { firstOf, type Language, remember, remembered, speakLanguage, spokenLanguage } from '../i18n/languages';
+import { spokenVersion } from '../i18n/registry';
+
+/** Selects the language of an element and updates the element when it changes. */
+export class ElementLanguage {
+  /** Set while the texts of the detected language are loading. */
+  loading: Promise<void> | undefined;
+  private version = spokenVersion();
+
+  constructor(
+    private readonly ui: UiController,
+    private readonly shell: Shell,
+  ) {
+    ui.subscribe({ chooseLanguage: (language) => this.choose(language) });
+  }
+
+  /** Finds out which language to speak: the attribute's; else the page's, or where it is this element's that of who looks at it. */
+  detect(): void {
+    const own = this.ui.fillsPage ? [new URLSearchParams(location.search).get('lang'), this.ui.ownsPage ? remembered(() => localStorage) : null, ...navigator.languages] : [];
+    const around = this.ui.fillsPage ? null : this.ui.element.parentElement?.closest('[lang]')?.getAttribute('lang');
+    const attribute = this.ui.element.getAttribute('lang');
+    const loading = speakLanguage(attribute === null ? firstOf([...own, around]) : firstOf([attribute]), attribute !== null || this.ui.fillsPage).then((why) => {
+      if (this.loading === loading) this.loading = undefined;
+      this.onChange();
+      if (why) this.ui.showError(why, () => loadErrorText(firstOf([attribute, ...own, around]).name, why));
+    });
+    this.loading = loading;
+  }
+
+  /** Speaks another language, and remembers it where the page is this element's. */
+  private async choose(language: Language): Promise<void> {
+    const why = await speakLanguage(language, true);
+    if (why) return this.ui.showError(why, () => loadErrorText(language.name, why));
+    this.ui.element.lang = spokenLanguage().tag;
+    if (!this.ui.ownsPage) return;
+    remember(() => localStorage, language.tag);
+    const address = new URL(location.href);
+    if (!address.searchParams.has('lang')) return;
+    // It would come back with the next visit.
+    address.searchParams.delete('lang');
+    history.replaceState(history.state, '', address);
+  }
+
+  /** Another language is spoken: everything says what it says in it. The run goes on. */
+  readonly onChange = (): void => {
+    const { tag } = spokenLanguage();
+    if (this.ui.element.lang !== tag) this.ui.element.lang = tag;
+    if (this.ui.fillsPage) document.documentElement.lang = tag;
+    const again = this.ui.element.hasUpdated && this.version !== spokenVersion();
+    this.version = spokenVersion();
+    if (!again) return;
+    this.ui.stage?.name();
+    this.ui.liveRegion.forget();
+    this.ui.tell('');
+    this.ui.said = '';
+    this.shell.onLanguageChange();
+    this.ui.invalidate();
+  };
+}

@@ -1,0 +1,130 @@
+import type { UiController } from '../controller/ui-controller';
+import { Panicked } from '../engine/simulation';
+import { messageOf } from '../ui/errors';
+import type { Shell } from '../shell/shell';
+import { type Colours, coloursFor, worn } from '../ui/theme';
+
+/** While time runs, each panel is drawn about this often. */
+const PANELS_MS = 100;
+/** With more servers than this, the table of logs is drawn less often. */
+const MANY_SERVERS = 16;
+
+/** Advances the run and draws it in animation frames. It is idle while nothing changes or the element is not visible. */
+export class RenderLoop {
+  /** Messages of the errors that drawing this run has thrown. */
+  private readonly drawErrors = new Set<string>();
+  private scheduled = 0;
+  private paintOnly = false;
+  private panelsAt = -Infinity;
+  private turn = 0;
+  private inSight = true;
+  private colours: Colours | undefined;
+  private readonly sight = new IntersectionObserver((entries) => {
+    this.inSight = entries[entries.length - 1]?.isIntersecting ?? true;
+    this.wake();
+  });
+  private readonly media = ['(prefers-color-scheme: dark)', '(forced-colors: active)', '(prefers-reduced-motion: reduce)'].map((query) => matchMedia(query));
+
+  constructor(
+    private readonly ui: UiController,
+    private readonly shell: Shell,
+    private readonly renderNow: () => void,
+  ) {
+    ui.subscribe({
+      invalidate: (soon) => {
+        this.paintOnly = false;
+        if (!soon || !ui.playing) this.panelsAt = -Infinity;
+        this.schedule();
+      },
+      repaint: () => {
+        this.paintOnly ||= this.scheduled === 0;
+        this.schedule();
+      },
+      runReplaced: () => this.drawErrors.clear(),
+    });
+  }
+
+  connect(): void {
+    document.addEventListener('visibilitychange', this.wake);
+    for (const media of this.media) media.addEventListener('change', this.recolour);
+    this.sight.observe(this.ui.element);
+  }
+
+  disconnect(): void {
+    document.removeEventListener('visibilitychange', this.wake);
+    for (const media of this.media) media.removeEventListener('change', this.recolour);
+    this.sight.disconnect();
+    this.inSight = false;
+    cancelAnimationFrame(this.scheduled);
+    this.scheduled = 0;
+  }
+
+  /** Runs drawing code. Its errors tend to repeat in every frame, so each is reported once per run. */
+  drawSafely<T>(draw: () => T): T | undefined {
+    try {
+      return draw();
+    } catch (error) {
+      const message = messageOf(error);
+      if (!this.drawErrors.has(message)) this.ui.reportBug(error);
+      this.drawErrors.add(message);
+      return undefined;
+    }
+  }
+
+  readonly recolour = (): void => {
+    this.colours = undefined;
+    this.ui.invalidate();
+  };
+
+  private readonly wake = (): void => {
+    this.ui.live?.player.rest();
+    this.schedule();
+  };
+
+  private schedule(): void {
+    if (this.scheduled === 0 && this.ui.element.isConnected && !document.hidden && this.inSight) this.scheduled = requestAnimationFrame(this.frame);
+  }
+
+  private readonly frame = (timestamp: number): void => {
+    this.scheduled = 0;
+    this.drawSafely(() => this.drawFrame(timestamp));
+    if (this.ui.playing) this.schedule();
+  };
+
+  private drawFrame(timestamp: number): void {
+    const from = this.ui.element.hasAttribute('measure') ? performance.now() : -1;
+    const { live: session, stage } = this.ui;
+    if (session && stage) {
+      try {
+        stage.hands.flush();
+      } catch (error) {
+        if (!(error instanceof Panicked)) throw error;
+      }
+      // Before the look: what belongs to a choice, such as a wall's ×, is placed with this frame and not the next.
+      stage.chosen = this.ui.chosen;
+      stage.chosenWall = this.ui.wallChosen;
+      session.frame(timestamp);
+      this.colours ??= worn(coloursFor(this.ui.element.getAttribute('theme'), (query) => matchMedia(query).matches), getComputedStyle(this.ui.element));
+      stage.paint(this.colours);
+      const { colours } = this;
+      this.drawSafely(() => this.shell.frame(timestamp, colours));
+      this.ui.clock.frame(timestamp);
+    }
+    // The first time they are drawn once all is there that they wait for.
+    if (this.ui.element.hasUpdated && (!this.paintOnly || this.ui.playing)) this.drawPanels(timestamp);
+    this.paintOnly = false;
+    if (from >= 0) performance.measure('raft-frame', { start: from, end: performance.now() });
+  }
+
+  /** While time runs, logs and events take turns, so that no frame pays for both; else all are drawn at once. */
+  private drawPanels(timestamp: number): void {
+    const all = this.panelsAt === -Infinity || !this.ui.playing;
+    if (!all && timestamp - this.panelsAt < PANELS_MS / 2) return;
+    this.panelsAt = timestamp;
+    this.turn = (this.turn + 1) % (this.ui.serverCount > MANY_SERVERS ? 10 : 2);
+    const logs = this.turn === 0;
+    this.drawSafely(() => this.shell.refresh(all ? 'all' : logs ? 'logs' : 'events'));
+    if (all || !logs) this.ui.stage?.describe();
+    this.renderNow();
+  }
+}

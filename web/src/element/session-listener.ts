@@ -1,0 +1,81 @@
+import type { UiController } from '../controller/ui-controller';
+import type { Panic } from '../engine/simulation';
+import type { Frame } from '../engine/frame';
+import type { Violation } from '../engine/types';
+import type { Shell } from '../shell/shell';
+import type { Listener } from '../engine/session';
+import type { Scene } from '../stage/scene';
+import { WRONG } from '../i18n/en/argument-errors';
+import { membersText, WORDS } from '../i18n/format';
+
+/** Turns what a session reports into UI state, screen reader messages and the element's public events. */
+export class SessionListener implements Listener {
+  private announcedMembers = 0;
+
+  constructor(
+    private readonly ui: UiController,
+    private readonly shell: Shell,
+  ) {}
+
+  looked(frame: Frame): Scene {
+    const { stage } = this.ui;
+    if (!stage) throw new Error(WRONG.noStage);
+    stage.look(frame);
+    return stage.scene;
+  }
+
+  moved(): void {
+    this.ui.setViolation(null);
+  }
+
+  happened(): void {
+    const { membersVersion, servers } = this.ui.scene;
+    if (membersVersion !== this.announcedMembers) {
+      this.announcedMembers = membersVersion;
+      this.ui.liveRegion.tell('members', membersText(servers.items.slice(0, servers.count)));
+    }
+    this.ui.emitDomEvent('statechange', { time_ms: this.ui.time });
+  }
+
+  led(leader: number, term: number): void {
+    this.ui.liveRegion.tell('leader', WORDS.said.leads(leader, term));
+    this.ui.emitDomEvent('leaderchange', { time_ms: this.ui.time, leader, term });
+  }
+
+  committed(index: number, server: number): void {
+    this.ui.liveRegion.tell('commit', WORDS.said.committed(index));
+    this.ui.emitDomEvent('commit', { time_ms: this.ui.time, index, server });
+  }
+
+  violated(violation: Violation): void {
+    this.ui.setViolation(violation);
+    this.ui.wantsToPlay = false;
+    this.ui.clock.turned();
+    this.ui.emitDomEvent('violation', violation);
+    this.ui.clock.ended();
+    this.ui.invalidate();
+  }
+
+  reachedLast(): void {
+    this.ui.wantsToPlay = false;
+    this.ui.clock.ended();
+    this.ui.invalidate();
+  }
+
+  stopped(): void {
+    this.ui.wantsToPlay = false;
+    this.ui.clock.turned();
+    this.ui.invalidate();
+  }
+
+  panicked(panic: Panic): void {
+    this.ui.panic = panic;
+    if (!panic.rebuilt) this.ui.bookmarks.all = [];
+    this.moved();
+    this.ui.wantsToPlay = false;
+    this.shell.forget();
+    this.ui.clock.turned();
+    this.ui.emitDomEvent('error', { message: panic.message, report: panic.report });
+    this.ui.invalidate();
+  }
+}

@@ -1,0 +1,202 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import type { Diagram } from '../views/diagram/diagram';
+import type { EventRecord } from '../engine/types';
+import type { ViolationSearchPanel } from '../views/violation-search/panel';
+import { ACTION_TEXTS } from '../i18n/en/actions';
+import { spokenVersion } from '../i18n/registry';
+import type { LogGrid } from '../views/logs/grid';
+import type { Session } from '../engine/session';
+import type { StateView } from '../views/server/server-state';
+import type { Colours } from '../ui/theme';
+import { WORDS } from '../i18n/format';
+import { EventsPanel, rove } from '../views/events/events';
+import type { Faults } from '../views/faults/fault-drawer';
+import type { Lazy } from '../ui/lazy';
+import { LazyRegistry } from '../ui/lazy-registry';
+import { Explanation } from '../views/timeline/explanation';
+import type { TabView } from '../views/tab-view';
+import { type Tab, Tabs } from './tabs';
+import type { UiController } from '../controller/ui-controller';
+
+/** The column beside the stage: the log grid, and the tabs with their views. */
+export class SidePanel {
+  readonly tabs: Tabs;
+  private readonly explanation: Explanation;
+  private readonly logs: Lazy<LogGrid>;
+  private readonly events: EventsPanel;
+  private readonly eventLines: Lazy<typeof import('../views/events/event-lines')>;
+  private readonly state: Lazy<typeof import('../views/server/panel')>;
+  private held: StateView | undefined;
+  /** Whether the form that writes a disk is to open with the panel of its server. */
+  private editing = false;
+  private readonly views: Readonly<Record<'checks' | 'clients', Lazy<TabView>>> & { readonly faults: Lazy<Faults>; readonly diagram: Lazy<Diagram>; readonly hunt: Lazy<ViolationSearchPanel> };
+
+  constructor(
+    private readonly ui: UiController,
+    private readonly parts: LazyRegistry,
+    past: Lazy<typeof import('../views/timeline/timeline-views')>,
+  ) {
+    this.explanation = new Explanation(ui, parts, past);
+    this.events = new EventsPanel(() => ui.invalidate(), (record) => this.ui.lastRead.hear(record));
+    this.tabs = new Tabs(() => ui.renderRoot, (tab) => this.turn(tab));
+    this.logs = parts.late(async () => new (await import('../views/logs/grid')).LogGrid(ui), () => WORDS.panels.logs);
+    this.eventLines = parts.late(() => import('../views/events/event-lines'), () => WORDS.panels.events);
+    this.state = parts.late(() => import('../views/server/panel'), () => WORDS.panels.server);
+    this.views = {
+      diagram: parts.late(async () => new (await import('../views/diagram/diagram')).Diagram(ui), () => WORDS.panels.diagram),
+      checks: parts.late(async () => new (await import('../views/checks/checks')).Checks(ui), () => WORDS.panels.checks),
+      clients: parts.late(async () => new (await import('../views/clients/clients')).Clients(ui), () => WORDS.panels.clients),
+      faults: parts.late(async () => new (await import('./menus-and-faults')).Faults(ui), () => WORDS.panels.faults),
+      hunt: parts.late(async () => new (await import('../views/violation-search/panel')).ViolationSearchPanel(ui), () => ACTION_TEXTS.hunt[0]),
+    };
+    ui.subscribe({
+      showTab: (tab) => this.tabs.show(tab),
+      focusTab: (tab) => this.tabs.goTo(tab),
+      openFaults: (from, to) => this.openFaults(from, to),
+      openViolationSearch: () => this.openViolationSearch(),
+      openDiskEditor: (server) => this.openDiskEditor(server),
+    });
+  }
+
+  /** The diagram, while its tab is open. */
+  get diagram(): Diagram | undefined {
+    return this.tabs.open === 'diagram' ? this.views.diagram.part : undefined;
+  }
+
+  /** A new run has begun. */
+  forget(): void {
+    this.ui.lastRead.forget();
+    this.explanation.close();
+    this.events.clear();
+    this.logs.part?.forget();
+    this.held = undefined;
+  }
+
+  /** Another language is spoken: what was made of texts is made anew, and stands where it stood. */
+  onLanguageChange(): void {
+    this.events.clear();
+    // A search goes on.
+    const { hunt, ...views } = this.views;
+    hunt.part?.onLanguageChange();
+    for (const view of Object.values(views)) view.part?.dispose();
+    for (const part of [this.logs, ...Object.values(views)]) part.again();
+  }
+
+  refreshEvents({ cluster }: Session): void {
+    // Before it was asked, nobody waits for an answer.
+    if (cluster.eventCount < this.events.upTo) this.ui.lastRead.forget();
+    const fetch = (after: number, max: number): EventRecord[] => cluster.events(after, max);
+    // While time runs, a list that nobody sees waits, unless an answer is to be heard.
+    const seen = this.tabs.open === 'events' || !this.ui.playing || this.ui.lastRead.waits;
+    if (seen) this.events.catchUp(cluster.eventCount, !this.ui.playing, fetch, () => this.parts.unasked(this.eventLines)?.sentence);
+  }
+
+  refreshLogs(live: Session): void {
+    this.logs.part?.outdate();
+    this.held = this.read(live);
+  }
+
+  private read({ cluster }: Session): StateView | undefined {
+    const { ui } = this;
+    const { serverCount, options } = ui;
+    const [server] = ui.targets;
+    return this.tabs.open === 'server' && server ? this.state.part?.readState(cluster, server, serverCount, options.lease_reads ?? false) : undefined;
+  }
+
+  /** Mounts the lazily loaded views after rendering. */
+  mount(root: ParentNode): void {
+    const logs = root.querySelector('.logs-place');
+    const grid = logs ? this.parts.unasked(this.logs) : undefined;
+    if (logs && grid) {
+      grid.mount(logs);
+      grid.draw();
+    }
+    const place = root.querySelector('.room');
+    if (place) this.openView()?.get()?.mount(place);
+    this.state.part?.adoptStyles(root);
+    if (this.editing && this.state.part?.openEditor(root)) this.editing = false;
+  }
+
+  frame(timestamp: number, colours: Colours): void {
+    this.openView()?.part?.frame(timestamp, colours);
+    if (this.tabs.open !== 'hunt') this.views.hunt.part?.follow(colours);
+  }
+
+  dispose(): void {
+    for (const view of Object.values(this.views)) view.part?.dispose();
+  }
+
+  /** Returns to the event list if the view of the open tab could not be loaded. */
+  leaveUnloadedTab(): void {
+    const view = this.openView();
+    if ((view && !view.part) || (this.tabs.open === 'server' && !this.state.part)) this.tabs.show('events');
+  }
+
+  render(eventCount: number): TemplateResult {
+    const { ui } = this;
+    const [server] = ui.targets;
+    return html`<div class="side" part="side">
+      <section class="panel top" aria-label=${WORDS.panels.logs}>
+        <h2 class="head">${WORDS.panels.logs}</h2>
+        <div class="logs-place"></div>
+      </section>
+      <section class="panel" aria-label=${WORDS.panels.events}>
+        ${this.tabs.render(server?.id ?? 0)}
+        <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${this.tabs.open}`} @click=${this.explanation.follow} @keydown=${rove}>
+          ${this.tabs.open === 'events'
+            ? (this.explanation.panel(eventCount) ?? guard([spokenVersion(), this.events.version, ui.choice], () => this.events.render(ui.chosen, this.eventLines.part?.renderLines)))
+            : this.tabs.open === 'server'
+              ? this.server()
+              : html`<div class="room"></div>`}
+        </div>
+      </section>
+    </div>`;
+  }
+
+  private server(): TemplateResult | typeof nothing {
+    const { ui } = this;
+    const part = this.state.get();
+    if (ui.targets.length === 0) return html`<p class="quiet">${WORDS.server.none}</p>`;
+    return part && this.held ? part.statePanel(this.held, ui.entry, ui) : nothing;
+  }
+
+  /** What the tab that is open shows, if it is a room of its own. */
+  private openView(): Lazy<TabView> | undefined {
+    return (this.views as Partial<Record<Tab, Lazy<TabView>>>)[this.tabs.open];
+  }
+
+  private openFaults(from: number, to: number): void {
+    this.ui.presenting = false;
+    this.tabs.goTo('faults');
+    void this.views.faults.want().then((faults) => faults?.dial(from, to));
+  }
+
+  /** The search for a violation takes its tab, with what is switched off at present. */
+  private openViolationSearch(): void {
+    const { ui } = this;
+    const { renderRoot } = ui;
+    ui.presenting = false;
+    ui.sheet = null;
+    this.tabs.hunts = true;
+    renderRoot.querySelector<HTMLElement>('#rules:popover-open')?.hidePopover();
+    this.tabs.show('hunt');
+    void this.views.hunt.want().then((hunt) => hunt?.enter());
+  }
+
+  private openDiskEditor(server: number): void {
+    const { ui } = this;
+    ui.presenting = false;
+    if (ui.chosen.size !== 1 || !ui.chosen.has(server)) ui.choose(server, false);
+    this.tabs.show('server');
+    this.editing = true;
+    void this.state.want();
+  }
+
+  /** Another tab opens, or the same again. */
+  private turn(to: Tab): void {
+    if (to !== this.tabs.open) this.openView()?.part?.hide();
+    this.editing = false;
+    this.ui.invalidate();
+  }
+}
