@@ -1,7 +1,5 @@
 //! Durability: what was asked to be saved, what is known to be saved, and what has to wait for it.
 
-use alloc::collections::VecDeque;
-
 use crate::effect::LogWrite;
 use crate::event::NewConfiguration;
 use crate::server::Role;
@@ -9,51 +7,6 @@ use crate::{
     Body, Effect, Effects, Entries, EntryId, Index, Message, Payload, Rejected, Rule, Save, SaveNumber, Server,
     ServerId, Term, Time,
 };
-
-/// Saves that were asked for and are not known to be done.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub(crate) struct Saves {
-    issued: SaveNumber,
-    done: SaveNumber,
-    /// For each save under way that has to do with the log, the last index that it makes durable. Entries that have been
-    /// overwritten since no longer count: the completion of an overwritten write must mark nothing.
-    under_way: VecDeque<(SaveNumber, Index)>,
-    /// Up to where the log as it stands is durable.
-    durable_index: Index,
-    /// The term of the latest save.
-    term_saved: Term,
-    /// What has changed since the latest save was issued.
-    state_changed: bool,
-    snapshot_changed: bool,
-    log_changed: Option<LogWrite>,
-}
-
-impl Saves {
-    /// What a server starts with: all that it read is durable.
-    pub(crate) fn all_done(term_saved: Term, durable_index: Index) -> Self {
-        Self { term_saved, durable_index, ..Self::default() }
-    }
-
-    /// The term or the vote has changed.
-    pub(crate) const fn state_changed(&mut self) {
-        self.state_changed = true;
-    }
-
-    /// Up to where the log as it stands is durable.
-    pub(crate) const fn durable_index(&self) -> Index {
-        self.durable_index
-    }
-
-    /// The log no longer holds what it held after this index, and writes under way make nothing of it durable.
-    fn overwritten_after(&mut self, keep: Index, writes_mark_nothing: bool) {
-        self.durable_index = self.durable_index.min(keep);
-        if writes_mark_nothing {
-            for (_, durable_then) in &mut self.under_way {
-                *durable_then = (*durable_then).min(keep);
-            }
-        }
-    }
-}
 
 impl Server {
     /// Appends to the own log; whoever counts in it from then on counts at once (P§6).

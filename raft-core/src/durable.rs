@@ -4,7 +4,6 @@ use alloc::sync::Arc;
 use core::fmt;
 
 use crate::options::InvalidOptions;
-use crate::start_state::InvalidStartState;
 use crate::{Configuration, EntryId, Index, Log, Save, ServerId, Term};
 
 /// The state machine's state at some index, in place of the log up to there (P§7).
@@ -169,3 +168,58 @@ impl fmt::Display for InvalidStart {
 }
 
 impl core::error::Error for InvalidStart {}
+
+/// Why a server cannot stand where it is said to.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub enum InvalidStartState {
+    /// The commit index is before the snapshot's last entry or behind the log's.
+    CommitIndex {
+        /// What it was.
+        found: Index,
+        /// The snapshot's last index; zero without one.
+        at_least: Index,
+        /// The log's last index.
+        at_most: Index,
+    },
+    /// A follower of itself, or of anyone in term 0.
+    LeaderCannotBe {
+        /// The leader that it names.
+        leader: ServerId,
+    },
+    /// Leaders and candidates have voted for themselves.
+    VotedForAnother {
+        /// For whom this one has.
+        voted_for: Option<ServerId>,
+    },
+    /// Leaders and candidates are voters, or were before a change that is not committed yet.
+    NotAVoter,
+    /// A candidate was given the vote of a server that is no voter in its configuration.
+    VoteOfNoVoter {
+        /// Whose.
+        from: ServerId,
+    },
+    /// A candidate with so many votes leads.
+    VotesEnough,
+}
+
+impl fmt::Display for InvalidStartState {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::CommitIndex { found, at_least, at_most } => {
+                write!(f, "the commit index is {found}; expected {at_least} to {at_most}")
+            }
+            Self::LeaderCannotBe { leader } => {
+                write!(f, "the leader is {leader}; expected another server, in a term after 0")
+            }
+            Self::VotedForAnother { voted_for: Some(other) } => {
+                write!(f, "the vote went to {other}; expected a leader's and a candidate's own")
+            }
+            Self::VotedForAnother { voted_for: None } => {
+                f.write_str("the vote went to nobody; expected a leader's and a candidate's own")
+            }
+            Self::NotAVoter => f.write_str("the server is no voter; expected one that leads or asks for votes to be"),
+            Self::VoteOfNoVoter { from } => write!(f, "{from} has voted for the candidate; expected voters only"),
+            Self::VotesEnough => f.write_str("the candidate has votes enough to lead; expected fewer"),
+        }
+    }
+}

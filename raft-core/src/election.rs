@@ -4,8 +4,8 @@ use alloc::vec::Vec;
 
 use crate::event::{Ignored, StepDown, TimerReset, VoteRefusal};
 use crate::message::at_least_as_up_to_date;
+use crate::pending::Reads;
 use crate::progress::LeaderState;
-use crate::reads::Reads;
 use crate::server::{Role, Votes};
 use crate::{Body, Effects, EntryId, Event, Payload, Rejected, Round, Rule, Server, ServerId, Term, Time};
 

@@ -241,7 +241,9 @@ mod membership;
 mod message;
 mod message_checks;
 mod options;
+mod pending;
 mod progress;
+mod quorum;
 pub mod random;
 mod reads;
 mod replication;
@@ -249,25 +251,25 @@ mod rule;
 mod server;
 mod snapshots;
 mod start_state;
+mod step;
 mod transfer;
 mod types;
 
 pub use configuration::{Configuration, InvalidConfiguration, Majority, Members, Tally};
 pub use deprecated::*;
-pub use durable::{Durable, InvalidStart, Snapshot};
+pub use durable::{Durable, InvalidStart, InvalidStartState, Snapshot};
 pub use effect::{Effect, Effects, LogWrite, ReadFailure, Save};
 pub use event::{
     AppendRefusal, CommitReason, Event, Ignored, NewConfiguration, RoleName, StepDown, TimerReset, VoteRefusal,
 };
 pub use input::{Change, Input, Rejected};
 pub use log::{Command, Entries, Entry, Log, Payload};
-pub use membership::{CatchUp, CatchingUp};
 pub use message::{AppendOutcome, Body, Message, SnapshotOutcome, at_least_as_up_to_date};
 pub use options::{InvalidOptions, Options};
-pub use progress::{Flow, LeaderState, Progress, Transfer};
+pub use progress::{CatchUp, CatchingUp, Flow, LeaderState, Progress, Transfer};
 #[cfg(feature = "mutations")]
 pub use rule::RuleSet;
 pub use rule::{Rule, Section};
 pub use server::{ElectionTimer, Role, Server, Votes};
-pub use start_state::{InvalidStartState, StartRole, StartState};
+pub use start_state::{StartRole, StartState};
 pub use types::{EntryId, Index, ReadId, Round, SaveNumber, ServerId, Term, Time};

@@ -9,7 +9,7 @@ use alloc::vec::Vec;
 
 use crate::configuration::Members;
 use crate::event::{NewConfiguration, StepDown};
-use crate::progress::Progress;
+use crate::progress::{CatchUp, CatchingUp, Progress};
 use crate::{
     Change, Configuration, Effect, Effects, Entries, EntryId, Event, Index, Payload, Rejected, Rule, Server, ServerId,
     Time,
@@ -17,29 +17,6 @@ use crate::{
 
 /// How many rounds a learner has to catch up (D§4.2.1).
 const ROUNDS_MAX: u32 = 10;
-
-/// A change of members that waits until its new voters are up to date (D§4.2.1).
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct CatchingUp {
-    /// The members as they shall be then.
-    pub to: Configuration,
-    pub(crate) stays_joint: bool,
-    /// Those who are not up to date yet.
-    pub learners: Vec<CatchUp>,
-}
-
-/// A learner that is brought up to date, round by round: each is for what the leader had when it began.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct CatchUp {
-    /// Who.
-    pub learner: ServerId,
-    /// Which round it is, counted from 1.
-    pub round: u32,
-    /// The index that the round ends with.
-    pub upto: Index,
-    /// When it began.
-    pub began: Time,
-}
 
 impl Server {
     /// Begins a change of members. The entry that was appended for it, if one was.

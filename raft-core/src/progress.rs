@@ -4,9 +4,8 @@ use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 use core::hash::{Hash, Hasher};
 
-use crate::membership::CatchingUp;
-use crate::reads::Reads;
-use crate::{Index, Options, Round, ServerId, Snapshot, Time};
+use crate::pending::Reads;
+use crate::{Configuration, Index, Options, Round, ServerId, Snapshot, Time};
 
 /// What belongs to leading.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
@@ -231,4 +230,27 @@ impl Progress {
         self.bytes_in_flight = 0;
         self.snapshot = None;
     }
+}
+
+/// A change of members that waits until its new voters are up to date (D§4.2.1).
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct CatchingUp {
+    /// The members as they shall be then.
+    pub to: Configuration,
+    pub(crate) stays_joint: bool,
+    /// Those who are not up to date yet.
+    pub learners: Vec<CatchUp>,
+}
+
+/// A learner that is brought up to date, round by round: each is for what the leader had when it began.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub struct CatchUp {
+    /// Who.
+    pub learner: ServerId,
+    /// Which round it is, counted from 1.
+    pub round: u32,
+    /// The index that the round ends with.
+    pub upto: Index,
+    /// When it began.
+    pub began: Time,
 }

@@ -6,70 +6,13 @@
 //! while a round is under way share the next one. With a lease the leader asks nobody as long as no other can have been
 //! elected (D§6.4.1).
 
-use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
 use crate::event::Ignored;
+use crate::pending::{Forwarded, Reads, Waiting};
 use crate::random::draw;
 use crate::server::Role;
 use crate::{Body, Effect, Effects, Event, Index, ReadFailure, ReadId, Rejected, Round, Rule, Server, ServerId, Time};
-
-/// What a leader keeps for reads.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-pub(crate) struct Reads {
-    waiting: Vec<Waiting>,
-    /// The latest round that a quorum has answered.
-    answered: Round,
-    /// When each round began that is not answered yet; only kept for leases.
-    began: VecDeque<(Round, Time)>,
-    /// When the latest round began that a quorum has answered.
-    lease_from: Option<Time>,
-    /// Whether the leadership was offered to another since.
-    lease_ended: bool,
-}
-
-/// A read that waits on the leader.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-struct Waiting {
-    /// This server itself, or the follower that handed the read on.
-    asked_by: ServerId,
-    /// The read's number here, or the follower's number for it.
-    number: u64,
-    /// What it must see; none until something of the leader's own term is committed.
-    read_index: Option<Index>,
-    /// The round that will show that the leader led after the read was asked for.
-    round: Round,
-    /// When it is given up.
-    until: Time,
-}
-
-impl Reads {
-    /// When the first of those that wait is given up.
-    pub(crate) fn earliest_end(&self) -> Option<Time> {
-        self.waiting.iter().map(|read| read.until).min()
-    }
-
-    /// No read is answered by lease any more in this leadership.
-    pub(crate) fn end_lease(&mut self) {
-        self.lease_ended = true;
-    }
-
-    /// A round begins.
-    pub(crate) fn begin_round(&mut self, round: Round, now: Time) {
-        self.began.push_back((round, now));
-    }
-}
-
-/// A read that a follower has handed on to its leader.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Forwarded {
-    /// This server's number for it. Numbers never come again, so that a late answer to another read releases nothing.
-    pub(crate) context: u64,
-    read: ReadId,
-    /// Once the leader has said it.
-    read_index: Option<Index>,
-    pub(crate) until: Time,
-}
 
 /// The leader's side.
 impl Server {

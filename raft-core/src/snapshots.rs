@@ -5,20 +5,12 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::event::{AppendRefusal, Ignored, NewConfiguration};
+use crate::pending::Arriving;
 use crate::progress::Flow;
 use crate::{
     AppendOutcome, Body, Configuration, Effect, Effects, EntryId, Event, Index, Rejected, Round, Rule, Server,
     ServerId, Snapshot, SnapshotOutcome, Term, Time,
 };
-
-/// A snapshot of which some parts have arrived.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub(crate) struct Arriving {
-    /// In which term it is sent: another leader's bytes may be others.
-    term: Term,
-    last_included: EntryId,
-    data: Vec<u8>,
-}
 
 /// What an InstallSnapshot carries.
 pub(crate) struct Part {

@@ -1,10 +1,11 @@
 //! Starting a server in the middle of its life: for scenes that begin where something interesting is about to happen.
 
 use alloc::vec::Vec;
-use core::fmt;
 
 use crate::server::{Role, Votes};
-use crate::{Configuration, Durable, Index, InvalidStart, Options, SaveNumber, Server, ServerId, Term, Time};
+use crate::{
+    Configuration, Durable, Index, InvalidStart, InvalidStartState, Options, SaveNumber, Server, ServerId, Term, Time,
+};
 
 /// Where a server stands, beside what its disk holds: what [`Server::start`] leaves at its beginning.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
@@ -38,61 +39,6 @@ pub enum StartRole {
 impl Default for StartRole {
     fn default() -> Self {
         Self::Follower { leader: None }
-    }
-}
-
-/// Why a server cannot stand where it is said to.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum InvalidStartState {
-    /// The commit index is before the snapshot's last entry or behind the log's.
-    CommitIndex {
-        /// What it was.
-        found: Index,
-        /// The snapshot's last index; zero without one.
-        at_least: Index,
-        /// The log's last index.
-        at_most: Index,
-    },
-    /// A follower of itself, or of anyone in term 0.
-    LeaderCannotBe {
-        /// The leader that it names.
-        leader: ServerId,
-    },
-    /// Leaders and candidates have voted for themselves.
-    VotedForAnother {
-        /// For whom this one has.
-        voted_for: Option<ServerId>,
-    },
-    /// Leaders and candidates are voters, or were before a change that is not committed yet.
-    NotAVoter,
-    /// A candidate was given the vote of a server that is no voter in its configuration.
-    VoteOfNoVoter {
-        /// Whose.
-        from: ServerId,
-    },
-    /// A candidate with so many votes leads.
-    VotesEnough,
-}
-
-impl fmt::Display for InvalidStartState {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::CommitIndex { found, at_least, at_most } => {
-                write!(f, "the commit index is {found}; expected {at_least} to {at_most}")
-            }
-            Self::LeaderCannotBe { leader } => {
-                write!(f, "the leader is {leader}; expected another server, in a term after 0")
-            }
-            Self::VotedForAnother { voted_for: Some(other) } => {
-                write!(f, "the vote went to {other}; expected a leader's and a candidate's own")
-            }
-            Self::VotedForAnother { voted_for: None } => {
-                f.write_str("the vote went to nobody; expected a leader's and a candidate's own")
-            }
-            Self::NotAVoter => f.write_str("the server is no voter; expected one that leads or asks for votes to be"),
-            Self::VoteOfNoVoter { from } => write!(f, "{from} has voted for the candidate; expected voters only"),
-            Self::VotesEnough => f.write_str("the candidate has votes enough to lead; expected fewer"),
-        }
     }
 }
 

@@ -1,4 +1,4 @@
-//! The world around [`raft_core`]: virtual time, a network with walls, disks, clients, faults and checkers.
+//! A deterministic simulator for [`raft_core`]: virtual time, network, disks, clients, faults and checkers.
 //!
 //! # How a run flows
 //!
@@ -59,10 +59,11 @@ pub use checkers::client_history::Linearizability;
 pub use checkers::linearizability::{ClientOperation, OperationKind};
 pub use checkers::{Property, Violation};
 pub use deprecated::*;
-pub use explore::expectations::{Expectation, ExpectationResult, ExpectationStatus, ScenarioFile};
+pub use explore::expectations::{ExpectationResult, ExpectationStatus};
 pub use history::{Aspect, BranchView, Difference, History, HistoryError, Mark, Moment, Reason, ServerDifference};
 pub use scenario::bookmarks::{Bookmark, Page};
 pub use scenario::client_options::{ClientLoop, ReadsBy};
+pub use scenario::file::{Expectation, ScenarioFile};
 pub use scenario::geometry::{Crossing, Position, Stage, Stops, WHOLE_WAY, Wall, crossing};
 pub use scenario::initial::{
     Initial, InitialEntry, InitialKind, InitialMembers, InitialMessage, InitialRole, InitialRun, InitialServer,
@@ -75,12 +76,14 @@ pub use soak::liveness::{Progress, QuietPeriod, Stall};
 pub use util::fingerprint::Fingerprint;
 pub use util::kv_store::{Operation, READ_MARK, Store, VALUE_BYTES_MAX, Wanted};
 pub use util::sorted_map::SortedMap;
+pub use world::World;
 pub use world::clients::{ANSWER_WITHIN_US, WAITING_MAX};
 pub use world::clock::Clock;
 pub use world::disk::Disk;
+pub use world::event_loop::Advanced;
 pub use world::inbox::BACKLOG_MAX;
+pub use world::journal::RECORDS_KEPT;
 pub use world::network::{Fate, Flap, IN_FLIGHT_MAX, InFlight, Link, SEEN_AFTER_END_US};
 pub use world::node::Node;
-pub use world::record::{EventKind, Loss, MessageInfo, RECORDS_KEPT, ReadError, Record, Retry};
+pub use world::record::{EventKind, Loss, MessageInfo, ReadError, Record, Retry};
 pub use world::unfinished::{RefusedInput, UnansweredRequests};
-pub use world::{Advanced, World};

@@ -67,7 +67,7 @@ pub(crate) struct ClientHistory {
     counts: Linearizability,
     /// Whether nothing else judges reads.
     #[cfg(test)]
-    judges_alone: bool,
+    pub(crate) judges_alone: bool,
 }
 
 impl ClientHistory {

@@ -3,7 +3,7 @@
 use raft_core::{Configuration, Entries, EntryId, Index, Payload, ServerId, Term, Time};
 
 use super::{Check, Checkers, Disks, Property, Violation, extend};
-use crate::world::network::index_of;
+use crate::util::index_of;
 
 impl Checkers {
     /// A server that leads a term, or did so until this very step, has found all up to an index committed.

@@ -8,7 +8,7 @@ use raft_core::{Configuration, EntryId, Index, ServerId, Term};
 const CHUNK: usize = 512;
 
 /// The term of committed entries for which only a snapshot stands since the beginning. No entry has it.
-pub(super) const UNKNOWN: Term = Term::LIMIT.next();
+pub(crate) const UNKNOWN: Term = Term::LIMIT.next();
 
 /// Numbers by index, from 1. A clone copies only the last few of them.
 #[derive(Clone, Debug, Default)]

@@ -3,7 +3,7 @@
 use raft_core::{AppendOutcome, Body, Durable, Index, Message, ServerId, SnapshotOutcome, Term, Time};
 
 use super::{Check, Checkers, Property, Violation};
-use crate::world::network::index_of;
+use crate::util::index_of;
 
 /// What a message promises beyond its term.
 #[derive(Clone, Copy)]

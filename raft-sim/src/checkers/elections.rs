@@ -3,7 +3,7 @@
 use raft_core::{Index, Progress, Role, Server, ServerId, Term, Time};
 
 use super::{Check, Checkers, Property, Violation};
-use crate::world::network::index_of;
+use crate::util::index_of;
 
 /// What is remembered of a term that was won.
 #[derive(Clone, Copy, Debug)]

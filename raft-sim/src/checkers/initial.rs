@@ -7,8 +7,8 @@ use raft_core::{EntryId, Index, Log, Payload, StartRole, Term, Time};
 use super::committed_log::UNKNOWN;
 use super::{Checkers, Configuration, Property, ServerShadow, Violation, extend};
 use crate::scenario::initial_state::Beginning;
+use crate::util::index_of;
 use crate::util::kv_store::Store;
-use crate::world::network::index_of;
 
 impl Checkers {
     /// What is remembered when these servers begin: their logs, what is committed as far as any of them knows, and who leads.

@@ -6,7 +6,7 @@ use raft_core::{Configuration, Entries, EntryId, Index, Log, Payload, ServerId, 
 
 use super::committed_log::{OwnLog, UNKNOWN};
 use super::{Check, Checkers, Property, Violation, extend};
-use crate::world::network::index_of;
+use crate::util::index_of;
 
 impl Checkers {
     /// A server started in this term, from this log.

@@ -3,7 +3,7 @@
 use raft_core::{Configuration, Index, ServerId, Time};
 
 use super::{Check, Checkers, Property, Violation};
-use crate::world::network::index_of;
+use crate::util::index_of;
 
 impl Checkers {
     /// By which configuration a server counts.

@@ -1,5 +1,5 @@
-//! What Raft guarantees (P Fig. 3), and what that rests on, checked at each step that could break it. What reads show is
-//! checked where they are answered.
+//! Checkers for Raft's safety properties (P Fig. 3), their supporting invariants and linearizability.
+//! They run after every step that could cause a violation; reads are checked when they are answered.
 //!
 //! The checkers know nothing of how a server decides. They are told facts, each where it becomes one: a server is in a
 //! term, has won it, wrote this into its log, committed up to there, applied that, sent a message, stopped, started; and they
@@ -32,9 +32,9 @@ use std::sync::Arc;
 use raft_core::{Configuration, Effect, EntryId, Index, Payload, Rule, Server, ServerId, Term, Time};
 
 use crate::util::fingerprint::Fingerprint;
+use crate::util::index_of;
 use crate::util::sorted_map::SortedMap;
-use crate::world::network::index_of;
-use crate::world::node::Node;
+pub(crate) use committed_log::UNKNOWN;
 use committed_log::{Chunks, CommittedLog, OwnLog};
 #[cfg(feature = "trace")]
 pub(crate) use durability::OnDisk;
@@ -52,16 +52,6 @@ pub(crate) type Check = Result<(), Box<Violation>>;
 pub(crate) trait Disks {
     /// Whether a server's disk holds a committed entry, in its log or in what its snapshot stands for.
     fn hold(&self, server: ServerId, entry: EntryId) -> bool;
-}
-
-impl Disks for [Node] {
-    fn hold(&self, server: ServerId, entry: EntryId) -> bool {
-        self.get(index_of(server)).is_some_and(|node| {
-            let log = &node.durable().log;
-            let in_log = log.has(entry) || (entry.term == committed_log::UNKNOWN && log.last_index() >= entry.index);
-            log.base().index >= entry.index || in_log
-        })
-    }
 }
 
 /// What is remembered of one server.
@@ -231,10 +221,10 @@ impl Checkers {
 
     /// Tells what one step of a server did, as facts. `of_follower`: what it knew before of the follower whose message it was
     /// handed.
-    pub(crate) fn after_step(
+    pub(crate) fn after_step<D: Disks + ?Sized>(
         &mut self,
         now: Time,
-        nodes: &[Node],
+        disks: &D,
         server: &Server,
         of_follower: Option<Known>,
         effects: &[Effect],
@@ -250,15 +240,15 @@ impl Checkers {
         if stands && !effects.iter().any(touches_log) {
             return of_follower.map_or(Ok(()), |known| self.matches(now, server, known));
         }
-        self.step_changed(now, nodes, server, of_follower, effects)
+        self.step_changed(now, disks, server, of_follower, effects)
     }
 
     /// The same of a step in which the server's term or role changed, or its log or what is committed or applied of it.
     #[inline(never)]
-    fn step_changed(
+    fn step_changed<D: Disks + ?Sized>(
         &mut self,
         now: Time,
-        nodes: &[Node],
+        disks: &D,
         server: &Server,
         of_follower: Option<Known>,
         effects: &[Effect],
@@ -280,7 +270,7 @@ impl Checkers {
         let commits = commit_index != committed;
         let by_counting = led == Some(term) && (leads == led || server.leader().is_none());
         if commits && by_counting {
-            self.leader_commits(now, id, term, commit_index, nodes)?;
+            self.leader_commits(now, id, term, commit_index, disks)?;
         }
         let (mut changed, mut applies) = (commits, None);
         for (place, effect) in effects.iter().enumerate() {

@@ -6,7 +6,7 @@ use raft_core::ServerId;
 
 use super::Checkers;
 use crate::util::fingerprint::Fingerprint;
-use crate::world::network::index_of;
+use crate::util::index_of;
 
 impl Checkers {
     /// Takes in what is remembered of the run, with servers called as is said. Left out is what only serves to word a violation (who

@@ -92,7 +92,7 @@ fn what_others_wrote_before_is_looked_at_where_it_stands_elsewhere_or_is_ahead_o
     checkers.wrote_noops(S1, Some(Term(12)), Index(3), &[12]).unwrap();
     checkers.wrote_noops(S2, None, Index(3), &[12]).unwrap();
     checkers.wrote_noops(S2, None, Index(2), &[12]).unwrap();
-    assert_eq!(checkers.ghosts[at(S2)].log.last(), Index(2));
+    assert_eq!(checkers.ghosts[index_of(S2)].log.last(), Index(2));
     let text = "S3 has an entry at index 4; its log ended at index 2.";
     assert_violated(checkers.wrote_noops(S3, None, Index(4), &[12]), Property::LogMatching, text);
 }

@@ -1,9 +1,8 @@
 //! Each property is broken by hand here, in the smallest way there is.
 
-use raft_core::{Durable, Entries, Entry, Log, Options, Rule};
+use raft_core::{Durable, Entries, Entry, Log, Options};
 
 use super::*;
-use crate::{Scenario, World, WorldOptions};
 
 pub(super) const NOW: Time = Time(5);
 pub(super) const S1: ServerId = ServerId(1);
@@ -15,7 +14,7 @@ pub(super) struct Upto(pub(super) [u64; 3]);
 
 impl Disks for Upto {
     fn hold(&self, server: ServerId, entry: EntryId) -> bool {
-        entry.index.0 <= self.0[at(server)]
+        entry.index.0 <= self.0[index_of(server)]
     }
 }
 
@@ -35,7 +34,7 @@ impl Checkers {
 
     /// Writes no-ops of these terms, run by run. `leads`: the server leads this term.
     pub(super) fn wrote_noops(&mut self, server: ServerId, leads: Option<Term>, from: Index, terms: &[u64]) -> Check {
-        self.ghosts[at(server)].leads = leads;
+        self.ghosts[index_of(server)].leads = leads;
         let mut next = from;
         for run in terms.chunk_by(|one, other| one == other) {
             let entries = Entries::new(Term(run[0]), run.iter().map(|_| Payload::Noop));
@@ -253,25 +252,6 @@ fn membership_safety_a_server_that_counts_by_another_configuration_than_its_late
     assert_eq!(*checkers.ghosts[1].base, members(4));
 }
 
-#[test]
-fn membership_safety_a_leader_that_changes_members_before_its_last_change_is_committed_is_found() {
-    let rules_off = vec![Rule::OneChangeAtATime];
-    let options = WorldOptions { rules_off, ..WorldOptions::default() };
-    let mut world = World::new(Scenario { servers: 5, options, ..Scenario::default() }).unwrap();
-    world.advance(1_000_000, u64::MAX);
-    let set = |voters: u32| crate::Input::SetMembers {
-        voters: (1..=voters).map(ServerId).collect(),
-        learners: Vec::new(),
-        server: None,
-        catch_up: true,
-        stays_joint: false,
-    };
-    world.apply(set(4)).unwrap();
-    assert_eq!(world.violation(), None);
-    world.apply(set(3)).unwrap();
-    assert_eq!(world.violation().unwrap().property, Property::MembershipSafety);
-}
-
 /// Three servers that have all committed three entries.
 pub(super) fn three_committed() -> Checkers {
     let mut checkers = checkers();
@@ -346,20 +326,4 @@ fn state_machine_safety_a_state_taken_back_or_another_one_is_found() {
     let back = checkers.clone().restores(NOW, S2, Index(1));
     assert_violated(back, Property::StateMachineSafety, "S2 took its state machine back from index 2 to 1.");
     checkers.applies(NOW, S2, Index(3), &noop(2)).unwrap();
-}
-
-#[test]
-fn two_halves_that_are_each_a_quorum_elect_two_leaders() {
-    let options = WorldOptions { rules_off: vec![Rule::QuorumIsMoreThanHalf], ..WorldOptions::default() };
-    let mut world = World::new(Scenario { servers: 2, options, ..Scenario::default() }).unwrap();
-    for server in [S1, S2] {
-        world.apply(crate::Input::TimeOut { server }).unwrap();
-    }
-    world.advance(100_000, u64::MAX);
-    let violation = world.violation().unwrap();
-    assert_eq!(violation.property, Property::ElectionSafety);
-    assert_eq!((violation.servers.len(), violation.terms.as_slice()), (2, &[Term(1)][..]));
-    let json = serde_json::to_value(violation).unwrap();
-    assert_eq!(json["property"], "election_safety");
-    assert_eq!((&json["section"], &json["terms"][0]), (&"P§5.2".into(), &1.into()));
 }

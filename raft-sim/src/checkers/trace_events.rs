@@ -10,7 +10,7 @@ use raft_core::{Configuration, Entries, EntryId, Index, Log, ServerId, Term, Tim
 use super::committed_log::UNKNOWN;
 use super::durability::{OnDisk, Promise};
 use super::{Check, Checkers, Disks, Property, ServerShadow, Violation};
-use crate::world::network::index_of;
+use crate::util::index_of;
 
 /// When a server starts to use a configuration entry of its log.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -116,7 +116,7 @@ pub struct SearchConfig {
     pub actions_max: u32,
     /// What servers do besides that they must not.
     #[cfg(test)]
-    pub(crate) breach: Option<super::injected_bugs::InjectedBug>,
+    pub(crate) breach: Option<crate::world::injected_bugs::InjectedBug>,
 }
 
 impl SearchConfig {

@@ -28,7 +28,7 @@ use super::state_hash::{HashedMessage, Identity};
 use super::stepped_world::SteppedWorld;
 use crate::checkers::Property;
 use crate::scenario::ScenarioError;
-use crate::world::network::index_of;
+use crate::util::index_of;
 
 /// What can be done next in some state.
 #[derive(Clone, Debug)]

@@ -1,5 +1,4 @@
-//! Finding out what can happen: a world driven step by step, in any order, until a property is violated or a goal is
-//! reached; and making what was found as short as it can be.
+//! Random and exhaustive search for violations and goals, and shrinking of the counterexamples.
 //!
 //! # Steps, not time
 //!
@@ -30,7 +29,7 @@ mod goal;
 mod hash_set;
 mod incremental;
 #[cfg(test)]
-pub(crate) mod injected_bugs;
+mod injected_bug_tests;
 mod paths;
 mod request;
 mod rng;

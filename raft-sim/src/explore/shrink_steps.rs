@@ -13,7 +13,7 @@ use super::search::{Found, Search};
 use super::stepped_world::SteppedWorld;
 use crate::checkers::Property;
 use crate::scenario::ScenarioError;
-use crate::world::network::index_of;
+use crate::util::index_of;
 
 /// What was found, made short.
 #[derive(Clone, PartialEq, Eq, Debug)]

@@ -27,7 +27,7 @@ use raft_core::{Body, Flow, Role, Server, ServerId};
 
 use super::stepped_world::SteppedWorld;
 use crate::util::fingerprint::Fingerprint;
-use crate::world::network::index_of;
+use crate::util::index_of;
 use crate::world::node::Node;
 
 /// The most servers of a small world.

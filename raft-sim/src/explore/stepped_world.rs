@@ -10,8 +10,9 @@ use super::config::SearchConfig;
 use super::goal::Goal;
 use crate::scenario::input::Input;
 use crate::scenario::{MINUTE_US, ScenarioError};
+use crate::util::index_of;
 use crate::world::World;
-use crate::world::network::{Fate, index_of};
+use crate::world::network::Fate;
 
 /// A world at some step of a run.
 #[derive(Clone, Debug)]

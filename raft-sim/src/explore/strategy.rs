@@ -6,7 +6,8 @@ use super::action::{Action, Kind, MessageSignature};
 use super::rng::Rng;
 use super::stepped_world::SteppedWorld;
 use crate::scenario::MILLION;
-use crate::world::network::{InFlight, index_of};
+use crate::util::index_of;
+use crate::world::network::InFlight;
 
 /// How the runs of an epoch choose their steps.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

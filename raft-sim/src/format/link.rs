@@ -14,7 +14,6 @@ use std::borrow::Cow;
 
 use crate::format::link_words::{WORDS, word};
 use crate::format::value::{FieldError, SizeLimit, Text, Unwritable, ValueTree};
-use crate::scenario::Scenario;
 
 /// What the lowest three bits of a value's first number say.
 mod kind {
@@ -46,41 +45,16 @@ const LARGEST: u64 = (1 << 60) - 1;
 /// An object's fields, and those words among its values that belong to its shape.
 type Shape = Vec<(Text, Option<Text>)>;
 
-impl Scenario {
-    /// The scenario as few bytes, of which [`from_bytes`](Self::from_bytes) makes it again.
-    ///
-    /// # Errors
-    /// None that a scenario can cause.
-    pub fn to_bytes(&self) -> Result<Vec<u8>, Unwritable> {
-        let tree = changed(ValueTree::of(self)?, &ValueTree::of(&Self::default())?);
-        let mut writer = Writer { bytes: vec![Self::VERSION as u8], shapes: Vec::new(), time: 0 };
-        writer.value(&tree)?;
-        Ok(writer.bytes)
-    }
-
-    /// A scenario from the bytes that [`to_bytes`](Self::to_bytes) makes. Whether it can be lived is for
-    /// [`check`](Self::check) to say.
-    ///
-    /// # Errors
-    /// Names the byte at which no scenario can be read, or the field that holds what it cannot.
-    pub fn from_bytes(bytes: &[u8]) -> Result<Self> {
-        let mut reader = Reader { bytes, at: 0, shapes: Vec::new(), time: 0, meter: SizeLimit::for_links() };
-        reader.scenario().and_then(Self::read_from)
-    }
+/// Encodes a value after a version byte.
+pub(crate) fn encode(version: u32, tree: &ValueTree) -> Result<Vec<u8>, Unwritable> {
+    let mut writer = Writer { bytes: vec![version as u8], shapes: Vec::new(), time: 0 };
+    writer.value(tree)?;
+    Ok(writer.bytes)
 }
 
-/// What of an object's fields differs from the default, in the same way within its objects.
-fn changed(tree: ValueTree, default: &ValueTree) -> ValueTree {
-    let (ValueTree::Fields(fields), ValueTree::Fields(defaults)) = (&tree, default) else { return tree };
-    let differing = fields.iter().filter_map(|(name, value)| {
-        let usual = defaults.iter().find(|(usual, _)| usual == name).map(|(_, value)| value);
-        match usual {
-            Some(usual) if usual == value => None,
-            Some(usual) => Some((name.clone(), changed(value.clone(), usual))),
-            None => Some((name.clone(), value.clone())),
-        }
-    });
-    ValueTree::Fields(differing.collect())
+/// Decodes the output of [`encode`], and rejects any other version.
+pub(crate) fn decode(version: u32, bytes: &[u8]) -> Result<ValueTree> {
+    Reader { bytes, at: 0, shapes: Vec::new(), time: 0, meter: SizeLimit::for_links() }.document(version)
 }
 
 struct Writer {
@@ -188,14 +162,14 @@ struct Reader<'a> {
 type Result<T, E = Box<FieldError>> = std::result::Result<T, E>;
 
 impl<'a> Reader<'a> {
-    fn scenario(&mut self) -> Result<ValueTree> {
+    fn document(&mut self, expected_version: u32) -> Result<ValueTree> {
         if self.bytes.len() > SizeLimit::LINK_BYTES_MAX {
             let expected = format!("at most {} bytes", SizeLimit::LINK_BYTES_MAX);
             return Err(FieldError::new("the link", format!("{} bytes long", self.bytes.len()), expected));
         }
         let version = self.byte()?;
-        if u32::from(version) != Scenario::VERSION {
-            return Err(self.wrong(&version.to_string(), &format!("the version {}", Scenario::VERSION)));
+        if u32::from(version) != expected_version {
+            return Err(self.wrong(&version.to_string(), &format!("the version {expected_version}")));
         }
         let tree = self.value()?;
         if self.at < self.bytes.len() {

@@ -215,12 +215,7 @@ pub(crate) fn word(text: &str) -> Option<u64> {
 mod tests {
     use std::hash::Hasher;
 
-    use raft_core::Rule;
-
-    use crate::format::value::{Object, ValueTree};
-    use crate::scenario::input_parser::{KINDS, read_kind};
     use crate::util::fingerprint::Fingerprint;
-    use crate::{Input, Scenario};
 
     use super::*;
 
@@ -243,38 +238,5 @@ mod tests {
             assert_eq!(word(text), Some(place as u64), "{text} stands here twice");
         }
         assert_eq!(word("sneaky"), None);
-    }
-
-    #[test]
-    fn every_kind_field_and_rule_that_can_be_read_is_a_word() {
-        let mut names: Vec<String> = Rule::ALL.iter().map(|rule| rule.name().to_owned()).collect();
-        for kind in KINDS.trim_start_matches("one of ").split(", ") {
-            names.push(kind.to_owned());
-            let mut object = Object::of(ValueTree::Fields(Vec::new()));
-            assert!(kind == "heal" || read_kind(kind, &mut object) != Input::Heal {}, "{kind} is known");
-            names.extend(object.known().iter().map(|name| (*name).to_owned()));
-        }
-        // What is read of an object is told when it holds something else.
-        for json in [
-            r#"{"sneaky": 1}"#,
-            r#"{"options": {"sneaky": 1}}"#,
-            r#"{"inputs": [{"at_us": 1, "input": {"kind": "heal"}, "sneaky": 1}]}"#,
-            r#"{"initial": {"sneaky": 1}}"#,
-            r#"{"initial": {"configuration": {"sneaky": 1}}}"#,
-            r#"{"initial": {"servers": [{"sneaky": 1}]}}"#,
-            r#"{"initial": {"servers": [{"snapshot": {"sneaky": 1}}]}}"#,
-            r#"{"initial": {"servers": [{"role": "sneaky"}]}}"#,
-            r#"{"initial": {"messages": [{"sneaky": 1}]}}"#,
-            r#"{"initial": {"messages": [{"kind": "sneaky"}]}}"#,
-        ] {
-            let error = serde_json::from_str::<Scenario>(json).unwrap_err().to_string();
-            let (_, expected) = error.split_once("expected one of ").unwrap_or_else(|| panic!("{json}: {error}"));
-            let expected = expected.split(" at line").next().unwrap_or_default();
-            names.extend(expected.split(", ").map(str::to_owned));
-        }
-        assert!(names.len() > 150, "{}", names.len());
-        // What stands there for editors is never written.
-        let missing: Vec<_> = names.iter().filter(|name| *name != "$schema" && word(name).is_none()).collect();
-        assert!(missing.is_empty(), "append these to WORDS: {missing:?}");
     }
 }

@@ -10,7 +10,7 @@ use std::fmt;
 use raft_core::{Rule, ServerId};
 
 pub use crate::format::serialize::Unwritable;
-use crate::scenario::Scenario;
+use crate::util::limits::SERVERS_MAX;
 
 /// A name or a text: those that the program itself knows are not copied.
 pub type Text = Cow<'static, str>;
@@ -343,7 +343,7 @@ impl Read for u32 {
 }
 
 impl Read for ServerId {
-    const LISTED_MAX: usize = Scenario::SERVERS_MAX as usize;
+    const LISTED_MAX: usize = SERVERS_MAX as usize;
 
     fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         u32::read(found).map(Self)
@@ -396,7 +396,7 @@ pub(crate) fn fits(items: &[ValueTree], at_most: usize) -> Result<(), Box<FieldE
 
 impl<T: Read> Read for Vec<T> {
     /// Lists of lists hold groups of servers.
-    const LISTED_MAX: usize = Scenario::SERVERS_MAX as usize;
+    const LISTED_MAX: usize = SERVERS_MAX as usize;
 
     fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         let ValueTree::List(items) = found else { return Err(FieldError::unlike(&found, "a list")) };

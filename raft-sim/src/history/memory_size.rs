@@ -4,6 +4,7 @@ use std::mem::size_of;
 
 use raft_core::{Log, Role, Server};
 
+use crate::scenario::input::TimedInput;
 use crate::world::World;
 use crate::world::node::Node;
 
@@ -42,7 +43,7 @@ impl World {
             bytes += new;
         }
         let inputs = earlier.is_none_or(|world| world.applied.len() != self.applied.len());
-        bytes + if inputs { self.applied.len() * size_of::<crate::TimedInput>() } else { 0 }
+        bytes + if inputs { self.applied.len() * size_of::<TimedInput>() } else { 0 }
     }
 }
 

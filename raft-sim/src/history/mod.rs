@@ -1,4 +1,4 @@
-//! A run with its past and its other futures: any moment can be visited, and lived differently.
+//! Time travel: seeking to any moment of a run, branching from it, and explaining events.
 //!
 //! A [`History`] holds the world as it stands at one moment of one branch. It keeps clones of worlds as checkpoints, so that
 //! a moment is reached by living on from the nearest one before it; as the same scenario lives the same run, that comes to
@@ -18,11 +18,14 @@ use std::sync::Arc;
 use raft_core::Time;
 use serde::Serialize;
 
-use crate::scenario::input::{Input, TimedInput, check_text};
+use crate::scenario::input::{Input, TimedInput};
+use crate::scenario::input_check::check_text;
 use crate::scenario::input_error::{InputError, InvalidInput};
 use crate::scenario::{Scenario, ScenarioError};
-use crate::world::record::{RECORDS_KEPT, Record};
-use crate::world::{Advanced, World};
+use crate::world::World;
+use crate::world::event_loop::Advanced;
+use crate::world::journal::RECORDS_KEPT;
+use crate::world::record::Record;
 use branch::Branch;
 pub use branch::BranchView;
 use checkpoints::Checkpoint;

@@ -4,7 +4,8 @@ use serde::Serialize;
 
 use crate::format::value::{EXACT, FieldError, Object, Read, ValueTree, check_range, fill_record, read};
 use crate::scenario::TITLE_CHARS_MAX;
-use crate::scenario::input::{check_text_of, is_zero};
+use crate::scenario::input::is_zero;
+use crate::scenario::input_check::check_text_of;
 
 /// What a page keeps beside a run. It says nothing of the run.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]

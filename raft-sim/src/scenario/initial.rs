@@ -1,5 +1,5 @@
 //! How a run begins when that is not with fresh servers, as plain data: short to write by hand, and drawn as the paper
-//! draws it. What it comes to, and whether that can be, is in `begin.rs`.
+//! draws it. What it comes to, and whether that can be, is in `initial_state.rs`.
 
 use raft_core::ServerId;
 use serde::ser::{Serialize, SerializeSeq, Serializer};

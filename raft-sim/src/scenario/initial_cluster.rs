@@ -1,5 +1,5 @@
 //! The servers of an initial state together: what is left out of one is found in the others, and what cannot be side by side
-//! is refused. `begin.rs` lists what that is.
+//! is refused. `initial_state.rs` lists what that is.
 
 use raft_core::{
     AppendOutcome, Body, Configuration, Durable, Entries, EntryId, Index, Log, Message, Payload, Round, ServerId,
@@ -10,7 +10,7 @@ use crate::format::value::{check_range, invalid_field};
 use crate::scenario::initial::{InitialKind, InitialMessage, InitialRole};
 use crate::scenario::initial_state::{Beginning, Outcome, Plain, known};
 use crate::scenario::{MINUTE_US, ScenarioError};
-use crate::world::network::index_of;
+use crate::util::index_of;
 
 /// All servers together, by their ids.
 pub(crate) struct State<'a> {

@@ -19,10 +19,10 @@ use raft_core::{
 use crate::format::value::{check_range, invalid_field};
 use crate::scenario::initial::{Initial, InitialEntry, InitialMembers, InitialRun, InitialServer, InitialSnapshot};
 use crate::scenario::initial_cluster::State;
-use crate::scenario::input::check_text;
+use crate::scenario::input_check::check_text;
 use crate::scenario::{Scenario, ScenarioError};
+use crate::util::index_of;
 use crate::util::kv_store::{Operation, Store};
-use crate::world::network::index_of;
 
 /// The most entries of a log.
 pub(crate) const LOG_MAX: u64 = 1_000;

@@ -1,27 +1,31 @@
-//! Everything that a run is made of: with the same scenario, every world lives the same life to the last bit.
+//! Scenarios and their validation: options, inputs, initial state and geometry. A scenario fully determines a run.
 
 pub(crate) mod bookmarks;
 pub(crate) mod client_options;
+pub(crate) mod file;
 pub(crate) mod geometry;
 pub(crate) mod initial;
 pub(crate) mod initial_cluster;
 pub(crate) mod initial_state;
 pub(crate) mod input;
+pub(crate) mod input_check;
 pub(crate) mod input_error;
 pub(crate) mod input_parser;
+pub(crate) mod link;
 #[cfg(feature = "schema")]
 pub(crate) mod schema;
 
 use raft_core::{Options, Rule, RuleSet};
 use serde::{Deserialize, Serialize};
 
-use crate::explore::expectations::ScenarioFile;
 use crate::format::value::{EXACT, FieldError, Object, Read, ValueTree, check_range, fill_record, invalid_field, read};
 use crate::scenario::bookmarks::Page;
 use crate::scenario::client_options::{ClientLoop, ReadsBy};
+use crate::scenario::file::ScenarioFile;
 use crate::scenario::initial::Initial;
-use crate::scenario::input::{Input, TimedInput, check_text_of};
-use crate::world::start::Started;
+use crate::scenario::input::{Input, TimedInput};
+use crate::scenario::input_check::check_text_of;
+use crate::util::limits;
 
 /// A run before it is lived: who takes part, under which conditions, and what is done to them when.
 ///
@@ -294,7 +298,7 @@ impl Scenario {
     /// The version of the format that this crate reads and writes.
     pub const VERSION: u32 = 1;
     /// The most servers.
-    pub const SERVERS_MAX: u32 = 50;
+    pub const SERVERS_MAX: u32 = limits::SERVERS_MAX;
     /// The most inputs.
     pub const INPUTS_MAX: usize = 100_000;
 
@@ -307,16 +311,7 @@ impl Scenario {
         ScenarioFile::try_from(value).map(|file| file.scenario)
     }
 
-    /// Whether the scenario can be lived.
-    ///
-    /// # Errors
-    /// Names the first field that is not as expected.
-    pub fn check(&self) -> Result<(), ScenarioError> {
-        self.check_fields()?;
-        if self.initial.is_some() { Started::at_the_beginning_of(self).map(drop) } else { Ok(()) }
-    }
-
-    /// As above, but for what the initial state comes to.
+    /// Validates everything except the initial state, which [`check`](Self::check) in `world/start.rs` adds.
     pub(crate) fn check_fields(&self) -> Result<(), ScenarioError> {
         if self.version != Self::VERSION {
             return Err(invalid_field("version", self.version, &Self::VERSION.to_string()));

@@ -8,15 +8,15 @@ use schemars::generate::SchemaSettings;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Map, Value, json};
 
-use crate::explore::Expression;
-use crate::explore::expectations::Expectation;
 use crate::format::value::{EXACT, Read};
 use crate::scenario::bookmarks::Page;
+use crate::scenario::file::Expectation;
 use crate::scenario::geometry::Stage;
 use crate::scenario::initial::{InitialEntry, InitialRun, InitialServer};
 use crate::scenario::initial_state::{LOG_MAX, MESSAGES_MAX, SNAPSHOT_MAX};
 use crate::scenario::input::{FLAP_US_MIN, TimedInput, VALUE_CHARS_MAX};
 use crate::scenario::{HOUR_US, MILLION, MINUTE_US, Scenario, TEXT_CHARS_MAX, TITLE_CHARS_MAX, WorldOptions};
+use crate::util::limits::EXPRESSION_CHARS_MAX;
 
 impl Scenario {
     /// The JSON Schema (draft 2020-12) of scenarios. It refuses what is no scenario by its form or by the range of one
@@ -154,7 +154,7 @@ const LISTS: &[(&str, &str, usize, usize, bool)] = &[
 const TEXTS: &[(&str, &str, usize, &str)] = &[
     ("Scenario", "title", TITLE_CHARS_MAX, ""),
     ("Scenario", "text", TEXT_CHARS_MAX, ""),
-    ("Expectation", "holds", Expression::CHARS_MAX, ""),
+    ("Expectation", "holds", EXPRESSION_CHARS_MAX, ""),
     ("Bookmark", "name", TITLE_CHARS_MAX, ""),
     ("Input", "value", VALUE_CHARS_MAX, ""),
     ("Input", "key", VALUE_CHARS_MAX, "="),

@@ -7,8 +7,8 @@ use raft_core::{Index, Server, ServerId, Time};
 use serde::Serialize;
 
 use crate::scenario::WorldOptions;
+use crate::util::index_of;
 use crate::world::World;
-use crate::world::network::index_of;
 use crate::world::node::Node;
 
 /// A span of time in which no fault begins and none lasts.

@@ -11,17 +11,18 @@ use raft_core::{Configuration, Entries, Entry, EntryId, Index, Log, Payload, Ser
 use disks::{Committed, Committing, Known};
 use initial::{beginning, covered_by_snapshots};
 
-use super::event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 use super::log_tree::{Place, START};
 use super::report::Evidence;
 use super::server_states::{ServerRole, ServerState, ServerStates};
 use crate::checkers::client_history::{ClientHistory, Linearizability, Which};
+use crate::checkers::linearizability::ClientOperation;
 use crate::checkers::{Check, Checkers, ConfigurationFrom, OnDisk as Held, Property, Violation};
 use crate::format::value::{FieldError, invalid_field};
 use crate::scenario::initial_state::Beginning;
 use crate::util::fingerprint::Fingerprint;
+use crate::util::index_of;
 use crate::util::sorted_map::SortedMap;
-use crate::world::network::index_of;
+use crate::world::trace_event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 
 /// What a line cannot say.
 pub(super) type Taken = Result<(), Box<FieldError>>;
@@ -173,7 +174,7 @@ impl TraceChecker {
             let places = violation.indexes.iter().filter_map(|&index| self.moments.forest.at(state.last, index));
             lines.extend(places.map(|place| self.moments.forest.line(place)).filter(|&line| line > 0));
         }
-        let asked = |operation: &crate::ClientOperation| self.asked.get(&(operation.client, operation.sequence));
+        let asked = |operation: &ClientOperation| self.asked.get(&(operation.client, operation.sequence));
         lines.extend(violation.operations.iter().filter_map(asked));
         lines.push(line);
         lines.sort_unstable();

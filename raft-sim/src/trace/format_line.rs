@@ -4,10 +4,10 @@ use std::fmt::Write;
 
 use raft_core::{Configuration, Entry, EntryId, Payload, ServerId};
 
-use super::event::{Header, Line, OnDisk, TraceEvent};
 use super::text_of;
 use crate::checkers::linearizability::OperationKind;
 use crate::util::kv_store::Operation;
+use crate::world::trace_event::{Header, Line, OnDisk, TraceEvent};
 
 /// The version that is written and read.
 pub const VERSION: u64 = 1;

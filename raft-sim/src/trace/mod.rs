@@ -1,5 +1,4 @@
-//! Traces: what happened in a cluster, one fact a line, for whoever has a Raft of their own. `docs/trace.md` is the whole
-//! format.
+//! Reads, checks and formats traces of any Raft implementation. `docs/trace.md` specifies the format.
 //!
 //! A trace says what servers did, not how they decided it. [`World::traced`](crate::World::traced) writes one from a run;
 //! [`read`] takes one line by line, whoever wrote it, lets the checkers look at each fact, and remembers what each server
@@ -10,7 +9,6 @@
 //! - [`TraceReport`] is what came of it: a [`Verdict`] for each property, the evidence, and the [`ServerStates`] to look at.
 
 mod checker;
-pub(crate) mod event;
 mod format_line;
 mod log_tree;
 mod parse_line;
@@ -22,8 +20,7 @@ mod syntax;
 use raft_core::Command;
 
 pub use crate::deprecated::trace_names::*;
-pub(crate) use crate::world::trace_recorder::{Tracer, UNTRACED, Was};
-pub use event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
+pub use crate::world::trace_event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 pub use format_line::VERSION;
 pub use reader::{Limits, OnError, Reader, TraceError, read};
 pub use report::{Evidence, LeftOut, TraceReport, Verdict};

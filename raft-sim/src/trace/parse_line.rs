@@ -4,13 +4,13 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, Entry, EntryId, Index, Payload, ServerId, Term, Time};
 
-use super::event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 use super::format_line::VERSION;
 use super::{KINDS, command_of};
 use crate::checkers::ConfigurationFrom;
 use crate::checkers::linearizability::OperationKind;
 use crate::format::value::{Blank, FieldError, Object, Read, ValueTree, invalid_field, one_named, one_of};
 use crate::util::kv_store::Operation;
+use crate::world::trace_event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 
 /// The names of all events.
 pub(super) const EVENTS: &[&str] = &[

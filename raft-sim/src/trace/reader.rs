@@ -6,12 +6,12 @@ use std::io::{self, BufRead, Read as _};
 use raft_core::{Index, ServerId, Time};
 
 use super::checker::TraceChecker;
-use super::event::{Begin, Header, Line, TraceEvent};
 use super::report::{LEFT_OUT_NAMED_MAX, LeftOut, TraceReport};
 use super::syntax;
 use crate::checkers::ConfigurationFrom;
 use crate::format::value::{FieldError, ValueTree, check_range, invalid_field};
 use crate::scenario::Scenario;
+use crate::world::trace_event::{Begin, Header, Line, TraceEvent};
 
 /// How much is read at most. A trace beyond a limit is refused, unless it has shown a violation by then.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

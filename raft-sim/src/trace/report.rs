@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 
-use super::event::{Header, Observed};
 use super::server_states::ServerStates;
 use crate::checkers::client_history::Linearizability;
 use crate::checkers::{Property, Violation};
+use crate::world::trace_event::{Header, Observed};
 
 /// What is known of a property.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

@@ -4,4 +4,12 @@ pub(crate) mod draw_domains;
 pub(crate) mod exponential;
 pub(crate) mod fingerprint;
 pub(crate) mod kv_store;
+pub(crate) mod limits;
 pub(crate) mod sorted_map;
+
+use raft_core::ServerId;
+
+/// The index of a server in per-server lists. Ids start at 1.
+pub(crate) const fn index_of(server: ServerId) -> usize {
+    server.0 as usize - 1
+}

@@ -7,8 +7,9 @@ use crate::checkers::client_history::Linearizability;
 use crate::scenario::WorldOptions;
 use crate::scenario::geometry::{Position, Wall};
 use crate::scenario::input::TimedInput;
+use crate::util::index_of;
 use crate::world::World;
-use crate::world::network::{InFlight, Link, index_of};
+use crate::world::network::{InFlight, Link};
 use crate::world::node::Node;
 use crate::world::record::Record;
 

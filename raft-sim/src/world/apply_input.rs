@@ -8,10 +8,11 @@ use crate::scenario::Scenario;
 use crate::scenario::geometry::{Position, Stage, Wall};
 use crate::scenario::input::{Input, TimedInput};
 use crate::scenario::input_error::InputError;
+use crate::util::index_of;
 use crate::util::kv_store::{Operation, Wanted};
 use crate::world::World;
 use crate::world::clients::{Awaited, DIRECT, PERSON, QueuedRequest, WAITING_MAX};
-use crate::world::network::{Flap, index_of};
+use crate::world::network::Flap;
 use crate::world::node::Node;
 use crate::world::record::EventKind;
 

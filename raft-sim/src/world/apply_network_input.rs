@@ -4,8 +4,9 @@ use raft_core::ServerId;
 
 use crate::scenario::input::Input;
 use crate::scenario::input_error::InputError;
+use crate::util::index_of;
 use crate::world::World;
-use crate::world::network::{Fate, Flap, IN_FLIGHT_MAX, InFlight, index_of};
+use crate::world::network::{Fate, Flap, IN_FLIGHT_MAX, InFlight};
 use crate::world::record::{EventKind, Loss};
 
 impl World {

@@ -9,12 +9,12 @@ use crate::scenario::initial::InitialRun;
 use crate::scenario::initial_state::put_behind;
 use crate::scenario::input::Input;
 use crate::scenario::input_error::InputError;
-#[cfg(feature = "trace")]
-use crate::trace::UNTRACED;
+use crate::util::index_of;
 use crate::world::World;
 use crate::world::inbox::Work;
-use crate::world::network::index_of;
 use crate::world::record::{EventKind, Loss};
+#[cfg(feature = "trace")]
+use crate::world::trace_recorder::UNTRACED;
 
 impl World {
     pub(crate) fn crash(&mut self, input: &Input, server: ServerId, written: u32) -> Result<(), InputError> {

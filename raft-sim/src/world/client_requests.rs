@@ -6,13 +6,14 @@ use raft_core::{EntryId, Index, Input as CoreInput, Payload, ReadId, Rejected, S
 use crate::checkers::{Check, Property, Violation};
 use crate::scenario::client_options::{ClientLoop, ReadsBy};
 use crate::util::draw_domains;
+use crate::util::index_of;
 use crate::util::kv_store::{Operation, Wanted};
 use crate::world::World;
 use crate::world::clients::{
     self, Answer, Asked, Awaited, ClientMessage, DIRECT, Outcome, PERSON, QueuedRequest, Request,
 };
 use crate::world::event_queue::Due;
-use crate::world::network::{chance, index_of};
+use crate::world::network::chance;
 use crate::world::node::Node;
 use crate::world::record::{EventKind, ReadError, Retry};
 

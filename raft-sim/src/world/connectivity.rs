@@ -3,8 +3,9 @@
 use raft_core::{Server, ServerId, Tally};
 
 use crate::scenario::MILLION;
+use crate::util::index_of;
 use crate::world::World;
-use crate::world::network::{Link, index_of};
+use crate::world::network::Link;
 use crate::world::node::Node;
 
 impl World {

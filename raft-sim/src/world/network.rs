@@ -1,214 +1,26 @@
-//! The links between servers and the messages on their way.
+//! The network: sends messages over links and schedules their arrival.
 
-use std::collections::VecDeque;
+mod in_flight;
+mod link;
 
 use raft_core::random::{draw, draw_between, draw_on, scaled};
 use raft_core::{Message, ServerId, Time};
 
-use crate::scenario::geometry::{Crossing, Stage, WHOLE_WAY, Wall};
+use crate::scenario::geometry::{Stage, Wall};
 use crate::scenario::{MILLION, MINUTE_US, WorldOptions};
 use crate::util::draw_domains;
 use crate::util::exponential::draw_exponential;
+use crate::util::index_of;
 use crate::world::event_queue::{Due, Queue};
-use crate::world::record::{EventKind, Journal, Loss, MessageInfo};
+use crate::world::journal::Journal;
+use crate::world::record::{EventKind, Loss};
+pub(crate) use in_flight::Ended;
+use in_flight::{CUT_AT, label};
+pub use in_flight::{Fate, InFlight, SEEN_AFTER_END_US};
+pub use link::{Flap, Link};
 
 /// The most messages that are on their way at a time; further ones are lost.
 pub const IN_FLIGHT_MAX: u32 = 5_000;
-
-/// How long a message that did not arrive can still be seen, in microseconds.
-pub const SEEN_AFTER_END_US: u64 = 40_000;
-
-/// Where a link that is cut by hand ends, in 65,536ths of the way.
-const CUT_AT: u32 = WHOLE_WAY / 2;
-
-/// How long the whole way of a message is at most, at the pace at which it goes: products with it fit.
-const PACED_US_MAX: u64 = 1 << 40;
-
-/// One direction of the link between two servers.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct Link {
-    /// The shortest time that a message takes, in microseconds.
-    pub delay_us_min: u64,
-    /// The longest.
-    pub delay_us_max: u64,
-    /// How many of a million messages are lost.
-    pub loss_ppm: u32,
-    /// How many of a million arrive twice.
-    pub duplicate_ppm: u32,
-    /// The mean of what is added to that time; 0 is nothing.
-    pub delay_tail_us: u64,
-    /// Whether no message overtakes another.
-    pub in_order: bool,
-    /// Whether it is cut by hand.
-    pub cut: bool,
-    /// In which turns it is cut and mended, if it flaps.
-    pub flap: Option<Flap>,
-    /// The first wall on its way that stops everything.
-    pub wall: Option<Crossing>,
-    /// Whether a wall stands on its way that stops some messages and lets others through.
-    pub sifted: bool,
-    /// How many messages were sent: the address of the next one's draws.
-    sent: u64,
-    /// The draws at the addresses of delays and of losses without that number: most messages need no others.
-    delays: u64,
-    losses: u64,
-    /// When the last of them arrives that is not lost.
-    last_arrives_at: Time,
-    /// Tells the turns of one flapping from those of another.
-    flapping: u32,
-}
-
-/// The turns of a link that flaps, in microseconds.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub struct Flap {
-    /// For how long it is whole each time.
-    pub up_us: u64,
-    /// For how long it is cut each time.
-    pub down_us: u64,
-}
-
-/// What becomes of a message, as things stand.
-#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub enum Fate {
-    /// It arrives.
-    Arrives,
-    /// It is lost on its way.
-    Lost,
-    /// It runs into a wall, or into a cut made by hand.
-    Blocked {
-        /// The wall; none for a cut by hand.
-        wall: Option<u32>,
-    },
-    /// It stays where it is until it is released.
-    Held,
-}
-
-/// A message on its way, or one that ended before it arrived and can still be seen.
-#[derive(Clone, PartialEq, Eq, Hash, Debug)]
-pub struct InFlight {
-    id: u64,
-    message: Message,
-    is_copy: bool,
-    sent_at: Time,
-    arrives_at: Time,
-    /// When it is lost on its way, if it is.
-    lost_at: Option<Time>,
-    ends_at: Time,
-    fate: Fate,
-    /// Since when it is held.
-    held_at: Option<Time>,
-}
-
-impl InFlight {
-    /// Its number, counted from 1. A copy has one of its own.
-    #[must_use]
-    pub const fn id(&self) -> u64 {
-        self.id
-    }
-
-    /// What it says.
-    #[must_use]
-    pub const fn message(&self) -> &Message {
-        &self.message
-    }
-
-    /// Whether the network made it by doubling another.
-    #[must_use]
-    pub const fn is_copy(&self) -> bool {
-        self.is_copy
-    }
-
-    /// When it left. Of a message that was held: when it would have left to be where it is without.
-    #[must_use]
-    pub const fn sent_at(&self) -> Time {
-        self.sent_at
-    }
-
-    /// When it is at the end of the whole way, if nothing keeps it from getting there.
-    #[must_use]
-    pub const fn arrives_at(&self) -> Time {
-        self.arrives_at
-    }
-
-    /// When it ends, as things stand: it arrives, is lost, or runs into a wall; [`Time::LIMIT`] while it is held.
-    #[must_use]
-    pub const fn ends_at(&self) -> Time {
-        self.ends_at
-    }
-
-    /// How it ends, as things stand; or how it ended.
-    #[must_use]
-    pub const fn fate(&self) -> Fate {
-        self.fate
-    }
-
-    /// Since when it is held, if it is.
-    #[must_use]
-    pub const fn held_at(&self) -> Option<Time> {
-        self.held_at
-    }
-
-    fn hold(&mut self, now: Time) {
-        (self.held_at, self.ends_at, self.fate) = (Some(now), Time::LIMIT, Fate::Held);
-    }
-
-    /// It is not held any more, and where it was when it was held. How it ends is to be settled anew.
-    fn go_on(&mut self, now: Time) {
-        let Some(held_at) = self.held_at.take() else { return };
-        let rested_us = now.since(held_at);
-        self.sent_at = self.sent_at.plus(rested_us);
-        self.arrives_at = self.arrives_at.plus(rested_us);
-        self.lost_at = self.lost_at.map(|lost_at| lost_at.plus(rested_us));
-    }
-
-    /// It takes so long from where it is. Where on its way it is lost, if it is, stays as it was.
-    fn take(&mut self, now: Time, us: u64) {
-        let whole = self.arrives_at.since(self.sent_at).max(1);
-        let fraction = |at: Time| at.since(self.sent_at) * u64::from(WHOLE_WAY) / whole;
-        // The whole way at its new pace. At the very beginning of time there is no room for what is behind it.
-        let ahead = (u64::from(WHOLE_WAY) - fraction(now).min(u64::from(WHOLE_WAY) - 1)).max(1);
-        let paced = (us * u64::from(WHOLE_WAY) / ahead).min(now.0 + us).min(PACED_US_MAX);
-        let arrives_at = now.plus(us);
-        let sent_at = Time(arrives_at.0 - paced);
-        let lost_at = |lost_at| sent_at.plus((paced * fraction(lost_at)) >> WHOLE_WAY.trailing_zeros()).max(now);
-        self.lost_at = self.lost_at.map(lost_at);
-        (self.sent_at, self.arrives_at) = (sent_at, arrives_at);
-    }
-
-    /// It ends here and now.
-    pub(crate) fn end(&mut self, now: Time, fate: Fate) {
-        self.go_on(now);
-        (self.ends_at, self.fate) = (now, fate);
-    }
-
-    pub(crate) fn into_message(self) -> Message {
-        self.message
-    }
-
-    pub(crate) const fn label(&self) -> MessageInfo {
-        label(self.id, &self.message)
-    }
-
-    /// When it is at this fraction of its way. The way takes at most a minute, so the product fits.
-    const fn is_at(&self, fraction: u32) -> Time {
-        self.sent_at.plus((self.arrives_at.since(self.sent_at) * fraction as u64) >> WHOLE_WAY.trailing_zeros())
-    }
-
-    /// Settles how it ends, given the first wall and the first cut that it has not passed.
-    fn settle(&mut self, wall: Option<Crossing>, cut: bool) {
-        let by_wall = wall.map(|crossing| (crossing.fraction, Some(crossing.wall)));
-        let by_hand = cut.then_some((CUT_AT, None));
-        let blocked = by_wall.into_iter().chain(by_hand).min_by_key(|&(fraction, _)| fraction);
-        let blocked = blocked.map(|(fraction, wall)| (self.is_at(fraction), Fate::Blocked { wall }));
-        let natural = self.lost_at.map_or((self.arrives_at, Fate::Arrives), |lost_at| (lost_at, Fate::Lost));
-        // A wall at the receiver's feet stops what arrives at that moment.
-        (self.ends_at, self.fate) = blocked.into_iter().chain([natural]).min_by_key(|&(at, _)| at).unwrap_or(natural);
-    }
-}
-
-const fn label(id: u64, message: &Message) -> MessageInfo {
-    MessageInfo { message: id, from: message.from, to: message.to, name: message.name(), term: message.term }
-}
 
 /// A place for a message on its way. Places are used again; the generation tells their guests, and the versions of one
 /// guest's end, apart.
@@ -614,35 +426,6 @@ impl Network {
             queue.schedule(guest.ends_at, Due::MessageEnds { slot, generation: *generation });
         }
     }
-}
-
-/// Messages that ended before they arrived, as long as they can be seen. Nothing in the world depends on them.
-#[derive(Clone, Debug, Default)]
-pub(crate) struct Ended(VecDeque<InFlight>);
-
-impl Ended {
-    pub(crate) fn push(&mut self, message: InFlight) {
-        self.0.push_back(message);
-    }
-
-    pub(crate) fn forget_what_is_gone(&mut self, now: Time) {
-        while self.0.front().is_some_and(|message| now.since(message.ends_at) > SEEN_AFTER_END_US) {
-            self.0.pop_front();
-        }
-    }
-
-    pub(crate) fn clear(&mut self) {
-        self.0.clear();
-    }
-
-    pub(crate) fn iter(&self) -> impl Iterator<Item = &InFlight> {
-        self.0.iter()
-    }
-}
-
-/// Where a server stands in lists: ids begin at 1.
-pub(crate) const fn index_of(server: ServerId) -> usize {
-    server.0 as usize - 1
 }
 
 pub(crate) fn chance(ppm: u32, address: &[u64]) -> bool {

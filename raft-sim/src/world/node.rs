@@ -2,9 +2,13 @@
 
 use std::collections::VecDeque;
 
-use raft_core::{Durable, ElectionTimer, Index, Input as CoreInput, Message, SaveNumber, Server, ServerId, Time};
+use raft_core::{
+    Durable, ElectionTimer, EntryId, Index, Input as CoreInput, Message, SaveNumber, Server, ServerId, Time,
+};
 
+use crate::checkers::{Disks, UNKNOWN};
 use crate::scenario::WorldOptions;
+use crate::util::index_of;
 use crate::util::kv_store::Store;
 use crate::world::clients::AwaitedBy;
 use crate::world::clock::Clock;
@@ -150,5 +154,15 @@ impl Node {
         self.pace.backlog.clear();
         self.pace.turn = self.pace.turn.wrapping_add(1);
         written
+    }
+}
+
+impl Disks for [Node] {
+    fn hold(&self, server: ServerId, entry: EntryId) -> bool {
+        self.get(index_of(server)).is_some_and(|node| {
+            let log = &node.durable().log;
+            let in_log = log.has(entry) || (entry.term == UNKNOWN && log.last_index() >= entry.index);
+            log.base().index >= entry.index || in_log
+        })
     }
 }

@@ -84,3 +84,14 @@ fn node(scenario: &Scenario, beginning: &Beginning) -> Result<Node, InvalidStart
     let server = Server::start_as(*id, first.clone(), options, durable.clone(), standing.clone(), Time::ZERO)?;
     Ok(Node::new(*id, server, durable.clone(), &scenario.options))
 }
+
+impl Scenario {
+    /// Validates the fields, then the initial state by starting its servers.
+    ///
+    /// # Errors
+    /// Names the first field that is not as expected.
+    pub fn check(&self) -> Result<(), ScenarioError> {
+        self.check_fields()?;
+        if self.initial.is_some() { Started::at_the_beginning_of(self).map(drop) } else { Ok(()) }
+    }
+}

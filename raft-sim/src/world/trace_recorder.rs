@@ -12,9 +12,9 @@ use crate::checkers::linearizability::OperationKind;
 use crate::format::value::invalid_field;
 use crate::scenario::input::Input;
 use crate::scenario::{Scenario, ScenarioError};
-use crate::trace::event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 use crate::util::kv_store::Wanted;
 use crate::world::World;
+use crate::world::trace_event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 
 /// What was written down of a server last.
 #[derive(Debug, Default)]

@@ -146,7 +146,7 @@ fn random_history(seed: u64, operations: u64) -> Vec<RecordedOperation> {
 
 #[test]
 fn it_says_of_twenty_thousand_small_histories_what_trying_everything_says() {
-    let (mut explained, mut invalid_field) = (0, 0);
+    let (mut explained, mut not) = (0, 0);
     for seed in 0..20_000 {
         let history = random_history(seed, 2 + seed % 6);
         let expected = brute_force(&history);
@@ -157,10 +157,10 @@ fn it_says_of_twenty_thousand_small_histories_what_trying_everything_says() {
             Verdict::LetGo => panic!("seed {seed}: undecided"),
         }
         explained += u32::from(expected);
-        invalid_field += u32::from(!expected);
+        not += u32::from(!expected);
     }
     println!("{explained} can be explained, {not} cannot");
-    assert!(explained > 5_000 && invalid_field > 3_000, "the test says little: {explained}, {not}");
+    assert!(explained > 5_000 && not > 3_000, "the test says little: {explained}, {not}");
 }
 
 #[test]

@@ -8,8 +8,9 @@ use super::lookup::{NumberLookup, log_of, value_at};
 use super::parse::{self, Parsed};
 use crate::checkers::Property;
 use crate::format::value::FieldError;
+use crate::util::index_of;
+use crate::util::limits::EXPRESSION_CHARS_MAX;
 use crate::world::World;
-use crate::world::network::index_of;
 use crate::world::node::Node;
 
 /// Something that holds in a state of a run or does not.
@@ -195,7 +196,7 @@ impl Field {
 
 impl Expression {
     /// The most characters of an expression.
-    pub const CHARS_MAX: usize = 500;
+    pub const CHARS_MAX: usize = EXPRESSION_CHARS_MAX;
     /// How many levels of parentheses, `not` and what goes over all servers there are at most.
     pub const DEPTH_MAX: usize = 32;
 

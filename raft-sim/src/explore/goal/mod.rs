@@ -1,4 +1,4 @@
-//! What a search looks for.
+//! Search goals: a violation, or an expression over the state of the cluster.
 
 mod counters;
 mod expression;

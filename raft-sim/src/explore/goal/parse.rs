@@ -6,7 +6,7 @@ use super::expression::{EACH_MAX, Expression, FIELDS, FOLDS, Fold, Operator, Par
 use super::lookup::{LOOKUPS, Lookup};
 use crate::checkers::Property;
 use crate::format::value::{EXACT, FieldError, one_of, quoted};
-use crate::scenario::input::check_text_of;
+use crate::scenario::input_check::check_text_of;
 
 /// The fields of an [`Expression`].
 pub(super) struct Parsed {

@@ -5,7 +5,7 @@ use raft_core::{EntryId, Index, ServerId};
 use super::super::log_tree::{LogTree, Place};
 use super::super::server_states::ServerState;
 use crate::checkers::Disks;
-use crate::world::network::index_of;
+use crate::util::index_of;
 
 /// What is committed, as entries of the forest.
 #[derive(Debug)]

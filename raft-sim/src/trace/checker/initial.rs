@@ -2,11 +2,11 @@
 
 use raft_core::{Configuration, Durable, EntryId, Log, ServerId, Snapshot, StartRole, StartState};
 
-use super::super::event::Begin;
 use super::super::server_states::{ServerRole, ServerState};
 use super::TraceChecker;
 use crate::scenario::initial_state::Beginning;
-use crate::world::network::index_of;
+use crate::util::index_of;
+use crate::world::trace_event::Begin;
 
 impl TraceChecker {
     pub(super) fn begin(&mut self, id: ServerId, begin: &Begin, line: u64) {

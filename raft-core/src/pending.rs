@@ -1,0 +1,117 @@
+//! State of unfinished work: saves, reads and a partly received snapshot.
+
+use alloc::collections::VecDeque;
+use alloc::vec::Vec;
+
+use crate::{EntryId, Index, LogWrite, ReadId, Round, SaveNumber, ServerId, Term, Time};
+
+/// Saves that were asked for and are not known to be done.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub(crate) struct Saves {
+    pub(crate) issued: SaveNumber,
+    pub(crate) done: SaveNumber,
+    /// For each save under way that has to do with the log, the last index that it makes durable. Entries that have been
+    /// overwritten since no longer count: the completion of an overwritten write must mark nothing.
+    pub(crate) under_way: VecDeque<(SaveNumber, Index)>,
+    /// Up to where the log as it stands is durable.
+    pub(crate) durable_index: Index,
+    /// The term of the latest save.
+    pub(crate) term_saved: Term,
+    /// What has changed since the latest save was issued.
+    pub(crate) state_changed: bool,
+    pub(crate) snapshot_changed: bool,
+    pub(crate) log_changed: Option<LogWrite>,
+}
+
+impl Saves {
+    /// What a server starts with: all that it read is durable.
+    pub(crate) fn all_done(term_saved: Term, durable_index: Index) -> Self {
+        Self { term_saved, durable_index, ..Self::default() }
+    }
+
+    /// The term or the vote has changed.
+    pub(crate) const fn state_changed(&mut self) {
+        self.state_changed = true;
+    }
+
+    /// Up to where the log as it stands is durable.
+    pub(crate) const fn durable_index(&self) -> Index {
+        self.durable_index
+    }
+
+    /// The log no longer holds what it held after this index, and writes under way make nothing of it durable.
+    pub(crate) fn overwritten_after(&mut self, keep: Index, writes_mark_nothing: bool) {
+        self.durable_index = self.durable_index.min(keep);
+        if writes_mark_nothing {
+            for (_, durable_then) in &mut self.under_way {
+                *durable_then = (*durable_then).min(keep);
+            }
+        }
+    }
+}
+
+/// What a leader keeps for reads.
+#[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
+pub(crate) struct Reads {
+    pub(crate) waiting: Vec<Waiting>,
+    /// The latest round that a quorum has answered.
+    pub(crate) answered: Round,
+    /// When each round began that is not answered yet; only kept for leases.
+    pub(crate) began: VecDeque<(Round, Time)>,
+    /// When the latest round began that a quorum has answered.
+    pub(crate) lease_from: Option<Time>,
+    /// Whether the leadership was offered to another since.
+    pub(crate) lease_ended: bool,
+}
+
+/// A read that waits on the leader.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Waiting {
+    /// This server itself, or the follower that handed the read on.
+    pub(crate) asked_by: ServerId,
+    /// The read's number here, or the follower's number for it.
+    pub(crate) number: u64,
+    /// What it must see; none until something of the leader's own term is committed.
+    pub(crate) read_index: Option<Index>,
+    /// The round that will show that the leader led after the read was asked for.
+    pub(crate) round: Round,
+    /// When it is given up.
+    pub(crate) until: Time,
+}
+
+impl Reads {
+    /// When the first of those that wait is given up.
+    pub(crate) fn earliest_end(&self) -> Option<Time> {
+        self.waiting.iter().map(|read| read.until).min()
+    }
+
+    /// No read is answered by lease any more in this leadership.
+    pub(crate) fn end_lease(&mut self) {
+        self.lease_ended = true;
+    }
+
+    /// A round begins.
+    pub(crate) fn begin_round(&mut self, round: Round, now: Time) {
+        self.began.push_back((round, now));
+    }
+}
+
+/// A read that a follower has handed on to its leader.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Forwarded {
+    /// This server's number for it. Numbers never come again, so that a late answer to another read releases nothing.
+    pub(crate) context: u64,
+    pub(crate) read: ReadId,
+    /// Once the leader has said it.
+    pub(crate) read_index: Option<Index>,
+    pub(crate) until: Time,
+}
+
+/// A snapshot of which some parts have arrived.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub(crate) struct Arriving {
+    /// In which term it is sent: another leader's bytes may be others.
+    pub(crate) term: Term,
+    pub(crate) last_included: EntryId,
+    pub(crate) data: Vec<u8>,
+}

@@ -1,0 +1,83 @@
+//! Converts a scenario to and from the bytes of a link.
+
+use crate::format::link::{decode, encode};
+use crate::format::value::{FieldError, Unwritable, ValueTree};
+use crate::scenario::Scenario;
+
+impl Scenario {
+    /// The scenario as few bytes, of which [`from_bytes`](Self::from_bytes) makes it again.
+    ///
+    /// # Errors
+    /// None that a scenario can cause.
+    pub fn to_bytes(&self) -> Result<Vec<u8>, Unwritable> {
+        let tree = changed(ValueTree::of(self)?, &ValueTree::of(&Self::default())?);
+        encode(Self::VERSION, &tree)
+    }
+
+    /// A scenario from the bytes that [`to_bytes`](Self::to_bytes) makes. Whether it can be lived is for
+    /// [`check`](Self::check) to say.
+    ///
+    /// # Errors
+    /// Names the byte at which no scenario can be read, or the field that holds what it cannot.
+    pub fn from_bytes(bytes: &[u8]) -> Result<Self, Box<FieldError>> {
+        decode(Self::VERSION, bytes).and_then(Self::read_from)
+    }
+}
+
+/// What of an object's fields differs from the default, in the same way within its objects.
+fn changed(tree: ValueTree, default: &ValueTree) -> ValueTree {
+    let (ValueTree::Fields(fields), ValueTree::Fields(defaults)) = (&tree, default) else { return tree };
+    let differing = fields.iter().filter_map(|(name, value)| {
+        let usual = defaults.iter().find(|(usual, _)| usual == name).map(|(_, value)| value);
+        match usual {
+            Some(usual) if usual == value => None,
+            Some(usual) => Some((name.clone(), changed(value.clone(), usual))),
+            None => Some((name.clone(), value.clone())),
+        }
+    });
+    ValueTree::Fields(differing.collect())
+}
+
+#[cfg(test)]
+mod tests {
+    use raft_core::Rule;
+
+    use super::*;
+    use crate::format::link_words::word;
+    use crate::format::value::Object;
+    use crate::scenario::input::Input;
+    use crate::scenario::input_parser::{KINDS, read_kind};
+
+    #[test]
+    fn every_kind_field_and_rule_that_can_be_read_is_a_word() {
+        let mut names: Vec<String> = Rule::ALL.iter().map(|rule| rule.name().to_owned()).collect();
+        for kind in KINDS.trim_start_matches("one of ").split(", ") {
+            names.push(kind.to_owned());
+            let mut object = Object::of(ValueTree::Fields(Vec::new()));
+            assert!(kind == "heal" || read_kind(kind, &mut object) != Input::Heal {}, "{kind} is known");
+            names.extend(object.known().iter().map(|name| (*name).to_owned()));
+        }
+        // What is read of an object is told when it holds something else.
+        for json in [
+            r#"{"sneaky": 1}"#,
+            r#"{"options": {"sneaky": 1}}"#,
+            r#"{"inputs": [{"at_us": 1, "input": {"kind": "heal"}, "sneaky": 1}]}"#,
+            r#"{"initial": {"sneaky": 1}}"#,
+            r#"{"initial": {"configuration": {"sneaky": 1}}}"#,
+            r#"{"initial": {"servers": [{"sneaky": 1}]}}"#,
+            r#"{"initial": {"servers": [{"snapshot": {"sneaky": 1}}]}}"#,
+            r#"{"initial": {"servers": [{"role": "sneaky"}]}}"#,
+            r#"{"initial": {"messages": [{"sneaky": 1}]}}"#,
+            r#"{"initial": {"messages": [{"kind": "sneaky"}]}}"#,
+        ] {
+            let error = serde_json::from_str::<Scenario>(json).unwrap_err().to_string();
+            let (_, expected) = error.split_once("expected one of ").unwrap_or_else(|| panic!("{json}: {error}"));
+            let expected = expected.split(" at line").next().unwrap_or_default();
+            names.extend(expected.split(", ").map(str::to_owned));
+        }
+        assert!(names.len() > 150, "{}", names.len());
+        // What stands there for editors is never written.
+        let missing: Vec<_> = names.iter().filter(|name| *name != "$schema" && word(name).is_none()).collect();
+        assert!(missing.is_empty(), "append these to WORDS: {missing:?}");
+    }
+}

@@ -1,0 +1,90 @@
+//! Delivers messages from clients and servers, or records their loss.
+
+use raft_core::{Input as CoreInput, Message};
+
+use crate::util::index_of;
+use crate::world::World;
+use crate::world::clients::ClientMessage;
+use crate::world::inbox::Work;
+use crate::world::network::{Fate, InFlight};
+use crate::world::record::{EventKind, Loss, MessageInfo};
+
+impl World {
+    /// A message to or from a client is at the end of its way.
+    pub(super) fn client_message_arrives(&mut self, number: u64, message: ClientMessage) {
+        match message {
+            ClientMessage::Request { server, .. }
+                if self.is_held_up(index_of(server)) && self.nodes[index_of(server)].is_up() =>
+            {
+                self.put_off(index_of(server), Work::Request(number, message));
+            }
+            message => self.hear_client(number, message),
+        }
+    }
+
+    /// A server is handed a client's request, or a client its answer.
+    pub(crate) fn hear_client(&mut self, number: u64, message: ClientMessage) {
+        self.journal.link(|links| links.client_message_arrives(number));
+        match message {
+            ClientMessage::Request { client, server, asked, wish, answered } => {
+                self.request_arrives(client, server, asked, &wish, answered);
+            }
+            ClientMessage::Answer { client, server, asked, answer } => {
+                self.answer_arrives(client, server, asked, answer);
+            }
+        }
+    }
+
+    /// A message is at the end of its way. Most of them are handed on at once.
+    pub(super) fn message_at_its_end(&mut self, slot: u32) {
+        let Some(ended) = self.network.get(slot) else { return };
+        let (label, fate) = (ended.label(), ended.fate());
+        let node = &self.nodes[index_of(label.to)];
+        if fate == Fate::Arrives && node.is_up() && !node.pace.is_held_up() {
+            if let Some(message) = self.network.take_message(slot) {
+                self.receive(label, message);
+            }
+        } else if let Some(ended) = self.network.take(slot) {
+            self.message_ends(ended);
+        }
+    }
+
+    pub(crate) fn message_ends(&mut self, ended: InFlight) {
+        let label = ended.label();
+        let receiver = index_of(ended.message().to);
+        match ended.fate() {
+            Fate::Arrives if self.is_held_up(receiver) && self.nodes[receiver].is_up() => {
+                self.put_off(receiver, Work::Message(ended));
+            }
+            Fate::Arrives if self.nodes[receiver].is_up() => self.receive(label, ended.into_message()),
+            Fate::Arrives => self.journal.note(self.now, || EventKind::Lost { label, why: Loss::ReceiverDown }),
+            Fate::Lost => {
+                self.journal.note(self.now, || EventKind::Lost { label, why: Loss::Chance });
+                self.keep_in_sight(ended);
+            }
+            Fate::Blocked { wall } => {
+                self.journal.note(self.now, || EventKind::Blocked { label, wall });
+                self.keep_in_sight(ended);
+            }
+            // What is held does not end.
+            Fate::Held => {}
+        }
+    }
+
+    /// A server is handed a message that has arrived.
+    pub(crate) fn receive(&mut self, label: MessageInfo, message: Message) {
+        let (server, from) = (label.to, label.from);
+        self.journal.note(self.now, || EventKind::Delivered { label });
+        #[cfg(feature = "trace")]
+        self.trace.received(self.now, server, label.message);
+        if let Err(why) = self.hand(index_of(server), CoreInput::Receive(message), None) {
+            self.journal.note(self.now, || EventKind::Refused { server, from, why });
+        }
+    }
+
+    pub(crate) fn keep_in_sight(&mut self, message: InFlight) {
+        if self.journal.observed() {
+            self.ended.push(message);
+        }
+    }
+}

@@ -1,0 +1,184 @@
+//! A message in flight: its timing and its fate.
+
+use std::collections::VecDeque;
+
+use raft_core::{Message, Time};
+
+use crate::scenario::geometry::{Crossing, WHOLE_WAY};
+use crate::world::record::MessageInfo;
+
+/// How long a message that did not arrive can still be seen, in microseconds.
+pub const SEEN_AFTER_END_US: u64 = 40_000;
+
+/// Where a link that is cut by hand ends, in 65,536ths of the way.
+pub(super) const CUT_AT: u32 = WHOLE_WAY / 2;
+
+/// How long the whole way of a message is at most, at the pace at which it goes: products with it fit.
+const PACED_US_MAX: u64 = 1 << 40;
+
+/// What becomes of a message, as things stand.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Fate {
+    /// It arrives.
+    Arrives,
+    /// It is lost on its way.
+    Lost,
+    /// It runs into a wall, or into a cut made by hand.
+    Blocked {
+        /// The wall; none for a cut by hand.
+        wall: Option<u32>,
+    },
+    /// It stays where it is until it is released.
+    Held,
+}
+
+/// A message on its way, or one that ended before it arrived and can still be seen.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct InFlight {
+    pub(super) id: u64,
+    pub(super) message: Message,
+    pub(super) is_copy: bool,
+    pub(super) sent_at: Time,
+    pub(super) arrives_at: Time,
+    /// When it is lost on its way, if it is.
+    pub(super) lost_at: Option<Time>,
+    pub(super) ends_at: Time,
+    pub(super) fate: Fate,
+    /// Since when it is held.
+    pub(super) held_at: Option<Time>,
+}
+
+impl InFlight {
+    /// Its number, counted from 1. A copy has one of its own.
+    #[must_use]
+    pub const fn id(&self) -> u64 {
+        self.id
+    }
+
+    /// What it says.
+    #[must_use]
+    pub const fn message(&self) -> &Message {
+        &self.message
+    }
+
+    /// Whether the network made it by doubling another.
+    #[must_use]
+    pub const fn is_copy(&self) -> bool {
+        self.is_copy
+    }
+
+    /// When it left. Of a message that was held: when it would have left to be where it is without.
+    #[must_use]
+    pub const fn sent_at(&self) -> Time {
+        self.sent_at
+    }
+
+    /// When it is at the end of the whole way, if nothing keeps it from getting there.
+    #[must_use]
+    pub const fn arrives_at(&self) -> Time {
+        self.arrives_at
+    }
+
+    /// When it ends, as things stand: it arrives, is lost, or runs into a wall; [`Time::LIMIT`] while it is held.
+    #[must_use]
+    pub const fn ends_at(&self) -> Time {
+        self.ends_at
+    }
+
+    /// How it ends, as things stand; or how it ended.
+    #[must_use]
+    pub const fn fate(&self) -> Fate {
+        self.fate
+    }
+
+    /// Since when it is held, if it is.
+    #[must_use]
+    pub const fn held_at(&self) -> Option<Time> {
+        self.held_at
+    }
+
+    pub(super) fn hold(&mut self, now: Time) {
+        (self.held_at, self.ends_at, self.fate) = (Some(now), Time::LIMIT, Fate::Held);
+    }
+
+    /// It is not held any more, and where it was when it was held. How it ends is to be settled anew.
+    pub(super) fn go_on(&mut self, now: Time) {
+        let Some(held_at) = self.held_at.take() else { return };
+        let rested_us = now.since(held_at);
+        self.sent_at = self.sent_at.plus(rested_us);
+        self.arrives_at = self.arrives_at.plus(rested_us);
+        self.lost_at = self.lost_at.map(|lost_at| lost_at.plus(rested_us));
+    }
+
+    /// It takes so long from where it is. Where on its way it is lost, if it is, stays as it was.
+    pub(super) fn take(&mut self, now: Time, us: u64) {
+        let whole = self.arrives_at.since(self.sent_at).max(1);
+        let fraction = |at: Time| at.since(self.sent_at) * u64::from(WHOLE_WAY) / whole;
+        // The whole way at its new pace. At the very beginning of time there is no room for what is behind it.
+        let ahead = (u64::from(WHOLE_WAY) - fraction(now).min(u64::from(WHOLE_WAY) - 1)).max(1);
+        let paced = (us * u64::from(WHOLE_WAY) / ahead).min(now.0 + us).min(PACED_US_MAX);
+        let arrives_at = now.plus(us);
+        let sent_at = Time(arrives_at.0 - paced);
+        let lost_at = |lost_at| sent_at.plus((paced * fraction(lost_at)) >> WHOLE_WAY.trailing_zeros()).max(now);
+        self.lost_at = self.lost_at.map(lost_at);
+        (self.sent_at, self.arrives_at) = (sent_at, arrives_at);
+    }
+
+    /// It ends here and now.
+    pub(crate) fn end(&mut self, now: Time, fate: Fate) {
+        self.go_on(now);
+        (self.ends_at, self.fate) = (now, fate);
+    }
+
+    pub(crate) fn into_message(self) -> Message {
+        self.message
+    }
+
+    pub(crate) const fn label(&self) -> MessageInfo {
+        label(self.id, &self.message)
+    }
+
+    /// When it is at this fraction of its way. The way takes at most a minute, so the product fits.
+    pub(super) const fn is_at(&self, fraction: u32) -> Time {
+        self.sent_at.plus((self.arrives_at.since(self.sent_at) * fraction as u64) >> WHOLE_WAY.trailing_zeros())
+    }
+
+    /// Settles how it ends, given the first wall and the first cut that it has not passed.
+    pub(super) fn settle(&mut self, wall: Option<Crossing>, cut: bool) {
+        let by_wall = wall.map(|crossing| (crossing.fraction, Some(crossing.wall)));
+        let by_hand = cut.then_some((CUT_AT, None));
+        let blocked = by_wall.into_iter().chain(by_hand).min_by_key(|&(fraction, _)| fraction);
+        let blocked = blocked.map(|(fraction, wall)| (self.is_at(fraction), Fate::Blocked { wall }));
+        let natural = self.lost_at.map_or((self.arrives_at, Fate::Arrives), |lost_at| (lost_at, Fate::Lost));
+        // A wall at the receiver's feet stops what arrives at that moment.
+        (self.ends_at, self.fate) = blocked.into_iter().chain([natural]).min_by_key(|&(at, _)| at).unwrap_or(natural);
+    }
+}
+
+pub(super) const fn label(id: u64, message: &Message) -> MessageInfo {
+    MessageInfo { message: id, from: message.from, to: message.to, name: message.name(), term: message.term }
+}
+
+/// Messages that ended before they arrived, as long as they can be seen. Nothing in the world depends on them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Ended(VecDeque<InFlight>);
+
+impl Ended {
+    pub(crate) fn push(&mut self, message: InFlight) {
+        self.0.push_back(message);
+    }
+
+    pub(crate) fn forget_what_is_gone(&mut self, now: Time) {
+        while self.0.front().is_some_and(|message| now.since(message.ends_at) > SEEN_AFTER_END_US) {
+            self.0.pop_front();
+        }
+    }
+
+    pub(crate) fn clear(&mut self) {
+        self.0.clear();
+    }
+
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &InFlight> {
+        self.0.iter()
+    }
+}

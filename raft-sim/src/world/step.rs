@@ -1,0 +1,260 @@
+//! Steps one server, runs the checkers and carries out the effects.
+
+use raft_core::{
+    Effect, Effects, EntryId, Index, Input as CoreInput, Message, Payload, Rejected, Save, SaveNumber, Server,
+    ServerId, Snapshot, Term,
+};
+
+use crate::checkers::{Check, Known};
+use crate::util::kv_store::Store;
+use crate::world::World;
+use crate::world::causes::PendingCauses;
+use crate::world::clients::{Answer, Awaited, ClientMessage, DIRECT};
+use crate::world::event_queue::Due;
+use crate::world::inbox::Work;
+use crate::world::node::Node;
+use crate::world::record::EventKind;
+
+/// What a server was before a step.
+#[derive(Clone, Copy)]
+struct Before {
+    term: Term,
+    leads: bool,
+    commit_index: Index,
+    /// What it knows of the follower whose message it is handed, if it leads.
+    of_follower: Option<Known>,
+}
+
+impl Before {
+    fn of(server: &Server, input: &CoreInput, checked: bool) -> Self {
+        let of_follower = match input {
+            CoreInput::Receive(message) if checked => Known::of(server, message.from),
+            _ => None,
+        };
+        let (term, leads, commit_index) = (server.current_term(), server.is_leader(), server.commit_index());
+        Self { term, leads, commit_index, of_follower }
+    }
+}
+
+impl World {
+    /// Hands a server something, and carries out what it asks for in return. `record_input` is recorded before what the server
+    /// decides, unless it refuses.
+    pub(crate) fn hand(
+        &mut self,
+        node: usize,
+        input: CoreInput,
+        record_input: Option<EventKind>,
+    ) -> Result<Option<EntryId>, Rejected> {
+        let answer = self.step_server(node, input, record_input);
+        if answer.is_ok() {
+            self.compact_if_due(node);
+        }
+        answer
+    }
+
+    fn step_server(
+        &mut self,
+        node: usize,
+        input: CoreInput,
+        record_input: Option<EventKind>,
+    ) -> Result<Option<EntryId>, Rejected> {
+        let Node { server: Some(server), clock, .. } = &mut self.nodes[node] else { return Ok(None) };
+        // A trace tells it, too.
+        let checked = self.checkers.are_on() || cfg!(feature = "trace");
+        let before = Before::of(server, &input, checked);
+        let mut effects = std::mem::take(&mut self.effects);
+        let answer = server.step(clock.shows(self.now), input, &mut effects);
+        if answer.is_ok() {
+            if let Some(record_input) = record_input {
+                self.journal.note(self.now, || record_input);
+            }
+            self.after_step(node, before, &mut effects);
+        }
+        self.effects = effects;
+        answer
+    }
+
+    /// Lets a server take a snapshot that has applied enough entries since its last one.
+    fn compact_if_due(&mut self, node: usize) {
+        let every = self.options.snapshot_every;
+        let is_due = |server: &Server| every > 0 && server.last_applied().since(server.log().base().index) >= every;
+        if !self.is_stopped()
+            && self.nodes[node].server().is_some_and(is_due)
+            && let Some(compact) = self.nodes[node].compact()
+        {
+            // A server that refuses is asked again after its next step.
+            let _ = self.step_server(node, compact, None);
+        }
+    }
+
+    fn after_step(&mut self, node: usize, before: Before, effects: &mut Effects) {
+        let Some(server) = &self.nodes[node].server else { return };
+        let (leads, same_term) = (server.is_leader(), server.current_term() == before.term);
+        self.leader_changes += u64::from(before.leads != leads || (leads && !same_term));
+        self.elections_won += u64::from(leads && !(before.leads && same_term));
+        self.commits += u64::from(server.commit_index() > before.commit_index);
+        #[cfg(feature = "trace")]
+        {
+            let Before { term, leads, commit_index: commit, of_follower } = before;
+            let of_follower = of_follower.map(|known| (known.follower, known.matched));
+            let was = crate::world::trace_recorder::Was { term, leads, commit, of_follower };
+            self.trace.stepped(self.now, server, was, effects.as_slice());
+        }
+        let mut check =
+            self.checkers.after_step(self.now, &self.nodes[..], server, before.of_follower, effects.as_slice());
+        for effect in effects.drain() {
+            #[cfg(test)]
+            let effect = match (self.breach, self.nodes[node].server()) {
+                (Some(breach), Some(server)) => breach.of(server, effect),
+                _ => effect,
+            };
+            match effect {
+                Effect::Save(save) => self.begin_save(node, save),
+                Effect::Send { message, after: Some(save) } => {
+                    self.journal.link(|links| links.holds(message.from));
+                    self.nodes[node].held.push_back((save, message));
+                }
+                Effect::Send { message, after: None } => check = check.and(self.send(node, message)),
+                Effect::Apply { first, entries } => {
+                    for (index, payload) in (first.0..).map(Index).zip(entries.payloads()) {
+                        check = check.and(self.apply_entry(node, index, entries.term(), payload));
+                        check = check.and_then(|()| self.look_at_state(node, index));
+                    }
+                }
+                Effect::Restore(snapshot) => {
+                    self.restore(node, &snapshot);
+                    check = check.and_then(|()| self.look_at_state(node, snapshot.last_included.index));
+                }
+                Effect::LeadershipLost { uncertain_from, last } => {
+                    let server = self.nodes[node].id;
+                    self.journal.note(self.now, || EventKind::LeadershipLost { server, uncertain_from, last });
+                    self.fail_pending_requests(node, Index::LIMIT);
+                }
+                Effect::ChangeAbandoned { learner } => {
+                    let server = self.nodes[node].id;
+                    self.journal.note(self.now, || EventKind::ChangeAbandoned { server, learner });
+                }
+                Effect::ReadReady { read, .. } => check = check.and(self.read_ready(node, read)),
+                Effect::ReadFailed { read, reason } => self.read_failed(read, reason.into()),
+                Effect::Event(event) => {
+                    let (server, section) = (self.nodes[node].id, event.section());
+                    let event = self.nodes[node].clock.in_the_worlds_time(event);
+                    self.journal.note(self.now, || EventKind::Decision { server, section, event });
+                }
+            }
+        }
+        self.schedule_wake_up(node);
+        self.stop_unless(check);
+    }
+
+    /// Stops the run at a violation.
+    #[inline]
+    pub(crate) fn stop_unless(&mut self, check: Check) {
+        if let Err(violation) = check
+            && self.violation.is_none()
+        {
+            self.journal.note(self.now, || EventKind::Violated { property: violation.property });
+            self.violation = Some(*violation);
+            if !self.stops_at_violation {
+                self.without_checkers();
+            }
+        }
+    }
+
+    /// Whether a server that has come to an index has the state of all that have.
+    #[inline]
+    pub(super) fn look_at_state(&mut self, node: usize, index: Index) -> Check {
+        let Node { id, store, .. } = &self.nodes[node];
+        self.checkers.has_state(self.now, *id, index, store.digest())
+    }
+
+    fn send(&mut self, node: usize, message: Message) -> Check {
+        let check = self.checkers.sent(self.now, &message, self.nodes[node].durable());
+        #[cfg(feature = "trace")]
+        self.trace.sent(self.now, &message, self.network.next_number());
+        self.network.send(self.now, message, &self.stage, &mut self.queue, &mut self.journal);
+        check
+    }
+
+    fn begin_save(&mut self, node: usize, save: Save) {
+        let Node { id, disk, incarnation, .. } = &mut self.nodes[node];
+        self.journal.link(|links| links.begins_save(*id, save.number));
+        let done_at = disk.begin(self.now, self.seed, id.0, save);
+        self.queue.schedule(done_at, Due::SaveDone { server: node as u32, incarnation: *incarnation });
+    }
+
+    pub(super) fn save_done(&mut self, node: usize) {
+        let Some(number) = self.nodes[node].disk.finish() else { return };
+        let (id, last) = (self.nodes[node].id, self.nodes[node].durable().log.last());
+        #[cfg(feature = "trace")]
+        self.trace.saved(self.now, id, self.nodes[node].durable());
+        let check = self.checkers.saved(self.now, id, last, &self.nodes[..]);
+        self.stop_unless(check);
+        if self.is_held_up(node) {
+            self.put_off(node, Work::Saved(number));
+        } else {
+            self.saved(node, number);
+        }
+    }
+
+    /// A server hears that its disk has done all saves up to this one.
+    pub(crate) fn saved(&mut self, node: usize, number: SaveNumber) {
+        let id = self.nodes[node].id;
+        self.journal.link(|links| links.saved(id, number));
+        let mut check = Ok(());
+        while let Some((_, message)) = self.nodes[node].held.pop_front_if(|(save, _)| *save <= number) {
+            let waited = self.nodes[node].held.len() + 1;
+            self.journal.link(|links| links.lets_go(id, waited));
+            check = check.and(self.send(node, message));
+        }
+        self.journal.link(PendingCauses::all_let_go);
+        self.stop_unless(check);
+        // The server asked for this save in this life, so it knows the number.
+        let _ = self.hand(node, CoreInput::Saved(number), None);
+    }
+
+    fn apply_entry(&mut self, node: usize, index: Index, entry_term: Term, payload: &Payload) -> Check {
+        let Node { store, applied, awaited, .. } = &mut self.nodes[node];
+        store.apply(payload, self.options.sessions);
+        *applied = index;
+        #[cfg(feature = "trace")]
+        self.trace.applied(self.now, ServerId(node as u32 + 1), index, entry_term, store.digest());
+        self.history.applied(self.now, index, entry_term, payload);
+        if let Some(awaited) = awaited.remove(&index) {
+            return self.answer_awaited(node, index, entry_term, payload, awaited);
+        }
+        Ok(())
+    }
+
+    /// Puts a snapshot's state in the place of a server's own.
+    pub(super) fn restore(&mut self, node: usize, snapshot: &Snapshot) {
+        let (restored, server) = (Store::restore(&snapshot.data), self.nodes[node].id);
+        let last_included = snapshot.last_included;
+        if restored.is_none() {
+            self.journal.note(self.now, || EventKind::SnapshotUnreadable { server, last_included });
+        }
+        self.nodes[node].store = restored.unwrap_or_default();
+        self.nodes[node].applied = last_included.index;
+        #[cfg(feature = "trace")]
+        self.trace.restored(self.now, server, last_included.index, self.nodes[node].store.digest());
+        self.fail_pending_requests(node, last_included.index);
+    }
+
+    /// Tells those who wait at a server for entries up to an index that it will never know what became of them.
+    fn fail_pending_requests(&mut self, node: usize, upto: Index) {
+        let Node { id: server, awaited, .. } = &mut self.nodes[node];
+        let server = *server;
+        let (told, waiting) = std::mem::take(awaited).split_at(&upto);
+        *awaited = waiting;
+        for &Awaited { client, asked, .. } in told.values() {
+            if client == DIRECT {
+                #[cfg(feature = "trace")]
+                self.trace.ended(self.now, (client, asked.sequence));
+                self.history.ended(self.now, (client, asked.sequence));
+                continue;
+            }
+            let answer = Answer::Unknown;
+            self.send_to_or_from_client(client, ClientMessage::Answer { client, server, asked, answer });
+        }
+    }
+}
