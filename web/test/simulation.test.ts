@@ -165,3 +165,10 @@ test('passing an hour takes as many calls as it needs, and ends at the microseco
   assert.equal(cluster.timeUs, 1_000_003);
   assert.equal(cluster.eventCount, 200_000);
 });
+
+test('an input is not turned into text unless the engine panics', () => {
+  let texts = 0;
+  const input = { kind: 'crash', server: 1, toJSON: () => (texts += 1) } as const;
+  Simulation.start(door(() => false).open, {}).apply(input);
+  assert.equal(texts, 0);
+});

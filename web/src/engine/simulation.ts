@@ -23,6 +23,9 @@ type Move = (playground: Playground) => boolean;
 /** Something that was done to the history, where: places are counted anew after a move. */
 type Done = { readonly at: Position } & ({ readonly input: Input } | { readonly move: Move; readonly seeks: boolean } | { readonly rename: (playground: Playground) => void });
 
+/** A call into the engine. It is turned into text only for a panic report. */
+type Call = readonly [method: string, ...args: unknown[]];
+
 /** What is shown when wasm has panicked. */
 export interface Panic {
   /** What the panic hook said, or the trap's message. */
@@ -72,12 +75,12 @@ export class Simulation {
 
   /** A seed that nobody has chosen. */
   freshSeed(): number {
-    return this.guarded('fresh_seed()', () => this.instance.glue.Playground.fresh_seed());
+    return this.guarded(['fresh_seed'], () => this.instance.glue.Playground.fresh_seed());
   }
 
   /** A new run in the same instance; the old one goes on if the scenario is refused. */
   restart(scenario: Scenario): void {
-    const next = this.guarded('new Playground()', () => new this.instance.glue.Playground(scenario));
+    const next = this.guarded(['new Playground'], () => new this.instance.glue.Playground(scenario));
     this.playground.free();
     this.playground = next;
     this.started = scenario;
@@ -85,16 +88,16 @@ export class Simulation {
   }
 
   get timeUs(): number {
-    return this.guarded('time_us()', () => this.playground.time_us());
+    return this.call('time_us');
   }
 
   get eventCount(): number {
-    return this.guarded('event_count()', () => this.playground.event_count());
+    return this.call('event_count');
   }
 
   /** Lets time pass; processes at most `maxEvents` events. Returns FLAG bits. */
   advance(us: number, maxEvents: number): number {
-    const flags = this.guarded(`advance(${us}, ${maxEvents})`, () => this.playground.advance(us, maxEvents));
+    const flags = this.call('advance', us, maxEvents);
     if ((flags & FLAG.reached) !== 0) {
       const now = this.playground.time_us();
       this.settles = now === this.settledUs ? this.settles + 1 : 1;
@@ -119,19 +122,19 @@ export class Simulation {
 
   /** Processes the very next event. Returns FLAG bits. */
   step(): number {
-    const flags = this.guarded('step()', () => this.playground.step());
+    const flags = this.call('step');
     if ((flags & FLAG.any) !== 0) this.eventsAfter += 1;
     return flags;
   }
 
   /** Goes back to the event before. False at the beginning. */
   stepBack(): boolean {
-    return this.move('step_back()', (playground) => playground.step_back());
+    return this.move(['step_back'], (playground) => playground.step_back());
   }
 
   /** Up to where the present branch was lived. */
   get livedUs(): number {
-    return this.guarded('lived_us()', () => this.playground.lived_us());
+    return this.call('lived_us');
   }
 
   /** Goes to a moment that was lived. Throws the door's RangeError when it was not. */
@@ -140,26 +143,26 @@ export class Simulation {
       playground.seek(timeUs, events);
       return true;
     };
-    this.move(`seek(${timeUs}, ${events})`, seeks, true);
+    this.move(['seek', timeUs, events], seeks, true);
   }
 
   /** Goes to the next event of a kind that was lived, or back to the last one. False when there is none. */
   jump(kind: JumpKind, forward: boolean): boolean {
-    return this.move(`jump(${kind}, ${forward})`, (playground) => playground.jump(kind, forward) > 0);
+    return this.move(['jump', kind, forward], (playground) => playground.jump(kind, forward) > 0);
   }
 
   /** The number of the present branch. */
   get branch(): number {
-    return this.guarded('branch()', () => this.playground.branch());
+    return this.call('branch');
   }
 
   branches(): Branch[] {
-    return this.guarded('branches()', () => this.playground.branches());
+    return this.call('branches');
   }
 
   /** Throws the door's RangeError when there is no such branch. */
   switchBranch(branch: number): void {
-    this.move(`switch_branch(${branch})`, (playground) => {
+    this.move(['switch_branch', branch], (playground) => {
       playground.switch_branch(branch);
       return true;
     });
@@ -168,79 +171,79 @@ export class Simulation {
   /** Throws the door's RangeError when there is no such branch or it cannot be called so. */
   renameBranch(branch: number, name: string): void {
     const rename = (playground: Playground): void => playground.rename_branch(branch, name);
-    this.guarded(`rename_branch(${branch}, ${JSON.stringify(name)})`, () => rename(this.playground));
+    this.guarded(['rename_branch', branch, name], () => rename(this.playground));
     this.done.push({ at: this.position(), rename });
   }
 
   /** Throws the door's RangeError when there is no such branch. */
   diff(a: number, b: number): Difference {
-    return this.guarded(`diff(${a}, ${b})`, () => this.playground.diff(a, b));
+    return this.call('diff', a, b);
   }
 
   why(event: number, entry?: number): Reason[] | null {
-    return this.guarded(`why(${event}, ${entry})`, () => this.playground.why(event, entry));
+    return this.call('why', event, entry);
   }
 
   whyLeader(server: number): Reason[] | null {
-    return this.guarded(`why_leader(${server})`, () => this.playground.why_leader(server));
+    return this.call('why_leader', server);
   }
 
   whyCommitted(index: number): Reason[] | null {
-    return this.guarded(`why_committed(${index})`, () => this.playground.why_committed(index));
+    return this.call('why_committed', index);
   }
 
   /** Does something to the run. Throws the door's RangeError or TypeError when it is refused. */
   apply(input: Input): void {
-    this.guarded(`apply(${JSON.stringify(input)})`, () => this.playground.apply(input));
+    this.call('apply', input);
     this.done.push({ at: this.position(), input });
   }
 
   /** The frame as it is now; read it before the next call. */
   look(): Frame {
-    const pointer = this.guarded('frame()', () => this.playground.frame());
+    const pointer = this.call('frame');
     return this.frame.read(this.instance.memory.buffer, pointer);
   }
 
   state(): ClusterState {
-    return this.guarded('state()', () => this.playground.state());
+    return this.call('state');
   }
 
   /** The state without what takes long in a long run: logs are empty, and there is no fingerprint. */
   standing(): Standing {
-    return this.guarded('standing()', () => this.playground.standing());
+    return this.call('standing');
   }
 
   /** How the clients' history stands. */
   linearizability(): Linearizability {
-    return this.guarded('linearizability()', () => this.playground.linearizability());
+    return this.call('linearizability');
   }
 
   /** Null if no member is up. */
   connectedVoters(): ConnectedVoters | null {
-    return this.guarded('connected_voters()', () => this.playground.connected_voters());
+    return this.call('connected_voters');
   }
 
   /** What is known of a server beside its log. */
   server(server: number): Omit<ServerState, 'log'> | null {
-    return this.guarded(`server(${server})`, () => this.playground.server(server));
+    return this.call('server', server);
   }
 
   /** So many cells of so many logs, log by log, from an index and a server on: lanes of entries, 0 where there is none. */
   cells(first: number, count: number, server: number, servers: number): Uint32Array {
-    return this.guarded(`cells(${first}, ${count}, ${server}, ${servers})`, () => this.playground.cells(first, count, server, servers));
+    return this.call('cells', first, count, server, servers);
   }
 
   /** At most so many entries of a server's log, from an index on. */
   entries(server: number, first: number, count: number): EntryState[] {
-    return this.guarded(`entries(${server}, ${first}, ${count})`, () => this.playground.entries(server, first, count));
+    return this.call('entries', server, first, count);
   }
 
   events(after: number, max: number): EventRecord[] {
-    return this.guarded(`events(${after}, ${max})`, () => this.playground.events(after, max));
+    return this.call('events', after, max);
   }
 
   scenario(): Scenario {
-    return this.guarded('scenario()', () => this.playground.scenario());
+    return this.call('scenario');
   }
 
   /** Whether anything was done to it since it began here. */
@@ -250,25 +253,29 @@ export class Simulation {
 
   /** The run so far as few bytes, with what is kept beside it. */
   encode(page: NonNullable<Scenario['page']>): Uint8Array {
-    return this.guarded('encode()', () => this.playground.encode(page));
+    return this.call('encode', page);
   }
 
   /** The scenario that such bytes stand for. Throws the door's TypeError when they stand for none. */
   decode(bytes: Uint8Array): Scenario {
-    return this.guarded('decode()', () => this.instance.glue.Playground.decode(bytes));
+    return this.guarded(['decode'], () => this.instance.glue.Playground.decode(bytes));
   }
 
   /** How many events of its microsecond have happened. */
   get eventsOfNow(): number {
-    return this.guarded('events_of_now()', () => this.playground.events_of_now());
+    return this.call('events_of_now');
   }
 
   dispose(): void {
     this.playground.free();
   }
 
+  private call<K extends keyof Playground>(method: K, ...args: Parameters<Playground[K]>): ReturnType<Playground[K]> {
+    return this.guarded([method, ...args], () => Reflect.apply(this.playground[method], this.playground, args));
+  }
+
   /** Refusals pass through. Anything else that wasm throws is a panic: the run is lived again, and the caller told. */
-  private guarded<T>(call: string, run: () => T): T {
+  private guarded<T>(call: Call, run: () => T): T {
     try {
       return run();
     } catch (error) {
@@ -277,7 +284,7 @@ export class Simulation {
     }
   }
 
-  private recover(call: string, error: unknown): Panic {
+  private recover([method, ...args]: Call, error: unknown): Panic {
     const said = this.instance.said.join('\n');
     const message = said || (error instanceof Error ? error.message : String(error));
     const before = this.position();
@@ -295,12 +302,12 @@ export class Simulation {
       this.playground = new this.instance.glue.Playground(this.started);
       this.forget();
     }
-    const report = JSON.stringify({ panic: message, during: call, at: before, rebuild_error: rebuildError, scenario }, null, 1);
+    const report = JSON.stringify({ panic: message, during: `${method}(${JSON.stringify(args).slice(1, -1)})`, at: before, rebuild_error: rebuildError, scenario }, null, 1);
     // Rust names the place on the first line and the reason on the second.
     return { message: message.split('\n').slice(0, 2).join(' '), report, rebuilt };
   }
 
-  private move(call: string, move: Move, seeks = false): boolean {
+  private move(call: Call, move: Move, seeks = false): boolean {
     const moved = this.guarded(call, () => move(this.playground));
     if (!moved) return false;
     const last = this.done[this.done.length - 1];
