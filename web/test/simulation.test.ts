@@ -4,9 +4,12 @@ import { Simulation, Panicked } from '../src/engine/simulation';
 import { FLAG } from '../src/engine/frame-layout';
 import type { Input, Instance, Scenario } from '../src/engine/types';
 import { refuse } from '../src/engine/refusal';
+import { record, RING } from './frames';
 
 /** Two events at every tenth microsecond; its "state" is a text of everything that happened, in order. */
-function door(panicsAt: (story: string, call: string) => boolean): { open: () => Instance; opened: () => number } {
+function door(panicsAt: (story: string, call: string) => boolean): { open: () => Instance; opened: () => number; frames: () => number } {
+  const { buffer, pointer } = record({ servers: RING });
+  let frames = 0;
   let opened = 0;
   const open = (): Instance => {
     opened += 1;
@@ -81,15 +84,19 @@ function door(panicsAt: (story: string, call: string) => boolean): { open: () =>
       time_us = (): number => this.now;
       event_count = (): number => this.events;
       fingerprint = (): string => this.story;
-      frame = (): number => 0;
+      frame(): number {
+        this.call('frame');
+        frames += 1;
+        return pointer;
+      }
       state = (): never => ({ fingerprint: this.story }) as never;
       table = (): never => undefined as never;
       scenario = (): Scenario => ({ ...this.started, inputs: [] });
       free(): void {}
     }
-    return { glue: { Playground, initSync: () => ({ memory: { buffer: new ArrayBuffer(0) } }) } as never, memory: { buffer: new ArrayBuffer(0) }, said: instance === 1 ? ['panicked at world.rs:7:\nno such server\n\nstack'] : [] };
+    return { glue: { Playground, initSync: () => ({ memory: { buffer } }) } as never, memory: { buffer }, said: instance === 1 ? ['panicked at world.rs:7:\nno such server\n\nstack'] : [] };
   };
-  return { open, opened: () => opened };
+  return { open, opened: () => opened, frames: () => frames };
 }
 
 const live = (cluster: Simulation): void => {
@@ -171,4 +178,30 @@ test('an input is not turned into text unless the engine panics', () => {
   const input = { kind: 'crash', server: 1, toJSON: () => (texts += 1) } as const;
   Simulation.start(door(() => false).open, {}).apply(input);
   assert.equal(texts, 0);
+});
+
+test('the frame is built once per change, however often it is read', () => {
+  const { open, frames } = door((story, call) => call === 'step' && story.includes('pause'));
+  const simulation = Simulation.start(open, {});
+  const changes = [
+    () => simulation.advance(25, 100),
+    () => simulation.step(),
+    () => simulation.stepBack(),
+    () => simulation.seek(10),
+    () => simulation.switchBranch(1),
+    () => simulation.restart({}),
+    () => simulation.apply({ kind: 'pause', server: 1 }),
+    () => assert.throws(() => simulation.step(), Panicked),
+    // The fake has no such method, so this is a panic in a call that only reads.
+    () => assert.throws(() => simulation.standing(), Panicked),
+  ];
+  simulation.look();
+  for (const change of changes) {
+    const before = frames();
+    change();
+    simulation.look();
+    simulation.state();
+    simulation.look();
+    assert.equal(frames(), before + 1, String(change));
+  }
 });

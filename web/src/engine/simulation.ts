@@ -55,6 +55,8 @@ export class Simulation {
   readonly frame = new Frame();
   private instance: Instance;
   private playground: Playground;
+  /** The address of the frame records, as long as they are up to date. */
+  private framePointer: number | undefined;
   private done: Done[] = [];
   private settledUs = 0;
   private settles = 0;
@@ -82,6 +84,7 @@ export class Simulation {
   restart(scenario: Scenario): void {
     const next = this.guarded(['new Playground'], () => new this.instance.glue.Playground(scenario));
     this.playground.free();
+    this.framePointer = undefined;
     this.playground = next;
     this.started = scenario;
     this.forget();
@@ -97,6 +100,7 @@ export class Simulation {
 
   /** Lets time pass; processes at most `maxEvents` events. Returns FLAG bits. */
   advance(us: number, maxEvents: number): number {
+    this.framePointer = undefined;
     const flags = this.call('advance', us, maxEvents);
     if ((flags & FLAG.reached) !== 0) {
       const now = this.playground.time_us();
@@ -122,6 +126,7 @@ export class Simulation {
 
   /** Processes the very next event. Returns FLAG bits. */
   step(): number {
+    this.framePointer = undefined;
     const flags = this.call('step');
     if ((flags & FLAG.any) !== 0) this.eventsAfter += 1;
     return flags;
@@ -194,14 +199,15 @@ export class Simulation {
 
   /** Does something to the run. Throws the door's RangeError or TypeError when it is refused. */
   apply(input: Input): void {
+    this.framePointer = undefined;
     this.call('apply', input);
     this.done.push({ at: this.position(), input });
   }
 
-  /** The frame as it is now; read it before the next call. */
+  /** The current frame, built once per change. Read it before the next call, which may grow the memory. */
   look(): Frame {
-    const pointer = this.call('frame');
-    return this.frame.read(this.instance.memory.buffer, pointer);
+    this.framePointer ??= this.call('frame');
+    return this.frame.read(this.instance.memory.buffer, this.framePointer);
   }
 
   state(): ClusterState {
@@ -285,6 +291,7 @@ export class Simulation {
   }
 
   private recover([method, ...args]: Call, error: unknown): Panic {
+    this.framePointer = undefined;
     const said = this.instance.said.join('\n');
     const message = said || (error instanceof Error ? error.message : String(error));
     const before = this.position();
@@ -308,6 +315,7 @@ export class Simulation {
   }
 
   private move(call: Call, move: Move, seeks = false): boolean {
+    this.framePointer = undefined;
     const moved = this.guarded(call, () => move(this.playground));
     if (!moved) return false;
     const last = this.done[this.done.length - 1];
