@@ -16,6 +16,8 @@ mod state;
 mod tests;
 #[cfg(all(test, feature = "explore"))]
 mod tests_explore;
+#[cfg(test)]
+mod tests_settings;
 #[cfg(feature = "trace")]
 mod trace;
 mod write;
@@ -300,6 +302,27 @@ impl Playground {
             _ => return Err(range_error(format!("kind is {kind}; expected leader, commit, violation or input"))),
         };
         Ok(self.history.jump(mark, forward).unwrap_or(0) as f64)
+    }
+
+    /// Ten lanes for each direction of each link: `from`, `to`, `delay_us_min`, `delay_us_max`, `delay_tail_us`, `loss_ppm`,
+    /// `duplicate_ppm`, `in_order`, and `up_us` and `down_us` of a flapping link (otherwise 0).
+    #[must_use]
+    pub fn links(&self) -> Vec<u32> {
+        state::link_settings(self.history.world())
+    }
+
+    /// The options of the run, including the defaults.
+    ///
+    /// # Errors
+    /// None that a world can cause.
+    pub fn options(&self) -> Result<JsValue, JsValue> {
+        to_js(self.history.world().options())
+    }
+
+    /// The number of inputs applied up to this moment.
+    #[must_use]
+    pub fn input_count(&self) -> usize {
+        self.history.world().applied().len()
     }
 
     /// The number of the present branch, from 0.

@@ -242,6 +242,32 @@ impl<'a> StateView<'a> {
     }
 }
 
+/// The lanes of [`Playground::links`](crate::Playground::links). Durations are at most one hour, so they fit.
+pub(crate) fn link_settings(world: &World) -> Vec<u32> {
+    let mut lanes = Vec::new();
+    for from in world.servers() {
+        for to in world.servers() {
+            let Some(link) = world.link(from.id(), to.id()) else { continue };
+            let (up_us, down_us) = link.flap.map_or((0, 0), |flap| (flap.up_us, flap.down_us));
+            for &lane in &[
+                from.id().0,
+                to.id().0,
+                link.delay_us_min as u32,
+                link.delay_us_max as u32,
+                link.delay_tail_us as u32,
+                link.loss_ppm,
+                link.duplicate_ppm,
+                link.in_order.into(),
+                up_us as u32,
+                down_us as u32,
+            ] {
+                lanes.push(lane);
+            }
+        }
+    }
+    lanes
+}
+
 fn pairs(world: &World) -> impl Iterator<Item = (ServerId, ServerId)> {
     let ids = || world.servers().iter().map(Node::id);
     ids().flat_map(move |from| ids().map(move |to| (from, to))).filter(|(from, to)| from != to)

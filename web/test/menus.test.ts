@@ -11,6 +11,7 @@ import { targetAt } from '../src/stage/pointer-input';
 import { Scene, type ServerItem } from '../src/stage/scene';
 import { frameOf, RING, type Sketch } from './frames';
 import type { UiController } from '../src/controller/ui-controller';
+import { linksOf } from './links';
 
 const OPTIONS = { delay_us_min: 15_000, delay_us_max: 25_000, delay_tail_us: 0, loss_ppm: 0, duplicate_ppm: 0, in_order: false, disk_us_min: 500, disk_us_max: 1_500 } as WorldOptions;
 const layout = layoutFor(800, 600, 5);
@@ -46,7 +47,7 @@ function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: {
     removeWall: (id: number) => void calls.push(`remove ${id}`),
     ...more.context,
   } as unknown as UiController;
-  return { context, scene, state, settings: settingsOf(state, OPTIONS, []), place: { x: 5_000, y: 5_000 }, done, calls };
+  return { context, scene, state, settings: settingsOf(state, OPTIONS, linksOf(state.servers.length, OPTIONS)), place: { x: 5_000, y: 5_000 }, done, calls };
 }
 
 /** The item at the end of a path of ids. */

@@ -2,9 +2,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { ClusterState, Input, ServerState, WorldOptions } from '../src/engine/types';
 import { allWell, applyPreset, cut, flap, linksIn, mend, pause, PRESETS, presetOf, resume, serversIn, setClocks, setDisks, setLinks, slow } from '../src/commands/fault-inputs';
-import { doneUpTo, type Settings, settingsOf } from '../src/engine/fault-settings';
+import { type Settings, settingsOf } from '../src/engine/fault-settings';
 import { linesOf, linkText } from '../src/commands/fault-text';
 import { FAULTS } from '../src/i18n/en/faults';
+import { decodeLinks } from '../src/engine/read-faults';
+import { linksOf } from './links';
 
 const OPTIONS = { delay_us_min: 15_000, delay_us_max: 25_000, delay_tail_us: 0, loss_ppm: 0, duplicate_ppm: 0, in_order: false, disk_us_min: 500, disk_us_max: 1_500 } as WorldOptions;
 type Some = Partial<Pick<ServerState, 'up' | 'paused' | 'step_ms' | 'disk' | 'clock'>>;
@@ -17,39 +19,17 @@ function settings(done: readonly Input[] = [], servers: readonly Some[] = [{}, {
     walls: [],
     ...more,
   } as unknown as ClusterState;
-  return settingsOf(state, OPTIONS, done);
+  return settingsOf(state, OPTIONS, linksOf(servers.length, OPTIONS, done));
 }
 
 const slowLink: Input = { kind: 'set_link', from: 1, to: 2, delay_us_min: 40_000, delay_us_max: 60_000, loss_ppm: 50_000, duplicate_ppm: 0 };
 
-test('links are as the run began, but for what was set of a direction since', () => {
-  const { links } = settings([slowLink]);
-  assert.equal(links.length, 6);
-  const [set] = linksIn(settings([slowLink]), { from: 1, to: 2 });
-  assert.deepEqual([set?.delay_us_min, set?.delay_us_max, set?.loss_ppm, set?.delay_tail_us, set?.in_order], [40_000, 60_000, 50_000, 0, false]);
-  assert.equal(linksIn(settings([slowLink]), { from: 2, to: 1 })[0]?.delay_us_min, 15_000);
-});
-
-test('a link flaps until it is cut, mended, parted or healed', () => {
-  const flaps: Input = { kind: 'flap', from: 1, to: 2, up_us: 1_000, down_us: 2_000 };
-  const of = (...later: Input[]) => linksIn(settings([flaps, ...later]), { from: 1, to: 2 })[0]?.flap;
-  assert.deepEqual(of(), { up_us: 1_000, down_us: 2_000 });
-  assert.deepEqual(of({ kind: 'cut', from: 2, to: 1 }), { up_us: 1_000, down_us: 2_000 });
-  for (const end of [{ kind: 'cut', from: 1, to: 2 }, { kind: 'uncut', from: 1, to: 2 }, { kind: 'heal' }, { kind: 'partition', groups: [[1]] }] as Input[]) assert.equal(of(end), null, end.kind);
-});
-
-test('what is planned for later was not done yet, and of one microsecond the number of events decides', () => {
-  const heal: Input = { kind: 'heal' };
-  const inputs = [
-    { at_us: 10, input: slowLink },
-    { at_us: 20, after_events: 2, input: heal },
-    { at_us: 30, input: heal },
-  ];
-  let asked = 0;
-  const at = (us: number, events: number): number => doneUpTo({ inputs }, us, () => ((asked += 1), events)).length;
-  assert.deepEqual([at(9, 0), at(10, 0), at(19, 0)], [0, 1, 1]);
-  assert.equal(asked, 0, 'it is a search, and is asked for only where it matters');
-  assert.deepEqual([at(20, 1), at(20, 2), at(30, 0)], [1, 2, 3]);
+test('the lanes of links are decoded in the order of the engine', () => {
+  const setting = { delay_us_min: 3, delay_us_max: 4, delay_tail_us: 5, loss_ppm: 6, duplicate_ppm: 7 };
+  assert.deepEqual(decodeLinks(Uint32Array.of(1, 2, 3, 4, 5, 6, 7, 1, 8, 9, 2, 1, 3, 4, 5, 6, 7, 0, 0, 0)), [
+    { from: 1, to: 2, ...setting, in_order: true, flap: { up_us: 8, down_us: 9 } },
+    { from: 2, to: 1, ...setting, in_order: false, flap: null },
+  ]);
 });
 
 test('only what changes something is done, so that nothing is refused', () => {

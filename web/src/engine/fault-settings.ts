@@ -1,7 +1,7 @@
-/** What is set in a run at a moment: links, servers and messages, read from its state and from what was done to it. */
+/** What is set in a run at a moment: links, servers and messages, as the engine reports them. */
 
 import type { Standing } from './simulation';
-import type { Input, Scenario, WorldOptions } from './types';
+import type { WorldOptions } from './types';
 
 /** What one direction of a link does to messages. */
 export interface LinkSetting {
@@ -18,13 +18,17 @@ export interface Flap {
   readonly down_us: number;
 }
 
-/** One direction of a link. */
-export interface LinkNow extends LinkSetting {
+/** The configuration of one direction of a link. */
+export interface LinkConfig extends LinkSetting {
   readonly from: number;
   readonly to: number;
+  readonly flap: Flap | null;
+}
+
+/** One direction of a link. */
+export interface LinkNow extends LinkConfig {
   readonly cut: boolean;
   readonly walled: boolean;
-  readonly flap: Flap | null;
 }
 
 export interface DiskSetting {
@@ -66,39 +70,14 @@ export const sameDisk = (a: DiskSetting, b: DiskSetting): boolean => a.us_min ==
 
 const key = (from: number, to: number): string => `${from} ${to}`;
 
-/** What was done up to a moment; `events` is asked for only where the microsecond alone does not tell. */
-export function doneUpTo(scenario: Scenario, nowUs: number, events: () => number): Input[] {
-  let here = -1;
-  const isDone = (at_us: number, after: number): boolean => {
-    if (at_us !== nowUs || after === 0) return at_us <= nowUs;
-    if (here < 0) here = events();
-    return after <= here;
-  };
-  return (scenario.inputs ?? []).filter(({ at_us, after_events = 0 }) => isDone(at_us, after_events)).map(({ input }) => input);
-}
-
-/** `options` and the inputs done so far say what no state tells: how links delay, and which of them flap. */
-export function settingsOf(state: Standing, options: WorldOptions, done: readonly Input[]): Settings {
+export function settingsOf(state: Standing, options: WorldOptions, configs: readonly LinkConfig[]): Settings {
   const link = linkOf(options);
-  const set = new Map<string, LinkSetting>();
-  let flaps = new Map<string, Flap>();
-  for (const input of done) {
-    if (input.kind === 'set_link') set.set(key(input.from, input.to), linkOf({ ...input, delay_tail_us: input.delay_tail_us ?? 0, in_order: input.in_order ?? false }));
-    else if (input.kind === 'flap') flaps.set(key(input.from, input.to), { up_us: input.up_us, down_us: input.down_us });
-    else if (input.kind === 'cut' || input.kind === 'uncut') flaps.delete(key(input.from, input.to));
-    else if (input.kind === 'partition' || input.kind === 'heal') flaps = new Map();
-  }
   const cut = { hand: new Set<string>(), wall: new Set<string>() };
   for (const { from, to, by } of state.links_cut) cut[by].add(key(from, to));
-  const ids = state.servers.map(({ id }) => id);
-  const links = ids.flatMap((from) =>
-    ids
-      .filter((to) => to !== from)
-      .map((to): LinkNow => {
-        const at = key(from, to);
-        return { ...(set.get(at) ?? link), from, to, cut: cut.hand.has(at), walled: cut.wall.has(at), flap: flaps.get(at) ?? null };
-      }),
-  );
+  const links = configs.map((config): LinkNow => {
+    const at = key(config.from, config.to);
+    return { ...config, cut: cut.hand.has(at), walled: cut.wall.has(at) };
+  });
   const servers = state.servers.map(({ id, up, paused, step_ms, disk, clock }): ServerNow => {
     const us = (ms: number): number => Math.round(ms * 1000);
     return { id, up, paused: up && paused, stepUs: us(step_ms), disk: { us_min: us(disk.ms_min), us_max: us(disk.ms_max), lies: disk.lies }, ratePpm: clock.rate_ppm };

@@ -1,12 +1,21 @@
 import type { Simulation, Standing } from './simulation';
-import type { WorldOptions } from './types';
-import { doneUpTo, type Settings, settingsOf } from './fault-settings';
+import { type LinkConfig, type Settings, settingsOf } from './fault-settings';
 
 /** The state of a run at this moment, and what is set in it. */
-export function readSettings(cluster: Simulation): { state: Standing; settings: Settings } {
-  const state = cluster.standing();
-  const scenario = cluster.scenario();
-  const done = doneUpTo(scenario, cluster.timeUs, () => cluster.eventsOfNow);
-  // The door leaves no option out.
-  return { state, settings: settingsOf(state, scenario.options as WorldOptions, done) };
+export function readSettings(simulation: Simulation): { state: Standing; settings: Settings } {
+  const state = simulation.standing();
+  return { state, settings: settingsOf(state, simulation.options(), decodeLinks(simulation.links())) };
+}
+
+/** Reads the lanes in the order of `Playground::links` in raft-wasm. */
+export function decodeLinks(lanes: Uint32Array): LinkConfig[] {
+  const links: LinkConfig[] = [];
+  let at = 0;
+  const next = (): number => lanes[at++] as number;
+  while (at < lanes.length) {
+    const link = { from: next(), to: next(), delay_us_min: next(), delay_us_max: next(), delay_tail_us: next(), loss_ppm: next(), duplicate_ppm: next(), in_order: next() > 0 };
+    const flap = { up_us: next(), down_us: next() };
+    links.push({ ...link, flap: flap.up_us > 0 ? flap : null });
+  }
+  return links;
 }

@@ -1,7 +1,7 @@
 import { Refusal } from './refusal';
 import { Frame } from './frame';
 import { FLAG } from './frame-layout';
-import type { Branch, ClusterState, ConnectedVoters, Difference, EntryState, EventRecord, Input, Instance, JumpKind, Linearizability, Playground, Reason, Scenario, ServerState } from './types';
+import type { Branch, ClusterState, ConnectedVoters, Difference, EntryState, EventRecord, Input, Instance, JumpKind, Linearizability, Playground, Reason, Scenario, ServerState, WorldOptions } from './types';
 
 /** Events that one call into wasm may process: more are asked for in turns. */
 const EVENTS_A_CALL = 50_000;
@@ -270,6 +270,21 @@ export class Simulation {
   /** How many events of its microsecond have happened. */
   get eventsOfNow(): number {
     return this.call('events_of_now');
+  }
+
+  /** The settings of all links, as lanes. read-faults.ts decodes them. */
+  links(): Uint32Array {
+    return this.call('links');
+  }
+
+  /** The options of the run, including the defaults. */
+  options(): WorldOptions {
+    return this.call('options');
+  }
+
+  /** The number of inputs applied up to this moment. */
+  get inputCount(): number {
+    return this.call('input_count');
   }
 
   dispose(): void {

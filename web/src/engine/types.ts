@@ -12,6 +12,7 @@ import type {
   Reason,
   Scenario,
   ServerState,
+  WorldOptions,
 } from '../raft-playground';
 
 export type {
@@ -97,6 +98,9 @@ export interface Playground {
   why(event: number, entry?: number): Reason[] | null;
   why_leader(server: number): Reason[] | null;
   why_committed(index: number): Reason[] | null;
+  links(): Uint32Array;
+  options(): WorldOptions;
+  input_count(): number;
   free(): void;
 }
 

@@ -3,7 +3,6 @@ import { Panicked } from '../../engine/simulation';
 import type { Input } from '../../engine/types';
 import { allWell, applyPreset, cut, flap, linksIn, mend, pause, type Preset, PRESETS, resume, type Scope, serversIn, setClocks, setDisks, setLinks, slow } from '../../commands/fault-inputs';
 import { readSettings } from '../../engine/read-faults';
-import { traces } from './traces';
 import { CLOCK_RATE, type DiskSetting, type LinkNow, type LinkSetting, type ServerNow, type Settings } from '../../engine/fault-settings';
 import { linesOf } from '../../commands/fault-text';
 import styles from '../../styles/faults.css';
@@ -13,7 +12,7 @@ import { adopt } from '../../ui/adopt-styles';
 import type { TabView } from '../tab-view';
 import type { UiController } from '../../controller/ui-controller';
 
-/** While time runs, what is set is read only when a frame shows that it is another, no more often than this, and so small a part of time is spent on it. */
+/** While time runs, what is set is read only after an input, no more often than this, and so small a part of time is spent on it. */
 const READ_EVERY_MS = 250;
 const READ_PART = 0.05;
 const FLAP_US = 200_000;
@@ -56,7 +55,7 @@ export class Faults implements TabView {
     render(nothing, this.root);
   }
 
-  /** What is set now. To read it takes long in a large run, so while time runs it is read where something of it shows in the frame. */
+  /** What is set now. To read it takes long in a large run, so while time runs it is read only after an input. */
   frame(): void {
     const { ui } = this;
     const { live, playing } = ui;
@@ -67,7 +66,7 @@ export class Faults implements TabView {
       live.guarded(() => {
         const { cluster } = live;
         const { branch, timeUs, eventCount } = cluster;
-        const moment = playing ? `${live.marks.doneSoFar(branch, eventCount, timeUs)} ${traces(cluster.look())}` : `${timeUs} ${eventCount}`;
+        const moment = playing ? cluster.inputCount : `${timeUs} ${eventCount}`;
         const key = `${moment} ${branch} ${live.generation} ${ui.choice}`;
         if (key === this.drawn) return;
         this.drawn = key;
