@@ -60,7 +60,9 @@ pub use checkers::linearizability::{ClientOperation, OperationKind};
 pub use checkers::{Property, Violation};
 pub use deprecated::*;
 pub use explore::expectations::{ExpectationResult, ExpectationStatus};
-pub use history::{Aspect, BranchView, Difference, History, HistoryError, Mark, Moment, Reason, ServerDifference};
+pub use history::{
+    Aspect, BranchView, Difference, History, HistoryError, Mark, Moment, Reason, ServerDifference, Subject,
+};
 pub use scenario::bookmarks::{Bookmark, Page};
 pub use scenario::client_options::{ClientLoop, ReadsBy};
 pub use scenario::file::{Expectation, ScenarioFile};

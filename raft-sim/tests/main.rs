@@ -25,6 +25,7 @@ mod initial;
 mod initial_checks;
 mod linearizability;
 mod members;
+mod origin;
 mod reads;
 mod scenario;
 mod scenes;

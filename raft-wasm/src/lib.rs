@@ -25,7 +25,7 @@ mod write;
 use js_sys::{Object, RangeError, Reflect, TypeError};
 use raft_core::{Index, ServerId};
 use raft_sim::format::value::{FieldError, ValueTree};
-use raft_sim::{BranchView, History, Input, Mark, Moment, Page, Record, Scenario};
+use raft_sim::{BranchView, History, Input, Mark, Moment, Page, Record, Scenario, Subject};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -323,6 +323,22 @@ impl Playground {
     #[must_use]
     pub fn input_count(&self) -> usize {
         self.history.world().applied().len()
+    }
+
+    /// The number of the event behind a `message`, or behind the `vote`, `term`, `role` or `entry` of a server; 0 if none is
+    /// found. `number` is the number of the message or the index of the entry.
+    #[allow(clippy::cast_precision_loss, clippy::cast_sign_loss)] // Far below 2^53; nothing has the number 0.
+    pub fn origin(&mut self, about: &str, server: u32, number: f64) -> f64 {
+        let (server, number) = (ServerId(server), number as u64);
+        let subject = match about {
+            "message" => Subject::Message(number),
+            "vote" => Subject::Vote(server),
+            "term" => Subject::Term(server),
+            "role" => Subject::Role(server),
+            "entry" => Subject::Entry(server, Index(number)),
+            _ => return 0.0,
+        };
+        self.history.origin(subject).unwrap_or(0) as f64
     }
 
     /// The number of the present branch, from 0.

@@ -20,7 +20,7 @@ pub struct Reason {
 }
 
 /// So many records before the one that is asked about are looked through.
-const LOOKED_THROUGH: u64 = 10_000;
+pub(super) const LOOKED_THROUGH: u64 = 10_000;
 
 /// So many records an explanation has at most.
 const REASONS_MAX: usize = 200;
@@ -169,14 +169,7 @@ impl Search<'_> {
 
     /// Where an entry came into a server's log last, before a record.
     fn written(&self, server: ServerId, index: Index, before: u64) -> Option<u64> {
-        let holds = |event: &Event| match *event {
-            Event::EntriesAppended { first, count } => first.index <= index && index < first.index.plus(count as u64),
-            Event::AppendAccepted { match_index, appended, .. } => {
-                index <= match_index && match_index.since(index) < appended as u64
-            }
-            _ => false,
-        };
-        self.latest(server, before, &holds, &|_| false)
+        self.latest(server, before, &|event| appends(event, index), &|_| false)
     }
 
     /// Adds what brought a reason about.
@@ -350,6 +343,17 @@ impl Search<'_> {
             }
             VoteRefusal::NotAVoter => None,
         }
+    }
+}
+
+/// Whether the event added the entry at `index` to its server's log.
+pub(super) fn appends(event: &Event, index: Index) -> bool {
+    match *event {
+        Event::EntriesAppended { first, count } => first.index <= index && index < first.index.plus(count as u64),
+        Event::AppendAccepted { match_index, appended, .. } => {
+            index <= match_index && match_index.since(index) < appended as u64
+        }
+        _ => false,
     }
 }
 

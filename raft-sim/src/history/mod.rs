@@ -11,6 +11,7 @@ mod diff;
 mod explain;
 mod find_event;
 mod memory_size;
+mod origin;
 
 use std::fmt;
 use std::sync::Arc;
@@ -32,6 +33,7 @@ use checkpoints::Checkpoint;
 pub use diff::{Aspect, Difference, ServerDifference};
 pub use explain::Reason;
 pub use find_event::Mark;
+pub use origin::Subject;
 
 /// A place in a run: after all that was done or happened up to it.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Default, Serialize)]

@@ -1,4 +1,4 @@
-import type { Question } from '../views/timeline/asking';
+import type { Question } from '../engine/types';
 import type { Language } from '../i18n/languages';
 import type { Place } from '../storage/format-link';
 

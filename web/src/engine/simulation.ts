@@ -1,7 +1,7 @@
 import { Refusal } from './refusal';
 import { Frame } from './frame';
 import { FLAG } from './frame-layout';
-import type { Branch, ClusterState, ConnectedVoters, Difference, EntryState, EventRecord, Input, Instance, JumpKind, Linearizability, Playground, Reason, Scenario, ServerState, WorldOptions } from './types';
+import type { Branch, ClusterState, ConnectedVoters, Difference, EntryState, EventRecord, Input, Instance, JumpKind, Linearizability, Playground, Question, Reason, Scenario, ServerState, WorldOptions } from './types';
 
 /** Events that one call into wasm may process: more are asked for in turns. */
 const EVENTS_A_CALL = 50_000;
@@ -285,6 +285,12 @@ export class Simulation {
   /** The number of inputs applied up to this moment. */
   get inputCount(): number {
     return this.call('input_count');
+  }
+
+  /** Explains a message or a part of a server's state. Empty if no recent event produced it. */
+  explain(question: Question): Reason[] | null {
+    const { about, server, index, message } = { server: 0, index: 0, message: 0, ...question };
+    return this.why(this.call('origin', about, server, message || index), index) ?? [];
   }
 
   dispose(): void {

@@ -58,6 +58,12 @@ export interface ConnectedVoters {
   readonly old?: ConnectedVoters['voters'] | null;
 }
 
+/** Something other than an event that can be explained. */
+export type Question =
+  | { readonly about: 'message'; readonly message: number }
+  | { readonly about: 'vote' | 'term' | 'role'; readonly server: number }
+  | { readonly about: 'entry'; readonly server: number; readonly index: number };
+
 /** The class that raft-wasm exports. */
 export interface Playground {
   advance(us: number, maxEvents: number): number;
@@ -101,6 +107,7 @@ export interface Playground {
   links(): Uint32Array;
   options(): WorldOptions;
   input_count(): number;
+  origin(about: Question['about'], server: number, number: number): number;
   free(): void;
 }
 

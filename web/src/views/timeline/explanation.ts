@@ -1,8 +1,7 @@
 import type { TemplateResult } from 'lit';
-import type { Reason } from '../../engine/types';
+import type { Reason, Question } from '../../engine/types';
 import type { Lazy } from '../../ui/lazy';
 import type { LazyRegistry } from '../../ui/lazy-registry';
-import type { Question } from './asking';
 import type { Simulation } from '../../engine/simulation';
 import type { UiController } from '../../controller/ui-controller';
 
@@ -38,17 +37,7 @@ export class Explanation {
 
   /** Explains what is no event of the list: it is looked for first. */
   askAbout(question: Question): void {
-    void this.past.want().then((past) => {
-      const { live } = this.ui;
-      if (!past || !live) return;
-      const { cluster } = live;
-      this.ask(() =>
-        live.guarded(() => {
-          const number = past.begins(question, cluster.eventCount, (after, max) => cluster.events(after, max));
-          return number > 0 ? cluster.why(number, question.about === 'entry' ? question.index : undefined) : [];
-        }),
-      );
-    });
+    this.ask((simulation) => simulation.explain(question));
   }
 
   close(): void {

@@ -4,12 +4,11 @@ import sheet from '../../styles/timeline.css';
 import terms from '../../styles/terms.css';
 import { adopt } from '../../ui/adopt-styles';
 import { branchesSheet, TimeLine } from './timeline';
-import { begins } from './asking';
 import { placesByServer, stepsOf } from './cause-chain';
 import { staleReadNote } from './stale-read-note';
 import { explanationPanel } from './explanation-panel';
 
-export { begins, branchesSheet, staleReadNote, placesByServer, stepsOf, TimeLine, explanationPanel };
+export { branchesSheet, staleReadNote, placesByServer, stepsOf, TimeLine, explanationPanel };
 
 const adopted = new WeakSet<object>();
 
