@@ -62,6 +62,7 @@ pub use deprecated::*;
 pub use explore::expectations::{ExpectationResult, ExpectationStatus};
 pub use history::{
     Aspect, BranchView, Difference, History, HistoryError, Mark, Moment, Reason, ServerDifference, Subject,
+    TimelineMark,
 };
 pub use scenario::bookmarks::{Bookmark, Page};
 pub use scenario::client_options::{ClientLoop, ReadsBy};

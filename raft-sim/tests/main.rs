@@ -24,6 +24,7 @@ mod history;
 mod initial;
 mod initial_checks;
 mod linearizability;
+mod marks;
 mod members;
 mod origin;
 mod reads;

@@ -341,6 +341,21 @@ impl Playground {
         self.history.origin(subject).unwrap_or(0) as f64
     }
 
+    /// The timeline mark of the current branch at `index`, from 0; null after the last.
+    ///
+    /// # Errors
+    /// None that a history can cause.
+    pub fn mark(&self, index: usize) -> Result<JsValue, JsValue> {
+        self.history.marks().get(index).map_or(Ok(JsValue::NULL), to_js)
+    }
+
+    /// How often leaders have committed in the simulated part of the current branch, since its fork.
+    #[must_use]
+    #[allow(clippy::cast_precision_loss)] // Far below 2^53.
+    pub fn commit_count(&self) -> f64 {
+        self.history.commit_count() as f64
+    }
+
     /// The number of the present branch, from 0.
     #[must_use]
     pub fn branch(&self) -> u32 {

@@ -1,61 +1,35 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Reason } from '../src/engine/types';
+import type { Reason, TimelineMark } from '../src/engine/types';
 import { type Mark, Marks } from '../src/engine/timeline-marks';
 import { layOut, markText, momentText, nearest } from '../src/views/timeline/timeline-layout';
 import { chain } from '../src/views/timeline/cause-chain';
 
-const at = (kind: Mark['kind'], us: number, more: Partial<Mark> = {}): Mark => ({ kind, fromUs: us, us, ...more });
-const move = (server: number, us: number, number: number): Mark => at('input', us, { input: { kind: 'move', server, x: 1, y: 1 }, events: 0, number });
+const at = (kind: Mark['kind'], us: number, more: Partial<Mark> = {}): Mark => ({ kind, fromUs: us, us, events: 0, ...more });
+const move = (server: number, time_us: number, number: number, manual = true): TimelineMark => ({ kind: 'input', moment: { time_us, events: 0 }, manual, record: { number, input: { kind: 'move', server, x: 1, y: 1 } } });
 const times = (marks: readonly Mark[]): string[] => marks.map(({ kind, us }) => `${kind}@${us}`);
 
-test('what was lived before is not marked again', () => {
-  const marks = new Marks({});
-  assert.ok(marks.live(0, 0, 100));
-  assert.ok(!marks.live(0, 40, 100), 'lived again');
-  assert.ok(marks.live(0, 100, 130));
-  assert.equal(marks.slice(0, 40, 500), 90, 'to the end of what was lived, and no further');
-  assert.equal(marks.slice(0, 130, 500), 500);
+test('a drag is one mark and is undone as one; inputs of the scenario are not undone', () => {
+  const recorded = [move(2, 100, 1), move(2, 5_000, 2), move(2, 10_000, 3), move(3, 10_000, 4), move(3, 500_000, 9), move(3, 500_001, 10, false)];
+  const marks = new Marks({ branch: 0, mark: (index) => recorded[index] ?? null });
+  assert.deepEqual(times(marks.all), ['input@10000', 'input@10000', 'input@500000', 'input@500001']);
+  assert.deepEqual([0, 3, 9, 10].map((number) => marks.lastDone(number)?.fromUs), [undefined, 100, 500_000, 500_000]);
 });
 
-test('an election is marked once a term, and no term before another', () => {
-  const marks = new Marks({});
-  for (const [us, term] of [[10, 1], [20, 1], [30, 3], [40, 2]] as const) marks.note(0, at('leader', us, { leader: 1, term }));
-  assert.deepEqual(times(marks.of(0)), ['leader@10', 'leader@30']);
-});
-
-test('a drag is one thing that was done, and undone as one', () => {
-  const marks = new Marks({});
-  [100, 5_000, 10_000].forEach((us, step) => marks.note(0, move(2, us, step + 1)));
-  marks.note(0, move(3, 10_000, 4));
-  marks.note(0, move(3, 500_000, 9));
-  assert.deepEqual(times(marks.of(0)), ['input@10000', 'input@10000', 'input@500000']);
-  assert.equal(marks.lastDone(0, 3)?.fromUs, 100);
-  assert.equal(marks.lastDone(0, 9)?.fromUs, 500_000);
-  assert.equal(marks.lastDone(0, 0), undefined);
-});
-
-test('a branch has the marks of its parent up to where it begins; what a scenario plans is in all, once it is lived', () => {
-  const marks = new Marks({ inputs: [{ at_us: 50, input: { kind: 'crash', server: 1 } }] });
-  marks.live(0, 0, 40);
-  assert.deepEqual(times(marks.of(0)), []);
-  marks.note(0, at('commit', 20));
-  marks.live(0, 40, 90);
-  marks.note(0, at('commit', 80));
-  marks.fork(1, 0, 60);
-  marks.note(1, at('input', 60, { input: { kind: 'heal' }, number: 7 }));
-  assert.deepEqual(times(marks.of(0)), ['commit@20', 'commit@80', 'input@50']);
-  assert.deepEqual(times(marks.of(1)), ['commit@20', 'input@60', 'input@50']);
-  assert.equal(marks.lastDone(1, 99)?.us, 60, 'what was planned is not undone');
-});
-
-test('commits of a long run are thinned out, and nothing else is', () => {
-  const marks = new Marks({});
-  marks.note(0, at('leader', 1, { leader: 1, term: 1 }));
-  for (let us = 2; us < 10_000; us += 1) marks.note(0, at('commit', us));
-  const kinds = marks.of(0).map(({ kind }) => kind);
-  assert.ok(kinds.length < 2_500 && kinds.length > 900, String(kinds.length));
-  assert.equal(kinds[0], 'leader');
+test('marks are cached per branch until a new run begins', () => {
+  const recorded = [[move(1, 10, 1)], [move(2, 20, 1)]];
+  const engine = { branch: 0, mark: (index: number): TimelineMark | null => recorded[engine.branch]?.[index] ?? null };
+  const marks = new Marks(engine);
+  const [first] = marks.all;
+  engine.branch = 1;
+  assert.deepEqual(times(marks.all), ['input@20']);
+  engine.branch = 0;
+  recorded[0]?.push(move(3, 30, 2));
+  assert.deepEqual(times(marks.all), ['input@10', 'input@30']);
+  assert.equal(marks.all[0], first);
+  recorded.length = 0;
+  marks.clear();
+  assert.deepEqual(marks.all, []);
 });
 
 test('the line shows what was lived as a whole, and what stands close together as one', () => {

@@ -5,6 +5,7 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use super::checkpoints::Checkpoint;
+use super::marks::Marks;
 use super::{History, Moment};
 use crate::scenario::input::TimedInput;
 
@@ -18,6 +19,7 @@ pub(super) struct Branch {
     /// Which of them were done by hand, as places in the list.
     pub(super) by_hand: Vec<usize>,
     pub(super) lived: Moment,
+    pub(super) marks: Marks,
     /// By rising moment; of the first branch the beginning is one.
     pub(super) checkpoints: Vec<Checkpoint>,
 }
@@ -38,9 +40,9 @@ pub struct BranchView<'a> {
 }
 
 impl Branch {
-    pub(super) const fn new(name: String, parent: Option<(usize, Moment)>, plan: Arc<Vec<TimedInput>>) -> Self {
+    pub(super) fn new(name: String, parent: Option<(usize, Moment)>, plan: Arc<Vec<TimedInput>>) -> Self {
         let lived = Moment { time_us: 0, events: 0 };
-        Self { name, parent, plan, by_hand: Vec::new(), lived, checkpoints: Vec::new() }
+        Self { name, parent, plan, by_hand: Vec::new(), lived, marks: Marks::default(), checkpoints: Vec::new() }
     }
 
     pub(super) fn view(&self, branch: u32) -> BranchView<'_> {

@@ -1,63 +1,41 @@
 //! From one event that matters to the next.
 
-use raft_core::{CommitReason, Event};
-
-use super::{History, Moment};
+use super::{History, Mark, Moment};
 use crate::world::World;
-use crate::world::record::{EventKind, Record};
-
-/// What one can jump to.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub enum Mark {
-    /// An election was won.
-    Leader,
-    /// A leader has committed something.
-    Commit,
-    /// A property was violated.
-    Violation,
-    /// Something was done from outside.
-    Input,
-}
-
-impl Mark {
-    /// Whether a record is one.
-    const fn is(self, record: &Record) -> bool {
-        match (self, &record.happening) {
-            (Self::Violation, EventKind::Violated { .. }) | (Self::Input, EventKind::InputApplied { .. }) => true,
-            (_, EventKind::Decision { event, .. }) => match event {
-                Event::BecameLeader { .. } => matches!(self, Self::Leader),
-                Event::Committed { reason: CommitReason::QuorumHolds { .. }, .. } => matches!(self, Self::Commit),
-                _ => false,
-            },
-            _ => false,
-        }
-    }
-
-    /// A number that is another after such a record than before.
-    fn count(self, world: &World) -> u64 {
-        match self {
-            Self::Leader => world.elections_won(),
-            Self::Commit => world.commits(),
-            Self::Violation => world.violation().is_some().into(),
-            Self::Input => world.applied.len() as u64,
-        }
-    }
-}
+use crate::world::record::Record;
 
 impl History {
     /// Goes to the next such record of what was lived in this branch, or to the one before. Returns its number; none when
     /// there is none, and then nothing changes.
     pub fn jump(&mut self, mark: Mark, forward: bool) -> Option<u64> {
-        let (moment, number) = if forward {
-            self.next(mark)
-        } else {
-            self.find_back(&|world| mark.count(world), &|record| mark.is(record), false)
+        // A long run has unmarked commits, so commits are found by replay.
+        let (moment, number) = match mark {
+            Mark::Commit if forward => self.next_commit(),
+            Mark::Commit => self.find_back(&World::commits, &is_commit, false),
+            _ => self.nearest_mark(mark, forward),
         }?;
         self.go_to(moment);
         Some(number)
     }
 
-    fn next(&self, mark: Mark) -> Option<(Moment, u64)> {
+    /// The next or previous mark of a kind; of several at one moment, the last.
+    fn nearest_mark(&self, kind: Mark, forward: bool) -> Option<(Moment, u64)> {
+        let here = self.moment();
+        let mut found = None;
+        for mark in self.marks() {
+            let is_nearest = if forward {
+                here < mark.moment && found.is_none_or(|(moment, _)| moment == mark.moment)
+            } else {
+                mark.moment < here
+            };
+            if mark.kind == kind && is_nearest {
+                found = Some((mark.moment, mark.record.number));
+            }
+        }
+        found
+    }
+
+    fn next_commit(&self) -> Option<(Moment, u64)> {
         let lived = self.simulated_until();
         let mut from = self.moment();
         while from < lived {
@@ -65,8 +43,8 @@ impl History {
             let next = self.checkpoint_after(from);
             let upto = next.map_or(lived, |(moment, _)| moment);
             let mut world = self.relive(self.current, from);
-            if next.is_none_or(|(_, reached)| mark.count(reached) != mark.count(&world))
-                && let Some(found) = find(&mut world, &|record| mark.is(record), upto, true)
+            if next.is_none_or(|(_, reached)| reached.commits() != world.commits())
+                && let Some(found) = find(&mut world, &is_commit, upto, true)
             {
                 return Some(found);
             }
@@ -117,6 +95,10 @@ impl History {
             (branch, end) = (parent, end.min(forked_at));
         }
     }
+}
+
+const fn is_commit(record: &Record) -> bool {
+    matches!(Mark::of(record), Some(Mark::Commit))
 }
 
 /// The first such record up to and at a moment, or the last one before it.

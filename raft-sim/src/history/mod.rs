@@ -10,6 +10,7 @@ mod checkpoints;
 mod diff;
 mod explain;
 mod find_event;
+mod marks;
 mod memory_size;
 mod origin;
 
@@ -32,7 +33,7 @@ pub use branch::BranchView;
 use checkpoints::Checkpoint;
 pub use diff::{Aspect, Difference, ServerDifference};
 pub use explain::Reason;
-pub use find_event::Mark;
+pub use marks::{Mark, TimelineMark};
 pub use origin::Subject;
 
 /// A place in a run: after all that was done or happened up to it.
@@ -153,7 +154,9 @@ impl History {
         let mut first = Branch::new("run".into(), None, world.plan().clone());
         let weight = beginning.weight;
         first.checkpoints.push(beginning);
-        Ok(Self { world, branches: vec![first], current: 0, budget, weight })
+        let mut history = Self { world, branches: vec![first], current: 0, budget, weight };
+        history.mark_new_records(false);
+        Ok(history)
     }
 
     /// The world as it stands at the present moment.
@@ -195,20 +198,26 @@ impl History {
     pub fn advance(&mut self, duration_us: u64, max_steps: u64) -> Advanced {
         let until = self.world.now().plus(duration_us);
         let mut steps = 0;
-        loop {
-            let some = (max_steps - steps).min(checkpoints::EVENTS_APART);
-            let advanced = self.world.advance(until.since(self.world.now()), some);
-            steps += advanced.steps;
-            self.note_lived();
-            if advanced.reached || advanced.violation || steps == max_steps {
-                return Advanced { steps, ..advanced };
+        // Step by step, because a mark needs the exact moment of its event.
+        while steps < max_steps
+            && self.world.next_event_at().is_some_and(|next| next <= until)
+            && self.world.step_event()
+        {
+            self.mark_new_records(false);
+            steps += 1;
+            if steps % checkpoints::EVENTS_APART == 0 {
+                self.note_lived();
             }
         }
+        let advanced = self.world.advance(until.since(self.world.now()), 0);
+        self.note_lived();
+        Advanced { steps, ..advanced }
     }
 
     /// Lets the very next thing happen, as [`World::step_event`] does.
     pub fn step_event(&mut self) -> bool {
         let stepped = self.world.step_event();
+        self.mark_new_records(false);
         self.note_lived();
         stepped
     }
@@ -248,11 +257,13 @@ impl History {
             let branch = &mut self.branches[self.current];
             branch.by_hand.push(at);
             branch.plan = place;
+            self.mark_new_records(true);
             return Ok(());
         }
         if self.branches.len() >= Self::BRANCHES_MAX {
             return Err(HistoryError::TooManyBranches);
         }
+        let shared_records = self.world.event_count();
         let past = self.world.plan().clone();
         let stays = |at: &usize| *at < done || by_hand.binary_search(at).is_err();
         let plan = (0..past.len()).filter(stays).map(|at| past[at].clone()).collect::<Vec<TimedInput>>();
@@ -268,8 +279,10 @@ impl History {
                 let name = format!("branch {}", self.branches.len());
                 let mut branch = Branch::new(name, Some((self.current, here)), plan);
                 (branch.by_hand, branch.lived) = (by_hand, here);
+                branch.marks = self.branches[self.current].marks.fork(shared_records);
                 self.current = self.branches.len();
                 self.branches.push(branch);
+                self.mark_new_records(true);
                 Ok(())
             }
         }

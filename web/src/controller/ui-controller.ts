@@ -190,7 +190,7 @@ export class UiController extends RunController implements StageHost {
     const { live } = this;
     if (!live) return false;
     const now = live.cluster.timeUs;
-    return live.marks.of(live.cluster.branch).some((mark) => mark.kind === kind && (forward ? mark.us > now : mark.fromUs < now));
+    return live.marks.all.some((mark) => mark.kind === kind && (forward ? mark.us > now : mark.fromUs < now));
   }
   jump(to: 'leader' | 'commit' | 'input', forward: boolean): void {
     if (this.paused().jump(to, forward)) {

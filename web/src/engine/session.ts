@@ -37,11 +37,8 @@ export interface Bounds {
 /** How much virtual time a jump may live through, and how long it may take. */
 const JUMP_VIRTUAL_US_MAX = 10_000_000;
 const JUMP_MS_MAX = 400;
-/** Of more events, which take long to look at, those that rose a commit index are taken for a leader's. */
-const EVENTS_LOOKED_AT_MAX = 300;
-/** What passes at once is lived in slices of this length at least, and in so many at most, so that marks stand where they belong. */
-const SLICE_US_MIN = 10_000;
-const SLICES_MAX = 500;
+/** `live` checks its event budget after each slice of this length. */
+const SLICE_US = 10_000;
 /** What is lived on for when no such event lies ahead; what is done to a run lies in nobody's future. */
 const JUMPS: readonly JumpKind[] = ['leader', 'commit', 'violation'];
 const UNTIL: Readonly<Record<JumpKind, number>> = { leader: FLAG.leader, commit: FLAG.commit, violation: FLAG.violation, input: 0 };
@@ -70,13 +67,13 @@ export class Session {
     private readonly listener: Listener,
   ) {
     this.cluster = Simulation.start(open, scenario);
-    this.marks = new Marks(scenario);
+    this.marks = new Marks(this.cluster);
     this.player = new Player(
       {
         advance: (us, maxEvents) => {
           const { timeUs } = this.cluster;
-          const slice = Math.min(this.slice(us), this.bounds.lastUs - timeUs, this.haltUs > timeUs ? this.haltUs - timeUs : Infinity);
-          const flags = this.liveOn(() => this.cluster.advance(slice, maxEvents));
+          const slice = Math.min(us, this.bounds.lastUs - timeUs, this.haltUs > timeUs ? this.haltUs - timeUs : Infinity);
+          const flags = this.collect(this.cluster.advance(slice, maxEvents));
           const stops = this.stopsAt(flags, timeUs);
           return { reached: slice === us && (flags & FLAG.reached) !== 0, stop: (flags & FLAG.violation) !== 0 || stops || this.atLast || this.cluster.timeUs === this.haltUs };
         },
@@ -97,7 +94,7 @@ export class Session {
 
   restart(scenario: Scenario): void {
     this.guarded(() => this.cluster.restart(scenario));
-    this.marks.begin(scenario);
+    this.marks.clear();
     this.runs += 1;
     this.forget();
     this.look();
@@ -128,48 +125,32 @@ export class Session {
       const { cluster } = this;
       const from = cluster.eventCount;
       let flags = 0;
-      do flags = this.liveOn(() => cluster.advance(this.slice(Math.min(SLICE_US_MIN, untilUs - cluster.timeUs)), maxEvents));
+      do flags = this.collect(cluster.advance(Math.min(SLICE_US, untilUs - cluster.timeUs), maxEvents));
       while ((flags & FLAG.violation) === 0 && cluster.timeUs < untilUs && cluster.eventCount - from < maxEvents);
       this.settle();
       return (flags & FLAG.violation) !== 0 || ((flags & FLAG.reached) !== 0 && cluster.timeUs === untilUs);
     });
   }
 
-  /** Does all of this now; it is marked, and undone, as one. */
+  /** Does all of this now; it is undone as one. */
   input(...inputs: readonly Input[]): void {
     if (this.bounds.readonly) throw refuse(Error, WRONG.readonly);
     this.guarded(() => {
-      for (const [at, input] of inputs.entries()) {
-        const { branch, timeUs, eventCount } = this.cluster;
+      for (const input of inputs) {
+        const { branch } = this.cluster;
         this.cluster.apply(input);
         this.flags |= FLAG.any;
-        if (at > 0) continue;
-        const present = this.cluster.branch;
-        if (present !== branch) {
-          this.generation += 1;
-          this.marks.fork(present, branch, timeUs);
-        }
-        // Whatever is done is done at the latest moment of its branch.
-        const events = this.cluster.branches()[present]?.lived.events ?? 0;
-        this.marks.note(present, { kind: 'input', fromUs: timeUs, us: timeUs, input, events, number: eventCount + 1 });
+        if (this.cluster.branch !== branch) this.generation += 1;
       }
       // A read that is answered at once may show it.
-      if (!this.ended && this.cluster.look().violated) {
-        const { branch, timeUs } = this.cluster;
-        this.flags |= FLAG.violation;
-        this.marks.note(branch, { kind: 'violation', fromUs: timeUs, us: timeUs });
-      }
+      if (this.cluster.look().violated) this.flags |= FLAG.violation;
       this.settle();
     });
   }
 
   pass(us: number): void {
     this.guarded(() => {
-      const end = this.cluster.timeUs + us;
-      const most = Math.max(SLICE_US_MIN, Math.ceil(us / SLICES_MAX));
-      let flags = 0;
-      do flags = this.liveOn(() => this.cluster.pass(this.slice(Math.min(most, end - this.cluster.timeUs))));
-      while (this.cluster.timeUs < end && (flags & FLAG.violation) === 0);
+      this.collect(this.cluster.pass(us));
       this.settle();
     });
   }
@@ -179,7 +160,7 @@ export class Session {
     let events = 0;
     this.guarded(() => {
       for (; events < count; events += 1) {
-        if ((this.liveOn(() => this.cluster.step()) & FLAG.any) === 0) break;
+        if ((this.collect(this.cluster.step()) & FLAG.any) === 0) break;
       }
       this.settle();
     });
@@ -214,17 +195,13 @@ export class Session {
   }
 
   /** Goes to what a mark stands for. */
-  goToMark({ kind, fromUs, us, events }: Mark): void {
-    this.guarded(() => {
-      this.cluster.seek(events === undefined ? fromUs : us, events ?? 0);
-      if (events === undefined) this.cluster.jump(kind, true);
-      this.arrive();
-    });
+  goToMark({ us, events }: Mark): void {
+    this.seek(us, events);
   }
 
   /** What would be undone: what was done by hand last, up to this moment. */
   get lastDone(): Mark | undefined {
-    return this.marks.lastDone(this.cluster.branch, this.cluster.eventCount);
+    return this.marks.lastDone(this.cluster.eventCount);
   }
 
   /** Goes back to just before what was done by hand last. Returns whether something was. */
@@ -271,22 +248,17 @@ export class Session {
   private liveUntil(until: number): boolean {
     let found = false;
     const start = performance.now();
+    // FLAG.commit is also set when a follower learns of a commit.
+    const { commitCount } = this.cluster;
     const end = this.cluster.timeUs + JUMP_VIRTUAL_US_MAX;
     for (let events = 0; this.cluster.timeUs < end; events += 1) {
-      const { eventCount } = this.cluster;
-      const flags = this.liveOn(() => this.cluster.step());
-      found = (flags & until) !== 0 && (until !== FLAG.commit || this.committedSince(eventCount));
+      const flags = this.collect(this.cluster.step());
+      found = (flags & until) !== 0 && (until !== FLAG.commit || this.cluster.commitCount > commitCount);
       if (found || (flags & FLAG.any) === 0 || (flags & FLAG.violation) !== 0) break;
       if (events % 256 === 255 && performance.now() - start > JUMP_MS_MAX) break;
     }
     this.settle();
     return found;
-  }
-
-  /** Whether a leader has committed something since an event: a follower that learns of it commits nothing. */
-  private committedSince(number: number): boolean {
-    const count = this.cluster.eventCount - number;
-    return count > EVENTS_LOOKED_AT_MAX || this.cluster.events(number, count).some(({ event }) => (event as { reason?: { because?: string } } | undefined)?.reason?.because === 'quorum_holds');
   }
 
   /** Looks at the frame as it is now. */
@@ -302,7 +274,7 @@ export class Session {
       if (error instanceof Panicked) {
         this.player.pause();
         this.forget();
-        if (!error.panic.rebuilt) this.marks.begin(this.cluster.scenario());
+        if (!error.panic.rebuilt) this.marks.clear();
         this.look();
         this.listener.panicked(error.panic);
       }
@@ -310,22 +282,9 @@ export class Session {
     }
   }
 
-  /** What may be lived at once: up to the end of what was lived, or beyond it. */
-  private slice(us: number): number {
-    return this.marks.slice(this.cluster.branch, this.cluster.timeUs, us);
-  }
-
-  /** Lives on by one slice or event, and marks what happens for the first time. Returns FLAG bits. */
-  private liveOn(run: () => number): number {
-    const { branch, timeUs, eventCount } = this.cluster;
-    const flags = run();
+  /** Keeps FLAG bits for the next `settle`, and returns them. */
+  private collect(flags: number): number {
     this.flags |= flags;
-    const us = this.cluster.timeUs;
-    if (!this.marks.live(branch, timeUs, us)) return flags;
-    if ((flags & FLAG.commit) !== 0 && this.committedSince(eventCount)) this.marks.note(branch, { kind: 'commit', fromUs: timeUs, us });
-    if ((flags & FLAG.violation) !== 0) this.marks.note(branch, { kind: 'violation', fromUs: timeUs, us });
-    const leader = (flags & FLAG.leader) !== 0 ? this.look().leader() : undefined;
-    if (leader) this.marks.note(branch, { kind: 'leader', fromUs: timeUs, us, leader: leader.id, term: leader.term });
     return flags;
   }
 

@@ -1,7 +1,7 @@
 import { Refusal } from './refusal';
 import { Frame } from './frame';
 import { FLAG } from './frame-layout';
-import type { Branch, ClusterState, ConnectedVoters, Difference, EntryState, EventRecord, Input, Instance, JumpKind, Linearizability, Playground, Question, Reason, Scenario, ServerState, WorldOptions } from './types';
+import type { Branch, ClusterState, ConnectedVoters, Difference, EntryState, EventRecord, Input, Instance, JumpKind, Linearizability, Playground, Question, Reason, Scenario, ServerState, TimelineMark, WorldOptions } from './types';
 
 /** Events that one call into wasm may process: more are asked for in turns. */
 const EVENTS_A_CALL = 50_000;
@@ -291,6 +291,16 @@ export class Simulation {
   explain(question: Question): Reason[] | null {
     const { about, server, index, message } = { server: 0, index: 0, message: 0, ...question };
     return this.why(this.call('origin', about, server, message || index), index) ?? [];
+  }
+
+  /** A timeline mark of the current branch; null after the last. */
+  mark(index: number): TimelineMark | null {
+    return this.call('mark', index);
+  }
+
+  /** Increases when a leader commits in a newly simulated part of the current branch. */
+  get commitCount(): number {
+    return this.call('commit_count');
   }
 
   dispose(): void {

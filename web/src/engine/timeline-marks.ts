@@ -1,106 +1,57 @@
-/** What a time line marks: elections, commits, what was done and what broke, along each branch. */
+/** Caches the engine's timeline marks, and joins the steps of a drag into one mark. */
 
-import type { Input, JumpKind, Scenario } from './types';
+import type { Simulation } from './simulation';
+import type { Input, JumpKind } from './types';
 
 export interface Mark {
   readonly kind: JumpKind;
-  /** It happened after this moment, or at it, and not after `us`: time is lived in slices, and a slice may hold more than one. */
+  /** The start and the end; they differ only for a drag. */
   readonly fromUs: number;
   readonly us: number;
-  /** Of an election: who won which term. */
-  readonly leader?: number;
-  readonly term?: number;
-  /** What was done, after how many events of its microsecond. */
-  readonly input?: Input;
-  readonly events?: number;
-  /** Of what was done by hand: the number of its event. */
-  readonly number?: number;
+  /** The number of events in the microsecond `fromUs` up to the mark. */
+  readonly events: number;
+  /** The winner and the term of an election. */
+  readonly leader?: number | undefined;
+  readonly term?: number | undefined;
+  readonly input?: Input | undefined;
+  /** The event number of a manual input. */
+  readonly number?: number | undefined;
 }
 
-interface Line {
-  marks: Mark[];
-  /** Up to where it was lived when it was last looked at. */
-  upToUs: number;
-  commits: number;
-}
-
-/** More commits than this in one branch are thinned out: nobody could tell them apart. */
-const COMMITS_MAX = 2_000;
 /** Steps of one drag follow each other within this. */
 const DRAG_US = 20_000;
 
 export class Marks {
-  /** Rises whenever there is another mark. */
-  version = 0;
-  private lines: Line[] = [];
-  private planned: readonly Mark[] = [];
+  /** For each branch: its marks, how many were read from the engine, and the index of the last manual input. */
+  private branches: { marks: Mark[]; read: number; lastManual: number }[] = [];
 
-  constructor(scenario: Scenario) {
-    this.begin(scenario);
+  constructor(private readonly simulation: Pick<Simulation, 'branch' | 'mark'>) {}
+
+  /** Empties the cache for a new run. */
+  clear(): void {
+    this.branches = [];
   }
 
-  /** A new run: what its scenario plans is marked where it is lived, in all branches. */
-  begin({ inputs = [] }: Scenario): void {
-    this.version += 1;
-    this.lines = [{ marks: [], upToUs: 0, commits: 0 }];
-    this.planned = inputs.map(({ at_us, after_events = 0, input }) => ({ kind: 'input', fromUs: at_us, us: at_us, events: after_events, input }));
-  }
-
-  /** Of a slice of time that begins at `us`, what lies wholly in what was lived or wholly beyond it. */
-  slice(branch: number, us: number, lengthUs: number): number {
-    const known = this.line(branch).upToUs - us;
-    return known > 0 ? Math.min(known, lengthUs) : lengthUs;
-  }
-
-  /** A slice was lived; tells whether it is for the first time. */
-  live(branch: number, fromUs: number, us: number): boolean {
-    const line = this.line(branch);
-    if (fromUs < line.upToUs) return false;
-    line.upToUs = us;
-    return true;
-  }
-
-  note(branch: number, mark: Mark): void {
-    const line = this.line(branch);
-    const { marks } = line;
-    const before = last(marks, ({ kind }) => kind === mark.kind);
-    if (before && mark.kind !== 'input' && (before.us === mark.us || (mark.term ?? 1) <= (before.term ?? 0))) return;
-    if (before && drags(before, mark)) marks.splice(marks.lastIndexOf(before), 1, { ...before, us: mark.us });
-    else marks.push(mark);
-    if (mark.kind === 'commit') line.commits += 1;
-    if (line.commits > COMMITS_MAX) {
-      let at = 0;
-      line.marks = marks.filter(({ kind }) => kind !== 'commit' || (at += 1) % 2 === 0);
-      line.commits = Math.floor(line.commits / 2);
+  /** The marks of the current branch. The engine only appends marks, so each is read once. */
+  get all(): readonly Mark[] {
+    const cache = (this.branches[this.simulation.branch] ??= { marks: [], read: 0, lastManual: -1 });
+    const { marks } = cache;
+    for (let next; (next = this.simulation.mark(cache.read)); cache.read += 1) {
+      const { kind, moment, manual, record } = next;
+      const us = moment.time_us;
+      const mark = { kind, fromUs: us, us, events: moment.events, leader: record.server, term: record.event?.term, input: record.input };
+      const before = marks[cache.lastManual];
+      if (!manual) marks.push(mark);
+      else if (before && drags(before, mark)) marks[cache.lastManual] = { ...before, us };
+      else cache.lastManual = marks.push({ ...mark, number: record.number }) - 1;
     }
-    this.version += 1;
+    return marks;
   }
 
-  /** A branch begins: what it shares with its parent is marked in both. */
-  fork(branch: number, parent: number, us: number): void {
-    const marks = this.line(parent).marks.filter((mark) => mark.us <= us);
-    this.lines[branch] = { marks, upToUs: us, commits: marks.filter(({ kind }) => kind === 'commit').length };
-    this.version += 1;
+  /** The last manual input up to the event with this number. */
+  lastDone(upTo: number): Mark | undefined {
+    return this.all.filter(({ number = Infinity }) => number <= upTo).pop();
   }
-
-  of(branch: number): readonly Mark[] {
-    const { marks, upToUs } = this.line(branch);
-    return [...marks, ...this.planned.filter(({ us }) => us <= upToUs)];
-  }
-
-  /** What was done by hand last, up to an event. */
-  lastDone(branch: number, number: number): Mark | undefined {
-    return last(this.line(branch).marks, (mark) => mark.number !== undefined && mark.number <= number);
-  }
-
-  private line(branch: number): Line {
-    return (this.lines[branch] ??= { marks: [], upToUs: 0, commits: 0 });
-  }
-}
-
-function last(marks: readonly Mark[], is: (mark: Mark) => boolean): Mark | undefined {
-  for (let at = marks.length - 1; at >= 0; at -= 1) if (is(marks[at] as Mark)) return marks[at];
-  return undefined;
 }
 
 /** Whether this goes on with what was dragged before: it counts as one thing that was done. */

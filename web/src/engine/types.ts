@@ -64,6 +64,15 @@ export type Question =
   | { readonly about: 'vote' | 'term' | 'role'; readonly server: number }
   | { readonly about: 'entry'; readonly server: number; readonly index: number };
 
+/** A marked event. Elections have `server` and `event`; inputs have `input`. */
+export interface TimelineMark {
+  readonly kind: JumpKind;
+  readonly moment: Moment;
+  /** True for an input that does not come from the scenario. */
+  readonly manual: boolean;
+  readonly record: { readonly number: number; readonly server?: number; readonly event?: { readonly term?: number }; readonly input?: Input };
+}
+
 /** The class that raft-wasm exports. */
 export interface Playground {
   advance(us: number, maxEvents: number): number;
@@ -108,6 +117,8 @@ export interface Playground {
   options(): WorldOptions;
   input_count(): number;
   origin(about: Question['about'], server: number, number: number): number;
+  mark(index: number): TimelineMark | null;
+  commit_count(): number;
   free(): void;
 }
 

@@ -72,7 +72,7 @@ export class Checks implements TabView {
     if (!stage) return;
     const { servers } = stage.scene;
     const [us, count, branch] = [cluster.timeUs, cluster.eventCount, cluster.branch];
-    const key = [us, count, branch, generation, playing, live.ended, marks.version, ...chosen].join(' ');
+    const key = [us, count, branch, generation, playing, live.ended, marks.all.length, ...chosen].join(' ');
     if (key === this.looked) return;
     this.looked = key;
     if (generation !== this.generation) {
@@ -80,7 +80,7 @@ export class Checks implements TabView {
       this.started = cluster.scenario();
     }
     const every = servers.items.slice(0, servers.count);
-    const breaks = marks.of(branch).find(({ kind }) => kind === 'violation');
+    const breaks = marks.all.find(({ kind }) => kind === 'violation');
     this.clients = cluster.linearizability();
     if (live.ended && breaks && !this.evidence.has(breaks)) {
       const { violation } = cluster.standing();
@@ -88,7 +88,7 @@ export class Checks implements TabView {
     }
     const found = breaks && this.evidence.get(breaks);
     const broken = live.ended ? (found?.violation.property ?? '') : '';
-    const past = marks.of(branch).filter((mark) => mark.us <= us);
+    const past = marks.all.filter((mark) => mark.us <= us);
     const { options = {}, initial } = this.started;
     const checked = propertyStatuses({
       servers: every,

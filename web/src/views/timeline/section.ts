@@ -27,7 +27,7 @@ export class TimelineSection {
 
   read({ cluster, marks }: Session): void {
     const { branch } = cluster;
-    this.view = { nowUs: cluster.timeUs, livedUs: cluster.livedUs, number: cluster.eventCount, marks: marks.of(branch), present: branch, branches: cluster.branches() };
+    this.view = { nowUs: cluster.timeUs, livedUs: cluster.livedUs, number: cluster.eventCount, marks: marks.all, present: branch, branches: cluster.branches() };
   }
 
   /** The time line, once something was lived: until then there is nothing to go to. */
