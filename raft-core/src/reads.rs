@@ -66,8 +66,11 @@ impl Server {
         self.rounds_answered(now, effects);
     }
 
-    /// Until when no other server can have been elected, if this leader may rest on it.
-    fn lease_until(&self, now: Time) -> Option<Time> {
+    /// The end of this leader's lease, on the same clock as `now` (D§6.4.1). No other server can be elected before then.
+    ///
+    /// `None` unless this server leads, has lease reads enabled and holds a lease at `now`.
+    #[must_use]
+    pub fn lease_until(&self, now: Time) -> Option<Time> {
         let Role::Leader(leading) = &self.role else { return None };
         let ended = leading.reads.lease_ended && self.follows(Rule::LeaseEndsWithTransfer);
         if !self.options.lease_reads || ended {

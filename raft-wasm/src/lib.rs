@@ -356,6 +356,16 @@ impl Playground {
         self.history.commit_count() as f64
     }
 
+    /// The end of a server's lease, in microseconds of its own clock; 0 if it holds none.
+    #[must_use]
+    #[allow(clippy::cast_precision_loss)] // A run of 285 years is still exact.
+    pub fn lease_until(&self, server: usize) -> f64 {
+        let world = self.history.world();
+        let node = world.servers().get(server.wrapping_sub(1));
+        let until = node.and_then(|node| node.server()?.lease_until(node.clock().shows(world.now())));
+        until.map_or(0, |until| until.0) as f64
+    }
+
     /// The number of the present branch, from 0.
     #[must_use]
     pub fn branch(&self) -> u32 {

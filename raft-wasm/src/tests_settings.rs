@@ -50,3 +50,22 @@ fn settings_and_the_input_count_follow_the_current_moment() {
         assert_eq!((playground.input_count(), playground.links()[8]), expected);
     }
 }
+
+#[wasm_bindgen_test]
+fn only_a_leader_with_recent_answers_holds_a_lease() {
+    let scenario = r#"{"servers":2,"options":{"check_quorum":true,"lease_reads":true}}"#;
+    let mut playground = Playground::new(object(scenario)).unwrap();
+    playground.advance(3e6, 1e6).unwrap();
+    let leader = playground.history.world().leader().unwrap().id().0 as usize;
+    let until = playground.lease_until(leader);
+    assert!(until > 3e6);
+    assert_eq!([0, 3 - leader, 3].map(|other| playground.lease_until(other)), [0.0; 3]);
+    playground.advance(1e6, 1e6).unwrap();
+    assert!(playground.lease_until(leader) > 4e6, "heartbeats renew it");
+
+    playground.seek(3e6, None).unwrap();
+    assert_eq!(playground.lease_until(leader), until, "in the past");
+    playground.apply(object(&format!(r#"{{"kind":"pause","server":{leader}}}"#))).unwrap();
+    playground.advance(until - 3e6, 1e6).unwrap();
+    assert_eq!(playground.lease_until(leader), 0.0, "it expires in the new branch");
+}

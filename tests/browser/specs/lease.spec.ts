@@ -14,9 +14,8 @@ test('a leader’s lease is told of with its state; an older value read on it is
   const lease = playground.host.locator('[data-field="lease"]');
   await playground.press(String(old));
   await playground.host.getByRole('tab', { name: `S${old}` }).click();
-  await expect(lease).toHaveText('to be seen with the next read that it is asked for');
+  await expect(lease).toHaveText(/^until [\d\s.]+ ms by its own clock: [\d\s.]+ ms from now$/);
   await playground.press('g');
-  await expect(lease).toHaveText(/^until [\d\s.]+ ms by its own clock, as of its last read: [\d\s.]+ ms from now$/);
 
   const next = (old % 5) + 1;
   await playground.press('Escape');

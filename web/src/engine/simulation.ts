@@ -303,6 +303,11 @@ export class Simulation {
     return this.call('commit_count');
   }
 
+  /** The end of a server's lease, in microseconds of its own clock; null if it holds none. */
+  leaseUntilUs(server: number): number | null {
+    return this.call('lease_until', server) || null;
+  }
+
   dispose(): void {
     this.playground.free();
   }

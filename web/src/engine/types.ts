@@ -119,6 +119,7 @@ export interface Playground {
   origin(about: Question['about'], server: number, number: number): number;
   mark(index: number): TimelineMark | null;
   commit_count(): number;
+  lease_until(server: number): number;
   free(): void;
 }
 

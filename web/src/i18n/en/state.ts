@@ -54,9 +54,8 @@ export const STATE = spoken('state', {
   durable: (durable: number, last: number) => `index ${durable}${durable < last ? `; ${plural(last - durable, 'entry is', 'entries are')} on the way there` : ''}`,
   timer: (left: string, total: string) => `${left} of ${total} left`,
   lease: {
-    unknown: 'to be seen with the next read that it is asked for',
-    runs: (until: string, left: string) => `until ${until} by its own clock, as of its last read: ${left} from now`,
-    ran: (until: string) => `until ${until} by its own clock, as of its last read: that is past`,
+    none: 'none: a majority must confirm each read',
+    runs: (until: string, left: string) => `until ${until} by its own clock: ${left} from now`,
   },
   votes: (names: string, needed: string) => `${names}; ${needed}`,
   needed: (needed: number) => `${needed} needed`,

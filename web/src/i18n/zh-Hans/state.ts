@@ -54,9 +54,8 @@ export const state: Catalogue['state'] = {
   durable: (durable, last) => `索引 ${durable}${durable < last ? `；另有 ${last - durable} 个条目正在写入` : ''}`,
   timer: (left, total) => `还剩 ${left}，共 ${total}`,
   lease: {
-    unknown: '下次向它读取时才能看到',
-    runs: (until, left) => `按它自己的时钟到 ${until} 为止（截至它上次读取时）：还剩 ${left}`,
-    ran: (until) => `按它自己的时钟到 ${until} 为止（截至它上次读取时）：已经过期`,
+    none: '无：每次读取都需要多数派确认',
+    runs: (until, left) => `按它自己的时钟到 ${until} 为止：还剩 ${left}`,
   },
   votes: (names, needed) => `${names}；${needed}`,
   needed: (needed) => `需要 ${needed} 票`,

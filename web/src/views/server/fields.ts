@@ -65,8 +65,7 @@ function running({ server, counting, leaseUntilUs, more }: StateView): Field[] {
 
 /** Both are of the leader's own clock. */
 function leaseText(untilUs: number | null, showsUs: number): string {
-  if (untilUs === null) return STATE.lease.unknown;
-  return showsUs < untilUs ? STATE.lease.runs(timeText(untilUs), timeText(untilUs - showsUs)) : STATE.lease.ran(timeText(untilUs));
+  return untilUs === null ? STATE.lease.none : STATE.lease.runs(timeText(untilUs), timeText(untilUs - showsUs));
 }
 
 /** What it is to the cluster, and what it runs on. */

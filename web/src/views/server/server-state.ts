@@ -3,7 +3,6 @@ import type { Frame } from '../../engine/frame';
 import { FOLLOWER, SERVER } from '../../engine/frame-layout';
 import type { EntryState, ServerState } from '../../engine/types';
 import type { ServerItem } from '../../stage/scene';
-import { leaseOf } from './lease';
 
 const FLOWS = ['probe', 'asked', 'replicate', 'snapshot'] as const;
 export type Flow = (typeof FLOWS)[number];
@@ -32,10 +31,7 @@ export interface StateView {
   readonly snapshotBytes: number;
   /** The last entries of its log. */
   readonly entries: readonly EntryState[];
-  /**
-   * Of a leader that may answer reads on a lease: until when that ran by its own clock, as of its last read, or null before
-   * the first. Of any other, nothing.
-   */
+  /** Only for a leader with lease reads: the end of its lease by its own clock, or null if it holds none. */
   readonly leaseUntilUs?: number | null;
   /** What is not in a frame. */
   readonly more: Omit<ServerState, 'log'> | null;
@@ -51,7 +47,7 @@ export function readState(cluster: Simulation, server: ServerItem, servers: numb
   const first = Math.max(1, server.lastIndex - (servers > MANY ? ENTRIES_OF_MANY : ENTRIES_MAX) + 1);
   const entries = cluster.entries(server.id, first, ENTRIES_MAX);
   const more = cluster.server(server.id);
-  const lease = leases && server.up && server.role === 'leader' ? { leaseUntilUs: leaseOf(cluster, server.id) } : {};
+  const lease = leases && server.up && server.role === 'leader' ? { leaseUntilUs: cluster.leaseUntilUs(server.id) } : {};
   // Last, as what a frame shows holds until the next call.
   return { server, entries, more, ...lease, ...ofFrame(cluster.look(), server.id) };
 }
