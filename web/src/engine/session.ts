@@ -1,12 +1,27 @@
 import { Simulation, Panicked, type Panic } from './simulation';
 import type { Frame } from './frame';
 import { FLAG } from './frame-layout';
-import type { Input, Instance, JumpKind, Scenario, Violation } from './types';
+import type { Input, Instance, JumpKind, Role, Scenario, Violation } from './types';
 import { type Mark, Marks } from './timeline-marks';
 import { WRONG } from '../i18n/en/argument-errors';
 import { Player } from './player';
 import { refuse } from './refusal';
-import type { Scene } from '../stage/scene';
+
+interface ServerSummary {
+  readonly id: number;
+  readonly up: boolean;
+  readonly role: Role;
+  readonly term: number;
+  readonly membership: string;
+  readonly commitIndex: number;
+  readonly lastIndex: number;
+}
+
+/** The part of the stage's scene that a session and its callers read. */
+interface Scene {
+  readonly servers: { readonly count: number; readonly items: readonly ServerSummary[]; at(index: number): ServerSummary };
+  leader(): ServerSummary | undefined;
+}
 
 /** What a session tells its element. */
 export interface Listener {
