@@ -1,4 +1,6 @@
 //! What a server decided, and why: every decision with the values it compared and the section it rests on.
+//!
+//! This is one long file because it is a single catalogue of events, with a comment for every field.
 
 use crate::configuration::{Members, Tally};
 use crate::{EntryId, Index, ReadFailure, ReadId, Rejected, Round, Section, ServerId, Term, Time};

@@ -3,6 +3,8 @@
 //! Entries travel, rest and are handed out in runs: an [`Entries`] is a shared handle on some that follow each other in one
 //! term. The leader's log, the appends on their way, the followers' logs, what is being saved and what is being applied
 //! all hold the same memory; passing a thousand entries on costs as much as passing one.
+//!
+//! This is one long file because `Log` and its tests depend on the private representation of `Entries`.
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,7 +1,22 @@
-//! Rules for the layout of the Rust sources.
+//! Rules for the layout of the sources: import direction, file length and test registration.
 
 use std::fs::read_to_string;
-use std::path::Path;
+use std::path::{Path, PathBuf};
+
+/// The folders of raft-sim. Each imports only from itself and the folders after it.
+const SIM_LAYERS: &[&str] = &["trace", "explore", "history", "soak", "world", "checkers", "scenario", "format", "util"];
+
+/// The modules of raft-core, in the same order.
+const CORE_LAYERS: &[&str] = &[
+    // Rules.
+    "step election replication durability membership snapshots reads transfer leader_contact message_checks start_state",
+    // State.
+    "server quorum progress pending",
+    // API: the values that callers pass and receive.
+    "input effect event message options rule types log configuration durable random",
+];
+
+const LINES_MAX: usize = 600;
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap()
@@ -19,4 +34,140 @@ fn every_test_file_is_part_of_a_test_program() {
             assert!(listed, "{} never runs; add `mod {name};` to main.rs", path.display());
         }
     }
+}
+
+/// The Rust and TypeScript files below a folder, without build output and the frozen files of releases.
+fn sources(folder: &Path) -> Vec<PathBuf> {
+    let mut files = Vec::new();
+    for path in folder.read_dir().unwrap().map(|entry| entry.unwrap().path()) {
+        let name = path.file_name().unwrap().to_string_lossy();
+        if name.starts_with('.')
+            || name.starts_with("pkg")
+            || ["target", "node_modules", "dist", "releases"].contains(&&*name)
+        {
+            continue;
+        }
+        if path.is_dir() {
+            files.extend(sources(&path));
+        } else if name.ends_with(".rs") || name.ends_with(".ts") {
+            files.push(path);
+        }
+    }
+    files
+}
+
+/// Splits source into identifiers and single punctuation marks, without comment lines and colons.
+fn tokens(source: &str) -> Vec<&str> {
+    let is_word = |character: char| character.is_alphanumeric() || character == '_';
+    let lines = source.lines().filter(|line| !line.trim_start().starts_with("//"));
+    let pieces = lines.flat_map(|line| line.split_inclusive(move |character| !is_word(character)));
+    pieces
+        .flat_map(|piece| {
+            <[&str; 2]>::from(piece.split_at(piece.trim_end_matches(|character| !is_word(character)).len()))
+        })
+        .filter(|token| !["", ":"].contains(&token.trim()))
+        .collect()
+}
+
+/// The first segment of a path, or of each path in a `{...}` group.
+fn first_segments<'a>(path: &[&'a str]) -> Vec<&'a str> {
+    if path[0] != "{" {
+        return vec![path[0]];
+    }
+    let (mut names, mut nesting) = (Vec::new(), 0);
+    for pair in path.windows(2) {
+        nesting += i32::from(pair[0] == "{") - i32::from(pair[0] == "}");
+        match (nesting, pair) {
+            (0, _) => break,
+            (1, ["{" | ",", name]) if *name != "}" => names.push(*name),
+            _ => {}
+        }
+    }
+    names
+}
+
+/// The names that a module, `depth` levels below the crate root, takes from the root through `crate` or `super`.
+fn names_from_root(source: &str, depth: usize) -> Vec<&str> {
+    let mut names = Vec::new();
+    // In formatted source an inline module ends at the next unindented brace.
+    for item in source.split_inclusive("\n}\n") {
+        let (tokens, mut depth) = (tokens(item), depth);
+        for start in 0..tokens.len() {
+            let rest = &tokens[start..];
+            let supers = rest.iter().take_while(|token| **token == "super").count();
+            match rest {
+                ["mod", _, "{", ..] => depth += 1,
+                ["crate" | "super", ")", ..] => {}
+                ["crate", path @ ..] => names.extend(first_segments(path)),
+                _ if supers == depth => names.extend(first_segments(&rest[supers..])),
+                _ => {}
+            }
+        }
+    }
+    names
+}
+
+/// Lists the imports of a package that lead to an earlier layer, or to no known layer.
+fn upward_imports(package: &str, layers: &[&str]) -> Vec<String> {
+    let folder = root().join(package).join("src");
+    let lib = read_to_string(folder.join("lib.rs")).unwrap();
+    let lib = tokens(&lib);
+    let layer_of = |module: &str| layers.iter().position(|layer| layer.split(' ').any(|name| name == module));
+    let layer_of_export = |name: &str| {
+        let export = lib.split(|token| *token == ";").find(|statement| statement.contains(&name))?;
+        layer_of(export.iter().skip_while(|token| **token != "use").nth(1)?)
+    };
+    let mut found = Vec::new();
+    for path in sources(&folder) {
+        let relative = path.strip_prefix(&folder).unwrap().with_extension("");
+        let module: Vec<_> = relative.iter().map(|part| part.to_str().unwrap()).filter(|part| *part != "mod").collect();
+        if module == ["lib"] || module == ["deprecated"] {
+            continue;
+        }
+        let own =
+            layer_of(module[0]).unwrap_or_else(|| panic!("add `{}` to a layer of {package} in this test", module[0]));
+        // A public module re-exports its own deprecated names.
+        let source =
+            read_to_string(&path).unwrap().replace(&format!("pub use crate::deprecated::{}_names::*;", module[0]), "");
+        for name in names_from_root(&source, module.len()) {
+            if layer_of(name).or_else(|| layer_of_export(name)).is_none_or(|layer| layer < own) {
+                found.push(format!("{} imports `{name}`", path.display()));
+            }
+        }
+    }
+    found
+}
+
+#[test]
+fn imports_lead_only_to_lower_layers() {
+    let found = [upward_imports("raft-sim", SIM_LAYERS), upward_imports("raft-core", CORE_LAYERS)].concat();
+    assert!(found.is_empty(), "move the imported item down, or the importing code up:\n{}", found.join("\n"));
+}
+
+#[test]
+fn imports_are_found_in_groups_expressions_and_relative_paths() {
+    for (source, expected) in [
+        ("use crate::world::World;", "world"),
+        ("use crate::{\n    util::{a, b},\n    World,\n};", "util World"),
+        ("use crate::*;", "*"),
+        ("pub(crate) fn f() { crate::soak::run(); }", "soak"),
+        ("use super::super::world::World;", "world"),
+        ("use super::sibling;\n/// [`crate::World`]", ""),
+        ("mod tests {\n    use super::super::sibling;\n}\nuse super::super::World;", "World"),
+    ] {
+        assert_eq!(names_from_root(source, 2).join(" "), expected, "{source}");
+    }
+}
+
+#[test]
+fn long_files_state_a_reason_in_their_head_comment() {
+    let marker = "long file because";
+    let folders = ["raft-core", "raft-sim", "raft-cli", "raft-wasm", "tests", "xtask", "web/src", "web/test"];
+    let mut long: Vec<_> = folders.iter().flat_map(|folder| sources(&root().join(folder))).collect();
+    long.retain(|path| {
+        let source = read_to_string(path).unwrap();
+        let mut head = source.lines().take_while(|line| line.trim_start().starts_with(['/', '*']));
+        source.lines().count() > LINES_MAX && !head.any(|line| line.contains(marker))
+    });
+    assert!(long.is_empty(), "over {LINES_MAX} lines; split, or begin with \"This is one {marker} ...\": {long:#?}");
 }

@@ -2,7 +2,7 @@
 //!
 //! | section | what | where |
 //! | --- | --- | --- |
-//! | 5.1 | terms, Figure 5 | here, `elections.rs`, `tables.rs` |
+//! | 5.1 | terms, Figure 5 | here, `elections.rs`, `message_tables.rs` |
 //! | 5.2 | elections | `elections.rs`, here: Figure 4, timeouts, crashed candidates |
 //! | 5.3 | replication, Figure 7 | `replication.rs`, here: Figure 6, legal logs, what is sent again |
 //! | 5.4.1 | who may win, Figure 9 | `elections.rs`, `rules.rs`, here: up-to-date is not longer |

@@ -1,0 +1,248 @@
+//! Sending a snapshot in chunks, with loss, reordering, crashes and leader changes.
+
+use super::*;
+
+#[test]
+fn a_follower_behind_the_logs_beginning_is_sent_the_snapshot_part_by_part_and_then_the_rest() {
+    let mut cluster = behind(&in_parts());
+    cluster.propose(1, "tail").unwrap();
+    cluster.deliver(|message| message.from.0 != 3 && message.to.0 != 3);
+    assert_eq!(parts(&cluster), [(0, false)], "and none before the answer to it");
+    one_part(&mut cluster);
+    assert_eq!(parts(&cluster), [(10, false)]);
+    assert_eq!(cluster.server(3).last_applied(), Index(0));
+    one_part(&mut cluster);
+    assert_eq!(parts(&cluster), [(20, true)]);
+    assert!(matches!(flow(&cluster, 1, 3), Flow::Snapshot { offset: 20, .. }));
+    cluster.deliver_one(is_part);
+    assert_eq!(cluster.applied(3), COMMANDS);
+    assert_eq!(cluster.server(3).log().base(), EntryId::new(5, 1));
+    assert_eq!((cluster.server(3).commit_index(), cluster.server(3).durable_index()), (Index(5), Index(5)));
+    cluster.deliver_one(is_part_reply);
+    assert_eq!(flow(&cluster, 1, 3), Flow::Replicate);
+    assert_eq!(cluster.progress(1, 3), Some((7, 5)), "the entry behind it is on its way");
+    cluster.deliver(|_| true);
+    cluster.wake(1);
+    cluster.deliver(|_| true);
+    assert_eq!(cluster.applied(3).last().map(String::as_str), Some("tail"));
+    assert_eq!(offsets_sent(&cluster), [0, 10, 20], "each part once");
+    assert_eq!(cluster.violations, Vec::<String>::new());
+}
+
+#[test]
+fn an_empty_snapshot_travels_in_one_part() {
+    let mut cluster = Cluster::with_logs(0, &[&[], &[], &[]], &in_parts()).unwrap();
+    assert!(cluster.elect(1, &[1, 2, 3]));
+    write_without_s3(&mut cluster, &["a", "b"]);
+    cluster.step(1, Input::Compact { upto: Index(2), data: Arc::from([]) }).unwrap();
+    cluster.wake(1);
+    cluster.deliver(|_| true);
+    assert_eq!(installed(&cluster, 3), [EntryId::new(2, 1)]);
+    assert_eq!(flow(&cluster, 1, 3), Flow::Replicate);
+}
+
+#[test]
+fn a_lost_part_or_a_lost_answer_is_made_up_for_by_the_next_heartbeat() {
+    let mut cluster = behind(&in_parts());
+    one_part(&mut cluster);
+    // The second part is lost, and sent again.
+    cluster.lose_all();
+    cluster.wake(1);
+    assert_eq!(parts(&cluster), [(10, false)]);
+    // It arrives, and its answer is lost: the part comes twice, and the follower says what it wants next.
+    cluster.deliver_one(is_part);
+    cluster.lose_all();
+    cluster.wake(1);
+    assert_eq!(parts(&cluster), [(10, false)]);
+    one_part(&mut cluster);
+    assert_eq!(parts(&cluster), [(20, true)]);
+    // The last answer is lost: the snapshot is known by then.
+    cluster.deliver_one(is_part);
+    cluster.lose_all();
+    cluster.wake(1);
+    one_part(&mut cluster);
+    assert_eq!(installed(&cluster, 3), [EntryId::new(5, 1)], "once");
+    assert_eq!(flow(&cluster, 1, 3), Flow::Replicate);
+    assert_eq!(cluster.applied(3), COMMANDS);
+    assert_eq!(cluster.violations, Vec::<String>::new());
+}
+
+#[test]
+fn between_heartbeats_one_message_is_on_its_way_to_a_follower_that_is_sent_a_snapshot() {
+    let mut cluster = behind(&in_parts());
+    let to_s3 = |cluster: &Cluster| cluster.network.iter().filter(|message| message.to.0 == 3).count();
+    assert_eq!(to_s3(&cluster), 1);
+    for at in 0..20 {
+        cluster.propose(1, &format!("more {at}")).unwrap();
+    }
+    cluster.deliver(|message| message.from.0 != 3 && message.to.0 != 3);
+    assert_eq!(to_s3(&cluster), 1, "neither proposals nor commits send more");
+    cluster.lose_all();
+    cluster.wake(1);
+    assert_eq!(to_s3(&cluster), 1, "the part is the heartbeat");
+    // An answer that comes twice sends the next part once.
+    cluster.deliver_one(is_part);
+    let answer = cluster.network.iter().find(|message| is_part_reply(message)).unwrap().clone();
+    cluster.deliver_one(is_part_reply);
+    cluster.step(1, Input::Receive(answer)).unwrap();
+    assert_eq!(to_s3(&cluster), 1);
+}
+
+#[test]
+fn parts_that_come_twice_or_out_of_order_do_no_harm() {
+    let mut cluster = behind(&in_parts());
+    let mut seen = Vec::new();
+    while installed(&cluster, 3).is_empty() {
+        let part = cluster.network.iter().find(|message| is_part(message)).unwrap().clone();
+        seen.push(part);
+        cluster.deliver_one(is_part);
+        // All that came before comes again, the newest first.
+        for old in seen.iter().rev() {
+            cluster.step(3, Input::Receive(old.clone())).unwrap();
+        }
+        cluster.deliver(is_part_reply);
+        assert!(seen.len() < 4, "it makes no progress");
+    }
+    assert_eq!(cluster.applied(3), COMMANDS);
+    assert_eq!(installed(&cluster, 3).len(), 1);
+    assert_eq!(flow(&cluster, 1, 3), Flow::Replicate);
+
+    // A part that comes before the one it belongs behind is not put anywhere else.
+    let mut cluster = behind(&in_parts());
+    cluster.step(3, Input::Receive(seen[2].clone())).unwrap();
+    assert_eq!(installed(&cluster, 3), []);
+    cluster.step(3, Input::Receive(seen[0].clone())).unwrap();
+    cluster.step(3, Input::Receive(seen[2].clone())).unwrap();
+    cluster.step(3, Input::Receive(seen[1].clone())).unwrap();
+    assert_eq!(installed(&cluster, 3), []);
+    cluster.step(3, Input::Receive(seen[2].clone())).unwrap();
+    assert_eq!(cluster.applied(3), COMMANDS);
+    assert_eq!(cluster.violations, Vec::<String>::new());
+}
+
+#[test]
+fn parts_of_an_older_snapshot_cost_a_follower_nothing_of_the_newer_one() {
+    let mut cluster = behind(&in_parts());
+    let mut older = cluster.network.iter().find(|message| is_part(message)).unwrap().clone();
+    write_without_s3(&mut cluster, &["zeta"]);
+    cluster.compact(1, 6).unwrap();
+    // A leader ends what it has begun; in its next term it begins with what it then has.
+    cluster.crash(1);
+    cluster.restart(1).unwrap();
+    assert!(cluster.elect(1, &[1, 2]));
+    cluster.network.clear();
+    cluster.wake(1);
+    cluster.deliver_one(|message| message.to.0 == 3);
+    cluster.deliver_one(|message| message.from.0 == 3);
+    older.term = Term(2);
+    one_part(&mut cluster);
+    assert_eq!(parts(&cluster), [(10, false)]);
+    // One that would begin the older one again, and one that stands for nothing new.
+    cluster.step(3, Input::Receive(older)).unwrap();
+    cluster.deliver(is_part_reply);
+    one_part(&mut cluster);
+    assert_eq!(parts(&cluster), [(20, false)], "what has come of the newer one is still there");
+    cluster.deliver(|_| true);
+    assert_eq!(installed(&cluster, 3), [EntryId::new(6, 1)]);
+
+    // The same with one that is passed over because all that it stands for is committed.
+    write_without_s3(&mut cluster, &["eta"]);
+    cluster.compact(1, 7).unwrap();
+    cluster.crash(1);
+    cluster.restart(1).unwrap();
+    assert!(cluster.elect(1, &[1, 2]));
+    cluster.wake(1);
+    cluster.deliver_one(|message| message.to.0 == 3);
+    cluster.deliver_one(|message| message.from.0 == 3);
+    one_part(&mut cluster);
+    let old = message(1, 3, 2, install((6, 1), &["any"]));
+    cluster.step(3, Input::Receive(old)).unwrap();
+    cluster.deliver(is_part_reply);
+    one_part(&mut cluster);
+    assert_eq!(parts(&cluster), [(20, false)]);
+}
+
+#[test]
+fn a_follower_that_crashes_in_the_middle_is_sent_the_snapshot_from_the_beginning() {
+    let mut cluster = behind(&in_parts());
+    one_part(&mut cluster);
+    one_part(&mut cluster);
+    cluster.crash(3);
+    cluster.restart(3).unwrap();
+    assert_eq!(cluster.server(3).snapshot(), None, "nothing of an unfinished snapshot is kept");
+    cluster.deliver(|_| true);
+    assert_eq!(offsets_sent(&cluster), [0, 10, 20, 0, 10, 20]);
+    assert_eq!(cluster.applied(3), COMMANDS);
+    assert_eq!(flow(&cluster, 1, 3), Flow::Replicate);
+}
+
+#[test]
+fn a_leader_that_compacts_again_in_the_middle_ends_what_it_has_begun_and_the_newer_snapshot_follows() {
+    let mut cluster = behind(&in_parts());
+    one_part(&mut cluster);
+    cluster.propose(1, "zeta").unwrap();
+    cluster.deliver(|message| message.from.0 != 3 && message.to.0 != 3);
+    cluster.compact(1, 6).unwrap();
+    // Were it to begin again each time, none would arrive where snapshots are taken faster than they travel.
+    one_part(&mut cluster);
+    assert_eq!(parts(&cluster), [(20, true)]);
+    assert_eq!(flow(&cluster, 1, 3), Flow::Snapshot { last_included_index: Index(5), offset: 20 });
+    cluster.deliver(|_| true);
+    assert_eq!(installed(&cluster, 3), [EntryId::new(5, 1), EntryId::new(6, 1)]);
+    assert_eq!(cluster.applied(3).len(), 6);
+    assert_eq!(cluster.violations, Vec::<String>::new());
+}
+
+#[test]
+fn an_older_snapshot_that_is_installed_while_a_newer_one_stands_is_followed_by_the_newer_one() {
+    let mut cluster = behind(&Options { snapshot_chunk_bytes: 100, ..in_parts() });
+    write_then_compact(&mut cluster);
+    // The whole older snapshot was on its way. What follows it is gone, too.
+    cluster.deliver(|_| true);
+    assert_eq!(installed(&cluster, 3), [EntryId::new(5, 1), EntryId::new(7, 1)]);
+    assert_eq!(flow(&cluster, 1, 3), Flow::Replicate);
+    assert_eq!(cluster.applied(3).len(), 7);
+}
+
+#[test]
+fn a_new_leader_in_the_middle_begins_with_its_own_snapshot() {
+    let mut cluster = behind(&in_parts());
+    one_part(&mut cluster);
+    one_part(&mut cluster);
+    let late = cluster.network.iter().find(|message| is_part(message)).unwrap().clone();
+    cluster.lose_all();
+    // S2 has the same five entries, and a snapshot of other bytes: what matters is what they stand for.
+    cluster.wake(1);
+    cluster.deliver_among(&[1, 2]);
+    assert_eq!(cluster.server(2).commit_index(), Index(5));
+    let other: Arc<[u8]> = b"alpha\nbeta\n\n\n\n\n\ngamma\ndelta\nepsilon".as_slice().into();
+    cluster.step(2, Input::Compact { upto: Index(5), data: other.clone() }).unwrap();
+    cluster.crash(1);
+    assert!(cluster.elect(2, &[2, 3]));
+    cluster.wake(2);
+    cluster.deliver_among(&[2, 3]);
+    assert_eq!(installed(&cluster, 3), [EntryId::new(5, 1)]);
+    assert_eq!(cluster.server(3).snapshot().unwrap().data, other, "and not a mixture");
+    // The old leader's last part comes too late.
+    cluster.step(3, Input::Receive(late)).unwrap();
+    assert_eq!(outcome(&cluster), AppendOutcome::StaleTerm);
+    assert_eq!(cluster.server(3).snapshot().unwrap().data, other);
+    assert_eq!(cluster.violations, Vec::<String>::new());
+}
+
+#[test]
+fn a_follower_that_crashes_with_the_snapshot_installed_has_it_afterwards() {
+    let mut cluster = behind(&in_parts());
+    cluster.deliver(|_| true);
+    cluster.crash(3);
+    cluster.restart(3).unwrap();
+    assert_eq!(cluster.server(3).log().base(), EntryId::new(5, 1));
+    assert_eq!(cluster.server(3).commit_index(), Index(5));
+    assert_eq!(cluster.applied(3), COMMANDS);
+    // And it can lead with it.
+    assert!(cluster.elect(3, &[2, 3]));
+    cluster.propose(3, "zeta").unwrap();
+    cluster.deliver_among(&[2, 3]);
+    assert_eq!(cluster.applied(3).len(), 6);
+    assert_eq!(cluster.violations, Vec::<String>::new());
+}
