@@ -47,8 +47,13 @@ pub(crate) fn explore(args: &Explore, out: &mut impl Write) -> Result<Verdict, E
     let search = search(args)?;
     let name = name(args);
     let mut sum = Sum::default();
-    for path in args.out.iter().filter(|path| path.exists()).chain(&args.merge) {
+    if let Some(path) = args.out.as_deref().filter(|path| path.exists()) {
         for line in lines(path, &name)? {
+            sum.add(line);
+        }
+    }
+    for path in &args.merge {
+        for line in load::require_results(path, lines(path, &name)?)? {
             sum.add(line);
         }
     }

@@ -10,7 +10,7 @@ use std::path::Path;
 use raft_sim::trace::{self, Limits, OnError, TraceError, TraceReport};
 use raft_sim::{Scenario, ScenarioFile, World};
 
-pub(crate) use results::{append_to, json_lines};
+pub(crate) use results::{append_to, json_lines, require_results};
 
 use crate::error::Error;
 use crate::outcome::Outcome;

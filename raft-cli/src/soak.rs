@@ -83,7 +83,7 @@ fn resumed(path: &Path, args: &Soak, sum: &mut Sum) -> Result<BTreeSet<u64>, Err
 pub(crate) fn merge(args: &Merge, out: &mut impl Write) -> Result<Verdict, Error> {
     let (mut sum, mut known) = (Sum::default(), BTreeMap::new());
     for path in &args.results {
-        for outcome in load::outcomes(path)? {
+        for outcome in load::require_results(path, load::outcomes(path)?)? {
             let run = (outcome.plan.clone(), outcome.duration_us, outcome.seed);
             match known.get(&run) {
                 None => {

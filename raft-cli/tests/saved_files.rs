@@ -133,3 +133,18 @@ fn texts_of_a_trace_put_no_control_characters_on_the_terminal() {
         }
     }
 }
+
+#[test]
+fn a_file_without_results_can_be_resumed_but_not_merged() {
+    let commands =
+        [("soak --seeds 0..1 --duration 2s", "merge"), ("explore --epochs 0..1", "explore --epochs 0..1 --merge")];
+    let expected = format!("{}: expected at least one result to merge, found none\n", path("no-results"));
+    for (command, merge) in commands {
+        assert_eq!(run("no-results", &format!("{command} --out FILE"), "").0, 0, "{command}");
+        for text in ["", "\u{feff}\r\n\n", "{\"se"] {
+            let (code, out, err) = run("no-results", &format!("{merge} FILE"), text);
+            assert_eq!((code, out.as_str()), (2, ""), "{merge}: {text:?}");
+            assert!(err.ends_with(&expected), "{err}");
+        }
+    }
+}

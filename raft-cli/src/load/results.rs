@@ -48,6 +48,14 @@ pub(crate) fn json_lines<T: DeserializeOwned>(path: &Path) -> Result<Vec<T>, Err
     lines.filter(|(_, line)| !line.trim_ascii().is_empty()).map(parse).collect()
 }
 
+/// Rejects a file to merge that has no results. A shard that failed at its start leaves such a file.
+pub(crate) fn require_results<T>(path: &Path, results: Vec<T>) -> Result<Vec<T>, Error> {
+    if results.is_empty() {
+        return Err(Error::unreadable(path, "expected at least one result to merge, found none"));
+    }
+    Ok(results)
+}
+
 /// Opens a result file to add lines. A last line that is cut off is removed; a complete one gets its line ending.
 pub(crate) fn append_to(path: &Path) -> Result<File, Error> {
     let open = || {
