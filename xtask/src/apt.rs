@@ -20,7 +20,7 @@ pub(crate) fn ensure(packages: &[&str], why: &str) -> Result<(), Error> {
     let names = missing.join(" ");
     if !is_usable() {
         return Err(Error::missing(
-            format!("What Debian calls {names}"),
+            format!("The Debian package set `{names}`"),
             format!("It is needed {why}. On Debian or Ubuntu: sudo apt-get install --no-install-recommends {names}"),
         ));
     }

@@ -16,12 +16,12 @@ pub(crate) enum Request {
 }
 
 const COMMANDS: &str = "Commands:
-  play    Install what is missing, build the page, serve it on this machine and open it
-  test    Install what is missing, then run every check of the project
-  build   Install what is missing and leave the static site in dist/, with a table of sizes
-  dist    Leave all that is given to others in release/: site, npm package, crates, command, checksums
-  serve   Serve a directory that is already built, and nothing else
-  setup   Only install what `play` needs";
+  play    Install missing tools, build the page, serve it on this machine and open it
+  test    Install missing tools, then run every check of the project
+  build   Install missing tools and build the static site in dist/, with a table of sizes
+  dist    Build all release artifacts into release/: site, npm package, crates, command, checksums
+  serve   Serve a directory that is already built
+  setup   Install the tools that `play` needs";
 
 /// Reads the words after `cargo xtask`.
 pub(crate) fn parse(words: &[String]) -> Result<Request, Error> {
@@ -69,7 +69,7 @@ fn dist(options: &mut Options<'_>) -> Result<Request, Error> {
     let mut since = None;
     while let Some(option) = options.next()? {
         match option.name {
-            "--since" => since = Some(options.value(&option, "a revision of git")?.to_owned()),
+            "--since" => since = Some(options.value(&option, "a git revision")?.to_owned()),
             _ => return options.help_or_unknown(&option, DIST_HELP),
         }
     }
@@ -170,7 +170,7 @@ impl<'a> Options<'a> {
             .split(',')
             .map(|wanted| {
                 let unknown =
-                    || Error::usage(format!("`{}` got `{wanted}`, which is no check.", option.name), known_checks());
+                    || Error::usage(format!("`{}` got `{wanted}`, which is not a check.", option.name), known_checks());
                 checks::names().find(|name| *name == wanted.trim()).ok_or_else(unknown)
             })
             .collect()
@@ -190,7 +190,7 @@ impl<'a> Options<'a> {
     }
 
     fn where_to_look(&self) -> String {
-        format!("`cargo xtask {} --help` lists what there is.", self.command)
+        format!("`cargo xtask {} --help` lists the options.", self.command)
     }
 }
 
@@ -200,65 +200,65 @@ fn known_checks() -> String {
 
 fn general_help() -> String {
     format!(
-        "The Raft Playground's own commands.
+        "Build, serve and test the Raft Playground.
 
 Usage: cargo xtask <command> [options]
 
 {COMMANDS}
 
-`cargo xtask <command> --help` says more about each."
+`cargo xtask <command> --help` describes a command."
     )
 }
 
-const PLAY_HELP: &str = "Install what is missing, build the page, serve it on 127.0.0.1 and open it in the browser.
+const PLAY_HELP: &str = "Install missing tools, build the page, serve it on 127.0.0.1 and open it in the browser.
 
 Usage: cargo xtask play [--port N] [--no-open]
 
-  --port N    Serve on this port, or fail when it is taken. Without it: 8080, or the next free port
-  --no-open   Do not open a browser (none is opened either where there is no desktop)
+  --port N    Serve on this port, or fail if it is in use. Default: 8080, or the next free port
+  --no-open   Do not open a browser (the default on machines without a desktop)
 
-What is already installed or built from the same sources is not done again.";
+Steps that are up to date are skipped.";
 
 const SERVE_HELP: &str = "Serve a directory of static files on 127.0.0.1, with the page's own security headers.
 
 Usage: cargo xtask serve [--port N] [--dir PATH]
 
-  --port N     Serve on this port, or fail when it is taken. Without it: 8080, or the next free port
-  --dir PATH   What to serve. Without it: dist/, where `cargo xtask build` leaves the site";
+  --port N     Serve on this port, or fail if it is in use. Default: 8080, or the next free port
+  --dir PATH   Directory to serve. Default: dist/, the output of `cargo xtask build`";
 
 const BUILD_HELP: &str =
-    "Install what is missing and leave the static site in dist/, ready for any web server and any path.
+    "Install missing tools and build the static site in dist/, ready for any web server and any path.
 
 Usage: cargo xtask build
 
 Prints the size of every module and script, raw and gzipped, against the project's budgets.";
 
-const DIST_HELP: &str = "Leave all that is given to others in release/, which is replaced.
+const DIST_HELP: &str = "Build all release artifacts into release/, which is replaced.
 
 Usage: cargo xtask dist [--since REV]
 
-  --since REV   See that the crates' public parts have changed no more since that revision than their version says
+  --since REV   Check that public API changes since this git revision follow semantic versioning
 
-  release/site/         The static site, as `cargo xtask build` leaves it in dist/
-  release/npm/          The same as a package for npm, packed as it would be published, and unpacked
+  release/site/         The static site, a copy of dist/
+  release/npm/          The npm package, packed and unpacked
   release/crates/       The crates as they would be published
   release/bin/          The command raft-sim for this machine
   release/SHA256SUMS    A checksum for each file, for `sha256sum --check`
-  release/CONTENTS.txt  What is printed at the end: sizes, and each file's integrity for script tags";
+  release/CONTENTS.txt  File sizes and integrity hashes for script tags (also printed at the end)";
 
-const SETUP_HELP: &str = "Install what building the page needs, and nothing else.
+const SETUP_HELP: &str = "Install the tools needed to build the page.
 
 Usage: cargo xtask setup [--test]
 
-  --test   Install what `cargo xtask test` needs besides: wasm-pack, a browser and its driver, Playwright";
+  --test   Also install the tools for `cargo xtask test`: wasm-pack, a browser and its driver, Playwright";
 
 fn test_help() -> String {
-    let mut help = "Install what is missing, then run every check. Ends with a table and a line `N passed, N failed`.
+    let mut help = "Install missing tools, then run every check. Ends with a table and a line `N passed, N failed`.
 
 Usage: cargo xtask test [--only NAME,...] [--skip NAME,...]
 
-  --only NAMES   Run these checks alone
-  --skip NAMES   Run all but these
+  --only NAMES   Run only these checks
+  --skip NAMES   Skip these checks
 
 Checks, in the order in which they run:"
         .to_owned();
@@ -291,7 +291,7 @@ mod tests {
     fn a_release_may_be_compared_with_a_revision() {
         assert_eq!(parsed("dist").unwrap(), Request::Dist { since: None });
         assert_eq!(parsed("dist --since v0.1.0").unwrap(), Request::Dist { since: Some("v0.1.0".to_owned()) });
-        assert!(refusal("dist --since").contains("`--since` needs a revision of git"));
+        assert!(refusal("dist --since").contains("`--since` needs a git revision"));
     }
 
     #[test]
@@ -312,7 +312,7 @@ mod tests {
         assert!(refusal("play --port 70000").contains("got `70000`"));
         assert!(refusal("play --no-open=1").contains("takes no value"));
         assert!(refusal("build --fast").contains("no option `--fast`"));
-        assert!(refusal("test --only wsam").contains("`wsam`, which is no check"));
+        assert!(refusal("test --only wsam").contains("`wsam`, which is not a check"));
     }
 
     #[test]

@@ -67,13 +67,13 @@ const CHECKS: [Check; 12] = [
     },
     Check {
         name: "no-std",
-        about: "raft-core compiles without std, and depends on nothing",
+        about: "raft-core compiles without std and has no dependencies",
         prepare: |tools| tools.bare_metal().map(drop),
         run: no_std,
     },
     Check {
         name: "crates",
-        about: "The crates can be packed for others, with their licenses (cargo package)",
+        about: "The crates can be packaged with their licenses (cargo package)",
         prepare: |_| Ok(()),
         run: |tools, step| release::pack(tools, step).map(|_| Verdict::Holds),
     },
@@ -96,7 +96,7 @@ const CHECKS: [Check; 12] = [
     },
     Check {
         name: "types",
-        about: "TypeScript of the page and of its tests, strictly (npm run check)",
+        about: "Strict type check of the page and its tests (npm run check)",
         prepare: |tools| {
             tools.web_packages()?;
             tools.browser_test_packages()?;
@@ -129,7 +129,7 @@ const CHECKS: [Check; 12] = [
     },
     Check {
         name: "site",
-        about: "The site is built, and weighs no more than it may",
+        about: "The site builds and is within its size budgets",
         prepare: Tools::site,
         run: |tools, step| {
             let report = sizes::weigh(&tools.workspace.dist())?;
@@ -227,9 +227,7 @@ fn tested(step: &Step, command: &mut Command, count: fn(&str) -> Counts) -> Resu
 /// A run that ended badly has at least one failure, even when none was counted; one that tested nothing has not passed.
 fn judged(counted: Counts, succeeded: bool) -> Result<Counts, Error> {
     match (succeeded, counted) {
-        (true, Counts { passed: 0, failed: 0 }) => {
-            Err(Error::unfit("no test was run", "a run without tests proves nothing"))
-        }
+        (true, Counts { passed: 0, failed: 0 }) => Err(Error::unfit("no test was run", "expected at least one test")),
         (false, Counts { passed, failed: 0 }) => Ok(Counts { passed, failed: 1 }),
         _ => Ok(counted),
     }

@@ -26,7 +26,7 @@ pub(crate) fn program(dir: &Path, name: &str) -> Command {
 pub(crate) fn ensure(dir: &Path, whose: &str) -> Result<(), Error> {
     let manifest = dir.join("package.json");
     if !manifest.is_file() {
-        return Err(Error::missing(format!("{}", manifest.display()), "Without it there are no packages to install."));
+        return Err(Error::missing(format!("{}", manifest.display()), "It lists the packages to install."));
     }
     let lock = dir.join("package-lock.json");
     if is_current(modified(&lock), modified(&installed_list(dir))) {

@@ -78,7 +78,7 @@ fn cache_directory() -> Result<PathBuf, Error> {
         variable("XDG_CACHE_HOME").or_else(|| variable("HOME").map(|home| home.join(".cache")))
     };
     base.map(|base| base.join("raft-playground")).ok_or_else(|| {
-        Error::missing("A directory for tools", "Set HOME (LOCALAPPDATA on Windows) to one that can be written.")
+        Error::missing("A directory for tools", "Set HOME (LOCALAPPDATA on Windows) to a writable directory.")
     })
 }
 

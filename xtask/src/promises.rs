@@ -25,16 +25,13 @@ pub(crate) fn compile_as_packed(tools: &Tools) -> Result<(), Error> {
     let oldest = tools.workspace.oldest_rust()?;
     let is_in_use = rustc_in_use().is_some_and(|version| version == oldest);
     if !is_in_use {
-        step(
-            &format!("Install Rust {oldest}, the oldest that the crates promise (rustup toolchain install)"),
-            |step| {
-                let mut rustup = Command::new("rustup");
-                rustup.args(["toolchain", "install", &oldest, "--profile", "minimal"]);
-                step.run(&mut rustup)?.ok().map(drop)
-            },
-        )?;
+        step(&format!("Install Rust {oldest}, the minimum supported version (rustup toolchain install)"), |step| {
+            let mut rustup = Command::new("rustup");
+            rustup.args(["toolchain", "install", &oldest, "--profile", "minimal"]);
+            step.run(&mut rustup)?.ok().map(drop)
+        })?;
     }
-    step(&format!("Compile the crates as they are packed, with Rust {oldest} (cargo publish --dry-run)"), |step| {
+    step(&format!("Compile the packaged crates with Rust {oldest} (cargo publish --dry-run)"), |step| {
         let mut cargo = Command::new("cargo");
         cargo.args(AS_PACKED).args(["--package", "raft-cli"]).current_dir(tools.workspace.root());
         if !is_in_use {
@@ -43,7 +40,7 @@ pub(crate) fn compile_as_packed(tools: &Tools) -> Result<(), Error> {
         step.run(&mut cargo)?.ok().map(drop)
     })?;
     let wasm = tools.wasm()?;
-    step("Compile raft-wasm as it is packed (cargo publish --dry-run)", |step| {
+    step("Compile the packaged raft-wasm (cargo publish --dry-run)", |step| {
         let words = [AS_PACKED.as_slice(), &["--package", "raft-wasm", "--target", toolchain::WASM]].concat();
         step.run(&mut wasm.cargo(&tools.workspace, &words))?.ok().map(drop)
     })
@@ -52,7 +49,7 @@ pub(crate) fn compile_as_packed(tools: &Tools) -> Result<(), Error> {
 /// Compares what is public with what it was at a revision of git.
 pub(crate) fn change_as_versioned(tools: &Tools, revision: &str) -> Result<(), Error> {
     let program = programs::cargo_program(SEMVER_CHECKS, SEMVER_CHECKS, SEMVER_CHECKS_VERSION)?.join(SEMVER_CHECKS);
-    step(&format!("Compare what is public with {revision} ({SEMVER_CHECKS})"), |step| {
+    step(&format!("Compare the public API with {revision} ({SEMVER_CHECKS})"), |step| {
         let mut compare = Command::new(program);
         // It calls cargo, and is called as cargo calls it.
         compare

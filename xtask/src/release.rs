@@ -50,7 +50,7 @@ pub(crate) fn pack(tools: &Tools, step: &Step) -> Result<Vec<PathBuf>, Error> {
         let bytes = std::fs::metadata(&path).map_err(|cause| Error::file("weigh", &path, cause))?.len();
         if bytes > CRATE_BYTES_MAX {
             let expected = format!("expected at most {}: see `cargo package --list`", kilobytes(CRATE_BYTES_MAX));
-            return Err(Error::unfit(format!("the crate {name} weighs {}", kilobytes(bytes)), expected));
+            return Err(Error::unfit(format!("the crate {name} has a size of {}", kilobytes(bytes)), expected));
         }
         weights.push(format!("{name} {}", kilobytes(bytes)));
         packed.push(path);
@@ -73,7 +73,7 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
     promises::compile_as_packed(tools)?;
     match since {
         Some(revision) => promises::change_as_versioned(tools, revision)?,
-        None => println!("The crates' public parts are compared with none: `--since REV` names a revision of git."),
+        None => println!("The public API check is skipped. Enable it with `--since REV`."),
     }
     tools.site()?;
     let package = workspace.scratch().join("npm");
@@ -88,7 +88,7 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
         step.run(&mut cargo)?.ok()?;
         Ok(compiled(workspace))
     })?;
-    let files = step("Put them into release/, with their checksums", |_| {
+    let files = step("Copy the artifacts to release/ and write checksums", |_| {
         empty(&release)?;
         copy_all(&workspace.dist(), &release.join("site"))?;
         copy_all(&package, &release.join("npm"))?;
@@ -102,10 +102,7 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
         Ok(files)
     })?;
     println!("\n{}", contents(&files));
-    println!(
-        "All of it is in {}; `sha256sum --check SHA256SUMS` there tells whether it is still the same.",
-        release.display()
-    );
+    println!("The release is in {}. To verify it, run `sha256sum --check SHA256SUMS` there.", release.display());
     Ok(())
 }
 
@@ -156,7 +153,7 @@ fn checksums(files: &[File]) -> String {
 
 /// What a page must know that insists on scripts.
 const ABOUT_INTEGRITY: &str =
-    "A script tag's `integrity` holds for the file that it names, an import map's for what that imports.";
+    "A script tag's `integrity` covers only its own file. Use an import map to cover the imported files.";
 
 /// Sizes, checksums and integrity of all files.
 fn contents(files: &[File]) -> String {

@@ -23,7 +23,7 @@ pub(crate) fn serve(dir: &Path, port: Option<u16>, open: bool) -> Result<(), Err
     if !root.join("index.html").is_file() {
         return Err(Error::missing(
             format!("{}", root.join("index.html").display()),
-            "`cargo xtask build` makes the site; `--dir` names another directory to serve.",
+            "Run `cargo xtask build` first, or choose another directory with `--dir`.",
         ));
     }
     let listener = listen(port)?;
@@ -65,7 +65,10 @@ fn first_free(ports: std::ops::Range<u16>) -> Result<TcpListener, Error> {
 }
 
 fn port_error(what: &str, cause: &std::io::Error) -> Error {
-    Error::unfit(format!("cannot listen on {what} of 127.0.0.1: {cause}"), "`--port N` chooses another, `--port 0` any")
+    Error::unfit(
+        format!("cannot listen on {what} of 127.0.0.1: {cause}"),
+        "choose another port with `--port N`, or any free port with `--port 0`",
+    )
 }
 
 fn converse(root: &Path, stream: TcpStream) -> std::io::Result<()> {
@@ -128,7 +131,7 @@ fn open_browser(url: &str) {
     match command.spawn() {
         // Some of these stay until the browser is closed.
         Ok(mut child) => drop(std::thread::spawn(move || child.wait())),
-        Err(_) => println!("No browser could be opened from here: open the address above in one."),
+        Err(_) => println!("Could not open a browser. Open the address above manually."),
     }
 }
 

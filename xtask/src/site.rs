@@ -52,18 +52,8 @@ struct Module {
 /// pay for it.
 const MODULES: [Module; 3] = [
     Module { about: "the engine", name: "raft_wasm", fast: false, features: &[] },
-    Module {
-        about: "the engine that writes traces",
-        name: "raft_wasm_trace",
-        fast: false,
-        features: &["--features", "trace"],
-    },
-    Module {
-        about: "the engine that searches",
-        name: "raft_wasm_explore",
-        fast: true,
-        features: &["--features", "explore"],
-    },
+    Module { about: "the trace engine", name: "raft_wasm_trace", fast: false, features: &["--features", "trace"] },
+    Module { about: "the search engine", name: "raft_wasm_explore", fast: true, features: &["--features", "explore"] },
 ];
 
 /// Builds what is not already built from the same sources.
@@ -97,14 +87,14 @@ pub(crate) fn engine(tools: &Tools) -> Result<bool, Error> {
 
         // The next one is compiled to the same file.
         let compiled = workspace.target().join(toolchain::WASM).join("wasm").join("raft_wasm.wasm");
-        step("Write its JavaScript glue (wasm-bindgen)", |step| {
+        step("Generate the JavaScript bindings (wasm-bindgen)", |step| {
             let mut command = Command::new(wasm_bindgen.join("wasm-bindgen"));
             command.args(["--target", "web", "--out-name", name, "--out-dir"]).arg(workspace.engine()).arg(&compiled);
             step.run(&mut command)?.ok().map(drop)
         })?;
 
         let module = workspace.engine().join(format!("{name}_bg.wasm"));
-        step("Make it small (wasm-opt)", |step| {
+        step("Optimize for size (wasm-opt)", |step| {
             let mut command = npm::program(&workspace.web(), "wasm-opt");
             let passes: &[&str] = if *fast { &["-O3"] } else { &WASM_PASSES };
             command.args(passes).args(WASM_FEATURES).arg(&module).arg("-o").arg(&module);

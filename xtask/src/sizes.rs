@@ -124,8 +124,8 @@ pub(crate) fn weigh(dist: &Path) -> Result<Report, Error> {
     }
     if wasm_gzip_bytes == 0 || script_gzip_bytes == 0 {
         return Err(Error::unfit(
-            format!("{} holds no module, or index.html loads no script", dist.display()),
-            "the site is not what the budgets are about",
+            format!("{} contains no wasm module, or index.html loads no script", dist.display()),
+            "the size budgets need a complete site",
         ));
     }
     let gzipped = |name, bytes, bytes_max| Budget { name, gzipped: true, bytes, bytes_max };
@@ -287,7 +287,7 @@ mod tests {
     #[test]
     fn a_site_without_a_module_is_not_within_budget_but_wrong() {
         let dist = site("empty", &[("index.html", b"<p>nothing</p>")]);
-        assert!(weigh(&dist).unwrap_err().to_string().contains("holds no module"));
+        assert!(weigh(&dist).unwrap_err().to_string().contains("contains no wasm module"));
         std::fs::remove_dir_all(dist).unwrap();
     }
 

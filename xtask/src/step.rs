@@ -246,8 +246,8 @@ fn not_started(line: &str, command: &Command, cause: &std::io::Error) -> Error {
     }
     let remedy = match program.trim_end_matches(".cmd") {
         "npm" | "npx" | "node" => "Install Node.js 20 or later (https://nodejs.org); npm comes with it.".to_owned(),
-        "rustup" => "Install Rust by rustup (https://rustup.rs).".to_owned(),
-        _ => format!("It was needed for `{line}`; see that it is installed and on PATH."),
+        "rustup" => "Install Rust with rustup (https://rustup.rs).".to_owned(),
+        _ => format!("It was needed for `{line}`; check that it is installed and on PATH."),
     };
     Error::missing(format!("The program `{program}`"), remedy)
 }

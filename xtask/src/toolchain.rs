@@ -79,7 +79,7 @@ pub(crate) fn for_wasm(workspace: &Workspace) -> Result<Toolchain, Error> {
         _ if fallback => {}
         Ok(()) => {
             return Err(Error::unfit(
-                format!("rustup has added {WASM}, but the `rustc` on PATH does not know it"),
+                format!("rustup has added {WASM}, but the `rustc` on PATH cannot use it"),
                 "put rustup's directory (~/.cargo/bin) in front of other Rust compilers on PATH",
             ));
         }
@@ -91,7 +91,7 @@ pub(crate) fn for_wasm(workspace: &Workspace) -> Result<Toolchain, Error> {
     }
     Err(Error::unfit(
         format!("the toolchain `{DEBIAN}` was set up but does not compile for {WASM}"),
-        format!("see what `RUSTUP_TOOLCHAIN={DEBIAN} rustc --target {WASM}` says"),
+        format!("check the output of `RUSTUP_TOOLCHAIN={DEBIAN} rustc --target {WASM}`"),
     ))
 }
 
@@ -159,8 +159,8 @@ fn by_hand(refusal: &Error) -> Error {
     Error::missing(
         format!("{refusal}\nRust's standard library for {WASM}"),
         format!(
-            "`rustup target add {WASM}` installs it where rustup can download. Where it cannot, a Debian on which this \
-             command is run as root builds it from Debian's own packages."
+            "`rustup target add {WASM}` installs it. If rustup cannot download, run this command as root on \
+             Debian to build it from Debian's packages."
         ),
     )
 }
@@ -169,8 +169,8 @@ fn by_hand(refusal: &Error) -> Error {
 fn borrowed_linker() -> Result<PathBuf, Error> {
     let asked = |words: &[&str]| -> Result<String, Error> {
         let output = Command::new("rustc").args(words).stdin(Stdio::null()).output();
-        let output =
-            output.map_err(|_| Error::missing("The program `rustc`", "Install Rust by rustup (https://rustup.rs)."))?;
+        let output = output
+            .map_err(|_| Error::missing("The program `rustc`", "Install Rust with rustup (https://rustup.rs)."))?;
         Ok(String::from_utf8_lossy(&output.stdout).into_owned())
     };
     let sysroot = asked(&["--print", "sysroot"])?;
@@ -182,11 +182,11 @@ fn borrowed_linker() -> Result<PathBuf, Error> {
 fn make_debian_toolchain(workspace: &Workspace, probe: &Probe) -> Result<(), Error> {
     apt::ensure(&DEBIAN_PACKAGES, "to compile for wasm32, since rustup could not download that target")?;
     if !probe.passes(Command::new(DEBIAN_RUSTC).env_remove("LD_LIBRARY_PATH")) {
-        step("Build Rust's standard library for wasm32 from Debian's source of it", |step| {
+        step("Build Rust's standard library for wasm32 from Debian's source package", |step| {
             copy_library(&build_standard_library(step, workspace)?, Path::new(DEBIAN_WASM_LIBRARY))
         })?;
     }
-    step(&format!("Make Debian's Rust known to rustup as the toolchain `{DEBIAN}`"), |step| {
+    step(&format!("Register Debian's Rust with rustup as the toolchain `{DEBIAN}`"), |step| {
         step.run(Command::new("rustup").args(["toolchain", "link", DEBIAN, "/usr"]))?.ok().map(drop)
     })
 }

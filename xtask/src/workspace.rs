@@ -79,7 +79,10 @@ impl Workspace {
         let path = self.root.join("Cargo.toml");
         let text = std::fs::read_to_string(&path).map_err(|cause| Error::file("read", &path, cause))?;
         let version = rust_version_in(&text).ok_or_else(|| {
-            Error::unfit(format!("{} says no rust-version", path.display()), "the crates promise one")
+            Error::unfit(
+                format!("{} has no rust-version", path.display()),
+                "set the minimum supported Rust version there",
+            )
         })?;
         Ok(format!("{version}.0"))
     }
@@ -90,7 +93,7 @@ impl Workspace {
         let text = std::fs::read_to_string(&path).map_err(|cause| Error::file("read", &path, cause))?;
         version_in_lock(&text, package).ok_or_else(|| {
             Error::unfit(
-                format!("{} holds no package `{package}`", path.display()),
+                format!("{} contains no package `{package}`", path.display()),
                 "`cargo metadata` brings it up to date",
             )
         })
