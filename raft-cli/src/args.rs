@@ -18,7 +18,7 @@ pub(crate) const EXIT_FAILS: u8 = 1;
 /// The exit code when there is no verdict.
 pub(crate) const EXIT_ERROR: u8 = 2;
 
-/// Runs Raft clusters in a simulated world, and says whether they kept Raft's promises.
+/// Simulate Raft clusters and check their safety properties.
 #[derive(Parser, Debug)]
 #[command(name = "raft-sim", version, after_help = EXIT_CODES)]
 pub(crate) struct Args {
@@ -41,227 +41,227 @@ const EXIT_CODES: &str = "Exit codes: 0 all properties hold, 1 one does not or a
 
 #[derive(Subcommand, Debug)]
 pub(crate) enum Task {
-    /// Lives a scenario and says how it ends.
+    /// Run a scenario and print the result.
     Run(Run),
-    /// Checks a trace, whichever Raft wrote it.
+    /// Check a trace from any Raft implementation.
     Check(Check),
-    /// Lives many runs drawn from seeds, and says how each ends.
+    /// Run many randomly generated scenarios and report the result of each.
     #[command(after_help = SOAK_HELP)]
     Soak(Soak),
-    /// Says what several soaks, such as the shards of one, came to together.
+    /// Merge the result files of several soak runs.
     Merge(Merge),
-    /// Switches off one rule of Raft after another, and says how soon random runs find that out.
+    /// Measure how quickly random runs detect each disabled rule.
     #[command(after_help = RULES_HELP)]
     Rules(Rules),
-    /// Searches for a violation step by step, in any order in which things could happen, and tells its shortest story.
+    /// Search random event orders for a violation and print the shortest counterexample found.
     #[command(after_help = EXPLORE_HELP)]
     Explore(Explore),
-    /// Switches off one rule of Raft after another, and says how soon a search step by step finds that out.
+    /// Measure how quickly `explore` detects each disabled rule.
     #[command(after_help = EXPLORE_RULES_HELP)]
     ExploreRules(ExploreRules),
-    /// Tries everything that can happen in a small world, up to a number of steps.
+    /// Check every event order of a small cluster, up to a number of steps.
     #[command(after_help = EXHAUST_HELP)]
     Exhaust(Exhaust),
-    /// Leaves out inputs of a scenario as long as it violates the same property.
+    /// Remove inputs from a scenario while it still violates the same property.
     Shrink(Shrink),
-    /// Draws a run: who sent what to whom, and what came of it.
+    /// Draw the messages and decisions of a run as a sequence diagram.
     Show(Show),
-    /// Prints the JSON Schema of scenarios, for editors and other programs.
+    /// Print the JSON Schema of scenarios.
     Schema,
 }
 
 const EXPLORE_HELP: &str = "\
-The work is cut into epochs of 64 runs. Each rests on nothing but the arguments and its number, so however many share the work,
-the same is found. It ends with the first epoch that finds something (--all goes on), and that epoch's shortest story is told.
-Without --on, a single rule that is switched off is looked for where it shows soonest.
+The search runs in epochs of 64 runs. An epoch depends only on the arguments and its number, so the result is the same
+for any number of threads or shards. The search stops after the first epoch with a finding, unless --all is given, and
+prints the shortest counterexample of that epoch. The default for --on is `rule`.
 
 A --goal may be a state instead of a violation: two_leaders, split_vote_thrice, overwritten_entry, leader_without_contact,
-figure_8_c, or an expression such as 'any(L: L.leads and L.term < term) and committed > 1' (docs/goals.md). Of such a goal the exit
-code says whether it was reached: 0 if so, 1 if not.
+figure_8_c, or an expression such as 'any(L: L.leads and L.term < term) and committed > 1' (docs/goals.md).
+The exit code is then 0 if the state was reached, and 1 otherwise.
 
-One shard a task of a Slurm array:
+One shard per task of a Slurm array:
   #SBATCH --array=0-99
   raft-sim explore --on all --all --epochs 0..1000000 --shard $SLURM_ARRAY_TASK_ID/100 --jobs $SLURM_CPUS_PER_TASK \\
     --out explore-$SLURM_ARRAY_TASK_ID.jsonl
-or a pod of a Kubernetes Indexed Job (completions: 100):
+One shard per pod of a Kubernetes Indexed Job (completions: 100):
   raft-sim explore --on all --all --epochs 0..1000000 --shard $JOB_COMPLETION_INDEX/100 --out /data/$JOB_COMPLETION_INDEX.jsonl
-and then, to see whether all epochs are there and what they came to:
+Then merge the results and check for missing epochs:
   raft-sim explore --on all --all --epochs 0..1000000 --merge explore-*.jsonl";
 
 const EXHAUST_HELP: &str = "\
-Breadth first: a violation that is found could not be found in fewer steps. What it says at the end always names the bound that was
-reached, and what is not in it. A message that is lost is one that never arrives, so losses take no step. The exit code is 0
-when nothing was found, wherever it ended.";
+The search is breadth-first, so a counterexample has the fewest possible steps. The summary states the bounds reached
+and the features not covered. A lost message is one that is never delivered, so a loss takes no step.
+The exit code is 0 if no violation was found, even if the time or memory limit stopped the search.";
 
 const RULES_HELP: &str = "\
-Each rule is a line of JSON: for each search the first seed, how many runs there were, the processor time that they took, and
-what the last one broke. The exit code is 1 if a search was given up.";
+Prints one line of JSON per rule. For each search it has the first seed, the number of runs, the CPU time, and the check
+that failed in the last run. The exit code is 1 if a search reached its limit.";
 
 const EXPLORE_RULES_HELP: &str = "\
-Each rule is a line of JSON: for each search its seed, how many runs and steps there were, the processor time that they took, the
-property that was violated, how many steps the story has once it is short, and the time that took; and the shortest story of all, as
-the page's links have it behind #r=. The exit code is 1 if a search was given up.";
+Prints one line of JSON per rule. For each search it has the seed, the numbers of runs and steps, the CPU time, the
+violated property, the number of steps after shrinking, and the time spent shrinking. The field `story` is the shortest
+counterexample, encoded as in a page link after #r=. The exit code is 1 if a search reached its limit.";
 
 const SOAK_HELP: &str = "\
-Each run is a line of JSON with its verdict. With --out a soak that was stopped goes on where it was.
+Prints one line of JSON per run, with its verdict. With --out, an interrupted soak resumes where it stopped.
 
-One shard a task of a Slurm array:
+One shard per task of a Slurm array:
   #SBATCH --array=0-99
   raft-sim soak --seeds 0..1000000 --faults swarm --shard $SLURM_ARRAY_TASK_ID/100 --jobs $SLURM_CPUS_PER_TASK \\
     --out soak-$SLURM_ARRAY_TASK_ID.jsonl
-or a pod of a Kubernetes Indexed Job (completions: 100):
+One shard per pod of a Kubernetes Indexed Job (completions: 100):
   raft-sim soak --seeds 0..1000000 --faults swarm --shard $JOB_COMPLETION_INDEX/100 --out /data/$JOB_COMPLETION_INDEX.jsonl
-and then, to see whether all seeds are there and what they came to:
+Then merge the results and check for missing seeds:
   raft-sim merge --seeds 0..1000000 soak-*.jsonl";
 
-/// Lives many runs drawn from seeds, and says how each ends.
+/// Run many randomly generated scenarios and report the result of each.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Soak {
-    /// Which seeds, the last one excluded.
+    /// Range of seeds; B is excluded.
     #[arg(long, value_name = "A..B", value_parser = seeds)]
     pub(crate) seeds: Range<u64>,
-    /// What goes wrong in them.
-    #[arg(long, value_name = "PLAN", default_value = "swarm", value_parser = plan())]
+    /// Fault profile.
+    #[arg(long, value_name = "PROFILE", default_value = "swarm", value_parser = plan())]
     pub(crate) faults: Plan,
-    /// How long each run is, such as `60s`, in virtual time.
+    /// Duration of each run in virtual time, such as `60s`.
     #[arg(long, default_value = "60s", value_parser = duration_us)]
     pub(crate) duration: u64,
-    /// How many run at a time; all processors by default.
+    /// Number of threads. Default: one per processor.
     #[arg(long)]
     pub(crate) jobs: Option<NonZeroUsize>,
-    /// Only the seeds of this shard: I of N, counted from 0.
+    /// Run only the seeds of shard I of N, counted from 0.
     #[arg(long, value_name = "I/N", default_value = "0/1")]
     pub(crate) shard: Shard,
-    /// Rules of Raft that no server follows, by their names, to see what finds that out.
+    /// Names of the rules to disable on all servers.
     #[arg(long, value_name = "RULE,...", value_delimiter = ',', value_parser = rule)]
     pub(crate) rules_off: Vec<Rule>,
-    /// Adds the lines to this file, and passes over the seeds that it holds already.
+    /// Append the results to this file, and skip the seeds that it already contains.
     #[arg(long)]
     pub(crate) out: Option<PathBuf>,
 }
 
-/// Switches off one rule of Raft after another, and says how soon random runs find that out.
+/// Measure how quickly random runs detect each disabled rule.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Rules {
-    /// Only these rules, by their names.
+    /// Names of the rules to measure. Default: all.
     #[arg(value_name = "RULE", value_parser = rule)]
     pub(crate) rules: Vec<Rule>,
-    /// What goes wrong beside.
-    #[arg(long, value_name = "PLAN", default_value = "hunt", value_parser = plan())]
+    /// Fault profile.
+    #[arg(long, value_name = "PROFILE", default_value = "hunt", value_parser = plan())]
     pub(crate) faults: Plan,
-    /// How long each run is, in virtual time.
+    /// Duration of each run in virtual time, such as `60s`.
     #[arg(long, default_value = "10s", value_parser = duration_us)]
     pub(crate) duration: u64,
-    /// How many searches there are for each rule, a million seeds apart.
+    /// Number of searches per rule. Their first seeds are a million apart.
     #[arg(long, default_value = "5")]
     pub(crate) searches: NonZeroUsize,
-    /// After how many runs a search is given up.
+    /// Maximum number of runs per search.
     #[arg(long, default_value = "1000000", value_parser = clap::value_parser!(u64).range(1..=1_000_000))]
     pub(crate) runs_max: u64,
-    /// After how much processor time a search is given up.
+    /// Maximum CPU time per search.
     #[arg(long, default_value = "60s", value_parser = duration_us)]
     pub(crate) cpu_max: u64,
-    /// How many searches run at a time; all processors by default.
+    /// Number of threads. Default: one per processor.
     #[arg(long)]
     pub(crate) jobs: Option<NonZeroUsize>,
 }
 
-/// Searches for a violation step by step, in any order in which things could happen, and tells its shortest story.
+/// Search random event orders for a violation and print the shortest counterexample found.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Explore {
-    /// Rules of Raft that no server follows, by their names.
+    /// Names of the rules to disable on all servers.
     #[arg(long, value_name = "RULE,...", value_delimiter = ',', value_parser = rule)]
     pub(crate) rules_off: Vec<Rule>,
-    /// What is looked for: `violation`, a property's name, a goal's name, or an expression such as `leaders > 1`.
+    /// Search goal: `violation`, a property name, a goal name, or an expression such as `leaders > 1`.
     #[arg(long, value_name = "GOAL", default_value = "violation")]
     pub(crate) goal: Goal,
-    /// Where all chance comes from.
+    /// Seed for all random choices.
     #[arg(long, default_value = "0")]
     pub(crate) seed: u64,
-    /// Which epochs, the last one excluded.
+    /// Range of epochs; B is excluded.
     #[arg(long, value_name = "A..B", default_value = "0..10000", value_parser = seeds)]
     pub(crate) epochs: Range<u64>,
-    /// What there is in it.
-    #[arg(long, value_name = "WHAT", value_parser = on())]
+    /// Feature set to explore.
+    #[arg(long, value_name = "FEATURES", value_parser = on())]
     pub(crate) on: Option<FeatureSet>,
-    /// How many servers vote at first.
+    /// Initial number of voters.
     #[arg(long)]
     pub(crate) servers: Option<u32>,
-    /// How many more there are that may come to vote.
+    /// Number of additional servers that can be added as voters.
     #[arg(long)]
     pub(crate) spares: Option<u32>,
-    /// How many steps a run has at most.
+    /// Maximum number of steps per run.
     #[arg(long)]
     pub(crate) actions: Option<u32>,
-    /// How large a share of the epochs each strategy has: swarm, weighted, larger moves, links by priorities, coverage.
+    /// Share of the epochs for each strategy: swarm, weighted, macro steps, link priorities, coverage.
     #[arg(long, value_name = "N,N,N,N,N", value_parser = shares)]
     pub(crate) shares: Option<[u32; 5]>,
-    /// How many epochs run at a time; all processors by default.
+    /// Number of threads. Default: one per processor.
     #[arg(long)]
     pub(crate) jobs: Option<NonZeroUsize>,
-    /// Only the epochs of this shard: I of N, counted from 0.
+    /// Run only the epochs of shard I of N, counted from 0.
     #[arg(long, value_name = "I/N", default_value = "0/1")]
     pub(crate) shard: Shard,
-    /// Goes on to the last epoch whatever is found.
+    /// Run all epochs, even after a finding.
     #[arg(long)]
     pub(crate) all: bool,
-    /// Adds a line of JSON for each epoch to this file, and passes over the epochs that it holds already.
+    /// Append one line of JSON per epoch to this file, and skip the epochs that it already contains.
     #[arg(long)]
     pub(crate) out: Option<PathBuf>,
-    /// Searches no further, but says what these files of lines came to together.
+    /// Merge these result files instead of searching.
     #[arg(long, value_name = "FILE", num_args = 1.., conflicts_with = "out")]
     pub(crate) merge: Vec<PathBuf>,
-    /// Writes the shortest story to this file, as a scenario.
+    /// Write the shortest counterexample to this file, as a scenario.
     #[arg(long, value_name = "FILE")]
     pub(crate) story: Option<PathBuf>,
-    /// Prints a line of JSON for each epoch instead of the story.
+    /// Print one line of JSON per epoch instead of the counterexample.
     #[arg(long)]
     pub(crate) json: bool,
 }
 
-/// Tries everything that can happen in a small world, up to a number of steps.
+/// Check every event order of a small cluster, up to a number of steps.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Exhaust {
-    /// How many servers there are, 1 to 4.
+    /// Number of servers, 1 to 4.
     #[arg(long, default_value = "3")]
     pub(crate) servers: u32,
-    /// How many steps there are at most.
+    /// Maximum number of steps.
     #[arg(long, default_value = "10", value_parser = clap::value_parser!(u32).range(1..=i64::from(SmallWorld::DEPTH_MAX)))]
     pub(crate) depth: u32,
-    /// Rules of Raft that no server follows, by their names.
+    /// Names of the rules to disable on all servers.
     #[arg(long, value_name = "RULE,...", value_delimiter = ',', value_parser = rule)]
     pub(crate) rules_off: Vec<Rule>,
-    /// The latest term that a server stands for, 1 to 7.
+    /// Highest term in which a server can start an election, 1 to 7.
     #[arg(long, default_value = "3")]
     pub(crate) terms: u32,
-    /// How many things clients write.
+    /// Maximum number of client writes.
     #[arg(long, default_value = "1")]
     pub(crate) writes: u32,
-    /// How many times a server crashes.
+    /// Maximum number of crashes.
     #[arg(long, default_value = "0")]
     pub(crate) crashes: u32,
-    /// How many times a message is doubled.
+    /// Maximum number of duplicated messages.
     #[arg(long, default_value = "0")]
     pub(crate) duplicates: u32,
-    /// Each leader begins its term with an entry.
+    /// Make each new leader append a no-op entry.
     #[arg(long)]
     pub(crate) noop: bool,
-    /// Counts states in which servers have changed places apart.
+    /// Disable symmetry reduction: count states that differ only in server ids separately.
     #[arg(long)]
     pub(crate) no_symmetry: bool,
-    /// How much memory the states may take, such as `512MB` or `8GB`.
+    /// Memory limit for the states, such as `512MB` or `8GB`.
     #[arg(long, value_name = "SIZE", default_value = "2GB", value_parser = size)]
     pub(crate) memory: u64,
-    /// How long it may take, such as `10min`.
+    /// Time limit, such as `10min`.
     #[arg(long, value_name = "TIME", default_value = "10min", value_parser = duration_us)]
     pub(crate) time: u64,
-    /// How many threads share the work; as many as there are processors by default.
+    /// Number of threads. Default: one per processor.
     #[arg(long)]
     pub(crate) jobs: Option<NonZeroUsize>,
-    /// Writes the shortest story to this file, as a scenario.
+    /// Write the shortest counterexample to this file, as a scenario.
     #[arg(long, value_name = "FILE")]
     pub(crate) story: Option<PathBuf>,
-    /// Prints a line of JSON for each step that is done, and one for what came of it, instead of the text.
+    /// Print JSON instead of text: one line per completed depth, and one for the result.
     #[arg(long)]
     pub(crate) json: bool,
 }
@@ -278,10 +278,10 @@ fn size(text: &str) -> Result<u64, String> {
 /// What there is in a search, by its name.
 fn on() -> impl TypedValueParser<Value = FeatureSet> {
     let about = [
-        "what shows the absence of the rule that is switched off soonest",
-        "elections, writes, crashes, and a network that loses and doubles messages",
-        "Pre-Vote, CheckQuorum, leases, snapshots, changes of members and clocks as well",
-        "with all features and without those that are optional, few servers and more, slow disks too",
+        "the features that expose a single disabled rule fastest",
+        "elections, writes, crashes, and lost and duplicated messages",
+        "`plain` plus Pre-Vote, CheckQuorum, leases, snapshots, membership changes and clock drift",
+        "several configurations: with and without optional features, different cluster sizes, slow disks",
     ];
     let values = FeatureSet::ALL.iter().zip(about).map(|((name, _), about)| PossibleValue::new(*name).help(about));
     // Whatever else is not let through.
@@ -299,22 +299,22 @@ fn shares(text: &str) -> Result<[u32; 5], String> {
         .ok_or_else(|| "expected five whole numbers up to 1000000, not all 0, such as 20,10,60,5,5".to_owned())
 }
 
-/// Switches off one rule of Raft after another, and says how soon a search step by step finds that out.
+/// Measure how quickly `explore` detects each disabled rule.
 #[derive(clap::Args, Debug)]
 pub(crate) struct ExploreRules {
-    /// Only these rules, by their names.
+    /// Names of the rules to measure. Default: all.
     #[arg(value_name = "RULE", value_parser = rule)]
     pub(crate) rules: Vec<Rule>,
-    /// The seeds of the searches for each rule, the last one excluded.
+    /// Range of seeds, with one search per rule and seed; B is excluded.
     #[arg(long, value_name = "A..B", default_value = "0..20", value_parser = seeds)]
     pub(crate) seeds: Range<u64>,
-    /// After how much processor time a search is given up.
+    /// Maximum CPU time per search.
     #[arg(long, default_value = "10s", value_parser = duration_us)]
     pub(crate) cpu_max: u64,
-    /// How large a share of the epochs each strategy has: swarm, weighted, larger moves, links by priorities, coverage.
+    /// Share of the epochs for each strategy: swarm, weighted, macro steps, link priorities, coverage.
     #[arg(long, value_name = "N,N,N,N,N", value_parser = shares)]
     shares: Option<[u32; 5]>,
-    /// How many searches run at a time; all processors by default.
+    /// Number of threads. Default: one per processor.
     #[arg(long)]
     pub(crate) jobs: Option<NonZeroUsize>,
 }
@@ -330,26 +330,26 @@ pub(crate) const fn shares_of([swarm, weighted, macros, priorities, coverage]: [
     Shares { swarm, weighted, macros, priorities, coverage }
 }
 
-/// Leaves out inputs of a scenario as long as it violates the same property.
+/// Remove inputs from a scenario while it still violates the same property.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Shrink {
-    /// The scenario, in JSON; `-` reads it from the standard input.
+    /// Scenario file in JSON, or `-` for standard input.
     pub(crate) scenario: PathBuf,
-    /// Within which time it is violated, in virtual time.
+    /// Virtual time within which the violation must occur.
     #[arg(long, default_value = "60s", value_parser = duration_us)]
     pub(crate) until: u64,
-    /// Writes what is left to this file rather than to the standard output.
+    /// Write the reduced scenario to this file instead of standard output.
     #[arg(long)]
     pub(crate) out: Option<PathBuf>,
 }
 
-/// Says what several soaks, such as the shards of one, came to together.
+/// Merge the result files of several soak runs.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Merge {
-    /// What `soak` has written.
+    /// Result files of `soak`. Each must contain at least one result.
     #[arg(required = true)]
     pub(crate) results: Vec<PathBuf>,
-    /// Which seeds must be there, the last one excluded.
+    /// Range of seeds that the files must cover; B is excluded.
     #[arg(long, value_name = "A..B", value_parser = seeds)]
     pub(crate) seeds: Option<Range<u64>>,
 }
@@ -408,72 +408,72 @@ fn rule(name: &str) -> Result<Rule, String> {
     found.copied().ok_or_else(|| format!("expected one of {}", names()))
 }
 
-/// Lives a scenario and says how it ends.
+/// Run a scenario and print the result.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Run {
-    /// The scenario, in JSON; `-` reads it from the standard input.
+    /// Scenario file in JSON, or `-` for standard input.
     pub(crate) scenario: PathBuf,
-    /// Another seed than the scenario's: another life under the same conditions.
+    /// Override the seed of the scenario.
     #[arg(long, value_parser = clap::value_parser!(u64).range(..1 << 53))]
     pub(crate) seed: Option<u64>,
-    /// How long it lives, such as `90s`, `250ms` or `10min`, in virtual time.
+    /// Duration in virtual time, such as `90s`, `250ms` or `10min`.
     #[arg(long, default_value = "60s", value_parser = duration_us)]
     pub(crate) until: u64,
-    /// Writes down what happens, a line for each event, as docs/trace.md has it; `-` writes it to the standard output, and
-    /// how the run ends to the standard error.
+    /// Write a trace (docs/trace.md) to this file. With `-`, the trace goes to standard output and the result to
+    /// standard error.
     #[arg(long, value_name = "FILE")]
     pub(crate) trace: Option<PathBuf>,
     /// Continue after a violation to show its consequences. Later events are not checked.
     #[arg(long)]
     pub(crate) continue_after_violation: bool,
-    /// Prints one line of JSON instead.
+    /// Print the result as one line of JSON.
     #[arg(long)]
     pub(crate) json: bool,
 }
 
-/// Checks a trace, whichever Raft wrote it.
+/// Check a trace from any Raft implementation.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Check {
-    /// The trace, in JSON Lines as docs/trace.md has them; `-` reads it from the standard input.
+    /// Trace file in JSON Lines (docs/trace.md), or `-` for standard input.
     pub(crate) trace: PathBuf,
-    /// Leaves out lines that cannot be read or cannot be true, and checks the rest.
+    /// Skip unreadable or inconsistent lines and check the rest.
     #[arg(long)]
     pub(crate) keep_going: bool,
-    /// Prints one line of JSON instead.
+    /// Print the result as one line of JSON.
     #[arg(long)]
     pub(crate) json: bool,
 }
 
-/// Draws a run: who sent what to whom, and what came of it.
+/// Draw the messages and decisions of a run as a sequence diagram.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Show {
-    /// The scenario, in JSON; `-` reads it from the standard input.
+    /// Scenario file in JSON, or `-` for standard input.
     pub(crate) scenario: PathBuf,
-    /// Another seed than the scenario's.
+    /// Override the seed of the scenario.
     #[arg(long, value_parser = clap::value_parser!(u64).range(..1 << 53))]
     pub(crate) seed: Option<u64>,
-    /// The first moment that is drawn.
+    /// Start of the interval to draw.
     #[arg(long, default_value = "0s", value_parser = duration_us)]
     pub(crate) from: u64,
-    /// The last.
+    /// End of the interval to draw.
     #[arg(long, default_value = "2s", value_parser = duration_us)]
     pub(crate) until: u64,
-    /// As what.
+    /// Output format.
     #[arg(long, value_enum, default_value_t = As::Text)]
     pub(crate) r#as: As,
     /// Continue after a violation to show its consequences. Later events are not checked.
     #[arg(long)]
     pub(crate) continue_after_violation: bool,
-    /// Draws every decision, timers included, rather than those that change something.
+    /// Include timers and decisions that change nothing.
     #[arg(long)]
     pub(crate) all: bool,
 }
 
 #[derive(ValueEnum, Clone, Copy, PartialEq, Eq, Debug)]
 pub(crate) enum As {
-    /// Lanes of characters, one event a line.
+    /// Text with one column per server and one event per line.
     Text,
-    /// A sequence diagram in Mermaid's language, trimmed to the latest 50,000 characters.
+    /// A Mermaid sequence diagram, trimmed to the latest 50,000 characters.
     Mermaid,
 }
 

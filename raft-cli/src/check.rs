@@ -53,18 +53,18 @@ pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error
 }
 
 fn write_for_people(checked: &TraceReport, out: &mut impl Write) -> Result<(), Error> {
-    writeln!(out, "{} lines, {} facts of {} servers at first", checked.lines, checked.facts, checked.header.servers)?;
+    writeln!(out, "{} lines, {} events, {} initial servers", checked.lines, checked.facts, checked.header.servers)?;
     for LeftOut { line, why } in &checked.left_out {
-        writeln!(out, "left out: line {line}: {}", escape(why))?;
+        writeln!(out, "skipped: line {line}: {}", escape(why))?;
     }
     let unnamed = checked.left_out_count - checked.left_out.len() as u64;
     if unnamed > 0 {
-        writeln!(out, "left out: {unnamed} more")?;
+        writeln!(out, "skipped: {unnamed} more")?;
     }
     for (property, known) in checked.verdicts() {
         let (word, rest) = match known {
             Known::Holds { but } if but.is_empty() => ("holds", String::new()),
-            Known::Holds { but } => ("holds", format!(", but for {}", but.join("; "))),
+            Known::Holds { but } => ("holds", format!("; not checked: {}", but.join("; "))),
             Known::Violated => ("violated", String::new()),
             Known::NotChecked { because } => ("not checked", format!(": {because}")),
         };
@@ -82,10 +82,10 @@ fn write_for_people(checked: &TraceReport, out: &mut impl Write) -> Result<(), E
                 )?;
             }
             if checked.has_gaps() {
-                writeln!(out, "Lines were left out; it may be that they are what is missing.")?;
+                writeln!(out, "Lines were skipped. The missing events may be the cause of this violation.")?;
             }
         }
-        None => writeln!(out, "nothing that was checked is violated")?,
+        None => writeln!(out, "no checked property is violated")?,
     }
     Ok(())
 }

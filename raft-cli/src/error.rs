@@ -39,7 +39,7 @@ impl fmt::Display for Error {
         match self {
             Self::File { path, error } => write!(f, "{}: {error}", path.display()),
             Self::TooLarge { path, at_most } => {
-                write!(f, "{} is larger than {at_most} bytes, which a file may have at most", path.display())
+                write!(f, "{} is larger than {at_most} bytes, the size limit", path.display())
             }
             Self::Unreadable { path, why } => write!(f, "{}: {why}", path.display()),
             Self::Scenario(why) => f.write_str(why),

@@ -44,7 +44,7 @@ impl Line {
     fn tell(&self) {
         let Self { depth, all, unique, bytes, ms, per_second, .. } = self;
         note!(
-            "{depth} steps: {all} states, {unique} different, {ms} ms, {per_second} states/s, {} bytes a different state",
+            "{depth} steps: {all} states, {unique} unique, {ms} ms, {per_second} states/s, {} bytes per unique state",
             bytes / (*unique).max(1)
         );
     }
@@ -70,7 +70,7 @@ pub(crate) fn exhaust(args: &Exhaust, out: &mut impl Write) -> Result<Verdict, E
         }
         let mut level = Level::default();
         let known = search.tally(None).bytes;
-        let progress = progress(chunks.len(), "{pos} of {len} parts of the next step");
+        let progress = progress(chunks.len(), "{pos} of {len} chunks of the next depth");
         let stopped = in_parallel(
             args.jobs,
             &chunks,
@@ -121,8 +121,8 @@ fn tell(
         ..Line::of(&tally, since)
     };
     match ended {
-        Ended::Memory => note!("ended: more than {} bytes of memory", args.memory),
-        Ended::Time => note!("ended: the time is over"),
+        Ended::Memory => note!("stopped: memory limit of {} bytes reached", args.memory),
+        Ended::Time => note!("stopped: time limit reached"),
         Ended::Violation | Ended::Depth | Ended::Nothing => {}
     }
     line.tell();

@@ -189,9 +189,10 @@ fn line(name: &str, epoch: &Epoch) -> Line {
 fn lines(path: &Path, name: &str) -> Result<Vec<Line>, Error> {
     let lines: Vec<Line> = load::json_lines(path)?;
     match lines.iter().find(|line| line.search != name) {
-        Some(line) => {
-            Err(Error::unreadable(path, format!("holds epochs of another search ({}) than this ({name})", line.search)))
-        }
+        Some(line) => Err(Error::unreadable(
+            path,
+            format!("contains epochs of another search ({}); expected ({name})", line.search),
+        )),
         None => Ok(lines),
     }
 }
@@ -224,7 +225,7 @@ impl Sum {
         }
         note!("{} epochs, {runs} runs, {actions} steps", self.epochs.len());
         for (strategy, (epochs, finds)) in by_strategy {
-            note!("  {strategy}: {epochs} epochs, {finds} finds");
+            note!("  {strategy}: {epochs} epochs, {finds} findings");
         }
         for (property, count) in found {
             note!("{count} times {property}");
@@ -242,7 +243,7 @@ pub(crate) fn shrink(args: &Shrink, out: &mut impl Write) -> Result<Verdict, Err
     let before = scenario.inputs.len();
     let shortened = shorten(&scenario, args.until).map_err(|why| Error::Scenario(why.to_string()))?;
     let Some(property) = shortened.property else {
-        note!("nothing is violated within {} ms: nothing to make shorter", args.until / 1_000);
+        note!("nothing is violated within {} ms: nothing to shrink", args.until / 1_000);
         return Ok(Verdict::Holds);
     };
     let after = shortened.scenario.inputs.len();

@@ -72,7 +72,7 @@ impl Outcome {
             }
             Ended::Stalled { calm, stall } => {
                 let (from, until) = (calm.from_us / 1_000, calm.until_us / 1_000);
-                (Kind::Stalled, Some(format!("in the calm from {from} to {until} ms, {stall}")), None)
+                (Kind::Stalled, Some(format!("in the quiet period from {from} to {until} ms, {stall}")), None)
             }
             Ended::Panicked => (Kind::Panicked, Some("the program panicked".to_owned()), None),
             Ended::Unlivable { why } => (Kind::Unlivable, Some(why), None),
@@ -193,7 +193,7 @@ impl fmt::Display for Sum {
         let [leader, answered, agreed] = self.slowest_us.map(|us| us / 1_000);
         writeln!(
             f,
-            "slowest in a calm: a leader after {leader} ms, answers after {answered} ms, agreement after {agreed} ms"
+            "slowest recovery in a quiet period: a leader after {leader} ms, answers after {answered} ms, agreement after {agreed} ms"
         )?;
         for (seed, why) in &self.bad {
             writeln!(f, "seed {seed}: {}", escape(why))?;

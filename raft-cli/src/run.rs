@@ -109,7 +109,7 @@ fn write_for_people(ending: &Ending<'_>, world: &World, out: &mut dyn Write) -> 
     writeln!(out, "committed    {committed} entries")?;
     match leader {
         Some((leader, term)) => writeln!(out, "leader       {leader} in term {term}")?,
-        None => writeln!(out, "leader       nobody")?,
+        None => writeln!(out, "leader       none")?,
     }
     writeln!(out, "fingerprint  {fingerprint}")?;
     diagnosis.write(out)?;

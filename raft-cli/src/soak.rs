@@ -70,7 +70,10 @@ fn resumed(path: &Path, args: &Soak, sum: &mut Sum) -> Result<BTreeSet<u64>, Err
     for outcome in load::outcomes(path)? {
         if (outcome.plan.as_str(), outcome.duration_us) != (args.faults.name(), args.duration) {
             let found = format!("runs of plan {} over {} us", outcome.plan, outcome.duration_us);
-            return Err(Error::unreadable(path, format!("holds {found}, which are none of this soak")));
+            return Err(Error::unreadable(
+                path,
+                format!("contains {found}; expected the same --faults and --duration"),
+            ));
         }
         if args.seeds.contains(&outcome.seed) && done.insert(outcome.seed) {
             sum.add(&outcome);
@@ -93,7 +96,10 @@ pub(crate) fn merge(args: &Merge, out: &mut impl Write) -> Result<Verdict, Error
                 // The same run again, as when a shard was started twice; it must have come to the same.
                 Some(fingerprint) if *fingerprint == outcome.fingerprint => {}
                 Some(fingerprint) => {
-                    let why = format!("seed {} ends with {}, elsewhere with {fingerprint}", run.2, outcome.fingerprint);
+                    let why = format!(
+                        "seed {} has conflicting fingerprints: {} and {fingerprint}",
+                        run.2, outcome.fingerprint
+                    );
                     return Err(Error::unreadable(path, why));
                 }
             }

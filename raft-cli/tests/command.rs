@@ -73,7 +73,7 @@ fn what_cannot_be_read_is_named_and_there_is_no_verdict() {
     }
     let endless = " ".repeat(5_000_001);
     let output = raft_sim_reading(&["run", "-"], &endless);
-    assert_eq!(err(&output), "error: - is larger than 5000000 bytes, which a file may have at most\n");
+    assert_eq!(err(&output), "error: - is larger than 5000000 bytes, the size limit\n");
     let missing = raft_sim(&["run", "no such file"]);
     assert!(missing.status.code() == Some(2) && err(&missing).starts_with("error: no such file: "));
     for words in [["soak", "--seeds", "5..1"], ["soak", "--shard", "2/2"], ["run", "-", "--until=3"]] {
@@ -152,13 +152,17 @@ fn shards_together_are_the_whole_and_a_soak_that_was_stopped_goes_on() {
 
     // What belongs to another soak is not mixed in.
     let other = raft_sim(&["soak", "--seeds", "0..12", "--duration", "11s", "--out", names[0]]);
-    assert!(other.status.code() == Some(2) && err(&other).contains("holds runs of plan swarm over 10000000 us"));
+    assert!(other.status.code() == Some(2) && err(&other).contains("contains runs of plan swarm over 10000000 us"));
     assert_eq!(fs::read_to_string(&paths[0]).unwrap(), stopped);
 
     // The same run with another end is a sign of something very wrong.
     fs::write(&paths[1], stopped.replace("\"fingerprint\":\"", "\"fingerprint\":\"f")).unwrap();
     let differ = raft_sim(&["merge", names[0], names[1]]);
-    assert!(differ.status.code() == Some(2) && err(&differ).contains("seed 0 ends with f"), "{}", err(&differ));
+    assert!(
+        differ.status.code() == Some(2) && err(&differ).contains("seed 0 has conflicting fingerprints: f"),
+        "{}",
+        err(&differ)
+    );
 }
 
 #[test]
@@ -176,7 +180,7 @@ fn a_run_writes_its_trace_and_a_trace_is_checked() {
     let holds = raft_sim(&["check", name]);
     assert_eq!(holds.status.code(), Some(0), "{}", err(&holds));
     assert!(out(&holds).contains("Election Safety              holds\n"), "{}", out(&holds));
-    assert!(out(&holds).ends_with("nothing that was checked is violated\n"));
+    assert!(out(&holds).ends_with("no checked property is violated\n"));
 
     // A line more: S1 says that it has won a term that another has won.
     let (before, _) = text.rsplit_once("\n{").unwrap();
@@ -210,8 +214,8 @@ fn a_run_writes_its_trace_and_a_trace_is_checked() {
     let kept = raft_sim_reading(&["check", "-", "--keep-going"], &cut);
     assert_eq!(kept.status.code(), Some(0), "{}", err(&kept));
     assert!(
-        out(&kept).contains(&format!("left out: line {line}: "))
-            && out(&kept).contains("but for the lines that were left out")
+        out(&kept).contains(&format!("skipped: line {line}: "))
+            && out(&kept).contains("not checked: the skipped lines")
     );
     assert_eq!(raft_sim(&["check", "no such file"]).status.code(), Some(2));
 }
@@ -304,11 +308,11 @@ fn trying_everything_comes_to_the_same_however_many_share_the_work_and_says_how_
     assert_eq!(counts("1"), counts("2"));
     let stopped = raft_sim(&["exhaust", "--depth", "9", "--memory", "40kB", "--jobs", "2"]);
     assert_eq!(stopped.status.code(), Some(0));
-    assert!(err(&stopped).contains("ended: more than 40000 bytes of memory"), "{}", err(&stopped));
-    assert!(out(&stopped).contains("were tried one step further"), "{}", out(&stopped));
+    assert!(err(&stopped).contains("stopped: memory limit of 40000 bytes reached"), "{}", err(&stopped));
+    assert!(out(&stopped).contains("were expanded"), "{}", out(&stopped));
     let late = raft_sim(&["exhaust", "--depth", "9", "--time", "0s"]);
-    assert!(err(&late).contains("ended: the time is over"), "{}", err(&late));
-    assert!(out(&late).contains("anything of up to 0 steps"), "{}", out(&late));
+    assert!(err(&late).contains("stopped: time limit reached"), "{}", err(&late));
+    assert!(out(&late).contains("any run of up to 0 steps"), "{}", out(&late));
     let large = raft_sim(&["exhaust", "--servers", "5"]);
     assert_eq!((large.status.code(), err(&large)), (Some(2), "error: servers is 5; expected 1 to 4\n"));
 }
@@ -320,11 +324,7 @@ fn trying_everything_tells_the_shortest_story_that_there_is() {
     let rule = "vote_only_for_up_to_date_log";
     let found = raft_sim(&["exhaust", "--rules-off", rule, "--terms", "2", "--depth", "12", "--story", story]);
     assert_eq!(found.status.code(), Some(1), "{}", err(&found));
-    assert!(
-        out(&found).starts_with("Leader Completeness is violated after 10 steps, and by no fewer"),
-        "{}",
-        out(&found)
-    );
+    assert!(out(&found).starts_with("Leader Completeness is violated after 10 steps, the minimum"), "{}", out(&found));
     assert!(out(&found).contains("  10. ") && !out(&found).contains("  11. "), "{}", out(&found));
     let run = raft_sim(&["run", story]);
     assert_eq!(run.status.code(), Some(1));
@@ -355,7 +355,7 @@ fn shards_of_a_search_are_taken_up_again_and_merged() {
     assert!(err(&merge("0..9", "full")).contains("3 epochs are missing"));
     let other = merge("0..6", "plain");
     assert_eq!(other.status.code(), Some(2));
-    assert!(err(&other).contains("holds epochs of another search"), "{}", err(&other));
+    assert!(err(&other).contains("contains epochs of another search"), "{}", err(&other));
 }
 
 #[test]

@@ -49,10 +49,10 @@ impl fmt::Display for InvalidConfiguration {
         match self {
             Self::Empty => f.write_str("the configuration has no voter; expected at least one"),
             Self::Twice { server } => {
-                write!(f, "{server} stands twice in the configuration; expected each server once")
+                write!(f, "{server} occurs twice in the configuration; expected each server once")
             }
             Self::VoterAndLearner { server } => {
-                write!(f, "{server} stands among the voters and among the learners; expected one of both")
+                write!(f, "{server} is both a voter and a learner; expected one role")
             }
         }
     }
@@ -503,9 +503,9 @@ mod tests {
         assert!(configuration.is_member(ServerId(4)) && !configuration.is_member(ServerId(6)));
         assert_eq!(Configuration::of_voters(vec![]), Err(InvalidConfiguration::Empty));
         let twice = Configuration::of_voters([1, 2, 1].map(ServerId)).unwrap_err();
-        assert_eq!(twice.to_string(), "S1 stands twice in the configuration; expected each server once");
+        assert_eq!(twice.to_string(), "S1 occurs twice in the configuration; expected each server once");
         let both = Configuration::new([1, 2].map(ServerId), [2].map(ServerId)).unwrap_err();
-        assert_eq!(both.to_string(), "S2 stands among the voters and among the learners; expected one of both");
+        assert_eq!(both.to_string(), "S2 is both a voter and a learner; expected one role");
     }
 
     #[test]

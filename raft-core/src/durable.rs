@@ -158,7 +158,7 @@ impl fmt::Display for InvalidStart {
                 write!(f, "entry {index} has term {found}; the server's own term is {current_term}")
             }
             Self::TermOutOfRange(term) => write!(f, "the term is {term}; expected at most {}", Term::LIMIT),
-            Self::LogTooLong(last) => write!(f, "the log reaches to {last}; expected at most {}", Index::LIMIT),
+            Self::LogTooLong(last) => write!(f, "the log ends at {last}; expected at most {}", Index::LIMIT),
             Self::SnapshotElsewhere { snapshot, base } => {
                 write!(f, "the log begins after entry {base}; the snapshot ends with {snapshot}")
             }
@@ -212,14 +212,14 @@ impl fmt::Display for InvalidStartState {
                 write!(f, "the leader is {leader}; expected another server, in a term after 0")
             }
             Self::VotedForAnother { voted_for: Some(other) } => {
-                write!(f, "the vote went to {other}; expected a leader's and a candidate's own")
+                write!(f, "the vote went to {other}; a leader or candidate votes for itself")
             }
             Self::VotedForAnother { voted_for: None } => {
-                f.write_str("the vote went to nobody; expected a leader's and a candidate's own")
+                f.write_str("the vote is missing; a leader or candidate votes for itself")
             }
-            Self::NotAVoter => f.write_str("the server is no voter; expected one that leads or asks for votes to be"),
+            Self::NotAVoter => f.write_str("the server is not a voter; only voters can be leader or candidate"),
             Self::VoteOfNoVoter { from } => write!(f, "{from} has voted for the candidate; expected voters only"),
-            Self::VotesEnough => f.write_str("the candidate has votes enough to lead; expected fewer"),
+            Self::VotesEnough => f.write_str("the candidate has enough votes to lead; expected fewer"),
         }
     }
 }

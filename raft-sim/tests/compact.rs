@@ -208,23 +208,23 @@ fn what_is_malformed_is_refused_with_the_byte_where_it_is() {
     assert_eq!(refused(&[]), "byte 1 is missing; expected a byte");
     assert_eq!(refused(&[2, 5, 0]), "byte 1 is 2; expected the version 1");
     assert_eq!(refused(&[1]), "byte 2 is missing; expected a byte");
-    assert_eq!(refused(&[1, 5, 0, 0]), "byte 4 is one byte more; expected the end");
+    assert_eq!(refused(&[1, 5, 0, 0]), "byte 4 is an extra byte; expected the end");
     assert_eq!(refused(&[1, 7]), "byte 2 is a value of kind 7; expected a kind from 0 to 6");
     assert_eq!(refused(&[1, 13]), "byte 2 is the shape 1; expected at most 0");
     assert_eq!(refused(&[1, 30]), "byte 2 is a simple value 3; expected 0 to 2");
     assert_eq!(refused(&[1, 18, 0xff, 0xfe]), "byte 4 is no text; expected UTF-8");
-    assert_eq!(refused(&[1, 18, 65]), "byte 2 is a length of 2; expected what the 1 bytes left can hold");
+    assert_eq!(refused(&[1, 18, 65]), "byte 2 is a length of 2; expected one that fits in 1 bytes");
     assert_eq!(refused(&[1, 0xff, 0xff, 0xff, 0xff, 0x7f]), "byte 6 is a value of kind 7; expected a kind from 0 to 6");
     assert_eq!(
         refused(&[1, 0x80, 0]),
-        "byte 3 is no end of a number; expected one of at most 64 bits, in as few bytes as it takes"
+        "byte 3 is an invalid number; expected at most 64 bits in the shortest encoding"
     );
     let endless = [[1].as_slice(), &[0xff; 12]].concat();
-    assert!(refused(&endless).starts_with("byte 11 is no end of a number"));
+    assert!(refused(&endless).starts_with("byte 11 is an invalid number"));
     assert!(refused(&[1, 0xfb, 0xff, 0x7f]).contains("is the word 262143; expected one of the"));
     // What can be read, and is no scenario.
     assert_eq!(refused(&[1, 0]), "scenario is 0; expected an object");
-    assert_eq!(refused(&[1, 0x84, 1, 0]), "byte 3 is a length of 16; expected what the 1 bytes left can hold");
+    assert_eq!(refused(&[1, 0x84, 1, 0]), "byte 3 is a length of 16; expected one that fits in 1 bytes");
 }
 
 #[test]

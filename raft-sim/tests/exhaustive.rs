@@ -137,15 +137,15 @@ fn what_is_said_names_the_bound() {
     let tally: Tally = search.tally(None);
     let says = search.summary(&tally, None);
     for part in [
-        "No property is violated by anything of up to 4 steps.",
+        "No property is violated in any run of up to 4 steps.",
         "3 servers, terms up to 2",
         "1 writes, 0 crashes and 0 messages doubled",
-        "It says nothing of what lies beyond these bounds",
+        "Not covered: runs beyond these bounds",
     ] {
         assert!(says.contains(part), "{part:?} is not in {says:?}");
     }
     let found = search.summary(&tally, Some((Property::ElectionSafety, 5)));
-    assert!(found.starts_with("Election Safety is violated after 5 steps, and by no fewer"), "{found}");
+    assert!(found.starts_with("Election Safety is violated after 5 steps, the minimum"), "{found}");
 }
 
 #[test]
@@ -157,7 +157,7 @@ fn a_level_that_is_not_finished_is_not_taken_for_one_that_is() {
     let partly = search.tally(Some(&level));
     assert_eq!((partly.depth, partly.beyond), (6, (Exhaustive::CHUNK, before.beyond.1)));
     assert!(partly.unique > before.unique && partly.all > before.all && partly.bytes > before.bytes);
-    assert!(search.summary(&partly, None).contains("256 were tried one step further"));
+    assert!(search.summary(&partly, None).contains("256 were expanded"));
     search.finish(level);
     assert_eq!(search.tally(None), before, "one step more would be too much to say");
 }

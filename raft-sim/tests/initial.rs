@@ -178,9 +178,9 @@ fn what_cannot_be_is_refused_at_its_field() {
         ),
         (
             servers(r#"{"server": 1, "log": [1, 3, [2, 4]]}"#),
-            "initial.servers[0].log[2] is 2; expected a term from 3 on",
+            "initial.servers[0].log[2] is 2; expected at least 3: terms never decrease",
         ),
-        (servers(r#"{"server": 1, "log": [0]}"#), "initial.servers[0].log[0] is 0; expected a term from 1 on"),
+        (servers(r#"{"server": 1, "log": [0]}"#), "initial.servers[0].log[0] is 0; expected at least 1:"),
         (servers(r#"{"server": 1, "log": [[1, 2, 0]]}"#), "initial.servers[0].log[0][2] is 0; expected 1 to 1000"),
         (
             servers(r#"{"server": 1, "log": [[1, 999, "x", 1]]}"#),
@@ -200,7 +200,7 @@ fn what_cannot_be_is_refused_at_its_field() {
         ),
         (
             servers(r#"{"server": 1, "log": [[1, true]]}"#),
-            "initial.servers[0].log[0][1] is true; expected a number of entries",
+            "initial.servers[0].log[0][1] is true; expected a number of no-op entries",
         ),
         (
             servers(r#"{"server": 1, "log": [[1, {"voters": [1, 6]}]]}"#),
@@ -208,7 +208,7 @@ fn what_cannot_be_is_refused_at_its_field() {
         ),
         (
             r#"{"configuration": {"voters": []}}"#.into(),
-            "initial.configuration is impossible (the configuration has no voter; expected at least one); expected members",
+            "initial.configuration is impossible (the configuration has no voter; expected at least one); expected a valid configuration",
         ),
         (
             servers(r#"{"server": 1, "role": "king"}"#),
@@ -221,7 +221,7 @@ fn what_cannot_be_is_refused_at_its_field() {
         ),
         (
             servers(r#"{"server": 1, "voted_for": 9}"#),
-            "initial.servers[0].voted_for is 9; expected 1 to 5, or 0 for nobody",
+            "initial.servers[0].voted_for is 9; expected 1 to 5, or 0 for none",
         ),
         (
             servers(r#"{"server": 1, "term": 2, "role": "leader"}, {"server": 2, "role": "leader"}"#),
@@ -229,7 +229,7 @@ fn what_cannot_be_is_refused_at_its_field() {
         ),
         (
             servers(r#"{"server": 1, "term": 2, "role": "leader", "voted_for": 2}"#),
-            "initial.servers[0] is impossible (the vote went to S2; expected a leader's",
+            "initial.servers[0] is impossible (the vote went to S2; a leader or candidate votes for itself",
         ),
         (
             servers(
@@ -243,11 +243,11 @@ fn what_cannot_be_is_refused_at_its_field() {
         ),
         (
             servers(r#"{"server": 1, "role": "leader", "term": 2, "leader": 2}"#),
-            "initial.servers[0].leader is given; expected one of a follower",
+            "initial.servers[0].leader is given; expected it only for a follower",
         ),
         (
             servers(r#"{"server": 1, "term": 2, "votes": [2]}"#),
-            "initial.servers[0].votes is given; expected those of a candidate only",
+            "initial.servers[0].votes is given; expected it only for a candidate",
         ),
         (
             servers(r#"{"server": 1, "term": 2, "role": "candidate", "votes": [3, 2]}, {"server": 2, "voted_for": 0}"#),
@@ -255,11 +255,11 @@ fn what_cannot_be_is_refused_at_its_field() {
         ),
         (
             servers(r#"{"server": 1, "term": 2, "role": "candidate", "votes": [3, 2]}"#),
-            "initial.servers[0] is impossible (the candidate has votes enough to lead",
+            "initial.servers[0] is impossible (the candidate has enough votes to lead",
         ),
         (
             servers(r#"{"server": 1, "role": "leader", "term": 2}, {"server": 2, "leader": 3}"#),
-            "initial.servers[1].leader is 3; expected 1, or 0 for nobody",
+            "initial.servers[1].leader is 3; expected 1, or 0 for none",
         ),
         (
             servers(r#"{"server": 1, "log": [1], "commit_index": 2}"#),
@@ -279,19 +279,19 @@ fn what_cannot_be_is_refused_at_its_field() {
         ),
         (
             servers(r#"{"server": 1, "role": "leader", "term": 3, "log": [3]}, {"server": 2, "log": [3, 3]}"#),
-            "initial.servers[1].log is one with entry 2 of term 3; expected no more of that term than S1, which leads it, has",
+            "initial.servers[1].log is one with entry 2 of term 3; expected only entries that the term's leader S1 has",
         ),
         // On two of five only.
         (
             servers(r#"{"server": 1, "log": [1], "commit_index": 1}, {"server": 2, "log": [1]}"#),
-            "initial.servers[0].commit_index is 1; expected what every server has that could be elected; S3 could",
+            "initial.servers[0].commit_index is 1; expected an entry that every electable server has; S3 lacks it",
         ),
         // Figure 8 (c): on a majority, but S5 could be elected.
         (
             servers(
                 r#"{"server": 1, "term": 4, "role": "leader", "log": [1, 2, 4], "commit_index": 2}, {"server": 2, "log": [1, 2]}, {"server": 3, "log": [1, 2]}, {"server": 4, "log": [1], "term": 3, "voted_for": 5}, {"server": 5, "log": [1, 3], "term": 3}"#,
             ),
-            "initial.servers[0].commit_index is 2; expected what every server has that could be elected; S5 could, without it",
+            "initial.servers[0].commit_index is 2; expected an entry that every electable server has; S5 lacks it",
         ),
         // A leader of a later term without what is committed.
         (
@@ -314,23 +314,20 @@ fn what_cannot_be_is_refused_at_its_field() {
             servers(
                 r#"{"server": 1, "snapshot": {"last_included_index": 2, "last_included_term": 2}}, {"server": 2, "log": [[1, 2]], "commit_index": 2}, {"server": 3, "log": [[1, 2]]}, {"server": 4, "log": [[1, 2]]}"#,
             ),
-            "initial.servers[0].commit_index is 2, of term 2; expected what agrees with entry 2 of term 1, which S2 knows",
+            "initial.servers[0].commit_index is 2, of term 2; expected agreement with entry 2 of term 1, which S2 knows",
         ),
         (
             message(r#""kind": "append_entries""#),
-            "initial.messages[0].from is 2; expected a server that has asked for votes or led",
+            "initial.messages[0].from is 2; expected a candidate or leader of term",
         ),
-        (
-            message(r#""kind": "request_vote""#),
-            "initial.messages[0].from is 2; expected a server that has asked for votes or led",
-        ),
+        (message(r#""kind": "request_vote""#), "initial.messages[0].from is 2; expected a candidate or leader of term"),
         (
             message(r#""kind": "append_entries_reply", "match_index": 2"#),
             "initial.messages[0].match_index is 2; expected 0 to 1",
         ),
         (
             message(r#""kind": "append_entries_reply", "entries": 2"#),
-            "initial.messages[0].entries is given; expected one of append_entries only",
+            "initial.messages[0].entries is given; expected it only for append_entries",
         ),
         (message(r#""kind": "request_vote_reply", "term": 4"#), "initial.messages[0].term is 4; expected 1 to 3"),
         (
@@ -339,7 +336,7 @@ fn what_cannot_be_is_refused_at_its_field() {
         ),
         (
             format!(r#"{{"servers": [{leader}], "messages": [{{"from": 2, "to": 2, "kind": "request_vote_reply"}}]}}"#),
-            "initial.messages[0].to is 2; expected another server than from",
+            "initial.messages[0].to is 2; expected a server other than from",
         ),
         (
             message(r#""kind": "shout""#),
@@ -349,7 +346,7 @@ fn what_cannot_be_is_refused_at_its_field() {
             format!(
                 r#"{{"servers": [{leader}], "messages": [{{"from": 1, "to": 2, "kind": "append_entries", "prev_log_index": 0, "entries": 2}}]}}"#
             ),
-            "initial.messages[0].entries is 2; expected at most 1, which are of one term",
+            "initial.messages[0].entries is 2; expected at most 1, all of one term",
         ),
         (
             format!(r#"{{"servers": [{leader}], "messages": [{{"from": 2, "to": 3, "kind": "request_vote_reply"}}]}}"#),

@@ -71,7 +71,7 @@ fn every_field_out_of_its_range_is_named_with_what_was_found_and_expected() {
         ),
         (
             |s| s.inputs[0].input = Input::Cut { from: ServerId(2), to: ServerId(2) },
-            "inputs[0].input.to is 2; expected another server than from",
+            "inputs[0].input.to is 2; expected a server other than from",
         ),
         (
             |s| s.inputs[0].input = Input::Propose { value: String::new(), server: None },
@@ -103,7 +103,7 @@ fn every_field_out_of_its_range_is_named_with_what_was_found_and_expected() {
         ),
         (
             |s| s.inputs[0].input = Input::Wall { wall: 1, ax: 7, ay: 8, bx: 7, by: 8 },
-            "inputs[0].input.bx, by is 7, 8; expected another point than ax, ay",
+            "inputs[0].input.bx, by is 7, 8; expected a point other than ax, ay",
         ),
     ];
     for (change, expected) in table {

@@ -82,11 +82,11 @@ fn a_run_in_which_a_disk_is_written_by_hand_has_no_trace_and_says_so() {
     let edit = r#"{"kind": "edit_disk", "server": 2, "keep": 0}"#;
     let text = format!(r#"{{"servers": 3, "inputs": [{{"at_us": 2000000, "input": {edit}}}]}}"#);
     let error = World::traced(serde_json::from_str(&text).unwrap()).map(drop).unwrap_err().to_string();
-    assert_eq!(error, "inputs[0].input.kind is edit_disk; expected an input that a trace can tell");
+    assert_eq!(error, "inputs[0].input.kind is edit_disk; expected an input that traces support");
     let (mut world, _) = World::traced(Scenario { servers: 3, ..Scenario::default() }).unwrap();
     world.apply(Input::Crash { server: ServerId(2), written: 0 }).unwrap();
     let refusal = world.apply(serde_json::from_str(edit).unwrap()).unwrap_err().to_string();
-    assert_eq!(refusal, "kind is edit_disk; expected an input that a trace can tell");
+    assert_eq!(refusal, "kind is edit_disk; expected an input that traces support");
 }
 
 #[test]

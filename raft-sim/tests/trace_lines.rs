@@ -43,15 +43,15 @@ fn a_line_that_cannot_be_read_is_named_with_its_number_and_its_field() {
         ),
         (
             r#"{"time_us":2,"server":1,"event":"append","from":0,"entries":[]}"#,
-            "field `from`: expected an index from 1 on, found 0",
+            "field `from`: expected a positive index, found 0",
         ),
         (
             r#"{"time_us":2,"server":1,"event":"append","from":1,"entries":[[1],[0]]}"#,
-            "field `entries[1][0]`: expected a term from 1 on, found 0",
+            "field `entries[1][0]`: expected a positive term, found 0",
         ),
         (
             r#"{"time_us":2,"server":1,"event":"append","from":1,"entries":[[1,{"voters":[1,1]}]]}"#,
-            "field `entries[0][1].voters`: expected members who can decide, found impossible (S1 stands twice in the \
+            "field `entries[0][1].voters`: expected a valid configuration, found impossible (S1 occurs twice in the \
              configuration; expected each server once)",
         ),
         (
@@ -78,43 +78,43 @@ fn a_line_that_cannot_be_true_is_named_with_its_number_and_its_field() {
         (
             term,
             r#"{"time_us":4,"server":1,"event":"step_down"}"#,
-            "field `time_us`: expected at least 5: lines stand in order, found 4",
+            "field `time_us`: expected at least 5: times never decrease, found 4",
         ),
         (
             term,
             r#"{"time_us":5,"server":4,"event":"step_down"}"#,
-            "field `server`: expected a server from S1 to S3, or a `join` before, found S4",
+            "field `server`: expected a server from S1 to S3, or a `join` first, found S4",
         ),
         (
             term,
             r#"{"time_us":5,"server":0,"event":"step_down"}"#,
-            "field `server`: expected a server from S1 to S3, or a `join` before, found S0",
+            "field `server`: expected a server from S1 to S3, or a `join` first, found S0",
         ),
         (term, r#"{"time_us":5,"server":3,"event":"join"}"#, "field `server`: expected S4, the next one, found S3"),
         (
             term,
             r#"{"time_us":5,"server":1,"event":"begin","term":1}"#,
-            "field `event`: expected no `begin` behind other events, found \"begin\"",
+            "field `event`: expected no `begin` after other events, found \"begin\"",
         ),
         (
             term,
             r#"{"time_us":5,"server":1,"event":"leader","term":2}"#,
-            "field `term`: expected 1, the term that the server is in, found 2",
+            "field `term`: expected 1, the server's current term, found 2",
         ),
         (
             term,
             r#"{"time_us":5,"server":1,"event":"restart","term":1}"#,
-            "field `server`: expected a server that has crashed, found S1, which runs",
+            "field `server`: expected a server that has crashed, found S1, which is up",
         ),
         (
             crash,
             r#"{"time_us":5,"server":1,"event":"term","term":1}"#,
-            "field `server`: expected a running server, or a `restart` before, found S1, which is crashed",
+            "field `server`: expected a running server, or a `restart` first, found S1, which is crashed",
         ),
         (
             crash,
             r#"{"time_us":5,"server":1,"event":"restart","term":1,"last":[3,1]}"#,
-            "field `last`: expected an entry that stood in a log before, as [index, term], found [3, 1]",
+            "field `last`: expected a previously appended entry, as [index, term], found [3, 1]",
         ),
         (
             crash,
@@ -124,12 +124,12 @@ fn a_line_that_cannot_be_true_is_named_with_its_number_and_its_field() {
         (
             term,
             r#"{"time_us":5,"server":1,"event":"save"}"#,
-            "field `event`: expected \"save\" among what the header says is observed, found \"save\"",
+            "field `event`: expected \"save\" in the header's `observed`, found \"save\"",
         ),
         (
             term,
             r#"{"time_us":5,"server":1,"event":"apply","index":1}"#,
-            "field `state`: expected a text that stands for the state, as the header says that it is observed, found missing",
+            "field `state`: expected a text that identifies the state, because `observed` includes it, found missing",
         ),
         (
             asks,
@@ -139,12 +139,12 @@ fn a_line_that_cannot_be_true_is_named_with_its_number_and_its_field() {
         (
             asks,
             r#"{"time_us":5,"event":"answer","client":2,"sequence":5}"#,
-            "field `sequence`: expected the number of something that the client has asked for, found 5",
+            "field `sequence`: expected the number of a request of this client, found 5",
         ),
         (
             asks,
             r#"{"time_us":5,"event":"give_up","client":3,"sequence":1}"#,
-            "field `sequence`: expected the number of something that the client has asked for, found 1",
+            "field `sequence`: expected the number of a request of this client, found 1",
         ),
     ] {
         assert_eq!(refused(&[before, line]), format!("line 3: {why}"));
@@ -153,7 +153,7 @@ fn a_line_that_cannot_be_true_is_named_with_its_number_and_its_field() {
         assert_eq!((kept.facts, kept.lines, kept.left_out_count), (1, 4, 1));
         assert_eq!((kept.left_out[0].line, kept.left_out[0].why.as_str()), (3, why));
         let Verdict::Holds { but } = kept.verdict(Property::ElectionSafety) else { panic!() };
-        assert_eq!(but, ["the lines that were left out"]);
+        assert_eq!(but, ["the skipped lines"]);
     }
 }
 
@@ -194,7 +194,7 @@ fn every_limit_is_named() {
     let named = |lines: &[&str], on_error| with(lines, on_error, small).unwrap_err().to_string();
     for on_error in [OnError::Refuse, OnError::LeaveOut] {
         assert_eq!(named(&[term, " ", " ", " "], on_error), "line 5: expected at most 4 lines, found more");
-        let text = "line 3: expected at most 5 entries in all lines together, found more";
+        let text = "line 3: expected at most 5 entries in total, found more";
         assert_eq!(named(&[begin, append], on_error), text);
         let blank = " ".repeat(99);
         let bytes = [blank.as_str(), &blank, &blank, &blank];

@@ -114,10 +114,8 @@ fn a_trace_of_another_raft_with_the_fewest_facts_is_accepted_and_one_word_of_it_
     };
     assert_eq!(because(Property::OneVotePerTerm), "the trace has neither `vote` nor `send`");
     assert_eq!(because(Property::CommittedIsDurable), "the trace has no `save`");
-    let but = vec![
-        "what servers apply, as the trace has no `apply`",
-        "the states that they come to, as the trace has no `state`",
-    ];
+    let but =
+        vec!["applied entries, as the trace has no `apply`", "state machine contents, as the trace has no `state`"];
     assert_eq!(accepted.verdict(Property::StateMachineSafety), Verdict::Holds { but });
     // S1, which does not lead any more, has made up an entry of term 1.
     assert_eq!(checked(MINIMAL, story).evidence.unwrap().violation.property, Property::OneAuthorPerTerm);
@@ -290,7 +288,7 @@ fn own_term_commit_unless_the_trace_says_that_the_rule_is_not_followed() {
     breaks(Property::OwnTermCommit, "", TWO_COMMITTED, &notes, text);
     let header = "\"servers\":3,\"observed\":[],\"own_term_commit\":false";
     let without = checked(header, &[TWO_COMMITTED, &notes].concat());
-    let because = "the header says that this rule is not followed".to_owned();
+    let because = "the header disables this rule".to_owned();
     assert_eq!(without.verdict(Property::OwnTermCommit), Verdict::NotChecked { because });
     assert!(without.holds());
 }

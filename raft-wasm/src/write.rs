@@ -39,7 +39,7 @@ pub(crate) fn value(tree: &ValueTree) -> Result<JsValue, JsValue> {
             #[allow(clippy::cast_precision_loss)] // It is checked right away.
             let exact = *number as f64;
             if exact.abs() > SAFE_INTEGER_MAX {
-                return Err(range_error(format!("{number} is more than JavaScript counts to")));
+                return Err(range_error(format!("{number} is too large for JavaScript")));
             }
             JsValue::from_f64(exact)
         }

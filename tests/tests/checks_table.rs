@@ -39,33 +39,34 @@ const fn looked_at(property: Property) -> (&'static str, &'static [&'static str]
         Property::LogMatching => {
             ("an entry is written into a log, or read from a disk by a server that starts", &["wrote"])
         }
-        Property::LeaderCompleteness => {
-            ("a server becomes leader; a leader commits while a later one leads already", &["won", "leader_commits"])
-        }
+        Property::LeaderCompleteness => (
+            "a server becomes leader; a leader commits while a later term already has a leader",
+            &["won", "leader_commits"],
+        ),
         Property::StateMachineSafety => (
             "a commit index rises, an entry is applied, a snapshot is taken or restored",
             &["commits", "applies", "has_state", "rests_on"],
         ),
-        Property::OneVotePerTerm | Property::DurableBeforeSent => ("a message leaves", &["sent", "voted"]),
+        Property::OneVotePerTerm | Property::DurableBeforeSent => ("a message is sent", &["sent", "voted"]),
         Property::TermsNeverFall => {
-            ("a term changes, an entry is written, a message leaves, a server starts", &["in_term", "wrote", "sent"])
+            ("a term changes, an entry is written, a message is sent, a server starts", &["in_term", "wrote", "sent"])
         }
         Property::IndexesNeverFall => {
-            ("a commit index changes; a leader is told something by a follower", &["commits", "matches"])
+            ("a commit index changes; a leader receives a follower's reply", &["commits", "matches"])
         }
         Property::OneAuthorPerTerm => ("an entry is written into a log", &["wrote"]),
         Property::OwnTermCommit => ("a leader commits", &["leader_commits"]),
         Property::CommittedIsDurable => {
-            ("a leader commits; a disk has cut off entries, or its server stops", &["leader_commits", "saved"])
+            ("a leader commits; a disk truncates entries, or its server stops", &["leader_commits", "saved"])
         }
         Property::AcknowledgedWritesSurvive => {
-            ("a client is answered; a disk has cut off entries, or its server stops", &["acknowledged", "saved"])
+            ("a client is answered; a disk truncates entries, or its server stops", &["acknowledged", "saved"])
         }
         Property::MembershipSafety => {
-            ("a configuration is written; a log, or what is committed of it, changes", &["counts_by", "wrote"])
+            ("a configuration is written; a log or its commit index changes", &["counts_by", "wrote"])
         }
         Property::LinearizableReads => ("a read is answered", &[]),
-        Property::Linearizability => ("a client has its answer", &[]),
+        Property::Linearizability => ("a client receives an answer", &[]),
     }
 }
 

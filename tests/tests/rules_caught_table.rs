@@ -84,15 +84,13 @@ fn story(rule: Rule) -> String {
 /// Why random runs of correct clocks, disks and networks do not come to what a rule guards against, or not soon.
 const fn why_not(rule: Rule) -> &'static str {
     match rule {
-        Rule::CandidateYieldsToLeader | Rule::TimerResetOnlyByLeaderOrVote => {
-            "costs time, and breaks nothing: there is a leader in the end"
-        }
+        Rule::CandidateYieldsToLeader | Rule::TimerResetOnlyByLeaderOrVote => "only delays the election of a leader",
         Rule::AckBoundedByLog => "servers that follow all other rules never acknowledge in advance",
-        Rule::ProgressFreshOnReAdding => "within one leadership, only a disk that was replaced has lost entries",
+        Rule::ProgressFreshOnReAdding => "within one leadership, a follower loses entries only if its disk is replaced",
         Rule::CommitOnlyWhatWasVerified => {
-            "the first append that a follower accepts reaches where the logs part, and cuts off what is another's"
+            "the first append that a follower accepts reaches the first conflict and truncates the other leader's entries"
         }
-        _ => "needs a longer chain of events than random runs often make",
+        _ => "needs a longer chain of events than random runs usually produce",
     }
 }
 
@@ -105,16 +103,17 @@ fn page(all: &[Searched]) -> String {
     let always =
         all.iter().filter(|searched| searched.searches.iter().all(|search| search.caught_by.is_some())).count();
     let mut page = format!(
-        "# How soon a broken rule shows\n\n\
-         Each rule of [rules.md](rules.md) switched off for all servers of a run, and runs of the plan `hunt` lived seed after seed\n\
-         until a property is violated (named here; [checks.md](checks.md) says what each is) or progress that was owed in a calm is\n\
-         not made (Progress). {searches} searches a rule, a million seeds apart, each given up after ten seconds of processor time on\n\
-         one of two cores: {always} of {rules} rules are caught in all of them, {caught} in most. Seed 2000002 alone takes seconds, so\n\
-         a third search has about 400 runs fewer. The plan knows nothing of which rule is off: leases, snapshots, changes of\n\
-         members and the like are each there in a part of its runs. With all rules kept it finds nothing.\n\n\
+        "# Disabled rules detected by random runs\n\n\
+         Each rule of [rules.md](rules.md) is disabled on all servers. A search runs the fault profile `hunt` with consecutive\n\
+         seeds. It ends when a property of [checks.md](checks.md) is violated, or the cluster stalls in a quiet period (Progress).\n\n\
+         There are {searches} searches per rule, a million seeds apart, each limited to ten seconds of CPU time on one of two cores.\n\
+         {always} of {rules} rules are caught in all searches, {caught} in most. Seed 2000002 alone takes seconds, so the third\n\
+         search has about 400 fewer runs.\n\n\
+         The profile does not depend on the disabled rule: leases, snapshots, membership changes and other features are each\n\
+         enabled in some of its runs. With all rules enabled it finds nothing.\n\n\
          ```\nraft-sim rules --faults hunt --duration 10s --searches 3 --cpu-max 10s\n```\n\n\
-         What it wrote is `tests/fixtures/rules-caught.jsonl`; `tests/tests/rules_caught_table.rs` writes this page.\n\n\
-         | rule | caught by | runs, median | worst | seconds, median | worst | otherwise |\n\
+         The output is in `tests/fixtures/rules-caught.jsonl`; `tests/tests/rules_caught_table.rs` generates this page.\n\n\
+         | rule | caught by | runs, median | worst | seconds, median | worst | notes |\n\
          | --- | --- | ---: | ---: | ---: | ---: | --- |\n",
         rules = all.len(),
         searches = all[0].searches.len()
@@ -133,10 +132,10 @@ fn page(all: &[Searched]) -> String {
         let by = searched.caught_by();
         let otherwise = match (given_up, searched.median()) {
             (0, _) => String::new(),
-            (_, Some(_)) => format!("not in {given_up} of {number} searches; story {}", story(searched.rule)),
+            (_, Some(_)) => format!("missed in {given_up} of {number} searches; test {}", story(searched.rule)),
             (_, None) => {
                 let why = why_not(searched.rule);
-                format!("not in {given_up} of {number} searches: {why}; story {}", story(searched.rule))
+                format!("missed in {given_up} of {number} searches: {why}; test {}", story(searched.rule))
             }
         };
         writeln!(

@@ -97,16 +97,16 @@ fn all(name: &str) -> Vec<Explored> {
 const fn why_not(rule: Rule) -> Option<&'static str> {
     Some(match rule {
         Rule::CandidateYieldsToLeader | Rule::TimerResetOnlyByLeaderOrVote | Rule::PreVoteIsNoContact => {
-            "costs time and breaks no property: [rules-caught.md](rules-caught.md) tells what it does to progress"
+            "causes delays but violates no property; see [rules-caught.md](rules-caught.md) for the effect on progress"
         }
-        Rule::PromotedLearnerVotes => "leaves a cluster without a leader, and breaks no property",
+        Rule::PromotedLearnerVotes => "leaves a cluster without a leader, but violates no property",
         Rule::AckBoundedByLog => "servers that follow all other rules never acknowledge in advance",
         Rule::CommitOnlyWhatWasVerified => {
-            "the first append that a follower accepts reaches where the logs part, and cuts off what is another's"
+            "the first append that a follower accepts reaches the first conflict and truncates the other leader's entries"
         }
-        Rule::ProgressFreshOnReAdding => "within one leadership, only a disk that was replaced has lost entries",
+        Rule::ProgressFreshOnReAdding => "within one leadership, a follower loses entries only if its disk is replaced",
         Rule::OverwrittenWriteMarksNothing => {
-            "saves are done in order here, so whoever is elected has its own vote on disk, and with it all that was written before"
+            "simulated saves complete in order, so a new leader has its own vote and all earlier writes on disk"
         }
         _ => return None,
     })
@@ -117,18 +117,19 @@ const LINK: &str = "http://127.0.0.1:8080/";
 fn page(native: &[Explored], chromium: &[Explored]) -> String {
     let found = native.iter().filter(|explored| explored.found() == explored.searches.len()).count();
     let mut page = format!(
-        "# How soon a search step by step finds that a rule is broken\n\n\
-         Each rule of [rules.md](rules.md) switched off for all servers, and a search ([goals.md](goals.md) says what it can look for)\n\
-         until a property is violated; then all that its epoch of 64 runs found is made short, and the shortest is the story. 20\n\
-         searches a rule from seeds 0 to 19, each given up after ten seconds; 3 for those {never} rules whose absence no property\n\
-         shows. {found} of {rules} rules are found by every search natively. There the seconds are of processor time, by one thread; in\n\
-         Chromium they are those that pass in one worker, as the page has it on two cores, from the worker's start to the find.\n\
-         The machine had two cores and other work to do.\n\n\
+        "# Disabled rules detected by the explorer\n\n\
+         Each rule of [rules.md](rules.md) is disabled on all servers, and the explorer searches until a property is violated\n\
+         ([goals.md](goals.md) lists other goals). All findings of that epoch of 64 runs are shrunk, and the shortest is the\n\
+         counterexample.\n\n\
+         There are 20 searches per rule, with seeds 0 to 19, each limited to ten seconds. The {never} rules that no property can\n\
+         detect have 3 searches each. {found} of {rules} rules are found by every native search.\n\n\
+         Native times are CPU seconds of one thread. Chromium times are wall-clock seconds from the start of the worker to the\n\
+         finding, with one worker, as the page uses on two cores. The machine had two cores and was under other load.\n\n\
          ```\nraft-sim explore-rules --seeds 0..20 --cpu-max 10s\n\
          cargo xtask build && cd tests/browser && node bench-hunt.mjs --seeds 20 --seconds 10\n```\n\n\
-         What they wrote is `tests/fixtures/rules-explored.jsonl` and `rules-explored-chromium.jsonl`;\n\
-         `tests/tests/rules_explored_table.rs` writes this page. The stories open on the page that `cargo xtask play` serves.\n\n\
-         | rule | violates | native: found | s, median | worst | runs, median | Chromium: found | s, median | worst | steps, shortest | median | story |\n\
+         The output is in `tests/fixtures/rules-explored.jsonl` and `rules-explored-chromium.jsonl`;\n\
+         `tests/tests/rules_explored_table.rs` generates this page. The links open on the page that `cargo xtask play` serves.\n\n\
+         | rule | violates | native: found | s, median | worst | runs, median | Chromium: found | s, median | worst | steps, shortest | median | counterexample |\n\
          | --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | --- |\n",
         rules = native.len(),
         never = native.iter().filter(|explored| explored.found() == 0).count(),

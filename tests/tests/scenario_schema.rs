@@ -206,29 +206,29 @@ fn what_is_left_out_is_as_the_schema_says() {
 const BETWEEN_FIELDS: &[(&[&str], &str)] = &[
     // Servers are those of the scenario.
     (&["server", "from", "to", "voters", "old", "learners", "groups", "voted_for"], "1 to "),
-    (&["to"], "another server than from"),
+    (&["to"], "a server other than from"),
     (&["server", "groups"], "each server once"),
-    (&["bx, by"], "another point than ax, ay"),
+    (&["bx, by"], "a point other than ax, ay"),
     // What is longest is at least the shortest.
     (&["us_max", "delay_us_max", "disk_us_max", "election_timeout_us_max"], " to "),
     (&["lease_reads"], "false without check_quorum"),
     // An initial state is one that correct servers can come to.
-    (&["configuration", "log"], "members who can decide"),
+    (&["configuration", "log"], "a valid configuration"),
     (&["term"], "as in its log"),
-    (&["log"], "terms never fall"),
+    (&["log"], "terms never decrease"),
     (&["log"], "at most 1000 entries"),
-    (&["log"], "no more of that term than"),
+    (&["log"], "only entries that the term's leader"),
     (&["role"], "a majority that has voted for it"),
     (&["role"], "none in term 0"),
-    (&["leader"], "or 0 for nobody"),
-    (&["votes"], "those of a candidate only"),
+    (&["leader"], "or 0 for none"),
+    (&["votes"], "it only for a candidate"),
     (&["votes"], "a server that has voted for"),
-    (&["commit_index"], "what every server has that could be elected"),
-    (&["servers"], "a server that can stand there"),
-    (&["servers"], "a state that correct servers can come to"),
+    (&["commit_index"], "an entry that every electable server has"),
+    (&["servers"], "a valid server state"),
+    (&["servers"], "a state that correct servers can reach"),
     // Indexes and terms go as far as the log of the server that has them, or of the sender.
     (&["commit_index", "prev_log_index", "match_index", "entries", "term"], " to "),
-    (&["entries"], "which are of one term"),
+    (&["entries"], "all of one term"),
     (&["refused", "prev_log_index", "match_index"], " only"),
 ];
 

@@ -301,7 +301,7 @@ fn a_disk_that_does_not_fit_together_says_why() {
     }
     let too_far = EntryId { index: Index::LIMIT.next(), term: T };
     let why = start(disk(Some(too_far), too_far)).unwrap_err();
-    assert_eq!(why.to_string(), "the log reaches to 9007199254740992; expected at most 9007199254740991");
+    assert_eq!(why.to_string(), "the log ends at 9007199254740992; expected at most 9007199254740991");
     let from_the_future = EntryId::new(1, 4);
     assert!(start(disk(Some(from_the_future), from_the_future)).unwrap_err().to_string().contains("term 4"));
 }

@@ -44,33 +44,35 @@ properties! {
     LogMatching = "Log Matching", "P§5.3";
     /// An entry that is committed in a term is in the logs of the leaders of all later terms.
     LeaderCompleteness = "Leader Completeness", "P§5.4";
-    /// No two servers commit or apply different entries at an index; each applies one after another, and comes to the same
+    /// No two servers commit or apply different entries at an index. Each applies entries in order and reaches the same
     /// state.
     StateMachineSafety = "State Machine Safety", "P§5.4.3";
-    /// A server gives its vote to one candidate in a term, also when it restarts in between.
+    /// A server votes for at most one candidate per term, even across restarts.
     OneVotePerTerm = "One Vote per Term", "P§5.2";
-    /// Terms only rise: a server's own, also when it restarts, and those along its log; and none is ahead of its server's own.
+    /// A server's term never decreases, even across restarts. Terms along a log never decrease, and none exceeds the
+    /// server's own term.
     TermsNeverFall = "Terms Never Fall", "P§5.1";
-    /// Indexes only rise: what a server knows to be committed, and what a leader knows a follower to hold; what it sends next
-    /// lies behind that. A leader may lower matchIndex only after the follower has lost acknowledged entries.
+    /// commitIndex and matchIndex never decrease, and nextIndex is above matchIndex. A leader may lower matchIndex only
+    /// after the follower has lost acknowledged entries.
     IndexesNeverFall = "Indexes Never Fall", "P Fig. 2";
-    /// The entries of a term are its leader's: none is anywhere before it is elected, or behind its last one.
+    /// Only the leader of a term creates entries of that term. None exists before its election or beyond its last
+    /// entry.
     OneAuthorPerTerm = "One Author per Term", "P§5.3";
-    /// What a leader finds committed by counting ends with an entry of its own term; unless that rule is switched off.
+    /// A leader commits by counting replicas only at an entry of its own term. Not checked if that rule is disabled.
     OwnTermCommit = "Own-Term Commit", "P§5.4.2";
-    /// What a server promises is on its disk before the message leaves: its term, its vote, the entries it acknowledges.
+    /// A server's term, vote and acknowledged entries are on its disk before the message that depends on them is sent.
     DurableBeforeSent = "Durable before Sent", "P Fig. 2";
-    /// What a leader commits is on the disks of a quorum, and of every quorum one disk goes on holding it.
+    /// An entry is on the disks of a quorum when it is committed, and stays on at least one disk of every quorum.
     CommittedIsDurable = "Committed Is Durable", "P§5.3";
-    /// What a client was told to be written is committed, and of every quorum one disk goes on holding it.
+    /// A write that was acknowledged to a client is committed, and stays on at least one disk of every quorum.
     AcknowledgedWritesSurvive = "Acknowledged Writes Survive", "P§8";
-    /// A server counts by the latest configuration of its log. Configurations that follow each other have no quorums apart, and
-    /// only the latest is not committed.
+    /// A server uses the latest configuration in its log. The quorums of consecutive configurations overlap, and only
+    /// the latest configuration may be uncommitted.
     MembershipSafety = "Membership Safety", "D§4.1";
-    /// A read shows a state no older than any operation that was answered before the read was asked for.
+    /// A read reflects every operation that was answered before the read was requested.
     LinearizableReads = "Linearizable Reads", "D§6.4";
-    /// What clients are answered can be put into one order, each operation at some moment between its request and its
-    /// answer and done once, in which every read shows what was written before it.
+    /// Client operations have one order in which every read reflects the preceding writes. Each operation takes effect
+    /// once, between its request and its answer.
     Linearizability = "Linearizability", "D§6.3";
 }
 

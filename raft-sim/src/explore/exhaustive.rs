@@ -306,39 +306,38 @@ impl Exhaustive {
             &self.small;
         let mut text = match found {
             Some((property, steps)) => format!(
-                "{} is violated after {steps} steps, and by no fewer: everything of up to {} steps was tried",
+                "{} is violated after {steps} steps, the minimum: all runs of up to {} steps were checked",
                 property.name(),
                 tally.depth
             ),
-            None => format!("No property is violated by anything of up to {} steps", tally.depth),
+            None => format!("No property is violated in any run of up to {} steps", tally.depth),
         };
         let _ = write!(
             text,
-            ". That is every order of messages that arrive, timers that run out, heartbeats, writes and crashes, with {servers} \
-             servers, terms up to {terms}, {} by each leader at the beginning of its term, {writes} writes, {crashes} crashes and \
-             {duplicates} messages doubled. Lost messages are in it: they are those that never arrive.",
+            ". This covers every order of deliveries, timeouts, heartbeats, writes and crashes. Bounds: {servers} \
+             servers, terms up to {terms}, {} appended on election, {writes} writes, {crashes} crashes and \
+             {duplicates} duplicated messages. Message loss is covered: a lost message is never delivered.",
             if *noop_on_election { "an entry" } else { "no entry" },
         );
         if !rules_off.is_empty() {
             let names: Vec<&str> = rules_off.iter().map(|rule| rule.name()).collect();
-            let _ = write!(text, " The servers do not follow {}.", names.join(", "));
+            let _ = write!(text, " Disabled rules: {}.", names.join(", "));
         }
         let (tried, of) = tally.beyond;
         if found.is_none() && of == 0 {
-            text.push_str(" There is nothing beyond: no step leads to a new state.");
+            text.push_str(" The search is complete: no step leads to a new state.");
         } else if tried > 0 {
-            let _ = write!(text, " Of the {of} states there, {tried} were tried one step further.");
+            let _ = write!(text, " Of the {of} states at that depth, {tried} were expanded.");
         }
         if found.is_none() {
             text.push_str(
-                " It says nothing of what lies beyond these bounds, nor of slow disks, snapshots, changes of members, reads and \
-                 clocks, which are not in it.",
+                " Not covered: runs beyond these bounds, slow disks, snapshots, membership changes, reads and clocks.",
             );
         }
         let _ = write!(
             text,
-            " {}States are told apart by 64 bits; that two of these {} had the same by chance is as likely as about 1 in {}.",
-            if *symmetry { "States in which servers have changed places are one. " } else { "" },
+            " {}States are compared by 64-bit hashes; the chance of a collision among these {} is about 1 in {}.",
+            if *symmetry { "States that differ only in server ids count as one. " } else { "" },
             tally.unique,
             one_in(tally.unique),
         );

@@ -102,7 +102,7 @@ impl SearchRequest {
         (search.shares, search.goal) = (self.shares, self.goal.clone());
         for ground in search.grounds() {
             if search.goal.watch().reached(SteppedWorld::new(ground.clone())?.world()) {
-                return Err(invalid_field("goal", "reached before the first step", "what takes steps to come to"));
+                return Err(invalid_field("goal", "already true at the start", "an initially false goal"));
             }
         }
         Ok(search)

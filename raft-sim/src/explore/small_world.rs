@@ -61,11 +61,7 @@ impl SmallWorld {
         if self.rules_off.contains(&Rule::MatchStartsAtZero) {
             // A server without it remembers followers from earlier leaderships, which is no part of a state here.
             let rule = Rule::MatchStartsAtZero.name();
-            return Err(invalid_field(
-                "rules_off",
-                rule,
-                "rules whose absence adds nothing to what a server remembers",
-            ));
+            return Err(invalid_field("rules_off", rule, "a rule that the exhaustive search supports"));
         }
         let mut ground = SearchConfig::plain(self.servers, &self.rules_off);
         ground.options.noop_on_election = self.noop_on_election;

@@ -174,7 +174,7 @@ impl<'a> Reader<'a> {
         let tree = self.value()?;
         if self.at < self.bytes.len() {
             self.at += 1;
-            return Err(self.wrong("one byte more", "the end"));
+            return Err(self.wrong("an extra byte", "the end"));
         }
         Ok(tree)
     }
@@ -198,7 +198,7 @@ impl<'a> Reader<'a> {
             let bits = u64::from(byte & 0x7f);
             // Each number has one way to be written: in 64 bits, and without zeros that add nothing.
             if bits << shift >> shift != bits || (byte == 0 && shift > 0) {
-                return Err(self.wrong("no end of a number", "one of at most 64 bits, in as few bytes as it takes"));
+                return Err(self.wrong("an invalid number", "at most 64 bits in the shortest encoding"));
             }
             number |= bits << shift;
             if byte < 0x80 {
@@ -206,7 +206,7 @@ impl<'a> Reader<'a> {
             }
             shift += 7;
             if shift > 63 {
-                return Err(self.wrong("no end of a number", "one of at most 64 bits, in as few bytes as it takes"));
+                return Err(self.wrong("an invalid number", "at most 64 bits in the shortest encoding"));
             }
         }
     }
@@ -221,7 +221,7 @@ impl<'a> Reader<'a> {
         let left = self.bytes.len() - self.at;
         match usize::try_from(count) {
             Ok(count) if count <= left => Ok(count),
-            _ => Err(self.wrong(&format!("a length of {count}"), &format!("what the {left} bytes left can hold"))),
+            _ => Err(self.wrong(&format!("a length of {count}"), &format!("one that fits in {left} bytes"))),
         }
     }
 
@@ -307,7 +307,7 @@ impl<'a> Reader<'a> {
                     self.time = self
                         .time
                         .checked_add(since)
-                        .ok_or_else(|| self.wrong("a time beyond all numbers", "times within 2^53"))?;
+                        .ok_or_else(|| self.wrong("a time that overflows", "times within 2^53"))?;
                     ValueTree::Whole(self.time)
                 }
                 value => value,

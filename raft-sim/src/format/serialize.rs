@@ -16,7 +16,7 @@ pub struct Unwritable;
 
 impl fmt::Display for Unwritable {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("a value has no form in plain data")
+        f.write_str("a value cannot be serialized")
     }
 }
 

@@ -7,25 +7,25 @@ use crate::scenario::TITLE_CHARS_MAX;
 use crate::scenario::input::is_zero;
 use crate::scenario::input_check::check_text_of;
 
-/// What a page keeps beside a run. It says nothing of the run.
+/// Data that the page stores with a run. It does not affect the run.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(deny_unknown_fields))]
 pub struct Page {
-    /// Moments with a name, at most 100, in any order.
+    /// Named moments, at most 100, in any order.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub bookmarks: Vec<Bookmark>,
 }
 
-/// A moment with a name.
+/// A named moment.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(deny_unknown_fields))]
 pub struct Bookmark {
     /// The moment, in microseconds from the start.
     pub at_us: u64,
-    /// After how many events of that very microsecond.
+    /// Number of events of the same microsecond that come before it.
     #[serde(skip_serializing_if = "is_zero")]
     pub after_events: u32,
-    /// What it is called, 1 to 64 characters.
+    /// The name, 1 to 64 characters.
     pub name: String,
 }
 

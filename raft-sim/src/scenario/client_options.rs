@@ -4,18 +4,18 @@ use serde::Serialize;
 
 use crate::format::value::{FieldError, Read, ValueTree, one_named};
 
-/// When a background client wants something more.
+/// The timing of a background client's requests.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum ClientLoop {
-    /// Some time after each answer: whoever waits asks for nothing more, so a slow cluster is asked less.
+    /// The next request follows each answer after a pause, so a slow cluster receives fewer requests.
     Closed,
-    /// At random moments, answered or not; what it wants waits in its own queue. It still asks for one thing at a time.
+    /// Requests are generated at random times and queued. The client still sends one at a time.
     Open,
 }
 
-/// How clients read.
+/// The read method of clients.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -25,8 +25,8 @@ pub enum ReadsBy {
     ReadIndex,
     /// By an entry in the log, answered when it is applied, as writes are.
     Log,
-    /// At once, from the state machine of a server that believes that it leads. Not Raft: it may have been deposed without
-    /// knowing (P§8).
+    /// Immediately, from the state machine of any server in the leader role. Unsafe: the server may already have been
+    /// deposed (P§8).
     Local,
 }
 

@@ -34,16 +34,16 @@ pub struct Wall {
     pub loss_ppm: u32,
 }
 
-/// In which direction a wall stops messages, as seen from its first end to its second.
+/// The direction in which a wall blocks messages, looking from its first end to its second.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum Stops {
-    /// In both, and those whose way runs along it.
+    /// Both directions, including messages that travel along the wall.
     Both,
-    /// Those that go from the left of it to the right.
+    /// From its left to its right.
     Rightward,
-    /// Those that go from the right of it to the left.
+    /// From its right to its left.
     Leftward,
 }
 

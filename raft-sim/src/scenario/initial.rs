@@ -9,7 +9,7 @@ use crate::scenario::Scenario;
 #[cfg(feature = "schema")]
 use crate::scenario::schema::Server;
 
-/// The state that a run begins with. Whatever is left out is as its field says.
+/// The initial state of a run. Each field states its default.
 ///
 /// ```
 /// use raft_sim::{Scenario, World};
@@ -30,13 +30,14 @@ use crate::scenario::schema::Server;
 #[derive(Clone, PartialEq, Eq, Debug, Default, serde::Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(deny_unknown_fields))]
 pub struct Initial {
-    /// Who counts where logs begin; a server that is no member knows nobody. Left out, all servers vote.
+    /// The configuration at the start of the logs. Non-members start without a configuration. Default: all servers
+    /// vote.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub configuration: Option<InitialMembers>,
-    /// The servers, in any order, each once at most. One that is missing is as one with nothing but its number.
+    /// The servers, in any order, each at most once. An omitted server has the defaults of all fields.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub servers: Vec<InitialServer>,
-    /// The messages that are on their way, at most 1,000.
+    /// Messages in flight, at most 1,000.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub messages: Vec<InitialMessage>,
 }
@@ -45,52 +46,53 @@ pub struct Initial {
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default, serde::Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(deny_unknown_fields))]
 pub struct InitialMembers {
-    /// Who votes; the new voters while they are changing. At least one.
+    /// The voters, at least one. In joint consensus, the new voters.
     #[cfg_attr(feature = "schema", schemars(with = "Vec<Server>"))]
     pub voters: Vec<ServerId>,
     /// The old voters, whose majority is needed too while they are changing; empty otherwise.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(with = "Vec<Server>"))]
     pub old: Vec<ServerId>,
-    /// Who only learns.
+    /// The learners.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(with = "Vec<Server>"))]
     pub learners: Vec<ServerId>,
 }
 
-/// A server as it begins.
+/// The initial state of a server.
 #[derive(Clone, PartialEq, Eq, Debug, serde::Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(deny_unknown_fields))]
 pub struct InitialServer {
-    /// Which.
+    /// The server.
     #[cfg_attr(feature = "schema", schemars(with = "Server"))]
     pub server: ServerId,
-    /// Its term. Left out, the highest that stands anywhere in the initial state.
+    /// Its term. Default: the highest term in the initial state.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub term: Option<u64>,
-    /// Whom it has voted for in its term, 0 for nobody. Left out: a leader and a candidate for themselves; another for
-    /// the server that leads the term or must have led it, if that had a log to be voted for; else nobody.
+    /// Its vote in its term, or 0 for none. By default, leaders and candidates have voted for themselves. Others have
+    /// voted for the server that leads or must have led the term, if its log was up-to-date enough, and otherwise have
+    /// not voted.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Server>"))]
     pub voted_for: Option<ServerId>,
-    /// Its log, behind the snapshot if there is one: at most 1,000 entries.
+    /// Its log after the snapshot, if any: at most 1,000 entries.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub log: Vec<InitialRun>,
-    /// What stands for the log before its first entry.
+    /// The snapshot that covers the log before its first entry.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub snapshot: Option<InitialSnapshot>,
-    /// How far it knows the log to be committed. Left out, as far as its snapshot reaches. What a server knows that is
-    /// down was committed all the same.
+    /// Its commit index. Default: the last index of its snapshot. The entries count as committed even if the server is
+    /// down.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub commit_index: Option<u64>,
-    /// What it is: a follower if left out.
+    /// Its role. Default: follower.
     #[serde(skip_serializing_if = "is_follower")]
     pub role: InitialRole,
-    /// A follower's leader, 0 for nobody. Left out, the server that leads its term, if one does.
+    /// A follower's leader, or 0 for none. Default: the leader of its term, if there is one.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<Server>"))]
     pub leader: Option<ServerId>,
-    /// A candidate's votes beside its own.
+    /// The other servers whose votes a candidate has received.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "schema", schemars(with = "Vec<Server>"))]
     pub votes: Vec<ServerId>,
@@ -99,7 +101,7 @@ pub struct InitialServer {
     pub down: bool,
 }
 
-/// What a server is as it begins.
+/// The initial role of a server.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -109,7 +111,7 @@ pub enum InitialRole {
     Follower,
     /// It has asked for votes in its term.
     Candidate,
-    /// It leads its term, as at its election: it knows nothing yet of how far the others' logs agree with its own.
+    /// It leads its term as if just elected, with no follower progress recorded.
     Leader,
 }
 
@@ -129,28 +131,28 @@ pub struct InitialRun {
     pub entries: Vec<InitialEntry>,
 }
 
-/// What entries carry.
+/// The payload of log entries.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, serde::Serialize)]
 #[serde(untagged)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum InitialEntry {
-    /// So many that carry nothing, at least one.
+    /// A number of no-op entries, at least one.
     Nothing(u32),
-    /// One that writes: `key=value`, or a text for the key `x`, as in [`Input::Propose`](crate::Input::Propose).
+    /// A write: `key=value`, or a text for the key `x`, as in [`Input::Propose`](crate::Input::Propose).
     Value(String),
-    /// One that says who counts from there on.
+    /// A configuration entry.
     Members(InitialMembers),
 }
 
-/// A snapshot: all up to an entry, which was committed.
+/// A snapshot that covers the log up to a committed entry.
 #[derive(Clone, PartialEq, Eq, Debug, Default, serde::Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(deny_unknown_fields))]
 pub struct InitialSnapshot {
-    /// The index of the last entry that it stands for, 1 to 10,000.
+    /// The index of the last entry that it covers, 1 to 10,000.
     pub last_included_index: u64,
     /// The term of that entry, at least 1.
     pub last_included_term: u64,
-    /// Who counted then. Left out, as where logs begin.
+    /// The configuration at that entry. Default: the configuration at the start of the logs.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub configuration: Option<InitialMembers>,
     /// The state machine's values: `key=value` each, at most 1,000.
@@ -158,50 +160,50 @@ pub struct InitialSnapshot {
     pub values: Vec<String>,
 }
 
-/// A message on its way. What it says beside its fields is what its sender would say in its state.
+/// A message in flight. The rest of its content is derived from the sender's state.
 #[derive(Clone, PartialEq, Eq, Debug, serde::Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(deny_unknown_fields))]
 pub struct InitialMessage {
-    /// Who sent it.
+    /// The sender.
     #[cfg_attr(feature = "schema", schemars(with = "Server"))]
     pub from: ServerId,
-    /// For whom it is.
+    /// The receiver.
     #[cfg_attr(feature = "schema", schemars(with = "Server"))]
     pub to: ServerId,
-    /// What it is.
+    /// The message type.
     pub kind: InitialKind,
-    /// The sender's term then, at most its term now. Left out, that.
+    /// The term of the message, at most the sender's current term, which is the default.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub term: Option<u64>,
-    /// Of the answer to a request for a vote: whether it was refused.
+    /// For `request_vote_reply`: whether the vote was refused.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub refused: bool,
-    /// Of an append: the index before its entries, in the sender's log. Left out, the last: a heartbeat.
+    /// For `append_entries`: the index before its entries in the sender's log. Default: the last index (a heartbeat).
     #[serde(skip_serializing_if = "Option::is_none")]
     pub prev_log_index: Option<u64>,
-    /// Of an append: how many of the sender's entries behind that one it carries, all of one term.
+    /// For `append_entries`: the number of entries after `prev_log_index`, all of one term.
     #[serde(skip_serializing_if = "is_zero")]
     pub entries: u64,
-    /// Of the answer to an append: up to where the logs agree. Left out, as far as they do.
+    /// For `append_entries_reply`: the acknowledged index. Default: the last index at which the logs match.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub match_index: Option<u64>,
-    /// When it arrives, 1 microsecond to a minute. Left out, after the shortest time that a message takes.
+    /// Arrival time, 1 microsecond to a minute. Default: the minimum message delay.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub arrives_us: Option<u64>,
 }
 
-/// What a message on its way is. A snapshot on its way, a Pre-Vote or a read cannot be written.
+/// The type of a message in flight. Snapshot, Pre-Vote and read messages are not supported.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, serde::Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub enum InitialKind {
     /// A candidate asks for a vote.
     RequestVote,
-    /// The answer to that.
+    /// The reply to a vote request.
     RequestVoteReply,
-    /// A leader sends entries, or shows that it is there.
+    /// A leader sends entries or a heartbeat.
     AppendEntries,
-    /// The answer of a follower whose log agrees.
+    /// The reply of a follower whose log matches.
     AppendEntriesReply,
     /// A leader asks another server to take over at once.
     TimeoutNow,
@@ -335,7 +337,7 @@ impl Read for InitialRun {
     }
 }
 
-const RUN: &str = "a term, or a list of a term and what follows in it";
+const RUN: &str = "a term, or a list of a term and its entries";
 
 impl Read for InitialEntry {
     fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
@@ -343,7 +345,7 @@ impl Read for InitialEntry {
             ValueTree::Text(value) => Ok(Self::Value(value.into_owned())),
             ValueTree::Fields(_) => InitialMembers::read(found).map(Self::Members),
             _ => u32::read(found).map(Self::Nothing).map_err(|wrong| {
-                let expected = "a number of entries that carry nothing, a value to be written or a configuration";
+                let expected = "a number of no-op entries, a value to write or a configuration";
                 Box::new(FieldError { expected: expected.into(), ..*wrong })
             }),
         }

@@ -67,7 +67,7 @@ impl State<'_> {
             let voted_for = match plain.voted_for {
                 Some(ServerId(0)) => None,
                 Some(other) if other.0 > servers => {
-                    return Err(self.error(server, "voted_for", other.0, &format!("1 to {servers}, or 0 for nobody")));
+                    return Err(self.error(server, "voted_for", other.0, &format!("1 to {servers}, or 0 for none")));
                 }
                 Some(other) => Some(other),
                 None if term == Term::ZERO => None,
@@ -94,16 +94,16 @@ impl State<'_> {
             let (_, plain) = &self.plain[server];
             let (role, term) = (plain.role, self.term(server));
             if plain.down && role != InitialRole::Follower {
-                return Err(self.error(server, "role", "given", "none of a server that is down"));
+                return Err(self.error(server, "role", "given", "none for a crashed server"));
             }
             if role != InitialRole::Follower && term == Term::ZERO {
                 return Err(self.error(server, "role", "given", "none in term 0"));
             }
             if role != InitialRole::Follower && plain.leader.is_some() {
-                return Err(self.error(server, "leader", "given", "one of a follower only"));
+                return Err(self.error(server, "leader", "given", "it only for a follower"));
             }
             if role != InitialRole::Candidate && !plain.votes.is_empty() {
-                return Err(self.error(server, "votes", "given", "those of a candidate only"));
+                return Err(self.error(server, "votes", "given", "it only for a candidate"));
             }
             let now_leads = self.leader_of(term);
             let role = match role {
@@ -129,7 +129,7 @@ impl State<'_> {
                         Some(ServerId(0)) => None,
                         Some(other) if other.0 > servers || leads.is_some_and(|leads| leads != other) => {
                             let expected = leads.map_or_else(|| format!("1 to {servers}"), |leads| leads.0.to_string());
-                            return Err(self.error(server, "leader", other.0, &format!("{expected}, or 0 for nobody")));
+                            return Err(self.error(server, "leader", other.0, &format!("{expected}, or 0 for none")));
                         }
                         Some(other) => Some(other),
                         None => leads.filter(|_| !plain.down),
@@ -206,7 +206,7 @@ impl State<'_> {
         if let Some(leader) = self.leader_of(term) {
             if furthest(server) > furthest(leader) {
                 let found = format!("one with entry {} of term {term}", furthest(server));
-                let expected = format!("no more of that term than {}, which leads it, has", self.servers[leader].id);
+                let expected = format!("only entries that the term's leader {} has", self.servers[leader].id);
                 return Err(self.error(server, "log", found, &expected));
             }
             // Its votes are looked at where it stands.
@@ -239,7 +239,7 @@ impl State<'_> {
             if claim.term > committed.term || other.is_some_and(|other| other != claim.term) {
                 let knows = self.servers[claims].id;
                 let expected = format!(
-                    "what agrees with entry {index} of term {}, which {knows} knows to be committed",
+                    "agreement with entry {index} of term {}, which {knows} knows to be committed",
                     committed.term
                 );
                 let found = format!("{}, of term {}", claim.index, claim.term);
@@ -260,10 +260,8 @@ impl State<'_> {
                 votes.contains(&voter) || at_least_as_up_to_date(log.last(), self.log(index_of(voter)).last())
             };
             if voters.tally(would).reached() {
-                let expected = format!(
-                    "what every server has that could be elected; {} could, without it",
-                    self.servers[server].id
-                );
+                let expected =
+                    format!("an entry that every electable server has; {} lacks it", self.servers[server].id);
                 return Err(self.error(claims, "commit_index", index, &expected));
             }
         }
@@ -276,11 +274,11 @@ impl State<'_> {
         known("from", from, servers)?;
         known("to", to, servers)?;
         if from == to {
-            return Err(invalid_field("to", to.0, "another server than from"));
+            return Err(invalid_field("to", to.0, "a server other than from"));
         }
         let only = |field: &str, given: bool, of: InitialKind, name: &str| {
             if given && kind != of {
-                Err(invalid_field(field, "given", &format!("one of {name} only")))
+                Err(invalid_field(field, "given", &format!("it only for {name}")))
             } else {
                 Ok(())
             }
@@ -308,7 +306,7 @@ impl State<'_> {
             return Err(invalid_field(
                 "from",
                 from.0,
-                &format!("a server that has asked for votes or led in term {term}, as it does"),
+                &format!("a candidate or leader of term {term} that can send this message"),
             ));
         }
         let body = match kind {
@@ -339,7 +337,7 @@ impl State<'_> {
                     return Err(invalid_field(
                         "entries",
                         entries,
-                        &format!("at most {}, which are of one term", carried.len()),
+                        &format!("at most {}, all of one term", carried.len()),
                     ));
                 }
                 Body::AppendEntries {

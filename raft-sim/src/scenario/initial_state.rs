@@ -146,7 +146,7 @@ fn members_of(field: &str, members: &InitialMembers, servers: u32) -> Outcome<Co
         }
     }
     let invalid = |invalid: InvalidConfiguration| {
-        invalid_field(field, format!("impossible ({invalid})"), "members who can decide")
+        invalid_field(field, format!("impossible ({invalid})"), "a valid configuration")
     };
     let new = Configuration::new(voters.iter().copied(), learners.iter().copied()).map_err(invalid)?;
     if old.is_empty() {
@@ -183,7 +183,7 @@ pub(crate) fn put_behind(field: &str, runs: &[InitialRun], log: &mut Log, server
         let place = format!("{field}[{at}]");
         let after = log.last().term;
         if run.term < after.0.max(1) || run.term > Term::LIMIT.0 {
-            let expected = format!("a term from {} on: terms never fall", after.0.max(1));
+            let expected = format!("at least {}: terms never decrease", after.0.max(1));
             return Err(invalid_field(&place, run.term, &expected));
         }
         for (at, entry) in run.entries.iter().enumerate() {

@@ -17,11 +17,11 @@ use crate::scenario::{MILLION, Scenario};
 pub struct TimedInput {
     /// The moment, in microseconds from the start.
     pub at_us: u64,
-    /// After how many events of that very microsecond. 0, the default, is before the first of them; a number larger
-    /// than there are events is after the last.
+    /// Number of events of the same microsecond that come before the input. Default: 0. If there are fewer events, the
+    /// input comes after the last.
     #[serde(skip_serializing_if = "is_zero")]
     pub after_events: u32,
-    /// What is done.
+    /// The input.
     pub input: Input,
 }
 
@@ -58,141 +58,139 @@ pub(crate) fn is_zero<T: Copy + Into<u64>>(number: &T) -> bool {
     (*number).into() == 0
 }
 
-/// Something done to a world from outside. Servers are named by their number from 1.
+/// An external action on the simulation. Servers are numbered from 1.
 ///
-/// An input that would change nothing is refused ([`InputError`](crate::InputError)), and the world is then as it was.
+/// An input that would change nothing is rejected with an [`InputError`](crate::InputError), and has no effect.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(tag = "kind", rename_all = "snake_case", try_from = "ValueTree")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!try_from, deny_unknown_fields))]
 pub enum Input {
-    /// Stops a running server. What it had not yet saved is gone, and so is what waited for a save.
+    /// Crashes a running server. Unsaved state is lost, as is everything that was waiting for a save.
     Crash {
-        /// Which.
+        /// The server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
-        /// How many of the pieces that its disk is writing get onto it before the power fails. Of each save under way, in
-        /// their order, the term with the vote is the first piece, then a snapshot, then each entry; what entries
-        /// replace is cut off with the first of them.
+        /// Number of pending writes that reach the disk before the crash. Saves are written in order: first term and
+        /// vote, then a snapshot, then each entry. Replaced entries are truncated when the first new entry is written.
         #[serde(skip_serializing_if = "is_zero")]
         written: u32,
     },
-    /// Starts a crashed server again from what its disk holds.
+    /// Restarts a crashed server from its disk.
     Restart {
-        /// Which.
+        /// The server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
     },
-    /// Freezes a running server, as SIGSTOP does. What comes meanwhile waits: messages, what its timers and its disk have
-    /// to say, and requests. The disk works on.
+    /// Freezes a running server, like SIGSTOP. Messages, timeouts, disk completions and requests are queued. The disk
+    /// keeps working.
     Pause {
-        /// Which.
+        /// The server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
     },
-    /// Lets a paused server go on. It handles what waits in the order in which it came.
+    /// Resumes a paused server. It handles the queued events in order of arrival.
     Resume {
-        /// Which.
+        /// The server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
     },
-    /// Lets a server take its time for each thing that it handles; what comes meanwhile waits. It stays so through a
+    /// Sets a server's processing delay per event. Events that arrive meanwhile are queued. The setting survives a
     /// crash.
     Slow {
-        /// Which.
+        /// The server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
-        /// How long it takes, 0 to a minute in microseconds; 0 is normal.
+        /// The delay in microseconds, 0 (normal) to a minute.
         step_us: u64,
     },
-    /// Sets what a server's disk is like for the saves begun from now on.
+    /// Configures a server's disk for the saves that start from now on.
     SetDisk {
-        /// Which server's.
+        /// The server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
-        /// The shortest time that a save takes, 0 to a minute in microseconds.
+        /// Minimum duration of a save in microseconds, 0 to a minute.
         us_min: u64,
-        /// The longest, at least the shortest.
+        /// Maximum duration of a save, at least `us_min`.
         us_max: u64,
-        /// Whether it says that a save is done although it is only in a cache. A crash takes everything back to when it
-        /// began to. Raft does not tolerate that.
+        /// Whether the disk acknowledges saves that are only cached. A crash then loses all saves since this was
+        /// enabled. Raft does not tolerate this fault.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         lies: bool,
     },
-    /// Writes by hand what a crashed server's disk holds. Raft takes a disk to be as it was left, so this can break
-    /// anything.
+    /// Edits the disk of a crashed server. Raft assumes stable storage, so this can violate any property.
     EditDisk {
-        /// Which server's.
+        /// The server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
-        /// The term. Left out, it stays.
+        /// The term. Default: unchanged.
         #[serde(skip_serializing_if = "Option::is_none")]
         term: Option<u64>,
-        /// Whom it has voted for in that term, 0 for nobody. Left out, it stays; in another term nobody.
+        /// The vote in that term, or 0 for none. Default: unchanged, or none if the term changes.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[cfg_attr(feature = "schema", schemars(with = "Option<Server>"))]
         voted_for: Option<ServerId>,
-        /// Up to which index the log stays. Left out, all of it.
+        /// The last log index to keep. Default: the whole log.
         #[serde(skip_serializing_if = "Option::is_none")]
         keep: Option<u64>,
-        /// What is put behind that: at most 1,000 entries.
+        /// Entries to append after `keep`, at most 1,000.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         log: Vec<InitialRun>,
     },
     /// Sets a server's own clock.
     SetClock {
-        /// Which server's.
+        /// The server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
-        /// How many microseconds it goes on in a second, 500,000 to 2,000,000.
+        /// Clock rate in microseconds per second, 500,000 to 2,000,000.
         rate_ppm: u32,
-        /// How far it is put ahead now, 0 to an hour in microseconds. Clocks never go back.
+        /// Immediate forward jump in microseconds, 0 to an hour. Clocks never go back.
         #[serde(skip_serializing_if = "is_zero")]
         ahead_us: u64,
     },
-    /// Lets a server's election timer run out now, as a fast clock would (P§5.2).
+    /// Fires a server's election timer now, as a fast clock would (P§5.2).
     TimeOut {
-        /// Which: running, and not the leader.
+        /// A running server that is not a leader.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
     },
-    /// Lets a leader send its heartbeats now (P§5.2).
+    /// Makes a leader send heartbeats now (P§5.2).
     Heartbeat {
-        /// Which: running, and a leader.
+        /// A running leader.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
     },
-    /// Lets a leader hand its leadership over (D§3.10).
+    /// Transfers leadership (D§3.10).
     Transfer {
         /// The leader.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
-        /// To whom.
+        /// The target server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         to: ServerId,
     },
-    /// Lets a server take a snapshot of its state machine, which stands for its log from then on (P§7).
+    /// Compacts a server's log into a snapshot of its state machine (P§7).
     Compact {
-        /// Which.
+        /// The server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
     },
-    /// Lets one more server appear, with the next number, an empty disk and nobody it knows. It belongs to the cluster once
-    /// a leader is asked to change the members. At most 50 servers are there.
+    /// Starts a server with the next number, an empty disk and no configuration. A membership change adds it to the
+    /// cluster. A run has at most 50 servers.
     NewServer {},
     /// Asks a leader to change the members of the cluster (P§6, D§4).
     SetMembers {
-        /// Who shall vote.
+        /// The new voters.
         #[cfg_attr(feature = "schema", schemars(with = "Vec<Server>"))]
         voters: Vec<ServerId>,
-        /// Who shall only be sent the log.
+        /// The new learners, which receive the log but do not vote.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         #[cfg_attr(feature = "schema", schemars(with = "Vec<Server>"))]
         learners: Vec<ServerId>,
-        /// Whom to ask; without one, the running leader of the highest term.
+        /// The server to ask. Default: the running leader with the highest term.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[cfg_attr(feature = "schema", schemars(with = "Option<Server>"))]
         server: Option<ServerId>,
-        /// Whether new voters are brought up to date before they count (D§4.2.1).
+        /// Whether new voters first catch up as learners (D§4.2.1).
         #[serde(skip_serializing_if = "Clone::clone")]
         catch_up: bool,
         /// Whether joint consensus, if it is needed, lasts until `LeaveJoint`.
@@ -201,69 +199,69 @@ pub enum Input {
     },
     /// Asks a leader to leave joint consensus (P§6).
     LeaveJoint {
-        /// Whom to ask; without one, the running leader of the highest term.
+        /// The server to ask. Default: the running leader with the highest term.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[cfg_attr(feature = "schema", schemars(with = "Option<Server>"))]
         server: Option<ServerId>,
     },
-    /// Asks for something to be written.
+    /// Proposes a write.
     Propose {
-        /// What: `key=value`, or a text without `=`, which is written to the key `x`. 1 to 64 characters, none of them
-        /// a control character.
+        /// `key=value`, or a text without `=`, which is written to the key `x`. 1 to 64 characters, without control
+        /// characters.
         value: String,
-        /// The server it is handed to at once; refused when that does not lead. Without one it joins the queue of the
-        /// person's own client, which finds the leader.
+        /// The server that receives the write immediately; it must be a leader. Default: the user's client queues the
+        /// write and finds the leader.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[cfg_attr(feature = "schema", schemars(with = "Option<Server>"))]
         server: Option<ServerId>,
     },
-    /// Asks for the value of a key, without an entry in the log (D§6.4).
+    /// Reads the value of a key without a log entry (D§6.4).
     Read {
-        /// Which key: 1 to 64 characters, none of them `=` or a control character. Left out, it is `x`.
+        /// The key: 1 to 64 characters, without `=` or control characters. Default: `x`.
         key: String,
-        /// The server that is asked at once, the leader or not. Without one it joins the queue of the person's own client,
-        /// which finds the leader.
+        /// The server that receives the read immediately, leader or not. Default: the user's client queues the read and
+        /// finds the leader.
         #[serde(skip_serializing_if = "Option::is_none")]
         #[cfg_attr(feature = "schema", schemars(with = "Option<Server>"))]
         server: Option<ServerId>,
     },
-    /// Cuts one direction of a link by hand.
+    /// Cuts one direction of a link manually.
     Cut {
-        /// Whose messages no longer get through.
+        /// The sender.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         from: ServerId,
-        /// To whom.
+        /// The target server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         to: ServerId,
     },
-    /// Mends one direction of a link that was cut by hand.
+    /// Restores one direction of a manually cut link.
     Uncut {
-        /// Whose messages get through again.
+        /// The sender.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         from: ServerId,
-        /// To whom.
+        /// The target server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         to: ServerId,
     },
-    /// Cuts by hand all links between different groups, and mends those within a group.
+    /// Cuts all links between different groups, and restores those within a group.
     Partition {
-        /// The groups. The servers that stand in none form one more together.
+        /// The groups. Unlisted servers form one more group.
         #[cfg_attr(feature = "schema", schemars(with = "Vec<Vec<Server>>"))]
         groups: Vec<Vec<ServerId>>,
     },
-    /// Mends all links that were cut by hand and removes all walls.
+    /// Restores all manually cut links and removes all walls.
     Heal {},
-    /// Cuts one direction of a link and mends it, by turns, until it is cut or mended otherwise.
+    /// Alternately cuts and restores one direction of a link, until another input cuts or restores it.
     Flap {
-        /// Whose messages.
+        /// The sender.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         from: ServerId,
-        /// To whom.
+        /// The target server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         to: ServerId,
-        /// For how long it is whole each time, a millisecond to an hour in microseconds.
+        /// Time between cuts in microseconds, a millisecond to an hour.
         up_us: u64,
-        /// For how long it is cut each time, alike. It is cut first.
+        /// Duration of each cut, with the same limits as `up_us`. The link is cut first.
         down_us: u64,
     },
     /// Holds a message where it is, until it is released.
@@ -271,71 +269,71 @@ pub enum Input {
         /// Its number.
         message: u64,
     },
-    /// Holds the message that left last of those on their way in one direction of a link and not held.
+    /// Holds the most recently sent message that is in flight in one direction of a link and not yet held.
     HoldLatest {
-        /// Whose message.
+        /// The sender.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         from: ServerId,
-        /// To whom.
+        /// The target server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         to: ServerId,
     },
-    /// Lets a message that is held go the rest of its way.
+    /// Releases a held message, which arrives after its remaining delay.
     Release {
         /// Its number.
         message: u64,
     },
-    /// Lets all messages that are held go the rest of their way.
+    /// Releases all held messages.
     ReleaseAll {},
-    /// Takes a message off its way.
+    /// Drops a message in flight.
     Drop {
         /// Its number.
         message: u64,
     },
-    /// Puts a copy of a message beside it, held if it is held.
+    /// Duplicates a message. The copy is held if the original is.
     Duplicate {
         /// Its number.
         message: u64,
     },
-    /// Lets a message arrive now, whatever stands in its way.
+    /// Delivers a message now, regardless of cuts and walls.
     Deliver {
         /// Its number.
         message: u64,
     },
-    /// Sets how long a message takes for the rest of its way.
+    /// Sets the remaining delay of a message.
     SetDelay {
         /// Its number.
         message: u64,
-        /// How long, 1 to a minute in microseconds.
+        /// The delay in microseconds, 1 to a minute.
         us: u64,
     },
-    /// Sets what one direction of a link does to the messages sent from now on.
+    /// Configures one direction of a link for the messages sent from now on.
     SetLink {
-        /// Whose messages.
+        /// The sender.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         from: ServerId,
-        /// To whom.
+        /// The target server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         to: ServerId,
-        /// The shortest time they take, 1 to a minute in microseconds.
+        /// Minimum delay in microseconds, 1 to a minute.
         delay_us_min: u64,
-        /// The longest time they take, at least the shortest.
+        /// Maximum delay, at least `delay_us_min`.
         delay_us_max: u64,
-        /// How many of a million are lost.
+        /// Lost messages per million.
         loss_ppm: u32,
-        /// How many of a million arrive twice.
+        /// Duplicated messages per million.
         duplicate_ppm: u32,
-        /// What is added to that time: exponentially distributed with this mean, 0 to a minute; 0 is nothing. No message
-        /// takes longer than a minute.
+        /// Mean of an additional, exponentially distributed delay, 0 (none) to a minute. The total delay is at most a
+        /// minute.
         #[serde(skip_serializing_if = "is_zero")]
         delay_tail_us: u64,
-        /// Whether none overtakes another, as on one connection of TCP. What is held by hand is overtaken all the same.
+        /// Whether messages arrive in order, as on a TCP connection. A manually held message can still be overtaken.
         #[serde(skip_serializing_if = "std::ops::Not::not")]
         in_order: bool,
     },
-    /// Puts a server elsewhere on the stage.
+    /// Moves a server on the stage.
     Move {
-        /// Which.
+        /// The server.
         #[cfg_attr(feature = "schema", schemars(with = "Server"))]
         server: ServerId,
         /// From the left, 0 to 10,000.
@@ -343,7 +341,7 @@ pub enum Input {
         /// From the top, 0 to 10,000.
         y: u32,
     },
-    /// Draws a wall from a to b, or puts an existing one there. At most 64 walls stand at a time.
+    /// Creates a wall from a to b, or moves an existing one. At most 64 walls exist at a time.
     Wall {
         /// Its number, freely chosen.
         wall: u32,
@@ -356,14 +354,14 @@ pub enum Input {
         /// From the top.
         by: u32,
     },
-    /// Sets what a wall stops. One that is drawn stops everything; where it is put afterwards changes nothing of this.
+    /// Configures which messages a wall blocks. A new wall blocks all of them. Moving a wall keeps this setting.
     SetWall {
         /// Its number.
         wall: u32,
-        /// In which direction. Left out, in both.
+        /// The blocked direction. Default: both.
         #[serde(skip_serializing_if = "Stops::are_both")]
         stops: Stops,
-        /// How many of a million messages in that direction. Left out, all.
+        /// Blocked messages per million in that direction. Default: all.
         #[serde(skip_serializing_if = "is_million")]
         loss_ppm: u32,
     },

@@ -19,7 +19,7 @@ impl Input {
         let link = |from: ServerId, to: ServerId| {
             known("from", from)?;
             known("to", to)?;
-            if from == to { Err(invalid_field("to", to.0, "another server than from")) } else { Ok(()) }
+            if from == to { Err(invalid_field("to", to.0, "a server other than from")) } else { Ok(()) }
         };
         let coordinate = |field: &str, value: u32| check_range(field, value.into(), 0, Stage::SIZE.into());
         match self {
@@ -120,7 +120,7 @@ impl Input {
                     coordinate(field, value)?;
                 }
                 if (ax, ay) == (bx, by) {
-                    return Err(invalid_field("bx, by", format!("{bx}, {by}"), "another point than ax, ay"));
+                    return Err(invalid_field("bx, by", format!("{bx}, {by}"), "a point other than ax, ay"));
                 }
                 Ok(())
             }

@@ -27,7 +27,7 @@ use crate::scenario::input::{Input, TimedInput};
 use crate::scenario::input_check::check_text_of;
 use crate::util::limits;
 
-/// A run before it is lived: who takes part, under which conditions, and what is done to them when.
+/// The definition of a run: servers, options and timed inputs.
 ///
 /// ```
 /// use raft_sim::{Scenario, World};
@@ -40,107 +40,106 @@ use crate::util::limits;
 #[serde(try_from = "ValueTree")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!try_from, default, deny_unknown_fields))]
 pub struct Scenario {
-    /// The format's version, [`Scenario::VERSION`]. Left out, it is that.
+    /// The format version, [`Scenario::VERSION`], which is also the default.
     pub version: u32,
-    /// What it is called, 1 to 64 characters.
+    /// The name, 1 to 64 characters.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub title: Option<String>,
-    /// What there is to see, 1 to 1,000 characters.
+    /// A description, 1 to 1,000 characters.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub text: Option<String>,
-    /// Where all chance comes from, 0 to 2^53 - 1 (exact in JSON and in JavaScript).
+    /// Seed for all random draws, 0 to 2^53 - 1 (exact in JSON and in JavaScript).
     pub seed: u64,
-    /// How many servers there are at first, 1 to 50. Their ids are 1 to this, and all vote unless `initial` says otherwise.
+    /// Initial number of servers, 1 to 50. Ids start at 1. All servers vote unless `initial` sets a configuration.
     pub servers: u32,
-    /// The state that they begin with. Left out, all are fresh.
+    /// The initial state. Default: all servers start with empty disks.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub initial: Option<Initial>,
-    /// Under which conditions they run.
+    /// The options of the run.
     pub options: WorldOptions,
-    /// What is done to them, at most 100,000 inputs. Any order; those of one moment happen in the order given here.
+    /// The inputs, at most 100,000, in any order. Inputs of the same moment are applied in the order listed.
     pub inputs: Vec<TimedInput>,
-    /// What a page keeps beside the run, such as bookmarks. It says nothing of the run.
+    /// Data that the page stores with the run, such as bookmarks. It does not affect the run.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub page: Option<Page>,
 }
 
-/// The conditions of a run. Times are in microseconds, chances in parts per million.
+/// The options of a run. Times are in microseconds, probabilities in parts per million.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize, Deserialize)]
 #[serde(try_from = "ValueTree")]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(!try_from, default, deny_unknown_fields))]
 pub struct WorldOptions {
     /// The shortest election timeout (P§5.2), 1,000 to an hour.
     pub election_timeout_us_min: u64,
-    /// The longest election timeout, itself included; at least the shortest.
+    /// The longest election timeout, inclusive; at least the shortest.
     pub election_timeout_us_max: u64,
-    /// How often a leader shows that it is alive (P§5.2), 1,000 to an hour.
+    /// The heartbeat interval (P§5.2), 1,000 to an hour.
     pub heartbeat_us: u64,
-    /// How many entries one append carries at most, 1 to 1,024.
+    /// Maximum number of entries per append, 1 to 1,024.
     pub entries_per_append_max: u32,
-    /// How many entries may be on their way to a follower, unacknowledged, at most (D§10.2.2), 1 to 65,536.
+    /// Maximum number of unacknowledged entries in flight to a follower (D§10.2.2), 1 to 65,536.
     pub entries_in_flight_max: u32,
-    /// Whether followers are told at once of what is committed, rather than with the next append or heartbeat.
+    /// Whether the leader sends a new commit index immediately, instead of with the next append or heartbeat.
     pub eager_commit: bool,
-    /// How many bytes of a snapshot go into one message at most, 1 to a mebibyte.
+    /// Maximum number of snapshot bytes per message, 1 to a mebibyte.
     pub snapshot_chunk_bytes: u32,
-    /// How many entries a server has applied since its last snapshot when it takes one by itself, 1 to 2^53 - 1; 0: it
-    /// never does.
+    /// Number of applied entries between automatic snapshots, 1 to 2^53 - 1. With 0, there are none.
     pub snapshot_every: u64,
-    /// Whether a new leader begins its term with an entry that carries nothing (P§8, D§6.4).
+    /// Whether a new leader appends a no-op entry (P§8, D§6.4).
     pub noop_on_election: bool,
     /// Whether a server asks whether it could win before it enters a new term (D§9.6). Warning: set `check_quorum` too.
     /// With Pre-Vote alone, a leader that reaches only a minority can block all elections and commits.
     pub pre_vote: bool,
-    /// Whether leaders without a quorum step down, and servers hold on to a leader that they hear from (D§6.2).
+    /// Whether leaders without a quorum step down, and servers ignore vote requests while they hear from a leader
+    /// (D§6.2).
     pub check_quorum: bool,
-    /// Whether a leader answers reads without asking anyone while no other can have been elected (D§6.4.1). Takes
-    /// `check_quorum`.
+    /// Whether a leader answers reads locally while its lease is valid (D§6.4.1). Requires `check_quorum`.
     pub lease_reads: bool,
-    /// By how many parts of a million one server's clock may run faster than another's, as leases allow for; 0 to a
-    /// million. Clocks drift only when they are set to ([`SetClock`](crate::Input::SetClock)).
+    /// The largest difference between clock rates that leases tolerate, 0 to a million parts per million. Clocks drift
+    /// only after a [`SetClock`](crate::Input::SetClock) input.
     pub clock_drift_ppm_max: u32,
-    /// The shortest time that a message takes one way, 1 to a minute. Never zero: the world could not move on from a
-    /// moment in which everything answers at once.
+    /// Minimum one-way message delay, 1 to a minute. With a delay of 0, virtual time could stop advancing.
     pub delay_us_min: u64,
-    /// The longest time that a message takes one way; at least the shortest.
+    /// Maximum one-way message delay, at least `delay_us_min`.
     pub delay_us_max: u64,
-    /// How many of a million messages are lost.
+    /// Lost messages per million.
     pub loss_ppm: u32,
-    /// How many of a million messages arrive twice.
+    /// Duplicated messages per million.
     pub duplicate_ppm: u32,
-    /// What is added to the time that a message takes one way: exponentially distributed with this mean, 0 to a minute;
-    /// 0 is nothing. No message takes longer than a minute.
+    /// Mean of an additional, exponentially distributed one-way delay, 0 (none) to a minute. The total delay is at most
+    /// a minute.
     pub delay_tail_us: u64,
-    /// Whether messages in one direction of a link never overtake each other, as on one connection of TCP.
+    /// Whether messages in one direction of a link arrive in order, as on a TCP connection.
     pub in_order: bool,
-    /// The shortest time that a disk takes for a save, 0 to a minute. One server's saves are done one after another.
+    /// Minimum duration of a save, 0 to a minute. A server's saves run one after another.
     pub disk_us_min: u64,
-    /// The longest time that a disk takes for a save; at least the shortest.
+    /// Maximum duration of a save, at least `disk_us_min`.
     pub disk_us_max: u64,
-    /// How many clients write in the background, each one thing at a time; 0 to 200.
+    /// Number of background clients, 0 to 200. Each sends one request at a time.
     pub clients: u32,
-    /// When they want something more: some time after an answer, or at random moments. Then up to 100 wishes wait in
-    /// a client's queue, and what would come beyond is not wished for.
+    /// The timing of client requests. In an open loop, each client queues at most 100 requests and generates no more
+    /// while its queue is full.
     pub client_loop: ClientLoop,
-    /// How long such a client rests between an answer and its next request, 1 to an hour; in an open loop, the mean time
-    /// from one wish to the next.
+    /// A background client's pause between an answer and its next request, 1 to an hour. In an open loop, the mean time
+    /// between requests.
     pub client_pause_us: u64,
-    /// How many of a million of their requests are reads.
+    /// Reads per million client requests.
     pub client_reads_ppm: u32,
-    /// How many of a million of their other requests append to the key's value rather than set it.
+    /// Client writes per million that append to the key's value instead of setting it.
     pub client_appends_ppm: u32,
-    /// How many keys they share, 1 to 100: each request names one at random. 0: each has a key of its own.
+    /// Number of keys that the clients share, 1 to 100; each request picks one at random. With 0, each client has its
+    /// own key.
     pub client_keys: u32,
-    /// How clients read, the person's client too.
+    /// The read method of all clients, including the user's.
     pub client_reads_by: ReadsBy,
-    /// Whether clients ask again until they have their answer. Otherwise an operation that may have been done or not ends
-    /// there, and its client goes on with the next; a refusal says that nothing was done, and is followed all the same.
+    /// Whether clients retry until they get an answer. Otherwise a client abandons an operation whose outcome is
+    /// unknown and starts the next. A rejected request had no effect, and is always retried.
     pub client_retries: bool,
-    /// Whether the state machine passes over what it has applied before, by each client's numbers (P§8, D§6.3).
+    /// Whether the state machine skips duplicate requests, using each client's sequence numbers (P§8, D§6.3).
     pub sessions: bool,
-    /// How many of a million refusals name a server as the leader that is not the one the refusing server knows of.
+    /// Rejections per million that carry a wrong leader hint.
     pub wrong_hints_ppm: u32,
-    /// The rules that no server follows, each once: to see what they guard against.
+    /// The rules that are disabled on all servers, each listed once.
     #[cfg_attr(feature = "schema", schemars(with = "Vec<crate::scenario::schema::RuleName>"))]
     pub rules_off: Vec<Rule>,
 }

@@ -25,7 +25,7 @@ impl Scenario {
     pub fn schema() -> Value {
         let mut generator = SchemaSettings::draft2020_12().for_serialize().into_generator();
         let mut expect = generator.subschema_for::<Vec<Expectation>>();
-        let about = "Expectations that `raft-sim run` judges, at most 100, in any order. They do not affect the run.";
+        let about = "Expectations that `raft-sim run` checks, at most 100, in any order. They do not affect the run.";
         expect.insert("description".into(), about.into());
         let mut schema = generator.into_root_schema_for::<Self>();
         schema.insert("title".into(), "Scenario of the Raft Playground".into());
@@ -37,7 +37,7 @@ impl Scenario {
             refine(name, of);
         }
         schema["properties"]["$schema"] =
-            json!({"type": "string", "description": "Where this schema is, for editors. It says nothing of the run."});
+            json!({"type": "string", "description": "Location of this schema, for editors. The run ignores it."});
         schema
     }
 }
@@ -69,7 +69,7 @@ impl JsonSchema for RuleName {
 
     fn json_schema(_: &mut SchemaGenerator) -> Schema {
         let rule = |rule: &Rule| {
-            let about = format!("{}: without it, {}", rule.section(), rule.guards_against());
+            let about = format!("{}. If disabled: {}", rule.section(), rule.guards_against());
             json!({"type": "string", "const": rule.name(), "description": about})
         };
         json_schema!({"oneOf": Rule::ALL.iter().map(rule).collect::<Vec<_>>()})
@@ -84,8 +84,7 @@ impl JsonSchema for InitialRun {
     fn json_schema(generator: &mut SchemaGenerator) -> Schema {
         let term = json!({"type": "integer", "minimum": 1, "maximum": Term::LIMIT.0});
         json_schema!({
-            "description": "Entries of one term that follow each other: a term, for one entry that carries nothing; or a list of \
-                the term and what follows in it.",
+            "description": "Consecutive entries of one term: a term, for one no-op entry, or a list of the term and its entries.",
             "anyOf": [term, {
                 "type": "array",
                 "prefixItems": [term],

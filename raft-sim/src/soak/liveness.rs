@@ -58,12 +58,12 @@ pub enum Stall {
 impl fmt::Display for Stall {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoLeader => f.write_str("nobody leads"),
+            Self::NoLeader => f.write_str("there is no leader"),
             Self::NoAnswer { client, sequence } => {
                 write!(f, "client {client} has no answer to its operation {sequence}")
             }
             Self::Behind { server, applied, committed } => {
-                write!(f, "{server} has applied all up to index {applied}, and {committed} was committed long before")
+                write!(f, "{server} has applied only up to index {applied}, but {committed} was committed long before")
             }
         }
     }

@@ -97,10 +97,10 @@ impl Plan {
     #[must_use]
     pub const fn about(self) -> &'static str {
         match self {
-            Self::Calm => "nothing goes wrong",
+            Self::Calm => "no faults",
             Self::Storm => "crashes, partitions and bad links every second or two",
-            Self::Swarm => "each run switches a part of all faults and features on",
-            Self::Hunt => "a swarm of few servers and dense faults, where broken rules show soonest",
+            Self::Swarm => "each run enables a random subset of the faults and features",
+            Self::Hunt => "`swarm` with few servers and dense faults; detects disabled rules fastest",
         }
     }
 

@@ -186,7 +186,7 @@ impl TraceChecker {
         if (1..=self.states.len() as u32).contains(&server.0) {
             return Ok(());
         }
-        Err(invalid_field(field, server, &format!("a server from S1 to S{}, or a `join` before", self.states.len())))
+        Err(invalid_field(field, server, &format!("a server from S1 to S{}, or a `join` first", self.states.len())))
     }
 
     fn know_all(&self, field: &str, configuration: &Configuration) -> Taken {
@@ -195,7 +195,7 @@ impl TraceChecker {
 
     /// The entry that a line names as the last one of a log.
     fn place(&self, field: &str, id: EntryId) -> Result<Place, Box<FieldError>> {
-        let expected = "an entry that stood in a log before, as [index, term]";
+        let expected = "a previously appended entry, as [index, term]";
         self.moments
             .forest
             .find(id)
@@ -205,7 +205,7 @@ impl TraceChecker {
     /// Takes a line, or says what is wrong with it; it has then changed nothing.
     pub(super) fn take(&mut self, line: u64, Line { at: now, fact }: Line) -> Taken {
         if let Some(missing) = fact.observed().filter(|&observed| !self.observes(observed)) {
-            let expected = format!("\"{}\" among what the header says is observed", missing.name());
+            let expected = format!("\"{}\" in the header's `observed`", missing.name());
             return Err(invalid_field("event", format!("\"{}\"", fact.name()), &expected));
         }
         let Some(server) = fact.server() else { return self.client(line, now, fact) };
@@ -216,9 +216,9 @@ impl TraceChecker {
         let is_down = self.states[index_of(server)].role == ServerRole::Down;
         if is_down != matches!(fact, TraceEvent::Restart(..)) {
             let (found, expected) = if is_down {
-                ("which is crashed", "a running server, or a `restart` before")
+                ("which is crashed", "a running server, or a `restart` first")
             } else {
-                ("which runs", "a server that has crashed")
+                ("which is up", "a server that has crashed")
             };
             return Err(invalid_field("server", format!("{server}, {found}"), expected));
         }
@@ -265,11 +265,7 @@ impl TraceChecker {
             }
             TraceEvent::Leader(_, term) => {
                 if term != state.term {
-                    return Err(invalid_field(
-                        "term",
-                        term,
-                        &format!("{}, the term that the server is in", state.term),
-                    ));
+                    return Err(invalid_field("term", term, &format!("{}, the server's current term", state.term)));
                 }
                 self.states[index_of(id)].role = ServerRole::Leader;
                 self.progress.retain(|(leader, _), _| *leader != id);
@@ -367,7 +363,7 @@ impl TraceChecker {
                 );
                 Violation::new(Property::LinearizableReads, now, text, &[id], &[index, answered], &[])
             }
-            TraceEvent::Begin(..) => return Err(invalid_field("event", "\"begin\"", "no `begin` behind other events")),
+            TraceEvent::Begin(..) => return Err(invalid_field("event", "\"begin\"", "no `begin` after other events")),
             _ => Ok(()),
         })
     }
@@ -389,8 +385,8 @@ impl TraceChecker {
     fn digest(&self, state: Option<String>) -> Result<Option<u64>, Box<FieldError>> {
         if state.is_some() != self.observes(Observed::State) {
             let (found, expected) = match state {
-                Some(_) => ("given", "\"state\" among what the header says is observed"),
-                None => ("missing", "a text that stands for the state, as the header says that it is observed"),
+                Some(_) => ("given", "\"state\" in the header's `observed`"),
+                None => ("missing", "a text that identifies the state, because `observed` includes it"),
             };
             return Err(invalid_field("state", found, expected));
         }
@@ -412,7 +408,7 @@ impl TraceChecker {
     ) -> Result<Check, Box<FieldError>> {
         let state = self.states[index_of(id)];
         if from <= state.base {
-            let expected = format!("an index behind {}, up to which a snapshot stands for the log", state.base);
+            let expected = format!("an index after {}, the last that the snapshot covers", state.base);
             return Err(invalid_field("from", from, &expected));
         }
         if from.plus(entries.len() as u64) > Index::LIMIT {

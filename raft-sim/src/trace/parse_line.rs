@@ -178,7 +178,7 @@ fn of_server(object: &mut Object, event: &str) -> Option<TraceEvent> {
 fn from(object: &mut Object) -> Index {
     let from = object.take("from");
     if from == Some(0) {
-        object.keep_wrong("from", "0", "an index from 1 on");
+        object.keep_wrong("from", "0", "a positive index");
     } else if from.is_none() {
         // Says that it is missing, unless it was wrong.
         let _: u64 = object.need("from");
@@ -189,7 +189,7 @@ fn from(object: &mut Object) -> Index {
 fn on_disk(object: &mut Object) -> OnDisk {
     let (term, vote) = (object.take("term").map(Term), object.take("vote"));
     if term.is_none() && vote.is_some() {
-        object.keep_wrong("vote", "given without a term", "the term beside it");
+        object.keep_wrong("vote", "given without a term", "a term as well");
     }
     OnDisk { term: term.map(|term| (term, vote)), last: object.take("last") }
 }
@@ -204,9 +204,7 @@ fn ask(object: &mut Object) -> TraceEvent {
     let key = object.need("key");
     let value: Option<String> = object.take("value");
     match (kind, &value) {
-        (OperationKind::Read, Some(_)) => {
-            object.keep_wrong("value", "given", "none: what is read stands in the answer")
-        }
+        (OperationKind::Read, Some(_)) => object.keep_wrong("value", "given", "none: a read's value is in its answer"),
         (OperationKind::Write | OperationKind::Append, None) => {
             object.keep_wrong("value", "missing", "the text to be written or appended");
         }
@@ -232,7 +230,7 @@ fn members(object: &mut Object) -> Configuration {
         }
     };
     put_together().unwrap_or_else(|invalid: raft_core::InvalidConfiguration| {
-        object.keep_wrong("voters", format!("impossible ({invalid})"), "members who can decide");
+        object.keep_wrong("voters", format!("impossible ({invalid})"), "a valid configuration");
         Configuration::unknown()
     })
 }
@@ -275,7 +273,7 @@ impl Read for EntryId {
             return Err(FieldError::new("", "a list of another length", "[index, term]"));
         };
         if (index == 0) != (term == 0) {
-            return Err(FieldError::new("", format!("[{index}, {term}]"), "[index, term], both from 1 on or both 0"));
+            return Err(FieldError::new("", format!("[{index}, {term}]"), "[index, term], both positive or both 0"));
         }
         Ok(Self::new(index, term))
     }
@@ -298,7 +296,7 @@ impl Read for Entry {
             None => return Err(FieldError::new("", "an empty list", "[term, value]")),
         };
         if term == 0 {
-            return Err(FieldError::new("[0]", "0", "a term from 1 on"));
+            return Err(FieldError::new("[0]", "0", "a positive term"));
         }
         let payload = match parts.next() {
             None | Some(ValueTree::Nothing) => Payload::Noop,

@@ -318,7 +318,7 @@ impl Reader {
 
     fn in_time(&self, line: Line) -> Result<Line, Box<FieldError>> {
         if line.at < self.now {
-            return Err(invalid_field("time_us", line.at, &format!("at least {}: lines stand in order", self.now)));
+            return Err(invalid_field("time_us", line.at, &format!("at least {}: times never decrease", self.now)));
         }
         Ok(line)
     }
@@ -331,7 +331,7 @@ impl Reader {
         };
         self.entries += entries;
         if self.entries > self.limits.entries {
-            let (what, at_most) = ("entries in all lines together", self.limits.entries as u64);
+            let (what, at_most) = ("entries in total", self.limits.entries as u64);
             return Err(TraceError::TooMuch { line: self.line, what, at_most });
         }
         let at = line.at;

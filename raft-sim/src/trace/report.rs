@@ -93,26 +93,26 @@ const fn needs(property: Property) -> Needs {
                 &[],
                 &[],
                 &[
-                    (Apply, "what servers apply, as the trace has no `apply`"),
-                    (State, "the states that they come to, as the trace has no `state`"),
+                    (Apply, "applied entries, as the trace has no `apply`"),
+                    (State, "state machine contents, as the trace has no `state`"),
                 ],
             ),
             Property::OneVotePerTerm => (&[Vote, Send], &[], &[]),
             Property::TermsNeverFall => (&[], &[], &[(Send, "the terms of messages, as the trace has no `send`")]),
             Property::IndexesNeverFall => {
-                (&[], &[], &[(Progress, "what leaders know of followers, as the trace has no `progress`")])
+                (&[], &[], &[(Progress, "follower progress, as the trace has no `progress`")])
             }
             Property::DurableBeforeSent => (
                 &[Vote, Send],
                 &[Save],
-                &[(Send, "messages beside votes, acknowledgements among them, as the trace has no `send`")],
+                &[(Send, "acknowledgements and other non-vote messages, as the trace has no `send`")],
             ),
             Property::CommittedIsDurable => (&[], &[Save], &[]),
             Property::AcknowledgedWritesSurvive => {
-                (&[], &[Acknowledge], &[(Save, "whether they stay on disks, as the trace has no `save`")])
+                (&[], &[Acknowledge], &[(Save, "durability, as the trace has no `save`")])
             }
             Property::MembershipSafety => {
-                (&[], &[], &[(Configuration, "by which members servers count, as the trace has no `configuration`")])
+                (&[], &[], &[(Configuration, "the configuration in use, as the trace has no `configuration`")])
             }
             Property::LinearizableReads => (&[], &[Read], &[]),
             Property::Linearizability => (&[], &[Client], &[]),
@@ -143,7 +143,7 @@ impl TraceReport {
             return Verdict::Violated;
         }
         if property == Property::OwnTermCommit && !self.header.own_term_commit {
-            return Verdict::NotChecked { because: "the header says that this rule is not followed".to_owned() };
+            return Verdict::NotChecked { because: "the header disables this rule".to_owned() };
         }
         let Needs { any, all, more } = needs(property);
         let has = |observed: &Observed| self.header.observed.contains(observed);
@@ -159,13 +159,13 @@ impl TraceReport {
         let mut but: Vec<&'static str> =
             more.iter().filter(|(observed, _)| !has(observed)).map(|&(_, what)| what).collect();
         if self.has_gaps() {
-            but.push("the lines that were left out");
+            but.push("the skipped lines");
         }
         if self.evidence.is_some() {
-            but.push("what comes after the violation");
+            but.push("events after the violation");
         }
         if property == Property::Linearizability && self.linearizability.undecided > 0 {
-            but.push("stretches in which the search for an explanation was too large to be finished");
+            but.push("intervals in which the linearizability search reached its limit");
         }
         Verdict::Holds { but }
     }

@@ -160,7 +160,7 @@ fn shown(payload: &Payload) -> String {
                 text += &format!(", old {}", names(old));
             }
             if !members.learners().is_empty() {
-                text += &format!(", learning {}", names(members.learners()));
+                text += &format!(", learners {}", names(members.learners()));
             }
             text
         }

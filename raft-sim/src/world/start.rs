@@ -35,21 +35,15 @@ impl Started {
         let mut nodes = Vec::with_capacity(servers.len());
         for beginning in &servers {
             nodes.push(node(scenario, beginning).map_err(|invalid| match invalid {
-                InvalidStart::Options(invalid) => {
-                    invalid_field("options", invalid.to_string(), "options that servers start with")
-                }
-                invalid => invalid_field(
-                    &beginning.field(),
-                    format!("impossible ({invalid})"),
-                    "a server that can stand there",
-                ),
+                InvalidStart::Options(invalid) => invalid_field("options", invalid.to_string(), "valid server options"),
+                invalid => invalid_field(&beginning.field(), format!("impossible ({invalid})"), "a valid server state"),
             })?);
         }
         let impossible = |violation: Box<Violation>| {
             let named = violation.servers.last().and_then(|last| servers.iter().find(|server| server.id == *last));
             let field = named.map_or_else(|| "initial".to_owned(), Beginning::field);
             let found = format!("impossible ({})", violation.text.trim_end_matches('.'));
-            invalid_field(&field, found, "a state that correct servers can come to")
+            invalid_field(&field, found, "a state that correct servers can reach")
         };
         let mut checkers = Checkers::begin(&first, &servers).map_err(impossible)?;
         checkers.initial_state_is_complete(&servers);

@@ -43,7 +43,7 @@ impl Clone for Tracer {
 }
 
 /// What is expected instead of a disk written by hand.
-pub(crate) const UNTRACED: &str = "an input that a trace can tell";
+pub(crate) const UNTRACED: &str = "an input that traces support";
 
 impl World {
     /// The world at the beginning of a scenario, writing its trace; and the trace's first line. What comes then is fetched

@@ -178,7 +178,7 @@ test.describe('a trace', () => {
     });
     const sheet = await sheetOf(playground);
     await sheet.getByRole('button', { name: 'Save trace', exact: true }).click();
-    await expect(playground.notice).toContainText(/There is no trace: inputs\[\d+\]\.input\.kind is edit_disk; expected an input that a trace can tell/);
+    await expect(playground.notice).toContainText(/There is no trace: inputs\[\d+\]\.input\.kind is edit_disk; expected an input that traces support/);
   });
 });
 

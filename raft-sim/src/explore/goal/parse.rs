@@ -109,7 +109,7 @@ impl Read {
     fn truth(self) -> Result<Part, Box<FieldError>> {
         match self.typed {
             Typed::Truth(part) => Ok(part),
-            _ => Err(self.wrong_type("something that is true or false, such as leaders > 1")),
+            _ => Err(self.wrong_type("a condition, such as leaders > 1")),
         }
     }
 
@@ -129,7 +129,7 @@ impl Read {
 
     fn wrong_type(&self, expected: &str) -> Box<FieldError> {
         let found = match self.typed {
-            Typed::Truth(_) => "something that is true or false",
+            Typed::Truth(_) => "a condition",
             Typed::Number(_) => "a number",
             Typed::Text(_) => "a text",
         };
@@ -405,10 +405,10 @@ impl<'a> Parser<'a> {
         self.expect("(")?;
         let name = self.here();
         if !may_stand_for_each(name.text) || self.each.contains(&name.text) {
-            return Err(self.wrong("another name that begins with a capital letter, for each server, such as S"));
+            return Err(self.wrong("an unused variable name that begins with a capital letter, such as S"));
         }
         if self.each.len() == EACH_MAX {
-            return Err(self.wrong(&format!("at most {EACH_MAX} that stand for each server at once")));
+            return Err(self.wrong(&format!("at most {EACH_MAX} nested server variables")));
         }
         self.take();
         self.expect(":")?;

@@ -20,7 +20,7 @@ impl TraceChecker {
         if !is_in_order {
             let expected = match (asks, latest) {
                 (true, Some(latest)) => format!("a number above {latest}, the client's latest"),
-                _ => "the number of something that the client has asked for".to_owned(),
+                _ => "the number of a request of this client".to_owned(),
             };
             return Err(invalid_field("sequence", sequence, &expected));
         }
