@@ -2,7 +2,7 @@
 
 use raft_core::{
     Effect, Effects, EntryId, Index, Input as CoreInput, Message, Payload, Rejected, Save, SaveNumber, Server,
-    ServerId, Snapshot, Term,
+    Snapshot, Term,
 };
 
 use crate::checkers::{Check, Known};
@@ -218,7 +218,7 @@ impl World {
         store.apply(payload, self.options.sessions);
         *applied = index;
         #[cfg(feature = "trace")]
-        self.trace.applied(self.now, ServerId(node as u32 + 1), index, entry_term, store.digest());
+        self.trace.applied(self.now, raft_core::ServerId(node as u32 + 1), index, entry_term, store.digest());
         self.history.applied(self.now, index, entry_term, payload);
         if let Some(awaited) = awaited.remove(&index) {
             return self.answer_awaited(node, index, entry_term, payload, awaited);
