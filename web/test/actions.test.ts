@@ -69,12 +69,12 @@ test('a key finds its action, and together with Ctrl, Alt or Meta only what is l
 });
 
 test('an action that would change nothing says why', () => {
-  assert.equal(action('crash').refusal(context()), 'Choose a server first.');
-  assert.equal(action('crash').refusal(context({ targets: [server(2, { up: false })] })), 'S2 is down already.');
+  assert.equal(action('crash').refusal(context()), 'Select a server first.');
+  assert.equal(action('crash').refusal(context({ targets: [server(2, { up: false })] })), 'S2 is already down.');
   assert.equal(action('restart').refusal(context({ targets: [server(1), server(2)] })), 'S1 and S2 are running: only a crashed server restarts.');
   assert.match(action('timeout').refusal(context({ targets: [server(2, { role: 'leader' })] })) ?? '', /no election timer/);
-  assert.equal(action('heal').refusal(context()), 'No wall stands and no link is cut.');
-  assert.match(action('part').refusal(context({ targets: [server(1), server(2), server(3)] })) ?? '', /nobody is left/);
+  assert.equal(action('heal').refusal(context()), 'There are no walls or cut links.');
+  assert.match(action('part').refusal(context({ targets: [server(1), server(2), server(3)] })) ?? '', /leave one for the other side/);
   assert.match(action('play').refusal(context({ ended: true })) ?? '', /go back, or reset/);
 });
 
@@ -93,12 +93,12 @@ test('the leader that the chosen server follows hands over to it', () => {
   action('transfer').run(table);
   assert.deepEqual(table.calls, ['transfer 1 2']);
   const refusal = (...targets: ServerItem[]): string | null => action('transfer').refusal(context({ everyServer, targets }));
-  assert.equal(refusal(), 'Choose the server that is to lead first.');
-  assert.equal(refusal(one, two), 'Choose one server only: the one that is to lead.');
-  assert.equal(refusal(one), 'S1 leads already: choose the server that is to lead.');
+  assert.equal(refusal(), 'Select the new leader first.');
+  assert.equal(refusal(one, two), 'Select only one server as the new leader.');
+  assert.equal(refusal(one), 'S1 is already the leader: select another server.');
   assert.equal(refusal(three), 'S3 is down.');
-  assert.equal(refusal(four), 'S4 follows no leader that could hand over to it.');
-  assert.equal(refusal(five), 'S4, which S5 follows, does not lead any more.');
+  assert.equal(refusal(four), 'S4 has no leader to transfer leadership from.');
+  assert.equal(refusal(five), 'S4, which S5 follows, is no longer the leader.');
 });
 
 test('chosen servers become voters, learners or strangers, and the others stay what they are', () => {
@@ -120,17 +120,17 @@ test('a change of members that would change nothing, or cannot begin, says why',
   const leader = server(1, { role: 'leader', term: 2 });
   const refusal = (id: string, targets: ServerItem[], more: ServerItem[] = [server(2), server(3)]): string | null =>
     action(id).refusal(context({ everyServer: [...targets, ...more], targets }));
-  assert.equal(refusal('join', [leader]), 'S1 is in the cluster already.');
-  assert.equal(refusal('learn', [server(2, { membership: 'learner' })], [leader]), 'S2 is learning already.');
-  assert.equal(refusal('leave', [server(2, { membership: 'none' }), server(3, { membership: 'none' })], [leader]), 'S2 and S3 are outside the cluster already.');
-  assert.equal(refusal('leave', []), 'Choose a server first.');
-  assert.equal(refusal('leave', [server(1)]), 'Nobody leads: only a leader changes the members.');
-  assert.equal(refusal('add-server', [], [server(1, { role: 'leader', up: false })]), 'Nobody leads: only a leader changes the members.');
-  assert.equal(refusal('leave', [server(2)], [Object.assign(server(1), leader, { changing: true })]), 'A change of members is under way: one at a time.');
+  assert.equal(refusal('join', [leader]), 'S1 is already in the cluster.');
+  assert.equal(refusal('learn', [server(2, { membership: 'learner' })], [leader]), 'S2 is already a learner.');
+  assert.equal(refusal('leave', [server(2, { membership: 'none' }), server(3, { membership: 'none' })], [leader]), 'S2 and S3 are already outside the cluster.');
+  assert.equal(refusal('leave', []), 'Select a server first.');
+  assert.equal(refusal('leave', [server(1)]), 'There is no leader: only a leader changes the members.');
+  assert.equal(refusal('add-server', [], [server(1, { role: 'leader', up: false })]), 'There is no leader: only a leader changes the members.');
+  assert.equal(refusal('leave', [server(2)], [Object.assign(server(1), leader, { changing: true })]), 'Another membership change is in progress.');
   assert.equal(refusal('leave', [leader], [server(2, { membership: 'learner' })]), 'No voter would be left.');
   assert.equal(refusal('learn', [leader], []), 'No voter would be left.');
   const fifty = Array.from({ length: 50 }, (_, at) => server(at + 1, at === 0 ? { role: 'leader' } : {}));
-  assert.equal(refusal('add-server', [], fifty), 'There are 50 servers, and no more may be.');
+  assert.equal(refusal('add-server', [], fifty), 'Limit reached: at most 50 servers.');
   assert.equal(refusal('add-server', [], fifty.slice(1).concat(leader).slice(1)), null);
   // Of two that think they lead, the one of the higher term is asked.
   assert.equal(refusal('leave', [server(3)], [Object.assign(server(2), { role: 'leader', term: 1, changing: true }), leader]), null);
@@ -141,15 +141,15 @@ test('snapshots are for those that have applied something since the last, reads 
   const table = context({ targets: [news, none, down] });
   action('snapshot').run(table);
   assert.deepEqual(table.calls, ['compact 1']);
-  assert.equal(action('snapshot').refusal(context({ targets: [none] })), 'S2 has applied nothing that is not in a snapshot already.');
+  assert.equal(action('snapshot').refusal(context({ targets: [none] })), 'S2 has no applied entries to compact.');
   assert.equal(action('snapshot').refusal(context({ targets: [down] })), 'S3 is down.');
   const read = (...targets: ServerItem[]): string | null => action('read').refusal(context({ targets }));
   assert.equal(read(), null);
   assert.equal(read(server(1, { role: 'leader' })), null);
   assert.equal(read(server(1, { leader: 2 })), null);
-  assert.equal(read(server(1)), 'S1 follows no leader that it could ask.');
+  assert.equal(read(server(1)), 'S1 has no leader to ask.');
   assert.equal(read(down), 'S3 is down.');
-  assert.match(read(server(1), server(2)) ?? '', /Choose one server, or none/);
+  assert.match(read(server(1), server(2)) ?? '', /Select one server, or none/);
 });
 
 test('play becomes pause while time runs', () => {

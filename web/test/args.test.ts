@@ -12,7 +12,7 @@ test('numbers outside their range are refused by name, value and range', () => {
 
 test('leadership goes to another server', () => {
   assert.equal(anotherServer('to', 2, 5, 'id', 1), 2);
-  assert.throws(() => anotherServer('to', 1, 5, 'id', 1), { name: 'RangeError', message: 'to is 1; expected another server than id' });
+  assert.throws(() => anotherServer('to', 1, 5, 'id', 1), { name: 'RangeError', message: 'to is 1; expected a server other than id' });
   assert.throws(() => anotherServer('to', 6, 5, 'id', 1), { name: 'RangeError', message: 'to is 6; expected a whole number from 1 to 5' });
   assert.throws(() => anotherServer('to', '2', 5, 'id', 1), TypeError);
 });
@@ -57,6 +57,6 @@ test('a key is a text without = that can be seen', () => {
   assert.equal(keyToRead('colour'), 'colour');
   assert.throws(() => keyToRead(5), { name: 'TypeError', message: /key is 5/ });
   assert.throws(() => keyToRead(''), { name: 'RangeError', message: /key has 0 characters; expected 1 to 64/ });
-  assert.throws(() => keyToRead('a=b'), { name: 'RangeError', message: /key holds a =/ });
+  assert.throws(() => keyToRead('a=b'), { name: 'RangeError', message: /key contains =/ });
   assert.throws(() => keyToRead('a\nb'), { name: 'RangeError', message: /control/ });
 });

@@ -18,7 +18,7 @@ test('every property has the section that raft-sim gives it, and says what it ta
 
 test('before anything has happened there is nothing to check, and each property says what it takes', () => {
   assert.equal(of(begun, 'open').length, Object.keys(PROPERTIES.list).length);
-  for (const { note } of propertyStatuses(begun)) assert.match(note, /^It takes .+\.$/);
+  for (const { note } of propertyStatuses(begun)) assert.match(note, /^Needs .+\.$/);
 });
 
 test('a leader with a committed entry leaves open what takes another leader, clients, reads or members', () => {
@@ -47,7 +47,7 @@ test('a property that is not looked at is not said to hold', () => {
 test('what is broken is told first', () => {
   const checked = propertyStatuses({ ...begun, broken: 'Election Safety' });
   assert.deepEqual(checked.filter(({ standing }) => standing === 'broken').map(({ name }) => name), ['Election Safety']);
-  assert.equal(countText(checked), '1 broken · 15 have nothing to check yet');
+  assert.equal(countText(checked), '1 violated · 15 have nothing to check yet');
 });
 
 test('the verdict on clients claims nothing that is not known', () => {

@@ -31,7 +31,7 @@ test('an operation lasts from when it is asked for to its answer, and says what 
 test('one that ends without an answer is not said to have failed, and one that waits has no end', () => {
   const model = modelOf(asks(0, 1, 1, 'x=1'), at(5_000, 'client_retries', { client: 1, sequence: 1, server: 2 }), at(9_000, 'client_gave_up', { client: 1, sequence: 1, server: 2 }), asks(9_000, 1, 2, 'x?', true));
   assert.deepEqual(model.operations.map(({ outcome, tries, server }) => [outcome, tries, server]), [['unknown', 2, 2], ['open', 1, 1]]);
-  assert.match(CLIENTS.outcomes.unknown, /done, or not, or still to come/);
+  assert.match(CLIENTS.outcomes.unknown, /cannot know whether it succeeded/);
   const plan = planFor(500, 1);
   const view = { startUs: 0, usPerPx: 100 };
   const [, open] = barsIn(plan, view, model, 30_000);

@@ -77,8 +77,8 @@ test('every decision is told in a whole sentence, without holes', () => {
 
 test('refusals for the sake of a living leader say whom the voter holds on to', () => {
   const alive = { because: 'leader_alive', leader: 3, heard_us_ago: 12_400 };
-  assert.equal(decision(1, 'D§4.2.3', { kind: 'pre_vote_refused', candidate: 2, reason: alive }).text, 'S1 would not vote for S2: it holds on to the leader, S3, heard from 12 ms ago.');
-  assert.equal(decision(3, 'D§4.2.3', { kind: 'vote_refused', candidate: 2, reason: alive }).text, 'S3 pays no heed to the vote request of S2: it leads itself.');
+  assert.equal(decision(1, 'D§4.2.3', { kind: 'pre_vote_refused', candidate: 2, reason: alive }).text, 'S1 would not vote for S2: it still follows the leader, S3, heard from 12 ms ago.');
+  assert.equal(decision(3, 'D§4.2.3', { kind: 'vote_refused', candidate: 2, reason: alive }).text, 'S3 ignores the vote request from S2: it is the leader itself.');
   const older = { because: 'older_term', candidate_term: 2, current_term: 2 };
   assert.equal(decision(1, 'P§5.1', { kind: 'pre_vote_refused', candidate: 2, reason: older }).text, 'S1 would not vote for S2: term 2 is not newer than its own term 2.');
 });
@@ -111,16 +111,16 @@ test('while two majorities count, both are told', () => {
     told({ kind: 'committed', from: 4, to: 5, reason: { because: 'quorum_holds', holders: { voters: { have: 3, needed: 3 }, old: { have: 2, needed: 2 } } } }),
     'S1 commits index 5: 3 servers of the new voters and 2 of the old hold it, 3 and 2 are needed.',
   );
-  assert.equal(told({ kind: 'quorum_heard', heard: both }), 'S1 has heard from 2 servers of the new voters and 1 of the old, itself included, since it last looked; it needs 3 and 2.');
+  assert.equal(told({ kind: 'quorum_heard', heard: both }), 'S1 has heard from 2 servers of the new voters and 1 of the old, itself included, since its last check; it needs 3 and 2.');
 });
 
 test('who counts from when on, and why, is told', () => {
   const told = (reason: string, more: object = {}): string =>
     decision(1, 'P§6', { kind: 'configuration_in_force', index: 5, members: { voters: 4, learners: 1 }, reason, ...more }).text;
-  assert.equal(told('appended'), 'S1 goes by the configuration at index 5 from the moment it is in its log: 4 voters, and 1 learner.');
+  assert.equal(told('appended'), 'S1 uses the configuration at index 5 from the moment it is in its log: 4 voters, and 1 learner.');
   assert.equal(
     told('appended', { members: { voters: 4, old: 3, learners: 0 } }),
-    'S1 goes by the joint configuration at index 5 from the moment it is in its log: a majority of the 4 new voters and one of the 3 old voters count together.',
+    'S1 uses the joint configuration at index 5 from the moment it is in its log: a majority of the 4 new voters and one of the 3 old voters are both needed.',
   );
   assert.equal(told('truncated', { index: 0 }), 'S1 goes back to the configuration that its log began with, as the one after it is removed from its log: 4 voters, and 1 learner.');
   const removed = decision(1, 'D§4.2.2', { kind: 'became_follower', from: 'leader', term: 3, reason: { because: 'removed', index: 7 } });
@@ -130,10 +130,10 @@ test('who counts from when on, and why, is told', () => {
 
 test('what a read must see, and for whom, is told', () => {
   const asked = decision(1, 'D§6.4', { kind: 'read_confirmed', asked_by: 3, read_index: 4, round: 7 });
-  assert.equal(asked.text, 'S1 still led when round 7 began, for a majority has answered it: the read for S3 must see all up to index 4.');
+  assert.equal(asked.text, 'S1 still led when round 7 began, because a majority has answered it: the read for S3 must see entries up to index 4.');
   assert.deepEqual(asked.servers, [1, 3]);
   const own = decision(1, 'D§6.4', { kind: 'read_waits', asked_by: 1, read_index: null, round: 7 });
-  assert.equal(own.text, 'S1 lets a read wait: until an entry of its own term is committed, it does not know what is.');
+  assert.equal(own.text, 'S1 delays a read: it must first commit an entry of its own term.');
   assert.deepEqual(own.servers, [1]);
   assert.match(decision(2, 'D§6.4', { kind: 'read_index_learned', read: 1, read_index: 4, last_applied: 2 }).text, /index 4; it has applied up to 2, so the read waits\.$/);
 });
@@ -141,7 +141,7 @@ test('what a read must see, and for whom, is told', () => {
 test('why a message is refused is told with its values, and a reason that is unknown is named', () => {
   const why = (why: object): string => sentence({ number: 1, time_us: 0, kind: 'refused', server: 2, from: 1, why } as never).text;
   assert.equal(why({ kind: 'second_leader', known: 3, claims: 1 }), 'S2 refuses a message from S1: S1 claims to lead the term that S3 leads.');
-  assert.equal(why({ kind: 'absurd_offset', offset: 9, at_most: 4 }), 'S2 refuses a message from S1: its part of a snapshot is at byte 9; at most 4 can be.');
+  assert.equal(why({ kind: 'absurd_offset', offset: 9, at_most: 4 }), 'S2 refuses a message from S1: its snapshot chunk is at byte 9; expected at most 4.');
   assert.equal(why({ kind: 'of_another_make' }), 'S2 refuses a message from S1: of another make.');
   for (const reason of REFUSED_FOR) {
     const text = why(reason);
@@ -155,8 +155,8 @@ test('what the world does is told too, and unknown kinds are named', () => {
   assert.equal(told({ kind: 'sent', message: 1, from: 1, to: 2, name: 'RequestVote', term: 3 }), 'S1 sends RequestVote to S2 in term 3.');
   assert.equal(told({ kind: 'blocked', message: 1, from: 1, to: 2, name: 'RequestVote', term: 3, wall: 4 }), 'A message from S1 to S2 is stopped by wall 4.');
   assert.equal(told({ kind: 'lost', from: 1, to: 2, why: 'receiver_down' }), 'A message from S1 to S2 is lost: its receiver is down.');
-  assert.equal(told({ kind: 'input_applied', input: { kind: 'partition', groups: [[1, 2], [3]] } }), 'You part the cluster: S1 and S2 | S3.');
-  assert.equal(told({ kind: 'input_applied', input: { kind: 'transfer', server: 1, to: 3 } }), 'You ask S1 to hand its leadership over to S3.');
+  assert.equal(told({ kind: 'input_applied', input: { kind: 'partition', groups: [[1, 2], [3]] } }), 'You partition the cluster: S1 and S2 | S3.');
+  assert.equal(told({ kind: 'input_applied', input: { kind: 'transfer', server: 1, to: 3 } }), 'You ask S1 to transfer leadership to S3.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'set_members', voters: [3, 1], learners: [2] } }), 'You ask the leader to change the members: S1 and S3 to vote, S2 to learn.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'set_members', voters: [1], server: 4 } }), 'You ask S4 to change the members: S1 to vote.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'leave_joint' } }), 'You ask the leader to leave joint consensus.');
@@ -169,18 +169,18 @@ test('what the world does is told too, and unknown kinds are named', () => {
   assert.equal(told({ kind: 'client_requested', client: 1, sequence: 1, server: 2, value: 'why?', reads: false }), 'Your client asks S2 to write “why?”.');
   assert.equal(told({ kind: 'client_requested', client: 3, sequence: 1, server: 2, value: 'x+=a=b', reads: false }), 'Client 3 asks S2 to append “a=b” to “x”.');
   assert.equal(told({ kind: 'client_requested', client: 1, sequence: 1, server: 2, value: 'x=why?', reads: false }), 'Your client asks S2 to write “x=why?”.');
-  assert.equal(told({ kind: 'client_answered', client: 1, sequence: 1, server: 2, value: null }), 'Your client has its answer from S2: what it asked for is done.');
-  assert.equal(told({ kind: 'client_answered', client: 2, sequence: 1, server: 2, value: '7' }), 'Client 2 has its answer from S2: it read “7”.');
+  assert.equal(told({ kind: 'client_answered', client: 1, sequence: 1, server: 2, value: null }), 'Your client gets an answer from S2: its request was applied.');
+  assert.equal(told({ kind: 'client_answered', client: 2, sequence: 1, server: 2, value: '7' }), 'Client 2 gets an answer from S2: it read “7”.');
   assert.equal(
     told({ kind: 'client_gave_up', client: 2, sequence: 1, server: 2 }),
-    'Client 2 goes on without an answer from S2: what it asked for may be done, or come to be done, or never.',
+    'Client 2 gives up waiting for S2; its request may or may not be applied.',
   );
   assert.equal(told({ kind: 'violated', property: 'linearizability' }), 'Linearizability is violated.');
-  assert.equal(told({ kind: 'server_appeared', server: 6 }), 'S6 is there, with an empty disk. It is no member yet, and waits to be sent a log.');
-  assert.equal(told({ kind: 'leadership_lost', server: 1, uncertain_from: 4, last: { index: 5, term: 2 } }), 'S1 no longer leads, and cannot say what becomes of indexes 4 to 5.');
-  assert.equal(told({ kind: 'leadership_lost', server: 1, uncertain_from: 6, last: { index: 5, term: 2 } }), 'S1 no longer leads; all that it appended is committed.');
-  assert.equal(told({ kind: 'change_abandoned', server: 1, learner: 6 }), 'S1 does not change the members: S6 did not get up to date.');
-  assert.equal(told({ kind: 'snapshot_unreadable', server: 1, last_included: { index: 5, term: 2 } }), 'S1 cannot read the snapshot up to index 5, term 2, and goes on with an empty state.');
+  assert.equal(told({ kind: 'server_appeared', server: 6 }), 'S6 starts with an empty disk. It is not a member yet, and waits for the log.');
+  assert.equal(told({ kind: 'leadership_lost', server: 1, uncertain_from: 4, last: { index: 5, term: 2 } }), 'S1 is no longer the leader; indexes 4 to 5 may be lost.');
+  assert.equal(told({ kind: 'leadership_lost', server: 1, uncertain_from: 6, last: { index: 5, term: 2 } }), 'S1 is no longer the leader. All its entries are committed.');
+  assert.equal(told({ kind: 'change_abandoned', server: 1, learner: 6 }), 'S1 does not change the members: S6 did not catch up.');
+  assert.equal(told({ kind: 'snapshot_unreadable', server: 1, last_included: { index: 5, term: 2 } }), 'S1 cannot read the snapshot up to index 5, term 2, and continues with an empty state.');
   assert.equal(told({ kind: 'violated', property: 'election_safety' }), 'Election Safety is violated.');
   assert.equal(told({ kind: 'something_new' }), 'something new.');
 });
@@ -199,7 +199,7 @@ test('an entry tells its command, or who counts from it on', () => {
   assert.equal(entryText({ ...entry, configuration: members }), 'voters S1, S2 and S4');
   assert.equal(
     entryText({ ...entry, configuration: { ...members, old_voters: [1, 2, 3], learners: [3, 5] } }),
-    'voters S1, S2 and S4, together with the old ones, S1, S2 and S3; learners S3 and S5',
+    'voters S1, S2 and S4, joint with old voters S1, S2 and S3; learners S3 and S5',
   );
 });
 

@@ -198,7 +198,7 @@ test('what is written for a small world is what is asked, and what cannot be is 
   assert.match(String(asked({ duplicates: '9' })), /^Duplicates: .* from 0 to 8/);
   assert.match(String(asked({ memory: '161' })), /^Memory: .* from 1 to 160/);
   assert.match(String(asked({ seconds: '601' })), /^Seconds: .* from 1 to 600/);
-  assert.match(String(asked({}, new Set([NOT_WITHOUT]))), /^Everything cannot be tried without the rule “Nothing is known of a follower.s log when a leadership begins”/);
+  assert.match(String(asked({}, new Set([NOT_WITHOUT]))), /^Exhaustive search needs the rule “A new leader starts every matchIndex at zero”/);
   assert.deepEqual(limitsOf('writes', { ...initialExhaustiveFormState(), terms: 'x' }), [0, 7]);
 });
 
@@ -218,26 +218,26 @@ const came = (more: Partial<Came>): Came => ({ depth: 8, all: 40_666, unique: 18
 
 test('what it says names the bound that was reached, and what it does not say', () => {
   const says = saidOf(BOUNDS, came({})).join('\n');
-  assert.match(says, /^No property is broken by anything of up to 8 steps\.\n/);
-  assert.match(says, /3 servers, terms up to 3, at most 1 write, 0 crashes and 0 doubled messages/);
+  assert.match(says, /^No property is violated by any run of up to 8 steps\.\n/);
+  assert.match(says, /3 servers, terms up to 3, at most 1 write, 0 crashes and 0 duplicated messages/);
   assert.match(says, /\nNo leader begins its term with an entry of its own\.\n/);
-  assert.match(says, /says nothing of what lies beyond these bounds/);
-  assert.match(says, /changed places are one\.\n/);
-  assert.match(says, /two of these 18\u202f347 had the same by chance is as likely as about 1 in 110\u202f000\u202f000\u202f000\.$/);
-  assert.doesNotMatch(says, /further|Not followed|nothing beyond/);
+  assert.match(says, /Not covered: runs beyond these bounds/);
+  assert.match(says, /server IDs are merged\.\n/);
+  assert.match(says, /collision among these 18\u202f347 is about 1 in 110\u202f000\u202f000\u202f000\.$/);
+  assert.doesNotMatch(says, /further|Disabled rules|search is complete/);
 
   const whole = saidOf({ ...BOUNDS, symmetry: false, noop_on_election: true, rules_off: ['one_vote_per_term'] }, came({ ended: 'nothing', beyond: [0, 0] })).join('\n');
-  assert.match(whole, /There is nothing beyond/);
-  assert.match(whole, /\nNot followed: A server gives at most one vote in a term|Not followed: /);
+  assert.match(whole, /The search is complete/);
+  assert.match(whole, /\nDisabled rules: A server gives at most one vote in a term|Disabled rules: /);
   assert.match(whole, /Each leader begins its term with an entry/);
-  assert.doesNotMatch(whole, /changed places/);
+  assert.doesNotMatch(whole, /server IDs/);
 
   const full = saidOf(BOUNDS, came({ ended: 'memory', beyond: [256, 14_073] })).join('\n');
   assert.match(full, /Of the 14\u202f073 states there, 256 were tried one step further\./);
 
   const found = saidOf(BOUNDS, came({ ended: 'violation', depth: 9, beyond: [100, 200], property: 'Leader Completeness' })).join('\n');
-  assert.match(found, /^Leader Completeness is broken after 10 steps, and by no fewer: everything of up to 9 steps was tried\./);
-  assert.doesNotMatch(found, /says nothing|further/);
+  assert.match(found, /^Leader Completeness is violated after 10 steps, and no sooner: every run of up to 9 steps was tried\./);
+  assert.doesNotMatch(found, /Not covered|further/);
 });
 
 test('how likely it is that two states have the same 64 bits is told to two figures', () => {

@@ -140,9 +140,9 @@ test('a cell says in words what its marks show', () => {
   assert.equal(label(MARK.entry | MARK.committed | MARK.applied), 'index 5, term 2: x=5; committed and applied');
   assert.equal(label(MARK.entry | MARK.unsaved), 'index 5, term 2: x=5; not committed, as far as this server knows; not on its disk yet');
   assert.equal(label(MARK.entry, false), 'index 5, term 2: x=5', 'a crashed server knows nothing');
-  assert.match(label(MARK.entry | MARK.atMatch), /matchIndex: the last that S1 knows to agree/);
-  assert.equal(cellLabel(MARK.atNext, 6, undefined, true, { by: 1, match: 5, next: 6 }), 'index 6: no entry; nextIndex: what S1 sends next');
-  assert.match(rowLabel(server(2, { up: false, snapshot_index: 4 }), undefined), /^down: what its disk holds, currentTerm 2; a snapshot stands for all up to index 4$/);
+  assert.match(label(MARK.entry | MARK.atMatch), /matchIndex: the last entry that S1 knows to match/);
+  assert.equal(cellLabel(MARK.atNext, 6, undefined, true, { by: 1, match: 5, next: 6 }), 'index 6: no entry; nextIndex: the entry that S1 sends next');
+  assert.match(rowLabel(server(2, { up: false, snapshot_index: 4 }), undefined), /^down: state on disk, currentTerm 2; a snapshot covers the log up to index 4$/);
 });
 
 test('of an entry that is pointed out it is said who holds it, and who knows it to be committed', () => {

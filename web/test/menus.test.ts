@@ -74,7 +74,7 @@ test('a server is paused, slowed, and has its disk and clock set', () => {
     { kind: 'set_clock', server: 2, rate_ppm: 1_000_000, ahead_us: 300_000 },
   ]);
   assert.equal(item(serverMenu(now), 'slow', 'slow-0').checked, true, 'what holds is marked');
-  assert.equal(item(serverMenu(now), 'slow', 'slow-0').refusal, 'It is so already.');
+  assert.equal(item(serverMenu(now), 'slow', 'slow-0').refusal, 'Already set.');
 });
 
 test('messages on their way to a server and from it are told with what they carry, and dropped or held together', () => {
@@ -98,9 +98,9 @@ test('the menu of one server leads to what its disk holds; for several, or when 
   const now = moment([3]);
   item(serverMenu(now), 'edit-disk').run?.();
   assert.deepEqual(now.calls, ['openDiskEditor 3']);
-  assert.equal(item(serverMenu(moment([1, 2])), 'edit-disk').refusal, 'Choose one server.');
-  assert.match(item(serverMenu(moment([3], {}, { context: { ended: true } })), 'edit-disk').refusal ?? '', /^A property is broken/);
-  assert.ok(searchableCommands(moment([])).some(({ name }) => name === 'S2: Edit what its disk holds'), 'the search box has it');
+  assert.equal(item(serverMenu(moment([1, 2])), 'edit-disk').refusal, 'Select one server.');
+  assert.match(item(serverMenu(moment([3], {}, { context: { ended: true } })), 'edit-disk').refusal ?? '', /^A property is violated/);
+  assert.ok(searchableCommands(moment([])).some(({ name }) => name === 'S2: Edit disk contents'), 'the search box has it');
 });
 
 test('what a server or a message is can be asked in its menu, also when all is over', () => {
@@ -113,9 +113,9 @@ test('what a server or a message is can be asked in its menu, also when all is o
   assert.deepEqual(now.calls, ['explain {"about":"role","server":3}', 'explain {"about":"message","message":7}']);
   assert.deepEqual(voted.calls, ['explain {"about":"vote","server":3}']);
   assert.equal(item(serverMenu(voted), 'why', 'why-vote').label, 'Why did it vote for S1?');
-  assert.equal(item(serverMenu(now), 'why', 'why-vote').refusal, 'It has voted for nobody in its term.');
-  assert.equal(item(serverMenu(moment([1, 2])), 'why').refusal, 'Choose one server.');
-  assert.ok(searchableCommands(moment([])).some(({ name, shows }) => shows && name === 'S2: Why is it as it is?: Why is it a follower?'), 'the search box has it');
+  assert.equal(item(serverMenu(now), 'why', 'why-vote').refusal, 'It has not voted in this term.');
+  assert.equal(item(serverMenu(moment([1, 2])), 'why').refusal, 'Select one server.');
+  assert.ok(searchableCommands(moment([])).some(({ name, shows }) => shows && name === 'S2: Why this state?: Why is it a follower?'), 'the search box has it');
 });
 
 test('what a menu takes from the list of actions is theirs, with their refusals', () => {
@@ -123,8 +123,8 @@ test('what a menu takes from the list of actions is theirs, with their refusals'
   assert.equal(serverMenu(now).title, 'S1 and S2');
   item(serverMenu(now), 'crash').run?.();
   assert.deepEqual(now.done.splice(-2), [[{ kind: 'crash', server: 1 }], [{ kind: 'crash', server: 2 }]]);
-  assert.equal(item(serverMenu(now), 'transfer').refusal, 'Choose one server only: the one that is to lead.');
-  assert.equal(item(serverMenu(now), 'links').refusal, 'Choose one server.');
+  assert.equal(item(serverMenu(now), 'transfer').refusal, 'Select only one server as the new leader.');
+  assert.equal(item(serverMenu(now), 'links').refusal, 'Select one server.');
 });
 
 test('a paused server goes on, and does nothing else that it is told to', () => {
@@ -135,7 +135,7 @@ test('a paused server goes on, and does nothing else that it is told to', () => 
 });
 
 test('a crash in the middle of a save takes a save', () => {
-  assert.match(item(serverMenu(moment([1])), 'crash-in-save').refusal ?? '', /^No save is under way at S1/);
+  assert.match(item(serverMenu(moment([1])), 'crash-in-save').refusal ?? '', /^No save is in progress at S1/);
   const now = moment([1], { servers: [{ ...RING[0], saving: 1 }, ...RING.slice(1)] });
   item(serverMenu(now), 'crash-in-save', 'pieces-2').run?.();
   assert.deepEqual(now.done, [[{ kind: 'crash', server: 1, written: 2 }]]);
@@ -146,7 +146,7 @@ test('a leader sends its heartbeats now; whoever does not lead says so, and one 
   const now = moment([1, 2], { servers: lead() });
   item(serverMenu(now), 'heartbeat').run?.();
   assert.deepEqual(now.done, [[{ kind: 'heartbeat', server: 2 }]], 'of several, those that lead');
-  assert.equal(item(serverMenu(moment([1], { servers: lead() })), 'heartbeat').refusal, 'S1: no leader, and only a leader sends heartbeats.');
+  assert.equal(item(serverMenu(moment([1], { servers: lead() })), 'heartbeat').refusal, 'S1: not the leader. Only a leader sends heartbeats.');
   assert.match(item(serverMenu(moment([2], { servers: lead({ up: 2 }) })), 'heartbeat').refusal ?? '', /^S2: paused/);
 });
 
@@ -155,7 +155,7 @@ test('how long a message still takes is set, unless it is held', () => {
   for (const ms of [5, 20, 100, 1000]) item(pageOf({ kind: 'message', id: 7 }, now), 'delay', `delay-${ms}`).run?.();
   assert.deepEqual(now.done.flat(), [5_000, 20_000, 100_000, 1_000_000].map((us) => ({ kind: 'set_delay', message: 7, us })));
   const held = moment([], {}, { state: { messages_in_flight: [{ id: 7, from: 1, to: 2, name: 'AppendEntries', held: true } as never] } });
-  assert.equal(item(pageOf({ kind: 'message', id: 7 }, held), 'delay').refusal, 'It is held: let it go on first.');
+  assert.equal(item(pageOf({ kind: 'message', id: 7 }, held), 'delay').refusal, 'It is held: release it first.');
 });
 
 test('a message is delivered now, held, dropped or doubled, and let go on once it is held', () => {
@@ -167,7 +167,7 @@ test('a message is delivered now, held, dropped or doubled, and let go on once i
   const held = pageOf({ kind: 'message', id: 7 }, moment([], {}, { state: { messages_in_flight: [{ id: 7, from: 1, to: 2, name: 'AppendEntries', held: true } as never] } }));
   assert.equal(held.title, 'AppendEntries S1 → S2, held');
   assert.ok(held.items.some(({ id }) => id === 'release') && !held.items.some(({ id }) => id === 'hold'));
-  assert.equal(item(pageOf({ kind: 'message', id: 8 }, now), 'deliver').refusal, 'It is no longer on its way.');
+  assert.equal(item(pageOf({ kind: 'message', id: 8 }, now), 'deliver').refusal, 'It is no longer in flight.');
 });
 
 test('each direction of a link is cut, mended, set and let flap by itself, or both alike', () => {
@@ -187,8 +187,8 @@ test('each direction of a link is cut, mended, set and let flap by itself, or bo
     [{ kind: 'hold_latest', from: 1, to: 2 }],
     [{ kind: 'cut', from: 1, to: 2 }],
   ]);
-  assert.equal(item(page, 'way-2-1', 'cut').refusal, 'It is cut by hand already.');
-  assert.equal(item(page, 'way-2-1', 'hold-latest').refusal, 'No message that is not held is on its way there.');
+  assert.equal(item(page, 'way-2-1', 'cut').refusal, 'It is already cut manually.');
+  assert.equal(item(page, 'way-2-1', 'hold-latest').refusal, 'This link has no message left to hold.');
   item(page, 'way-2-1', 'dials').run?.();
   item(page, 'ways', 'delay', 'delay-60').run?.();
   assert.deepEqual([now.calls, now.done.at(-1)?.length], [['openFaults 2 1'], 2]);
@@ -201,15 +201,15 @@ test('joint consensus that stays is entered with two that leave, and left when i
   item(serverMenu(now), 'members', 'leave-joining').run?.();
   assert.deepEqual(now.done, [[{ kind: 'set_members', voters: [3, 4, 5], learners: [], stays_joint: true }]]);
   const one = moment([1], { servers: lead });
-  assert.match(item(serverMenu(one), 'members', 'leave-joining').refusal ?? '', /choose two/);
+  assert.match(item(serverMenu(one), 'members', 'leave-joining').refusal ?? '', /select two/);
   assert.match(item(serverMenu(one), 'members', 'leave-joint').refusal ?? '', /^S1 does not lead/);
   const stage = moment([], { servers: lead });
-  assert.equal(item(pageOf({ kind: 'stage' }, stage), 'leave-joint').refusal, 'No joint consensus is under way.');
+  assert.equal(item(pageOf({ kind: 'stage' }, stage), 'leave-joint').refusal, 'No joint consensus is in progress.');
   for (const server of stage.state.servers) server.configuration = joint;
   item(pageOf({ kind: 'stage' }, stage), 'leave-joint').run?.();
   assert.deepEqual(stage.done, [[{ kind: 'leave_joint' }]]);
   for (const server of stage.state.servers) server.configuration = { ...joint, stays_joint: false };
-  assert.match(item(pageOf({ kind: 'stage' }, stage), 'leave-joint').refusal ?? '', /by itself/);
+  assert.match(item(pageOf({ kind: 'stage' }, stage), 'leave-joint').refusal ?? '', /automatically/);
 });
 
 test('a wall is put where the stage was pressed, and wholly on it', () => {
@@ -226,7 +226,7 @@ test('what a wall stops is set in its menu, one thing at a time, and what holds 
   const now = moment([], { walls: [{ id: 3, ...line }] }, { state: { walls: [{ wall: 3, stops: 'both', loss_ppm: 500_000, ...line }] } });
   const page = pageOf({ kind: 'wall', id: 3 }, now);
   assert.deepEqual(page.items.filter(({ checked }) => checked).map(({ id }) => id), ['both', 'stops-50']);
-  assert.match(item(page, 'both').refusal ?? '', /so already/);
+  assert.match(item(page, 'both').refusal ?? '', /^Already set/);
   // Drawn downwards, its right is on the left of the page.
   assert.deepEqual([item(page, 'rightward').label, item(page, 'leftward').label], ['Stops ← only', 'Stops → only']);
   item(page, 'leftward').run?.();
@@ -241,7 +241,7 @@ test('arrows across a wall turn with it', () => {
 
 test('when a property is broken, nothing that goes on with the run is offered', () => {
   const now = moment([1], {}, { context: { ended: true } });
-  for (const { id, refusal } of serverMenu(now).items) if (!['links', 'messages', 'part', 'why'].includes(id)) assert.match(refusal ?? '', /^A property is broken/, id);
+  for (const { id, refusal } of serverMenu(now).items) if (!['links', 'messages', 'part', 'why'].includes(id)) assert.match(refusal ?? '', /^A property is violated/, id);
 });
 
 test('a press means the disc, then a message, then a wall, then a line, then the stage', () => {
@@ -275,7 +275,7 @@ test('the search box finds what menus and presets can do, for each server, with 
   assert.equal(named('S2: Restart')[0]?.refusal, null);
   assert.ok(named('S2: Pause')[0]?.refusal);
   assert.equal(named('All links and disks: Flaky')[0]?.refusal, null);
-  assert.equal(named('All links and disks: Calm')[0]?.refusal, 'All links and disks are so already.');
+  assert.equal(named('All links and disks: Quiet')[0]?.refusal, 'This preset is already active.');
   assert.ok(all.some(({ name }) => name.startsWith('S1 – S4')), 'and for each link');
   assert.deepEqual(here.context.targets, [], 'nobody is chosen by it');
 });

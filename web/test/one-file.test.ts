@@ -22,5 +22,5 @@ test('whatever is handed over as numbers, no sign of HTML gets into the page', (
 });
 
 test('a page that has no place for a run is refused', () => {
-  assert.throws(() => withRun('<p>404</p>', link), /of another kind/);
+  assert.throws(() => withRun('<p>404</p>', link), /unexpected format/);
 });

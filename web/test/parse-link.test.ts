@@ -50,9 +50,9 @@ test('what is wrong with a fragment is named', () => {
     ['#r=AA&t=1e3', /^t is "1e3"/],
     ['#r=AA&t=9007199254740992', /^t is "9007199254740992"/],
     ['#r=AA&t=5&n=4294967296', /^n is "4294967296"/],
-    ['#r=AA&t=5&t=6', /^it says t twice/],
-    ['#r=AA&t=5&z=6', /^it says "z", which is unknown here/],
-    ['#r=AA&t=5&<img>=6', /^it says "<img>"/],
+    ['#r=AA&t=5&t=6', /^it has t twice/],
+    ['#r=AA&t=5&z=6', /^it has the unknown parameter "z"/],
+    ['#r=AA&t=5&<img>=6', /^it has the unknown parameter "<img>"/],
     [`#r=${'A'.repeat(LINK_CHARACTERS_MAX)}&t=5`, /^it has 8007 characters; expected at most 8000/],
   ];
   for (const [hash, says] of cases) assert.throws(() => readFragment(hash), (error: Error) => error instanceof BadLink && says.test(error.message), hash.slice(0, 40));

@@ -73,12 +73,12 @@ test('all well again undoes everything that is told as set, and then nothing is 
     linesOf(bad).map(({ who, what }) => `${who}: ${what}`),
     [
       'S1 → S2: 40 to 60 ms, 5 % lost',
-      'S2 → S3: flaps: 1 ms cut, 1 ms whole',
-      ': 1 wall stands',
+      'S2 → S3: flaps: 1 ms cut, 1 ms up',
+      ': 1 wall',
       ': 1 message is held',
       'S1: crashed',
       'S2: paused',
-      'S2: slow, 5 ms for each thing',
+      'S2: slow, 5 ms per event',
       'S3: a save takes 5 to 9 ms; the disk lies',
       'S3: clock at 150 %',
     ],
@@ -89,7 +89,7 @@ test('all well again undoes everything that is told as set, and then nothing is 
 
 test('walls are taken away where they are told, unless links that were cut by hand would be mended with them', () => {
   const walls = { walls: [{ wall: 1, ax: 0, ay: 0, bx: 9, by: 9, stops: 'both', loss_ppm: 1_000_000 }] } as unknown as Partial<ClusterState>;
-  const well = (done: readonly Input[]): readonly Input[] | undefined => linesOf(settings(done, [{}, {}, {}], walls)).find(({ what }) => what === '1 wall stands')?.well;
+  const well = (done: readonly Input[]): readonly Input[] | undefined => linesOf(settings(done, [{}, {}, {}], walls)).find(({ what }) => what === '1 wall')?.well;
   assert.deepEqual(well([]), [{ kind: 'heal' }]);
   assert.deepEqual(well([{ kind: 'flap', from: 2, to: 3, up_us: 1_000, down_us: 1_000 }]), []);
 });

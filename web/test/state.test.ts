@@ -26,13 +26,13 @@ const { persistent, volatile, leaders, besides } = STATE.heads;
 
 test('a follower has Figure 2’s fields under its headings', () => {
   const of = listed(view({}));
-  assert.deepEqual(of[persistent], { currentTerm: '3', votedFor: 'S2', log: 'indexes 1 to 6; the last has term 3', durable: 'index 5; 1 entry is on the way there' });
+  assert.deepEqual(of[persistent], { currentTerm: '3', votedFor: 'S2', log: 'indexes 1 to 6; the last has term 3', durable: 'index 5; 1 entry is being saved' });
   assert.deepEqual(of[volatile], { commitIndex: '4', lastApplied: '3' });
   assert.deepEqual(of[leaders], { note: STATE.onlyLeaders });
   assert.equal(of[besides]?.['leader'], 'S2');
   assert.equal(of[besides]?.['store'], 'x = 1');
   assert.equal(of[besides]?.['voters'], 'S1, S2 and S3; 2 of 3 needed');
-  assert.equal(of[besides]?.['clock'], 'shows 12.5 ms; as fast as time');
+  assert.equal(of[besides]?.['clock'], 'shows 12.5 ms; normal speed');
   assert.equal(of[besides]?.['pace'], undefined);
 });
 
@@ -66,9 +66,9 @@ test('a snapshot, a bad disk, a skewed clock and a slow server are told', () => 
   const of = listed(view({ snapshotIndex: 4, paused: true }, { more, snapshotBytes: 90 }));
   assert.equal(of[persistent]?.['snapshot'], 'lastIncludedIndex 4, lastIncludedTerm 2; 90 bytes');
   assert.equal(of[persistent]?.['log'], 'indexes 5 to 6; the last has term 3');
-  assert.equal(of[besides]?.['disk'], 'a save takes 5 ms; it says too early that it is done');
-  assert.equal(of[besides]?.['clock'], 'shows 3 ms; 150 % as fast as time');
-  assert.equal(of[besides]?.['pace'], 'paused: what comes waits; 5 ms for each thing that it handles; 2 things wait');
+  assert.equal(of[besides]?.['disk'], 'a save takes 5 ms; it confirms saves too early');
+  assert.equal(of[besides]?.['clock'], 'shows 3 ms; 150 % of normal speed');
+  assert.equal(of[besides]?.['pace'], 'paused: events are queued; 5 ms per event; 2 events queued');
 });
 
 test('every term is defined, shortly, and nearly all name their section', () => {

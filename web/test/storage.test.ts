@@ -59,9 +59,9 @@ test('storage that is refused, full or written by somebody else is no error', ()
 test('a file is a scenario, or it says what it is', async () => {
   const file = (text: string, size = text.length): Blob => new Blob([text.padEnd(size)]);
   assert.deepEqual(await readScenario(file('{"version":1,"servers":3}')), { version: 1, servers: 3 });
-  await assert.rejects(readScenario(file('{"version":')), /^TypeError: it is no JSON/);
-  await assert.rejects(readScenario(file('[]')), /it is no object/);
-  await assert.rejects(readScenario(file('null')), /it is no object/);
+  await assert.rejects(readScenario(file('{"version":')), /^TypeError: it is not JSON/);
+  await assert.rejects(readScenario(file('[]')), /it is not an object/);
+  await assert.rejects(readScenario(file('null')), /it is not an object/);
   await assert.rejects(readScenario(file('{}', FILE_BYTES_MAX + 1)), /it has 5000001 bytes; expected at most 5000000/);
 });
 

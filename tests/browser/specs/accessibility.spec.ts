@@ -114,7 +114,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await twoLeaders(playground);
       await expect(playground.violationCard).toBeVisible();
       expect(await faults(page), 'with the evidence').toEqual([]);
-      await playground.violationCard.getByRole('button', { name: 'What shows it' }).click();
+      await playground.violationCard.getByRole('button', { name: 'Evidence' }).click();
       await expect(playground.host.locator('.checks .evidence')).toBeVisible();
       expect(await faults(page), 'with all checks').toEqual([]);
     });
@@ -193,13 +193,13 @@ test('the help is searched as one types, says when it has nothing, and shows all
   await playground.press('?');
   const field = playground.help.getByRole('searchbox', { name: 'Search the help' });
   const heads = playground.help.locator('#help-found h3');
-  await expect(heads).toHaveText(['Keys', 'Keys for what has the focus', 'With mouse or finger', 'What is drawn']);
+  await expect(heads).toHaveText(['Keys', 'Keys for the focused item', 'With mouse or finger', 'Symbols']);
   await field.fill('matchindex');
-  await expect(heads).toHaveText(['Words of Raft']);
+  await expect(heads).toHaveText(['Raft terms']);
   await expect(playground.help.locator('dt')).toHaveText(['matchIndex[]']);
   await expect(playground.help.getByRole('status')).toHaveText('1 line found');
-  await field.fill('election  previous');
-  await expect(playground.help.getByRole('status')).toHaveText('The help says nothing of that. Ctrl K, or Command K, searches what can be done and seen on the page.');
+  await field.fill('election  matchindex');
+  await expect(playground.help.getByRole('status')).toHaveText('No results in the help. Ctrl K, or Command K, searches the page’s commands and views.');
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([]);
   await field.fill('<b>zzz');

@@ -27,7 +27,7 @@ async function twoMarked(playground: Playground): Promise<{ leader: number; time
 
 test('a moment is marked, gone back to and on from, in whatever branch it lies', async ({ playground }) => {
   const { leader, times } = await twoMarked(playground);
-  await expect(playground.notice).toContainText('Marked: Nobody leads, ');
+  await expect(playground.notice).toContainText('Bookmarked: No leader, ');
   // That of the first run lies before the branch began: its line shows both.
   await expect(ribbons(playground)).toHaveCount(2);
   const print = await playground.fingerprint();
@@ -36,14 +36,14 @@ test('a moment is marked, gone back to and on from, in whatever branch it lies',
   await expect(ribbons(playground)).toHaveCount(1);
   await expect(playground.host.getByRole('slider', { name: 'Moment' })).toHaveAttribute('aria-valuetext', new RegExp(`; S${leader} leads, `));
   await playground.press('V');
-  await expect(playground.notice).toContainText('No bookmark comes before this moment');
+  await expect(playground.notice).toContainText('No bookmark before this moment');
   await playground.press('b');
-  await expect(playground.notice).toContainText(`This moment is marked already: S${leader} leads, `);
+  await expect(playground.notice).toContainText(`This moment is already bookmarked: S${leader} leads, `);
   await playground.press('v');
   expect(await where(playground)).toEqual([1, times[1]]);
   expect(await playground.fingerprint()).toBe(print);
   await playground.press('v');
-  await expect(playground.notice).toContainText('No bookmark comes after this moment');
+  await expect(playground.notice).toContainText('No bookmark after this moment');
   await playground.expectReplayable();
 });
 
@@ -86,7 +86,7 @@ test('a press on a ribbon goes there; another run has no bookmarks', async ({ pl
   await expect(playground.host.locator('.track')).toBeVisible();
   await expect(ribbons(playground)).toHaveCount(0);
   await playground.press('V');
-  await expect(playground.notice).toContainText('No bookmark comes before this moment: B sets one.');
+  await expect(playground.notice).toContainText('No bookmark before this moment. Press B to add one.');
 });
 
 /** Opens a file of this content by the sheet for sharing. */
@@ -112,7 +112,7 @@ test('a file keeps the bookmarks of its branch; opened again, they are gone to t
   const [download] = await Promise.all([page.waitForEvent('download'), playground.host.getByRole('button', { name: 'Save as a file' }).click()]);
   const saved = JSON.parse(await readFile((await download.path()) ?? '', 'utf8')) as Scenario;
   expect(saved.page?.bookmarks?.map(({ at_us }) => at_us / 1000)).toEqual(times);
-  expect(saved.page?.bookmarks?.[1]?.name).toContain('Nobody leads, ');
+  expect(saved.page?.bookmarks?.[1]?.name).toContain('No leader, ');
   await playground.call((element) => element.reset());
   await openFile(playground, saved);
   await expect(playground.notice).toHaveText('class.json is open. Press Play, or V for the first of its 2 bookmarks.');
@@ -142,7 +142,7 @@ test('a link and the recent runs keep them, with their names as text', async ({ 
   await other.page.goto(page.url());
   await other.ready();
   await expect(other.notice).toContainText('as it was shared');
-  expect(await other.call((element) => element.scenario().page?.bookmarks?.map(({ name }) => name))).toEqual(['<img src=x> before', expect.stringContaining('Nobody leads, ')]);
+  expect(await other.call((element) => element.scenario().page?.bookmarks?.map(({ name }) => name))).toEqual(['<img src=x> before', expect.stringContaining('No leader, ')]);
   await expect(ribbons(other)).toHaveCount(2);
   await other.press('V');
   await expect.poll(() => where(other)).toEqual([0, times[0]]);
@@ -174,7 +174,7 @@ test('a file whose bookmarks are not as they may be is refused, and says which',
   const before = await name.inputValue();
   await name.fill('a\u202eb');
   await playground.press('Enter');
-  await expect(playground.notice).toContainText('name holds a control character');
+  await expect(playground.notice).toContainText('name contains a control character');
   await expect(name).toHaveValue(before);
 });
 

@@ -23,7 +23,7 @@ test('two branches stand side by side, each under its name with the first event 
   await expect(first(playground, 0)).toContainText('You crash S1.');
   await expect(first(playground, 0)).toContainText('First difference:');
   await expect(first(playground, 1)).toContainText('Not done here. Instead:');
-  await expect(playground.notice).toContainText('What you do is done to “branch 1”; “run” keeps step.');
+  await expect(playground.notice).toContainText('Your actions apply to “branch 1”; “run” stays in sync.');
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([]);
 });
@@ -108,7 +108,7 @@ test('it is opened from the branches’ sheet with the two that are chosen there
 test('the search box opens it and goes to its first difference; with one branch it says why not', async ({ playground, page }) => {
   await playground.advance(500);
   await playground.press('D');
-  await expect(playground.notice).toContainText('There is one branch only');
+  await expect(playground.notice).toContainText('There is only one branch');
   await twoBranches(playground);
   const find = async (query: string): Promise<void> => {
     await playground.press('Control+k');

@@ -114,7 +114,7 @@ test.describe('from a disk', () => {
     await playground.elect();
     await playground.press('o');
     await playground.host.getByRole('button', { name: 'Save trace' }).click();
-    await expect(playground.notice).toContainText('this one stands alone');
+    await expect(playground.notice).toContainText('is not part of this standalone script');
   });
 });
 

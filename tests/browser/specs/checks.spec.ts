@@ -13,15 +13,15 @@ test('each property is listed with how it stands, and what it takes before there
   await open(playground);
   await expect(playground.host.locator('.checks [data-property]')).toHaveCount(16);
   await expect(standing(playground, 'election_safety')).toHaveText('nothing to check yet');
-  await expect(playground.host.locator('.checks [data-property="election_safety"]')).toContainText('It takes a leader.');
-  await expect(playground.host.locator('.checks .verdict')).toContainText('No client has asked for anything yet');
+  await expect(playground.host.locator('.checks [data-property="election_safety"]')).toContainText('Needs a leader first.');
+  await expect(playground.host.locator('.checks .verdict')).toContainText('No client requests yet');
   await playground.elect();
   await expect(standing(playground, 'election_safety')).toHaveText('holds');
   await expect(standing(playground, 'linearizability')).toHaveText('nothing to check yet');
   await playground.call((element) => (element.propose('x=1'), element.advance(400)));
   await expect(standing(playground, 'linearizability')).toHaveText('holds');
   await expect(playground.host.locator('.checks .verdict')).toContainText('one order of the operations explains every answer');
-  await expect(playground.host.locator('.checks')).toContainText('1 operation asked for: 1 answered, 0 ended without an answer, 0 open.');
+  await expect(playground.host.locator('.checks')).toContainText('1 operation requested: 1 answered, 0 ended without an answer, 0 open.');
   // It stands for this moment, not for what comes later.
   await playground.call((element) => element.seek(0));
   await expect(standing(playground, 'election_safety')).toHaveText('nothing to check yet');
@@ -29,10 +29,10 @@ test('each property is listed with how it stands, and what it takes before there
 
 test('a broken property points at its servers, its events and their moments, and stays when one goes back', async ({ playground }) => {
   await twoLeaders(playground);
-  await playground.violationCard.getByRole('button', { name: 'What shows it' }).click();
-  await expect(evidence(playground)).toContainText('Election Safety is broken');
-  await expect(standing(playground, 'election_safety')).toHaveText('broken');
-  await evidence(playground).getByRole('button', { name: 'Choose S3' }).click();
+  await playground.violationCard.getByRole('button', { name: 'Evidence' }).click();
+  await expect(evidence(playground)).toContainText('Election Safety is violated');
+  await expect(standing(playground, 'election_safety')).toHaveText('violated');
+  await evidence(playground).getByRole('button', { name: 'Select S3' }).click();
   await expect(playground.server(3)).toHaveAttribute('aria-pressed', 'true');
   const won = evidence(playground).locator('.events li', { hasText: 'S3 becomes leader in term 1' });
   await expect(evidence(playground).locator('.events li', { hasText: 'S1 becomes leader in term 1' })).toBeVisible();
@@ -45,7 +45,7 @@ test('a broken property points at its servers, its events and their moments, and
   await expect(standing(playground, 'election_safety')).toHaveText('holds');
   await expect(evidence(playground)).toContainText('after this moment');
   await evidence(playground).getByRole('button', { name: 'Go there' }).click();
-  await expect(standing(playground, 'election_safety')).toHaveText('broken');
+  await expect(standing(playground, 'election_safety')).toHaveText('violated');
   expect(await playground.time()).toBe(before);
   // Another run has none of it.
   await playground.press('Shift+R');
@@ -56,7 +56,7 @@ test('a broken property points at its servers, its events and their moments, and
 test('a stale read is told with the operations that no order explains', async ({ playground }) => {
   await staleRead(playground);
   await open(playground);
-  await expect(evidence(playground)).toContainText('Linearizability is broken');
+  await expect(evidence(playground)).toContainText('Linearizability is violated');
   await expect(playground.host.locator('.checks .verdict')).toContainText('Not linearizable');
   const operations = evidence(playground).locator('.operations li');
   await expect(operations.first()).toContainText('Your client: write k1 = 1');

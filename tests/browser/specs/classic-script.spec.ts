@@ -181,7 +181,7 @@ test.describe('under a policy that does not let the late parts in', () => {
     const playground = new Playground(page);
     await playground.ready();
     await openHelp(playground);
-    await expect(playground.notice).toContainText(`does not let ${LATE} in; expected raft-playground-worker among its trusted-types`);
+    await expect(playground.notice).toContainText(`blocks ${LATE}; expected raft-playground-worker among its trusted-types`);
     await playground.elect();
   });
 });
@@ -196,7 +196,7 @@ test.describe('where somebody has copied the first script only', () => {
     const playground = new Playground(page);
     await playground.ready();
     await openHelp(playground);
-    await expect(playground.notice).toHaveText(`${LATE} could not be loaded from ${baseURL}, beside ${FIRST}. The run goes on; once the file is there, try again.`);
+    await expect(playground.notice).toHaveText(`${LATE} could not be loaded from ${baseURL}, beside ${FIRST}. The run continues; once the file is there, try again.`);
     await playground.elect();
     await playground.host.locator('#tab-diagram').click();
     await expect(playground.notice).toContainText(LATE);
@@ -244,7 +244,7 @@ test('a second script of another build is refused by name, and nothing of it is 
   const playground = new Playground(page);
   await playground.ready();
   await openHelp(playground);
-  await expect(playground.notice).toHaveText(`${LATE} in ${baseURL} is of another build than ${FIRST}: copy both from one folder and load the page anew. The run goes on.`);
+  await expect(playground.notice).toHaveText(`${LATE} in ${baseURL} is from a different build than ${FIRST}: copy both from one folder and reload the page. The run continues.`);
   await playground.elect();
   await page.unroute(`**/${LATE}*`);
   await openHelp(playground);
@@ -290,7 +290,7 @@ test('a first script that stands in a page itself says that the page needs the o
   const playground = new Playground(page);
   await playground.ready();
   await openHelp(playground);
-  await expect(playground.notice).toHaveText(`This needs ${LATE}, and ${FIRST} has no address here to look beside: put both into the page. The run goes on.`);
+  await expect(playground.notice).toHaveText(`This needs ${LATE}, but ${FIRST} has no URL to load it from: put both into the page. The run continues.`);
   await playground.elect();
 });
 

@@ -38,7 +38,7 @@ test('operations are listed with what they wrote or showed, when they were asked
   await rows(playground).last().getByRole('button', { name: /^Go to write x=1/ }).click();
   await expect.poll(() => playground.time()).toBe(wroteMs);
   await expect(rows(playground)).toHaveCount(1);
-  await expect(rows(playground)).toContainText('waits for its answer');
+  await expect(rows(playground)).toContainText('waiting for an answer');
   expect(readMs).toBeGreaterThan(wroteMs);
 });
 

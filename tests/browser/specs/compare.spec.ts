@@ -35,12 +35,12 @@ test('each branch stands under the one that it forked off from', async ({ playgr
 test('two branches are told apart: the first event that differs, and what is not the same then, each with its moment', async ({ playground }) => {
   await besideEachOther(playground);
   await compared(playground).getByRole('button', { name: 'Compare', exact: true }).click();
-  await expect(compared(playground)).toContainText(/They part at 1\s000\.0 ms/);
+  await expect(compared(playground)).toContainText(/The branches diverge at 1\s000\.0 ms/);
   const [run, branch] = [compared(playground).locator('[data-first="0"]'), compared(playground).locator('[data-first="1"]')];
   await expect(branch).toContainText('You crash S1.');
   await expect(run).not.toContainText('crash');
   await expect(compared(playground).locator('.differs li', { hasText: /^S1: runs in one only/ })).toBeVisible();
-  await expect(compared(playground)).toContainText(/At 1\s600\.0 ms, the latest moment that both have lived/);
+  await expect(compared(playground)).toContainText(/At 1\s600\.0 ms, the latest moment that both have reached/);
   // What differs then is what the states themselves say.
   const states: { up: boolean; term: number }[][] = [];
   for (const branch of [0, 1]) {
@@ -65,11 +65,11 @@ test('two branches are told apart: the first event that differs, and what is not
 test('what was compared is not told any more once a branch was lived on; one with itself is no comparison', async ({ playground }) => {
   await besideEachOther(playground);
   await compared(playground).getByRole('button', { name: 'Compare', exact: true }).click();
-  await expect(compared(playground)).toContainText('They part at');
+  await expect(compared(playground)).toContainText('The branches diverge at');
   await playground.advance(100);
-  await expect(compared(playground)).not.toContainText('They part at');
+  await expect(compared(playground)).not.toContainText('The branches diverge at');
   await compared(playground).getByRole('combobox', { name: 'This branch' }).selectOption({ label: 'branch 1' });
-  await expect(compared(playground)).toContainText('This is one branch: choose two.');
+  await expect(compared(playground)).toContainText('Choose two different branches.');
 });
 
 test.describe('on a phone', () => {
@@ -78,7 +78,7 @@ test.describe('on a phone', () => {
   test('the comparison has room at 320 pixels, and axe finds nothing', async ({ playground, page }) => {
     await besideEachOther(playground);
     await compared(playground).getByRole('button', { name: 'Compare', exact: true }).click();
-    await expect(compared(playground)).toContainText('They part at');
+    await expect(compared(playground)).toContainText('The branches diverge at');
     expect(await sheet(playground).evaluate((element) => element.scrollWidth - element.clientWidth)).toBeLessThanOrEqual(0);
     const { violations } = await new AxeBuilder({ page }).analyze();
     expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([]);

@@ -84,7 +84,7 @@ test('a run that is only to be looked at tells whoever would change it, and may 
   const before = await playground.fingerprint();
   const { x, y } = await playground.serverCentre(1);
   await playground.dragByMouse({ x, y }, { x: x + 60, y: y + 90 });
-  await expect(playground.notice).toContainText('only to be looked at');
+  await expect(playground.notice).toContainText('this run cannot be changed');
   await playground.server(2).focus();
   await playground.press('c');
   await playground.press('h');
@@ -100,7 +100,7 @@ test('a run that is only to be looked at tells whoever would change it, and may 
     }
     return said;
   });
-  expect(message).toEqual(Array(3).fill('this run is only to be looked at: the attribute readonly is set'));
+  expect(message).toEqual(Array(3).fill('this run cannot be changed: the attribute readonly is set'));
   expect(await playground.fingerprint()).toBe(before);
   await playground.call((element) => element.reset());
   expect(await playground.time()).toBe(0);
@@ -135,7 +135,7 @@ for (const [attributes, message] of [
   ['scenario="__proto__"', /^scenario is "__proto__"; /],
   ['scenario="r=AAAA&amp;t=0"', /^scenario holds a link that cannot be opened: /],
   ['scenario="figure-8" src="x.json"', /^both src and scenario are given/],
-  ['src="data:application/json,[]"', /^src, data:application\/json,\[\], cannot be opened: it is no object/],
+  ['src="data:application/json,[]"', /^src, data:application\/json,\[\], cannot be opened: it is not an object/],
 ] as const) {
   test(`an element with ${attributes} says what is wrong with it`, async ({ page }) => {
     await openHostPage(page, `${SCRIPT}<raft-playground ${attributes}></raft-playground>`);
@@ -173,7 +173,7 @@ test('a state goes from one element to another as JSON', async ({ page }) => {
   expect(await other.fingerprint()).toBe(await first.fingerprint());
   expect(await other.call((element) => [element.speed, element.playing])).toEqual([0.25, false]);
   const wrong = await other.call((element) => element.setState({ version: 2 } as never).catch((error: Error) => `${error.name}: ${error.message}`));
-  expect(wrong).toBe('TypeError: state is an object; expected what getState() returned');
+  expect(wrong).toBe('TypeError: state is an object; expected a result of getState()');
   const fast = await other.call((element) => element.setState({ ...element.getState(), speed: 1e9 }).catch((error: Error) => error.name));
   expect(fast).toBe('TypeError');
 });

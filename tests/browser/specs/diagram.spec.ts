@@ -196,7 +196,7 @@ test('hovering a message on its way lights it up on the stage', async ({ playgro
   });
   const drawn = await new Drawn(playground).open();
   const before = await playground.stage.screenshot();
-  await drawn.walkTo(/on its way/);
+  await drawn.walkTo(/in flight/);
   const lit = await playground.stage.screenshot();
   expect(lit.equals(before)).toBe(false);
   await playground.press('Escape');

@@ -44,7 +44,7 @@ for (const [where, path] of [
     const report = await page.evaluate(() => navigator.clipboard.readText());
     expect(report).toContain('planted bug');
     expect(JSON.parse(report)).toMatchObject({ scenario: { seed: 1 } });
-    await playground.panicSheet.getByRole('button', { name: 'Go on' }).click();
+    await playground.panicSheet.getByRole('button', { name: 'Continue' }).click();
     await playground.settled();
     await expect(playground.panicSheet).toHaveCount(0);
     expect(await reports.jsonValue()).toEqual([report]);

@@ -19,7 +19,7 @@ class Everything extends Panel {
   /** Opened for everything in a small world. */
   override async open(...off: string[]): Promise<void> {
     await super.open(...off);
-    await this.root.getByRole('radio', { name: 'Try everything, in a small world' }).check();
+    await this.root.getByRole('radio', { name: 'Exhaustive search' }).check();
   }
 
   async write(fields: Readonly<Record<string, number>>): Promise<void> {
@@ -41,7 +41,7 @@ class Everything extends Panel {
   }
 
   get says() {
-    return this.root.getByRole('region', { name: 'What this says, and what it does not' }).getByRole('listitem');
+    return this.root.getByRole('region', { name: 'Scope of this result' }).getByRole('listitem');
   }
 }
 
@@ -52,7 +52,7 @@ test('everything of up to eight steps comes to the same as by the command, and w
   await panel.open();
   await panel.write({ Steps: 8 });
   await panel.part('start').click();
-  await expect(panel.status).toHaveText('No violation: everything of up to 8 steps was tried.', { timeout: 60_000 });
+  await expect(panel.status).toHaveText('No violation: every run of up to 8 steps was tried.', { timeout: 60_000 });
   await expect(panel.part('start')).toBeFocused();
   await expect.poll(() => page.workers().length, 'the one worker is gone').toBe(0);
   const levels = await panel.levels();
@@ -61,12 +61,12 @@ test('everything of up to eight steps comes to the same as by the command, and w
   const documented = [...readFileSync(join(ROOT, 'docs/exhaustive.md'), 'utf8').matchAll(/^\| (\d+) \| ([\d,]+) \| ([\d,]+) \|/gm)].map((row) => row.slice(1, 4).map((cell) => Number(cell.replaceAll(',', ''))));
   expect(documented.filter(([steps = 9]) => steps <= 8).length).toBeGreaterThan(2);
   for (const row of documented.filter(([steps = 9]) => steps <= 8)) expect(levels).toContainEqual(row);
-  expect([await panel.figure('Steps deep'), await panel.figure('States'), await panel.figure('Different')]).toEqual([8, 40_666, 18_347]);
+  expect([await panel.figure('Depth'), await panel.figure('States'), await panel.figure('Distinct')]).toEqual([8, 40_666, 18_347]);
 
-  await expect(panel.says.first()).toHaveText('No property is broken by anything of up to 8 steps.');
+  await expect(panel.says.first()).toHaveText('No property is violated by any run of up to 8 steps.');
   const says = (await panel.says.allTextContents()).join(' ');
-  expect(says).toContain('3 servers, terms up to 3, at most 1 write, 0 crashes and 0 doubled messages');
-  expect(says).toContain('It says nothing of what lies beyond these bounds');
+  expect(says).toContain('3 servers, terms up to 3, at most 1 write, 0 crashes and 0 duplicated messages');
+  expect(says).toContain('Not covered: runs beyond these bounds');
   // The command gives all figures of the same chance, the page two.
   const [, one] = /about 1 in (\d+)\.$/.exec(lines.at(-1)?.says ?? '') ?? [];
   const [, shown] = /about 1 in ([\d\u202f]+)\.$/.exec(says) ?? [];
@@ -79,11 +79,11 @@ test('the shortest story is the command’s, to the letter of its file, and play
   await panel.open('vote_only_for_up_to_date_log');
   await panel.write({ Terms: 2, Steps: 12 });
   await panel.find();
-  await expect(panel.status).toHaveText('Found: a story of 10 steps. There is none that is shorter.');
+  await expect(panel.status).toHaveText('Found: an example run of 10 steps. No shorter one exists.');
   await expect(panel.stories).toHaveCount(1);
   await expect(panel.stories.locator('h4')).toHaveText('Leader Completeness 10 steps');
-  await expect(panel.says.first()).toHaveText('Leader Completeness is broken after 10 steps, and by no fewer: everything of up to 9 steps was tried.');
-  await expect(panel.says.filter({ hasText: 'Not followed: A vote goes only to a log at least as up-to-date' })).toHaveCount(1);
+  await expect(panel.says.first()).toHaveText('Leader Completeness is violated after 10 steps, and no sooner: every run of up to 9 steps was tried.');
+  await expect(panel.says.filter({ hasText: 'Disabled rules: A vote goes only to a log at least as up-to-date' })).toHaveCount(1);
 
   const file = join(mkdtempSync(join(tmpdir(), 'raft-exhaust-')), 'story.json');
   exhaust('--rules-off', 'vote_only_for_up_to_date_log', '--terms', '2', '--depth', '12', '--story', file);
@@ -93,8 +93,8 @@ test('the shortest story is the command’s, to the letter of its file, and play
   await panel.part('play-pair').click();
   const [here, there] = [playground.host.locator('.twin-caption').first(), playground.host.locator('.twin-caption').last()];
   await playground.call((element) => (element.speed = 1));
-  await expect(here).toContainText('Leader Completeness is broken');
-  await expect(there).toContainText('No property is broken');
+  await expect(here).toContainText('Leader Completeness is violated');
+  await expect(there).toContainText('No property is violated');
   await expect(playground.violationCard).toBeVisible();
 });
 
@@ -104,8 +104,8 @@ test('it is paused, goes on where it was, and is cancelled; what was tried until
   await panel.open();
   await panel.write({ Steps: 40, Seconds: 600 });
   await panel.part('start').click();
-  await expect(panel.status).toHaveText(/^Trying everything of up to \d+ steps …$/);
-  await expect.poll(() => panel.figure('Steps deep')).toBeGreaterThan(6);
+  await expect(panel.status).toHaveText(/^Trying every run of up to \d+ steps …$/);
+  await expect.poll(() => panel.figure('Depth')).toBeGreaterThan(6);
   expect(page.workers().length, 'one worker').toBe(1);
   await expect(panel.root).toContainText('1 worker');
   await playground.call((element) => element.advance(500));
@@ -118,10 +118,10 @@ test('it is paused, goes on where it was, and is cancelled; what was tried until
   await panel.part('pause').click();
   await expect.poll(() => panel.figure('States')).toBeGreaterThan(paused);
   await panel.part('cancel').click();
-  await expect(panel.status).toHaveText(/^Cancelled\. No violation: everything of up to (\d+) steps was tried\.$/);
+  await expect(panel.status).toHaveText(/^Cancelled\. No violation: every run of up to (\d+) steps was tried\.$/);
   await expect(panel.part('start')).toBeFocused();
-  const depth = await panel.figure('Steps deep');
-  await expect(panel.says.first()).toHaveText(`No property is broken by anything of up to ${depth} steps.`);
+  const depth = await panel.figure('Depth');
+  await expect(panel.says.first()).toHaveText(`No property is violated by any run of up to ${depth} steps.`);
   await expect.poll(() => page.workers().length).toBe(0);
   // Levels that were not finished are not in the table.
   expect((await panel.levels()).map(([steps]) => steps)).toEqual(Array.from({ length: depth }, (_, at) => at + 1));
@@ -133,33 +133,33 @@ test('it ends where nothing is left to try, where the memory is full and when th
   await panel.open();
   await panel.write({ Servers: 1, Terms: 1 });
   await panel.part('start').click();
-  await expect(panel.status).toHaveText('No violation: everything was tried. After 2 steps nothing new comes.');
-  await expect(panel.says.filter({ hasText: 'There is nothing beyond: no step leads to a new state.' })).toHaveCount(1);
+  await expect(panel.status).toHaveText('No violation: every run was tried. After 2 steps there are no new states.');
+  await expect(panel.says.filter({ hasText: 'The search is complete: no step leads to a new state.' })).toHaveCount(1);
 
   await panel.write({ Servers: 3, Terms: 3, Memory: 1 });
   await panel.part('start').click();
-  await expect(panel.status).toHaveText(/^The memory is full\. No violation: everything of up to \d steps was tried\.$/, { timeout: 20_000 });
+  await expect(panel.status).toHaveText(/^Memory limit reached\. No violation: every run of up to \d steps was tried\.$/, { timeout: 20_000 });
   await expect(panel.says.filter({ hasText: /^Of the [\d\u202f]+ states there, [\d\u202f]+ were tried one step further\.$/ })).toHaveCount(1);
 
   await panel.write({ Steps: 40, Crashes: 2, Memory: 160, Seconds: 1 });
   await panel.part('start').click();
-  await expect(panel.status).toHaveText(/^The time is over\. No violation: everything of up to \d steps was tried\.$/, { timeout: 20_000 });
+  await expect(panel.status).toHaveText(/^Time limit reached\. No violation: every run of up to \d steps was tried\.$/, { timeout: 20_000 });
 });
 
 test('what cannot be tried is refused with its reason', async ({ playground, page }) => {
   const panel = new Everything(playground);
   await panel.open('match_starts_at_zero');
-  await expect(panel.root.locator('.hunt-lost')).toHaveText(/^Everything cannot be tried without the rule “Nothing is known of a follower's log when a leadership begins”: a server without it remembers/);
+  await expect(panel.root.locator('.hunt-lost')).toHaveText(/^Exhaustive search needs the rule “A new leader starts every matchIndex at zero”\. Without it, a server keeps/);
   await panel.part('start').click();
-  await expect(playground.notice).toHaveText(/^Everything cannot be tried without the rule/);
+  await expect(playground.notice).toHaveText(/^Exhaustive search needs the rule/);
   expect(page.workers().length).toBe(0);
-  await panel.root.getByRole('radio', { name: 'Search by chance' }).check();
+  await panel.root.getByRole('radio', { name: 'Random search' }).check();
   await expect(panel.root.locator('.hunt-lost')).toHaveCount(0);
 
   await panel.open('one_vote_per_term');
   await panel.write({ Terms: 5, Writes: 4 });
   await panel.part('start').click();
-  await expect(playground.notice).toHaveText('Writes: a whole number from 0 to 3 was expected.');
+  await expect(playground.notice).toHaveText('Writes: expected a whole number from 0 to 3.');
   await panel.write({ Writes: 3 });
   await panel.find();
   await expect(panel.stories.locator('h4')).toHaveText('One Vote per Term 3 steps');
@@ -184,8 +184,8 @@ test('a worker that dies is ended, and what it had tried before is said', async 
   await panel.open();
   await panel.write({ Steps: 40 });
   await panel.part('start').click();
-  await expect(panel.status).toHaveText(/^The search ended: out of memory\. Up to then no violation: everything of up to [1-9]\d* steps was tried\.$/);
-  await expect(panel.says.first()).toHaveText(`No property is broken by anything of up to ${await panel.figure('Steps deep')} steps.`);
+  await expect(panel.status).toHaveText(/^The search ended: out of memory\. Up to then no violation: every run of up to [1-9]\d* steps was tried\.$/);
+  await expect(panel.says.first()).toHaveText(`No property is violated by any run of up to ${await panel.figure('Depth')} steps.`);
   await expect.poll(() => page.workers().length).toBe(0);
 });
 
@@ -207,16 +207,16 @@ test('a worker that says nothing any more is ended, and that is said', async ({ 
     await page.waitForTimeout(600);
     await page.evaluate(() => (window as Window & { hurry?: () => void }).hurry?.());
   }
-  await expect(panel.status).toHaveText('The search ended: it said nothing any more. Up to then no violation: everything of up to 0 steps was tried.');
+  await expect(panel.status).toHaveText('The search ended: the worker stopped responding. Up to then no violation: every run of up to 0 steps was tried.');
   await expect.poll(() => page.workers().length).toBe(0);
 });
 
 test('by keys alone it is chosen, bounded and started', async ({ playground, page }) => {
   const panel = new Panel(playground);
   await panel.open('quorum_is_more_than_half');
-  await panel.root.getByRole('radio', { name: 'Search by chance' }).focus();
+  await panel.root.getByRole('radio', { name: 'Random search' }).focus();
   await page.keyboard.press('ArrowDown');
-  await expect(panel.root.getByRole('radio', { name: 'Try everything, in a small world' })).toBeFocused();
+  await expect(panel.root.getByRole('radio', { name: 'Exhaustive search' })).toBeFocused();
   for (let presses = 0; presses < 12; presses += 1) {
     if (await panel.root.locator('#hunt-depth').evaluate((field) => field === (field.getRootNode() as ShadowRoot).activeElement)) break;
     await page.keyboard.press('Tab');
@@ -228,7 +228,7 @@ test('by keys alone it is chosen, bounded and started', async ({ playground, pag
     await page.keyboard.press('Tab');
   }
   await page.keyboard.press('Enter');
-  await expect(panel.status).toHaveText('Found: a story of 2 steps. There is none that is shorter.', { timeout: 20_000 });
+  await expect(panel.status).toHaveText('Found: an example run of 2 steps. No shorter one exists.', { timeout: 20_000 });
   await expect(panel.part('play-story')).toBeFocused();
 });
 
@@ -255,11 +255,11 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await panel.open();
       await panel.write({ Steps: 40 });
       await panel.part('start').click();
-      await expect.poll(() => panel.figure('Steps deep')).toBeGreaterThan(3);
+      await expect.poll(() => panel.figure('Depth')).toBeGreaterThan(3);
       await panel.part('pause').click();
       expect(await faultsOn(page), 'paused').toEqual([]);
       await panel.part('cancel').click();
-      await panel.root.locator('summary', { hasText: 'Step by step' }).click();
+      await panel.root.locator('summary', { hasText: 'By depth' }).click();
       expect(await faultsOn(page), 'what came of it').toEqual([]);
     });
   });

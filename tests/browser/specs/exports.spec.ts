@@ -70,7 +70,7 @@ test('without a diagram in sight its buttons say why they do nothing', async ({ 
   const sheet = await sheetOf(playground);
   const button = sheet.getByRole('button', { name: 'Diagram as PNG', exact: true });
   await expect(button).toHaveAttribute('aria-disabled', 'true');
-  await expect(button).toHaveAccessibleDescription(/Open the tab Diagram first/);
+  await expect(button).toHaveAccessibleDescription(/Open the Diagram tab first/);
   await expect(sheet.getByRole('button', { name: 'Stage as PNG', exact: true })).toHaveAttribute('aria-disabled', 'false');
   // A dead button is there to be read: pressing it does nothing.
   await button.click({ force: true });
@@ -96,7 +96,7 @@ test.describe('a sequence diagram for Mermaid', () => {
     for (const line of lines.slice(6)) expect(line).toMatch(/^ {4}(S[1-5](->>|-x)S[1-5]|Note over S[1-5](,S5)?): [^;<>]*(#\d+;[^;<>]*)* \([\d.]+ ms\)$/);
     expect(text).toMatch(new RegExp(`S${id}->>S\\d: RequestVote term 1 `));
     expect(text).toContain(`Note over S${id}: S${id} becomes leader`);
-    expect(text).toMatch(new RegExp(`Note over S${id}: S${id} crashes: what its disk does not hold is gone`));
+    expect(text).toMatch(new RegExp(`Note over S${id}: S${id} crashes. It keeps only what is on its disk`));
     expect(text, 'a follower was sent the entry').toMatch(new RegExp(`S${id}->>S\\d: AppendEntries term 1 `));
     expect(text, 'an answer found nobody').toMatch(new RegExp(`-xS${id}: .*, lost `));
     const sheet = await sheetOf(playground);
@@ -178,7 +178,7 @@ test.describe('a trace', () => {
     });
     const sheet = await sheetOf(playground);
     await sheet.getByRole('button', { name: 'Save trace', exact: true }).click();
-    await expect(playground.notice).toContainText(/There is no trace: inputs\[\d+\]\.input\.kind is edit_disk; expected an input that traces support/);
+    await expect(playground.notice).toContainText(/Could not save the trace: inputs\[\d+\]\.input\.kind is edit_disk; expected an input that traces support/);
   });
 });
 
@@ -239,14 +239,14 @@ test.describe('a film', () => {
       element.advance(30);
     });
     const sheet = await sheetOf(playground);
-    const film = sheet.getByRole('group', { name: 'A stretch as a film' });
+    const film = sheet.getByRole('group', { name: 'Animation' });
     await film.getByRole('combobox', { name: 'From' }).selectOption('the beginning');
     await film.getByRole('combobox', { name: 'Speed' }).selectOption('1/200 ×');
-    await expect(film, 'too long is said, with what would fit').toContainText(/That is a film of \d+ s; expected at most 30 s\. It fits at 1\/\d+ ×/);
+    await expect(film, 'too long is said, with what would fit').toContainText(/The GIF would last \d+ s; expected at most 30 s\. It fits at 1\/\d+ ×/);
     await expect(film.getByRole('button')).toHaveAttribute('aria-disabled', 'true');
     await film.getByRole('combobox', { name: 'Speed' }).selectOption('1/20 ×');
     await film.getByRole('combobox', { name: 'From' }).selectOption('200 ms before');
-    await expect(film).toContainText('4 s in 51 pictures.');
+    await expect(film).toContainText('4 s in 51 frames.');
     await sheet.press('Escape');
     const { name, bytes } = await saved(playground, 'Save as GIF');
     expect(name).toBe(`raft-seed-1-at-${await playground.time()}ms-stage.gif`);
@@ -267,7 +267,7 @@ test.describe('a film', () => {
     await playground.elect();
     await playground.advance(50);
     const choose = async (): Promise<void> => {
-      const film = (await sheetOf(playground)).getByRole('group', { name: 'A stretch as a film' });
+      const film = (await sheetOf(playground)).getByRole('group', { name: 'Animation' });
       await film.getByRole('combobox', { name: 'From' }).selectOption('50 ms before');
       await page.keyboard.press('Escape');
     };
@@ -279,10 +279,10 @@ test.describe('a film', () => {
     expect(narrow.bytes.equals(wide.bytes)).toBe(true);
     const sheet = await sheetOf(playground);
     await sheet.getByRole('button', { name: 'Save as GIF' }).click();
-    await expect(playground.notice).toContainText('The film is being made');
+    await expect(playground.notice).toContainText('Creating the GIF');
     const again = await sheetOf(playground);
-    await again.getByRole('button', { name: 'Stop making it' }).click();
+    await again.getByRole('button', { name: 'Stop export' }).click();
     await expect(again.getByRole('button', { name: 'Save as GIF' })).toBeVisible();
-    await expect(playground.notice).toContainText('The film is not made.');
+    await expect(playground.notice).toContainText('GIF export stopped.');
   });
 });

@@ -21,7 +21,7 @@ test('without a no-op a new leader’s log stays empty; the run begins anew with
   await playground.advance(1_000);
   expect((await playground.serverState(1)).log).toHaveLength(1);
   await openRules(playground);
-  await expect(sheet(playground)).toContainText('Each switch and each size starts the run anew, with the same seed.');
+  await expect(sheet(playground)).toContainText('Changing a setting restarts the run with the same seed.');
   const noOp = sheet(playground).getByRole('checkbox', { name: 'No-op at election', exact: true });
   await expect(noOp, 'it is on unless it is switched off').toBeChecked();
   await noOp.uncheck();

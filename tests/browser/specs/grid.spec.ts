@@ -40,7 +40,7 @@ test('an entry is open below until it is on its server’s disk, and a crashed s
   await playground.settled();
   await expect(cell, 'what was not saved is gone').toHaveClass(/none/);
   await expect(playground.logCell(leader, 3)).toHaveAccessibleName(/k=2$/);
-  await expect(playground.logRow(leader).getByRole('rowheader')).toContainText('down: what its disk holds');
+  await expect(playground.logRow(leader).getByRole('rowheader')).toContainText('down: state on disk');
 });
 
 test('lastApplied and commitIndex stand behind their entries, a no-op and a configuration have their own shapes', async ({ playground }) => {

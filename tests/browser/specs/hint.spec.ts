@@ -7,7 +7,7 @@ const hint = (playground: Playground) => playground.host.getByRole('complementar
 const press = (playground: Playground, name: string) => hint(playground).getByRole('button', { name, exact: true }).click();
 
 test('a first visit is told three steps, which do not return', async ({ playground, page }) => {
-  for (const [at, says] of ['Press Play', 'Break it', 'Ask and go back'].entries()) {
+  for (const [at, says] of ['Press Play', 'Now break it', 'Drag the timeline to go back'].entries()) {
     await expect(hint(playground)).toContainText(`${at + 1} of 3`);
     await expect(hint(playground).getByRole('status')).toContainText(says);
     if (at < 2) await press(playground, 'Next');

@@ -30,7 +30,7 @@ test('a leader’s lease is told of with its state; an older value read on it is
   await playground.press(String(old));
   await playground.press('g');
   await expect(playground.host.getByRole('status', { name: 'Answer to the read' })).toHaveText('x = 1');
-  await expect(playground.notice).toHaveText(`S${next} already holds x = 2. That write had not been answered when the read was asked for, so the read may count as before it.`);
+  await expect(playground.notice).toHaveText(`S${next} already holds x = 2. That write had not been answered when the read began, so the read may be ordered before it.`);
   await expect(playground.violationCard).toHaveCount(0);
 
   // The answer comes to whoever wrote.

@@ -134,7 +134,7 @@ test('two that leave at once need both majorities for a while, and the page says
   await untilVoters(playground, [1, 2, 3, 4, 5].filter((id) => id !== one && id !== two));
   await playground.settled();
   await expect(line).toHaveCount(0);
-  await expect(playground.host.locator('.events')).toContainText(/a majority of the 3 new voters and one of the 5 old voters count together/);
+  await expect(playground.host.locator('.events')).toContainText(/a majority of the 3 new voters and one of the 5 old voters are both needed/);
 });
 
 test('a change of members that cannot begin is marked, and says why', async ({ playground }) => {
@@ -144,15 +144,15 @@ test('a change of members that cannot begin is marked, and says why', async ({ p
     await playground.clickAt(await playground.centre(button));
     await expect(playground.notice).toHaveText(reason);
   };
-  await refuses('add-server', /Nobody leads/);
+  await refuses('add-server', /There is no leader/);
   expect((await playground.state()).servers.length).toBe(5);
   await steady(playground);
   await playground.press('1');
   const before = await playground.fingerprint();
   await playground.press('j');
-  await expect(playground.notice).toHaveText('S1 is in the cluster already.');
+  await expect(playground.notice).toHaveText('S1 is already in the cluster.');
   await playground.host.locator('[data-part="more"]').click();
-  await expect(playground.host.locator('#why-join')).toHaveText('S1 is in the cluster already.');
+  await expect(playground.host.locator('#why-join')).toHaveText('S1 is already in the cluster.');
   await playground.clickAt(await playground.centre(playground.action('join')));
   await expect(playground.host.locator('#more'), 'it stays, to say why').toBeVisible();
   expect(await playground.fingerprint()).toBe(before);

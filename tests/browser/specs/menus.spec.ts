@@ -50,7 +50,7 @@ test('a server is paused by its menu, and goes on by it; what was done is told a
   expect((await playground.serverState(2)).paused).toBe(true);
   await expect(playground.server(2)).toHaveAccessibleName(/paused/);
   await expect(playground.notice).toHaveText('S2: Pause.');
-  await expect(playground.host.locator('.events')).toContainText('You pause S2: what comes to it waits.');
+  await expect(playground.host.locator('.events')).toContainText('You pause S2: its events are queued.');
   await openAt(playground, await playground.serverCentre(2));
   await choose(playground, 'resume');
   expect((await playground.serverState(2)).paused).toBe(false);
@@ -92,11 +92,11 @@ test('what would change nothing says why, and does nothing', async ({ playground
   await openAt(playground, await playground.serverCentre(1));
   const save = item(playground, 'crash-in-save');
   await expect(save).toHaveAttribute('aria-disabled', 'true');
-  await expect(save).toHaveAccessibleDescription('No save is under way at S1: a plain crash is the same.');
+  await expect(save).toHaveAccessibleDescription('No save is in progress at S1: a plain crash is the same.');
   const before = await playground.fingerprint();
   await save.click({ force: true });
   await expect(menuOf(playground), 'it stays').toBeVisible();
-  await expect(playground.notice).toHaveText('No save is under way at S1: a plain crash is the same.');
+  await expect(playground.notice).toHaveText('No save is in progress at S1: a plain crash is the same.');
   expect(await playground.fingerprint()).toBe(before);
 });
 
@@ -154,14 +154,14 @@ test('a message on its way is held, goes on, is doubled, delivered now and dropp
   expect((await playground.state()).messages_in_flight.filter(({ held }) => held)).toHaveLength(0);
   await openAt(playground, at);
   await choose(playground, 'drop');
-  await expect(playground.host.locator('.events')).toContainText('is held where it is');
+  await expect(playground.host.locator('.events')).toContainText('is held');
   await playground.expectReplayable();
 });
 
 test('a message that is pressed has a way to its menu beside it', async ({ playground }) => {
   const { id, at } = await messageOnStage(playground);
   await playground.clickAt(at);
-  const handle = playground.host.getByRole('button', { name: /^What can be done with append S\d → S\d$/ });
+  const handle = playground.host.getByRole('button', { name: /^Commands for append S\d → S\d$/ });
   await expect(handle).toBeVisible();
   await handle.click();
   await choose(playground, 'drop');
@@ -303,7 +303,7 @@ test.describe('by touch', () => {
     expect((await playground.serverState(2)).paused).toBe(true);
     await playground.press('Escape');
     await playground.tapAt(await playground.serverCentre(3));
-    await playground.tapAt(await playground.centre(playground.host.getByRole('button', { name: 'What can be done with S3', exact: true })));
+    await playground.tapAt(await playground.centre(playground.host.getByRole('button', { name: 'Commands for S3', exact: true })));
     await expect(menuOf(playground)).toHaveAccessibleName('S3');
     const box = await playground.host.locator('.menu').boundingBox();
     expect((box?.x ?? -1) >= 0 && (box?.y ?? -1) >= 0 && (box?.x ?? 0) + (box?.width ?? 999) <= 390, 'it is seen whole').toBe(true);

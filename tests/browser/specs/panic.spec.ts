@@ -80,7 +80,7 @@ for (const [name, act] of [
     expect((await errors).report).toBe(await playground.panicSheet.locator('pre').textContent());
 
     expect(await playground.state(), 'the run is as it was').toEqual(before);
-    await playground.host.getByRole('button', { name: 'Go on' }).click();
+    await playground.host.getByRole('button', { name: 'Continue' }).click();
     await expect(playground.panicSheet).toHaveCount(0);
     await playground.call((element) => element.restart(2));
     await playground.advance(500);
@@ -103,7 +103,7 @@ test('after a trap the branches are there again too, and the moment', async ({ p
   await armTrap(page, 'playground_step');
   await expect(playground.call((element) => void element.step())).rejects.toThrow(/simulated trap/);
   expect(await playground.call((element) => ({ state: element.state(), branches: element.branches() }))).toEqual(before);
-  await playground.host.getByRole('button', { name: 'Go on' }).click();
+  await playground.host.getByRole('button', { name: 'Continue' }).click();
 });
 
 test('a trap in the middle of an animation frame stops time and is shown', async ({ page, complaints }) => {
@@ -116,7 +116,7 @@ test('a trap in the middle of an animation frame stops time and is shown', async
   await expect(playground.panicSheet).toBeVisible();
   expect(await playground.call((element) => element.playing)).toBe(false);
   expect((await playground.state()).servers).toHaveLength(5);
-  await playground.host.getByRole('button', { name: 'Go on' }).click();
+  await playground.host.getByRole('button', { name: 'Continue' }).click();
   await playground.expectReplayable();
   expect(complaints.filter((complaint) => complaint.startsWith('uncaught'))).toEqual([]);
 });
@@ -130,8 +130,8 @@ test('a trap that comes again while the run is lived again is survived by a fres
     Object.defineProperty(trap, 'name', { get: () => (trap.count < 2 ? name : ''), set: () => (name = 'playground_advance') });
   });
   await expect(playground.advance(10)).rejects.toThrow(/simulated trap/);
-  await expect(playground.panicSheet).toContainText(/starts anew/);
+  await expect(playground.panicSheet).toContainText(/starts again/);
   expect(await playground.time()).toBe(0);
-  await playground.host.getByRole('button', { name: 'Go on' }).click();
+  await playground.host.getByRole('button', { name: 'Continue' }).click();
   await playground.elect();
 });

@@ -23,7 +23,7 @@ test('the stage is shown large with few controls, and one key goes from bookmark
   await expect(playground.valueField).toHaveCount(0);
   await expect(controls(playground).getByRole('button')).toHaveCount(4);
   await expect(controls(playground).locator('[data-action="play"]')).toBeFocused();
-  await expect(playground.notice).toContainText('go from bookmark to bookmark');
+  await expect(playground.notice).toContainText('move between bookmarks');
   await expect.poll(async () => (await playground.stage.boundingBox())?.width).toBeGreaterThan((before?.width ?? 0) * 1.3);
   await expect(shown(playground)).toHaveText(/^2 of 2: S\d leads, /);
   await playground.press('PageUp');
@@ -32,7 +32,7 @@ test('the stage is shown large with few controls, and one key goes from bookmark
   await playground.press('PageDown');
   expect(await playground.time()).toBe(second);
   await playground.press('PageDown');
-  await expect(playground.notice).toContainText('No bookmark comes after this moment');
+  await expect(playground.notice).toContainText('No bookmark after this moment');
   // What is done to the run is done as ever.
   await playground.advance(20);
   await expect(shown(playground)).toHaveText('2 bookmarks');
@@ -54,7 +54,7 @@ test('it begins from the sheet for sharing and ends by its button; without bookm
   await playground.host.getByRole('button', { name: 'Share', exact: true }).click();
   await playground.host.locator('dialog.share').getByRole('button', { name: 'Present', exact: true }).click();
   await expect(playground.host.locator('dialog')).toHaveCount(0);
-  await expect(shown(playground)).toHaveText('No bookmark yet: B sets one, or the ribbon.');
+  await expect(shown(playground)).toHaveText('No bookmarks yet. Press B to add one.');
   const { violations } = await new AxeBuilder({ page }).analyze();
   expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([]);
   await playground.press('p');

@@ -45,7 +45,7 @@ test('every action is found, with its key or why it would change nothing', async
   for (const title of titles) expect(names).toContain(title);
   expect(names.length, 'all of them').toBeGreaterThanOrEqual(ACTIONS.length - 1);
   await playground.page.keyboard.type('crash action');
-  await expect(found(playground).first()).toContainText('Choose a server first.');
+  await expect(found(playground).first()).toContainText('Select a server first.');
   await expect(found(playground).first()).toHaveAttribute('aria-disabled', 'true');
   await playground.press('Enter');
   await expect(box(playground), 'it says why, and stays').toBeVisible();
@@ -76,7 +76,7 @@ test('arrows go through what is found, and Enter does it', async ({ playground, 
   expect((await playground.state()).servers.some(({ role }) => role === 'leader')).toBe(true);
   await search(playground, 'no such thing');
   await expect(found(playground)).toHaveCount(0);
-  await expect(playground.host.getByRole('dialog', { name: 'Search' })).toContainText('Nothing on this page is called that.');
+  await expect(playground.host.getByRole('dialog', { name: 'Search' })).toContainText('No results.');
   await page.keyboard.press('Enter');
   await expect(box(playground)).toBeVisible();
 });
@@ -124,7 +124,7 @@ test('what only menus and the drawer can do is found, server by server, and done
   await playground.press('Enter');
   await search(playground, 'flaky');
   await expect(found(playground).first()).toHaveAttribute('aria-disabled', 'true');
-  await expect(found(playground).first()).toContainText('All links and disks are so already.');
+  await expect(found(playground).first()).toContainText('This preset is already active.');
   await playground.press('Escape');
   await playground.expectReplayable();
 });

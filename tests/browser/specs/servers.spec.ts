@@ -60,12 +60,12 @@ test('an action that would change nothing is marked, and says why when it is pre
     await expect(playground.notice).toHaveText(reason);
   };
 
-  await refuses('heal', /No wall stands/);
+  await refuses('heal', /There are no walls/);
   await playground.clickAt(await playground.serverCentre(follower));
   await refuses('restart', /running/);
   await playground.valueField.fill('x=1');
   await playground.clickAt(await playground.centre(playground.host.locator('[data-part="propose"]')));
-  await expect(playground.notice).toHaveText(/does not lead/);
+  await expect(playground.notice).toHaveText(/is not the leader/);
   await expect(playground.valueField, 'what was written is not lost').toHaveValue('x=1');
   await playground.clickAt(await playground.serverCentre(leader.id));
   await refuses('timeout', /no election timer/);
@@ -73,7 +73,7 @@ test('an action that would change nothing is marked, and says why when it is pre
 
   await playground.call((element, id) => element.crash(id), follower);
   await playground.clickAt(await playground.serverCentre(follower));
-  await refuses('crash', /down already/);
+  await refuses('crash', /already down/);
   await refuses('timeout', /no election timer/);
 });
 
@@ -147,6 +147,6 @@ test('what happens is told in whole sentences with their sections, newest first'
   expect(numbers).toEqual([...numbers].sort((a, b) => b - a));
   await expect(lines.filter({ hasText: `S${leader.id}` }).filter({ hasText: '§5.2' }).first()).toBeVisible();
   const quiet = await lines.count();
-  await playground.host.getByLabel('messages and timers too').check();
+  await playground.host.getByLabel('all messages and timers').check();
   await expect.poll(() => lines.count()).toBeGreaterThan(quiet);
 });

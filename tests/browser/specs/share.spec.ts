@@ -107,7 +107,7 @@ test('whatever stands in the address, the page names what is wrong and goes on w
   const good = new URL(await copied(page)).hash;
   for (const [hash, says] of [
     ['#r=AAAA&t=1', 'byte 1 is 0; expected the version 1'],
-    ['#r=AgUC&t=1', 'it may come from a newer Playground; its run is of version 2, and this page knows version 1'],
+    ['#r=AgUC&t=1', 'it may come from a newer Playground; its run has version 2, and this page supports version 1'],
     [good.slice(0, 40) + '&t=5', 'byte'],
     [good.replace(/&t=.*/, ''), 't, the time, is missing'],
     [good.replace('&t=', '&t=-'), 't is "-'],
@@ -134,7 +134,7 @@ test('whatever stands in the address, the page names what is wrong and goes on w
       for (let wait = 0; wait < 400; wait += 1) {
         await new Promise((done) => requestAnimationFrame(done));
         const text = notice();
-        if (text !== '' && !text.includes('Living')) return text;
+        if (text !== '' && !text.includes('Replaying')) return text;
       }
       return '';
     };
@@ -176,7 +176,7 @@ test('a run too long for a link is offered as a file, and says so', async ({ pla
   const before = page.url();
   await playground.press('y');
   const sheet = playground.host.getByRole('dialog', { name: 'Share' });
-  await expect(sheet).toContainText(/The link would have \d+ characters, and more than 8000 do not arrive everywhere/);
+  await expect(sheet).toContainText(/The link would have \d+ characters, but the limit is 8000/);
   await expect(sheet.getByRole('button', { name: 'Copy link' })).toHaveAttribute('aria-disabled', 'true');
   await expect(sheet.getByRole('button', { name: 'Save as a file' })).toBeEnabled();
   expect(page.url()).toBe(before);
@@ -227,8 +227,8 @@ test('a saved file opens again, by button and by dropping it', async ({ playgrou
 
   const good = await playground.fingerprint();
   for (const [content, says] of [
-    ['{"version":1', 'it is no JSON'],
-    ['[]', 'it is no object'],
+    ['{"version":1', 'it is not JSON'],
+    ['[]', 'it is not an object'],
     ['{"version":99}', 'version'],
     ['{"version":1,"servers":500}', 'servers'],
     ['{"version":1,"servers":5,"seed":1,"options":{"loss_ppm":"much"}}', 'loss_ppm'],
@@ -288,7 +288,7 @@ test('a moment that is far away is said to be lived up to, and whoever does some
   await expect(playground.notice).toContainText('Link copied');
   const hash = new URL(page.url()).hash.replace(/t=\d+/, `t=${Number.MAX_SAFE_INTEGER}`);
   await page.evaluate((hash) => (location.hash = hash), hash);
-  await expect(playground.notice).toContainText('Living the run again');
+  await expect(playground.notice).toContainText('Replaying the run');
   const time = await playground.time();
   await expect.poll(() => playground.time()).toBeGreaterThan(time);
   await playground.press('f');
@@ -330,7 +330,7 @@ test('in somebody else’s page neither address nor storage is touched', async (
   await playground.ready();
   await story(playground);
   await playground.press('y');
-  await expect(playground.notice).toContainText('not the Playground’s own');
+  await expect(playground.notice).toContainText('Links need the Playground’s own page');
   await playground.press('f');
   const fingerprint = await playground.fingerprint();
   await page.evaluate(() => (location.hash = '#r=AQUCCBA4DA0CEhaAurcDFQIZK3AaeT0y&t=1100000&n=0'));

@@ -21,9 +21,9 @@ test('the chosen server takes a snapshot, and the table shows where it ends', as
   await expect(cell).toHaveText('…5');
   await expect(cell).toHaveAttribute('aria-colspan', '5');
   await expect(playground.logRow(1).locator('.cell.snapshot:visible')).toHaveCount(0);
-  await expect(playground.host.locator('.events li').first()).toContainText(/S2 takes a snapshot: \d+ bytes stand for the log up to index 5, term \d+, and 5 entries go\./);
+  await expect(playground.host.locator('.events li').first()).toContainText(/S2 takes a snapshot: \d+ bytes cover the log up to index 5, term \d+, and 5 entries are discarded\./);
   await playground.press('s');
-  await expect(playground.notice).toHaveText(/has applied nothing that is not in a snapshot already/);
+  await expect(playground.notice).toHaveText(/has no applied entries to compact/);
   await playground.host.getByRole('tab', { name: 'S2' }).click();
   await expect(playground.host.getByRole('tabpanel')).toContainText('lastIncludedIndex 5, lastIncludedTerm 1');
   // It starts again from it, once it is on disk.
@@ -47,7 +47,7 @@ test('a new server is brought up by the snapshot, which is seen on its way', asy
   await playground.advanceUntil(({ servers }) => servers[5]?.configuration?.voters.includes(6) === true && servers[5].store['k4'] === '4', 2_000);
   await playground.settled();
   await expect(playground.logRow(6).locator('.cell.snapshot:visible')).toHaveText('…5');
-  await expect(playground.host.locator('.events')).toContainText(`S6 puts S${leader}'s snapshot in place of its state`);
+  await expect(playground.host.locator('.events')).toContainText(`S6 installs S${leader}'s snapshot in place of its state`);
   await playground.expectReplayable();
 });
 
@@ -64,7 +64,7 @@ test('a server that was down while the others went on is brought up by the snaps
   await playground.advanceUntil(({ servers }, late) => servers[late - 1]?.store['x'] === '3', 2_000, { argument: late });
   expect((await playground.serverState(late)).snapshot?.index).toBe(4);
   await playground.settled();
-  await expect(playground.host.locator('.events')).toContainText(`S${late} puts S${leader}'s snapshot in place of its state`);
+  await expect(playground.host.locator('.events')).toContainText(`S${late} installs S${leader}'s snapshot in place of its state`);
 });
 
 test('servers that are told to take snapshots by themselves do, under Rules', async ({ playground, page }) => {
@@ -130,7 +130,7 @@ test('lease reads take CheckQuorum, are answered at once, and go off with it', a
   await playground.call((element, id) => element.read('k1', id), leader);
   await playground.settled();
   await expect(playground.host.getByRole('status', { name: 'Answer to the read' })).toHaveText('k1 = 1');
-  await expect(playground.host.locator('.events')).toContainText(`S${leader} answers a read at once, as of index 2: nobody else can be elected before`);
+  await expect(playground.host.locator('.events')).toContainText(`S${leader} answers a read at once, as of index 2: no other server can be elected before`);
   await rules.click();
   await page.getByRole('checkbox', { name: 'CheckQuorum' }).uncheck();
   const { options } = await playground.call((element) => element.scenario());

@@ -69,7 +69,7 @@ test.describe('with a finger', () => {
     const { id } = await playground.elect();
     await opened(playground, id);
     await panel(playground).getByRole('button', { name: 'matchIndex[]', exact: true }).tap();
-    await expect(tip(playground)).toContainText('Commits are counted by it.');
+    await expect(tip(playground)).toContainText('It determines the commit index.');
     const box = await tip(playground).boundingBox();
     expect(box && box.x >= 0 && box.x + box.width <= 390).toBe(true);
     await field(playground, 'role').tap();
@@ -125,7 +125,7 @@ test('the menu and the search box lead to the form that writes a disk, by keys a
   await playground.press('d');
   await expect(playground.host.getByRole('menu')).toHaveAccessibleName('S2');
   await page.keyboard.type('e');
-  await expect(playground.host.getByRole('menuitem', { name: 'Edit what its disk holds', exact: true })).toBeFocused();
+  await expect(playground.host.getByRole('menuitem', { name: 'Edit disk contents', exact: true })).toBeFocused();
   await playground.press('Enter');
   await expect(first).toBeFocused();
   await page.keyboard.type('9');
@@ -138,7 +138,7 @@ test('the menu and the search box lead to the form that writes a disk, by keys a
   await playground.press('Control+k');
   await expect(playground.host.getByRole('combobox', { name: 'Search' })).toBeFocused();
   await page.keyboard.type('s4 edit disk');
-  await expect(playground.host.getByRole('dialog', { name: 'Search' }).getByRole('option').first()).toContainText('S4: Edit what its disk holds');
+  await expect(playground.host.getByRole('dialog', { name: 'Search' }).getByRole('option').first()).toContainText('S4: Edit disk contents');
   await playground.press('Enter');
   await expect(panel(playground).locator('.who')).toContainText('S4');
   await expect(first).toBeFocused();
@@ -146,7 +146,7 @@ test('the menu and the search box lead to the form that writes a disk, by keys a
   await playground.press('P');
   await expect(playground.host.getByRole('tab')).toHaveCount(0);
   await playground.server(3).click({ button: 'right' });
-  await playground.host.getByRole('menuitem', { name: 'Edit what its disk holds', exact: true }).click();
+  await playground.host.getByRole('menuitem', { name: 'Edit disk contents', exact: true }).click();
   await expect(panel(playground).locator('.who')).toContainText('S3');
   await expect(first).toBeFocused();
 });
@@ -155,7 +155,7 @@ test('a server’s disk is written by hand: it starts again from that, and undo 
   const { id } = await playground.elect();
   const other = (id % 5) + 1;
   await opened(playground, other);
-  await panel(playground).getByText('Edit what its disk holds', { exact: true }).click();
+  await panel(playground).getByText('Edit disk contents', { exact: true }).click();
   const form = panel(playground).locator('form');
   await form.getByRole('textbox', { name: 'currentTerm' }).fill('none');
   await form.getByRole('button', { name: 'Write', exact: true }).click();

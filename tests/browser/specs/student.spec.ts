@@ -170,7 +170,7 @@ test('a leader that was deposed unknowingly answers no read; without the rule th
   await expect(playground.host.locator('.answer')).toHaveText('x: no answer');
   expect((await playground.state()).violation).toBeNull();
 
-  await student.switchesRule(/^A leader answers a read only once a quorum/, 'Reads');
+  await student.switchesRule(/^A leader answers a read only after a quorum/, 'Reads');
   await toTheRead();
   await playground.advance(50);
   await expect(playground.violationCard).toContainText('Linearizab');

@@ -66,7 +66,7 @@ test('Next election and Next commit stop at the moment they name', async ({ play
 
 test('a jump to a commit says what was committed, and of a new leader’s no-op that nobody wrote it', async ({ playground }) => {
   await playground.press('m');
-  await expect(playground.notice).toContainText(/^S\d commits entry 1: no-op\. A leader begins its term with it \(§8\), no client wrote it/);
+  await expect(playground.notice).toContainText(/^S\d commits entry 1: no-op\. A new leader appends this entry itself \(§8\)/);
   await playground.call((element) => element.propose('x=1'));
   await playground.press('m');
   await expect(playground.notice).toHaveText(/^S\d commits entry 2: x=1\.$/);
@@ -74,7 +74,7 @@ test('a jump to a commit says what was committed, and of a new leader’s no-op 
   await expect(playground.notice).toContainText('entry 1: no-op');
   await playground.advance(2_000);
   await playground.press('m');
-  await expect(playground.notice).toHaveText('Nothing is committed in the ten virtual seconds from here: P proposes a value.');
+  await expect(playground.notice).toHaveText('Nothing is committed in the next ten virtual seconds: P proposes a value.');
 });
 
 test('Next election gives up after ten virtual seconds of a healthy cluster, says so, and stays at its moment', async ({ playground }) => {
@@ -83,7 +83,7 @@ test('Next election gives up after ten virtual seconds of a healthy cluster, say
   const [before, fingerprint] = [await playground.time(), await playground.fingerprint()];
   for (let times = 0; times < 2; times += 1) {
     await playground.press('e');
-    await expect(playground.notice).toHaveText('No election is won in the ten virtual seconds from here.');
+    await expect(playground.notice).toHaveText('No election is won in the next ten virtual seconds.');
     expect(await playground.time()).toBe(before);
     expect(await playground.fingerprint()).toBe(fingerprint);
     const lived = await playground.call((element) => element.livedMs);
@@ -204,7 +204,7 @@ test('where the engine cannot keep up the page says how fast it is, and takes it
     element.play();
   });
   const slowed = playground.host.locator('.slowed');
-  await expect(slowed).toHaveText(/^as fast as it can: \d/);
+  await expect(slowed).toHaveText(/^speed limited: \d/);
   const [text, real] = await playground.call(async (element) => {
     const [time, clock] = [element.time, performance.now()];
     for (let frame = 0; frame < 30; frame += 1) await new Promise(requestAnimationFrame);

@@ -46,7 +46,7 @@ test('the handle is moved by keys, and says where it stands', async ({ playgroun
   await lived(playground);
   await track(playground).focus();
   const leader = (await playground.state()).servers.find((server) => server.role === 'leader');
-  await expect(track(playground)).toHaveAttribute('aria-valuetext', new RegExp(`^2\\s000\\.0 ms of 2\\s000\\.0 ms lived; S${leader?.id} was the last to be elected, in term ${leader?.current_term}$`));
+  await expect(track(playground)).toHaveAttribute('aria-valuetext', new RegExp(`^2\\s000\\.0 ms of 2\\s000\\.0 ms simulated; S${leader?.id} was the last to be elected, in term ${leader?.current_term}$`));
   for (const [key, time] of [['ArrowLeft', 1_980], ['PageDown', 1_780], ['ArrowRight', 1_800], ['Home', 0], ['PageUp', 200], ['End', 2_000]] as const) {
     await playground.press(key);
     expect(await playground.time(), key).toBe(time);
@@ -102,8 +102,8 @@ test('acting in the past begins a branch without asking, and the list of branche
   await playground.advance(300);
   await button.click();
   const sheet = playground.host.locator('#branches');
-  await expect(sheet).toContainText(/the first run · lived to 2\s000\.0 ms/);
-  await expect(sheet).toContainText(/from run at 1\s\d+\.\d ms · lived to/);
+  await expect(sheet).toContainText(/the first run · run to 2\s000\.0 ms/);
+  await expect(sheet).toContainText(/from run at 1\s\d+\.\d ms · run to/);
   const name = sheet.getByRole('textbox', { name: 'Name of branch 1' });
   await name.fill('S4 is gone');
   await name.press('Enter');
@@ -131,14 +131,14 @@ test('undo goes back to just before what was done, and it is done again when tim
   await playground.press('u');
   expect(await playground.time()).toBeLessThan(crashedMs - 400);
   await playground.press('u');
-  await expect(playground.notice).toContainText('Nothing was done by hand before this moment.');
+  await expect(playground.notice).toContainText('There is no action to undo.');
   await expect(playground.action('undo')).toHaveAttribute('aria-disabled', 'true');
 });
 
 test('what was done at the very beginning cannot be undone, and undo says so', async ({ playground }) => {
   await playground.call((element) => element.crash(1));
   await playground.press('u');
-  await expect(playground.notice).toContainText('at the very beginning');
+  await expect(playground.notice).toContainText('at the start of the run');
 });
 
 test('a drag of a server is undone as a whole', async ({ playground }) => {
@@ -158,7 +158,7 @@ test('the list of what can be gone to does what it says, or says why not', async
   const sheet = playground.host.locator('#go-to');
   await open();
   await expect(sheet.locator('[data-action="next-input"]')).toHaveAttribute('aria-disabled', 'true');
-  await expect(sheet).toContainText('Nothing was done to the run after this moment.');
+  await expect(sheet).toContainText('There is no action after this moment.');
   await sheet.locator('[data-action="previous-election"]').click();
   await expect(sheet).toBeHidden();
   const state = await playground.state();

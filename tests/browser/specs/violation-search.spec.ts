@@ -48,19 +48,19 @@ test('without the check of logs a violation is found, played to its end, and wit
   await story.locator('[data-part="play-whole"]').click();
   await expect(playground.violationCard).toBeHidden();
   await playground.call((element) => (element.speed = 1));
-  await expect(playground.notice).toHaveText(/no property is broken/);
+  await expect(playground.notice).toHaveText(/the same steps violate no property/);
   expect(await playground.call((element) => element.playing)).toBe(false);
   const whole = await playground.state();
   expect(whole.violation).toBeNull();
   expect(whole.time_ms).toBeGreaterThanOrEqual(20 * steps.length);
   expect(await playground.call((element) => element.scenario().options?.rules_off ?? [])).toEqual([]);
-  expect(await playground.call((element) => element.scenario().title)).toMatch(/^Raft whole: /);
+  expect(await playground.call((element) => element.scenario().title)).toMatch(/^All rules on: /);
 });
 
 test('a scene is asked for by its name, found on correct servers, and played up to where it is reached', async ({ playground }) => {
   const panel = new Panel(playground);
   await panel.open();
-  await panel.root.getByRole('combobox', { name: 'What to look for' }).selectOption('Two leaders at once');
+  await panel.root.getByRole('combobox', { name: 'Goal to reach' }).selectOption('Two leaders at once');
   await expect(panel.root.getByRole('textbox', { name: 'As an expression' })).toHaveValue('leaders > 1');
   await panel.find();
   const story = panel.stories.first();
@@ -69,7 +69,7 @@ test('a scene is asked for by its name, found on correct servers, and played up 
   await story.locator('[data-part="play-story"]').click();
   // So fast that one frame would take it far beyond.
   await playground.call((element) => (element.speed = 100));
-  await expect(playground.notice).toHaveText('This is it: from here on go on as you like.');
+  await expect(playground.notice).toHaveText('Goal reached. You can continue from here.');
   expect(await playground.call((element) => element.playing)).toBe(false);
   const { servers, violation } = await playground.state();
   expect(servers.filter(({ role, up }) => up && role === 'leader').length).toBe(2);
@@ -83,10 +83,10 @@ test('a scene is asked for by its name, found on correct servers, and played up 
 test('what cannot be read of an expression is said at its field, with the place, and a change takes it back', async ({ playground, page }) => {
   const panel = new Panel(playground);
   await panel.open();
-  await panel.root.getByRole('combobox', { name: 'What to look for' }).selectOption('In your own words');
+  await panel.root.getByRole('combobox', { name: 'Goal to reach' }).selectOption('Custom condition');
   const field = panel.root.getByRole('textbox', { name: 'As an expression' });
   await panel.part('start').click();
-  await expect(playground.notice).toHaveText(/^Write what is to be looked for/);
+  await expect(playground.notice).toHaveText(/^Enter a condition/);
   await field.click();
   await page.keyboard.type('  leaders > 1 and x');
   await panel.part('start').click();
@@ -105,24 +105,24 @@ test('a stale read is found with the rule off that prevents it, and plays beside
   test.setTimeout(60_000);
   const panel = new Panel(playground);
   await panel.open();
-  await panel.root.getByRole('combobox', { name: 'What to look for' }).selectOption('A stale read');
-  await expect(panel.root).toContainText('A leader answers a read only once a quorum has answered it since.');
+  await panel.root.getByRole('combobox', { name: 'Goal to reach' }).selectOption('A stale read');
+  await expect(panel.root).toContainText('A leader answers a read only after a quorum confirms its leadership.');
   await panel.find();
   await panel.part('play-pair').first().click();
   const [here, there] = [playground.host.locator('.twin-caption').first(), playground.host.locator('.twin-caption').last()];
   await expect(here).toContainText('Without: A leader answers a read');
-  await expect(there).toContainText('Every rule followed');
+  await expect(there).toContainText('All rules enabled');
   await playground.call((element) => (element.speed = 1));
-  await expect(here).toContainText('Linearizable Reads is broken');
-  await expect(there).toContainText('No property is broken');
+  await expect(here).toContainText('Linearizable Reads is violated');
+  await expect(there).toContainText('No property is violated');
   await expect(playground.violationCard).toBeVisible();
 
   // Back to just before the first election, on both.
   const term = async (): Promise<string> => ((await there.locator('p').textContent()) ?? '').trim();
   expect(await term()).toMatch(/^S\d leads term 2/);
   await playground.call((element) => element.seek(1));
-  await expect.poll(term).toBe('Nobody leads');
-  await expect(here.locator('p')).toHaveText('Nobody leads');
+  await expect.poll(term).toBe('No leader');
+  await expect(here.locator('p')).toHaveText('No leader');
   await playground.call((element) => void element.jump('leader'));
   await expect.poll(term).toMatch(/^S\d leads term 1$/);
   await expect(here.locator('p')).toHaveText(await term());
@@ -165,7 +165,7 @@ test('the same seed tells the same stories with one worker and with three', asyn
 test('a search can be paused, goes on, and is cancelled; meanwhile the page lives', async ({ playground, page }) => {
   const panel = new Panel(playground);
   await panel.open();
-  await expect(panel.root).toContainText('Raft is whole');
+  await expect(panel.root).toContainText('No rule is disabled');
   await panel.root.getByRole('spinbutton', { name: 'Seconds' }).fill('600');
   await panel.part('start').click();
   const runs = async (): Promise<number> => Number(((await panel.root.locator('.hunt-figures dd').first().textContent()) ?? '').replace(/\D/g, ''));
@@ -200,10 +200,10 @@ test('a search that finds nothing in its time says what that means', async ({ pl
   await panel.open();
   await panel.root.getByRole('spinbutton', { name: 'Seconds' }).fill('0');
   await panel.part('start').click();
-  await expect(playground.notice).toHaveText(/^Seconds: a number from 1 to 600/);
+  await expect(playground.notice).toHaveText(/^Seconds: expected a number from 1 to 600/);
   await panel.root.getByRole('spinbutton', { name: 'Seconds' }).fill('1');
   await panel.part('start').click();
-  await expect(panel.status).toHaveText(/^No violation in [\d\u202f]+ runs, 1\.\d s, as it should be/, { timeout: 15_000 });
+  await expect(panel.status).toHaveText(/^No violation in [\d\u202f]+ runs, 1\.\d s, as expected/, { timeout: 15_000 });
 });
 
 test('a worker that dies is replaced, and its epoch and seed are told', async ({ playground, page }) => {
@@ -223,7 +223,7 @@ test('a worker that dies is replaced, and its epoch and seed are told', async ({
   await panel.open(RULE);
   await panel.root.getByRole('spinbutton', { name: 'Seed' }).fill('5');
   await panel.find();
-  await expect(panel.root.locator('.hunt-lost')).toHaveText('A worker was lost at epoch 0 of seed 5: out of memory. The search goes on behind it.');
+  await expect(panel.root.locator('.hunt-lost')).toHaveText('A worker failed at epoch 0 of seed 5: out of memory. The search continues with the next batch.');
 });
 
 test('a worker that says nothing any more is replaced, and its epoch and seed are told', async ({ playground, page }) => {
@@ -252,7 +252,7 @@ test('a worker that says nothing any more is replaced, and its epoch and seed ar
     await page.waitForTimeout(600);
     await page.evaluate(() => (window as Window & { hurry?: () => void }).hurry?.());
   }
-  await expect(panel.root.locator('.hunt-lost')).toHaveText('A worker was lost at epoch 0 of seed 7: it said nothing any more. The search goes on behind it.');
+  await expect(panel.root.locator('.hunt-lost')).toHaveText('A worker failed at epoch 0 of seed 7: the worker stopped responding. The search continues with the next batch.');
   await expect(panel.status).toHaveText(/^Found: /, { timeout: 30_000 });
 });
 
@@ -301,7 +301,7 @@ test('a story is copied as a link and saved as a file', async ({ playground, pag
   await panel.open(RULE);
   await panel.find();
   await panel.part('link-story').first().click();
-  await expect(playground.notice).toHaveText(/opens this story at its beginning/);
+  await expect(playground.notice).toHaveText(/opens this example run at its beginning/);
   const link = await page.evaluate(() => navigator.clipboard.readText());
   const [saved] = await Promise.all([page.waitForEvent('download'), panel.part('save-story').first().click()]);
   expect(saved.suggestedFilename()).toMatch(/^raft-leader-completeness.*\.json$/);

@@ -33,7 +33,7 @@ const eventTexts = async (playground: Playground): Promise<string[]> => {
 };
 
 test('a message whose way crosses a new wall stops there, and is seen to', async ({ playground }) => {
-  await playground.host.getByLabel('messages and timers too').check();
+  await playground.host.getByLabel('all messages and timers').check();
   const { message, timeMs } = await messageOnItsWay(playground, 0.1, 0.4);
   await wallAcross(playground, message.from, message.to);
   const { links_cut } = await playground.state();
@@ -56,7 +56,7 @@ test('a message whose way crosses a new wall stops there, and is seen to', async
 });
 
 test('a message that had passed the place of a new wall arrives', async ({ playground }) => {
-  await playground.host.getByLabel('messages and timers too').check();
+  await playground.host.getByLabel('all messages and timers').check();
   const { message, timeMs } = await messageOnItsWay(playground, 0.6, 0.9);
   await wallAcross(playground, message.from, message.to);
   await playground.advance(message.arrives_ms - timeMs - 0.001);
@@ -222,7 +222,7 @@ test('servers that no straight wall parts are cut off link by link, and the page
   await playground.clickAt(await playground.serverCentre(3));
   await playground.page.keyboard.up('Shift');
   await playground.clickAt(await playground.centre(playground.action('part')));
-  await expect(playground.notice).toContainText('No straight wall parts S1 and S3');
+  await expect(playground.notice).toContainText('No straight wall separates S1 and S3');
   const { links_cut, walls } = await playground.state();
   expect(walls).toEqual([]);
   expect(links_cut).toHaveLength(2 * 2 * 3);

@@ -66,7 +66,7 @@ test('why an entry is committed: the copies that were counted, back to who propo
   const chain = playground.host.locator('.chain li');
   await expect(chain.first()).toContainText(`S${leader} commits index 2`);
   await expect(chain.last()).toContainText(`You propose “x=1” to S${leader}.`);
-  await expect(playground.host.locator('.why')).toContainText('This was done by hand');
+  await expect(playground.host.locator('.why')).toContainText('This was a manual action');
 });
 
 test('any event can be asked about, and what else it needed in its turn', async ({ playground }) => {
@@ -115,7 +115,7 @@ test('events are listed by what they are about and by server', async ({ playgrou
   // The list is drawn with the next frame.
   await expect.poll(() => lines.count()).toBeLessThan(before);
   await playground.host.getByRole('combobox', { name: 'Events listed' }).selectOption('snapshots');
-  await expect(playground.host.getByRole('tabpanel')).toContainText('Nothing of that kind has happened.');
+  await expect(playground.host.getByRole('tabpanel')).toContainText('No matching events.');
 });
 
 test('the steps of an explanation are numbered on the diagram and at their servers, until it is closed', async ({ playground }) => {
@@ -137,7 +137,7 @@ test('the steps of an explanation are numbered on the diagram and at their serve
   await playground.settled();
 
   // By keys: from step to step through its moments.
-  const earlier = bar.getByRole('button', { name: 'Go to the step before it in time' });
+  const earlier = bar.getByRole('button', { name: 'Go to the previous step' });
   await earlier.focus();
   await playground.press('Enter');
   const moments = [...new Set(steps.map(({ us }) => us))].sort((a, b) => b - a);
@@ -150,7 +150,7 @@ test('the steps of an explanation are numbered on the diagram and at their serve
     await expect(bar).toContainText(`${here?.place}. `);
   }
   await expect(earlier).toHaveAttribute('aria-disabled', 'true');
-  await bar.getByRole('button', { name: 'Go to the step after it in time' }).click();
+  await bar.getByRole('button', { name: 'Go to the next step' }).click();
   expect(await playground.time()).toBe((moments.at(-2) ?? 0) / 1_000);
 
   // The last step stands at the right end of what is in sight, in the leader's lane: pointed at, it says itself; a press goes there.
@@ -205,7 +205,7 @@ test('a message, a vote, a role and an entry can be asked about where they are s
   await expect(chain.first()).toContainText(`S${voter} goes from term 0 to term 1`);
   await host.getByRole('tab', { name: `S${voter}` }).click();
   await host.getByRole('button', { name: 'Why is it a follower?' }).click();
-  await expect(host.locator('.why')).toContainText('it was so before');
+  await expect(host.locator('.why')).toContainText('it was already the case');
   await expect(chain).toHaveCount(0);
 
   // An entry: under the grid, of the server whose cell it is.
@@ -223,7 +223,7 @@ test('a message, a vote, a role and an entry can be asked about where they are s
   await host.locator('.handle').click();
   // Behind the way of each stands what it carries.
   const carries = new RegExp(`^${message.name} S${message.from} → S${message.to}(: |$)`);
-  for (const name of ['Messages on their way', carries, 'Why was it sent?']) await host.getByRole('menuitem', { name, exact: true }).first().click();
+  for (const name of ['Messages in flight', carries, 'Why was it sent?']) await host.getByRole('menuitem', { name, exact: true }).first().click();
   await expect(chain.first()).toContainText(`S${message.from} sends ${message.name} to S${message.to}`);
   await expect.poll(() => chain.count()).toBeGreaterThan(1);
   await expect(playground.notice, 'what is seen needs no words').toHaveCount(0);

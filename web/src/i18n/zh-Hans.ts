@@ -98,7 +98,7 @@ const glossary = {
   在途: 'in flight 路上',
   时断时续: 'flap 抖动',
   切断: 'cut 断网 断开 隔离',
-  修复: 'mend 连通',
+  修复: 'mend repair 连通',
   恢复: 'heal mend well 复原',
   墙: 'wall 网络分区 分区 脑裂 隔离',
   消息: 'message 报文',
@@ -137,7 +137,7 @@ const glossary = {
   演示: 'present 投屏 全屏',
   下一: 'next',
   上一: 'previous',
-  平静: 'calm',
+  平静: 'calm quiet',
   不稳定: 'flaky 抖动',
   混乱: 'chaos 混沌',
 } as const;

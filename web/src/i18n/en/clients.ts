@@ -14,13 +14,13 @@ export const CLIENTS = spoken('clients', {
   who: (client: number, slot: number): readonly [string, string] =>
     client === 0 ? [slot > 0 ? `You, directly (${slot + 1})` : 'You, directly', 'direct'] : client === 1 ? ['Your client', 'yours'] : [`Client ${client}`, `client ${client}`],
   legend: { write: 'write', read: 'read', unknown: 'no answer', open: 'waits', stale: 'stale' },
-  none: 'No client has asked for anything yet. Propose a value, or read.',
+  none: 'No client requests yet. Propose a value, or read.',
   gone: 'Earlier operations are not kept.',
   /** What is written in a bar. */
   text: ({ kind, key, value, outcome }: Operation): string => (kind !== 'read' ? `${key}${value}` : outcome === 'answered' ? `${key} → ${value ?? nothing}` : `${key}?`),
   did: ({ kind, key, value, outcome }: Operation): string =>
     kind === 'write' ? `write ${key}${value ?? ''}` : kind === 'append' ? `append ${key}${value ?? ''}` : outcome === 'answered' ? `read ${key} → ${value ?? nothing}` : `read ${key}`,
-  outcomes: { open: 'waits for its answer', answered: 'answered', unknown: 'ended without an answer: done, or not, or still to come', unseen: 'what became of it was lived too fast to be seen' },
+  outcomes: { open: 'waiting for an answer', answered: 'answered', unknown: 'no answer: the client cannot know whether it succeeded', unseen: 'outcome not recorded: the simulation ran too fast' },
   stale: 'stale: no order of the operations explains it',
   named: (who: string, did: string) => `${who}: ${did}`,
   /** `ended` and `what` may be empty; it was asked so many times. */

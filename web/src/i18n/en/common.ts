@@ -19,7 +19,7 @@ export const WORDS = spoken('page', {
   /** What an entry says: who counts from here on, or nothing. */
   entry: {
     noOp: 'no-op',
-    members: (voters: string, old: string, learners: string) => `voters ${voters}${old ? `, together with the old ones, ${old}` : ''}${learners ? `; learners ${learners}` : ''}`,
+    members: (voters: string, old: string, learners: string) => `voters ${voters}${old ? `, joint with old voters ${old}` : ''}${learners ? `; learners ${learners}` : ''}`,
   },
   /** "Voters: S1, S2 and S3. Learners: S4." */
   members: (voters: string, leaving: string, learners: string) =>
@@ -28,13 +28,13 @@ export const WORDS = spoken('page', {
   server: {
     label: (id: number, state: string, paused: string, membership: string, term: number, commit: number) =>
       `S${id}, ${[state, paused, membership].filter(Boolean).join(', ')}, term ${term}, commit index ${commit}`,
-    none: 'Choose a server on the stage to see what it holds.',
+    none: 'Select a server on the stage to see its state.',
   },
   /** What is said of what happens, for those who do not see it. */
   said: {
     crashed: (id: number) => `S${id} has crashed.`,
     restarted: (id: number) => `S${id} has restarted.`,
-    appeared: (id: number) => `S${id} is there.`,
+    appeared: (id: number) => `S${id} has started.`,
     leads: (leader: number, term: number) => `S${leader} leads term ${term}.`,
     committed: (index: number) => `Committed up to index ${index}.`,
   },
@@ -43,8 +43,8 @@ export const WORDS = spoken('page', {
   firstBranch: 'run',
   language: 'Language',
   timeoutNow: 'timeout now',
-  hint: 'drag a server · drag empty space: a wall',
-  hintTouch: 'drag servers · drag space: a wall',
+  hint: 'drag between servers to cut the network',
+  hintTouch: 'drag between servers to cut links',
   loading: 'Loading the cluster …',
   stage: 'Stage: the servers and the messages between them',
   legend: {
@@ -65,7 +65,7 @@ export const WORDS = spoken('page', {
   /** By the bits of AILS, and what stands first. */
   ails: { paused: 'paused', slow: 'slow', clockFast: 'clock fast', clockSlow: 'clock slow', clockAhead: 'clock ahead', diskSlow: 'slow disk', diskLies: 'disk lies' },
   link: (delayMs: number, lossPermille: number, flaps: boolean) =>
-    [delayMs > 0 ? `up to ${delayMs} ms` : '', lossPermille > 0 ? `${lossPermille / 10} % lost` : '', flaps ? 'flaps' : ''].filter(Boolean).join(', ') || 'at once',
+    [delayMs > 0 ? `up to ${delayMs} ms` : '', lossPermille > 0 ? `${lossPermille / 10} % lost` : '', flaps ? 'flaps' : ''].filter(Boolean).join(', ') || 'no delay',
   twoMajorities: (old: number, now: number) =>
     `joint consensus: ${majority(old)} of ${old} old and ${majority(now)} of ${now} new voters needed`,
   panels: {
@@ -75,7 +75,7 @@ export const WORDS = spoken('page', {
     diagram: 'Diagram',
     checks: 'Checks',
     clients: 'Clients',
-    past: 'Time line',
+    past: 'Timeline',
     faults: 'Faults',
     hunt: 'Find',
     menus: 'The menu',
@@ -85,15 +85,15 @@ export const WORDS = spoken('page', {
     role: { follower: 'Why is it a follower?', pre_candidate: 'Why is it a pre-candidate?', candidate: 'Why is it a candidate?', leader: 'Why does it lead?' },
     term: (term: number) => `Why is it in term ${term}?`,
     vote: (server: number, to: number) => (server === to ? 'Why did it vote for itself?' : `Why did it vote for S${to}?`),
-    noVote: 'It has voted for nobody in its term.',
+    noVote: 'It has not voted in this term.',
     entry: (server: number) => `Why does S${server} hold it?`,
   },
   events: {
     none: 'Nothing has happened yet. Press Play, or step to the first event.',
-    all: 'messages and timers too',
+    all: 'all messages and timers',
     only: (servers: string) => `only ${servers}`,
     subject: 'Events listed',
-    anySubject: 'about anything',
+    anySubject: 'all events',
     subjects: {
       elections: 'elections and terms',
       log: 'log and commits',
@@ -101,23 +101,23 @@ export const WORDS = spoken('page', {
       snapshots: 'snapshots',
       clients: 'clients and reads',
       messages: 'messages',
-      done: 'what you did, crashes',
+      done: 'your actions, crashes',
     },
-    noneSuch: 'Nothing of that kind has happened.',
+    noneSuch: 'No matching events.',
     goTo: 'go to this moment',
     why: 'why?',
-    whyAbout: 'what brought it about',
+    whyAbout: 'show the cause',
     more: 'Show more',
     gap: 'Not all earlier events are listed.',
   },
   bookmark: {
-    leads: (leader: number | undefined) => (leader ? `S${leader} leads` : 'Nobody leads'),
-    broken: 'A property is broken',
+    leads: (leader: number | undefined) => (leader ? `S${leader} leads` : 'No leader'),
+    broken: 'A property is violated',
     at: (what: string, time: string) => `${what}, ${time}`,
-    set: (name: string) => `Marked: ${name}. Its name can be changed under Bookmarks.`,
+    set: (name: string) => `Bookmarked: ${name}. Rename it under Bookmarks.`,
   },
   presenting: {
-    hint: '‹ and ›, or Page Up and Page Down, go from bookmark to bookmark; Esc leaves.',
+    hint: '‹ and ›, or Page Up and Page Down, move between bookmarks; Esc exits.',
   },
   deck: {
     nobody: 'The cluster',
@@ -131,7 +131,7 @@ export const WORDS = spoken('page', {
     value: 'Value to propose',
     placeholder: 'key=value',
     more: 'More',
-    moreAbout: 'what else the chosen servers can do: members, snapshots, reads',
+    moreAbout: 'more commands: members, snapshots, reads',
     answer: 'Answer to the read',
     waits: (key: string) => `${key} = …`,
     answered: (key: string, value: string | null) => (value === null ? `${key} was never written` : `${key} = ${value}`),
@@ -140,7 +140,7 @@ export const WORDS = spoken('page', {
   },
   controls: {
     speed: 'Speed',
-    speedAbout: (min: number, max: number) => `${min} to ${max} virtual seconds a second`,
+    speedAbout: (min: number, max: number) => `${min} to ${max} virtual seconds per second`,
     /** On a narrow screen, `wide` is left out. */
     step: 'Step',
     nextElection: { wide: 'Next ', seen: 'election' },
@@ -149,22 +149,22 @@ export const WORDS = spoken('page', {
     seed: 'Seed',
     breakRaft: 'Break Raft',
     time: 'Virtual time',
-    slowed: (speed: string) => `as fast as it can: ${speed}`,
-    theme: { auto: 'Theme: as the system', light: 'Theme: light', dark: 'Theme: dark' },
+    slowed: (speed: string) => `speed limited: ${speed}`,
+    theme: { auto: 'Theme: system', light: 'Theme: light', dark: 'Theme: dark' },
   },
   scenes: {
     head: 'Scenes',
-    about: 'figures of the paper and other stories, each from where it begins',
-    tell: 'Each begins where it becomes interesting. Choose one, then press Play or step through it.',
+    about: 'figures of the paper and other example runs',
+    tell: 'Pick a scene, then press Play.',
     loading: 'Loading the scenes …',
     /** What is played and offered, by the title that its file has. */
     title: (title: string) => title,
     text: (_title: string, text: string) => text,
-    failed: 'The scenes could not be loaded. Close this list and open it again to try once more.',
+    failed: 'The scenes could not be loaded. Reopen this list to try again.',
   },
   rules: {
     head: 'Rules',
-    about: 'what Raft may do besides, and what it must: rules that may be switched on or off',
+    about: 'switch optional features and Raft’s rules on or off',
     names: { pre_vote: 'Pre-Vote', check_quorum: 'CheckQuorum', lease_reads: 'Lease reads', eager_commit: 'Eager commit' },
     snapshotsOn: (entries: number) => `Snapshot every ${entries} entries`,
     off: (count: number) => `${count} off`,
@@ -172,21 +172,21 @@ export const WORDS = spoken('page', {
   },
   wall: (wall: number) => `Wall ${wall}`,
   removeWall: (wall: number) => `Remove wall ${wall}`,
-  noStraightWall: (names: string) => `No straight wall parts ${names} from the others: their links are cut instead.`,
+  noStraightWall: (names: string) => `No straight wall separates ${names} from the others: their links are cut instead.`,
   notCopied: 'The browser did not allow copying.',
   wallEnd: (wall: number, end: 'a' | 'b') => `Wall ${wall}, ${end === 'a' ? 'first' : 'second'} end`,
-  violation: { head: 'A property of Raft is broken' },
+  violation: { head: 'A property of Raft is violated' },
   panic: {
     head: 'The simulation failed',
-    rebuilt: 'This is a mistake in the Playground, not in Raft. The run was brought back to where it was, in a fresh instance, and is paused.',
-    lost: 'This is a mistake in the Playground, not in Raft. The run could not be brought back and starts anew.',
+    rebuilt: 'This is a bug in the Playground, not in Raft. The run was restored and is paused.',
+    lost: 'This is a bug in the Playground, not in Raft. The run could not be restored and starts again.',
     bugHead: 'Unexpected error',
-    bug: 'This is a mistake in the Playground, not in Raft. The run is paused. Include the text below when you report it.',
+    bug: 'This is a bug in the Playground, not in Raft. The run is paused. Include the text below when you report it.',
     copy: 'Copy the report',
     copied: 'Copied',
-    close: 'Go on',
+    close: 'Continue',
   },
   failed: 'The playground could not start',
-  late: (what: string) => `${what} could not be loaded. Try once more.`,
+  late: (what: string) => `${what} could not be loaded. Try again.`,
   sheets: { help: 'Keys and gestures', share: 'Share', search: 'Search' },
 });

@@ -5,21 +5,21 @@ import { spoken } from '../registry';
 
 export const TWIN = spoken('twin', {
   close: 'Close the second stage',
-  nobody: 'Nobody leads',
+  nobody: 'No leader',
   leads: (server: number, term: number) => `S${server} leads term ${term}`,
-  broken: (property: string) => `${property} is broken`,
+  broken: (property: string) => `${property} is violated`,
   branches: {
-    name: (name: string) => `${name}, in step with the branch on the page`,
-    opened: (one: string, other: string) => `What you do is done to “${one}”; “${other}” keeps step. ≠ marks servers that differ.`,
+    name: (name: string) => `${name}, in sync with the branch on the page`,
+    opened: (one: string, other: string) => `Your actions apply to “${one}”; “${other}” stays in sync. ≠ marks servers that differ.`,
     swap: 'Swap',
-    swapTells: 'go over to the other branch: what you do is done to the first of the two',
+    swapTells: 'switch to the other branch: your actions apply to the first of the two',
     first: 'First difference:',
     /** Where the other one's first difference was done by hand. */
     notDone: 'Not done here. Instead:',
     goTo: (name: string, us: number) => `Go to the first difference of ${name}, at ${timeText(us)}`,
-    nothing: 'nothing further happens here.',
+    nothing: 'no further events.',
     alike: (us: number) => `No event differs up to ${timeText(us)}.`,
-    now: (servers: string) => `≠ Not the same at this moment: ${servers}`,
+    now: (servers: string) => `≠ Different at this moment: ${servers}`,
     servers: (names: string, aspects: string) => `${names}: ${aspects}`,
     same: 'At this moment all servers are the same.',
   },

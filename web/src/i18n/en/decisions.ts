@@ -17,8 +17,8 @@ function whyNoVote(me: string, reason: Fields & { because: string }, term: 'olde
     already_voted: `it has voted for ${s(reason['voted_for'])} in this term`,
     leader_alive:
       s(reason['leader']) === me
-        ? 'it leads itself'
-        : `it holds on to the leader, ${s(reason['leader'])}, heard from ${rounded(reason['heard_us_ago'])} ms ago`,
+        ? 'it is the leader itself'
+        : `it still follows the leader, ${s(reason['leader'])}, heard from ${rounded(reason['heard_us_ago'])} ms ago`,
     lease_may_run: `it started or heard from a leader only ${rounded(reason['us_ago'])} ms ago, and that leader may still answer reads on its lease`,
     not_a_voter: 'it does not know that it is a voter',
     own_log_newer: `its own log (${entry(reason['own_last'])}) is more up-to-date than the candidate's (${entry(reason['candidate_last'])})`,
@@ -36,14 +36,14 @@ export const DECISIONS = spoken('decisions', {
       no_longer_leads: 'it no longer leads',
       election_not_started: 'no election could start',
     };
-    return `${me} sets its election timer anew: ${why[reason.because] ?? reason.because}.`;
+    return `${me} resets its election timer: ${why[reason.because] ?? reason.because}.`;
   },
   election_timed_out: (me: string, event: Fields) => event['forced'] === true
-      ? `${me} is told to time out.`
-      : `${me} has had no word from a leader for ${rounded(event['waited_us'])} ms: its election timer runs out.`,
+      ? `${me} is forced to time out.`
+      : `${me} has not heard from a leader for ${rounded(event['waited_us'])} ms: its election timer runs out.`,
   election_not_started: (me: string, event: Fields) => {
     const why: Record<string, string> = {
-      not_a_voter: ': in its configuration it is no voter',
+      not_a_voter: ': it is not a voter in its configuration',
       terms_used_up: ': no higher term is left',
       lease_may_run: ': a leader may still answer reads on its lease',
     };
@@ -66,21 +66,21 @@ export const DECISIONS = spoken('decisions', {
   pre_vote_granted: (me: string, event: Fields) => `${me} would vote for ${s(event['candidate'])} in term ${n(event['next_term'])}: it hears from no leader, and ${s(event['candidate'])}'s log (${entry(event['candidate_last'])}) is at least as up-to-date as its own (${entry(event['own_last'])}).`,
   pre_vote_refused: (me: string, event: Fields) => `${me} would not vote for ${s(event['candidate'])}: ${whyNoVote(me, because(event), 'not newer')}.`,
   told_to_time_out: (me: string, event: Fields) => `${me} is asked by the leader, ${s(event['leader'])}, to start an election at once.`,
-  transfer_started: (me: string, event: Fields) => `${me} begins to hand its leadership over to ${s(event['to'])}, and takes no commands meanwhile.`,
+  transfer_started: (me: string, event: Fields) => `${me} starts to transfer leadership to ${s(event['to'])}, and accepts no commands meanwhile.`,
   transfer_ready: (me: string, event: Fields) => `${me} asks ${s(event['to'])} to start an election: ${s(event['to'])}'s log agrees with all of its own, up to index ${n(event['match_index'])}.`,
-  transfer_aborted: (me: string, event: Fields) => `${me} gives up handing over to ${s(event['to'])}, which took longer than an election timeout, and goes on as leader.`,
-  quorum_heard: (me: string, event: Fields) => `${me} has heard from ${count(event['heard'], 'have', servers)}, itself included, since it last looked; it needs ${needed(event['heard'])}.`,
+  transfer_aborted: (me: string, event: Fields) => `${me} aborts the leadership transfer to ${s(event['to'])}, which took longer than an election timeout, and remains leader.`,
+  quorum_heard: (me: string, event: Fields) => `${me} has heard from ${count(event['heard'], 'have', servers)}, itself included, since its last check; it needs ${needed(event['heard'])}.`,
   vote_granted: (me: string, event: Fields) => event['again'] === true
       ? `${me} confirms the vote it gave ${s(event['candidate'])}.`
       : `${me} grants its vote to ${s(event['candidate'])}, whose log (${entry(event['candidate_last'])}) is at least as up-to-date as its own (${entry(event['own_last'])}).`,
   vote_refused: (me: string, event: Fields) => {
     const reason = because(event);
     // It is not even answered then.
-    const does = reason.because === 'leader_alive' ? 'pays no heed to the vote request of' : 'refuses its vote to';
+    const does = reason.because === 'leader_alive' ? 'ignores the vote request from' : 'refuses its vote to';
     return `${me} ${does} ${s(event['candidate'])}: ${whyNoVote(me, reason, 'older')}.`;
   },
   vote_counted: (me: string, event: Fields) => `${me} counts ${me === s(event['from']) ? 'its own vote' : `the vote of ${s(event['from'])}`}: ${progress(event['votes'])}.`,
-  pre_vote_counted: (me: string, event: Fields) => `${me} counts ${me === s(event['from']) ? 'itself' : s(event['from'])} among those who would vote for it: ${progress(event['votes'])}.`,
+  pre_vote_counted: (me: string, event: Fields) => `${me} counts ${me === s(event['from']) ? 'its own pre-vote' : `the pre-vote of ${s(event['from'])}`}: ${progress(event['votes'])}.`,
   pre_vote_denied: (me: string, event: Fields) => `${me} learns that ${s(event['from'])} would not vote for it.`,
   vote_denied: (me: string, event: Fields) => `${me} learns that ${s(event['from'])} does not vote for it.`,
   reply_ignored: (me: string, event: Fields) => {
@@ -89,18 +89,18 @@ export const DECISIONS = spoken('decisions', {
       older_term: `it is from term ${n(reason['reply_term'])}, and ${me} is in term ${n(reason['current_term'])}`,
       not_candidate: `${me} no longer waits for this answer`,
       not_leader: `${me} no longer leads`,
-      not_a_voter: `${s(event['from'])} is no voter`,
-      not_asked: 'no question that it answers is open',
-      counted_already: 'that vote is counted already',
-      answered_already: 'the leader has moved on since',
+      not_a_voter: `${s(event['from'])} is not a voter`,
+      not_asked: 'it matches no pending request',
+      counted_already: 'that vote is already counted',
+      answered_already: 'it answers an outdated request',
     };
-    return `${me} ignores a reply of ${s(event['from'])}: ${why[reason.because] ?? reason.because}.`;
+    return `${me} ignores a reply from ${s(event['from'])}: ${why[reason.because] ?? reason.because}.`;
   },
   entries_appended: (me: string, event: Fields) => n(event['count']) === 1
       ? `${me} appends an entry to its own log: ${entry(event['first'])}.`
       : `${me} appends ${n(event['count'])} entries to its own log, the first of them ${entry(event['first'])}.`,
   append_accepted: (me: string, event: Fields) => n(event['appended']) === 0
-      ? `${me} finds its log in agreement with ${s(event['leader'])}'s up to index ${n(event['match_index'])}.`
+      ? `${me} confirms that its log matches ${s(event['leader'])}'s up to index ${n(event['match_index'])}.`
       : `${me} appends ${plural(n(event['appended']), 'entry', 'entries')} from ${s(event['leader'])}: ${agreed(event['prev'])}.`,
   entries_removed: (me: string, event: Fields) => {
     const first = event['first'] as EntryId;
@@ -118,7 +118,7 @@ export const DECISIONS = spoken('decisions', {
   },
   follower_matches: (me: string, event: Fields) => `${me} learns that ${s(event['follower'])}'s log agrees with its own up to index ${n(event['match_index'])}.`,
   follower_lost_entries: (me: string, event: Fields) => `${me} learns that ${s(event['follower'])}'s disk lost entries: it had acknowledged up to index ${n(event['match_index_before'])}. ${me} resets matchIndex and sends them again.`,
-  follower_conflicts: (me: string, event: Fields) => `${me} goes back with ${s(event['follower'])}, whose log differs at index ${n(event['prev_log_index'])}: nextIndex from ${n(event['next_index_before'])} to ${n(event['next_index'])}.`,
+  follower_conflicts: (me: string, event: Fields) => `${me} backtracks for ${s(event['follower'])}, whose log differs at index ${n(event['prev_log_index'])}: nextIndex from ${n(event['next_index_before'])} to ${n(event['next_index'])}.`,
   committed: (me: string, event: Fields) => {
     const reason = because(event);
     const what = range(n(event['from']) + 1, n(event['to']));

@@ -11,7 +11,7 @@ export const EMBED = spoken('embed', {
   milliseconds: (name: string, found: string, most: number) => `${name} is ${found}; expected milliseconds from 0 to ${most}`,
   range: (found: string) => `range is ${found}; expected the first and the last moment in milliseconds, such as 0 5000, or * for one of them`,
   pauses: (found: string, known: string) => `pause-on names ${found}; expected some of ${known}`,
-  state: (found: string) => `state is ${found}; expected what getState() returned`,
+  state: (found: string) => `state is ${found}; expected a result of getState()`,
   expressionType: (type: string) => `expression has the type ${type}; expected a text such as leaders = 1`,
   noEvaluator: (why: string) => `holds() could not load the WebAssembly module that evaluates expressions: ${why}`,
   /** Of a host that does not have the file. */
@@ -21,9 +21,9 @@ export const EMBED = spoken('embed', {
 /** The bars of a stage with little around it: in little room, and for a room full of people. */
 export const BAR = spoken('bar', {
   remix: 'Open in the Playground',
-  remixTells: 'opens this run at this moment on a page of its own, to go on from there',
+  remixTells: 'opens this run at this moment on the full page',
   /** Which bookmark the presenter stands at. */
-  none: 'No bookmark yet: B sets one, or the ribbon.',
+  none: 'No bookmarks yet. Press B to add one.',
   at: (name: string, at: number, all: number) => `${at} of ${all}: ${name}`,
   between: (all: number) => plural(all, 'bookmark', 'bookmarks'),
 });

@@ -8,7 +8,7 @@ export const entry = (value: unknown): string => {
 };
 /** Why new entries may go behind `prev`. */
 export const agreed = (prev: unknown): string =>
-  (prev as EntryId | undefined)?.index ? `both logs hold ${entry(prev)} before that` : 'nothing stands before that';
+  (prev as EntryId | undefined)?.index ? `both logs hold ${entry(prev)} before that` : 'the log starts there';
 export const range = (from: number, to: number): string => (from === to ? `index ${from}` : `indexes ${from} to ${to}`);
 
 /** "3 votes", or "2 votes of the new voters and 2 of the old": how many of `what` there are, or are needed. */

@@ -9,8 +9,8 @@ export const HINT = spoken('hint', {
   done: 'Done',
   skip: 'Skip',
   steps: [
-    'Press Play: five servers elect a leader and stay in touch. Every shape that travels is a message.',
-    'Break it: click a server and crash it, or drag through empty space to draw a wall. A right click or a long press shows all that can be done.',
-    'Ask and go back: each event has a “why?”, and the line below the stage leads to any moment. ? tells the keys.',
+    'Press Play. The five servers elect a leader. The moving shapes are their messages.',
+    'Now break it. Click the leader (with the crown) and press Crash, or drag between servers to draw a wall. Right-click or long-press for more.',
+    'Click “why?” next to an event to see its cause. Drag the timeline to go back. Press ? for the keys.',
   ],
 });

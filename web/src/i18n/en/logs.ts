@@ -8,7 +8,7 @@ export const LOGS = spoken('logs', {
   server: 'server',
   latest: 'Latest',
   latestAbout: 'show the end of the logs, and follow it',
-  empty: 'No log holds an entry yet.',
+  empty: 'The logs are empty.',
   whyCommitted: 'Why is it committed?',
   cell: {
     entry: (index: number, term: number, what: string) => `index ${index}, term ${term}: ${what}`,
@@ -17,9 +17,9 @@ export const LOGS = spoken('logs', {
     committed: 'committed',
     applied: 'committed and applied',
     unsaved: 'not on its disk yet',
-    match: (leader: number) => `matchIndex: the last that S${leader} knows to agree with its own`,
-    next: (leader: number) => `nextIndex: what S${leader} sends next`,
-    broken: 'shows what is broken',
+    match: (leader: number) => `matchIndex: the last entry that S${leader} knows to match its own`,
+    next: (leader: number) => `nextIndex: the entry that S${leader} sends next`,
+    broken: 'part of the violation',
   },
   row: {
     paused: 'paused',
@@ -27,9 +27,9 @@ export const LOGS = spoken('logs', {
     /** A follower is called nothing. */
     roles: { pre_candidate: 'pre-vote', candidate: 'candidate', leader: 'leader' },
     knows: (term: number, commit: number, applied: number) => `currentTerm ${term}, commitIndex ${commit}, lastApplied ${applied}`,
-    disk: (term: number) => `down: what its disk holds, currentTerm ${term}`,
+    disk: (term: number) => `down: state on disk, currentTerm ${term}`,
     behind: (last: number) => `its last entry has index ${last}, further to the left`,
-    snapshot: (index: number) => `a snapshot stands for all up to index ${index}`,
+    snapshot: (index: number) => `a snapshot covers the log up to index ${index}`,
     known: (leader: number, match: number, next: number) => `as S${leader} knows it: matchIndex ${match}, nextIndex ${next}`,
   },
   told: {
@@ -44,12 +44,12 @@ export const LOGS = spoken('logs', {
   solid: 'solid: committed',
   dashed: 'dashed: not yet',
   colour: 'number and colour: term',
-  more: 'all marks',
+  more: 'legend',
   marks: {
     unsaved: 'open below: not on disk yet',
     'no-op': 'folded corner: a new leader’s no-op',
     members: 'three dots: a configuration',
-    snapshot: 'band: a snapshot in their place',
+    snapshot: 'band: covered by a snapshot',
     commit: 'commitIndex',
     applied: 'lastApplied',
     match: 'matchIndex, as the leader knows it',

@@ -11,7 +11,7 @@ function who(event: Fields): string {
   const { voters, old, learners } = counting(event);
   const learning = learners > 0 ? `, and ${plural(learners, 'learner', 'learners')}` : '';
   return old
-    ? `a majority of the ${plural(voters, 'new voter', 'new voters')} and one of the ${plural(old, 'old voter', 'old voters')} count together${learning}`
+    ? `a majority of the ${plural(voters, 'new voter', 'new voters')} and one of the ${plural(old, 'old voter', 'old voters')} are both needed${learning}`
     : `${plural(voters, 'voter', 'voters')}${learning}`;
 }
 
@@ -24,55 +24,55 @@ export const CLUSTER_DECISIONS = spoken('clusterDecisions', {
   configuration_in_force: (me: string, event: Fields) => {
     const at = n(event['index']) > 0 ? `the ${joint(event)} at index ${n(event['index'])}` : `the ${joint(event)} that its log began with`;
     const why: Record<string, string> = {
-      appended: `${me} goes by ${at} from the moment it is in its log`,
+      appended: `${me} uses ${at} from the moment it is in its log`,
       truncated: `${me} goes back to ${at}, as the one after it is removed from its log`,
-      snapshot: `${me} goes by the ${joint(event)} that the snapshot brings`,
-      committed: `${me} goes by ${at} only now that it is committed, which breaks a rule`,
+      snapshot: `${me} uses the ${joint(event)} from the snapshot`,
+      committed: `${me} uses ${at} only now that it is committed, which breaks a rule`,
     };
-    return `${why[String(event['reason'])] ?? `${me} goes by ${at}`}: ${who(event)}.`;
+    return `${why[String(event['reason'])] ?? `${me} uses ${at}`}: ${who(event)}.`;
   },
-  catch_up_started: (me: string, event: Fields) => `${me} brings ${plural(n(event['learners']), 'new server', 'new servers')} up to date before ${n(event['learners']) === 1 ? 'it counts' : 'they count'} as ${n(event['learners']) === 1 ? 'a voter' : 'voters'}.`,
+  catch_up_started: (me: string, event: Fields) => `${me} brings ${plural(n(event['learners']), 'new server', 'new servers')} up to date before ${n(event['learners']) === 1 ? 'it becomes' : 'they become'} ${n(event['learners']) === 1 ? 'a voter' : 'voters'}.`,
   catch_up_round: (me: string, event: Fields) => {
     const [who, round, took] = [s(event['learner']), n(event['round']), `${rounded(event['took_us'])} ms`];
     return event['caught_up'] === true
         ? `${me} finds ${who} up to date: round ${round} took ${took}, less than an election timeout.`
         : `${me} sees ${who} at the end of round ${round} after ${took}, no less than an election timeout: it is not up to date yet.`;
   },
-  catch_up_abandoned: (me: string, event: Fields) => `${me} gives up the change of members: ${s(event['learner'])} did not catch up in round ${n(event['round'])}, and stays a learner.`,
-  log_compacted: (me: string, event: Fields) => `${me} takes a snapshot: ${plural(n(event['bytes']), 'byte stands', 'bytes stand')} for the log up to ${entry(event['last_included'])}, and ${plural(n(event['entries']), 'entry goes', 'entries go')}.`,
+  catch_up_abandoned: (me: string, event: Fields) => `${me} aborts the membership change: ${s(event['learner'])} did not catch up in round ${n(event['round'])}, and stays a learner.`,
+  log_compacted: (me: string, event: Fields) => `${me} takes a snapshot: ${plural(n(event['bytes']), 'byte covers', 'bytes cover')} the log up to ${entry(event['last_included'])}, and ${plural(n(event['entries']), 'entry is', 'entries are')} discarded.`,
   snapshot_sent: (me: string, event: Fields) => {
     const [offset, end] = [n(event['offset']), n(event['offset']) + n(event['bytes'])];
     const part = event['done'] === true ? (offset === 0 ? `all ${end} bytes` : `bytes ${offset} to ${end}, the last`) : `bytes ${offset} to ${end}`;
-    return `${me} sends ${s(event['follower'])} its snapshot up to ${entry(event['last_included'])} (${part}), for the entries that ${s(event['follower'])} lacks are gone from its log.`;
+    return `${me} sends ${s(event['follower'])} its snapshot up to ${entry(event['last_included'])} (${part}), because the entries that ${s(event['follower'])} lacks were compacted.`;
   },
   snapshot_part_taken: (me: string, event: Fields) => {
     const what = `${s(event['leader'])}'s snapshot up to index ${index(event)}`;
     return event['was_next'] === true
         ? `${me} has ${what} as far as byte ${n(event['upto'])}.`
-        : `${me} cannot use a part of ${what}: it is not the next one, which begins at byte ${n(event['upto'])}.`;
+        : `${me} cannot use a chunk of ${what}: it is not the next one, which begins at byte ${n(event['upto'])}.`;
   },
-  snapshot_installed: (me: string, event: Fields) => `${me} puts ${s(event['leader'])}'s snapshot in place of its state and of its log up to ${entry(event['last_included'])}; ${n(event['kept']) === 0 ? 'no entry stays' : `${plural(n(event['kept']), 'entry', 'entries')} behind it ${n(event['kept']) === 1 ? 'stays' : 'stay'}`}.`,
-  snapshot_ignored: (me: string, event: Fields) => `${me} passes over ${s(event['leader'])}'s snapshot up to index ${index(event)}: it has committed up to index ${n(event['commit_index'])} already.`,
+  snapshot_installed: (me: string, event: Fields) => `${me} installs ${s(event['leader'])}'s snapshot in place of its state and of its log up to ${entry(event['last_included'])}; ${n(event['kept']) === 0 ? 'no entry stays' : `${plural(n(event['kept']), 'entry', 'entries')} after it ${n(event['kept']) === 1 ? 'stays' : 'stay'}`}.`,
+  snapshot_ignored: (me: string, event: Fields) => `${me} ignores ${s(event['leader'])}'s snapshot up to index ${index(event)}: it has already committed up to index ${n(event['commit_index'])}.`,
   read_waits: (me: string, event: Fields) => {
     const index = event['read_index'];
     return index === null || index === undefined
-        ? `${me} lets a read${forWhom(me, event)} wait: until an entry of its own term is committed, it does not know what is.`
-        : `${me} lets a read${forWhom(me, event)} wait, which must see all up to index ${n(index)}: a majority has to answer round ${n(event['round'])} of its heartbeats first, to show that it still leads.`;
+        ? `${me} delays a read${forWhom(me, event)}: it must first commit an entry of its own term.`
+        : `${me} delays a read${forWhom(me, event)} at index ${n(index)}: a majority must answer round ${n(event['round'])} of its heartbeats to confirm that it still leads.`;
   },
-  read_confirmed: (me: string, event: Fields) => `${me} still led when round ${n(event['round'])} began, for a majority has answered it: the read${forWhom(me, event)} must see all up to index ${n(event['read_index'])}.`,
-  read_by_lease: (me: string, event: Fields) => `${me} answers a read${forWhom(me, event)} at once, as of index ${n(event['read_index'])}: nobody else can be elected before ${timeText(n(event['lease_until']))}.`,
-  read_forwarded: (me: string, event: Fields) => `${me} asks the leader, ${s(event['leader'])}, how much its read must see.`,
+  read_confirmed: (me: string, event: Fields) => `${me} still led when round ${n(event['round'])} began, because a majority has answered it: the read${forWhom(me, event)} must see entries up to index ${n(event['read_index'])}.`,
+  read_by_lease: (me: string, event: Fields) => `${me} answers a read${forWhom(me, event)} at once, as of index ${n(event['read_index'])}: no other server can be elected before ${timeText(n(event['lease_until']))}.`,
+  read_forwarded: (me: string, event: Fields) => `${me} asks the leader, ${s(event['leader'])}, for the read index.`,
   read_index_learned: (me: string, event: Fields) => {
     const [wanted, applied] = [n(event['read_index']), n(event['last_applied'])];
-    return `${me} learns that its read must see all up to index ${wanted}; it has applied up to ${applied}${applied < wanted ? ', so the read waits' : ''}.`;
+    return `${me} learns that its read must see entries up to index ${wanted}; it has applied up to ${applied}${applied < wanted ? ', so the read waits' : ''}.`;
   },
   read_given_up: (me: string, event: Fields) => {
     const why: Record<string, string> = {
-      leadership_lost: 'the leader that was asked leads no longer, as far as it knows',
-      timed_out: 'no answer came for an election timeout',
+      leadership_lost: 'the leader it asked appears to have stepped down',
+      timed_out: 'no answer came within an election timeout',
       not_leader: 'the server that was asked does not lead',
     };
     const reason = String(event['reason']);
-    return `${me} gives up a read${forWhom(me, event)}: ${why[reason] ?? reason}.`;
+    return `${me} aborts a read${forWhom(me, event)}: ${why[reason] ?? reason}.`;
   },
 });

@@ -7,6 +7,6 @@ export const PRINT = spoken('print', {
   logs: 'Logs',
   diagram: 'Space-time diagram',
   moment: (time: string, seed: number, servers: number, branch: string) => `At ${time} · seed ${seed} · ${servers} servers${branch ? ` · ${branch}` : ''}`,
-  broken: (property: string) => `Here a property of Raft is broken: ${property}.`,
+  broken: (property: string) => `Here a property of Raft is violated: ${property}.`,
   latest: (count: number, last: number) => `The latest ${count} of ${last} indexes.`,
 });

@@ -7,10 +7,10 @@ import { spoken } from '../registry';
 export const REFUSED = spoken('refused', {
   not_for_this_server: (why: Fields) => `it is for ${s(why['to'])}`,
   from_itself: () => 'it claims to come from the receiver itself',
-  unknown_sender: () => 'its sender is no member, and answers what a member was asked',
-  configuration_without_voters: () => 'it brings a configuration without a voter',
-  absurd_offset: (why: Fields) => `its part of a snapshot is at byte ${n(why['offset'])}; at most ${n(why['at_most'])} can be`,
-  out_of_range: (why: Fields) => `its ${String(why['field']).replaceAll('_', ' ')} is ${n(why['found'])}; at most ${n(why['limit'])} can be`,
+  unknown_sender: () => 'it is a reply from a server that is not a member',
+  configuration_without_voters: () => 'it contains a configuration without a voter',
+  absurd_offset: (why: Fields) => `its snapshot chunk is at byte ${n(why['offset'])}; expected at most ${n(why['at_most'])}`,
+  out_of_range: (why: Fields) => `its ${String(why['field']).replaceAll('_', ' ')} is ${n(why['found'])}; expected at most ${n(why['limit'])}`,
   no_such_entry: (why: Fields) => {
     const { index, term } = (why['entry'] ?? {}) as { index?: number; term?: number };
     return `no log has index ${n(index)} with term ${n(term)}`;
@@ -21,7 +21,7 @@ export const REFUSED = spoken('refused', {
   would_erase_committed: (why: Fields) => `it would replace the entry at index ${n(why['index'])}, and all up to ${n(why['commit_index'])} are committed`,
   two_contents: (why: Fields) => {
     const { index, term } = (why['entry'] ?? {}) as { index?: number; term?: number };
-    return `its entry at index ${n(index)}, term ${n(term)}, carries something else than the one that is there`;
+    return `its entry at index ${n(index)}, term ${n(term)}, differs from the stored entry`;
   },
   ack_past_the_end: (why: Fields) => `it acknowledges index ${n(why['claimed'])}, past the end at ${n(why['last'])}`,
   absurd_conflict: (why: Fields) => `it explains a conflict at index ${n(why['prev_log_index'])} with index ${n(why['conflict_index'])}`,

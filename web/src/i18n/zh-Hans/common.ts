@@ -25,7 +25,7 @@ export const page: Catalogue['page'] = {
     [voters ? `投票成员：${voters}。` : '', leaving ? `即将离开：${leaving}。` : '', learners ? `学习者：${learners}。` : ''].join(''),
   server: {
     label: (id, state, paused, membership, term, commit) => `S${id}，${[state, paused, membership].filter(Boolean).join('，')}，任期 ${term}，已提交到索引 ${commit}`,
-    none: '在舞台上选择一台服务器，即可查看它保存的状态。',
+    none: '在舞台上选择一台服务器，即可查看它的状态。',
   },
   said: {
     crashed: (id) => `S${id} 已崩溃。`,
@@ -38,8 +38,8 @@ export const page: Catalogue['page'] = {
   firstBranch: '最初的运行',
   language: '语言',
   timeoutNow: '立即超时',
-  hint: '拖动服务器可移动它 · 拖动空白处可画一道墙',
-  hintTouch: '拖动服务器 · 拖动空白处：画墙',
+  hint: '在服务器之间拖动，即可切断网络',
+  hintTouch: '在服务器之间拖动以切断链路',
   loading: '正在加载集群……',
   stage: '舞台：服务器以及它们之间的消息',
   legend: {
@@ -145,7 +145,7 @@ export const page: Catalogue['page'] = {
   scenes: {
     head: '场景',
     about: '论文中的图示和其他情形，各自从头开始',
-    tell: '每个场景都从精彩之处开始。选择一个，然后按“播放”，或者单步观看。',
+    tell: '选择一个场景，然后按“播放”。',
     loading: '正在加载场景……',
     title: (title) => sceneTitle(title),
     text: (title, text) => sceneText(title, text),

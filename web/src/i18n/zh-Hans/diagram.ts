@@ -34,7 +34,7 @@ export const diagram: Catalogue['diagram'] = {
   story: (parts) => `${parts.join('，')}。`,
   sent: (us) => `发送于 ${timeText(us)}`,
   fates: {
-    open: '正在途中',
+    open: '在途',
     delivered: (us, tookUs) => `到达于 ${timeText(us)}，用时 ${ms(tookUs)}`,
     lost: (us, why) => `丢失于 ${timeText(us)}：${why}`,
     blocked: (us, wall) => `停于 ${timeText(us)}：${wall > 0 ? `被墙 ${wall} 挡住` : '链路被切断'}`,
@@ -47,7 +47,7 @@ export const diagram: Catalogue['diagram'] = {
     backlog_full: '接收者那里等待处理的太多',
   },
   waited: (us) => `自 ${timeText(us)} 起在接收者处等待`,
-  held: '在途中被扣住',
+  held: '在途时被扣住',
   committed: (server, index, counted) => `S${server} ${counted ? '提交' : '得知已提交'}到索引 ${index}`,
   marks: { crashed: '崩溃', restarted: '重启', appeared: '出现', refused: '拒收一条消息', violated: 'Raft 的一条性质被破坏' },
   markAt: (server, what) => (server > 0 ? `S${server} ${what}` : what),

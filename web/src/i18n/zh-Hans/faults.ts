@@ -170,7 +170,7 @@ export const menu: Catalogue['menu'] = {
     takes: (us) => `还要 ${us / 1000} ms`,
     isHeld: '它被扣住了：请先放行。',
     link: '它的链路',
-    gone: '它已不在途中。',
+    gone: '这条消息已不在途。',
   },
   link: {
     both: '两个方向',

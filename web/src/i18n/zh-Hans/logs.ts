@@ -43,7 +43,7 @@ export const logs: Catalogue['logs'] = {
   solid: '实线：已提交',
   dashed: '虚线：尚未提交',
   colour: '数字和颜色：任期',
-  more: '所有标记',
+  more: '图例',
   marks: {
     unsaved: '底边敞开：还没有写到磁盘上',
     'no-op': '折角：新领导者的空操作',

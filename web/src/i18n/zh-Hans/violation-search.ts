@@ -78,7 +78,7 @@ export const hunt: Catalogue['hunt'] = {
     },
   },
   small: {
-    head: '小世界',
+    head: '穷举范围',
     fields: {
       servers: ['服务器', (least, most) => `${least} 到 ${most}。`],
       terms: ['任期', (least, most) => `服务器竞选的最晚任期，${least} 到 ${most}。`],
