@@ -38,14 +38,14 @@ fn refused_and_unreached_inputs_are_reported_and_refusals_are_drawn() {
     let change = json!({"kind": "set_members", "voters": [1, 2]});
     let scenario = scenario(3, &[(1, change), (2, to("restart", 2)), (9_000, to("crash", 2))]);
     let (text, result) = run(&scenario);
-    assert_contains(&text, "2 inputs refused; first: set_members at 1.000 ms: no running server leads");
+    assert_contains(&text, "2 inputs refused; first: set_members at 1.000 ms: there is no leader");
     assert_contains(&text, "1 input not reached");
     assert_eq!((&result["inputs_refused"], &result["inputs_not_reached"]), (&json!(2), &json!(1)));
     assert_eq!(result["first_refused_input"]["at_us"], 1_000);
-    assert_contains(result["first_refused_input"]["reason"].as_str().unwrap(), "no running server leads");
+    assert_contains(result["first_refused_input"]["reason"].as_str().unwrap(), "there is no leader");
     for arguments in ["show - --until 2ms", "show - --until 2ms --as mermaid"] {
         let shown = raft_sim(arguments, &scenario).out;
-        for part in ["input refused: set_members", "no running server leads", "input refused: restart"] {
+        for part in ["input refused: set_members", "there is no leader", "input refused: restart"] {
             assert_contains(&shown, part);
         }
     }

@@ -233,71 +233,67 @@ pub enum Rejected {
 impl fmt::Display for Rejected {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match *self {
-            Self::NotLeader { leader: Some(leader) } => write!(f, "not the leader; {leader} may be"),
-            Self::NotLeader { leader: None } => f.write_str("not the leader, and none is known"),
-            Self::TransferUnderWay { to } => write!(f, "the leadership is being handed over to {to}"),
-            Self::NoTransferTo { to } => write!(f, "the leadership cannot go to {to}; expected another voter"),
+            Self::NotLeader { leader: Some(leader) } => write!(f, "not the leader; try {leader}"),
+            Self::NotLeader { leader: None } => f.write_str("not the leader; no leader is known"),
+            Self::TransferUnderWay { to } => write!(f, "a leadership transfer to {to} is in progress"),
+            Self::NoTransferTo { to } => write!(f, "cannot transfer leadership to {to}; expected another voter"),
             Self::LeaderHasNoElectionTimer => f.write_str("a leader has no election timer"),
             Self::LeaseMayRun { us_ago } => {
-                write!(
-                    f,
-                    "a leader's lease may rest on it until the shortest election timeout has passed since it heard from one \
-                     or started; that was {us_ago} µs ago"
-                )
+                write!(f, "a lease from {us_ago} µs ago may be valid; wait for the election timeout")
             }
-            Self::NotAVoter => f.write_str("this server is not a voter of its configuration"),
+            Self::NotAVoter => f.write_str("not a voter"),
             Self::ChangeUnderWay { index } => {
-                write!(f, "a change of members is under way since index {index}; expected to wait until it is done")
+                write!(f, "a membership change is in progress since index {index}")
             }
             Self::NothingCommittedInTerm { term } => {
-                write!(f, "nothing of term {term} is committed yet; members can change after that")
+                write!(f, "no entry of term {term} is committed yet")
             }
-            Self::NothingToChange => f.write_str("the members are these already"),
-            Self::NotJoint => f.write_str("no joint configuration that stays is in force and committed"),
+            Self::NothingToChange => f.write_str("the configuration already has these members"),
+            Self::NotJoint => f.write_str("no committed joint configuration to leave"),
             Self::InvalidMembers(invalid) => invalid.fmt(f),
             Self::BatchSize { found } => {
                 write!(f, "a batch of {found} commands; expected 1 to {}", crate::Entries::LEN_MAX)
             }
             Self::CannotCompact { upto, snapshot, applied } => {
-                write!(f, "a snapshot up to {upto}; expected an index after {snapshot} and up to {applied}")
+                write!(f, "snapshot index is {upto}; expected above {snapshot} and at most {applied}")
             }
-            Self::TermsUsedUp => write!(f, "no term is left: the limit is {}", Term::LIMIT),
+            Self::TermsUsedUp => write!(f, "limit reached: at most {} terms", Term::LIMIT),
             Self::UnknownSave { claimed, issued } => {
-                write!(f, "save {claimed} was reported done; the last one asked for is {issued}")
+                write!(f, "save number is {claimed}; expected at most {issued}")
             }
             Self::NotForThisServer { to } => write!(f, "the message is for {to}"),
-            Self::FromItself => f.write_str("the message claims to come from its receiver"),
+            Self::FromItself => f.write_str("the sender is the receiver"),
             Self::UnknownSender { from } => write!(f, "the sender {from} is not in the configuration"),
             Self::ConfigurationWithoutVoters => f.write_str("the configuration has no voter; expected at least one"),
             Self::AbsurdOffset { offset, at_most } => {
-                write!(f, "a part of a snapshot at byte {offset}; expected at most {at_most}")
+                write!(f, "snapshot offset is {offset}; expected at most {at_most}")
             }
             Self::OutOfRange { field, found, limit } => {
                 write!(f, "{field} is {found}; expected at most {limit}")
             }
             Self::NoSuchEntry { entry } => {
-                write!(f, "index {} cannot have term {}; index 0 has term 0 and no other has", entry.index, entry.term)
+                write!(f, "index {} cannot have term {}", entry.index, entry.term)
             }
             Self::TermFalls { index, found, after } => {
-                write!(f, "the entry at index {index} has term {found} after term {after}; terms never fall in a log")
+                write!(f, "entry {index} has term {found}; expected at least {after}")
             }
             Self::EntryFromTheFuture { found, sender } => {
-                write!(f, "an entry has term {found}, but its sender is in term {sender}")
+                write!(f, "an entry has term {found}; expected at most the sender's term {sender}")
             }
             Self::SecondLeader { known, claims } => {
-                write!(f, "{claims} claims to lead a term that {known} is known to lead")
+                write!(f, "{claims} acts as leader in a term of {known}")
             }
             Self::WouldEraseCommitted { index, commit_index } => {
-                write!(f, "the append would replace entry {index}, and all up to {commit_index} are committed")
+                write!(f, "cannot replace entry {index}; the commit index is {commit_index}")
             }
             Self::TwoContents { entry } => {
-                write!(f, "entry {} of term {} is there with another content", entry.index, entry.term)
+                write!(f, "entry {} of term {} already has other content", entry.index, entry.term)
             }
             Self::AckPastTheEnd { claimed, last } => {
-                write!(f, "entry {claimed} was acknowledged; the log ends at {last}")
+                write!(f, "acknowledged index is {claimed}; expected at most {last}")
             }
             Self::AbsurdConflict { prev_log_index, conflict_index } => {
-                write!(f, "a conflict at {prev_log_index} was explained with index {conflict_index}")
+                write!(f, "invalid hint {conflict_index} for a conflict at index {prev_log_index}")
             }
         }
     }

@@ -232,7 +232,7 @@ fn a_refused_input_of_the_scenario_is_told_and_passed_over() {
         EventKind::InputRefused { input, why } => Some((record.at, input.clone(), why.clone())),
         _ => None,
     });
-    assert_eq!(told, Some((Time(50_000), restart, "S1 is running; expected a crashed server".into())));
+    assert_eq!(told, Some((Time(50_000), restart, "S1 is running; crash it first".into())));
     assert!(world.scenario().inputs.is_empty());
 }
 

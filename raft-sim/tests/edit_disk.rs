@@ -42,9 +42,9 @@ fn what_cannot_stand_on_a_disk_is_refused_and_nothing_changes() {
         assert_eq!(world.fingerprint(), before, "{refusal}");
         refusal
     };
-    assert_eq!(refusal(&mut world, edit(other)), format!("S{other} is running; expected a crashed server"));
+    assert_eq!(refusal(&mut world, edit(other)), format!("S{other} is running; crash it first"));
     crash(&mut world, other);
-    assert!(refusal(&mut world, edit(other)).contains("the disk holds just that"));
+    assert!(refusal(&mut world, edit(other)).contains("the disk already has this content"));
     let server = ServerId(other);
     let with = |term, voted_for, keep, log| Input::EditDisk { server, term, voted_for, keep, log };
     let cases = [

@@ -164,16 +164,16 @@ fn inputs_for_messages_that_are_not_there_or_would_change_nothing_are_refused() 
     world.apply(flap.clone()).unwrap();
     let nothing = "nothing would change: ";
     let table = [
-        (Input::Hold { message: 3 }, "no message 3 is on its way".to_owned()),
-        (Input::Drop { message: 3 }, "no message 3 is on its way".to_owned()),
-        (Input::Duplicate { message: 3 }, "no message 3 is on its way".to_owned()),
-        (Input::Deliver { message: 3 }, "no message 3 is on its way".to_owned()),
-        (Input::Release { message: 3 }, "no message 3 is on its way".to_owned()),
+        (Input::Hold { message: 3 }, "message 3 is not in flight".to_owned()),
+        (Input::Drop { message: 3 }, "message 3 is not in flight".to_owned()),
+        (Input::Duplicate { message: 3 }, "message 3 is not in flight".to_owned()),
+        (Input::Deliver { message: 3 }, "message 3 is not in flight".to_owned()),
+        (Input::Release { message: 3 }, "message 3 is not in flight".to_owned()),
         (Input::Hold { message: 0 }, "message is 0; expected 1 to 9007199254740991".to_owned()),
         (Input::Hold { message: 2 }, format!("{nothing}the message is held")),
         (Input::Release { message: 1 }, format!("{nothing}the message is not held")),
-        (Input::HoldLatest { from: S1, to: S3 }, format!("{nothing}no message that is not held is on its way there")),
-        (flap, format!("{nothing}the link flaps in just this way")),
+        (Input::HoldLatest { from: S1, to: S3 }, format!("{nothing}the link has no message to hold")),
+        (flap, format!("{nothing}the link already has these flap settings")),
         (
             Input::Flap { from: S1, to: S2, up_us: 999, down_us: 1_000 },
             "up_us is 999; expected 1000 to 3600000000".into(),
@@ -186,7 +186,7 @@ fn inputs_for_messages_that_are_not_there_or_would_change_nothing_are_refused() 
     assert_eq!((world.fingerprint(), world.event_count()), before, "a refused input changed something");
     until(&mut world, 30_000);
     let ended = world.apply(Input::Hold { message: 1 }).unwrap_err().to_string();
-    assert_eq!(ended, "no message 1 is on its way", "it has arrived");
+    assert_eq!(ended, "message 1 is not in flight", "it has arrived");
     world.apply(Input::Release { message: 2 }).unwrap();
     let none = world.apply(Input::ReleaseAll {}).unwrap_err().to_string();
     assert_eq!(none, format!("{nothing}no message is held"));
@@ -367,7 +367,7 @@ fn a_message_takes_as_long_for_the_rest_of_its_way_as_is_said_and_does_not_jump(
 fn a_delay_that_changes_nothing_is_refused() {
     let mut world = asking();
     let refused = |world: &mut World, us| world.apply(Input::SetDelay { message: 1, us }).unwrap_err().to_string();
-    assert_eq!(refused(&mut world, 20_000), "nothing would change: the message takes so long already");
+    assert_eq!(refused(&mut world, 20_000), "nothing would change: the message already has this delay");
     assert!(refused(&mut world, 0).starts_with("us is 0; expected 1 to 60000000"));
     world.apply(Input::Hold { message: 1 }).unwrap();
     assert_eq!(refused(&mut world, 7), "nothing would change: the message is held");
@@ -395,5 +395,5 @@ fn a_leader_sends_heartbeats_when_it_is_told_to_and_nobody_else_does() {
     world.apply(Input::Heartbeat { server: S1 }).unwrap();
     assert_eq!(sent(&world)[before..], [100_000; 2], "one to each other server, now");
     let refused = world.apply(Input::Heartbeat { server: S2 }).unwrap_err().to_string();
-    assert_eq!(refused, "S2 refuses: not the leader; S1 may be");
+    assert_eq!(refused, "S2 refuses: not the leader; try S1");
 }

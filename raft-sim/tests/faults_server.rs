@@ -190,16 +190,16 @@ fn inputs_for_servers_that_would_change_nothing_or_cannot_be_are_refused() {
     world.apply(Input::Pause { server: S2 }).unwrap();
     let nothing = "nothing would change: ";
     let table = [
-        (Input::Pause { server: S3 }, "S3 is crashed; expected a running server".to_owned()),
-        (Input::Resume { server: S3 }, "S3 is crashed; expected a running server".to_owned()),
+        (Input::Pause { server: S3 }, "S3 is crashed; restart it first".to_owned()),
+        (Input::Resume { server: S3 }, "S3 is crashed; restart it first".to_owned()),
         (Input::Pause { server: S2 }, format!("{nothing}the server is paused")),
         (Input::Resume { server: S1 }, format!("{nothing}the server is not paused")),
-        (Input::TimeOut { server: S2 }, "S2 is paused; expected a server that works".to_owned()),
-        (Input::Slow { server: S1, step_us: 0 }, format!("{nothing}the server is just so slow")),
+        (Input::TimeOut { server: S2 }, "S2 is paused; resume it first".to_owned()),
+        (Input::Slow { server: S1, step_us: 0 }, format!("{nothing}the server already has this processing delay")),
         (Input::Slow { server: S1, step_us: 60_000_001 }, "step_us is 60000001; expected 0 to 60000000".to_owned()),
         (
             Input::SetDisk { server: S1, us_min: 1_000, us_max: 1_000, lies: false },
-            format!("{nothing}the disk is set in just this way"),
+            format!("{nothing}the disk already has these settings"),
         ),
         (
             Input::SetDisk { server: S1, us_min: 2, us_max: 1, lies: false },
@@ -207,7 +207,7 @@ fn inputs_for_servers_that_would_change_nothing_or_cannot_be_are_refused() {
         ),
         (
             Input::SetClock { server: S1, rate_ppm: 1_000_000, ahead_us: 0 },
-            format!("{nothing}the clock runs at just this rate"),
+            format!("{nothing}the clock already has this rate"),
         ),
         (
             Input::SetClock { server: S1, rate_ppm: 499_999, ahead_us: 0 },

@@ -32,6 +32,7 @@ mod scenario;
 mod scenes;
 mod snapshots;
 mod soak;
+mod text_data;
 #[cfg(feature = "trace")]
 mod trace;
 #[cfg(feature = "trace")]

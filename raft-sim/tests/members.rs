@@ -184,7 +184,7 @@ fn changes_that_cannot_be_are_refused_and_change_nothing() {
         (set_voters(&[1, 4]), "voters[1] is 4; expected 1 to 3"),
         (set_voters(&[1, 2, 1]), "voters[2] is S1 again; expected each server once"),
         (set_voters(&[]), "voters is empty; expected at least one server"),
-        (set_voters(&[1, 2, 3]), "S1 refuses: the members are these already"),
+        (set_voters(&[1, 2, 3]), "S1 refuses: the configuration already has these members"),
         (
             Input::SetMembers {
                 voters: of(&[1, 2, 3]),
@@ -196,7 +196,7 @@ fn changes_that_cannot_be_are_refused_and_change_nothing() {
             "learners[0] is 4; expected 1 to 3",
         ),
         (Input::LeaveJoint { server: Some(S4) }, "server is 4; expected 1 to 3"),
-        (Input::LeaveJoint { server: Some(S2) }, "S2 refuses: not the leader; S1 may be"),
+        (Input::LeaveJoint { server: Some(S2) }, "S2 refuses: not the leader; try S1"),
     ];
     for (input, expected) in table {
         assert_eq!(world.apply(input).unwrap_err().to_string(), expected);
@@ -210,7 +210,7 @@ fn changes_that_cannot_be_are_refused_and_change_nothing() {
         world.apply(Input::NewServer {}).unwrap();
     }
     let full = world.apply(Input::NewServer {}).unwrap_err();
-    assert_eq!(full.to_string(), "50 servers are there, and no more may be");
+    assert_eq!(full.to_string(), "limit reached: at most 50 servers");
 }
 
 #[test]

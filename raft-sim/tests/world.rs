@@ -383,51 +383,47 @@ fn every_input_that_would_change_nothing_or_cannot_be_is_refused_and_changes_not
     let not_leader = Rejected::NotLeader { leader: Some(S1) };
     let propose = |server| Input::Propose { value: "1".into(), server: Some(server) };
     let table = [
-        (
-            Input::Crash { server: S3, written: 0 },
-            InputError::ServerIsDown(S3),
-            "S3 is crashed; expected a running server",
-        ),
-        (Input::Restart { server: S1 }, InputError::ServerIsUp(S1), "S1 is running; expected a crashed server"),
-        (Input::TimeOut { server: S3 }, InputError::ServerIsDown(S3), "S3 is crashed; expected a running server"),
+        (Input::Crash { server: S3, written: 0 }, InputError::ServerIsDown(S3), "S3 is crashed; restart it first"),
+        (Input::Restart { server: S1 }, InputError::ServerIsUp(S1), "S1 is running; crash it first"),
+        (Input::TimeOut { server: S3 }, InputError::ServerIsDown(S3), "S3 is crashed; restart it first"),
         (
             Input::TimeOut { server: S1 },
             InputError::Refused { server: S1, why: Rejected::LeaderHasNoElectionTimer },
             "S1 refuses: a leader has no election timer",
         ),
-        (propose(S3), InputError::ServerIsDown(S3), "S3 is crashed; expected a running server"),
-        (propose(S2), InputError::Refused { server: S2, why: not_leader }, "S2 refuses: not the leader; S1 may be"),
+        (propose(S3), InputError::ServerIsDown(S3), "S3 is crashed; restart it first"),
+        (propose(S2), InputError::Refused { server: S2, why: not_leader }, "S2 refuses: not the leader; try S1"),
         (
             Input::Cut { from: S2, to: S3 },
             InputError::AlreadyCut { from: S2, to: S3 },
-            "the link from S2 to S3 is cut by hand already",
+            "the link from S2 to S3 is already cut",
         ),
         (
             Input::Uncut { from: S3, to: S2 },
             InputError::NotCut { from: S3, to: S2 },
-            "the link from S3 to S2 is not cut by hand",
+            "the link from S3 to S2 is not cut manually",
         ),
         (
             same_link,
-            InputError::NothingToChange { because: "the link is set in just this way" },
-            "nothing would change: the link is set in just this way",
+            InputError::NothingToChange { because: "the link already has these settings" },
+            "nothing would change: the link already has these settings",
         ),
         (
             Input::Move { server: S1, x: here.x, y: here.y },
-            InputError::NothingToChange { because: "the server stands there" },
-            "nothing would change: the server stands there",
+            InputError::NothingToChange { because: "the server is already there" },
+            "nothing would change: the server is already there",
         ),
         (
             wall(1),
-            InputError::NothingToChange { because: "the wall stands so already" },
-            "nothing would change: the wall stands so already",
+            InputError::NothingToChange { because: "the wall already has these settings" },
+            "nothing would change: the wall already has these settings",
         ),
         (Input::RemoveWall { wall: 2 }, InputError::NoSuchWall(2), "there is no wall 2"),
         (set_wall(2, Stops::Both, 0), InputError::NoSuchWall(2), "there is no wall 2"),
         (
             set_wall(1, Stops::Both, 1_000_000),
-            InputError::NothingToChange { because: "the wall stands so already" },
-            "nothing would change: the wall stands so already",
+            InputError::NothingToChange { because: "the wall already has these settings" },
+            "nothing would change: the wall already has these settings",
         ),
     ];
     let before = world.fingerprint();
@@ -443,10 +439,10 @@ fn every_input_that_would_change_nothing_or_cannot_be_is_refused_and_changes_not
     assert_eq!(world.scenario().inputs.len(), 4, "a refused input was recorded");
 
     world.apply(Input::Heal {}).unwrap();
-    let healed = "nothing would change: no link is cut by hand and no wall stands";
+    let healed = "nothing would change: there are no cut links or walls";
     assert_eq!(world.apply(Input::Heal {}).unwrap_err().to_string(), healed);
     let all = Input::Partition { groups: vec![vec![S1, S2, S3]] };
-    let same = "nothing would change: the links are cut in just this way";
+    let same = "nothing would change: this partition already exists";
     assert_eq!(world.apply(all).unwrap_err().to_string(), same);
 }
 
@@ -457,7 +453,7 @@ fn walls_values_and_inputs_are_limited() {
     for number in 0..64 {
         world.apply(wall(number)).unwrap();
     }
-    assert_eq!(world.apply(wall(64)).unwrap_err().to_string(), "64 walls stand, and no more may");
+    assert_eq!(world.apply(wall(64)).unwrap_err().to_string(), "limit reached: at most 64 walls");
     world.apply(Input::Wall { wall: 3, ax: 9, ay: 9, bx: 9, by: 8 }).unwrap();
     let value = || Input::Propose { value: "1".into(), server: None };
     // One is under way, a hundred wait.
@@ -465,14 +461,14 @@ fn walls_values_and_inputs_are_limited() {
         world.apply(value()).unwrap();
     }
     assert_eq!(world.waiting().count(), 101);
-    let full = "100 values wait for the leader, and no more may";
+    let full = "limit reached: at most 100 waiting requests";
     assert_eq!(world.apply(value()).unwrap_err().to_string(), full);
     let toggle = |at: u32| Input::Move { server: S1, x: at % 2, y: 0 };
     let more = 100_000 - world.scenario().inputs.len() as u32;
     for at in 0..more {
         world.apply(toggle(at)).unwrap();
     }
-    let full = "100000 inputs were recorded, and no more may be";
+    let full = "limit reached: at most 100000 inputs";
     assert_eq!(world.apply(toggle(more)).unwrap_err().to_string(), full);
     assert_eq!(world.scenario().check(), Ok(()));
 }

@@ -1,12 +1,16 @@
 //! Searches, for a worker: in a module of its own, compiled for speed, since few who see the page ever search.
 
-use raft_sim::explore::{Bounds, Ended, Epoch, IncrementalSearch, Search, SearchRequest, Shrunk, Tally};
+use js_sys::{RangeError, TypeError};
+use raft_sim::explore::{
+    Action, Bounds, Ended, Epoch, IncrementalSearch, Search, SearchRequest, Sentence, Shrunk, Tally,
+};
+use raft_sim::format::value::FieldError;
 use serde::Serialize;
 use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 
 use crate::read::tree;
-use crate::{range_error, small_number, type_error, whole_number};
+use crate::{range_error, refusal, small_number, type_error, whole_number};
 
 /// A search for a violation, step by step and in any order ([`raft_sim::explore`]).
 #[wasm_bindgen]
@@ -44,8 +48,8 @@ struct StoryView {
     /// The run, as bytes for a link.
     bytes: Vec<u8>,
     title: String,
-    text: String,
-    steps: Vec<String>,
+    description: Vec<Sentence>,
+    steps: Vec<Sentence>,
     step_us: u64,
     ends_us: u64,
     /// How many runs were tried to make it so short.
@@ -60,8 +64,9 @@ impl Explorer {
     /// `TypeError` when the object asks for nothing that there is, `RangeError` when a value is out of its range.
     #[wasm_bindgen(constructor)]
     pub fn new(ask: &JsValue) -> Result<Self, JsValue> {
-        let ask = tree(ask).and_then(SearchRequest::read_from).map_err(type_error)?;
-        Ok(Self { search: ask.search().map_err(range_error)?, latest: None })
+        let ask =
+            tree(ask).and_then(SearchRequest::read_from).map_err(|error| request_error(&error, TypeError::new))?;
+        Ok(Self { search: ask.search().map_err(|error| request_error(&error, RangeError::new))?, latest: None })
     }
 
     /// Lives the runs of an epoch: 64, or fewer when ten of them found something. It rests on nothing but the search and this
@@ -163,17 +168,48 @@ impl Everything {
 
 /// A find with times; null when it cannot be given any.
 fn story(shrunk: &Shrunk) -> Result<JsValue, JsValue> {
-    let Some(story) = shrunk.counterexample().map_err(range_error)? else { return Ok(JsValue::NULL) };
+    let Some((story, description)) = shrunk.described_counterexample().map_err(range_error)? else {
+        return Ok(JsValue::NULL);
+    };
     told(&StoryView {
         property: story.property.map(raft_sim::Property::name),
         bytes: story.scenario.to_bytes().map_err(range_error)?,
         title: story.scenario.title.unwrap_or_default(),
-        text: story.scenario.text.unwrap_or_default(),
-        steps: story.steps,
+        description,
+        steps: shrunk.actions.iter().map(Action::sentence).collect(),
         step_us: story.step_us,
         ends_us: story.ends_us,
         replays: shrunk.replays,
     })
+}
+
+/// The `refusal` of an invalid search request.
+#[derive(Serialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+enum RequestRefusal<'a> {
+    Invalid {
+        field: &'a str,
+        found: &'a str,
+        expected: &'a str,
+    },
+    /// `at` counts characters from 1. It is null if the error concerns the whole goal.
+    InvalidGoal {
+        found: &'a str,
+        at: Option<u32>,
+        expected: &'a str,
+    },
+}
+
+fn request_error<E: Into<JsValue>>(error: &FieldError, new_error: fn(&str) -> E) -> JsValue {
+    let FieldError { field, found, expected } = error;
+    let details = if matches!(field.as_str(), "goal" | "search.goal") {
+        // `FieldError` has no field for a position, so the goal parser appends it to `found`.
+        let (found, at) = found.rsplit_once(" at character ").unwrap_or((found, ""));
+        RequestRefusal::InvalidGoal { found, at: at.parse().ok(), expected }
+    } else {
+        RequestRefusal::Invalid { field, found, expected }
+    };
+    refusal(new_error(&error.to_string()).into(), told(&details))
 }
 
 /// As JavaScript has it: objects for records, null for nothing.

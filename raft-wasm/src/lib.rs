@@ -24,8 +24,8 @@ mod write;
 
 use js_sys::{Object, RangeError, Reflect, TypeError};
 use raft_core::{Index, ServerId};
-use raft_sim::format::value::{FieldError, ValueTree};
-use raft_sim::{BranchView, History, Input, Mark, Moment, Page, Record, Scenario, Subject};
+use raft_sim::format::value::{FieldError, Unwritable, ValueTree};
+use raft_sim::{BranchView, History, HistoryError, Input, InputError, Mark, Moment, Page, Record, Scenario, Subject};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -143,7 +143,12 @@ impl Playground {
     /// world is then as it was.
     pub fn apply(&mut self, input: JsValue) -> Result<(), JsValue> {
         let input = tree(&input).and_then(Input::read_from).map_err(type_error)?;
-        self.history.apply(input).map_err(range_error)
+        self.history.apply(input).map_err(|error| match error {
+            HistoryError::Input(ref cause) => {
+                refusal(RangeError::new(&error.to_string()).into(), write::value(&cause.to_value()))
+            }
+            _ => range_error(error),
+        })
     }
 
     /// Refreshes the records that are drawn, and returns the address of their header in linear memory. The next call into
@@ -232,7 +237,7 @@ impl Playground {
         let (after, max) = (whole_number(after, "after")?, whole_number(max, "max")?);
         let max = usize::try_from(max).unwrap_or(usize::MAX);
         let records = self.history.events_since(after).take(max).map(Record::to_tree).collect::<Result<Vec<_>, _>>();
-        write::value(&ValueTree::List(records.map_err(range_error)?))
+        self.records_to_js(records.map(ValueTree::List), &[self.history.branch()])
     }
 
     /// The run so far as few bytes, for a link, with what the page keeps beside it: left out, what came with the scenario.
@@ -401,7 +406,8 @@ impl Playground {
     /// # Errors
     /// `RangeError` when there is no such branch.
     pub fn diff(&self, a: f64, b: f64) -> Result<JsValue, JsValue> {
-        to_js(&self.history.diff(small_number(a, "a")?, small_number(b, "b")?).map_err(range_error)?)
+        let (a, b) = (small_number(a, "a")?, small_number(b, "b")?);
+        self.records_to_js(ValueTree::of(&self.history.diff(a, b).map_err(range_error)?), &[a, b])
     }
 
     /// Why an event happened, or how an entry came with it: the events without which it would not have, itself first; null when
@@ -411,7 +417,8 @@ impl Playground {
     /// `RangeError` unless both are whole numbers from 0 to 2^53 - 1.
     pub fn why(&self, event: f64, entry: Option<f64>) -> Result<JsValue, JsValue> {
         let entry = Index(whole_number(entry.unwrap_or(0.0), "entry")?);
-        to_js(&self.history.why_entry(whole_number(event, "event")?, entry))
+        let explanation = self.history.why_entry(whole_number(event, "event")?, entry);
+        self.records_to_js(ValueTree::of(&explanation), &[self.history.branch()])
     }
 
     /// Why a server leads, or did last; null when it never did.
@@ -439,6 +446,15 @@ impl Playground {
 }
 
 impl Playground {
+    /// Converts a value that contains event records of these branches. Refused inputs get their `refusal`.
+    fn records_to_js(&self, value: Result<ValueTree, Unwritable>, branches: &[u32]) -> Result<JsValue, JsValue> {
+        let mut value = value.map_err(range_error)?;
+        for &branch in branches {
+            self.history.add_refusals(branch, &mut value);
+        }
+        write::value(&value)
+    }
+
     fn noting_changes(&mut self, act: impl FnOnce(&mut History) -> (bool, bool)) -> u32 {
         let (leaders, commits) = (self.history.world().elections_won(), self.history.world().commits());
         let (reached, happened) = act(&mut self.history);
@@ -453,14 +469,13 @@ impl Playground {
     }
 }
 
-#[allow(clippy::needless_pass_by_value)] // For map_err.
 fn type_error(wrong: Box<FieldError>) -> JsValue {
-    refusal(TypeError::new(&wrong.to_string()).into())
+    refusal(TypeError::new(&wrong.to_string()).into(), write::value(&InputError::Invalid(wrong).to_value()))
 }
 
-/// Marks an error as a deliberate refusal. `web/src/engine/refusal.ts` reads the mark.
-fn refusal(error: JsValue) -> JsValue {
-    match Reflect::set(&error, &"refusal".into(), &Object::new()) {
+/// Marks an error as a deliberate refusal. `details` is `{kind, ...values}` or empty; see `web/src/engine/refusal.ts`.
+fn refusal(error: JsValue, details: Result<JsValue, JsValue>) -> JsValue {
+    match details.and_then(|details| Reflect::set(&error, &"refusal".into(), &details)) {
         Ok(_) => error,
         Err(thrown) => thrown,
     }
@@ -472,7 +487,7 @@ fn to_js(value: &impl Serialize) -> Result<JsValue, JsValue> {
 
 #[allow(clippy::needless_pass_by_value)] // For map_err.
 fn range_error(error: impl ToString) -> JsValue {
-    refusal(RangeError::new(&error.to_string()).into())
+    refusal(RangeError::new(&error.to_string()).into(), Ok(Object::new().into()))
 }
 
 /// A number of a server or a branch: what is larger than any of them is as unknown as the largest.

@@ -7,7 +7,7 @@ use raft_sim::explore::{Bounds, Exhaustive, SmallWorld};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_test::wasm_bindgen_test;
 
-use crate::explore::Everything;
+use crate::explore::{Everything, Explorer};
 use crate::tests::{get, message, number, object, text};
 
 /// All states and those that are different up to each number of steps: docs/exhaustive.md has them natively.
@@ -46,10 +46,12 @@ fn everything_finds_the_shortest_story_that_the_command_finds() {
 
     let rules = [raft_core::Rule::VotesOfThisTermOnly];
     let mut natively = Exhaustive::new(SmallWorld { terms: 2, writes: 0, ..SmallWorld::new(3, &rules) }).unwrap();
-    let found = (0..12).find_map(|_| natively.deepen()).unwrap().counterexample().unwrap().unwrap();
+    let shrunk = (0..12).find_map(|_| natively.deepen()).unwrap();
+    let found = shrunk.counterexample().unwrap().unwrap();
     let bytes = Uint8Array::new(&get(&story, "bytes")).to_vec();
     assert_eq!(Scenario::from_bytes(&bytes).unwrap(), found.scenario);
-    assert_eq!((number(&story, "steps.length"), text(&get(&story, "steps.6"))), (7.0, found.steps[6].clone()));
+    let last_step = crate::to_js(&shrunk.actions[6].sentence()).unwrap();
+    assert_eq!((number(&story, "steps.length"), text(&get(&story, "steps.6"))), (7.0, text(&last_step)));
 }
 
 #[wasm_bindgen_test]
@@ -68,4 +70,13 @@ fn what_cannot_be_tried_is_refused_by_its_field() {
     assert!(error.is_instance_of::<TypeError>());
     assert!(message(&error).starts_with("step is no known field; expected one of servers"), "{}", message(&error));
     assert_eq!(Bounds::default().memory, 100_000_000, "what is left open can be had");
+}
+
+#[wasm_bindgen_test]
+fn an_invalid_goal_is_refused_with_its_position() {
+    let refusal = |json: &str| get(&Explorer::new(&object(json)).map(drop).unwrap_err(), "refusal");
+    let fields = |refusal: JsValue| ["kind", "at"].map(|name| text(&get(&refusal, name)));
+    assert_eq!(fields(refusal(r#"{ "goal": "leaders > x" }"#)), ["invalid_goal", "11"]);
+    assert_eq!(fields(refusal(r#"{ "goal": "leaders = 0" }"#)), ["invalid_goal", "null"]);
+    assert_eq!(text(&get(&refusal(r#"{ "servers": 99 }"#), "kind")), "invalid");
 }

@@ -8,6 +8,7 @@ import { DECISIONS } from '../src/i18n/en/decisions';
 import { CLUSTER_DECISIONS } from '../src/i18n/en/membership-events';
 import { DIAGRAM } from '../src/i18n/en/diagram';
 import { BAR, EMBED } from '../src/i18n/en/embed';
+import { COUNTEREXAMPLE } from '../src/i18n/en/counterexample';
 import { ENGINE } from '../src/i18n/en/engine';
 import { EXPORTS } from '../src/i18n/en/exports';
 import { FAULTS, MENU } from '../src/i18n/en/faults';
@@ -46,6 +47,7 @@ export const english: Catalogue = {
   inputs: INPUTS,
   refused: REFUSED,
   engine: ENGINE,
+  counterexample: COUNTEREXAMPLE,
   properties: PROPERTIES,
   rules: RULES,
   switches: SWITCHES,

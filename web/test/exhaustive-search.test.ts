@@ -12,7 +12,7 @@ import type { Rule } from '../src/engine/rules';
 
 const MINUTE_MS = 60_000;
 const BOUNDS: Bounds = { servers: 3, rules_off: [], noop_on_election: false, terms: 3, writes: 1, crashes: 0, duplicates: 0, symmetry: true, depth: 10, memory: 1e8 };
-const STORY: Story = { property: 'Election Safety', bytes: new Uint8Array([1]), title: 't', text: '', steps: ['a', 'b'], step_us: 10, ends_us: 20, replays: 0 };
+const STORY: Story = { property: 'Election Safety', bytes: new Uint8Array([1]), title: 't', description: [], steps: [{ kind: 'time_out', server: 1 }, { kind: 'time_out', server: 2 }], step_us: 10, ends_us: 20, replays: 0 };
 
 /** An engine in which each level has twice the chunks of the one before, and a chunk takes 10 ms. */
 class Engine {

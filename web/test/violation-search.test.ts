@@ -14,7 +14,7 @@ import { refuse } from '../src/engine/refusal';
 const ASK: SearchRequest = { seed: 7, rules_off: ['one_vote_per_term'], on: 'rule', shares: { swarm: 1, weighted: 1, macros: 1, priorities: 1, coverage: 1 } };
 const MINUTE_MS = 60_000;
 
-const storyOf = (epoch: number, at: number, steps: readonly string[]): Story => ({ property: 'Election Safety', bytes: new Uint8Array([epoch, at]), title: 't', text: '', steps, step_us: 10, ends_us: 10 * steps.length, replays: 1 });
+const storyOf = (epoch: number, at: number, steps: readonly string[]): Story => ({ property: 'Election Safety', bytes: new Uint8Array([epoch, at]), title: 't', description: [], steps: steps.map((name) => ({ kind: 'deliver', from: 1, to: 2, name })), step_us: 10, ends_us: 10 * steps.length, replays: 1 });
 
 /** What each epoch finds, and what its stories are; epochs in `dead` kill who lives them, and those in `mute` silence them. */
 interface World {
@@ -121,7 +121,7 @@ test('at most ten stories are told, the shortest first, and the same one once', 
   const hunt = huntWith(crew, 3);
   crew.run(hunt);
   assert.deepEqual([...asked].sort((a, b) => a - b), [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]);
-  assert.deepEqual(hunt.stories.map((story) => [story.bytes[1], story.steps.join('')]), [[1, 'c'], [0, 'ab'], [3, 'def']]);
+  assert.deepEqual(hunt.stories.map((story) => [story.bytes[1], story.steps.map((step) => step.kind === 'deliver' && step.name).join('')]), [[1, 'c'], [0, 'ab'], [3, 'def']]);
   assert.ok(crew.all.every(({ ended }) => ended), 'nobody is left');
 });
 
@@ -189,7 +189,7 @@ test('what cannot be searched is refused with the engine’s words', () => {
     new RandomSearchWorker(begin, { open: () => { throw refuse(RangeError, 'servers: 1 to 7 was expected'); }, post: (report) => queueMicrotask(() => heard(report)), later: () => undefined, now: () => 0 });
     return { tell: () => undefined, end: () => undefined };
   }, () => 0);
-  return Promise.resolve().then(() => assert.deepEqual(hunt.ending, { kind: 'failed', why: 'servers: 1 to 7 was expected' }));
+  return Promise.resolve().then(() => assert.deepEqual(hunt.ending, { kind: 'failed', why: 'servers: 1 to 7 was expected', refusal: {} }));
 });
 
 test('a pause stops workers between two epochs, and its time does not count', () => {
@@ -288,9 +288,9 @@ test('a scene that is chosen is written as what it stands for, and asked for by 
 });
 
 test('what the engine has against an expression is told apart from all else, with its place', () => {
-  assert.deepEqual(goalRefusal('goal is "x" at character 11; expected a number, a server such as S1'), { found: '"x"', at: 11, expected: 'a number, a server such as S1' });
-  assert.deepEqual(goalRefusal('goal is reached before the first step; expected what takes steps to come to'), { found: 'reached before the first step', at: null, expected: 'what takes steps to come to' });
-  assert.equal(goalRefusal('servers is 9; expected 1 to 7'), undefined);
+  const refusal = { kind: 'invalid_goal', found: '"x"', at: 11, expected: 'a number' };
+  assert.deepEqual(goalRefusal(refusal), refusal);
+  for (const other of [{ kind: 'invalid', field: 'servers', found: '9', expected: '1 to 7' }, {}, undefined]) assert.equal(goalRefusal(other), undefined);
 });
 
 test('the step that is under way is told by the time', () => {

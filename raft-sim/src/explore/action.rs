@@ -54,21 +54,21 @@ impl Kind {
         )
     }
 
-    /// As it is called in a list of steps.
+    /// Its name in a list of steps.
     #[must_use]
     pub const fn short(self) -> &'static str {
         match self {
             Self::RequestVote => "RequestVote",
-            Self::RequestVoteReply => "its vote",
+            Self::RequestVoteReply => "RequestVoteReply",
             Self::PreVote => "PreVote",
-            Self::PreVoteReply => "its Pre-Vote",
+            Self::PreVoteReply => "PreVoteReply",
             Self::TimeoutNow => "TimeoutNow",
             Self::AppendEntries => "AppendEntries",
-            Self::AppendEntriesReply => "its answer",
+            Self::AppendEntriesReply => "AppendEntriesReply",
             Self::InstallSnapshot => "InstallSnapshot",
-            Self::InstallSnapshotReply => "its answer to the snapshot",
+            Self::InstallSnapshotReply => "InstallSnapshotReply",
             Self::ReadIndex => "ReadIndex",
-            Self::ReadIndexReply => "its read index",
+            Self::ReadIndexReply => "ReadIndexReply",
         }
     }
 }
@@ -300,30 +300,6 @@ impl Action {
 
 impl fmt::Display for Action {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let list = |servers: &[ServerId]| servers.iter().map(ToString::to_string).collect::<Vec<_>>().join(", ");
-        match self {
-            Self::Deliver(sign) if sign.kind.is_reply() => {
-                write!(f, "{} receives {}'s answer ({})", sign.to, sign.from, sign.kind.short())
-            }
-            Self::Deliver(sign) => write!(f, "{} receives {} from {}", sign.to, sign.kind.short(), sign.from),
-            Self::Drop(sign) => write!(f, "{} from {} to {} is lost", sign.kind.short(), sign.from, sign.to),
-            Self::Duplicate(sign) => write!(f, "{} from {} to {} is doubled", sign.kind.short(), sign.from, sign.to),
-            Self::TimeOut(server) => write!(f, "{server} times out"),
-            Self::Heartbeat(server) => write!(f, "{server} sends heartbeats"),
-            Self::Propose(server) => write!(f, "a client hands {server} something to write"),
-            Self::Read(server) => write!(f, "a client reads from {server}"),
-            Self::Crash(server) => write!(f, "{server} crashes"),
-            Self::Restart(server) => write!(f, "{server} starts again"),
-            Self::Transfer { leader, to } => write!(f, "{leader} hands its leadership to {to}"),
-            Self::Compact(server) => write!(f, "{server} takes a snapshot"),
-            Self::SetMembers { leader, voters, learners, .. } => {
-                write!(f, "{leader} changes the voters to {}", list(voters))?;
-                if learners.is_empty() { Ok(()) } else { write!(f, " and the learners to {}", list(learners)) }
-            }
-            Self::SetClock { server, rate_ppm } => {
-                write!(f, "{server}'s clock runs at {}.{} %", rate_ppm / 10_000, rate_ppm / 1_000 % 10)
-            }
-            Self::Wait { us } => write!(f, "{} ms pass", us / 1_000),
-        }
+        self.sentence().fmt(f)
     }
 }

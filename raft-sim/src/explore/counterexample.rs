@@ -6,7 +6,7 @@ use raft_core::Time;
 
 use super::action::Action;
 use super::config::SearchConfig;
-use super::description::{tell, title};
+use super::description::{Sentence, describe, paragraph, title};
 use super::shrink_steps::Shrunk;
 use super::stepped_world::SteppedWorld;
 use crate::checkers::Property;
@@ -47,6 +47,14 @@ impl Shrunk {
     /// # Errors
     /// Names the first field of the ground that is out of its range.
     pub fn counterexample(&self) -> Result<Option<Counterexample>, ScenarioError> {
+        Ok(self.described_counterexample()?.map(|(counterexample, _)| counterexample))
+    }
+
+    /// The [`counterexample`](Self::counterexample) and the sentences of its scenario's text, for translation.
+    ///
+    /// # Errors
+    /// Names the first field of the search configuration that is out of range.
+    pub fn described_counterexample(&self) -> Result<Option<(Counterexample, Vec<Sentence>)>, ScenarioError> {
         let Timetable { moments, endings, inputs } = Timetable::of(&self.ground, &self.actions)?;
         let mut stage = Playing { world: World::new(self.ground.scenario(true)?)?, endings, seen: 0, lost: Vec::new() };
         stage.run_until(Time::ZERO, self.ground.step_us());
@@ -69,13 +77,17 @@ impl Shrunk {
         if !reached || property != self.property {
             return Ok(None);
         }
+        let sentences = describe(&world);
         let scenario = Scenario {
             title: Some(title(self.goal.title(property), &self.ground.options.rules_off)),
-            text: Some(tell(&world)),
+            text: Some(paragraph(&sentences)),
             ..world.scenario()
         };
         let steps = self.actions.iter().map(ToString::to_string).collect();
-        Ok(Some(Counterexample { scenario, property, steps, step_us: self.ground.step_us(), ends_us: ends.0 }))
+        Ok(Some((
+            Counterexample { scenario, property, steps, step_us: self.ground.step_us(), ends_us: ends.0 },
+            sentences,
+        )))
     }
 }
 

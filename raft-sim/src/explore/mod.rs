@@ -45,6 +45,7 @@ pub use crate::deprecated::explore_names::*;
 pub use action::{Action, Kind, MessageSignature};
 pub use config::{SearchConfig, Weights};
 pub use counterexample::Counterexample;
+pub use description::Sentence;
 pub use exhaustive::{Exhaustive, Expanded, Level, Tally};
 pub use goal::{Expression, Goal, NamedGoal, Operand, Replay, Watch};
 pub use incremental::{Bounds, Ended, IncrementalSearch};

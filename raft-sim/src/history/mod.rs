@@ -13,6 +13,7 @@ mod find_event;
 mod marks;
 mod memory_size;
 mod origin;
+mod refusals;
 
 use std::fmt;
 use std::sync::Arc;

@@ -7,7 +7,7 @@ use raft_core::{Change, Durable, EntryId, Input as CoreInput, Rejected, Server, 
 use crate::scenario::Scenario;
 use crate::scenario::geometry::{Position, Stage, Wall};
 use crate::scenario::input::{Input, TimedInput};
-use crate::scenario::input_error::InputError;
+use crate::scenario::input_error::{InputError, unchanged};
 use crate::util::index_of;
 use crate::util::kv_store::{Operation, Wanted};
 use crate::world::World;
@@ -192,7 +192,7 @@ impl World {
 
     fn move_server(&mut self, input: &Input, server: ServerId, position: Position) -> Result<(), InputError> {
         if self.stage.position(index_of(server)) == Some(position) {
-            return Err(InputError::NothingToChange { because: "the server stands there" });
+            return Err(unchanged::POSITION);
         }
         self.stage.put(index_of(server), position);
         self.record_input(input);
@@ -213,7 +213,7 @@ impl World {
 
     fn change_wall(&mut self, input: &Input, before: Wall, now: Wall) -> Result<(), InputError> {
         if now == before {
-            return Err(InputError::NothingToChange { because: "the wall stands so already" });
+            return Err(unchanged::WALL);
         }
         self.wall_stands(input, now);
         Ok(())

@@ -3,7 +3,7 @@
 use raft_core::ServerId;
 
 use crate::scenario::input::Input;
-use crate::scenario::input_error::InputError;
+use crate::scenario::input_error::{InputError, unchanged};
 use crate::util::index_of;
 use crate::world::World;
 use crate::world::network::{Fate, Flap, IN_FLIGHT_MAX, InFlight};
@@ -36,7 +36,7 @@ impl World {
             }
         }
         if !changed {
-            return Err(InputError::NothingToChange { because: "the links are cut in just this way" });
+            return Err(unchanged::PARTITION);
         }
         self.record_input(input);
         self.look_again(&|_, _| true);
@@ -53,7 +53,7 @@ impl World {
             }
         }
         if !changed {
-            return Err(InputError::NothingToChange { because: "no link is cut by hand and no wall stands" });
+            return Err(unchanged::HEALED);
         }
         self.record_input(input);
         self.look_again(&|_, _| true);
@@ -72,7 +72,7 @@ impl World {
         (link.loss_ppm, link.duplicate_ppm) = (loss_ppm, duplicate_ppm);
         (link.delay_tail_us, link.in_order) = (delay_tail_us, in_order);
         if *link == before {
-            return Err(InputError::NothingToChange { because: "the link is set in just this way" });
+            return Err(unchanged::LINK);
         }
         self.record_input(input);
         Ok(())
@@ -80,7 +80,7 @@ impl World {
 
     pub(crate) fn flap(&mut self, input: &Input, from: ServerId, to: ServerId, flap: Flap) -> Result<(), InputError> {
         if !self.network.flap(index_of(from), index_of(to), flap) {
-            return Err(InputError::NothingToChange { because: "the link flaps in just this way" });
+            return Err(unchanged::FLAP);
         }
         self.record_input(input);
         self.link_turns(index_of(from), index_of(to));
@@ -103,7 +103,7 @@ impl World {
     pub(crate) fn hold(&mut self, input: &Input, message: u64) -> Result<(), InputError> {
         let (slot, guest) = self.find(message)?;
         if guest.held_at().is_some() {
-            return Err(InputError::NothingToChange { because: "the message is held" });
+            return Err(unchanged::HELD);
         }
         let label = guest.label();
         self.record_input(input);
@@ -114,15 +114,14 @@ impl World {
 
     pub(crate) fn hold_latest(&mut self, input: &Input, from: ServerId, to: ServerId) -> Result<(), InputError> {
         let latest = self.network.latest(from, to).and_then(|slot| self.network.get(slot));
-        let none = InputError::NothingToChange { because: "no message that is not held is on its way there" };
-        let message = latest.ok_or(none)?.id();
+        let message = latest.ok_or(unchanged::NONE_TO_HOLD)?.id();
         self.hold(input, message)
     }
 
     pub(crate) fn release(&mut self, input: &Input, message: u64) -> Result<(), InputError> {
         let (slot, guest) = self.find(message)?;
         if guest.held_at().is_none() {
-            return Err(InputError::NothingToChange { because: "the message is not held" });
+            return Err(unchanged::NOT_HELD);
         }
         self.record_input(input);
         self.let_go(slot);
@@ -132,7 +131,7 @@ impl World {
     pub(crate) fn release_all(&mut self, input: &Input) -> Result<(), InputError> {
         let held = self.network.held();
         if held.is_empty() {
-            return Err(InputError::NothingToChange { because: "no message is held" });
+            return Err(unchanged::NONE_HELD);
         }
         self.record_input(input);
         for slot in held {
@@ -174,10 +173,10 @@ impl World {
     pub(crate) fn set_delay(&mut self, input: &Input, message: u64, us: u64) -> Result<(), InputError> {
         let (slot, guest) = self.find(message)?;
         if guest.held_at().is_some() {
-            return Err(InputError::NothingToChange { because: "the message is held" });
+            return Err(unchanged::HELD);
         }
         if guest.arrives_at() == self.now.plus(us) {
-            return Err(InputError::NothingToChange { because: "the message takes so long already" });
+            return Err(unchanged::DELAY);
         }
         self.record_input(input);
         self.network.set_delay(slot, self.now, us, &self.stage, &mut self.queue);

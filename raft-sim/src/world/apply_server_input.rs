@@ -8,7 +8,7 @@ use crate::format::value::invalid_field;
 use crate::scenario::initial::InitialRun;
 use crate::scenario::initial_state::put_behind;
 use crate::scenario::input::Input;
-use crate::scenario::input_error::InputError;
+use crate::scenario::input_error::{InputError, unchanged};
 use crate::util::index_of;
 use crate::world::World;
 use crate::world::inbox::Work;
@@ -50,8 +50,7 @@ impl World {
             return Err(InputError::ServerIsDown(server));
         }
         if node.pace.paused == paused {
-            let because = if paused { "the server is paused" } else { "the server is not paused" };
-            return Err(InputError::NothingToChange { because });
+            return Err(if paused { unchanged::PAUSED } else { unchanged::NOT_PAUSED });
         }
         node.pace.paused = paused;
         self.record_input(input);
@@ -62,7 +61,7 @@ impl World {
     pub(crate) fn slow(&mut self, input: &Input, server: ServerId, step_us: u64) -> Result<(), InputError> {
         let pace = &mut self.nodes[index_of(server)].pace;
         if pace.step_us == step_us {
-            return Err(InputError::NothingToChange { because: "the server is just so slow" });
+            return Err(unchanged::SLOW);
         }
         pace.step_us = step_us;
         self.record_input(input);
@@ -78,7 +77,7 @@ impl World {
         lies: bool,
     ) -> Result<(), InputError> {
         if !self.nodes[index_of(server)].disk.set(us, lies) {
-            return Err(InputError::NothingToChange { because: "the disk is set in just this way" });
+            return Err(unchanged::DISK);
         }
         self.record_input(input);
         Ok(())
@@ -118,7 +117,7 @@ impl World {
         put_behind("log", log, &mut durable.log, servers)?;
         durable.check().map_err(|why| InputError::CannotStart { server, why })?;
         if !node.disk.edit(durable) {
-            return Err(InputError::NothingToChange { because: "the disk holds just that" });
+            return Err(unchanged::CONTENT);
         }
         self.record_input(input);
         let check = self.checkers.stopped(self.now, server, &self.nodes[..]);
@@ -135,7 +134,7 @@ impl World {
     ) -> Result<(), InputError> {
         let clock = &mut self.nodes[index_of(server)].clock;
         if clock.rate_ppm() == rate_ppm && ahead_us == 0 {
-            return Err(InputError::NothingToChange { because: "the clock runs at just this rate" });
+            return Err(unchanged::CLOCK);
         }
         clock.set(self.now, rate_ppm, ahead_us);
         self.record_input(input);

@@ -114,6 +114,7 @@ impl World {
                 let why = refused.to_string();
                 self.refusals.add(self.now, &input, &why);
                 self.journal.note(self.now, || EventKind::InputRefused { input, why });
+                self.journal.attach_input_error(refused);
             }
         }
     }

@@ -4,6 +4,7 @@ use std::collections::VecDeque;
 
 use raft_core::Time;
 
+use crate::scenario::input_error::InputError;
 use crate::world::causes::PendingCauses;
 use crate::world::record::{EventKind, Record};
 
@@ -14,6 +15,8 @@ pub const RECORDS_KEPT: usize = 20_000;
 #[derive(Debug)]
 pub(crate) struct Journal {
     records: VecDeque<Record>,
+    /// The errors behind the `InputRefused` records, by record number: at most one per input of the scenario.
+    input_errors: Vec<(u64, InputError)>,
     /// Only what is observed is counted: two runs of one scenario number alike when both are observed from the beginning.
     count: u64,
     observed: bool,
@@ -23,13 +26,25 @@ pub(crate) struct Journal {
 impl Clone for Journal {
     /// The records themselves stay: a clone goes on counting where this one is.
     fn clone(&self) -> Self {
-        Self { records: VecDeque::new(), count: self.count, observed: self.observed, links: self.links.clone() }
+        Self {
+            records: VecDeque::new(),
+            input_errors: Vec::new(),
+            count: self.count,
+            observed: self.observed,
+            links: self.links.clone(),
+        }
     }
 }
 
 impl Journal {
     pub(crate) fn new() -> Self {
-        Self { records: VecDeque::new(), count: 0, observed: true, links: PendingCauses::default() }
+        Self {
+            records: VecDeque::new(),
+            input_errors: Vec::new(),
+            count: 0,
+            observed: true,
+            links: PendingCauses::default(),
+        }
     }
 
     pub(crate) fn observe(&mut self, observed: bool) {
@@ -61,6 +76,18 @@ impl Journal {
         if self.observed {
             self.push(at, happening());
         }
+    }
+
+    /// Stores the error behind the latest record.
+    pub(crate) fn attach_input_error(&mut self, error: InputError) {
+        if self.observed {
+            self.input_errors.push((self.count, error));
+        }
+    }
+
+    pub(crate) fn input_error(&self, record: u64) -> Option<&InputError> {
+        let position = self.input_errors.binary_search_by_key(&record, |&(number, _)| number).ok()?;
+        Some(&self.input_errors[position].1)
     }
 
     /// Not inlined: `note` is compiled for each of its callers.

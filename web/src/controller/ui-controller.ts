@@ -1,4 +1,5 @@
 import type { LitElement } from 'lit';
+import type { Refusal } from '../engine/refusal';
 import type { Bookmark, Moment } from '../engine/bookmarks';
 import type { Branch, Input, JumpKind, Reason } from '../engine/types';
 import { isExpected, messageOf, errorReport, type ErrorReport } from '../ui/errors';
@@ -119,7 +120,7 @@ export class UiController extends RunController implements StageHost {
       act();
       return true;
     } catch (error) {
-      if (isExpected(error)) this.refused(messageOf(error));
+      if (isExpected(error)) this.refused(error);
       else this.reportBug(error);
       return false;
     }
@@ -160,10 +161,11 @@ export class UiController extends RunController implements StageHost {
     else this.reportBug(error);
   }
 
-  /** Says why something was refused; the engine gives its reasons in English. */
-  private refused(why: string): void {
+  /** Shows a refusal: its message in English, the text for its kind in other languages. */
+  private refused(refused: unknown): void {
+    const why = messageOf(refused);
     if (spokenLanguage() === LANGUAGES[0]) return this.tell(why);
-    void import('../i18n/engine-text').then(({ said }) => this.tell(said(why))).catch((error: unknown) => this.showError(error, () => why));
+    void import('../i18n/engine-text').then(({ refusalText }) => this.tell(refusalText((refused as Refusal).refusal, why))).catch((error: unknown) => this.showError(error, () => why));
   }
 
   /** Says what was not done and why; or, as news, what was. */

@@ -5,7 +5,7 @@
  * this class if it has the property `refusal`, which raft-wasm sets too.
  */
 export abstract class Refusal extends Error {
-  /** Details for programs; may be empty. */
+  /** `{ kind, ...values }` for an input that the engine refuses (see i18n/engine-values.ts); otherwise it may be empty. */
   declare readonly refusal: Readonly<Record<string, unknown>>;
 
   static override [Symbol.hasInstance](error: unknown): boolean {

@@ -7,6 +7,7 @@ import type { DECISIONS } from './en/decisions';
 import type { CLUSTER_DECISIONS } from './en/membership-events';
 import type { DIAGRAM } from './en/diagram';
 import type { BAR, EMBED } from './en/embed';
+import type { COUNTEREXAMPLE } from './en/counterexample';
 import type { ENGINE } from './en/engine';
 import type { EXPORTS } from './en/exports';
 import type { FAULTS, MENU } from './en/faults';
@@ -46,6 +47,7 @@ export interface Catalogue {
   readonly inputs: typeof INPUTS;
   readonly refused: typeof REFUSED;
   readonly engine: typeof ENGINE;
+  readonly counterexample: typeof COUNTEREXAMPLE;
   readonly properties: typeof PROPERTIES;
   readonly rules: typeof RULES;
   readonly switches: typeof SWITCHES;

@@ -1,7 +1,7 @@
 /** What happened, in whole sentences of the language that is spoken; and what else there is to know of it: whom it is about. */
 
 import type { EventRecord, Input } from '../engine/types';
-import { said } from './engine-text';
+import { refusalText } from './engine-text';
 import { DECISIONS } from './en/decisions';
 import { CLUSTER_DECISIONS } from './en/membership-events';
 import { HAPPENINGS, INPUTS } from './en/world-events';
@@ -28,7 +28,7 @@ export function sentence(record: EventRecord): Sentence {
     return { text: doneText(input), section, servers: serversOf(input), quiet: QUIET_INPUTS.has(input.kind), subject, entry };
   }
   const happened = (HAPPENINGS as Readonly<Record<string, Happened>>)[record.kind];
-  const told = record.kind === 'input_refused' ? { ...record, why: said(String(record['why'])) } : record;
+  const told = record.kind === 'input_refused' ? { ...record, why: refusalText(record['refusal'], String(record['why'])) } : record;
   const text = happened ? happened(told) : `${record.kind.replaceAll('_', ' ')}.`;
   return { text, section, servers: named(record, ENDS), quiet: isQuiet(record), subject, entry };
 }

@@ -18,6 +18,7 @@ import { features } from './zh-Hans/features';
 import { happenings, inputs } from './zh-Hans/world-events';
 import { help } from './zh-Hans/help';
 import { hint } from './zh-Hans/hint';
+import { counterexample } from './zh-Hans/counterexample';
 import { engine } from './zh-Hans/engine';
 import { hunt } from './zh-Hans/violation-search';
 import { search, share } from './zh-Hans/share';
@@ -174,6 +175,7 @@ export const catalogue: Catalogue = {
   help,
   hint,
   engine,
+  counterexample,
   hunt,
   twin,
   share,

@@ -53,16 +53,16 @@ impl Goal {
     /// Goals with names.
     pub const NAMED: &'static [NamedGoal] = &[
         NamedGoal { name: "two_leaders", title: "Two leaders at once", text: "leaders > 1" },
-        NamedGoal { name: "split_vote_thrice", title: "A split vote, three times", text: "split_votes > 2" },
+        NamedGoal { name: "split_vote_thrice", title: "Three split votes", text: "split_votes > 2" },
         NamedGoal { name: "overwritten_entry", title: "An entry is overwritten", text: "overwritten > 0" },
         NamedGoal {
             name: "leader_without_contact",
-            title: "A leader that nobody follows any more",
+            title: "A leader without followers",
             text: "any(L: L.leads and L.followers = 0 and L.commit_term = L.term and L.commit < committed)",
         },
         NamedGoal {
             name: "figure_8_c",
-            title: "On a majority, and still not safe",
+            title: "An uncommitted entry on a majority",
             text: "any(L: L.leads and L.held > committed and L.held_term < L.term and \
                    any(T: T.last_term > L.held_term and T.last_term < L.term and T.last <= L.held))",
         },

@@ -1,114 +1,66 @@
-/**
- * What the engine itself says of an input that it refuses, and of a story, step by step and as a whole: in its own English, with `{}` for each
- * value. Another language says the same with the same values, in their order or by their numbers (`{1}`). Tests hold these against
- * the engine's sources, so that nothing it says to a hand is left out.
- */
+/** Reasons why the engine refuses an input, by kind. */
 
+import type { InputErrors, Rejections, TextTable } from '../engine-values';
+import { told, word } from '../event-fields';
 import { spoken } from '../registry';
 
-export const ENGINE = spoken('engine', {
-  refusals: {
-    down: '{} is crashed; expected a running server',
-    paused: '{} is paused; expected a server that works',
-    up: '{} is running; expected a crashed server',
-    refuses: '{} refuses: {}',
-    cannotStart: '{} cannot start from its disk: {}',
-    cut: 'the link from {} to {} is cut by hand already',
-    notCut: 'the link from {} to {} is not cut by hand',
-    noMessage: 'no message {} is on its way',
-    inFlightMax: '{} messages are on their way, and no more may be',
-    noWall: 'there is no wall {}',
-    wallsMax: '{} walls stand, and no more may',
-    serversMax: '{} servers are there, and no more may be',
-    nobodyLeads: 'no running server leads; expected one, or the server to ask',
-    waitingMax: '{} values wait for the leader, and no more may',
-    inputsMax: '{} inputs were recorded, and no more may be',
-    nothingToChange: 'nothing would change: {}',
-    stopped: 'the run has stopped at a violation',
-  },
-  /** Why a server refuses. */
-  reasons: {
-    notLeaderMayBe: 'not the leader; {} may be',
-    notLeader: 'not the leader, and none is known',
-    transfer: 'the leadership is being handed over to {}',
-    noTransfer: 'the leadership cannot go to {}; expected another voter',
-    noTimer: 'a leader has no election timer',
-    lease: 'a leader’s lease may rest on it until the shortest election timeout has passed since it heard from one or started; that was {} µs ago',
-    noVoter: 'this server is not a voter of its configuration',
-    changing: 'a change of members is under way since index {}; expected to wait until it is done',
-    nothingOfTerm: 'nothing of term {} is committed yet; members can change after that',
-    sameMembers: 'the members are these already',
-    notJoint: 'no joint configuration that stays is in force and committed',
-    snapshot: 'a snapshot up to {}; expected an index after {} and up to {}',
-    noTerm: 'no term is left: the limit is {}',
-  },
-  /** Why nothing would change. */
-  already: {
-    place: 'the server stands there',
-    wall: 'the wall stands so already',
-    cuts: 'the links are cut in just this way',
-    whole: 'no link is cut by hand and no wall stands',
-    link: 'the link is set in just this way',
-    flaps: 'the link flaps in just this way',
-    held: 'the message is held',
-    noneToHold: 'no message that is not held is on its way there',
-    notHeld: 'the message is not held',
-    noneHeld: 'no message is held',
-    delay: 'the message takes so long already',
-    paused: 'the server is paused',
-    notPaused: 'the server is not paused',
-    slow: 'the server is just so slow',
-    disk: 'the disk is set in just this way',
-    diskHolds: 'the disk holds just that',
-    clock: 'the clock runs at just this rate',
-  },
-  /** What an answer is to. */
-  answers: {
-    vote: 'its vote',
-    preVote: 'its Pre-Vote',
-    answer: 'its answer',
-    snapshot: 'its answer to the snapshot',
-    readIndex: 'its read index',
-  },
-  /** The steps of a story that a search has found. */
-  steps: {
-    answer: '{} receives {}’s answer ({})',
-    receives: '{} receives {} from {}',
-    lost: '{} from {} to {} is lost',
-    doubled: '{} from {} to {} is doubled',
-    timesOut: '{} times out',
-    heartbeats: '{} sends heartbeats',
-    write: 'a client hands {} something to write',
-    read: 'a client reads from {}',
-    crashes: '{} crashes',
-    restarts: '{} starts again',
-    hands: '{} hands its leadership to {}',
-    snapshot: '{} takes a snapshot',
-    learners: '{} changes the voters to {} and the learners to {}',
-    voters: '{} changes the voters to {}',
-    clock: '{}’s clock runs at {} %',
-    wait: '{} ms pass',
-  },
-  /** What happens in a story. Of two that fit a sentence, the longer comes first. */
-  tale: {
-    stands: '{} stands in term {}',
-    leadsBy: '{} leads term {} with the vote of {}',
-    leads: '{} leads term {}',
-    takes: '{} takes {} of term {}',
-    copies: '{} copies {} from {}',
-    removes: '{} removes {} (term {})',
-    commitsAlone: '{} commits {}, which 1 server holds',
-    commits: '{} commits {}, which {} servers hold',
-    learns: '{} learns that {} is committed',
-    members: '{} counts by the members of entry {}',
-    membersBefore: '{} goes back to the members before',
-    snapshot: '{} takes a snapshot up to entry {}',
-    installs: '{} installs {}’s snapshot up to entry {}',
-    asks: '{} asks {} to take over',
-    lease: '{} reads on its lease',
-    answersNothing: '{} answers a read of {} with nothing',
-    answers: '{} answers a read of {} with {}',
-    entry: 'entry {}',
-    entries: 'entries {} to {}',
-  },
-});
+const rejections: TextTable<Rejections> = {
+  not_leader: ({ leader }) => (leader === null ? 'not the leader; no leader is known' : `not the leader; try S${leader}`),
+  transfer_under_way: ({ to }) => `a leadership transfer to S${to} is in progress`,
+  no_transfer_to: ({ to }) => `cannot transfer leadership to S${to}; expected another voter`,
+  leader_has_no_election_timer: () => 'a leader has no election timer',
+  lease_may_run: ({ us_ago }) => `a lease from ${us_ago} µs ago may be valid; wait for the election timeout`,
+  not_a_voter: () => 'not a voter',
+  change_under_way: ({ index }) => `a membership change is in progress since index ${index}`,
+  nothing_committed_in_term: ({ term }) => `no entry of term ${term} is committed yet`,
+  nothing_to_change: () => 'the configuration already has these members',
+  not_joint: () => 'no committed joint configuration to leave',
+  invalid_members: (why) => (why.because === 'empty' ? 'the configuration needs a voter' : why.because === 'twice' ? `S${why.server} is listed twice` : `S${why.server} is both a voter and a learner`),
+  batch_size: ({ found }) => `a batch cannot have ${found} commands`,
+  cannot_compact: ({ upto, snapshot, applied }) => `snapshot index is ${upto}; expected above ${snapshot} and at most ${applied}`,
+  terms_used_up: () => 'the term limit is reached',
+  unknown_save: ({ claimed, issued }) => `save number is ${claimed}; expected at most ${issued}`,
+};
+
+const unchanged = {
+  position: 'the server is already there',
+  wall: 'the wall already has these settings',
+  partition: 'this partition already exists',
+  healed: 'there are no cut links or walls',
+  link: 'the link already has these settings',
+  flap: 'the link already has these flap settings',
+  held: 'the message is held',
+  none_to_hold: 'the link has no message to hold',
+  not_held: 'the message is not held',
+  none_held: 'no message is held',
+  delay: 'the message already has this delay',
+  paused: 'the server is paused',
+  not_paused: 'the server is not paused',
+  slow: 'the server already has this processing delay',
+  disk: 'the disk already has these settings',
+  content: 'the disk already has this content',
+  clock: 'the clock already has this rate',
+};
+
+const errors: TextTable<InputErrors> = {
+  invalid: ({ field, found, expected }) => `${field} is ${found}; expected ${expected}`,
+  server_is_down: ({ server }) => `S${server} is crashed; restart it first`,
+  server_is_paused: ({ server }) => `S${server} is paused; resume it first`,
+  server_is_up: ({ server }) => `S${server} is running; crash it first`,
+  refused: ({ server, why }) => `S${server} refuses: ${told(rejections as never, why)}`,
+  cannot_start: ({ server, why }) => `S${server} cannot start from its disk: ${why}`,
+  already_cut: ({ from, to }) => `the link from S${from} to S${to} is already cut`,
+  not_cut: ({ from, to }) => `the link from S${from} to S${to} is not cut manually`,
+  no_such_message: ({ message }) => `message ${message} is not in flight`,
+  too_many_in_flight: ({ at_most }) => `limit reached: at most ${at_most} messages in flight`,
+  no_such_wall: ({ wall }) => `there is no wall ${wall}`,
+  too_many_walls: ({ at_most }) => `limit reached: at most ${at_most} walls`,
+  too_many_servers: ({ at_most }) => `limit reached: at most ${at_most} servers`,
+  nobody_leads: () => 'there is no leader; wait for an election',
+  too_many_waiting: ({ at_most }) => `limit reached: at most ${at_most} waiting requests`,
+  too_many_inputs: ({ at_most }) => `limit reached: at most ${at_most} inputs`,
+  nothing_to_change: ({ because }) => `nothing would change: ${word(unchanged, because)}`,
+  stopped: () => 'the run has stopped at a violation',
+};
+
+export const ENGINE = spoken('engine', { errors, rejections, unchanged });

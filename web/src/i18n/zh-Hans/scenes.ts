@@ -37,20 +37,30 @@ export const SCENES: Readonly<Record<string, readonly [title: string, text: stri
 /** 引擎给所找场面起的名字。 */
 export const GOALS: Readonly<Record<string, string>> = {
   'Two leaders at once': '同时有两个领导者',
-  'A split vote, three times': '三次选票瓜分',
+  'Three split votes': '三次选票瓜分',
   'An entry is overwritten': '条目被覆盖',
-  'A leader that nobody follows any more': '没有谁再跟随的领导者',
+  'A leader without followers': '没有跟随者的领导者',
+  'An uncommitted entry on a majority': '已在多数派上却未提交的条目',
+};
+
+/** 已保存的链接和文件中还可能出现的标题。 */
+const SAVED_GOALS: Readonly<Record<string, string>> = {
+  'A split vote, three times': '三次选票瓜分',
+  'A leader that nobody follows any more': '没有跟随者的领导者',
   'On a majority, and still not safe': '已在多数派上，却仍不安全',
 };
 
 const listed = (list: Readonly<Record<string, readonly string[]>>, name: string): string | undefined => list[name.toLowerCase().replace(/[ -]/g, '_')]?.[0];
 
-/** 搜索找到的故事：以性质或场面命名，并说明缺少哪条规则。 */
+const goalTitle = (goal: string): string => listed(properties.list, goal) ?? GOALS[goal] ?? SAVED_GOALS[goal] ?? goal;
+
+/** 反例的标题：性质或目标，以及关闭的规则。链接和文件只保存英文标题，所以按标题查找。 */
 function storyTitle(title: string): string {
-  const [, what = title, rule = ''] = /^(.*?)(?:, without “(.+)”)?$/.exec(title) ?? [];
-  const without = listed(rules.list, rule)?.replace('。', '');
-  const name = listed(properties.list, what) ?? GOALS[what] ?? what;
-  return without === undefined ? name : `${name}，缺少“${without}”`;
+  for (const [rule, [name]] of Object.entries(rules.list)) {
+    const suffix = `, without “${rule.replaceAll('_', ' ')}”`;
+    if (title.endsWith(suffix)) return `${goalTitle(title.slice(0, -suffix.length))}，缺少“${name.replace('。', '')}”`;
+  }
+  return goalTitle(title);
 }
 
 export const sceneTitle = (title: string): string => SCENES[title]?.[0] ?? storyTitle(title);

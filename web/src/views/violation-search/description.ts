@@ -1,26 +1,20 @@
-/** What happens in a story, which the engine tells in English, in the language that is spoken. */
+/** The steps and the description of a counterexample in the current language. */
 
-import { said } from '../../i18n/engine-text';
-import { HUNT } from '../../i18n/en/violation-search';
-import { PROPERTIES } from '../../i18n/en/properties';
 import { propertyName } from '../../engine/properties';
+import type { CounterexampleSentence } from '../../i18n/engine-values';
+import { COUNTEREXAMPLE } from '../../i18n/en/counterexample';
+import { PROPERTIES } from '../../i18n/en/properties';
+import { HUNT } from '../../i18n/en/violation-search';
 
-const VIOLATED = ' is violated: ';
-
-/** All of it, sentence by sentence; one that this page does not know stays as it is. */
-export function tale(text: string): string {
-  const { between, last: end } = HUNT.story.stop;
-  const sentences = text.replace(/\.$/, '').split('. ');
-  // What was found may be more than one sentence, and is the last thing that is told.
-  const last = sentences.findIndex((sentence) => sentence.includes(VIOLATED));
-  const before = last < 0 ? sentences : sentences.slice(0, last);
-  return [...before.map(said), ...(last < 0 ? [] : [violated(sentences.slice(last).join('. '))])].join(between) + end;
+/** One sentence, without a full stop. */
+export function sentenceText(sentence: CounterexampleSentence): string {
+  if (sentence.kind !== 'violated') return COUNTEREXAMPLE[sentence.kind](sentence as never);
+  const evidence = PROPERTIES.found({ ...sentence, section: '', time_ms: 0, operations: [] });
+  return HUNT.story.violated(propertyName(sentence.property), evidence.replace(/[.。]$/, ''));
 }
 
-/** The page says of a violation what it knows of it: here that is what its sentence names. */
-function violated(sentence: string): string {
-  const [property = '', text = ''] = sentence.split(VIOLATED);
-  const numbers = (pattern: RegExp): number[] => [...new Set([...text.matchAll(pattern)].map(([, found]) => Number(found)))];
-  const found = PROPERTIES.found({ property, section: '', text, time_ms: 0, servers: numbers(/\bS(\d+)\b/g), indexes: numbers(/\b(?:index|entry) (\d+)/g), terms: numbers(/\bterms? (\d+)/g), operations: [] });
-  return HUNT.story.violated(propertyName(property), found.replace(/[.。]$/, ''));
+/** The sentences as one paragraph. */
+export function descriptionText(sentences: readonly CounterexampleSentence[]): string {
+  const { between, last } = HUNT.story.stop;
+  return sentences.map(sentenceText).join(between) + last;
 }

@@ -41,8 +41,5 @@ export interface GoalRefusal {
   readonly expected: string;
 }
 
-/** Reads what the engine says of a goal; undefined where it says something of anything else. */
-export function goalRefusal(message: string): GoalRefusal | undefined {
-  const [, found, at, expected] = /^(?:search\.)?goal is (.*?)(?: at character (\d+))?; expected (.*)$/s.exec(message) ?? [];
-  return found === undefined || expected === undefined ? undefined : { found, at: at === undefined ? null : Number(at), expected };
-}
+/** The `refusal` of a search request, if it concerns the goal. */
+export const goalRefusal = (refusal: object = {}): GoalRefusal | undefined => ('kind' in refusal && refusal.kind === 'invalid_goal' ? (refusal as typeof refusal & GoalRefusal) : undefined);

@@ -241,7 +241,7 @@ export class ViolationSearchPanel implements TabView {
     if (hunt?.ending && !this.toldEnding) {
       this.toldEnding = true;
       clearInterval(this.ticking);
-      if (hunt.ending.kind === 'failed' && this.refused(hunt.ending.why)) return;
+      if (hunt.ending.kind === 'failed' && 'refusal' in hunt.ending && this.refused(hunt.ending.refusal)) return;
       const inside = this.root.contains((this.root.getRootNode() as ShadowRoot).activeElement);
       this.again();
       this.ui.say(this.status());
@@ -253,8 +253,8 @@ export class ViolationSearchPanel implements TabView {
   }
 
   /** Whether what the search ended with is about the expression: then it is said there. */
-  private refused(why: string): boolean {
-    const refusal = goalRefusal(why);
+  private refused(details: object | undefined): boolean {
+    const refusal = goalRefusal(details);
     if (!refusal) return false;
     this.hunt = undefined;
     this.wrong = HUNT.goal.wrong(refusal.found, refusal.at, refusal.expected);

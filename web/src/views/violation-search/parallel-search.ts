@@ -4,6 +4,7 @@
  * however many workers there are. Knows nothing of workers but what they are told and report.
  */
 
+import type { Refusal } from '../../engine/refusal';
 import type { SearchRequest, Begin, WorkerRequest, Report, Story } from './worker-messages';
 
 /** Who says nothing for so long is ended. */
@@ -41,7 +42,7 @@ export interface Lost {
 
 export type Ending =
   | { readonly kind: 'found' | 'nothing' | 'cancelled' }
-  | { readonly kind: 'failed'; readonly why: string };
+  | { readonly kind: 'failed'; readonly why: string; readonly refusal?: Refusal['refusal'] };
 
 export class ParallelSearch {
   runs = 0;
@@ -160,7 +161,7 @@ export class ParallelSearch {
     worker.heardAt = this.now();
     switch (report.kind) {
       case 'refused':
-        return this.end({ kind: 'failed', why: report.message });
+        return this.end({ kind: 'failed', why: report.message, refusal: report.refusal });
       case 'failed':
         this.lose(at, report.message);
         break;
@@ -237,7 +238,7 @@ function inOrder(told: readonly { readonly at: number; readonly story: Story }[]
   const sorted = [...told].sort((a, b) => a.story.steps.length - b.story.steps.length || a.at - b.at);
   const seen = new Set<string>();
   return sorted.flatMap(({ story }) => {
-    const steps = story.steps.join('\n');
+    const steps = JSON.stringify(story.steps);
     return seen.has(steps) ? [] : (seen.add(steps), [story]);
   });
 }

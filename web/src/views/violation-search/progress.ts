@@ -1,7 +1,7 @@
 /** How a search goes, or went: in a sentence, and in figures. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { said } from '../../i18n/engine-text';
+import { refusalText } from '../../i18n/engine-text';
 import { HUNT } from '../../i18n/en/violation-search';
 import type { Rule } from '../../engine/rules';
 import { WORDS } from '../../i18n/format';
@@ -33,7 +33,7 @@ export function statusOf(hunt: ParallelSearch, { sought, off }: Asked): string {
     case 'nothing':
       return (sought !== 'violation' ? HUNT.notReached : off.length === 0 ? HUNT.nothingWhole : HUNT.nothing)(grouped(hunt.runs), secondsText(hunt.elapsedMs));
     case 'failed':
-      return HUNT.failed(said(ending.why) || HUNT.silent);
+      return HUNT.failed(refusalText(ending.refusal, ending.why) || HUNT.silent);
     case 'found': {
       const [shortest] = hunt.stories;
       return shortest ? HUNT.found(hunt.stories.length, shortest.steps.length) : HUNT.noStory;
@@ -48,7 +48,7 @@ export function statusOfAll({ ending, paused, came, stories }: ExhaustiveSearch)
     case 'violation':
       return stories[0] ? words.violation(stories[0].steps.length) : words.noStory;
     case 'failed':
-      return words.failed(said(ending.why) || HUNT.silent, came.depth);
+      return words.failed(ending.why || HUNT.silent, came.depth);
     case 'nothing':
       // The last step was tried, and led to nothing new.
       return words.ends.nothing(came.depth - 1);

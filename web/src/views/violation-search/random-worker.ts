@@ -23,7 +23,8 @@ export function attempt<T>(post: (report: Report) => void, work: () => T): T | u
   try {
     return work();
   } catch (error) {
-    post({ kind: error instanceof Refusal ? 'refused' : 'failed', message: error instanceof Error ? error.message : String(error) });
+    const message = error instanceof Error ? error.message : String(error);
+    post(error instanceof Refusal ? { kind: 'refused', message, refusal: error.refusal } : { kind: 'failed', message });
     return undefined;
   }
 }

@@ -1,12 +1,11 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { said } from '../../i18n/engine-text';
 import { HUNT } from '../../i18n/en/violation-search';
 import { RULES } from '../../i18n/en/rules';
 import type { Rule } from '../../engine/rules';
 import { WORDS } from '../../i18n/format';
 import type { Story } from './worker-messages';
 import type { Manner } from './panel';
-import { tale } from './description';
+import { descriptionText, sentenceText } from './description';
 
 /** What a story is called, and the rules without which it went so. */
 export interface StoryKind {
@@ -55,9 +54,9 @@ export function resultList(stories: readonly Story[], under: { readonly story: S
           <details ?open=${at === 0}>
             <summary>${words.what}</summary>
             <ol class="steps">
-              ${story.steps.map((text, number) => html`<li aria-current=${number === step ? 'step' : 'false'}>${said(text)}</li>`)}
+              ${story.steps.map((sentence, number) => html`<li aria-current=${number === step ? 'step' : 'false'}>${sentenceText(sentence)}</li>`)}
             </ol>
-            <p>${tale(story.text)}</p>
+            <p>${descriptionText(story.description)}</p>
           </details>
         </li>`;
       })}

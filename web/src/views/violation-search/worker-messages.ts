@@ -1,6 +1,8 @@
 /** What the page and the workers that search for it say to each other. */
 
+import type { Refusal } from '../../engine/refusal';
 import type { Rule } from '../../engine/rules';
+import type { CounterexampleSentence } from '../../i18n/engine-values';
 
 /** How the work is shared among strategies, in parts of all of them together. */
 export interface Shares {
@@ -70,8 +72,8 @@ export interface Story {
   readonly property: string | null;
   readonly bytes: Uint8Array;
   readonly title: string;
-  readonly text: string;
-  readonly steps: readonly string[];
+  readonly description: readonly CounterexampleSentence[];
+  readonly steps: readonly CounterexampleSentence[];
   readonly step_us: number;
   readonly ends_us: number;
   readonly replays: number;
@@ -103,6 +105,6 @@ export type Report =
   | { readonly kind: 'came'; readonly came: Came }
   | { readonly kind: 'story'; readonly at: number; readonly story: Story | null }
   /** What is asked for cannot be searched. */
-  | { readonly kind: 'refused'; readonly message: string }
+  | { readonly kind: 'refused'; readonly message: string; readonly refusal: Refusal['refusal'] }
   /** It is dead: what it was at is not known to come to an end. */
   | { readonly kind: 'failed'; readonly message: string };
