@@ -510,3 +510,13 @@ fn what_happened_is_explained() {
     assert_eq!(text(&get(&why, "0.record.event.kind")), "committed");
     assert!(playground.why_committed(99.0).unwrap().is_null() && playground.why(1e9, None).unwrap().is_null());
 }
+
+#[wasm_bindgen_test]
+fn a_refused_input_has_the_same_data_when_thrown_and_in_its_record() {
+    let input = r#"{"kind":"restart","server":2}"#;
+    let mut playground = playground(&format!(r#"{{"inputs":[{{"at_us":5,"input":{input}}}]}}"#));
+    playground.advance(10.0, 1e9).unwrap();
+    let expected = r#"{"kind":"server_is_up","server":2}"#;
+    assert_eq!(text(&get(&playground.apply(object(input)).unwrap_err(), "refusal")), expected);
+    assert!(text(&playground.events(0.0, 99.0).unwrap()).contains(&format!(r#""refusal":{expected}"#)));
+}

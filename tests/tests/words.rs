@@ -252,21 +252,18 @@ fn logs_that_hold_the_same_are_the_same_however_they_came_about() {
 #[test]
 fn a_refusal_says_what_was_wrong_what_was_found_and_what_was_expected() {
     let table = [
-        (Rejected::NotAVoter, "this server is not a voter of its configuration"),
-        (
-            Rejected::NothingCommittedInTerm { term: Term(3) },
-            "nothing of term 3 is committed yet; members can change after that",
-        ),
-        (Rejected::TermsUsedUp, "no term is left: the limit is 9007199254740991"),
+        (Rejected::NotAVoter, "not a voter"),
+        (Rejected::NothingCommittedInTerm { term: Term(3) }, "no entry of term 3 is committed yet"),
+        (Rejected::TermsUsedUp, "limit reached: at most 9007199254740991 terms"),
         (
             Rejected::UnknownSave { claimed: SaveNumber(9), issued: SaveNumber(2) },
-            "save 9 was reported done; the last one asked for is 2",
+            "save number is 9; expected at most 2",
         ),
-        (Rejected::NotLeader { leader: None }, "not the leader, and none is known"),
+        (Rejected::NotLeader { leader: None }, "not the leader; no leader is known"),
         (Rejected::BatchSize { found: 0 }, "a batch of 0 commands; expected 1 to 1073741824"),
         (
             Rejected::CannotCompact { upto: Index(4), snapshot: Index(2), applied: Index(3) },
-            "a snapshot up to 4; expected an index after 2 and up to 3",
+            "snapshot index is 4; expected above 2 and at most 3",
         ),
     ];
     for (refusal, text) in table {
