@@ -7,23 +7,24 @@ mod after_violation;
 mod cause;
 mod clients;
 mod common;
-mod compact;
 mod determinism;
 mod edit_disk;
 mod elections_won;
 mod exhaustive;
 mod expect;
+mod explain;
 mod explore;
 mod explore_goals;
 mod faults_disk;
 mod faults_network;
+mod faults_random;
 mod faults_server;
-mod faults_storms;
 mod fuzz;
 mod history;
 mod initial;
 mod initial_checks;
 mod linearizability;
+mod link_encoding;
 mod marks;
 mod members;
 mod origin;
@@ -40,9 +41,8 @@ mod trace_document;
 #[cfg(feature = "trace")]
 mod trace_fuzz;
 #[cfg(feature = "trace")]
-mod trace_lines;
+mod trace_handwritten;
 #[cfg(feature = "trace")]
-mod trace_made;
+mod trace_lines;
 mod up_to_date;
-mod why;
 mod world;

@@ -1,7 +1,7 @@
 //! Plain data, and how records are read from it: strictly, with every error naming its place.
 //!
 //! All that comes from outside or goes there is a [`ValueTree`] on its way: JSON through serde, JavaScript's objects through
-//! raft-wasm, links through [`compact`](crate::format::link). So what serde and the readers generate for each record is compiled
+//! raft-wasm, links through `link.rs`. So what serde and the readers generate for each record is compiled
 //! for one type, not for each format again; in the page's wasm that was a fifth of all.
 
 use std::borrow::Cow;
