@@ -168,7 +168,7 @@ fn every_place_within_a_moment_can_be_sought() {
     let beyond = Moment::end_of(1_500_001);
     let refused = history.seek(beyond).unwrap_err();
     assert_eq!(refused, HistoryError::NotLived { moment: beyond, lived: history.simulated_until() });
-    assert_eq!(refused.to_string(), "time_us is 1500001; expected at most 1500000, the latest lived");
+    assert_eq!(refused.to_string(), "time_us is 1500001; expected at most 1500000, the time reached");
 }
 
 #[test]

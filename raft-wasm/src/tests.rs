@@ -469,7 +469,7 @@ fn any_moment_can_be_visited_and_lived_differently() {
     let events = playground.events(here - 5.0, 10.0).unwrap();
     assert_eq!((number(&events, "length"), number(&events, "4.number")), (5.0, here), "they are lived again");
     let beyond = playground.seek(2_000_001.0, Some(0.0)).unwrap_err();
-    assert_eq!(message(&beyond), "time_us is 2000001; expected at most 2000000, the latest lived");
+    assert_eq!(message(&beyond), "time_us is 2000001; expected at most 2000000, the time reached");
 
     playground.apply(object(r#"{"kind": "crash", "server": 1}"#)).unwrap();
     assert_eq!(playground.branch(), 1);

@@ -84,11 +84,11 @@ impl fmt::Display for HistoryError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::NotLived { moment, lived } => {
-                write!(f, "time_us is {}; expected at most {}, the latest lived", moment.time_us, lived.time_us)
+                write!(f, "time_us is {}; expected at most {}, the time reached", moment.time_us, lived.time_us)
             }
             Self::NoSuchBranch { branch, branches } => write!(f, "branch is {branch}; expected 0 to {}", branches - 1),
             Self::TooManyBranches => {
-                write!(f, "there are {} branches; no more than that can be kept", History::BRANCHES_MAX)
+                write!(f, "there are {} branches, which is the limit", History::BRANCHES_MAX)
             }
             Self::Name(invalid) => write!(f, "{} is {}; expected {}", invalid.field, invalid.found, invalid.expected),
             Self::Input(refused) => refused.fmt(f),
