@@ -1,6 +1,6 @@
 /** What sentences of any language take from a record of what happened. */
 
-import type { Input } from '../engine/types';
+import type { Input } from '../raft-playground';
 
 export type Fields = Readonly<Record<string, unknown>>;
 export interface EntryId {

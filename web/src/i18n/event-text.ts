@@ -1,6 +1,6 @@
 /** What happened, in whole sentences of the language that is spoken; and what else there is to know of it: whom it is about. */
 
-import type { EventRecord, Input } from '../engine/types';
+import type { EventRecord, Input } from '../raft-playground';
 import { refusalText } from './engine-text';
 import { DECISIONS } from './en/decisions';
 import { CLUSTER_DECISIONS } from './en/membership-events';

@@ -1,8 +1,7 @@
 /** How the page writes what it shows: times and speeds as figures, servers and entries as its language has them. */
 
-import type { EntryState, Role } from '../engine/types';
+import type { EntryState, Role } from '../raft-playground';
 import { WORDS } from './en/common';
-import type { Membership } from '../stage/scene';
 
 export { WORDS };
 
@@ -17,13 +16,13 @@ export function entryText({ command, configuration }: EntryState): string {
 }
 
 /** Who is in the cluster, by kind. */
-export function membersText(servers: readonly { id: number; membership: Membership }[]): string {
-  const named = (kind: Membership): string => serverNames(servers.filter(({ membership }) => membership === kind).map(({ id }) => id));
+export function membersText(servers: readonly { id: number; membership: keyof typeof WORDS.marks }[]): string {
+  const named = (kind: keyof typeof WORDS.marks): string => serverNames(servers.filter(({ membership }) => membership === kind).map(({ id }) => id));
   return WORDS.members(named('voter'), named('old_voter'), named('learner'));
 }
 
 /** What a server is at this moment, for those who do not see the stage. */
-export function serverLabel({ id, up, paused, role, term, commitIndex, membership }: { id: number; up: boolean; paused?: boolean; role: Role; term: number; commitIndex: number; membership: Membership }): string {
+export function serverLabel({ id, up, paused, role, term, commitIndex, membership }: { id: number; up: boolean; paused?: boolean; role: Role; term: number; commitIndex: number; membership: keyof typeof WORDS.marks }): string {
   const besides = membership === 'voter' ? '' : WORDS.memberships[membership];
   return WORDS.server.label(id, up ? WORDS.roles[role] : WORDS.crashed, paused ? WORDS.paused : '', besides, term, commitIndex);
 }

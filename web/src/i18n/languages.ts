@@ -1,6 +1,5 @@
 /** The languages that the page speaks. Another one is a file beside this with a catalogue, and a line here. */
 
-import type { Storing } from '../storage/recent-runs';
 import type { Catalogue } from './catalogue';
 import { speak } from './registry';
 
@@ -42,7 +41,7 @@ export const firstOf = (wanted: Iterable<string | null | undefined>): Language =
 };
 
 /** What was chosen here before; nothing where the browser remembers nothing. */
-export function remembered(storing: Storing): string | null {
+export function remembered(storing: () => Pick<Storage, 'getItem'>): string | null {
   try {
     return storing().getItem(KEY);
   } catch {
@@ -50,7 +49,7 @@ export function remembered(storing: Storing): string | null {
   }
 }
 
-export function remember(storing: Storing, tag: string): void {
+export function remember(storing: () => Pick<Storage, 'setItem'>, tag: string): void {
   try {
     storing().setItem(KEY, tag);
   } catch {

@@ -1,6 +1,5 @@
 /** The texts of the clients' lanes, which come when somebody opens their tab. */
 
-import type { Operation } from '../../views/clients/model';
 import { timeText } from '../format';
 import { spoken } from '../registry';
 
@@ -31,3 +30,11 @@ export const CLIENTS = spoken('clients', {
   goTo: (what: string, us: number) => `Go to ${what}, asked at ${timeText(us)}`,
   latest: (count: number) => `The latest ${count}.`,
 });
+
+/** The fields of a client operation that the texts use. */
+interface Operation {
+  readonly kind: 'write' | 'append' | 'read';
+  readonly key: string;
+  readonly value: string | null;
+  readonly outcome: 'open' | 'answered' | 'unknown' | 'unseen';
+}

@@ -1,6 +1,6 @@
 /** What servers decide in elections and about their logs (P§5), in whole sentences with the values that decided. */
 
-import type { Role } from '../../engine/types';
+import type { Role } from '../../raft-playground';
 import { because, type EntryId, type Fields, n, rounded, s } from '../event-fields';
 import { spoken } from '../registry';
 import { plural } from './grammar';

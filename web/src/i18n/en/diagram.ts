@@ -1,6 +1,5 @@
 /** The texts of the space-time diagram, which comes when somebody opens it. */
 
-import type { MarkKind } from '../../views/diagram/model';
 import { serverNames, timeText } from '../format';
 import { spoken } from '../registry';
 
@@ -50,7 +49,7 @@ export const DIAGRAM = spoken('diagram', {
   waited: (us: number) => `it waited at its receiver from ${timeText(us)}`,
   held: 'held in flight',
   committed: (server: number, index: number, counted: boolean) => `S${server} ${counted ? 'commits' : 'learns of commits'} up to index ${index}`,
-  marks: { crashed: 'crashes', restarted: 'restarts', appeared: 'starts', refused: 'refuses a message', violated: 'A property of Raft is violated' } satisfies Record<MarkKind, string>,
+  marks: { crashed: 'crashes', restarted: 'restarts', appeared: 'starts', refused: 'refuses a message', violated: 'A property of Raft is violated' },
   markAt: (server: number, what: string) => (server > 0 ? `${serverNames([server])} ${what}` : what),
   at: (us: number) => `At ${timeText(us)}.`,
   why: {

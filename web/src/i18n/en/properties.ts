@@ -1,6 +1,6 @@
 /** What Raft guarantees, by the name that records give it: as the page calls it, and what it says. */
 
-import type { Violation } from '../../engine/types';
+import type { Violation } from '../../raft-playground';
 import { spoken } from '../registry';
 
 export const PROPERTIES = spoken('properties', {

@@ -1,6 +1,6 @@
 /** Raft 所保证的性质：叫什么，说的是什么。 */
 
-import type { Violation } from '../../engine/types';
+import type { Violation } from '../../raft-playground';
 import type { Catalogue } from '../catalogue';
 import { listed } from './common';
 
