@@ -4,7 +4,7 @@ import { action, ACTIONS, actionForKey, keyText } from '../src/commands/actions'
 import { ServerItem } from '../src/stage/scene';
 import type { UiController } from '../src/controller/ui-controller';
 
-function context(more: Partial<UiController> = {}): UiController & { calls: string[] } {
+function ui(more: Partial<UiController> = {}): UiController & { calls: string[] } {
   const calls: string[] = [];
   const note = (name: string) => (...args: unknown[]): void => void calls.push([name, ...args].join(' '));
   const fake: Partial<UiController> = {
@@ -69,17 +69,17 @@ test('a key finds its action, and together with Ctrl, Alt or Meta only what is l
 });
 
 test('an action that would change nothing says why', () => {
-  assert.equal(action('crash').refusal(context()), 'Select a server first.');
-  assert.equal(action('crash').refusal(context({ targets: [server(2, { up: false })] })), 'S2 is already down.');
-  assert.equal(action('restart').refusal(context({ targets: [server(1), server(2)] })), 'S1 and S2 are running: only a crashed server restarts.');
-  assert.match(action('timeout').refusal(context({ targets: [server(2, { role: 'leader' })] })) ?? '', /no election timer/);
-  assert.equal(action('heal').refusal(context()), 'There are no walls or cut links.');
-  assert.match(action('part').refusal(context({ targets: [server(1), server(2), server(3)] })) ?? '', /leave one for the other side/);
-  assert.match(action('play').refusal(context({ ended: true })) ?? '', /go back, or reset/);
+  assert.equal(action('crash').refusal(ui()), 'Select a server first.');
+  assert.equal(action('crash').refusal(ui({ targets: [server(2, { up: false })] })), 'S2 is already down.');
+  assert.equal(action('restart').refusal(ui({ targets: [server(1), server(2)] })), 'S1 and S2 are running: only a crashed server restarts.');
+  assert.match(action('timeout').refusal(ui({ targets: [server(2, { role: 'leader' })] })) ?? '', /no election timer/);
+  assert.equal(action('heal').refusal(ui()), 'There are no walls or cut links.');
+  assert.match(action('part').refusal(ui({ targets: [server(1), server(2), server(3)] })) ?? '', /leave one for the other side/);
+  assert.match(action('play').refusal(ui({ ended: true })) ?? '', /go back, or reset/);
 });
 
 test('of several chosen servers, only those are acted on where it changes something', () => {
-  const table = context({ targets: [server(1), server(2, { up: false }), server(3)] });
+  const table = ui({ targets: [server(1), server(2, { up: false }), server(3)] });
   action('crash').run(table);
   action('restart').run(table);
   assert.deepEqual(table.calls, ['crash 1', 'crash 3', 'restart 2']);
@@ -88,11 +88,11 @@ test('of several chosen servers, only those are acted on where it changes someth
 test('the leader that the chosen server follows hands over to it', () => {
   const everyServer = [server(1, { role: 'leader' }), server(2, { leader: 1 }), server(3, { up: false }), server(4), server(5, { leader: 4 })];
   const [one, two, three, four, five] = everyServer as [ServerItem, ServerItem, ServerItem, ServerItem, ServerItem];
-  const table = context({ everyServer, targets: [two] });
+  const table = ui({ everyServer, targets: [two] });
   assert.equal(action('transfer').refusal(table), null);
   action('transfer').run(table);
   assert.deepEqual(table.calls, ['transfer 1 2']);
-  const refusal = (...targets: ServerItem[]): string | null => action('transfer').refusal(context({ everyServer, targets }));
+  const refusal = (...targets: ServerItem[]): string | null => action('transfer').refusal(ui({ everyServer, targets }));
   assert.equal(refusal(), 'Select the new leader first.');
   assert.equal(refusal(one, two), 'Select only one server as the new leader.');
   assert.equal(refusal(one), 'S1 is already the leader: select another server.');
@@ -105,7 +105,7 @@ test('chosen servers become voters, learners or strangers, and the others stay w
   const everyServer = [server(1, { role: 'leader', term: 2 }), server(2), server(3), server(4, { membership: 'learner' }), server(5, { membership: 'none' })];
   const [, two, three, four, five] = everyServer as [ServerItem, ServerItem, ServerItem, ServerItem, ServerItem];
   const asked = (id: string, ...targets: ServerItem[]): readonly string[] => {
-    const table = context({ everyServer, targets });
+    const table = ui({ everyServer, targets });
     assert.equal(action(id).refusal(table), null);
     action(id).run(table);
     return table.calls;
@@ -119,7 +119,7 @@ test('chosen servers become voters, learners or strangers, and the others stay w
 test('a change of members that would change nothing, or cannot begin, says why', () => {
   const leader = server(1, { role: 'leader', term: 2 });
   const refusal = (id: string, targets: ServerItem[], more: ServerItem[] = [server(2), server(3)]): string | null =>
-    action(id).refusal(context({ everyServer: [...targets, ...more], targets }));
+    action(id).refusal(ui({ everyServer: [...targets, ...more], targets }));
   assert.equal(refusal('join', [leader]), 'S1 is already in the cluster.');
   assert.equal(refusal('learn', [server(2, { membership: 'learner' })], [leader]), 'S2 is already a learner.');
   assert.equal(refusal('leave', [server(2, { membership: 'none' }), server(3, { membership: 'none' })], [leader]), 'S2 and S3 are already outside the cluster.');
@@ -138,12 +138,12 @@ test('a change of members that would change nothing, or cannot begin, says why',
 
 test('snapshots are for those that have applied something since the last, reads for those that know whom to ask', () => {
   const [news, none, down] = [server(1, { lastApplied: 5, snapshotIndex: 3 }), server(2, { lastApplied: 3, snapshotIndex: 3 }), server(3, { up: false, lastApplied: 9 })];
-  const table = context({ targets: [news, none, down] });
+  const table = ui({ targets: [news, none, down] });
   action('snapshot').run(table);
   assert.deepEqual(table.calls, ['compact 1']);
-  assert.equal(action('snapshot').refusal(context({ targets: [none] })), 'S2 has no applied entries to compact.');
-  assert.equal(action('snapshot').refusal(context({ targets: [down] })), 'S3 is down.');
-  const read = (...targets: ServerItem[]): string | null => action('read').refusal(context({ targets }));
+  assert.equal(action('snapshot').refusal(ui({ targets: [none] })), 'S2 has no applied entries to compact.');
+  assert.equal(action('snapshot').refusal(ui({ targets: [down] })), 'S3 is down.');
+  const read = (...targets: ServerItem[]): string | null => action('read').refusal(ui({ targets }));
   assert.equal(read(), null);
   assert.equal(read(server(1, { role: 'leader' })), null);
   assert.equal(read(server(1, { leader: 2 })), null);
@@ -153,7 +153,7 @@ test('snapshots are for those that have applied something since the last, reads 
 });
 
 test('play becomes pause while time runs', () => {
-  const table = context({ playing: true });
+  const table = ui({ playing: true });
   assert.equal(action('play').label(table), 'Pause');
   action('play').run(table);
   assert.deepEqual(table.calls, ['pause']);

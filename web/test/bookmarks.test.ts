@@ -82,14 +82,14 @@ test('a name is one line of text; without one it is refused', () => {
 });
 
 test('what would change nothing says why', () => {
-  const context = (more: Partial<UiController>): UiController => ({ bookmarked: [], bookmark: () => undefined, ...more }) as UiController;
-  assert.equal(action('bookmark').refusal(context({})), null);
-  assert.equal(action('bookmark').refusal(context({ bookmark: () => mark('S1 leads', 0, 5) })), 'This moment is already bookmarked: S1 leads.');
-  assert.match(action('bookmark').refusal(context({ bookmarked: Array.from({ length: BOOKMARKS_MAX }, (_, at) => mark('', 0, at)) })) ?? '', /^Limit reached: at most/);
-  assert.equal(action('next-bookmark').refusal(context({})), 'No bookmark after this moment. Press B to add one.');
-  assert.equal(action('previous-bookmark').refusal(context({})), 'No bookmark before this moment. Press B to add one.');
+  const ui = (more: Partial<UiController>): UiController => ({ bookmarked: [], bookmark: () => undefined, ...more }) as UiController;
+  assert.equal(action('bookmark').refusal(ui({})), null);
+  assert.equal(action('bookmark').refusal(ui({ bookmark: () => mark('S1 leads', 0, 5) })), 'This moment is already bookmarked: S1 leads.');
+  assert.match(action('bookmark').refusal(ui({ bookmarked: Array.from({ length: BOOKMARKS_MAX }, (_, at) => mark('', 0, at)) })) ?? '', /^Limit reached: at most/);
+  assert.equal(action('next-bookmark').refusal(ui({})), 'No bookmark after this moment. Press B to add one.');
+  assert.equal(action('previous-bookmark').refusal(ui({})), 'No bookmark before this moment. Press B to add one.');
   const gone: string[] = [];
-  const at = context({ bookmark: (where) => (where === 'after' ? mark('later', 0, 5) : undefined), visit: ({ name }: Bookmark) => gone.push(name) });
+  const at = ui({ bookmark: (where) => (where === 'after' ? mark('later', 0, 5) : undefined), visit: ({ name }: Bookmark) => gone.push(name) });
   assert.equal(action('next-bookmark').refusal(at), null);
   action('next-bookmark').run(at);
   assert.deepEqual(gone, ['later']);

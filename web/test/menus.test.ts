@@ -23,7 +23,7 @@ function sceneOf(sketch: Sketch): Scene {
 }
 
 /** A moment with these servers chosen, and what is done from it. */
-function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: { state?: Partial<ClusterState>; context?: Partial<UiController> } = {}): Moment & { done: Input[][]; calls: string[] } {
+function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: { state?: Partial<ClusterState>; ui?: Partial<UiController> } = {}): Moment & { done: Input[][]; calls: string[] } {
   const scene = sceneOf({ servers: RING, ...sketch });
   const every = scene.servers.items.slice(0, scene.servers.count);
   const done: Input[][] = [];
@@ -35,7 +35,7 @@ function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: {
     walls: [],
     ...more.state,
   } as unknown as ClusterState;
-  const context = {
+  const ui = {
     ended: false,
     everyServer: every,
     targets: every.filter(({ id }) => chosen.includes(id)),
@@ -45,9 +45,9 @@ function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: {
     dispatch: (...inputs: Input[]) => void done.push(inputs),
     emit: (name: string, ...args: unknown[]) => void calls.push([name, ...args.map((arg) => JSON.stringify(arg))].join(' ')),
     removeWall: (id: number) => void calls.push(`remove ${id}`),
-    ...more.context,
+    ...more.ui,
   } as unknown as UiController;
-  return { context, scene, state, settings: settingsOf(state, OPTIONS, linksOf(state.servers.length, OPTIONS)), place: { x: 5_000, y: 5_000 }, done, calls };
+  return { ui, scene, state, settings: settingsOf(state, OPTIONS, linksOf(state.servers.length, OPTIONS)), place: { x: 5_000, y: 5_000 }, done, calls };
 }
 
 /** The item at the end of a path of ids. */
@@ -99,14 +99,14 @@ test('the menu of one server leads to what its disk holds; for several, or when 
   item(serverMenu(now), 'edit-disk').run?.();
   assert.deepEqual(now.calls, ['openDiskEditor 3']);
   assert.equal(item(serverMenu(moment([1, 2])), 'edit-disk').refusal, 'Select one server.');
-  assert.match(item(serverMenu(moment([3], {}, { context: { ended: true } })), 'edit-disk').refusal ?? '', /^A property is violated/);
+  assert.match(item(serverMenu(moment([3], {}, { ui: { ended: true } })), 'edit-disk').refusal ?? '', /^A property is violated/);
   assert.ok(searchableCommands(moment([])).some(({ name }) => name === 'S2: Edit disk contents'), 'the search box has it');
 });
 
 test('what a server or a message is can be asked in its menu, also when all is over', () => {
-  const now = moment([3], {}, { context: { ended: true } });
+  const now = moment([3], {}, { ui: { ended: true } });
   const voted = moment([3]);
-  (voted.context.targets[0] as ServerItem).votedFor = 1;
+  (voted.ui.targets[0] as ServerItem).votedFor = 1;
   item(serverMenu(now), 'why', 'why-role').run?.();
   item(serverMenu(voted), 'why', 'why-vote').run?.();
   item(pageOf({ kind: 'message', id: 7 }, now), 'why').run?.();
@@ -122,7 +122,7 @@ test('what a menu takes from the list of actions is theirs, with their refusals'
   const now = moment([1, 2]);
   assert.equal(serverMenu(now).title, 'S1 and S2');
   item(serverMenu(now), 'crash').run?.();
-  assert.deepEqual(now.done.splice(-2), [[{ kind: 'crash', server: 1 }], [{ kind: 'crash', server: 2 }]]);
+  assert.deepEqual(now.done, [[{ kind: 'crash', server: 1 }], [{ kind: 'crash', server: 2 }]]);
   assert.equal(item(serverMenu(now), 'transfer').refusal, 'Select only one server as the new leader.');
   assert.equal(item(serverMenu(now), 'links').refusal, 'Select one server.');
 });
@@ -240,7 +240,7 @@ test('arrows across a wall turn with it', () => {
 });
 
 test('when a property is broken, nothing that goes on with the run is offered', () => {
-  const now = moment([1], {}, { context: { ended: true } });
+  const now = moment([1], {}, { ui: { ended: true } });
   for (const { id, refusal } of serverMenu(now).items) if (!['links', 'messages', 'part', 'why'].includes(id)) assert.match(refusal ?? '', /^A property is violated/, id);
 });
 
@@ -277,5 +277,5 @@ test('the search box finds what menus and presets can do, for each server, with 
   assert.equal(named('All links and disks: Flaky')[0]?.refusal, null);
   assert.equal(named('All links and disks: Quiet')[0]?.refusal, 'This preset is already active.');
   assert.ok(all.some(({ name }) => name.startsWith('S1 – S4')), 'and for each link');
-  assert.deepEqual(here.context.targets, [], 'nobody is chosen by it');
+  assert.deepEqual(here.ui.targets, [], 'nobody is chosen by it');
 });

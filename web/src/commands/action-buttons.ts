@@ -8,11 +8,11 @@ const WIDTH_PX = 300;
 const ACTIONS = ['join', 'learn', 'leave', 'snapshot', 'read'] as const;
 
 /** A button for an action: greyed with its reason where it would change nothing, but never out of reach. */
-export function actionButton(context: UiController, id: string, look = '', text?: unknown): TemplateResult {
+export function actionButton(ui: UiController, id: string, look = '', text?: unknown): TemplateResult {
   const it = action(id);
-  const refusal = it.refusal(context);
+  const refusal = it.refusal(ui);
   const key = it.keys[0];
-  const name = it.label(context);
+  const name = it.label(ui);
   return html`<button
     type="button"
     class=${look}
@@ -30,16 +30,16 @@ export function moreButton(): TemplateResult {
 }
 
 /** What else can be done with the chosen servers. */
-export const moreSheet = (context: UiController): TemplateResult => actionSheet(context, 'more', WORDS.deck.moreAbout, ACTIONS.map(action));
+export const moreSheet = (ui: UiController): TemplateResult => actionSheet(ui, 'more', WORDS.deck.moreAbout, ACTIONS.map(action));
 
 /** Actions that hang from the button that names this sheet, each with its key or with the reason why it would change nothing. */
-export function actionSheet(context: UiController, sheet: string, about: string, actions: readonly Action[]): TemplateResult {
+export function actionSheet(ui: UiController, sheet: string, about: string, actions: readonly Action[]): TemplateResult {
   return html`<div id=${sheet} class="more" popover role="group" aria-label=${about} @beforetoggle=${hangs(WIDTH_PX)} @click=${close}>
     ${actions.map((it) => {
       const { id } = it;
-      const refusal = it.refusal(context);
+      const refusal = it.refusal(ui);
       return html`<button type="button" data-action=${id} aria-disabled=${refusal === null ? 'false' : 'true'} aria-describedby=${`why-${id}`}>
-          ${it.label(context)} <kbd aria-hidden="true">${it.keys.map(keyText).join(' ')}</kbd>
+          ${it.label(ui)} <kbd aria-hidden="true">${it.keys.map(keyText).join(' ')}</kbd>
         </button>
         <p class="quiet" id=${`why-${id}`}>${refusal ?? it.tells}</p>`;
     })}

@@ -16,33 +16,33 @@ export type Group = 'time' | 'server' | 'members' | 'network' | 'run' | 'page';
 export interface Action {
   readonly id: string;
   readonly group: Group;
-  readonly label: (context: UiController) => string;
+  readonly label: (ui: UiController) => string;
   /** Values of KeyboardEvent.key; letters in lower case, capitals need Shift. `Mod+` before one is Ctrl, or Command on a Mac. */
   readonly keys: readonly string[];
   /** For the help sheet. */
   readonly tells: string;
   /** Why it would change nothing now, or null. */
-  readonly refusal: (context: UiController) => string | null;
-  readonly run: (context: UiController) => void;
+  readonly refusal: (ui: UiController) => string | null;
+  readonly run: (ui: UiController) => void;
 }
 
-const valueField = (context: UiController): HTMLInputElement | null => context.renderRoot.querySelector('.propose input');
+const valueField = (ui: UiController): HTMLInputElement | null => ui.renderRoot.querySelector('.propose input');
 
 const always = (): null => null;
-const ended = (context: UiController): string | null => (context.ended ? REFUSALS.ended : null);
+const ended = (ui: UiController): string | null => (ui.ended ? REFUSALS.ended : null);
 
 /** Refuses without a choice, or when no chosen server passes `would`. */
 const forTargets =
   (would: (server: ServerItem) => boolean, why: (names: string, many: boolean) => string) =>
-  (context: UiController): string | null => {
-    if (context.ended) return ended(context);
-    if (context.targets.length === 0) return REFUSALS.chooseServer;
-    if (context.targets.some(would)) return null;
-    return why(serverNames(context.targets.map((server) => server.id)), context.targets.length > 1);
+  (ui: UiController): string | null => {
+    if (ui.ended) return ended(ui);
+    if (ui.targets.length === 0) return REFUSALS.chooseServer;
+    if (ui.targets.some(would)) return null;
+    return why(serverNames(ui.targets.map((server) => server.id)), ui.targets.length > 1);
   };
 
-const each = (would: (server: ServerItem) => boolean, kind: 'crash' | 'restart' | 'time_out' | 'compact') => (context: UiController): void => {
-  for (const id of context.targets.filter(would).map((server) => server.id)) context.dispatch({ kind, server: id });
+const each = (would: (server: ServerItem) => boolean, kind: 'crash' | 'restart' | 'time_out' | 'compact') => (ui: UiController): void => {
+  for (const id of ui.targets.filter(would).map((server) => server.id)) ui.dispatch({ kind, server: id });
 };
 
 const isUp = (server: ServerItem): boolean => server.up;
@@ -50,51 +50,51 @@ const isDown = (server: ServerItem): boolean => !server.up;
 const hasNews = (server: ServerItem): boolean => server.up && server.lastApplied > server.snapshotIndex;
 const hasTimer = (server: ServerItem): boolean => server.up && server.role !== 'leader';
 /** From whom to whom the leadership would go: from the leader that the chosen server follows. Or why it cannot. */
-function handOverOf(context: UiController): { from: number; to: number } | string {
-  const [to, ...others] = context.targets;
-  if (context.ended || !to) return ended(context) ?? REFUSALS.chooseNextLeader;
+function handOverOf(ui: UiController): { from: number; to: number } | string {
+  const [to, ...others] = ui.targets;
+  if (ui.ended || !to) return ended(ui) ?? REFUSALS.chooseNextLeader;
   if (others.length > 0) return REFUSALS.chooseOneLeader;
   if (!to.up) return REFUSALS.down(`S${to.id}`, false);
   if (to.role === 'leader') return REFUSALS.leadsAlready(to.id);
-  const from = context.everyServer.find((server) => server.id === to.leader);
+  const from = ui.everyServer.find((server) => server.id === to.leader);
   if (!from) return REFUSALS.followsNobody(to.id);
   if (!from.up || from.role !== 'leader') return REFUSALS.leadsNoMore(from.id, to.id);
   return { from: from.id, to: to.id };
 }
 
 /** Why no one of the chosen servers can be asked for something, or null; without a choice a client asks. */
-function oneOrNone(context: UiController): string | null {
-  const [first, ...others] = context.targets;
-  if (context.ended) return ended(context);
+function oneOrNone(ui: UiController): string | null {
+  const [first, ...others] = ui.targets;
+  if (ui.ended) return ended(ui);
   if (others.length > 0) return REFUSALS.chooseOneOrNone;
   return first && !first.up ? REFUSALS.down(`S${first.id}`, false) : null;
 }
 
 /** Why the chosen servers cannot be handed a value, or null. */
-export function proposalRefusal(context: UiController): string | null {
-  const [first] = context.targets;
-  const refusal = oneOrNone(context);
+export function proposalRefusal(ui: UiController): string | null {
+  const [first] = ui.targets;
+  const refusal = oneOrNone(ui);
   if (refusal !== null || !first || first.role === 'leader') return refusal;
   return REFUSALS.onlyLeaderAppends(first.id);
 }
 
 /** The leader that would be asked to change the members. */
-export function leaderOf(context: UiController): ServerItem | undefined {
-  return context.everyServer.filter((server) => server.up && server.role === 'leader').sort((a, b) => b.term - a.term)[0];
+export function leaderOf(ui: UiController): ServerItem | undefined {
+  return ui.everyServer.filter((server) => server.up && server.role === 'leader').sort((a, b) => b.term - a.term)[0];
 }
 
 /** Why no change of members could begin, or null. */
-function changeRefusal(context: UiController): string | null {
-  if (context.ended) return ended(context);
-  const leader = leaderOf(context);
+function changeRefusal(ui: UiController): string | null {
+  if (ui.ended) return ended(ui);
+  const leader = leaderOf(ui);
   if (!leader) return REFUSALS.nobodyLeads;
   return leader.changing ? REFUSALS.changing : null;
 }
 
 /** Who would be in the cluster if the chosen servers were this to it. */
-function membersWith(context: UiController, membership: Membership): { voters: number[]; learners: number[] } {
+function membersWith(ui: UiController, membership: Membership): { voters: number[]; learners: number[] } {
   const all = (kind: Membership): number[] =>
-    context.everyServer.filter((server) => (context.targets.includes(server) ? membership : server.membership) === kind).map((server) => server.id);
+    ui.everyServer.filter((server) => (ui.targets.includes(server) ? membership : server.membership) === kind).map((server) => server.id);
   return { voters: all('voter'), learners: all('learner') };
 }
 
@@ -103,15 +103,15 @@ function memberAction(id: 'join' | 'learn' | 'leave', membership: Membership, ke
   return {
     id,
     group: 'members',
-    ...(id === 'learn' ? { label: (context) => (context.targets.length > 1 ? REFUSALS.learnMany : ACTION_TEXTS.learn[0]) } : {}),
+    ...(id === 'learn' ? { label: (ui) => (ui.targets.length > 1 ? REFUSALS.learnMany : ACTION_TEXTS.learn[0]) } : {}),
     keys: [key],
-    refusal: (context) =>
-      forTargets((server) => server.membership !== membership, (names, many) => REFUSALS.memberAlready[id](names, many))(context) ??
-      changeRefusal(context) ??
-      (membersWith(context, membership).voters.length === 0 ? REFUSALS.noVoterLeft : null),
-    run: (context) => {
-      const { voters, learners } = membersWith(context, membership);
-      context.setMembers(voters, learners);
+    refusal: (ui) =>
+      forTargets((server) => server.membership !== membership, (names, many) => REFUSALS.memberAlready[id](names, many))(ui) ??
+      changeRefusal(ui) ??
+      (membersWith(ui, membership).voters.length === 0 ? REFUSALS.noVoterLeft : null),
+    run: (ui) => {
+      const { voters, learners } = membersWith(ui, membership);
+      ui.setMembers(voters, learners);
     },
   };
 }
@@ -122,8 +122,8 @@ function backTo(name: 'election' | 'commit' | 'input', kind: keyof typeof REFUSA
     id: `previous-${name}`,
     group: 'time',
     keys: [key],
-    refusal: (context) => (context.passed(kind, false) ? null : REFUSALS.noneBehind[kind]),
-    run: (context) => context.jump(kind, false),
+    refusal: (ui) => (ui.passed(kind, false) ? null : REFUSALS.noneBehind[kind]),
+    run: (ui) => ui.jump(kind, false),
   };
 }
 
@@ -134,10 +134,10 @@ function toBookmark(name: 'previous' | 'next', key: string): Defined {
     id: `${name}-bookmark`,
     group: 'time',
     keys: [key],
-    refusal: (context) => (context.bookmark(where) ? null : REFUSALS.noBookmark[where]),
-    run: (context) => {
-      const there = context.bookmark(where);
-      if (there) context.visit(there);
+    refusal: (ui) => (ui.bookmark(where) ? null : REFUSALS.noBookmark[where]),
+    run: (ui) => {
+      const there = ui.bookmark(where);
+      if (there) ui.visit(there);
     },
   };
 }
@@ -149,26 +149,26 @@ const DEFINED: readonly Defined[] = [
   {
     id: 'play',
     group: 'time',
-    label: (context) => (context.playing ? REFUSALS.pause : ACTION_TEXTS.play[0]),
+    label: (ui) => (ui.playing ? REFUSALS.pause : ACTION_TEXTS.play[0]),
     keys: [' ', 'k'],
     refusal: ended,
-    run: (context) => (context.playing ? context.pause() : context.play()),
+    run: (ui) => (ui.playing ? ui.pause() : ui.play()),
   },
-  { id: 'step', group: 'time', keys: ['.'], refusal: ended, run: (context) => context.paused().step(1) },
-  { id: 'step-back', group: 'time', keys: [','], refusal: (context) => (context.atBeginning ? REFUSALS.beginning : null), run: (context) => context.paused().stepBack() },
+  { id: 'step', group: 'time', keys: ['.'], refusal: ended, run: (ui) => ui.paused().step(1) },
+  { id: 'step-back', group: 'time', keys: [','], refusal: (ui) => (ui.atBeginning ? REFUSALS.beginning : null), run: (ui) => ui.paused().stepBack() },
   {
     id: 'next-election',
     group: 'time',
     keys: ['e'],
     refusal: ended,
-    run: (context) => context.jump('leader', true),
+    run: (ui) => ui.jump('leader', true),
   },
   {
     id: 'next-commit',
     group: 'time',
     keys: ['m'],
     refusal: ended,
-    run: (context) => context.jump('commit', true),
+    run: (ui) => ui.jump('commit', true),
   },
   backTo('election', 'leader', 'E'),
   backTo('commit', 'commit', 'M'),
@@ -177,8 +177,8 @@ const DEFINED: readonly Defined[] = [
     id: 'next-input',
     group: 'time',
     keys: ['i'],
-    refusal: (context) => (context.passed('input', true) ? null : REFUSALS.noneAhead.input),
-    run: (context) => context.jump('input', true),
+    refusal: (ui) => (ui.passed('input', true) ? null : REFUSALS.noneAhead.input),
+    run: (ui) => ui.jump('input', true),
   },
   {
     id: 'undo',
@@ -186,24 +186,24 @@ const DEFINED: readonly Defined[] = [
     keys: ['u'],
     refusal: ({ lastDone }) =>
       lastDone === 'something' ? null : lastDone === 'nothing' ? REFUSALS.nothingDone : REFUSALS.doneAtBeginning,
-    run: (context) => context.paused().undo(),
+    run: (ui) => ui.paused().undo(),
   },
   {
     id: 'bookmark',
     group: 'time',
     keys: ['b'],
-    refusal: (context) => {
-      const here = context.bookmark('here');
+    refusal: (ui) => {
+      const here = ui.bookmark('here');
       if (here) return REFUSALS.marked(here.name);
-      return context.bookmarked.length < BOOKMARKS_MAX ? null : REFUSALS.bookmarksMax(BOOKMARKS_MAX);
+      return ui.bookmarked.length < BOOKMARKS_MAX ? null : REFUSALS.bookmarksMax(BOOKMARKS_MAX);
     },
-    run: (context) => context.mark(),
+    run: (ui) => ui.mark(),
   },
   toBookmark('previous', 'V'),
   toBookmark('next', 'v'),
-  { id: 'pair', group: 'time', keys: ['D'], refusal: (context) => (context.branchCount > 1 ? null : REFUSALS.oneBranch), run: (context) => context.emit('compareBranches') },
-  { id: 'slower', group: 'time', keys: ['-'], refusal: always, run: (context) => (context.speed = nextSpeed(context.speed, false)) },
-  { id: 'faster', group: 'time', keys: ['+', '='], refusal: always, run: (context) => (context.speed = nextSpeed(context.speed, true)) },
+  { id: 'pair', group: 'time', keys: ['D'], refusal: (ui) => (ui.branchCount > 1 ? null : REFUSALS.oneBranch), run: (ui) => ui.emit('compareBranches') },
+  { id: 'slower', group: 'time', keys: ['-'], refusal: always, run: (ui) => (ui.speed = nextSpeed(ui.speed, false)) },
+  { id: 'faster', group: 'time', keys: ['+', '='], refusal: always, run: (ui) => (ui.speed = nextSpeed(ui.speed, true)) },
   {
     id: 'crash',
     group: 'server',
@@ -229,13 +229,13 @@ const DEFINED: readonly Defined[] = [
     id: 'transfer',
     group: 'server',
     keys: ['l'],
-    refusal: (context) => {
-      const handOver = handOverOf(context);
+    refusal: (ui) => {
+      const handOver = handOverOf(ui);
       return typeof handOver === 'string' ? handOver : null;
     },
-    run: (context) => {
-      const handOver = handOverOf(context);
-      if (typeof handOver !== 'string') context.dispatch({ kind: 'transfer', server: handOver.from, to: handOver.to });
+    run: (ui) => {
+      const handOver = handOverOf(ui);
+      if (typeof handOver !== 'string') ui.dispatch({ kind: 'transfer', server: handOver.from, to: handOver.to });
     },
   },
   {
@@ -243,36 +243,36 @@ const DEFINED: readonly Defined[] = [
     group: 'server',
     keys: ['p'],
     refusal: always,
-    run: (context) => valueField(context)?.focus(),
+    run: (ui) => valueField(ui)?.focus(),
   },
   {
     id: 'read',
     group: 'server',
     keys: ['g'],
-    refusal: (context) => {
-      const [server] = context.targets;
-      const refusal = oneOrNone(context);
+    refusal: (ui) => {
+      const [server] = ui.targets;
+      const refusal = oneOrNone(ui);
       if (refusal !== null || !server) return refusal;
       return server.role === 'leader' || server.leader > 0 ? null : REFUSALS.asksNobody(server.id);
     },
-    run: (context) => context.read(valueField(context)?.value.split('=')[0]?.trim() || 'x', context.targets[0]?.id),
+    run: (ui) => ui.read(valueField(ui)?.value.split('=')[0]?.trim() || 'x', ui.targets[0]?.id),
   },
   {
     id: 'snapshot',
     group: 'server',
     keys: ['s'],
-    refusal: (context) =>
-      forTargets(isUp, (names, many) => REFUSALS.down(names, many))(context) ??
-      forTargets(hasNews, (names, many) => REFUSALS.nothingNew(names, many))(context),
+    refusal: (ui) =>
+      forTargets(isUp, (names, many) => REFUSALS.down(names, many))(ui) ??
+      forTargets(hasNews, (names, many) => REFUSALS.nothingNew(names, many))(ui),
     run: each(hasNews, 'compact'),
   },
   {
     id: 'add-server',
     group: 'members',
     keys: ['a'],
-    refusal: (context) =>
-      changeRefusal(context) ?? (context.everyServer.length >= LIMITS.servers ? REFUSALS.serversMax(LIMITS.servers) : null),
-    run: (context) => context.addServer(),
+    refusal: (ui) =>
+      changeRefusal(ui) ?? (ui.everyServer.length >= LIMITS.servers ? REFUSALS.serversMax(LIMITS.servers) : null),
+    run: (ui) => ui.addServer(),
   },
   memberAction('join', 'voter', 'j'),
   memberAction('learn', 'learner', 'n'),
@@ -281,59 +281,59 @@ const DEFINED: readonly Defined[] = [
     id: 'part',
     group: 'network',
     keys: ['w'],
-    refusal: (context) =>
-      context.targets.length === 0
+    refusal: (ui) =>
+      ui.targets.length === 0
         ? REFUSALS.choosePart
-        : context.targets.length === context.everyServer.length
+        : ui.targets.length === ui.everyServer.length
           ? REFUSALS.allChosen
           : null,
-    run: (context) => context.partTargets(),
+    run: (ui) => ui.partTargets(),
   },
   {
     id: 'remove-wall',
     group: 'network',
     keys: ['Delete', 'Backspace'],
-    refusal: (context) => (context.wallChosen === 0 ? REFUSALS.chooseWall : null),
-    run: (context) => context.removeWall(context.wallChosen),
+    refusal: (ui) => (ui.wallChosen === 0 ? REFUSALS.chooseWall : null),
+    run: (ui) => ui.removeWall(ui.wallChosen),
   },
   {
     id: 'heal',
     group: 'network',
     keys: ['h'],
-    refusal: (context) => (context.anyCut ? null : REFUSALS.nothingCut),
-    run: (context) => context.heal(),
+    refusal: (ui) => (ui.anyCut ? null : REFUSALS.nothingCut),
+    run: (ui) => ui.heal(),
   },
-  { id: 'reset', group: 'run', keys: ['R'], refusal: always, run: (context) => context.reset() },
+  { id: 'reset', group: 'run', keys: ['R'], refusal: always, run: (ui) => ui.reset() },
   {
     id: 'fresh-seed',
     group: 'run',
     keys: ['f'],
     refusal: always,
-    run: (context) => context.reset({ seed: context.running().cluster.freshSeed() }),
+    run: (ui) => ui.reset({ seed: ui.running().cluster.freshSeed() }),
   },
-  { id: 'hunt', group: 'run', keys: ['B'], refusal: always, run: (context) => context.emit('openViolationSearch') },
+  { id: 'hunt', group: 'run', keys: ['B'], refusal: always, run: (ui) => ui.emit('openViolationSearch') },
   {
     id: 'copy-link',
     group: 'page',
     keys: ['y'],
-    refusal: (context) => (context.hasAddress ? null : REFUSALS.notOurs),
-    run: (context) => context.emit('copyLink'),
+    refusal: (ui) => (ui.hasAddress ? null : REFUSALS.notOurs),
+    run: (ui) => ui.emit('copyLink'),
   },
-  { id: 'share', group: 'page', keys: ['o'], refusal: always, run: (context) => context.toggle('share') },
-  { id: 'print', group: 'page', keys: ['Mod+p'], refusal: always, run: (context) => context.emit('print') },
-  { id: 'search', group: 'page', keys: ['/', 'Mod+k'], refusal: always, run: (context) => context.toggle('search') },
+  { id: 'share', group: 'page', keys: ['o'], refusal: always, run: (ui) => ui.toggle('share') },
+  { id: 'print', group: 'page', keys: ['Mod+p'], refusal: always, run: (ui) => ui.emit('print') },
+  { id: 'search', group: 'page', keys: ['/', 'Mod+k'], refusal: always, run: (ui) => ui.toggle('search') },
   {
     id: 'present',
     group: 'page',
-    label: (context) => (context.presenting ? REFUSALS.leavePresenting : ACTION_TEXTS.present[0]),
+    label: (ui) => (ui.presenting ? REFUSALS.leavePresenting : ACTION_TEXTS.present[0]),
     keys: ['P'],
     refusal: always,
-    run: (context) => context.present(),
+    run: (ui) => ui.present(),
   },
-  { id: 'menu', group: 'page', keys: ['d'], refusal: always, run: (context) => context.emit('openMenu') },
-  { id: 'faults', group: 'page', keys: ['F'], refusal: always, run: (context) => context.emit('openFaults', 0, 0) },
-  { id: 'clear', group: 'page', keys: ['Escape'], refusal: always, run: (context) => context.clearChoice() },
-  { id: 'help', group: 'page', keys: ['?'], refusal: always, run: (context) => context.toggle('help') },
+  { id: 'menu', group: 'page', keys: ['d'], refusal: always, run: (ui) => ui.emit('openMenu') },
+  { id: 'faults', group: 'page', keys: ['F'], refusal: always, run: (ui) => ui.emit('openFaults', 0, 0) },
+  { id: 'clear', group: 'page', keys: ['Escape'], refusal: always, run: (ui) => ui.clearChoice() },
+  { id: 'help', group: 'page', keys: ['?'], refusal: always, run: (ui) => ui.toggle('help') },
 ];
 
 export const ACTIONS: readonly Action[] = DEFINED.map((it) => ({

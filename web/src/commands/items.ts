@@ -12,7 +12,7 @@ import type { UiController } from '../controller/ui-controller';
 
 /** What the pages are made from: one moment. */
 export interface Moment {
-  readonly context: UiController;
+  readonly ui: UiController;
   readonly scene: Scene;
   readonly state: Standing;
   readonly settings: Settings;
@@ -44,15 +44,15 @@ export interface Page {
 }
 
 /** An action of the one list, as it stands there. */
-export function fromAction(context: UiController, it: Action, more: Partial<Item> = {}): Item {
+export function fromAction(ui: UiController, it: Action, more: Partial<Item> = {}): Item {
   const key = it.keys[0];
-  return { id: it.id, label: it.label(context), refusal: it.refusal(context), ...(key === undefined ? {} : { key: keyText(key) }), run: () => it.run(context), ...more };
+  return { id: it.id, label: it.label(ui), refusal: it.refusal(ui), ...(key === undefined ? {} : { key: keyText(key) }), run: () => it.run(ui), ...more };
 }
 
 /** Something that is an input, or several; refused when it would change nothing. */
-export function doing({ context }: Moment, id: string, label: string, inputs: readonly Input[], why: string, more: Partial<Item> = {}): Item {
-  const refusal = context.ended ? MENU.ended : inputs.length === 0 ? why : null;
-  return { id, label, refusal, run: () => context.dispatch(...inputs), ...more };
+export function doing({ ui }: Moment, id: string, label: string, inputs: readonly Input[], why: string, more: Partial<Item> = {}): Item {
+  const refusal = ui.ended ? MENU.ended : inputs.length === 0 ? why : null;
+  return { id, label, refusal, run: () => ui.dispatch(...inputs), ...more };
 }
 
 /** One of several settings: that which holds is marked. */
@@ -66,18 +66,18 @@ export function opening(id: string, label: string, refusal: string | null, page:
 }
 
 /** Asks a leader, 0 being that of the highest term, to leave joint consensus that stays until then. */
-export function leavesJoint({ context, state }: Moment, server: number): Input[] {
-  const leader = server > 0 ? server : (leaderOf(context)?.id ?? 0);
+export function leavesJoint({ ui, state }: Moment, server: number): Input[] {
+  const leader = server > 0 ? server : (leaderOf(ui)?.id ?? 0);
   const asked = state.servers[leader - 1];
   if (!asked?.up || asked.role !== 'leader' || !asked.configuration?.old_voters || !asked.configuration.stays_joint) return [];
   return [server > 0 ? { kind: 'leave_joint', server } : { kind: 'leave_joint' }];
 }
 
-export function notJoint({ context, state }: Moment, server = 0): string {
-  const leader = server > 0 ? server : (leaderOf(context)?.id ?? 0);
+export function notJoint({ ui, state }: Moment, server = 0): string {
+  const leader = server > 0 ? server : (leaderOf(ui)?.id ?? 0);
   const asked = state.servers[leader - 1];
   if (!asked?.up || asked.role !== 'leader') return MENU.joint.leadsNot(server);
   return asked.configuration?.old_voters ? MENU.joint.soon : MENU.joint.not;
 }
 
-export const namesOf = (context: UiController): string => serverNames(context.targets.map(({ id }) => id));
+export const namesOf = (ui: UiController): string => serverNames(ui.targets.map(({ id }) => id));

@@ -54,7 +54,7 @@ export function wayPage(links: readonly LinkNow[], title: string, moment: Moment
       page('loss', words.loss, LOSSES_PPM.map((ppm) => set(`loss-${ppm / 10_000}`, words.lost(ppm), { loss_ppm: ppm }))),
       page('duplication', words.duplication, DUPLICATES_PPM.map((ppm) => set(`twice-${ppm / 10_000}`, words.twice(ppm), { duplicate_ppm: ppm }))),
       doing(moment, 'in-order', words.inOrder, setLinks(links, { in_order: !ordered }), '', { checked: ordered, one: 'switch' }),
-      { id: 'dials', label: words.allDials, refusal: null, run: () => moment.context.emit('openFaults', first?.from ?? 0, links.length === 1 ? (first?.to ?? 0) : 0), apart: true },
+      { id: 'dials', label: words.allDials, refusal: null, run: () => moment.ui.emit('openFaults', first?.from ?? 0, links.length === 1 ? (first?.to ?? 0) : 0), apart: true },
     ],
   };
 }

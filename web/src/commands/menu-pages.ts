@@ -31,7 +31,7 @@ export function pageOf(spot: Spot, moment: Moment): Page {
 const STOPPED_PPM = [1_000_000, 800_000, 500_000, 200_000] as const;
 
 function wallPage(wall: number, moment: Moment): Page {
-  const { context, scene, state } = moment;
+  const { ui, scene, state } = moment;
   const words = MENU.wall;
   const drawn = scene.wall(wall);
   const now = state.walls.find((one) => one.wall === wall);
@@ -47,8 +47,8 @@ function wallPage(wall: number, moment: Moment): Page {
       set('rightward', words.only(across[0]), { stops: 'rightward' }),
       set('leftward', words.only(across[1]), { stops: 'leftward' }),
       ...STOPPED_PPM.map((ppm, at) => set(`stops-${ppm / 10_000}`, words.share(ppm), { loss_ppm: ppm }, { apart: at === 0 })),
-      { id: 'remove-wall', label: words.remove, refusal: drawn ? null : words.gone, key: keyText('Delete'), run: () => context.removeWall(wall), apart: true },
-      fromAction(context, action('heal')),
+      { id: 'remove-wall', label: words.remove, refusal: drawn ? null : words.gone, key: keyText('Delete'), run: () => ui.removeWall(wall), apart: true },
+      fromAction(ui, action('heal')),
     ],
   };
 }
@@ -67,7 +67,7 @@ const ARROWS = ['→', '↘', '↓', '↙', '←', '↖', '↑', '↗'] as const
 const WALL_HALF = STAGE_EXTENT / 8;
 
 export function stagePage(moment: Moment): Page {
-  const { context, scene, settings, place } = moment;
+  const { ui, scene, settings, place } = moment;
   const words = MENU.stageDo;
   const x = Math.min(STAGE_EXTENT - WALL_HALF, Math.max(WALL_HALF, place.x));
   const full = scene.walls.count >= LIMITS.walls;
@@ -75,16 +75,16 @@ export function stagePage(moment: Moment): Page {
   return {
     title: MENU.title.stage,
     items: [
-      fromAction(context, action('propose')),
-      fromAction(context, action('read')),
-      fromAction(context, action('add-server')),
+      fromAction(ui, action('propose')),
+      fromAction(ui, action('read')),
+      fromAction(ui, action('add-server')),
       doing(moment, 'leave-joint', MENU.joint.leave, leavesJoint(moment, 0), notJoint(moment)),
       doing(moment, 'wall-here', words.wallHere, full ? [] : [wall], words.tooManyWalls(LIMITS.walls), { apart: true }),
-      fromAction(context, action('heal')),
+      fromAction(ui, action('heal')),
       doing(moment, 'release-all', words.releaseAll, settings.held > 0 ? [{ kind: 'release_all' }] : [], words.noneHeld),
       doing(moment, 'all-well', words.well, allWell(settings), words.wellAlready),
-      fromAction(context, action('faults'), { label: words.faults, apart: true }),
-      fromAction(context, action('undo')),
+      fromAction(ui, action('faults'), { label: words.faults, apart: true }),
+      fromAction(ui, action('undo')),
     ],
   };
 }

@@ -81,7 +81,7 @@ export class Menus {
     const { live, stage } = ui;
     if (!live || !stage) return [];
     const { state, settings } = live.guarded(() => readSettings(live.cluster));
-    return searchableCommands({ context: ui, scene: stage.scene, state, settings, place: stage.placeOf(this.stageBox.width / 2, this.stageBox.height / 2) });
+    return searchableCommands({ ui, scene: stage.scene, state, settings, place: stage.placeOf(this.stageBox.width / 2, this.stageBox.height / 2) });
   }
 
   /** Another language is spoken: what is open is of the one before. */
@@ -183,7 +183,7 @@ export class Menus {
     try {
       const { state, settings } = live.guarded(() => readSettings(live.cluster));
       live.look();
-      const moment: Moment = { context: ui, scene: stage.scene, state, settings, place: stage.placeOf(x - left, y - top) };
+      const moment: Moment = { ui, scene: stage.scene, state, settings, place: stage.placeOf(x - left, y - top) };
       this.opened = { path: [{ page: pageOf(spot, moment), at: 0 }], moment, x, y, from, played, openedMs: performance.now() };
     } catch (error) {
       if (!(error instanceof Panicked)) throw error;

@@ -57,11 +57,11 @@ export function messagePage(id: number, moment: Moment): Page {
       act(message.held ? 'release' : 'hold'),
       act('drop'),
       act('duplicate'),
-      opening('delay', words.delay, moment.context.ended ? MENU.ended : message.held ? words.isHeld : null, () => ({
+      opening('delay', words.delay, moment.ui.ended ? MENU.ended : message.held ? words.isHeld : null, () => ({
         title: `${messageText(message)}${WORDS.sign.colon}${words.delay}`,
         items: DELAYS_US.map((us) => doing(moment, `delay-${us / 1000}`, words.takes(us), [{ kind: 'set_delay', message: id, us }], '')),
       })),
-      { id: 'why', label: WORDS.ask.message, refusal: null, run: () => moment.context.emit('explain', { about: 'message', message: id }), shows: true, apart: true },
+      { id: 'why', label: WORDS.ask.message, refusal: null, run: () => moment.ui.emit('explain', { about: 'message', message: id }), shows: true, apart: true },
       opening('link', words.link, null, () => linkPage(from, to, moment)),
     ],
   };

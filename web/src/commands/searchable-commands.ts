@@ -26,10 +26,10 @@ const LINKS_OF_SERVERS_MAX = 9;
 const LEFT_OUT = 'messages';
 
 export function searchableCommands(moment: Moment): SearchableCommand[] {
-  const { context, scene, settings } = moment;
-  const withLinks = context.everyServer.length <= LINKS_OF_SERVERS_MAX;
-  const all = [...within(pageOf({ kind: 'stage' }, { ...moment, context: choosing(context, []) }), withLinks)];
-  for (const server of context.everyServer) all.push(...within(pageOf({ kind: 'server', id: server.id }, { ...moment, context: choosing(context, [server]) }), withLinks));
+  const { ui, scene, settings } = moment;
+  const withLinks = ui.everyServer.length <= LINKS_OF_SERVERS_MAX;
+  const all = [...within(pageOf({ kind: 'stage' }, { ...moment, ui: choosing(ui, []) }), withLinks)];
+  for (const server of ui.everyServer) all.push(...within(pageOf({ kind: 'server', id: server.id }, { ...moment, ui: choosing(ui, [server]) }), withLinks));
   for (let at = 0; at < scene.walls.count; at += 1) all.push(...within(pageOf({ kind: 'wall', id: scene.walls.at(at).id }, moment), withLinks));
   for (const preset of PRESETS) {
     const { head, already, list } = FAULTS.presets;
@@ -39,8 +39,8 @@ export function searchableCommands(moment: Moment): SearchableCommand[] {
 }
 
 /** The same controller, as if these servers were chosen: what is only looked for chooses nobody. */
-const choosing = (context: UiController, targets: readonly ServerItem[]): UiController =>
-  new Proxy(context, { get: (target, name, proxy): unknown => (name === 'targets' ? targets : Reflect.get(target, name, proxy)) });
+const choosing = (ui: UiController, targets: readonly ServerItem[]): UiController =>
+  new Proxy(ui, { get: (target, name, proxy): unknown => (name === 'targets' ? targets : Reflect.get(target, name, proxy)) });
 
 /** The items of a page and of those that it opens. A page that is refused is refused as one. */
 function* within({ title, items }: Page, withLinks: boolean): Generator<SearchableCommand> {

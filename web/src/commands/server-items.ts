@@ -23,34 +23,34 @@ function idle(targets: readonly ServerItem[], names: string): string | null {
 
 /** What can be done with the chosen servers. */
 export function serverPage(moment: Moment): Page {
-  const { context, settings } = moment;
+  const { ui, settings } = moment;
   const words = MENU.server;
-  const names = namesOf(context);
-  const chosen = new Set(context.targets.map(({ id }) => id));
+  const names = namesOf(ui);
+  const chosen = new Set(ui.targets.map(({ id }) => id));
   const servers = settings.servers.filter(({ id }) => chosen.has(id));
-  const [one] = context.targets.length === 1 ? context.targets : [];
-  const asleep = idle(context.targets, names);
+  const [one] = ui.targets.length === 1 ? ui.targets : [];
+  const asleep = idle(ui.targets, names);
   const act = (id: string, more: Partial<Item> = {}): Item => {
-    const item = fromAction(context, action(id), more);
+    const item = fromAction(ui, action(id), more);
     return { ...item, refusal: item.refusal ?? (TOLD.has(id) ? asleep : null) };
   };
   const messages = messagesAt(one?.id ?? 0, moment);
   const page = (id: string, label: string, items: () => readonly Item[], refusal: string | null = null, more: Partial<Item> = {}): Item =>
-    opening(id, label, context.ended ? MENU.ended : refusal, () => ({ title: `${names}${WORDS.sign.colon}${label}`, items: items() }), more);
-  const others = context.everyServer.filter(({ id }) => id !== one?.id);
+    opening(id, label, ui.ended ? MENU.ended : refusal, () => ({ title: `${names}${WORDS.sign.colon}${label}`, items: items() }), more);
+  const others = ui.everyServer.filter(({ id }) => id !== one?.id);
   const isPaused = servers.some(({ paused }) => paused);
   return {
     title: names,
     items: [
-      context.targets.some(({ up }) => up) ? act('crash') : act('restart'),
-      page('crash-in-save', words.crashInSave, () => PIECES.map((count) => doing(moment, `pieces-${count}`, words.pieces(count), crashing(context.targets, count), '')), crashRefusal(context.targets, names)),
+      ui.targets.some(({ up }) => up) ? act('crash') : act('restart'),
+      page('crash-in-save', words.crashInSave, () => PIECES.map((count) => doing(moment, `pieces-${count}`, words.pieces(count), crashing(ui.targets, count), '')), crashRefusal(ui.targets, names)),
       isPaused
         ? doing(moment, 'resume', words.resume, resume(servers), words.nobodyPaused(names))
         : doing(moment, 'pause', words.pause, pause(servers), words.down(names)),
       act('timeout'),
       heartbeat(moment, names, asleep),
       act('transfer'),
-      act('propose', { refusal: proposalRefusal(context), apart: true }),
+      act('propose', { refusal: proposalRefusal(ui), apart: true }),
       act('read'),
       act('snapshot'),
       page('slow', words.slow, () => [choice(moment, 'slow-0', words.normal, slow(servers, 0)), ...STEPS_US.map((us) => choice(moment, `slow-${us / 1000}`, words.step(us), slow(servers, us)))], null, { apart: true }),
@@ -58,8 +58,8 @@ export function serverPage(moment: Moment): Page {
       {
         id: 'edit-disk',
         label: words.editDisk,
-        refusal: context.ended ? MENU.ended : one ? null : words.chooseOne,
-        run: () => moment.context.emit('openDiskEditor', one?.id ?? 0),
+        refusal: ui.ended ? MENU.ended : one ? null : words.chooseOne,
+        run: () => moment.ui.emit('openDiskEditor', one?.id ?? 0),
       },
       page('clock', words.clock, () => clocks(servers, moment)),
       page('members', words.members, () => members(moment, act), null, { apart: true }),
@@ -84,15 +84,15 @@ export function serverPage(moment: Moment): Page {
 
 /** The leaders among the chosen servers send their heartbeats now. */
 function heartbeat(moment: Moment, names: string, asleep: string | null): Item {
-  const leaders = moment.context.targets.filter(({ up, paused, role }) => up && !paused && role === 'leader');
+  const leaders = moment.ui.targets.filter(({ up, paused, role }) => up && !paused && role === 'leader');
   const inputs = leaders.map(({ id }): Input => ({ kind: 'heartbeat', server: id }));
   return doing(moment, 'heartbeat', MENU.server.heartbeat, inputs, asleep ?? MENU.server.leadsNot(names));
 }
 
 /** What of a server can be explained. */
-function whys({ id, up, role, term, votedFor }: ServerItem, { context }: Moment): Item[] {
+function whys({ id, up, role, term, votedFor }: ServerItem, { ui }: Moment): Item[] {
   const words = WORDS.ask;
-  const ask = (about: 'role' | 'term' | 'vote', label: string, refusal: string | null = null): Item => ({ id: `why-${about}`, label, refusal, run: () => context.emit('explain', { about, server: id }), shows: true });
+  const ask = (about: 'role' | 'term' | 'vote', label: string, refusal: string | null = null): Item => ({ id: `why-${about}`, label, refusal, run: () => ui.emit('explain', { about, server: id }), shows: true });
   return [
     ask('role', words.role[role], up ? null : MENU.server.down(`S${id}`)),
     ask('term', words.term(term)),
@@ -128,12 +128,12 @@ function clocks(servers: readonly ServerNow[], moment: Moment): Item[] {
 }
 
 function members(moment: Moment, act: (id: string, more?: Partial<Item>) => Item): Item[] {
-  const { context } = moment;
+  const { ui } = moment;
   const words = MENU.server;
   const leave = act('leave');
-  const [one] = context.targets.length === 1 ? context.targets : [];
-  const all = (kind: ServerItem['membership']): number[] => context.everyServer.filter((server) => server.membership === kind && !context.targets.includes(server)).map(({ id }) => id);
-  const voters = context.targets.filter(({ membership }) => membership === 'voter');
+  const [one] = ui.targets.length === 1 ? ui.targets : [];
+  const all = (kind: ServerItem['membership']): number[] => ui.everyServer.filter((server) => server.membership === kind && !ui.targets.includes(server)).map(({ id }) => id);
+  const voters = ui.targets.filter(({ membership }) => membership === 'voter');
   const joint: Input = { kind: 'set_members', voters: all('voter'), learners: all('learner'), stays_joint: true };
   return [
     act('join'),

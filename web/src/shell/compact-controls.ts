@@ -10,44 +10,44 @@ import { timeText, WORDS } from '../i18n/format';
 import { actionButton } from '../commands/action-buttons';
 import type { UiController } from '../controller/ui-controller';
 
-const playButton = (context: UiController): TemplateResult =>
-  actionButton(context, 'play', 'primary', html`<span aria-hidden="true">${context.playing ? '❚❚' : '▶'}</span> <span class="word">${action('play').label(context)}</span>`);
+const playButton = (ui: UiController): TemplateResult =>
+  actionButton(ui, 'play', 'primary', html`<span aria-hidden="true">${ui.playing ? '❚❚' : '▶'}</span> <span class="word">${action('play').label(ui)}</span>`);
 
 const clock = (timeUs: number): TemplateResult => html`<span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${timeText(timeUs)}</span>`;
 
 /** A sign in the place of a name that is heard. */
-const signed = (context: UiController, id: string, sign: string): TemplateResult => actionButton(context, id, '', html`<span aria-hidden="true">${sign}</span><span class="unseen">${action(id).label(context)}</span>`);
+const signed = (ui: UiController, id: string, sign: string): TemplateResult => actionButton(ui, id, '', html`<span aria-hidden="true">${sign}</span><span class="unseen">${action(id).label(ui)}</span>`);
 
 /** From bookmark to bookmark, and back to the page. */
-export function presenterBar(context: UiController, timeUs: number): TemplateResult {
-  const here = context.bookmark('here');
-  const { bookmarked } = context;
+export function presenterBar(ui: UiController, timeUs: number): TemplateResult {
+  const here = ui.bookmark('here');
+  const { bookmarked } = ui;
   const where = here ? BAR.at(here.name, bookmarked.indexOf(here) + 1, bookmarked.length) : bookmarked.length > 0 ? BAR.between(bookmarked.length) : BAR.none;
   return html`<div class="controls" part="controls" role="group" aria-label=${WORDS.controls.time}>
-    ${playButton(context)} ${signed(context, 'previous-bookmark', '‹')} ${signed(context, 'next-bookmark', '›')}
+    ${playButton(ui)} ${signed(ui, 'previous-bookmark', '‹')} ${signed(ui, 'next-bookmark', '›')}
     <span class="presented" role="status">${where}</span>
     <span class="grow"></span>
-    ${clock(timeUs)} ${actionButton(context, 'present')}
+    ${clock(timeUs)} ${actionButton(ui, 'present')}
   </div>`;
 }
 
 export const adoptStyles = (root: ParentNode): void => adopt(root, styles);
 
 /** What a reader needs who looks at a run in between: time, what is chosen, and the way to the full page. */
-export function slimBar(context: UiController, timeUs: number): TemplateResult {
+export function slimBar(ui: UiController, timeUs: number): TemplateResult {
   // The address is made when it is asked for: it holds the whole run.
   const leave = (event: Event): void => {
     const link = event.currentTarget as HTMLAnchorElement;
-    const fragment = context.linkFragment();
-    link.href = new URL(fragment.length <= LINK_CHARACTERS_MAX ? fragment : '#', new URL(context.elsewhere ?? '', document.baseURI)).href;
+    const fragment = ui.linkFragment();
+    link.href = new URL(fragment.length <= LINK_CHARACTERS_MAX ? fragment : '#', new URL(ui.elsewhere ?? '', document.baseURI)).href;
   };
   return html`<div class="controls" part="controls" role="group" aria-label=${WORDS.controls.time}>
-    ${playButton(context)} ${signed(context, 'step-back', '‹')} ${signed(context, 'step', '›')} ${signed(context, 'next-election', '›|')}
+    ${playButton(ui)} ${signed(ui, 'step-back', '‹')} ${signed(ui, 'step', '›')} ${signed(ui, 'next-election', '›|')}
     ${clock(timeUs)}
     <span class="grow"></span>
-    ${context.elsewhere === null
+    ${ui.elsewhere === null
       ? nothing
-      : html`<a class="remix" part="remix" href=${context.elsewhere} target="_blank" rel="noopener" title=${BAR.remixTells} @pointerdown=${leave} @focus=${leave} @click=${leave}>
+      : html`<a class="remix" part="remix" href=${ui.elsewhere} target="_blank" rel="noopener" title=${BAR.remixTells} @pointerdown=${leave} @focus=${leave} @click=${leave}>
           <span class="word">${BAR.remix}</span> <span aria-hidden="true">↗</span><span class="unseen short">${BAR.remix}</span>
         </a>`}
   </div>`;

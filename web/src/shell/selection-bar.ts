@@ -8,38 +8,38 @@ import type { Answer } from '../controller/last-read';
 import type { UiController } from '../controller/ui-controller';
 
 /** The bar under the stage: what the chosen servers can be made to do, and a value to propose. */
-export function selectionBar(context: UiController): TemplateResult {
-  const answer = context.lastRead.latest;
-  const [first] = context.targets;
-  const refusal = proposalRefusal(context);
+export function selectionBar(ui: UiController): TemplateResult {
+  const answer = ui.lastRead.latest;
+  const [first] = ui.targets;
+  const refusal = proposalRefusal(ui);
   const submit = (event: Event): void => {
     event.preventDefault();
     const field = (event.target as HTMLFormElement).elements.namedItem('value') as HTMLInputElement;
     // The run may have advanced since this was rendered.
-    const refusalNow = proposalRefusal(context);
-    if (refusalNow !== null) context.tell(refusalNow);
-    else if (context.attempt(() => context.propose(field.value, context.targets[0]?.id))) field.value = '';
+    const refusalNow = proposalRefusal(ui);
+    if (refusalNow !== null) ui.tell(refusalNow);
+    else if (ui.attempt(() => ui.propose(field.value, ui.targets[0]?.id))) field.value = '';
   };
-  const one = context.targets.length === 1 ? first : undefined;
-  return html`<div class="deck" part="deck" role="group" aria-label=${first ? serverNames(context.targets.map((server) => server.id)) : WORDS.deck.nobody}>
+  const one = ui.targets.length === 1 ? first : undefined;
+  return html`<div class="deck" part="deck" role="group" aria-label=${first ? serverNames(ui.targets.map((server) => server.id)) : WORDS.deck.nobody}>
     <p class="who">
       ${first
-        ? html`<b>${serverNames(context.targets.map((server) => server.id))}</b>
-            ${one ? html`<span title=${state(one)}>${state(one)}</span>` : html`<span>${WORDS.deck.servers(context.targets.length)}</span>`}`
-        : context.wallChosen > 0
-          ? html`<b>${WORDS.wall(context.wallChosen)}</b>`
+        ? html`<b>${serverNames(ui.targets.map((server) => server.id))}</b>
+            ${one ? html`<span title=${state(one)}>${state(one)}</span>` : html`<span>${WORDS.deck.servers(ui.targets.length)}</span>`}`
+        : ui.wallChosen > 0
+          ? html`<b>${WORDS.wall(ui.wallChosen)}</b>`
           : html`<b>${WORDS.deck.nobody}</b>`}
     </p>
-    ${first ? html`${actionButton(context, 'crash')} ${actionButton(context, 'restart')} ${actionButton(context, 'timeout', '', html`${WORDS.deck.timeOut.seen}<span class="unseen">${WORDS.deck.timeOut.unseen}</span>`)} ${actionButton(context, 'transfer')} ${actionButton(context, 'part')} ${moreButton()}` : nothing}
-    ${context.wallChosen > 0 && !first ? actionButton(context, 'remove-wall') : nothing}
-    ${first && !context.anyCut ? nothing : actionButton(context, 'heal')} ${first ? nothing : actionButton(context, 'add-server')}
+    ${first ? html`${actionButton(ui, 'crash')} ${actionButton(ui, 'restart')} ${actionButton(ui, 'timeout', '', html`${WORDS.deck.timeOut.seen}<span class="unseen">${WORDS.deck.timeOut.unseen}</span>`)} ${actionButton(ui, 'transfer')} ${actionButton(ui, 'part')} ${moreButton()}` : nothing}
+    ${ui.wallChosen > 0 && !first ? actionButton(ui, 'remove-wall') : nothing}
+    ${first && !ui.anyCut ? nothing : actionButton(ui, 'heal')} ${first ? nothing : actionButton(ui, 'add-server')}
     ${answer ? answerText(answer) : nothing}
     <form class="propose" @submit=${submit}>
       <input name="value" type="text" autocomplete="off" spellcheck="false" maxlength=${LIMITS.valueLength} aria-label=${WORDS.deck.value} placeholder=${WORDS.deck.placeholder} />
       <button type="submit" data-part="propose" aria-disabled=${refusal === null ? 'false' : 'true'} title=${refusal ?? WORDS.deck.proposeAbout(one?.id ?? 0)}>
         ${WORDS.deck.propose.seen}<span class="unseen">${one && refusal === null ? WORDS.deck.propose.unseen(one.id) : ''}</span>
       </button>
-      ${first ? nothing : actionButton(context, 'read')}
+      ${first ? nothing : actionButton(ui, 'read')}
     </form>
   </div>`;
 }

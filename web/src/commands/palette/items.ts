@@ -18,10 +18,10 @@ export interface PaletteItem extends Findable {
   readonly run: () => void;
 }
 
-export function actionsOf(context: UiController, run: (id: string) => void): PaletteItem[] {
+export function actionsOf(ui: UiController, run: (id: string) => void): PaletteItem[] {
   return ACTIONS.filter(({ id }) => id !== 'search').map((it) => {
-    const refusal = it.refusal(context);
-    return { kind: 'action', name: it.label(context), about: refusal ?? it.tells, english: inEnglish(ACTION_TEXTS)[it.id as keyof typeof ACTION_TEXTS][0], keys: it.keys, refusal, run: () => run(it.id) };
+    const refusal = it.refusal(ui);
+    return { kind: 'action', name: it.label(ui), about: refusal ?? it.tells, english: inEnglish(ACTION_TEXTS)[it.id as keyof typeof ACTION_TEXTS][0], keys: it.keys, refusal, run: () => run(it.id) };
   });
 }
 
@@ -30,8 +30,8 @@ export function doingsOf(doings: readonly SearchableCommand[], run: (doing: Sear
   return doings.map((one) => ({ kind: 'doing', name: one.name, about: one.refusal ?? '', keys: [], refusal: one.refusal, run: () => run(one) }));
 }
 
-export function serversOf(context: UiController, choose: (id: number) => void): PaletteItem[] {
-  return context.everyServer.map((server) => {
+export function serversOf(ui: UiController, choose: (id: number) => void): PaletteItem[] {
+  return ui.everyServer.map((server) => {
     const about = serverLabel(server).replace(/^S\d+[,，] ?/, '');
     return { kind: 'server', name: `S${server.id}`, about: `${SEARCH.server}${WORDS.sign.colon}${about}`, keys: server.id < 10 ? [String(server.id)] : [], refusal: null, run: () => choose(server.id) };
   });

@@ -21,31 +21,31 @@ export function bookmarkName(written: string): string {
 }
 
 /** All bookmarks, to be gone to, named otherwise or removed. */
-export function bookmarksSheet(context: UiController, { branches }: TimelineState): TemplateResult {
+export function bookmarksSheet(ui: UiController, { branches }: TimelineState): TemplateResult {
   const words = PAST.bookmarks;
-  const here = context.bookmark('here');
+  const here = ui.bookmark('here');
   const rename = (bookmark: Bookmark, event: Event): void => {
     const field = event.target as HTMLInputElement;
     const wanted = field.value;
     field.value = bookmark.name;
-    context.attempt(() => context.bookmarks.put({ ...bookmark, name: bookmarkName(wanted) }));
+    ui.attempt(() => ui.bookmarks.put({ ...bookmark, name: bookmarkName(wanted) }));
   };
   const remove = (bookmark: Bookmark, event: Event): void => {
     // The button that was pressed goes; the focus stays in the sheet.
     (event.currentTarget as HTMLElement).closest('.bookmarks')?.querySelector('button')?.focus();
-    context.attempt(() => context.bookmarks.remove(bookmark));
+    ui.attempt(() => ui.bookmarks.remove(bookmark));
   };
   return html`<div id="bookmarks" class="more bookmarks" popover role="group" aria-labelledby="bookmarks-head" @beforetoggle=${hangs(WIDTH_PX)}>
     <h2 id="bookmarks-head" class="head">${words.head}</h2>
     <p class="quiet">${words.about}</p>
     <div class="bookmarks-bar">
-      ${actionButton(context, 'bookmark', '', words.mark)}
-      ${actionButton(context, 'previous-bookmark', '', html`<span aria-hidden="true">‹</span> ${words.previous}`)}
-      ${actionButton(context, 'next-bookmark', '', html`${words.next} <span aria-hidden="true">›</span>`)}
+      ${actionButton(ui, 'bookmark', '', words.mark)}
+      ${actionButton(ui, 'previous-bookmark', '', html`<span aria-hidden="true">‹</span> ${words.previous}`)}
+      ${actionButton(ui, 'next-bookmark', '', html`${words.next} <span aria-hidden="true">›</span>`)}
     </div>
-    ${context.bookmarked.length === 0 ? html`<p class="quiet">${words.none}</p>` : nothing}
+    ${ui.bookmarked.length === 0 ? html`<p class="quiet">${words.none}</p>` : nothing}
     <ul>
-      ${context.bookmarked.map(
+      ${ui.bookmarked.map(
         (bookmark) => html`<li aria-current=${bookmark === here ? 'true' : nothing}>
           <input
             type="text"
@@ -59,7 +59,7 @@ export function bookmarksSheet(context: UiController, { branches }: TimelineStat
           ${
             bookmark === here
               ? html`<b>${words.here}</b>`
-              : html`<button type="button" data-part="visit" aria-label=${words.goTo(bookmark.name)} @click=${() => context.attempt(() => context.visit(bookmark))}>${words.go}</button>`
+              : html`<button type="button" data-part="visit" aria-label=${words.goTo(bookmark.name)} @click=${() => ui.attempt(() => ui.visit(bookmark))}>${words.go}</button>`
           }
           <button type="button" data-part="remove" aria-label=${words.removeIt(bookmark.name)} title=${words.remove} @click=${(event: Event) => remove(bookmark, event)}>×</button>
           <p class="quiet">${words.at(bookmark.timeUs, branchText(branches[bookmark.branch]?.name ?? ''))}</p>
