@@ -76,8 +76,11 @@ mod tests {
             names.extend(expected.split(", ").map(str::to_owned));
         }
         assert!(names.len() > 150, "{}", names.len());
-        // What stands there for editors is never written.
-        let missing: Vec<_> = names.iter().filter(|name| *name != "$schema" && word(name).is_none()).collect();
+        // These two fields of a file are never written to a link.
+        let missing: Vec<_> = names
+            .iter()
+            .filter(|name| !["$schema", "expect"].contains(&name.as_str()) && word(name).is_none())
+            .collect();
         assert!(missing.is_empty(), "append these to WORDS: {missing:?}");
     }
 }
