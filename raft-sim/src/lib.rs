@@ -34,7 +34,7 @@
 //!     assert_eq!(node.store().values()["color"], "blue");
 //! }
 //!
-//! // Everything done so far, lived again.
+//! // Replay the run.
 //! let mut again = World::new(world.scenario())?;
 //! again.advance(2_000_000, u64::MAX);
 //! assert_eq!(again.fingerprint(), world.fingerprint());

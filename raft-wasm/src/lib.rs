@@ -1,8 +1,8 @@
-//! The thin door between the Raft Playground's world and JavaScript: one class, [`Playground`].
+//! JavaScript bindings for raft-sim: one class, [`Playground`].
 //!
-//! Nothing is decided here. What is drawn in every frame is read from linear memory ([`Playground::frame`]); what is read
-//! on demand crosses as plain objects; whatever comes from outside is checked by raft-sim and answered with a `TypeError`
-//! or `RangeError` that names what was wrong. Such a refusal has the property `refusal`; any other exception is a bug.
+//! All logic is in raft-sim. Frames are read from linear memory ([`Playground::frame`]), and other data is returned as plain
+//! objects on demand. raft-sim validates all arguments; an invalid one throws a `TypeError` or `RangeError`
+//! that names it. Such a refusal has the property `refusal`; any other exception is a bug.
 
 #[cfg(feature = "trace")]
 mod evaluate;
