@@ -1,28 +1,24 @@
 //! A deterministic simulator for [`raft_core`]: virtual time, network, disks, clients, faults and checkers.
 //!
-//! # How a run flows
+//! # Runs
 //!
-//! A [`Scenario`] says everything that a run depends on: how many servers, under which conditions, the seed of all
-//! chance, and what is done to them when. A [`World`] lives it. It holds one queue of what is due: a message at the end
-//! of its way, a save done by a disk, a server to be woken, a client's question or answer. Taking the next of these,
-//! handing it to the server it concerns and carrying out what the server asks in return (save this, send that, apply
-//! this entry) is an event; time jumps from one event to the next. [`World::advance`] does that for a span of virtual
-//! time, [`World::step_event`] once.
+//! A [`Scenario`] defines a run: servers, options, seed and timed inputs. A [`World`] runs it with one queue of events:
+//! message arrivals, completed saves, timers, and client requests and answers. Each event is passed to its server, whose
+//! effects are then executed. Time jumps from one event to the next. [`World::advance`] runs for a span of virtual time,
+//! and [`World::step_event`] for one event.
 //!
-//! People and scripts act by [`Input`]s, between events. Each is recorded with its exact place, the moment and how many
-//! events of that very microsecond came before it, so [`World::scenario`] is at any time a scenario that lives the same
-//! run again.
+//! An [`Input`] acts between events. It is recorded with its microsecond and the number of earlier events in that
+//! microsecond, so [`World::scenario`] always replays the same run.
 //!
-//! After each step of a server the checkers look whether the paper's five properties (P Fig. 3), what they rest on, and those
-//! of changes of members and of reads still hold ([`Property`]); if not, the run stops with a [`Violation`].
+//! The checkers run after every step of a server. They cover the paper's five properties (P Fig. 3), their supporting
+//! invariants, membership and reads ([`Property`]). A [`Violation`] stops the run.
 //!
-//! # What is deterministic
+//! # Determinism
 //!
-//! All of it: the same scenario gives the same run to the last bit, natively and in WebAssembly, however it is divided
-//! into steps and whether or not anybody observes. [`World::fingerprint`] is 64 bits by which to prove that. There are
-//! no floats, no hash maps, no clock but the virtual one, and no shared stream of random numbers: every draw is a hash
-//! of what it is for ([`raft_core::random`]), so taking one input or one message away leaves the draws for all
-//! others as they were.
+//! The same scenario gives a bit-identical run, natively and in WebAssembly, regardless of step sizes and event recording.
+//! Compare runs with the 64-bit [`World::fingerprint`]. The simulator uses no floats, hash maps, system clock or shared
+//! random stream. Every draw is a hash of its purpose ([`raft_core::random`]), so removing one input or message does not
+//! change unrelated draws.
 //!
 //! ```
 //! use raft_sim::{Input, Scenario, World};
