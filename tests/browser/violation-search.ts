@@ -1,7 +1,6 @@
 /** The panel of searches, as its tests use it. */
 
-import { AxeBuilder } from '@axe-core/playwright';
-import type { Locator, Page } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 import { expect, type Playground } from './page';
 
 export class Panel {
@@ -35,9 +34,3 @@ export class Panel {
     return this.stories.first().locator('.steps li').allTextContents();
   }
 }
-
-/** What axe has against the page as it stands. */
-export const faultsOn = async (page: Page): Promise<string[]> => {
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')}: ${node.failureSummary ?? ''}`));
-};

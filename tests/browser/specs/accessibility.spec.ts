@@ -1,13 +1,6 @@
-import { AxeBuilder } from '@axe-core/playwright';
-import type { Page } from '@playwright/test';
+import { axeViolations } from '../axe';
 import { expect, leaderOf, neighbourOf, type Playground, test } from '../page';
 import { twoBranches, twoLeaders } from '../runs';
-
-/** What axe finds on the page as it is now, in words. */
-async function faults(page: Page): Promise<string[]> {
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')}: ${node.failureSummary ?? ''}`));
-}
 
 async function leaderAndWall(playground: Playground): Promise<void> {
   const { id } = await playground.elect();
@@ -54,30 +47,30 @@ for (const colorScheme of ['light', 'dark'] as const) {
     test.describe.configure({ timeout: 120_000 });
 
     test(`axe finds nothing at rest, with a leader behind a wall, and with the help open (${colorScheme})`, async ({ playground, page }) => {
-      expect(await faults(page), 'at rest').toEqual([]);
+      expect(await axeViolations(page), 'at rest').toEqual([]);
       await leaderAndWall(playground);
-      expect(await faults(page), 'with a leader behind a wall, chosen').toEqual([]);
+      expect(await axeViolations(page), 'with a leader behind a wall, chosen').toEqual([]);
       await playground.host.getByRole('tab', { name: /^S\d/ }).click();
       await playground.settled();
-      expect(await faults(page), 'with what a server holds').toEqual([]);
+      expect(await axeViolations(page), 'with what a server holds').toEqual([]);
       await playground.press('?');
       await expect(playground.help).toBeVisible();
-      expect(await faults(page), 'with the help open').toEqual([]);
+      expect(await axeViolations(page), 'with the help open').toEqual([]);
     });
 
     test(`axe finds nothing with learners, strangers, two majorities and a snapshot, nor in the sheets that hang from buttons (${colorScheme})`, async ({ playground, page }) => {
       await membersAndSnapshot(playground);
       await expect(playground.host.locator('.legend .joint')).toBeVisible();
       await expect(playground.host.locator('.cell.snapshot:visible').first()).toBeVisible();
-      expect(await faults(page), 'with members of all kinds').toEqual([]);
+      expect(await axeViolations(page), 'with members of all kinds').toEqual([]);
       await playground.host.locator('[data-part="more"]').click();
       await expect(playground.host.locator('#more')).toBeVisible();
-      expect(await faults(page), 'with what else a server can do').toEqual([]);
+      expect(await axeViolations(page), 'with what else a server can do').toEqual([]);
       await page.keyboard.press('Escape');
       await playground.host.locator('[data-part="rules"]').click();
       await expect(playground.host.locator('.rules summary').first()).toBeVisible();
       for (const summary of await playground.host.locator('.rules summary').all()) await summary.click();
-      expect(await faults(page), 'with all rules').toEqual([]);
+      expect(await axeViolations(page), 'with all rules').toEqual([]);
     });
 
     test(`axe finds nothing in sharing, with runs that were kept, and in the search box (${colorScheme})`, async ({ playground }) => {
@@ -85,38 +78,38 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await playground.press('f');
       await playground.press('o');
       await expect(playground.host.locator('[data-run]')).toBeVisible();
-      expect(await faults(playground.page), 'sharing').toEqual([]);
+      expect(await axeViolations(playground.page), 'sharing').toEqual([]);
       await playground.press('Escape');
       await playground.press('Control+k');
       await playground.page.keyboard.type('s');
       await expect(playground.host.getByRole('dialog', { name: 'Search' }).getByRole('option').first()).toBeVisible();
-      expect(await faults(playground.page), 'what was found').toEqual([]);
+      expect(await axeViolations(playground.page), 'what was found').toEqual([]);
     });
 
     test(`axe finds nothing in the past: on the time line, with branches and with reasons (${colorScheme})`, async ({ playground, page }) => {
       await inABranch(playground);
       await playground.host.locator('.events .ask').first().click();
       await expect(playground.host.locator('.chain li').nth(1)).toBeVisible();
-      expect(await faults(page), 'with reasons').toEqual([]);
+      expect(await axeViolations(page), 'with reasons').toEqual([]);
       await playground.host.locator('[data-part="branches"]').click();
       await expect(playground.host.locator('#branches')).toBeVisible();
-      expect(await faults(page), 'with the branches').toEqual([]);
+      expect(await axeViolations(page), 'with the branches').toEqual([]);
       await page.keyboard.press('Escape');
       await playground.host.locator('[data-part="go-to"]').click();
       await expect(playground.host.locator('#go-to')).toBeVisible();
-      expect(await faults(page), 'with what can be gone to').toEqual([]);
+      expect(await axeViolations(page), 'with what can be gone to').toEqual([]);
     });
 
     test(`axe finds nothing when a property is broken or an action refused (${colorScheme})`, async ({ playground, page }) => {
       await playground.press('h');
       await expect(playground.notice).toBeVisible();
-      expect(await faults(page), 'with a refusal').toEqual([]);
+      expect(await axeViolations(page), 'with a refusal').toEqual([]);
       await twoLeaders(playground);
       await expect(playground.violationCard).toBeVisible();
-      expect(await faults(page), 'with the evidence').toEqual([]);
+      expect(await axeViolations(page), 'with the evidence').toEqual([]);
       await playground.violationCard.getByRole('button', { name: 'Evidence' }).click();
       await expect(playground.host.locator('.checks .evidence')).toBeVisible();
-      expect(await faults(page), 'with all checks').toEqual([]);
+      expect(await axeViolations(page), 'with all checks').toEqual([]);
     });
   });
 }
@@ -129,7 +122,7 @@ test.describe('on a phone', () => {
     await playground.call((element) => void element.wall({ ax: 500, ay: 5_000, bx: 9_500, by: 5_000 }));
     await playground.page.touchscreen.tap(...Object.values(await playground.serverCentre(1)) as [number, number]);
     await playground.settled();
-    expect(await faults(page)).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
     const small = await playground.host.locator('button:visible, input:visible').evaluateAll((things) =>
       things
         .map((thing) => ({ name: thing.getAttribute('aria-label') ?? thing.textContent?.trim() ?? thing.tagName, box: (thing.closest('label') ?? thing).getBoundingClientRect() }))
@@ -200,8 +193,7 @@ test('the help is searched as one types, says when it has nothing, and shows all
   await expect(playground.help.getByRole('status')).toHaveText('1 line found');
   await field.fill('election  matchindex');
   await expect(playground.help.getByRole('status')).toHaveText('No results in the help. Ctrl K, or Command K, searches the page’s commands and views.');
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await field.fill('<b>zzz');
   await expect(playground.help.locator('dt')).toHaveCount(0);
   // What is written goes first, the sheet after it.
@@ -533,4 +525,9 @@ test.describe('at 200 %', () => {
     });
     expect(sharp, 'the canvas has two pixels for one').toBeCloseTo(2, 1);
   });
+});
+
+test('axe reports a button without a name inside the element', async ({ playground, page }) => {
+  await playground.stage.evaluate((stage) => stage.append(document.createElement('button')));
+  expect((await axeViolations(page)).join()).toContain('button-name');
 });

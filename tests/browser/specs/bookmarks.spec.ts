@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { AxeBuilder } from '@axe-core/playwright';
+import { axeViolations } from '../axe';
 import type { Scenario } from '../../../web/src/raft-playground';
 import { expect, Playground, test } from '../page';
 
@@ -186,7 +186,6 @@ test.describe('on a phone', () => {
     await open(playground);
     await expect(rows(playground)).toHaveCount(2);
     expect(await sheet(playground).evaluate((element) => element.scrollWidth - element.clientWidth)).toBeLessThanOrEqual(0);
-    const { violations } = await new AxeBuilder({ page }).analyze();
-    expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
   });
 });

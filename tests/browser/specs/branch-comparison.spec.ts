@@ -1,6 +1,6 @@
 // Two branches of a run on two stages, in step, with the first difference of each.
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Locator } from '@playwright/test';
+import { axeViolations } from '../axe';
 import { expect, type Playground, test } from '../page';
 import { twoBranches } from '../runs';
 
@@ -24,8 +24,7 @@ test('two branches stand side by side, each under its name with the first event 
   await expect(first(playground, 0)).toContainText('First difference:');
   await expect(first(playground, 1)).toContainText('Not done here. Instead:');
   await expect(playground.notice).toContainText('Your actions apply to “branch 1”; “run” stays in sync.');
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 });
 
 test('both are in step, and servers that differ are named as the two states have them', async ({ playground }) => {

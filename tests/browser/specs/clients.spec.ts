@@ -1,4 +1,4 @@
-import { AxeBuilder } from '@axe-core/playwright';
+import { axeViolations } from '../axe';
 import { xOf, yOf } from '../../../web/src/views/diagram/layout';
 import { planFor } from '../../../web/src/views/clients/lane-layout';
 import { expect, type Playground, test } from '../page';
@@ -86,8 +86,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await expect(stale).toHaveCount(1);
       await expect(stale).toContainText('read k1 → nothing');
       await expect(stale).toContainText('no order of the operations explains it');
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([]);
+      expect(await axeViolations(page)).toEqual([]);
       // At the moment at which it was asked for, nobody knows yet what it will show.
       await stale.getByRole('button').click();
       await expect(lanes(playground).locator('tr.stale')).toHaveCount(0);

@@ -1,4 +1,4 @@
-import { AxeBuilder } from '@axe-core/playwright';
+import { axeViolations } from '../axe';
 import { expect, type Playground, test } from '../page';
 import { twoBranches } from '../runs';
 
@@ -80,7 +80,6 @@ test.describe('on a phone', () => {
     await compared(playground).getByRole('button', { name: 'Compare', exact: true }).click();
     await expect(compared(playground)).toContainText('The branches diverge at');
     expect(await sheet(playground).evaluate((element) => element.scrollWidth - element.clientWidth)).toBeLessThanOrEqual(0);
-    const { violations } = await new AxeBuilder({ page }).analyze();
-    expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([]);
+    expect(await axeViolations(page)).toEqual([]);
   });
 });

@@ -1,5 +1,5 @@
 /** What attributes, methods and events of the element promise: docs/embedding.md. */
-import AxeBuilder from '@axe-core/playwright';
+import { axeViolations } from '../axe';
 import { expect, openHostPage, Playground, type RaftPlayground, test } from '../page';
 import type { Page } from '@playwright/test';
 
@@ -284,8 +284,7 @@ for (const theme of ['light', 'dark']) {
       await playground.ready();
       await playground.server(2).click();
       await playground.settled();
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 120)).join(' ')}`)).toEqual([]);
+      expect(await axeViolations(page)).toEqual([]);
       // Nothing is wider than the frame.
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
     });

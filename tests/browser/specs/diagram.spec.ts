@@ -1,5 +1,5 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Locator } from '@playwright/test';
+import { axeViolations } from '../axe';
 import { type Plan, planFor, type View, xOf, yOf } from '../../../web/src/views/diagram/layout';
 import { expect, neighbourOf, type Playground, test } from '../page';
 
@@ -336,8 +336,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await playground.elect();
       const drawn = await new Drawn(playground).open();
       await drawn.walkTo(/S\d/);
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      expect(violations.map(({ id, nodes }) => `${id}: ${nodes.map((node) => node.html).join(' ')}`)).toEqual([]);
+      expect(await axeViolations(page)).toEqual([]);
     });
   });
 }

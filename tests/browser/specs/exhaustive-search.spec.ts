@@ -2,8 +2,9 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { axeViolations } from '../axe';
 import { raftSim } from '../cli';
-import { faultsOn, Panel } from '../violation-search';
+import { Panel } from '../violation-search';
 import { expect, test } from '../page';
 
 /** What the command prints, whatever its exit code says of what it found. */
@@ -251,16 +252,16 @@ for (const colorScheme of ['light', 'dark'] as const) {
       const panel = new Everything(playground);
       await panel.open('match_starts_at_zero');
       await panel.root.locator('.hunt-more > summary').click();
-      expect(await faultsOn(page), 'the form').toEqual([]);
+      expect(await axeViolations(page), 'the form').toEqual([]);
       await panel.open();
       await panel.write({ Steps: 40 });
       await panel.part('start').click();
       await expect.poll(() => panel.figure('Depth')).toBeGreaterThan(3);
       await panel.part('pause').click();
-      expect(await faultsOn(page), 'paused').toEqual([]);
+      expect(await axeViolations(page), 'paused').toEqual([]);
       await panel.part('cancel').click();
       await panel.root.locator('summary', { hasText: 'By depth' }).click();
-      expect(await faultsOn(page), 'what came of it').toEqual([]);
+      expect(await axeViolations(page), 'what came of it').toEqual([]);
     });
   });
 }

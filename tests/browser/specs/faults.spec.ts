@@ -1,5 +1,5 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Locator } from '@playwright/test';
+import { axeViolations } from '../axe';
 import { expect, type Playground, test } from '../page';
 
 const drawer = (playground: Playground): Locator => playground.host.locator('.faults');
@@ -180,8 +180,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await button(playground, 'Flaky').click();
       await playground.call((element) => element.crash(1));
       await expect(setNow(playground)).toHaveCount(2);
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      expect(violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')}: ${node.failureSummary ?? ''}`))).toEqual([]);
+      expect(await axeViolations(page)).toEqual([]);
     });
   });
 }

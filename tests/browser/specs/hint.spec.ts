@@ -1,4 +1,4 @@
-import { AxeBuilder } from '@axe-core/playwright';
+import { axeViolations } from '../axe';
 import { expect, type Playground, test } from '../page';
 
 test.use({ visited: false });
@@ -12,8 +12,7 @@ test('a first visit is told three steps, which do not return', async ({ playgrou
     await expect(hint(playground).getByRole('status')).toContainText(says);
     if (at < 2) await press(playground, 'Next');
   }
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await press(playground, 'Done');
   await expect(hint(playground)).toHaveCount(0);
   await expect(playground.host.locator('.controls [data-action="play"]')).toBeFocused();

@@ -1,5 +1,5 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Locator } from '@playwright/test';
+import { axeViolations } from '../axe';
 import { expect, leaderOf, type Playground, type Point, test } from '../page';
 
 const menuOf = (playground: Playground): Locator => playground.host.getByRole('menu');
@@ -325,7 +325,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
     test.use({ colorScheme });
 
     test(`axe finds nothing in the menus (${colorScheme})`, async ({ playground, page }) => {
-      const faults = async () => (await new AxeBuilder({ page }).analyze()).violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')}: ${node.failureSummary ?? ''}`));
+      const faults = () => axeViolations(page);
       await playground.elect();
       await openAt(playground, await playground.serverCentre(1));
       expect(await faults(), 'of a server').toEqual([]);

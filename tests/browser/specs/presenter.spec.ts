@@ -1,4 +1,4 @@
-import { AxeBuilder } from '@axe-core/playwright';
+import { axeViolations } from '../axe';
 import { expect, type Playground, test } from '../page';
 
 const controls = (playground: Playground) => playground.host.locator('.controls');
@@ -55,8 +55,7 @@ test('it begins from the sheet for sharing and ends by its button; without bookm
   await playground.host.locator('dialog.share').getByRole('button', { name: 'Present', exact: true }).click();
   await expect(playground.host.locator('dialog')).toHaveCount(0);
   await expect(shown(playground)).toHaveText('No bookmarks yet. Press B to add one.');
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await playground.press('p');
   await expect(playground.host.locator('header')).toHaveCount(0);
   await controls(playground).getByRole('button', { name: 'Leave', exact: true }).click();

@@ -1,6 +1,6 @@
 // The panel of one server: Figure 2's fields, what they mean, and what is so just now.
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Locator } from '@playwright/test';
+import { axeViolations } from '../axe';
 import { expect, type Playground, test } from '../page';
 
 const panel = (playground: Playground): Locator => playground.host.getByRole('tabpanel');
@@ -111,8 +111,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await playground.host.locator('.key summary').click();
       await panel(playground).getByRole('button', { name: 'currentTerm', exact: true }).focus();
       await expect(tip(playground)).toBeVisible();
-      const { violations } = await new AxeBuilder({ page }).analyze();
-      expect(violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')}: ${node.failureSummary ?? ''}`))).toEqual([]);
+      expect(await axeViolations(page)).toEqual([]);
     });
   });
 }

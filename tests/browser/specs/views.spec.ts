@@ -1,7 +1,7 @@
 // What holds of every view, sheet and menu: nothing for axe to find, room at 320 pixels and at 200 %, and no animation where none is
 // wanted. In the light and in the dark axe looks here at what no other spec shows it.
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
+import { axeViolations } from '../axe';
 import { expect, type Playground, test } from '../page';
 import { twoBranches, twoLeaders } from '../runs';
 
@@ -173,11 +173,6 @@ async function each(playground: Playground, look: (name: string) => Promise<void
   }
 }
 
-async function foundByAxe(page: Page): Promise<string[]> {
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  return violations.flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target.join(' ')}: ${node.failureSummary ?? ''}`));
-}
-
 test.describe.configure({ timeout: 300_000 });
 
 const NOWHERE_ELSE = ['the search', 'a story on two stages', 'a server’s state, with its disk being edited', 'the menu of a message', 'the menu of a wall', 'the scenes', 'the presenter’s stage', 'two branches side by side', 'two branches on two stages', 'the bookmarks'];
@@ -192,7 +187,7 @@ for (const [looks, options, names] of [
     test.use(options);
 
     test(`axe finds nothing in views, sheets and menus (${looks})`, async ({ playground, page }) => {
-      await each(playground, async (name) => expect.soft(await foundByAxe(page), name).toEqual([]), names);
+      await each(playground, async (name) => expect.soft(await axeViolations(page), name).toEqual([]), names);
     });
   });
 }

@@ -1,6 +1,6 @@
-import { AxeBuilder } from '@axe-core/playwright';
 import type { Page } from '@playwright/test';
-import { faultsOn, Panel } from '../violation-search';
+import { axeViolations } from '../axe';
+import { Panel } from '../violation-search';
 import { expect, test } from '../page';
 
 const RULE = 'vote_only_for_up_to_date_log';
@@ -126,8 +126,7 @@ test('a stale read is found with the rule off that prevents it, and plays beside
   await playground.call((element) => void element.jump('leader'));
   await expect.poll(term).toMatch(/^S\d leads term 1$/);
   await expect(here.locator('p')).toHaveText(await term());
-  const { violations } = await new AxeBuilder({ page }).analyze();
-  expect(violations.map(({ id, nodes }) => `${id} ${nodes[0]?.html}`)).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 
   // What is done to one makes it another run.
   await playground.call((element) => element.crash(3));
@@ -336,10 +335,10 @@ for (const colorScheme of ['light', 'dark'] as const) {
       await panel.open(RULE);
       await panel.root.locator('.hunt-rules > summary').click();
       await panel.root.locator('.hunt-more > summary').click();
-      expect(await faultsOn(page), 'the form').toEqual([]);
+      expect(await axeViolations(page), 'the form').toEqual([]);
       await panel.find();
       await panel.part('play-story').first().click();
-      expect(await faultsOn(page), 'a story that is played').toEqual([]);
+      expect(await axeViolations(page), 'a story that is played').toEqual([]);
     });
   });
 }
