@@ -88,3 +88,13 @@ fn only_commits_are_thinned_out_in_a_long_run_and_jumps_still_find_them() {
     history.jump(Mark::Commit, true).unwrap();
     assert_eq!(history.moment(), last_commit);
 }
+
+#[test]
+fn seeking_to_just_before_a_manual_input_undoes_it() {
+    let mut history = start();
+    history.step_event();
+    let before = Moment { events: 0, ..history.moment() };
+    history.apply(Input::Crash { server: S1, written: 0 }).unwrap();
+    history.seek(before).unwrap();
+    assert_eq!((history.moment(), history.world().servers()[0].is_up()), (before, true));
+}

@@ -475,12 +475,14 @@ impl World {
         while self.violation().is_none()
             && (self.now < until || self.events_at_now < to.events)
             && self.next_event_at().is_some_and(|next| next <= until)
-            && (to.events > 0 || self.next_planned_at() == Some(until))
+            && to.events > 0
         {
             self.step_event();
         }
         if self.violation().is_none() {
             self.pass_to(until);
+            // Inputs that come before the first event of this microsecond.
+            self.apply_planned();
         }
     }
 
