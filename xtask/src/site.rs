@@ -76,13 +76,14 @@ pub(crate) fn engine(tools: &Tools) -> Result<bool, Error> {
     let toolchain = tools.wasm()?;
     let wasm_bindgen = tools.wasm_bindgen()?;
     tools.web_packages()?;
+    let size_options = size_options(&toolchain);
 
     for Module { about, name, fast, features } in &MODULES {
         // One profile for all modules, so that they share the compiled macros and build scripts.
-        let level: &[&str] = if *fast { &["--config", "profile.wasm.opt-level=3"] } else { &[] };
-        let words = ["build", "--profile", "wasm", "--target", toolchain::WASM, "--package", "raft-wasm"];
-        step(&format!("Compile {about} to WebAssembly (cargo build)"), |step| {
-            step.run(&mut toolchain.cargo(workspace, &[&words, level, *features].concat()))?.ok().map(drop)
+        let level: &[&str] = if *fast { &["--config", "profile.wasm.opt-level=3"] } else { size_options };
+        let words = ["rustc", "--profile", "wasm", "--target", toolchain::WASM, "--package", "raft-wasm"];
+        step(&format!("Compile {about} to WebAssembly (cargo rustc)"), |step| {
+            step.run(&mut toolchain.cargo(workspace, &[&words, *features, level].concat()))?.ok().map(drop)
         })?;
 
         // The next one is compiled to the same file.
@@ -124,6 +125,19 @@ fn page(tools: &Tools) -> Result<bool, Error> {
     })?;
     stamp.write()?;
     Ok(true)
+}
+
+/// Makes LLVM copy a struct with one `memory.copy` instead of a row of loads and stores, which saves 4 kB gzipped.
+/// LLVM's options are not stable, so it is passed only to a compiler that lists it.
+fn size_options(toolchain: &toolchain::Toolchain) -> &'static [&'static str] {
+    let mut rustc = Command::new("rustc");
+    toolchain.prepare(&mut rustc);
+    let help = rustc.arg("-Cllvm-args=--help-hidden").output();
+    if help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains("--max-store-memcpy=")) {
+        &["--", "-Cllvm-args=-max-store-memcpy=1"]
+    } else {
+        &[]
+    }
 }
 
 fn engine_stamp(workspace: &Workspace) -> Stamp {
