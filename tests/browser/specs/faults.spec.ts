@@ -74,7 +74,7 @@ test('one direction has dials of its own; where links differ, the field says so'
   await expect(dial(playground, 'delay_us_max'), 'the longest is not below the shortest').toHaveValue('90');
   await turn(playground, 'duplicate_ppm', '2.5');
   await drawer(playground).getByLabel(/^In order/).check();
-  await expect(setNow(playground)).toHaveText(/S2 → S4: 90 ms, 2.5 % twice, in order/);
+  await expect(setNow(playground)).toHaveText(/S2 → S4: 90 ms, 2.5 % duplicated, in order/);
   await button(playground, 'Cut').click();
   expect((await playground.state()).links_cut).toEqual([{ from: 2, to: 4, by: 'hand' }]);
   await button(playground, 'Repair').click();
