@@ -221,7 +221,7 @@ fn a_configuration_that_cannot_be_is_not_read() {
     let nobody_decides = read(r#"{"voters":[],"learners":[1]}"#).unwrap_err();
     assert!(nobody_decides.starts_with(&InvalidConfiguration::Empty.to_string()));
     assert_eq!(read(r#"{"voters":[]}"#), Ok(Configuration::unknown()), "a server that joins knows nobody");
-    assert!(read(r#"{"voters":[1,1]}"#).unwrap_err().contains("S1 stands twice"));
+    assert!(read(r#"{"voters":[1,1]}"#).unwrap_err().contains("S1 occurs twice"));
     assert!(read(r#"{"voters":[1],"old":[]}"#).unwrap_err().contains("no voter"));
     assert!(read(r#"{"voters":[1],"learner":[2]}"#).unwrap_err().contains("unknown field"));
     assert_eq!(read(r#"{"voters":[2,1]}"#), Ok(Configuration::of_voters([1, 2].map(ServerId)).unwrap()));

@@ -157,7 +157,7 @@ export const HUNT = spoken('hunt', {
   came: {
     depth: 'Depth',
     all: 'States',
-    unique: 'Distinct',
+    unique: 'Unique',
     pace: 'States/second',
     memory: 'Memory',
     memoryOf: (used: string, most: string) => `${used} MB of ${most} MB`,

@@ -8,7 +8,8 @@ import { type Thorough, ExhaustiveWorker } from './exhaustive-worker';
 
 interface Glue {
   readonly Explorer: new (ask: SearchRequest) => Explorer;
-  readonly ExhaustiveSearch: new (bounds: Bounds) => Thorough;
+  /** The exhaustive search, by its released name in raft-wasm. */
+  readonly Everything: new (bounds: Bounds) => Thorough;
   initSync(options: { module: WebAssembly.Module }): { readonly memory: { readonly buffer: ArrayBuffer } };
 }
 
@@ -39,6 +40,6 @@ scope.onmessage = ({ data }: MessageEvent<First | WorkerRequest>) => {
   };
   labour =
     'bounds' in begin
-      ? new ExhaustiveWorker(begin, { ...around, open: (bounds) => new (glue().ExhaustiveSearch)(bounds) })
+      ? new ExhaustiveWorker(begin, { ...around, open: (bounds) => new (glue().Everything)(bounds) })
       : new RandomSearchWorker(begin, { ...around, open: (ask) => new (glue().Explorer)(ask) });
 };
