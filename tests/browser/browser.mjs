@@ -34,3 +34,9 @@ export const CHROMIUM_ARGS = [
   '--disable-component-update',
   '--disable-sync',
 ];
+
+/** The headless shell beside that browser, or else the browser. The shell opens pages with less work, but has no tabs. */
+export function headlessShellPath() {
+  const browser = chromiumPath();
+  return runs(`${browser}-headless-shell`) ? `${browser}-headless-shell` : browser;
+}

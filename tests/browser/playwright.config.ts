@@ -1,6 +1,6 @@
 import { defineConfig } from '@playwright/test';
 import { resolve } from 'node:path';
-import { CHROMIUM_ARGS, chromiumPath } from './browser.mjs';
+import { CHROMIUM_ARGS, headlessShellPath } from './browser.mjs';
 
 const port = Number(process.env['RAFT_TEST_PORT'] ?? 4199);
 const dist = resolve(import.meta.dirname, process.env['RAFT_TEST_DIST'] ?? '../../dist');
@@ -26,7 +26,7 @@ export default defineConfig({
     baseURL: `http://127.0.0.1:${port}/`,
     browserName: 'chromium',
     headless: true,
-    launchOptions: { executablePath: chromiumPath(), args: CHROMIUM_ARGS },
+    launchOptions: { executablePath: headlessShellPath(), args: CHROMIUM_ARGS },
     viewport: { width: 1280, height: 800 },
     colorScheme: 'light',
     // What a service worker answers, no test sees asked for: only its own tests have one.

@@ -135,9 +135,7 @@ impl Tools {
 }
 
 fn find_browser() -> Option<Browser> {
-    // The headless shell comes first: it opens a page with much less work than the whole browser.
-    let names =
-        ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
+    let names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome"];
     let in_applications = || {
         let path = PathBuf::from("/Applications/Google Chrome.app/Contents/MacOS/Google Chrome");
         path.is_file().then_some(path)
