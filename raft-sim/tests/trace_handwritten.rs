@@ -516,3 +516,16 @@ fn a_follower_may_begin_behind_the_snapshot_of_its_leader() {
         );
     }
 }
+
+#[test]
+fn a_follower_may_compact_older_entries_that_only_an_initial_snapshot_covers() {
+    let leader = "1 begin term=3 snapshot=[53,3] commit=53 leads=true";
+    let follower = "2 begin term=3 snapshot=[50,2] entries=[[2],[2]] commit=50";
+    let (snapshot, restart) = ("2 snapshot last=[51,2]", "2 restart term=3 snapshot=[51,2]");
+    // Only the last line is wrong.
+    let notes =
+        [leader, follower, "2 commit index=51", snapshot, "2 crash", restart, "2 commit index=52", "2 commit index=51"];
+    breaks(Property::IndexesNeverFall, "", &[], &notes, "S2 has taken its commit index back from 52 to 51.");
+    let uncommitted = "S2 has a snapshot that ends with the entry 51.2, which is not committed.";
+    breaks(Property::StateMachineSafety, "", &[], &[leader, follower, snapshot], uncommitted);
+}
