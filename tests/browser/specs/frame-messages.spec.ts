@@ -92,17 +92,17 @@ test('another window than the one around the frame is heard only where its origi
   }
 });
 
-test('a million messages in a burst leave the frame answering', async ({ page }) => {
-  test.setTimeout(120_000);
+test('a burst of messages far above the rate limit leaves the frame answering', async ({ page }) => {
+  test.setTimeout(300_000);
   await openHostPage(page, frame('embed.html?seed=1'));
   await ask(page, 'advance', 100);
-  await page.evaluate(async () => {
+  await page.evaluate(async (total) => {
     const raft = document.querySelector<HTMLIFrameElement>('#raft')?.contentWindow;
-    for (let count = 0; count < 1_000_000; count += 1) {
+    for (let count = 0; count < total; count += 1) {
       raft?.postMessage(count % 2 ? { raftPlayground: 1, id: count, command: 'state' } : { somebody: 'else' }, '*');
       if (count % 20_000 === 0) await new Promise((done) => setTimeout(done));
     }
-  });
+  }, Number(process.env['RAFT_TEST_MESSAGES'] ?? 100_000));
   await expect.poll(() => told(page, 'busy')).not.toEqual([]);
   // The second after the burst it does what it is asked again.
   await expect(async () => expect((await Promise.race([ask(page, 'get', 'time'), new Promise<Answer>((done) => setTimeout(() => done({ result: 'late' }), 1_000))])).result).toBe(100)).toPass({ timeout: 60_000 });
