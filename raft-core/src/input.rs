@@ -246,7 +246,7 @@ impl fmt::Display for Rejected {
                 write!(f, "a membership change is in progress since index {index}")
             }
             Self::NothingCommittedInTerm { term } => {
-                write!(f, "no entry of term {term} is committed yet")
+                write!(f, "no entry of term {term} is committed yet; change the members after that")
             }
             Self::NothingToChange => f.write_str("the configuration already has these members"),
             Self::NotJoint => f.write_str("no committed joint configuration to leave"),

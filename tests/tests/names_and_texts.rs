@@ -253,7 +253,10 @@ fn logs_that_hold_the_same_are_the_same_however_they_came_about() {
 fn a_refusal_says_what_was_wrong_what_was_found_and_what_was_expected() {
     let table = [
         (Rejected::NotAVoter, "not a voter"),
-        (Rejected::NothingCommittedInTerm { term: Term(3) }, "no entry of term 3 is committed yet"),
+        (
+            Rejected::NothingCommittedInTerm { term: Term(3) },
+            "no entry of term 3 is committed yet; change the members after that",
+        ),
         (Rejected::TermsUsedUp, "limit reached: at most 9007199254740991 terms"),
         (
             Rejected::UnknownSave { claimed: SaveNumber(9), issued: SaveNumber(2) },

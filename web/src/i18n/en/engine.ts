@@ -12,7 +12,7 @@ const rejections: TextTable<Rejections> = {
   lease_may_run: ({ us_ago }) => `a lease from ${us_ago} µs ago may be valid; wait for the election timeout`,
   not_a_voter: () => 'not a voter',
   change_under_way: ({ index }) => `a membership change is in progress since index ${index}`,
-  nothing_committed_in_term: ({ term }) => `no entry of term ${term} is committed yet`,
+  nothing_committed_in_term: ({ term }) => `no entry of term ${term} is committed yet; change the members after that`,
   nothing_to_change: () => 'the configuration already has these members',
   not_joint: () => 'no committed joint configuration to leave',
   invalid_members: (why) => (why.because === 'empty' ? 'the configuration needs a voter' : why.because === 'twice' ? `S${why.server} is listed twice` : `S${why.server} is both a voter and a learner`),
