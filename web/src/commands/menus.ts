@@ -198,7 +198,8 @@ export class Menus {
     if (!opened) return;
     this.opened = undefined;
     document.removeEventListener('pointerdown', this.outside, true);
-    const within = this.place.matches(':focus-within');
+    // Chromium does not apply `:focus-within` to the ancestors of an open popover.
+    const within = this.place.querySelector(':focus') !== null;
     render(nothing, this.place);
     if (within && opened.from?.isConnected) opened.from.focus();
     if (goOn && opened.played && !this.ui.ended) this.ui.play();
