@@ -159,10 +159,8 @@ const VIEWS: Readonly<Record<string, (playground: Playground) => Promise<void>>>
 };
 
 /** Each view on a page that was loaded for it. */
-async function each(playground: Playground, look: (name: string) => Promise<void>, names: readonly string[] = Object.keys(VIEWS)): Promise<void> {
-  for (const name of names) {
-    const open = VIEWS[name];
-    if (!open) throw new Error(`no view is called ${name}`);
+async function each(playground: Playground, look: (name: string) => Promise<void>): Promise<void> {
+  for (const [name, open] of Object.entries(VIEWS)) {
     await test.step(name, async () => {
       await playground.page.reload();
       await playground.ready();
@@ -176,21 +174,26 @@ async function each(playground: Playground, look: (name: string) => Promise<void
 test.describe.configure({ timeout: 300_000 });
 
 const NOWHERE_ELSE = ['the search', 'a story on two stages', 'a server’s state, with its disk being edited', 'the menu of a message', 'the menu of a wall', 'the scenes', 'the presenter’s stage', 'two branches side by side', 'two branches on two stages', 'the bookmarks'];
-const WITH_COLOURS = Object.keys(VIEWS);
 
-for (const [looks, options, names] of [
-  ['in the light', { colorScheme: 'light' }, NOWHERE_ELSE],
-  ['in the dark', { colorScheme: 'dark' }, NOWHERE_ELSE],
-  ['with forced colours', { contextOptions: { forcedColors: 'active' } }, WITH_COLOURS],
-] as const) {
-  test.describe(looks, () => {
-    test.use(options);
+test.describe('with reduced motion', () => {
+  test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-    test(`axe finds nothing in views, sheets and menus (${looks})`, async ({ playground, page }) => {
-      await each(playground, async (name) => expect.soft(await axeViolations(page), name).toEqual([]), names);
+  // Opening a view takes as long as checking it, so it is opened once for all colour schemes.
+  for (const [name, open] of Object.entries(VIEWS)) {
+    test(`nothing is animated, and axe finds nothing: ${name}`, async ({ playground, page }) => {
+      await open(playground);
+      await playground.settled();
+      // The document's list leaves out shadow trees.
+      expect(await playground.call((element) => [document, element.shadowRoot].map((root) => root?.getAnimations().length))).toEqual([0, 0]);
+      const themes = NOWHERE_ELSE.includes(name) ? ([{ colorScheme: 'dark' }, { colorScheme: 'light' }] as const) : [];
+      for (const media of [...themes, { forcedColors: 'active' } as const]) {
+        await page.emulateMedia(media);
+        await playground.settled();
+        expect.soft(await axeViolations(page), JSON.stringify(media)).toEqual([]);
+      }
     });
-  });
-}
+  }
+});
 
 /** What sticks out of the window at a side, or out of what it stands in; what scrolls by itself may be wider than it shows. */
 const stickingOut = (page: Page): Promise<string[]> =>
@@ -239,11 +242,3 @@ for (const width of [1_100, 1_280]) {
     });
   });
 }
-
-test.describe('with reduced motion', () => {
-  test.use({ contextOptions: { reducedMotion: 'reduce' } });
-
-  test('no view, sheet or menu is animated', async ({ playground, page }) => {
-    await each(playground, async (name) => expect.soft(await page.evaluate(() => document.getAnimations().length), name).toBe(0));
-  });
-});
