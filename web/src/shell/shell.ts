@@ -20,6 +20,7 @@ import { controlBar, topBar } from './controls';
 import { selectionBar } from './selection-bar';
 import type { Hint } from './first-visit-hint';
 import { languageSheet } from './language-menu';
+import type { Places } from '../ui/places';
 import type { Lazy } from '../ui/lazy';
 import { Dialogs } from './dialogs';
 import { legend } from './legend';
@@ -33,6 +34,7 @@ import type { UiController } from '../controller/ui-controller';
 
 /** Everything around the stage: fetches what it shows, at its own pace, and lays it out. */
 export class Shell {
+  private readonly places: Places = {};
   private readonly parts: LazyRegistry;
   private readonly scenes: ScenesPanel;
   private readonly sheets: Dialogs;
@@ -162,13 +164,15 @@ export class Shell {
     return html`
       <div class=${`page ${look}${live ? ' live' : ''}`} part="page">
         ${!full ? html`<div class="unseen"><slot name="title">${WORDS.title}</slot></div>` : topBar(ui, this.scenes.button(ui.sceneTitle))}
-        ${!full || this.hintIsOver ? nothing : (this.hint.part?.bar() ?? nothing)}
+        <div class="bar-place">${this.places.bar?.()}${!full || this.hintIsOver ? nothing : this.hint.part?.bar()}</div>
+        <div class="cover-place">${this.places.cover?.()}</div>
+        <div class="caption-place">${this.places.caption?.()}</div>
         <div class="stage" part="stage">
           ${legend(this.coarse.matches, ui.notice, ui.news, joint, { preVote: ui.options.pre_vote ?? false, ...seen })} ${live || ui.failed ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
           ${ui.failed ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined) : nothing}
         </div>
         ${this.broken() ?? (full ? selectionBar(ui) : nothing)}
-        ${full ? this.side.render(this.timeline.number) : nothing}
+        ${full ? this.side.render(this.timeline.number, this.places.story?.()) : nothing}
         ${look === 'none' ? nothing : html`<div class="line-place" part="line">${this.timeline.line()}</div>`}
         ${full ? controlBar(ui) : this.bar(look, live?.cluster.timeUs ?? 0)}
       </div>

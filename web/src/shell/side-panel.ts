@@ -133,10 +133,11 @@ export class SidePanel {
     if ((view && !view.part) || (this.tabs.open === 'server' && !this.state.part)) this.tabs.show('events');
   }
 
-  render(eventCount: number): TemplateResult {
+  render(eventCount: number, story: unknown): TemplateResult {
     const { ui } = this;
     const [server] = ui.targets;
     return html`<div class="side" part="side">
+      <div class="story-place">${story}</div>
       <section class="panel top" aria-label=${WORDS.panels.logs}>
         <h2 class="head">${WORDS.panels.logs}</h2>
         <div class="logs-place"></div>
