@@ -309,7 +309,7 @@ const DEFINED: readonly Defined[] = [
     group: 'run',
     keys: ['f'],
     refusal: always,
-    run: (ui) => ui.reset({ seed: ui.running().cluster.freshSeed() }),
+    run: (ui) => ui.reset({ seed: ui.running().ownSimulation.freshSeed() }),
   },
   { id: 'hunt', group: 'run', keys: ['B'], refusal: always, run: (ui) => ui.emit('openViolationSearch') },
   {
@@ -339,6 +339,7 @@ const DEFINED: readonly Defined[] = [
 export const ACTIONS: readonly Action[] = DEFINED.map((it) => ({
   label: () => ACTION_TEXTS[it.id][0],
   ...it,
+  refusal: (ui) => ui.recording?.refusal(it.id) ?? it.refusal(ui),
   get tells() {
     return ACTION_TEXTS[it.id][1];
   },

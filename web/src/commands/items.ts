@@ -1,7 +1,7 @@
 /** What menus are made of: items from the one list of actions, and from what else can be done to a run. */
 
 import { type Action, keyText, leaderOf } from './actions';
-import type { Standing } from '../engine/simulation';
+import type { Standing } from '../engine/run';
 import type { Input } from '../engine/types';
 import type { Settings } from '../engine/fault-settings';
 import type { Point } from '../stage/geometry';

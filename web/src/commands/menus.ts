@@ -80,7 +80,7 @@ export class Menus {
     const { ui } = this;
     const { live, stage } = ui;
     if (!live || !stage) return [];
-    const { state, settings } = live.guarded(() => readSettings(live.cluster));
+    const { state, settings } = live.guarded(() => readSettings(live.simulation));
     return searchableCommands({ ui, scene: stage.scene, state, settings, place: stage.placeOf(this.stageBox.width / 2, this.stageBox.height / 2) });
   }
 
@@ -181,7 +181,7 @@ export class Menus {
     this.message = spot.kind === 'message' ? spot.id : NO_MESSAGE;
     const { left, top } = this.stageBox;
     try {
-      const { state, settings } = live.guarded(() => readSettings(live.cluster));
+      const { state, settings } = live.guarded(() => readSettings(live.simulation));
       live.look();
       const moment: Moment = { ui, scene: stage.scene, state, settings, place: stage.placeOf(x - left, y - top) };
       this.opened = { path: [{ page: pageOf(spot, moment), at: 0 }], moment, x, y, from, played, openedMs: performance.now() };

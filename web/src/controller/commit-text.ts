@@ -1,6 +1,6 @@
 /** What was committed at the moment that one has gone to, in a sentence. */
 
-import type { Simulation } from '../engine/simulation';
+import type { Run } from '../engine/run';
 import type { EventRecord } from '../engine/types';
 import { PAST } from '../i18n/en/timeline';
 import { because, type Fields, n } from '../i18n/event-fields';
@@ -12,7 +12,7 @@ const BEHIND_MAX = 200;
 const TOLD_MAX = 3;
 
 /** Empty where no leader has committed anything with the last events. */
-export function committedText(cluster: Simulation): string {
+export function committedText(cluster: Run): string {
   const count = cluster.eventCount;
   const record = cluster.events(Math.max(0, count - BEHIND_MAX), BEHIND_MAX).reverse().find(isCommit);
   if (!record) return '';

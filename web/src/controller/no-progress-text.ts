@@ -17,7 +17,7 @@ export function stallOf(session: Session): Stall {
   return session.guarded(() => {
     const scene = session.look();
     const everyServerVotes = scene.servers.items.slice(0, scene.servers.count).every(({ membership }) => membership === 'voter');
-    return { connected: session.cluster.connectedVoters(), everyServerVotes, leader: scene.leader() };
+    return { connected: session.simulation.connectedVoters(), everyServerVotes, leader: scene.leader() };
   });
 }
 

@@ -5,7 +5,7 @@ import { LIMITS } from '../engine/frame-layout';
 import { SPEED } from '../engine/player';
 import { refuse } from '../engine/refusal';
 import type { Session } from '../engine/session';
-import type { Simulation } from '../engine/simulation';
+import type { Run } from '../engine/run';
 import type { Input, Scenario, Violation, WorldOptions } from '../engine/types';
 import { WRONG } from '../i18n/en/argument-errors';
 import { WORDS } from '../i18n/format';
@@ -17,6 +17,7 @@ import { isExpected } from '../ui/errors';
 import { LiveRegion } from '../ui/live-region';
 import { ClockEvents } from './clock-events';
 import { LastRead } from './last-read';
+import type { ShownRecording } from './shown-recording';
 import type { UiEvents, UiListeners } from './ui-events';
 
 /** The base of `UiController`: the run, its inputs, playback and time travel. These methods throw when they are refused. */
@@ -24,6 +25,8 @@ export abstract class RunController {
   /** Undefined until the engine has loaded, and after disposal. */
   live: Session | undefined;
   stage: Stage | undefined;
+  /** Set while a recording is shown in place of the simulation. */
+  declare recording: ShownRecording | undefined;
   violation: Violation | null = null;
   wantsToPlay = false;
   disposed = false;
@@ -189,7 +192,7 @@ export abstract class RunController {
   }
 
   /** Calls the engine. A panic is reported, then thrown. */
-  withEngine<T>(call: (simulation: Simulation) => T): T {
+  withEngine<T>(call: (run: Run) => T): T {
     const session = this.running();
     return session.guarded(() => call(session.cluster));
   }
@@ -200,7 +203,7 @@ export abstract class RunController {
   }
 
   get options(): Partial<WorldOptions> {
-    return this.started.options ?? {};
+    return (this.recording ?? this.started).options ?? {};
   }
 
   get seed(): number {
@@ -208,13 +211,13 @@ export abstract class RunController {
   }
 
   get sceneTitle(): string | undefined {
-    return this.started.title;
+    return (this.recording ?? this.started).title;
   }
 
   scenario(): Scenario {
     const session = this.running();
     return session.guarded(() => {
-      const scenario = session.cluster.scenario();
+      const scenario = session.simulation.scenario();
       delete scenario.page;
       const page = this.keptBeside(session);
       // The engine discards expectations, since they do not affect the run.
@@ -226,7 +229,7 @@ export abstract class RunController {
   /** The run of the present branch so far, with what is kept beside it. */
   encode(): Uint8Array {
     const session = this.running();
-    return session.guarded(() => session.cluster.encode(this.keptBeside(session)));
+    return session.guarded(() => session.simulation.encode(this.keptBeside(session)));
   }
 
   /** What is kept beside the run of the present branch. */
@@ -236,7 +239,7 @@ export abstract class RunController {
 
   /** The URL fragment of a link to the current moment. */
   linkFragment(): string {
-    return this.withEngine((simulation) => writeFragment({ bytes: this.encode(), time_us: simulation.timeUs, events: simulation.eventsOfNow }));
+    return this.withEngine((run) => writeFragment({ bytes: this.encode(), time_us: run.timeUs, events: run.eventsOfNow }));
   }
 
   // ---- replacing the run ----
@@ -270,6 +273,7 @@ export abstract class RunController {
   private renew(session: Session, scenario: Scenario): void {
     const left = this.recentRun();
     session.restart(scenario);
+    this.recording?.dispose();
     if (left) keep(() => localStorage, left);
     session.player.pause();
     if (this.started.initial === undefined && scenario.initial !== undefined) this.optionsBefore = this.options;
@@ -296,10 +300,10 @@ export abstract class RunController {
   /** The run as it is kept when it is left: where something was done to it. */
   recentRun(): Kept | null {
     const session = this.live;
-    if (!session || !this.ownsPage) return null;
+    if (!session || !this.ownsPage || this.recording) return null;
     try {
       return session.guarded(() => {
-        const { cluster } = session;
+        const cluster = session.simulation;
         if (!cluster.touched) return null;
         const { title = '' } = this.started;
         return { bytes: this.encode(), time_us: cluster.timeUs, events: cluster.eventsOfNow, when: this.begunAt, title, seed: this.seed, servers: this.serverCount };

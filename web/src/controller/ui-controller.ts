@@ -77,7 +77,7 @@ export class UiController extends RunController implements StageHost {
 
   /** Whether there can be a link to this moment. */
   get hasAddress(): boolean {
-    return this.ownsPage || this.elsewhere !== null;
+    return !this.recording && (this.ownsPage || this.elsewhere !== null);
   }
 
   /** Whether the page is there for this element alone, be it a guest in a frame of somebody else's. */
@@ -152,7 +152,7 @@ export class UiController extends RunController implements StageHost {
   }
 
   private describeBug(error: unknown): ErrorReport {
-    return errorReport(error, () => ({ browser: navigator.userAgent, time_ms: this.time, scenario: this.live?.cluster.scenario() }));
+    return errorReport(error, () => ({ browser: navigator.userAgent, time_ms: this.time, scenario: this.live?.simulation.scenario() }));
   }
 
   /** Shows an expected error as a notice, worded by `text`, and any other error with a report. */
@@ -355,7 +355,8 @@ export class UiController extends RunController implements StageHost {
   dispose(): void {
     this.stage?.dispose();
     this.liveRegion.dispose();
-    this.live?.cluster.dispose();
+    this.recording?.dispose();
+    this.live?.ownSimulation.dispose();
     this.live = undefined;
     clearTimeout(this.noticeTimer);
   }

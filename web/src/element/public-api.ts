@@ -88,7 +88,7 @@ export abstract class PublicApi extends LitElement implements Omit<Api, 'ready' 
   }
 
   branches(): { present: number; all: Branch[] } {
-    return this.ui.withEngine((simulation) => ({ present: simulation.branch, all: simulation.branches() }));
+    return this.ui.withEngine((run) => ({ present: run.branch, all: run.branches() }));
   }
 
   switchBranch(branch: number): void {
@@ -98,22 +98,22 @@ export abstract class PublicApi extends LitElement implements Omit<Api, 'ready' 
 
   renameBranch(branch: number, name: string): void {
     wholeNumber('branch', branch, 0, this.branches().all.length - 1);
-    this.ui.withEngine((simulation) => simulation.renameBranch(branch, branchName(name)));
+    this.ui.withEngine((run) => run.renameBranch(branch, branchName(name)));
     this.ui.invalidate();
   }
 
   why(event: number): Reason[] | null {
     wholeNumber('event', event, 1, Number.MAX_SAFE_INTEGER);
-    return this.ui.withEngine((simulation) => simulation.why(event));
+    return this.ui.withEngine((run) => run.why(event));
   }
 
   whyLeader(id: number): Reason[] | null {
-    return this.ui.withEngine((simulation) => simulation.whyLeader(this.ui.serverId(id)));
+    return this.ui.withEngine((run) => run.whyLeader(this.ui.serverId(id)));
   }
 
   whyCommitted(index: number): Reason[] | null {
     wholeNumber('index', index, 1, Number.MAX_SAFE_INTEGER);
-    return this.ui.withEngine((simulation) => simulation.whyCommitted(index));
+    return this.ui.withEngine((run) => run.whyCommitted(index));
   }
 
   advance(ms: number): void {
@@ -199,7 +199,7 @@ export abstract class PublicApi extends LitElement implements Omit<Api, 'ready' 
   }
 
   state(): ClusterState {
-    return this.ui.withEngine((simulation) => simulation.state());
+    return this.ui.withEngine((run) => run.state());
   }
 
   scenario(): Scenario {
@@ -207,7 +207,7 @@ export abstract class PublicApi extends LitElement implements Omit<Api, 'ready' 
   }
 
   async holds(expression: string): Promise<boolean> {
-    const moment = this.ui.withEngine((simulation) => ({ scenario: simulation.scenario(), timeUs: simulation.timeUs, events: simulation.eventsOfNow }));
+    const moment = this.ui.withEngine((run) => ({ scenario: this.ui.running().simulation.scenario(), timeUs: run.timeUs, events: run.eventsOfNow }));
     return (await import('./holds')).holdsAt(expression, moment);
   }
 
@@ -224,7 +224,7 @@ export abstract class PublicApi extends LitElement implements Omit<Api, 'ready' 
   }
 
   async exportTrace(): Promise<Blob> {
-    const stand = this.ui.withEngine((simulation) => ({ bytes: simulation.encode({ bookmarks: [] }), timeUs: simulation.timeUs, events: simulation.eventsOfNow }));
+    const stand = this.ui.withEngine((run) => ({ bytes: this.ui.running().simulation.encode({ bookmarks: [] }), timeUs: run.timeUs, events: run.eventsOfNow }));
     return (await import('../export/trace')).traceOf(stand);
   }
 

@@ -1,6 +1,6 @@
 /** What is set in a run at a moment: links, servers and messages, as the engine reports them. */
 
-import type { Standing } from './simulation';
+import type { Standing } from './run';
 import type { WorldOptions } from './types';
 
 /** What one direction of a link does to messages. */

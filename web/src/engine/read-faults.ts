@@ -1,4 +1,5 @@
-import type { Simulation, Standing } from './simulation';
+import type { Standing } from './run';
+import type { Simulation } from './simulation';
 import { type LinkConfig, type Settings, settingsOf } from './fault-settings';
 
 /** The state of a run at this moment, and what is set in it. */

@@ -6,6 +6,7 @@ import { type Mark, Marks } from './timeline-marks';
 import { WRONG } from '../i18n/en/argument-errors';
 import { Player } from './player';
 import { refuse } from './refusal';
+import type { Run } from './run';
 
 interface ServerSummary {
   readonly id: number;
@@ -61,8 +62,11 @@ const UNTIL: Readonly<Record<JumpKind, number>> = { leader: FLAG.leader, commit:
 /** One run with its clock: drives the cluster, looks at what came of it, and says what has changed. */
 export class Session {
   readonly player: Player;
-  readonly cluster: Simulation;
-  readonly marks: Marks;
+  /** The run that is shown. */
+  cluster: Run;
+  /** The session's simulation. It keeps its state while a recording is shown. */
+  readonly ownSimulation: Simulation;
+  marks: Marks;
   ended = false;
   readonly bounds: Bounds = { firstUs: 0, lastUs: Infinity, pauseOn: 0, readonly: false };
   /** Counts up whenever the run is another one, another branch of it, or has been lived again. */
@@ -81,7 +85,7 @@ export class Session {
     scenario: Scenario,
     private readonly listener: Listener,
   ) {
-    this.cluster = Simulation.start(open, scenario);
+    this.cluster = this.ownSimulation = Simulation.start(open, scenario);
     this.marks = new Marks(this.cluster);
     this.player = new Player(
       {
@@ -104,12 +108,25 @@ export class Session {
   }
 
   get atLast(): boolean {
-    return this.cluster.timeUs >= this.bounds.lastUs;
+    return this.cluster.timeUs >= Math.min(this.bounds.lastUs, this.cluster.endUs ?? Infinity);
+  }
+
+  /** The shown run, for callers that need a scenario. Throws a refusal while a recording is shown. */
+  get simulation(): Simulation {
+    const refusal = this.cluster.refusal?.('simulation');
+    if (refusal) throw refuse(Error, refusal);
+    return this.ownSimulation;
   }
 
   restart(scenario: Scenario): void {
-    this.guarded(() => this.cluster.restart(scenario));
-    this.marks.clear();
+    this.guarded(() => this.ownSimulation.restart(scenario));
+    this.show(this.ownSimulation);
+  }
+
+  /** Shows another run. The caller disposes of a recording that it replaces. */
+  show(run: Run): void {
+    this.cluster = run;
+    this.marks = new Marks(run);
     this.runs += 1;
     this.forget();
     this.look();
@@ -248,7 +265,7 @@ export class Session {
     return this.guarded(() => {
       const { cluster } = this;
       if (cluster.jump(kind, forward)) this.arrive();
-      else if (!forward || UNTIL[kind] === 0) return false;
+      else if (!forward || UNTIL[kind] === 0 || Number.isFinite(cluster.endUs)) return false;
       else {
         const [us, events] = [cluster.timeUs, cluster.eventsOfNow];
         if (this.liveUntil(UNTIL[kind])) return true;
@@ -334,13 +351,11 @@ export class Session {
   }
 
   /** At another moment of the run. */
-  private arrive(): void {
+  arrive(): void {
     this.startAnew();
     this.look();
     this.listener.moved();
-    // A run ends with its violation, so it can only be where the branch does.
-    const ended = this.cluster.timeUs === this.cluster.livedUs && this.cluster.standing().violation !== null;
-    this.flags = FLAG.any | (ended ? FLAG.violation : 0);
+    this.flags = FLAG.any | (this.cluster.look().violated ? FLAG.violation : 0);
     this.settle();
   }
 

@@ -1,10 +1,8 @@
 import { Refusal } from './refusal';
-import { Frame } from './frame';
+import type { Frame } from './frame';
 import { FLAG } from './frame-layout';
-import type { Branch, ClusterState, ConnectedVoters, Difference, EntryState, EventRecord, Input, Instance, JumpKind, Linearizability, Playground, Question, Reason, Scenario, ServerState, TimelineMark, WorldOptions } from './types';
-
-/** Events that one call into wasm may process: more are asked for in turns. */
-const EVENTS_A_CALL = 50_000;
+import { EVENTS_A_CALL, Run } from './run';
+import type { Branch, ConnectedVoters, Difference, Input, Instance, JumpKind, Playground, Scenario, WorldOptions } from './types';
 
 /**
  * Where in a run something was done: at `settledUs` everything due had happened, and `eventsAfter` single events after
@@ -36,9 +34,6 @@ export interface Panic {
   readonly rebuilt: boolean;
 }
 
-/** A cluster without its logs. */
-export type Standing = Omit<ClusterState, 'servers' | 'fingerprint'> & { readonly servers: readonly Omit<ServerState, 'log'>[] };
-
 /** Thrown in place of what the panicking call would have returned. */
 export class Panicked extends Error {
   override readonly name = 'Panicked';
@@ -48,11 +43,10 @@ export class Panicked extends Error {
 }
 
 /**
- * A run, and the only way into wasm. It remembers what the run was started with and every input with its position, so
+ * A simulated run. It remembers what the run was started with and every input with its position, so
  * that after a panic, which leaves the instance's memory in an unknown state, the run can be lived again in a fresh one.
  */
-export class Simulation {
-  readonly frame = new Frame();
+export class Simulation extends Run {
   private instance: Instance;
   private playground: Playground;
   /** The address of the frame records, as long as they are up to date. */
@@ -66,6 +60,7 @@ export class Simulation {
     private readonly open: () => Instance,
     private started: Scenario,
   ) {
+    super();
     this.instance = open();
     this.playground = new this.instance.glue.Playground(started);
   }
@@ -90,14 +85,6 @@ export class Simulation {
     this.forget();
   }
 
-  get timeUs(): number {
-    return this.call('time_us');
-  }
-
-  get eventCount(): number {
-    return this.call('event_count');
-  }
-
   /** Lets time pass; processes at most `maxEvents` events. Returns FLAG bits. */
   advance(us: number, maxEvents: number): number {
     this.framePointer = undefined;
@@ -113,17 +100,6 @@ export class Simulation {
     return flags;
   }
 
-  /** Lets exactly `us` pass, however many events that takes, unless a violation stops it. Returns FLAG bits. */
-  pass(us: number): number {
-    const target = this.timeUs + us;
-    let flags = 0;
-    for (;;) {
-      const now = this.advance(target - this.timeUs, EVENTS_A_CALL);
-      flags |= now;
-      if ((now & (FLAG.reached | FLAG.violation)) !== 0) return flags;
-    }
-  }
-
   /** Processes the very next event. Returns FLAG bits. */
   step(): number {
     this.framePointer = undefined;
@@ -135,11 +111,6 @@ export class Simulation {
   /** Goes back to the event before. False at the beginning. */
   stepBack(): boolean {
     return this.move(['step_back'], (playground) => playground.step_back());
-  }
-
-  /** Up to where the present branch was lived. */
-  get livedUs(): number {
-    return this.call('lived_us');
   }
 
   /** Goes to a moment that was lived. Throws the door's RangeError when it was not. */
@@ -185,18 +156,6 @@ export class Simulation {
     return this.call('diff', a, b);
   }
 
-  why(event: number, entry?: number): Reason[] | null {
-    return this.call('why', event, entry);
-  }
-
-  whyLeader(server: number): Reason[] | null {
-    return this.call('why_leader', server);
-  }
-
-  whyCommitted(index: number): Reason[] | null {
-    return this.call('why_committed', index);
-  }
-
   /** Does something to the run. Throws the door's RangeError or TypeError when it is refused. */
   apply(input: Input): void {
     this.framePointer = undefined;
@@ -210,42 +169,9 @@ export class Simulation {
     return this.frame.read(this.instance.memory.buffer, this.framePointer);
   }
 
-  state(): ClusterState {
-    return this.call('state');
-  }
-
-  /** The state without what takes long in a long run: logs are empty, and there is no fingerprint. */
-  standing(): Standing {
-    return this.call('standing');
-  }
-
-  /** How the clients' history stands. */
-  linearizability(): Linearizability {
-    return this.call('linearizability');
-  }
-
   /** Null if no member is up. */
   connectedVoters(): ConnectedVoters | null {
     return this.call('connected_voters');
-  }
-
-  /** What is known of a server beside its log. */
-  server(server: number): Omit<ServerState, 'log'> | null {
-    return this.call('server', server);
-  }
-
-  /** So many cells of so many logs, log by log, from an index and a server on: lanes of entries, 0 where there is none. */
-  cells(first: number, count: number, server: number, servers: number): Uint32Array {
-    return this.call('cells', first, count, server, servers);
-  }
-
-  /** At most so many entries of a server's log, from an index on. */
-  entries(server: number, first: number, count: number): EntryState[] {
-    return this.call('entries', server, first, count);
-  }
-
-  events(after: number, max: number): EventRecord[] {
-    return this.call('events', after, max);
   }
 
   scenario(): Scenario {
@@ -267,11 +193,6 @@ export class Simulation {
     return this.guarded(['decode'], () => this.instance.glue.Playground.decode(bytes));
   }
 
-  /** How many events of its microsecond have happened. */
-  get eventsOfNow(): number {
-    return this.call('events_of_now');
-  }
-
   /** The settings of all links, as lanes. read-faults.ts decodes them. */
   links(): Uint32Array {
     return this.call('links');
@@ -287,22 +208,6 @@ export class Simulation {
     return this.call('input_count');
   }
 
-  /** Explains a message or a part of a server's state. Empty if no recent event produced it. */
-  explain(question: Question): Reason[] | null {
-    const { about, server, index, message } = { server: 0, index: 0, message: 0, ...question };
-    return this.why(this.call('origin', about, server, message || index), index) ?? [];
-  }
-
-  /** A timeline mark of the current branch; null after the last. */
-  mark(index: number): TimelineMark | null {
-    return this.call('mark', index);
-  }
-
-  /** Increases when a leader commits in a newly simulated part of the current branch. */
-  get commitCount(): number {
-    return this.call('commit_count');
-  }
-
   /** The end of a server's lease, in microseconds of its own clock; null if it holds none. */
   leaseUntilUs(server: number): number | null {
     return this.call('lease_until', server) || null;
@@ -312,7 +217,7 @@ export class Simulation {
     this.playground.free();
   }
 
-  private call<K extends keyof Playground>(method: K, ...args: Parameters<Playground[K]>): ReturnType<Playground[K]> {
+  protected call<K extends keyof Playground>(method: K, ...args: Parameters<Playground[K]>): ReturnType<Playground[K]> {
     return this.guarded([method, ...args], () => Reflect.apply(this.playground[method], this.playground, args));
   }
 

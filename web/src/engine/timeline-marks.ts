@@ -1,6 +1,6 @@
 /** Caches the engine's timeline marks, and joins the steps of a drag into one mark. */
 
-import type { Simulation } from './simulation';
+import type { Run } from './run';
 import type { Input, JumpKind } from './types';
 
 export interface Mark {
@@ -25,7 +25,7 @@ export class Marks {
   /** For each branch: its marks, how many were read from the engine, and the index of the last manual input. */
   private branches: { marks: Mark[]; read: number; lastManual: number }[] = [];
 
-  constructor(private readonly simulation: Pick<Simulation, 'branch' | 'mark'>) {}
+  constructor(private readonly run: Pick<Run, 'branch' | 'mark'>) {}
 
   /** Empties the cache for a new run. */
   clear(): void {
@@ -34,9 +34,9 @@ export class Marks {
 
   /** The marks of the current branch. The engine only appends marks, so each is read once. */
   get all(): readonly Mark[] {
-    const cache = (this.branches[this.simulation.branch] ??= { marks: [], read: 0, lastManual: -1 });
+    const cache = (this.branches[this.run.branch] ??= { marks: [], read: 0, lastManual: -1 });
     const { marks } = cache;
-    for (let next; (next = this.simulation.mark(cache.read)); cache.read += 1) {
+    for (let next; (next = this.run.mark(cache.read)); cache.read += 1) {
       const { kind, moment, manual, record } = next;
       const us = moment.time_us;
       const mark = { kind, fromUs: us, us, events: moment.events, leader: record.server, term: record.event?.term, input: record.input };

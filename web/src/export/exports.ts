@@ -123,7 +123,7 @@ export class Exports {
     const { live } = ui;
     if (!live) return;
     const { cluster } = live;
-    const stand = live.guarded(() => ({ bytes: cluster.encode({ bookmarks: [] }), timeUs: cluster.timeUs, events: cluster.eventsOfNow }));
+    const stand = live.guarded(() => ({ bytes: live.simulation.encode({ bookmarks: [] }), timeUs: cluster.timeUs, events: cluster.eventsOfNow }));
     const name = this.name('trace', 'jsonl');
     this.writing = true;
     ui.tell(EXPORTS.trace.writes, true);

@@ -99,8 +99,8 @@ export class GifForm {
       await new Promise((done) => setTimeout(done));
       if (this.wanted !== wanted) throw new Stopped();
     };
-    const { cluster } = live;
-    const scenario = live.guarded(() => cluster.decode(cluster.encode({ bookmarks: [] })));
+    const { simulation } = live;
+    const scenario = live.guarded(() => simulation.decode(simulation.encode({ bookmarks: [] })));
     const colours = coloursFor(ui.themeName, (query) => matchMedia(query).matches);
     const caption = (us: number): readonly [string, string] => [words.caption(seed, timeText(us)), speedText(speed)];
     ui.tell(words.making(0), true);

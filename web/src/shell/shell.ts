@@ -197,7 +197,7 @@ export class Shell {
 
   private broken(): TemplateResult | undefined {
     const { violation, live } = this.ui;
-    const copy = (): void => this.copy(() => JSON.stringify(live?.cluster.scenario(), null, 1));
+    const copy = (): void => this.copy(() => JSON.stringify(live?.simulation.scenario(), null, 1));
     return violation ? this.parts.unasked(this.violation)?.violationCard(violation, () => this.side.tabs.show('checks'), copy) : undefined;
   }
 

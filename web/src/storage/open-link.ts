@@ -19,7 +19,7 @@ const QUIET_MS = 300;
 /** What the bytes of a link stand for; those of a later version say so. */
 export function scenarioOf(live: Session, { bytes }: Link): Scenario {
   try {
-    return live.guarded(() => live.cluster.decode(bytes));
+    return live.guarded(() => live.ownSimulation.decode(bytes));
   } catch (error) {
     const [version = 0] = bytes;
     throw version > VERSION && error instanceof Refusal ? new BadLink(SHARE.newer(version, VERSION)) : error;

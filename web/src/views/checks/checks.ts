@@ -77,7 +77,7 @@ export class Checks implements TabView {
     this.looked = key;
     if (generation !== this.generation) {
       this.generation = generation;
-      this.started = cluster.scenario();
+      this.started = live.simulation.scenario();
     }
     const every = servers.items.slice(0, servers.count);
     const breaks = marks.all.find(({ kind }) => kind === 'violation');

@@ -1,7 +1,7 @@
 /** What shows that a property is broken: gathered where it breaks, and kept when one goes back to see how it came to that. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Simulation } from '../../engine/simulation';
+import type { Run } from '../../engine/run';
 import type { EventRecord, Violation } from '../../engine/types';
 import { line, stop } from '../events/event-lines';
 import { placed } from '../events/events';
@@ -36,7 +36,7 @@ const ENTRIES_MAX = 4;
 const BEHIND_MAX = 5;
 
 /** At the moment at which it breaks. */
-export function gather(cluster: Simulation, violation: Violation): Evidence {
+export function gather(cluster: Run, violation: Violation): Evidence {
   const count = cluster.eventCount;
   const own = cluster.events(Math.max(0, count - BEHIND_MAX), BEHIND_MAX).find(({ kind }) => kind === 'violated');
   const reasons = own ? (cluster.why(own.number) ?? []) : [];
@@ -56,7 +56,7 @@ export function gather(cluster: Simulation, violation: Violation): Evidence {
 const termOf = (record: EventRecord): number => Number((record['event'] as { term?: unknown } | undefined)?.term ?? 0);
 
 /** Of the servers that it is about; of all when it names none. */
-function heldAt(cluster: Simulation, index: number, servers: readonly number[]): Held[] {
+function heldAt(cluster: Run, index: number, servers: readonly number[]): Held[] {
   return cluster
     .standing()
     .servers.filter(({ id }) => servers.length === 0 || servers.includes(id))

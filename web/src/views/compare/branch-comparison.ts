@@ -1,7 +1,7 @@
 /** Two branches of the run on two stages, in step, each with the first event that the other does not have. */
 
 import { html, render, type TemplateResult } from 'lit';
-import type { Simulation } from '../../engine/simulation';
+import type { Run } from '../../engine/run';
 import type { Difference, EventRecord, Scenario } from '../../engine/types';
 import { PAST } from '../../i18n/en/timeline';
 import { spokenVersion } from '../../i18n/registry';
@@ -122,7 +122,7 @@ export class BranchComparison {
 
   private meet(live: Session, sides: Sides): void {
     this.sides = sides;
-    this.found = live.guarded(() => live.cluster.diff(...sides));
+    this.found = live.guarded(() => live.simulation.diff(...sides));
     this.told = '';
     this.moment = '';
     this.ui.invalidate();
@@ -150,7 +150,7 @@ export class BranchComparison {
   }
 
   /** In what servers differ now; while time runs, now and then. */
-  private look({ cluster, generation }: Session, twin: SecondStage, here: Scene, there: Scene): void {
+  private look({ cluster, simulation, generation }: Session, twin: SecondStage, here: Scene, there: Scene): void {
     const moment = `${generation} ${cluster.timeUs} ${cluster.eventCount} ${twin.cluster.eventCount}`;
     const now = performance.now();
     if (moment === this.moment || (this.ui.playing && now - this.lookedAt < LOOK_MS)) return;
@@ -158,7 +158,7 @@ export class BranchComparison {
     this.moment = moment;
     this.apart = sceneDiff(here, there, (server, last) => lastEntries(cluster, server, last) === lastEntries(twin.cluster, server, last));
     // What was the same until here may differ from here on.
-    if (this.found && !this.found.first && this.apart.size > 0) this.found = cluster.diff(...this.sides);
+    if (this.found && !this.found.first && this.apart.size > 0) this.found = simulation.diff(...this.sides);
   }
 
   /** What stands at the feet of the captions and of the second stage: written when it is another. */
@@ -212,12 +212,12 @@ function scenarioOf(live: Session, branch: number): Scenario {
     const { cluster } = live;
     const { branch: present, timeUs, eventsOfNow } = cluster;
     cluster.switchBranch(branch);
-    const scenario = cluster.scenario();
+    const scenario = live.simulation.scenario();
     cluster.switchBranch(present);
     cluster.seek(timeUs, eventsOfNow);
     return scenario;
   });
 }
 
-const lastEntries = (cluster: Simulation, server: number, last: number): string =>
+const lastEntries = (cluster: Run, server: number, last: number): string =>
   last === 0 ? '' : JSON.stringify(cluster.entries(server, Math.max(1, last - ENTRIES_COMPARED + 1), ENTRIES_COMPARED));

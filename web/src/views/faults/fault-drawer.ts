@@ -66,12 +66,12 @@ export class Faults implements TabView {
       live.guarded(() => {
         const { cluster } = live;
         const { branch, timeUs, eventCount } = cluster;
-        const moment = playing ? cluster.inputCount : `${timeUs} ${eventCount}`;
+        const moment = playing ? live.simulation.inputCount : `${timeUs} ${eventCount}`;
         const key = `${moment} ${branch} ${live.generation} ${ui.choice}`;
         if (key === this.drawn) return;
         this.drawn = key;
         this.readAt = now;
-        render(this.template(readSettings(cluster).settings), this.root);
+        render(this.template(readSettings(live.simulation).settings), this.root);
         this.readMs = performance.now() - now;
       });
     } catch (error) {

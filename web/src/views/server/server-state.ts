@@ -1,4 +1,4 @@
-import type { Simulation } from '../../engine/simulation';
+import type { Run } from '../../engine/run';
 import type { Frame } from '../../engine/frame';
 import { FOLLOWER, SERVER } from '../../engine/frame-layout';
 import type { EntryState, ServerState } from '../../engine/types';
@@ -43,7 +43,7 @@ const ENTRIES_OF_MANY = 12;
 const MANY = 12;
 
 /** Reads what is to be shown of a server. */
-export function readState(cluster: Simulation, server: ServerItem, servers: number, leases: boolean): StateView {
+export function readState(cluster: Run, server: ServerItem, servers: number, leases: boolean): StateView {
   const first = Math.max(1, server.lastIndex - (servers > MANY ? ENTRIES_OF_MANY : ENTRIES_MAX) + 1);
   const entries = cluster.entries(server.id, first, ENTRIES_MAX);
   const more = cluster.server(server.id);

@@ -62,7 +62,7 @@ export class Compare {
     this.pair = pair;
     this.foundAt = stand(branches, pair);
     this.found = undefined;
-    this.ui.attempt(() => (this.found = this.ui.withEngine((simulation) => simulation.diff(...pair))));
+    this.ui.attempt(() => (this.found = this.ui.withEngine(() => this.ui.running().simulation.diff(...pair))));
   }
 
   private tell(branches: readonly Branch[], pair: readonly [number, number], found: Difference): TemplateResult {

@@ -2,7 +2,7 @@ import type { TemplateResult } from 'lit';
 import type { Reason, Question } from '../../engine/types';
 import type { Lazy } from '../../ui/lazy';
 import type { LazyRegistry } from '../../ui/lazy-registry';
-import type { Simulation } from '../../engine/simulation';
+import type { Run } from '../../engine/run';
 import type { UiController } from '../../controller/ui-controller';
 
 type Past = typeof import('./timeline-views');
@@ -19,7 +19,7 @@ export class Explanation {
   ) {
     ui.subscribe({
       explain: (question) => this.askAbout(question),
-      explainCommit: (index) => this.ask((simulation) => simulation.whyCommitted(index)),
+      explainCommit: (index) => this.ask((run) => run.whyCommitted(index)),
       closeExplanation: () => this.close(),
     });
   }
@@ -30,14 +30,14 @@ export class Explanation {
     return asked && this.parts.unasked(this.past)?.explanationPanel(asked.reasons, number, () => this.close(), () => this.ui.emit('focusTab', 'diagram'));
   }
 
-  private ask(why: (simulation: Simulation) => Reason[] | null): void {
+  private ask(why: (run: Run) => Reason[] | null): void {
     this.parts.tryAgain(this.past);
     if (this.ui.attempt(() => this.explain({ reasons: this.ui.withEngine(why) }))) this.ui.emit('showTab', 'events');
   }
 
   /** Explains what is no event of the list: it is looked for first. */
   askAbout(question: Question): void {
-    this.ask((simulation) => simulation.explain(question));
+    this.ask((run) => run.explain(question));
   }
 
   close(): void {
@@ -65,10 +65,10 @@ export class Explanation {
     if (!button) return;
     const { whyLeader, whyCommitted, asks } = button.dataset;
     const { number, us, about, entry } = button.closest('li')?.dataset ?? {};
-    if (whyLeader !== undefined) this.ask((simulation) => simulation.whyLeader(Number(whyLeader)));
-    else if (whyCommitted !== undefined) this.ask((simulation) => simulation.whyCommitted(Number(whyCommitted)));
+    if (whyLeader !== undefined) this.ask((run) => run.whyLeader(Number(whyLeader)));
+    else if (whyCommitted !== undefined) this.ask((run) => run.whyCommitted(Number(whyCommitted)));
     else if (asks !== undefined) this.askAbout({ about: asks as 'role' | 'term' | 'vote', server: Number(button.dataset['of']) });
-    else if (button.className === 'ask') this.ask((simulation) => simulation.why(Number(number)));
+    else if (button.className === 'ask') this.ask((run) => run.why(Number(number)));
     else if (button.className === 'when') {
       ui.goToEvent(Number(us), Number(number));
       const server = Number(about ?? 0);

@@ -283,7 +283,7 @@ export class ViolationSearchPanel implements TabView {
 
   private scenarioOf({ bytes }: Story): Scenario | undefined {
     const { live } = this.ui;
-    return live?.guarded(() => live.cluster.decode(bytes));
+    return live?.guarded(() => live.ownSimulation.decode(bytes));
   }
 
   private kindOf({ property }: Story): StoryKind {

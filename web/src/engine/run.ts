@@ -1,0 +1,133 @@
+import { Frame } from './frame';
+import { FLAG } from './frame-layout';
+import type { Branch, ClusterState, EntryState, EventRecord, Input, JumpKind, Linearizability, Playground, Question, Reason, ServerState, TimelineMark } from './types';
+
+/** Events that one call into wasm may process: more are asked for in turns. */
+export const EVENTS_A_CALL = 50_000;
+
+/** A cluster without its logs. */
+export type Standing = Omit<ClusterState, 'servers' | 'fingerprint'> & { readonly servers: readonly Omit<ServerState, 'log'>[] };
+
+/** The reading methods that the wasm classes of simulations and recordings share. */
+export type RunEngine = Pick<
+  Playground,
+  'time_us' | 'event_count' | 'events_of_now' | 'lived_us' | 'state' | 'standing' | 'linearizability' | 'server' | 'cells' | 'entries' | 'events' | 'why' | 'why_leader' | 'why_committed' | 'origin' | 'mark' | 'commit_count'
+>;
+
+/** A run that the views can show: a simulation, or the recording of any Raft implementation. */
+export abstract class Run {
+  readonly frame = new Frame();
+  /** The time at which playback ends. A run that can go on has none. */
+  declare readonly endUs?: number;
+
+  /** Why an action, an input kind or a view does not apply to this kind of run; null if it does. */
+  refusal?(what: string): string | null;
+  /** Lets time pass, for at most `maxEvents` events. Returns FLAG bits. */
+  abstract advance(us: number, maxEvents: number): number;
+  /** Goes to the next event. Returns FLAG bits. */
+  abstract step(): number;
+  abstract stepBack(): boolean;
+  abstract seek(timeUs: number, events?: number): void;
+  abstract jump(kind: JumpKind, forward: boolean): boolean;
+  /** Throws a refusal if the run does not accept the input. */
+  abstract apply(input: Input): void;
+  abstract get branch(): number;
+  abstract branches(): Branch[];
+  abstract switchBranch(branch: number): void;
+  abstract renameBranch(branch: number, name: string): void;
+  abstract leaseUntilUs(server: number): number | null;
+  /** The current frame. Read it before the next call, which may grow the memory. */
+  abstract look(): Frame;
+  abstract dispose(): void;
+  protected abstract call<K extends keyof RunEngine>(method: K, ...args: Parameters<Playground[K]>): ReturnType<Playground[K]>;
+
+  get timeUs(): number {
+    return this.call('time_us');
+  }
+
+  get eventCount(): number {
+    return this.call('event_count');
+  }
+
+  /** How many events of its microsecond have happened. */
+  get eventsOfNow(): number {
+    return this.call('events_of_now');
+  }
+
+  /** Up to where the present branch was lived. */
+  get livedUs(): number {
+    return this.call('lived_us');
+  }
+
+  /** Lets exactly `us` pass, however many events that takes, unless a violation stops it. Returns FLAG bits. */
+  pass(us: number): number {
+    const target = this.timeUs + us;
+    let flags = 0;
+    for (;;) {
+      const now = this.advance(target - this.timeUs, EVENTS_A_CALL);
+      flags |= now;
+      if ((now & (FLAG.reached | FLAG.violation)) !== 0) return flags;
+    }
+  }
+
+  state(): ClusterState {
+    return this.call('state');
+  }
+
+  /** The state without what takes long in a long run: logs are empty, and there is no fingerprint. */
+  standing(): Standing {
+    return this.call('standing');
+  }
+
+  /** How the clients' history stands. */
+  linearizability(): Linearizability {
+    return this.call('linearizability');
+  }
+
+  /** What is known of a server beside its log. */
+  server(server: number): Omit<ServerState, 'log'> | null {
+    return this.call('server', server);
+  }
+
+  /** So many cells of so many logs, log by log, from an index and a server on: lanes of entries, 0 where there is none. */
+  cells(first: number, count: number, server: number, servers: number): Uint32Array {
+    return this.call('cells', first, count, server, servers);
+  }
+
+  /** At most so many entries of a server's log, from an index on. */
+  entries(server: number, first: number, count: number): EntryState[] {
+    return this.call('entries', server, first, count);
+  }
+
+  events(after: number, max: number): EventRecord[] {
+    return this.call('events', after, max);
+  }
+
+  why(event: number, entry?: number): Reason[] | null {
+    return this.call('why', event, entry);
+  }
+
+  whyLeader(server: number): Reason[] | null {
+    return this.call('why_leader', server);
+  }
+
+  whyCommitted(index: number): Reason[] | null {
+    return this.call('why_committed', index);
+  }
+
+  /** Explains a message or a part of a server's state. Empty if no recent event produced it. */
+  explain(question: Question): Reason[] | null {
+    const { about, server, index, message } = { server: 0, index: 0, message: 0, ...question };
+    return this.why(this.call('origin', about, server, message || index), index) ?? [];
+  }
+
+  /** A timeline mark of the current branch; null after the last. */
+  mark(index: number): TimelineMark | null {
+    return this.call('mark', index);
+  }
+
+  /** Increases when a leader commits in a newly simulated part of the current branch. */
+  get commitCount(): number {
+    return this.call('commit_count');
+  }
+}
