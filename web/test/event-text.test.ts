@@ -59,7 +59,7 @@ test('decisions carry the values that decided, and their section', () => {
   assert.equal(decision(3, 'P§5.2', { kind: 'became_leader', term: 4, votes: { voters: { have: 3, needed: 3 } } }).text, 'S3 becomes leader in term 4 with 3 votes; it needed 3.');
   assert.equal(
     decision(1, 'P§5.4.2', { kind: 'committed', from: 1, to: 3, reason: { because: 'quorum_holds', holders: { voters: { have: 3, needed: 3 } } } }).text,
-    'S1 commits indexes 2 to 3: 3 servers hold them, 3 are needed.',
+    'S1 commits entries 2 and 3: 3 servers hold them, 3 are needed.',
   );
 });
 
@@ -109,7 +109,7 @@ test('while two majorities count, both are told', () => {
   );
   assert.equal(
     told({ kind: 'committed', from: 4, to: 5, reason: { because: 'quorum_holds', holders: { voters: { have: 3, needed: 3 }, old: { have: 2, needed: 2 } } } }),
-    'S1 commits index 5: 3 servers of the new voters and 2 of the old hold it, 3 and 2 are needed.',
+    'S1 commits entry 5: 3 servers of the new voters and 2 of the old hold it, 3 and 2 are needed.',
   );
   assert.equal(told({ kind: 'quorum_heard', heard: both }), 'S1 has heard from 2 servers of the new voters and 1 of the old, itself included, since its last check; it needs 3 and 2.');
 });
@@ -155,7 +155,7 @@ test('what the world does is told too, and unknown kinds are named', () => {
   assert.equal(told({ kind: 'sent', message: 1, from: 1, to: 2, name: 'RequestVote', term: 3 }), 'S1 sends RequestVote to S2 in term 3.');
   assert.equal(told({ kind: 'blocked', message: 1, from: 1, to: 2, name: 'RequestVote', term: 3, wall: 4 }), 'A message from S1 to S2 is stopped by wall 4.');
   assert.equal(told({ kind: 'lost', from: 1, to: 2, why: 'receiver_down' }), 'A message from S1 to S2 is lost: its receiver is down.');
-  assert.equal(told({ kind: 'input_applied', input: { kind: 'partition', groups: [[1, 2], [3]] } }), 'You partition the cluster: S1 and S2 | S3.');
+  assert.equal(told({ kind: 'input_applied', input: { kind: 'partition', groups: [[1, 2], [3]] } }), 'The network splits: S1 and S2 | S3.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'transfer', server: 1, to: 3 } }), 'You ask S1 to transfer leadership to S3.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'set_members', voters: [3, 1], learners: [2] } }), 'You ask the leader to change the members: S1 and S3 to vote, S2 to learn.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'set_members', voters: [1], server: 4 } }), 'You ask S4 to change the members: S1 to vote.');
@@ -177,7 +177,7 @@ test('what the world does is told too, and unknown kinds are named', () => {
   );
   assert.equal(told({ kind: 'violated', property: 'linearizability' }), 'Linearizability is violated.');
   assert.equal(told({ kind: 'server_appeared', server: 6 }), 'S6 starts with an empty disk. It is not a member yet, and waits for the log.');
-  assert.equal(told({ kind: 'leadership_lost', server: 1, uncertain_from: 4, last: { index: 5, term: 2 } }), 'S1 is no longer the leader; indexes 4 to 5 may be lost.');
+  assert.equal(told({ kind: 'leadership_lost', server: 1, uncertain_from: 4, last: { index: 5, term: 2 } }), 'S1 is no longer the leader. Its entries 4 and 5 may be lost.');
   assert.equal(told({ kind: 'leadership_lost', server: 1, uncertain_from: 6, last: { index: 5, term: 2 } }), 'S1 is no longer the leader. All its entries are committed.');
   assert.equal(told({ kind: 'change_abandoned', server: 1, learner: 6 }), 'S1 does not change the members: S6 did not catch up.');
   assert.equal(told({ kind: 'snapshot_unreadable', server: 1, last_included: { index: 5, term: 2 } }), 'S1 cannot read the snapshot up to index 5, term 2, and continues with an empty state.');

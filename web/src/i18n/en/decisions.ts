@@ -5,7 +5,7 @@ import { because, type EntryId, type Fields, n, rounded, s } from '../event-fiel
 import { spoken } from '../registry';
 import { plural } from './grammar';
 import { WORDS } from './common';
-import { agreed, count, entry, needed, progress, range } from './event-helpers';
+import { count, entries, entry, needed, progress } from './event-helpers';
 
 const votes = (howMany: number): string => plural(howMany, 'vote', 'votes');
 const servers = (howMany: number): string => plural(howMany, 'server', 'servers');
@@ -101,10 +101,10 @@ export const DECISIONS = spoken('decisions', {
       : `${me} appends ${n(event['count'])} entries to its own log, the first of them ${entry(event['first'])}.`,
   append_accepted: (me: string, event: Fields) => n(event['appended']) === 0
       ? `${me} confirms that its log matches ${s(event['leader'])}'s up to index ${n(event['match_index'])}.`
-      : `${me} appends ${plural(n(event['appended']), 'entry', 'entries')} from ${s(event['leader'])}: ${agreed(event['prev'])}.`,
+      : `${me} copies ${entries(n(event['match_index']) - n(event['appended']) + 1, n(event['match_index']))} from ${s(event['leader'])}.`,
   entries_removed: (me: string, event: Fields) => {
     const first = event['first'] as EntryId;
-    return `${me} removes ${range(first.index, n(event['last']))}: its entry there is from term ${first.term}, the leader's from term ${n(event['leaders_term'])}.`;
+    return `${me} deletes its ${entries(first.index, n(event['last']))} to match the leader, whose entry ${first.index} is from term ${n(event['leaders_term'])}, not ${first.term}.`;
   },
   append_refused: (me: string, event: Fields) => {
     const reason = because(event);
@@ -121,10 +121,10 @@ export const DECISIONS = spoken('decisions', {
   follower_conflicts: (me: string, event: Fields) => `${me} backtracks for ${s(event['follower'])}, whose log differs at index ${n(event['prev_log_index'])}: nextIndex from ${n(event['next_index_before'])} to ${n(event['next_index'])}.`,
   committed: (me: string, event: Fields) => {
     const reason = because(event);
-    const what = range(n(event['from']) + 1, n(event['to']));
+    const what = entries(n(event['from']) + 1, n(event['to']));
     return reason.because === 'quorum_holds'
         ? `${me} commits ${what}: ${count(reason['holders'], 'have', servers)} hold ${n(event['from']) + 1 === n(event['to']) ? 'it' : 'them'}, ${needed(reason['holders'])} are needed.`
-        : `${me} learns that ${what} ${n(event['from']) + 1 === n(event['to']) ? 'is' : 'are'} committed: the leader has committed up to ${n(reason['leader_commit'])}.`;
+        : `${me} learns that ${what} ${n(event['from']) + 1 === n(event['to']) ? 'is' : 'are'} committed.`;
   },
   commit_withheld: (me: string, event: Fields) => `${me} does not commit ${entry(event['entry'])}, though a majority holds it: only entries of its own term ${n(event['current_term'])} are committed by counting.`,
 });

@@ -6,9 +6,8 @@ export const entry = (value: unknown): string => {
   const id = value as EntryId | undefined;
   return !id || id.index === 0 ? 'empty' : `index ${id.index}, term ${id.term}`;
 };
-/** Why new entries may go behind `prev`. */
-export const agreed = (prev: unknown): string =>
-  (prev as EntryId | undefined)?.index ? `both logs hold ${entry(prev)} before that` : 'the log starts there';
+/** "entry 1", "entries 1 and 2" or "entries 1 to 3". */
+export const entries = (from: number, to: number): string => (from === to ? `entry ${from}` : `entries ${from} ${to === from + 1 ? 'and' : 'to'} ${to}`);
 export const range = (from: number, to: number): string => (from === to ? `index ${from}` : `indexes ${from} to ${to}`);
 
 /** "3 votes", or "2 votes of the new voters and 2 of the old": how many of `what` there are, or are needed. */

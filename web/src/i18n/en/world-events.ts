@@ -6,7 +6,7 @@ import { spoken } from '../registry';
 import { plural } from './grammar';
 import { PROPERTIES, type Property } from './properties';
 import { REFUSED } from './rejected-messages';
-import { entry, range } from './event-helpers';
+import { entries, entry } from './event-helpers';
 
 const milliseconds = (us: number): string => `${us / 1000} ms`;
 const quoted = (value: unknown): string => `“${String(value ?? '')}”`;
@@ -37,7 +37,7 @@ export const HAPPENINGS = spoken('happenings', {
     const [from, last] = [n(r['uncertain_from']), n((r['last'] as EntryId | undefined)?.index)];
     return from > last
         ? `${s(r['server'])} is no longer the leader. All its entries are committed.`
-        : `${s(r['server'])} is no longer the leader; ${range(from, last)} may be lost.`;
+        : `${s(r['server'])} is no longer the leader. Its ${entries(from, last)} may be lost.`;
   },
   // The leader has told why.
   change_abandoned: (r: Fields) => `${s(r['server'])} does not change the members: ${s(r['learner'])} did not catch up.`,
@@ -111,7 +111,7 @@ export const INPUTS = spoken('inputs', {
         : `You propose ${quoted(input.value)} to the cluster.`,
   cut: (input: InputOf<'cut'>) => `You cut the link from S${input.from} to S${input.to}.`,
   uncut: (input: InputOf<'uncut'>) => `You repair the link from S${input.from} to S${input.to}.`,
-  partition: (input: InputOf<'partition'>) => `You partition the cluster: ${input.groups.map((group) => serverNames(group)).join(' | ')}.`,
+  partition: (input: InputOf<'partition'>) => `The network splits: ${input.groups.map((group) => serverNames(group)).join(' | ')}${input.groups.length === 1 ? ' cannot reach the rest' : ''}.`,
   heal: () => 'You remove all walls and repair all links.',
   flap: (input: InputOf<'flap'>) => `You make the link from S${input.from} to S${input.to} flap.`,
   hold: (input: InputOf<'hold'>) => `You ${input.kind} message ${input.message}.`,

@@ -95,7 +95,7 @@ export const decisions: Catalogue['decisions'] = {
   append_accepted: (me, event) =>
     n(event['appended']) === 0
       ? `${me} 确认自己的日志与 ${s(event['leader'])} 的日志一致，直到索引 ${n(event['match_index'])}。`
-      : `${me} 追加来自 ${s(event['leader'])} 的 ${n(event['appended'])} 个条目：${(event['prev'] as EntryId | undefined)?.index ? `两份日志在此之前都有同一条目（${entry(event['prev'])}）` : '此前没有任何条目'}。`,
+      : `${me} 从 ${s(event['leader'])} 复制${range(n(event['match_index']) - n(event['appended']) + 1, n(event['match_index']))} 的条目。`,
   entries_removed: (me, event) => {
     const first = event['first'] as EntryId;
     return `${me} 移除${range(first.index, n(event['last']))} 的条目：它在那里的条目属于任期 ${first.term}，领导者的属于任期 ${n(event['leaders_term'])}。`;
@@ -120,7 +120,7 @@ export const decisions: Catalogue['decisions'] = {
     const what = range(n(event['from']) + 1, n(event['to']));
     return reason.because === 'quorum_holds'
       ? `${me} 提交${what}：多数派已经持有（${progress(reason['holders'], '台')}）。`
-      : `${me} 得知${what} 已提交：领导者已提交到索引 ${n(reason['leader_commit'])}。`;
+      : `${me} 得知${what} 已提交。`;
   },
   commit_withheld: (me, event) => `${me} 不提交这个条目（${entry(event['entry'])}），尽管多数派持有它：只有自己任期 ${n(event['current_term'])} 的条目才能靠计数提交。`,
 };

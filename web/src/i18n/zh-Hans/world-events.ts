@@ -98,7 +98,7 @@ export const inputs: Catalogue['inputs'] = {
   propose: ({ server, value }) => `你向${server ? ` ${s(server)} ` : '集群'}提议${quoted(value)}。`,
   cut: (link) => `你切断${direction(link)}的链路。`,
   uncut: (link) => `你修复${direction(link)}的链路。`,
-  partition: ({ groups }) => `你把集群分开：${groups.map((group) => servers(group)).join(' | ')}。`,
+  partition: ({ groups }) => `网络分区：${groups.map((group) => servers(group)).join(' | ')}${groups.length === 1 ? ' 与其余服务器断开' : ''}。`,
   heal: () => '你移除所有的墙，并修复所有的链路。',
   flap: (link) => `你让${direction(link)}的链路反复断开又恢复。`,
   hold: ({ message }) => `你扣住消息 ${message}。`,
