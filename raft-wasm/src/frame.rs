@@ -9,9 +9,9 @@ use raft_sim::{Fate, InFlight, Link, Node, Stops, Wall, World, WorldOptions};
 
 use crate::records::{
     CLOCK_AHEAD, CLOCK_FAST, CLOCK_SLOW, DISK_LIES, DISK_SLOW, ENTRY_SLOTS, FollowerRecord, HELD, Header, JOINT,
-    LAYOUT_VERSION, LEARNER, LINK_BY_HAND, LINK_BY_WALL, LINK_DELAY_SHIFT, LINK_FLAPS, LINK_LOSS_SHIFT, LINK_OWN,
-    MEMBERS_BIT, MessageRecord, NO_OP_BIT, NO_TIMER, OLD_VOTER, PAUSED, SLOW, ServerRecord, VIOLATED, VOTER,
-    WALL_LETS_LEFTWARD, WALL_LETS_RIGHTWARD, WALL_LETS_SHIFT, WallRecord, lanes,
+    LAST_INDEX_SHIFT, LAYOUT_VERSION, LEARNER, LINK_BY_HAND, LINK_BY_WALL, LINK_DELAY_SHIFT, LINK_FLAPS,
+    LINK_LOSS_SHIFT, LINK_OWN, MEMBERS_BIT, MessageRecord, NO_OP_BIT, NO_TIMER, OLD_VOTER, PAUSED, SLOW, ServerRecord,
+    VIOLATED, VOTER, WALL_LETS_LEFTWARD, WALL_LETS_RIGHTWARD, WALL_LETS_SHIFT, WallRecord, lanes,
 };
 
 /// One frame's records.
@@ -325,6 +325,10 @@ fn message_record(in_flight: &InFlight, now: Time) -> MessageRecord {
         Fate::Lost => (1, 0),
         Fate::Blocked { wall } => (2, wall.unwrap_or(0)),
     };
+    let last_index = match message.body {
+        Body::AppendEntries { prev_log_index, .. } if entries > 0 => lane(prev_log_index.0).saturating_add(entries),
+        _ => 0,
+    };
     let sent = in_flight.sent_at();
     MessageRecord {
         id: low(in_flight.id()),
@@ -339,7 +343,9 @@ fn message_record(in_flight: &InFlight, now: Time) -> MessageRecord {
         until_end: lane(in_flight.ends_at().since(sent)),
         state,
         since_end: lane(now.since(in_flight.ends_at())),
-        flags: u32::from(in_flight.is_copy()) + u32::from(in_flight.held_at().is_some()) * HELD,
+        flags: u32::from(in_flight.is_copy())
+            + u32::from(in_flight.held_at().is_some()) * HELD
+            + last_index.checked_mul(1 << LAST_INDEX_SHIFT).unwrap_or(0),
         wall,
     }
 }

@@ -46,6 +46,8 @@ pub(crate) const DISK_LIES: u32 = 32;
 
 /// In a message's flags: held where it is.
 pub(crate) const HELD: u32 = 2;
+/// In a message's flags: the bits from here on hold the index of an append's last entry, or 0.
+pub(crate) const LAST_INDEX_SHIFT: u32 = 4;
 
 /// In a link's lane: cut by hand.
 pub(crate) const LINK_BY_HAND: u32 = 1;
@@ -183,7 +185,7 @@ pub(crate) struct MessageRecord {
     /// 0 on its way, 1 lost, 2 blocked.
     pub(crate) state: u32,
     pub(crate) since_end: u32,
-    /// Bit 0: a copy. Bit 1: held where it is.
+    /// Bit 0: a copy. Bit 1: held where it is. See also [`LAST_INDEX_SHIFT`].
     pub(crate) flags: u32,
     pub(crate) wall: u32,
 }
@@ -286,6 +288,7 @@ mod tests {
             assert_eq!(of_the_page("LETS", Some(key)), bit, "{key}");
         }
         assert_eq!(of_the_page("HELD", None), HELD);
+        assert_eq!(of_the_page("LAST_INDEX_SHIFT", None), LAST_INDEX_SHIFT);
         same_lanes!(Header as "HEADER": version = "version", time_lo = "timeLo", time_hi = "timeHi", flags = "flags",
             server_count = "serverCount", server_lanes = "serverLanes", servers_ptr = "serversPtr",
             message_count = "messageCount", message_lanes = "messageLanes", messages_ptr = "messagesPtr",

@@ -104,6 +104,7 @@ export class RenderLoop {
       stage.chosen = this.ui.chosen;
       stage.chosenWall = this.ui.wallChosen;
       session.frame(timestamp);
+      session.guarded(() => stage.readValues(session));
       this.colours ??= worn(coloursFor(this.ui.element.getAttribute('theme'), (query) => matchMedia(query).matches), getComputedStyle(this.ui.element));
       stage.paint(this.colours);
       const { colours } = this;

@@ -127,6 +127,9 @@ export const AILS = { slow: 1, clockFast: 2, clockSlow: 4, clockAhead: 8, diskSl
 /** In a message's flags: held where it is. */
 export const HELD = 2;
 
+/** In a message's flags: the bits from here on hold the index of an append's last entry, or 0. */
+export const LAST_INDEX_SHIFT = 4;
+
 /**
  * Bits of a link lane. With `own` it is not as links are in this run: from `lossShift` on stand ten bits, how many of a
  * thousand messages are lost, and from `delayShift` on sixteen, the longest time that one takes in milliseconds.

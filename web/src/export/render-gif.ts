@@ -3,6 +3,7 @@
 import { Simulation } from '../engine/simulation';
 import { loadEngine } from '../engine/load';
 import type { Scenario } from '../engine/types';
+import { EntryValues } from '../stage/entry-values';
 import { layoutFor } from '../stage/geometry';
 import { type Marks, paint } from '../stage/paint';
 import { Scene } from '../stage/scene';
@@ -104,6 +105,7 @@ class Camera {
     const frame = cluster.look();
     const layout = layoutFor(width, height, frame.serverCount);
     scene.build(frame, layout, 0);
+    new EntryValues().fill(scene, cluster);
     const evidence = frame.violated ? new Set(cluster.standing().violation?.servers) : new Set<number>();
     const marks: Marks = { ...NOTHING_MARKED(), evidence };
     paint(ctx, scene, layout, colours, marks);

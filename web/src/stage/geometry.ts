@@ -52,22 +52,22 @@ export function layoutFor(width: number, height: number, servers: number): Layou
   const perimeter = Math.PI * (3 * (a + b) - Math.sqrt((3 * a + b) * (a + 3 * b)));
   const spacing = perimeter / Math.max(servers, 3);
   // On a low stage the uppermost server keeps room for its crown.
-  const wanted = Math.max(Math.sqrt(width * floor) * 0.054, Math.min(31, floor * 0.105));
+  const wanted = Math.max(Math.sqrt(width * floor) * 0.054, Math.min(34, floor * 0.105));
   // At the ends of the longer axis neighbours stand closest.
   const closest = ((2 * Math.PI) / Math.max(servers, 3)) * Math.min(a, b);
   const radius = clamp(Math.min(wanted, closest * 0.31), clamp(closest / 2, CROWDED_RADIUS_MIN, RADIUS_MIN), RADIUS_MAX);
   const roomy = radius >= 24;
   const unit = Math.max(1, radius / 38);
-  const slot = Math.round(Math.max(18, 18 * unit));
-  const fit = Math.floor((Math.min(spacing * 0.8, width * 0.3) - 8) / slot);
+  const slot = Math.round((radius < 30 ? 18 : 20) * unit);
+  const fit = Math.floor((Math.min(spacing * 0.8, width * 0.34) - 8) / slot);
   return {
     width,
     height,
     floor,
     radius,
     roomy,
-    nameSize: roomy ? Math.max(14, Math.round(radius * 0.5)) : 11,
-    termSize: Math.max(11, Math.round(radius * 0.32)),
+    nameSize: roomy ? Math.max(14, Math.round(radius * 0.46)) : 11,
+    termSize: Math.max(radius < 30 ? 11 : 12, Math.round(radius * 0.32)),
     slot,
     slots: fit < 3 ? 0 : Math.min(fit, 12),
     unit,

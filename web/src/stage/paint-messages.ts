@@ -2,11 +2,12 @@ import { FONT, ON_TERM, type Colours, mixed, termColour } from '../ui/theme';
 import type { Layout } from './geometry';
 import { paintPause } from './paint-fault-badges';
 import type { MessageItem, Scene } from './scene';
+import { textWidth } from './text-width';
 
 const TURN = Math.PI * 2;
 
 /**
- * Appends are discs with the number of their entries, heartbeats small ones, votes diamonds, pre-votes smaller and dotted
+ * Appends show their last value or the number of their entries. Heartbeats are small discs, votes diamonds, pre-votes smaller and dotted
  * ones, parts of a snapshot stacks of sheets; what is left is a pill with its name. Replies are hollow.
  */
 export function paintMessages(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layout, colours: Colours, names: { timeoutNowWord: string; readWord: string; litMessage: number }): void {
@@ -24,6 +25,7 @@ export function paintMessages(ctx: CanvasRenderingContext2D, scene: Scene, layou
       if (message.kind === 'timeout_now') paintPill(ctx, message, unit, colours, names.timeoutNowWord);
       else if (message.kind === 'read') paintPill(ctx, message, unit, colours, names.readWord);
       else if (message.kind === 'snapshot') paintStack(ctx, message, unit, colours);
+      else if (message.value && layout.roomy) paintValue(ctx, message, unit, colours);
       else paintBody(ctx, message, unit, colours);
       ctx.globalAlpha = 1;
       if (message.held) paintHeld(ctx, message, unit, colours);
@@ -96,6 +98,23 @@ function paintBody(ctx: CanvasRenderingContext2D, message: MessageItem, unit: nu
       label(ctx, String(message.term), x, y, 11 * unit, colours.forced ? colours.stage : ON_TERM);
     }
   }
+}
+
+/** An append as a pill with its last value. A second pill behind it stands for further entries. */
+function paintValue(ctx: CanvasRenderingContext2D, { x, y, value, entries }: MessageItem, unit: number, colours: Colours): void {
+  const size = Math.round(12 * unit);
+  ctx.font = `700 ${size}px ${FONT}`;
+  const width = textWidth(ctx, value, size) + size * 1.4;
+  ctx.fillStyle = colours.forced ? colours.ink : colours.accent;
+  ctx.strokeStyle = colours.stage;
+  ctx.lineWidth = unit;
+  for (let offset = entries > 1 ? 4 : 0; offset >= 0; offset -= 4) {
+    ctx.beginPath();
+    ctx.roundRect(x - width / 2 - offset * unit, y - size - offset * unit, width, size * 2, size);
+    ctx.fill();
+    ctx.stroke();
+  }
+  label(ctx, value, x, y, size, colours.forced ? colours.stage : colours.onAccent);
 }
 
 /** A question about a vote that nobody gives yet: smaller, with a dotted edge. */

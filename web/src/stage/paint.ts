@@ -4,6 +4,7 @@ import { type FaultBadgeTexts, paintFaultBadges, paintLinks, paintPause, paintPl
 import { paintMessages } from './paint-messages';
 import { paintWall, paintWallStroke } from './paint-walls';
 import { asksForVotes, type Membership, type Scene, type ServerItem, VOTE, Way } from './scene';
+import { textWidth } from './text-width';
 
 /** What the hand is doing and has chosen; drawn with the scene but no part of the run. */
 export interface Marks {
@@ -27,7 +28,7 @@ export interface Marks {
   readonly readWord: string;
   /** Over servers that are no plain voters. */
   readonly memberMarks: Readonly<Record<Membership, string>>;
-  readonly roleLetters: Readonly<Record<string, string>>;
+  readonly roles: Readonly<Record<ServerItem['role'], string>>;
   readonly ailing: FaultBadgeTexts;
 }
 
@@ -113,17 +114,15 @@ function paintServer(ctx: CanvasRenderingContext2D, scene: Scene, server: Server
   paintTimer(ctx, server, r, layout, colours);
 
   body(ctx, x, y, r, asks);
-  const coloured = server.up && !colours.forced;
-  if (!coloured || membership === 'none') {
-    // Hollow, or pale: ways and messages do not show through.
-    ctx.fillStyle = colours.stage;
+  // An opaque base keeps links and messages from showing through a tint.
+  ctx.fillStyle = colours.stage;
+  ctx.fill();
+  if (server.up && !colours.forced) {
+    ctx.fillStyle = leader ? termColour(server.term) : mixed(termColour(server.term), membership === 'none' ? 0.1 : 0.32);
     ctx.fill();
   }
-  if (coloured) {
-    ctx.fillStyle = membership === 'none' ? mixed(termColour(server.term), 0.22) : termColour(server.term);
-    ctx.fill();
-  }
-  if (server.up && membership !== 'none') paintHatch(ctx, server, r, asks, colours);
+  const ink = !server.up ? colours.soft : leader && !colours.forced ? ON_TERM : colours.ink;
+  if (server.up && membership !== 'none' && !colours.forced) paintHatch(ctx, server, r, asks, ink);
   ctx.strokeStyle = server.up && membership !== 'none' ? colours.ink : colours.soft;
   ctx.lineWidth = leader ? Math.max(3, r * 0.13) : first ? Math.max(2.5, r * 0.09) : asks ? Math.max(2, r * 0.07) : learns ? Math.max(2, r * 0.07) : Math.max(1.25, r * 0.04);
   if (learns && !leader) ctx.setLineDash([r * 0.26, r * 0.16]);
@@ -135,8 +134,9 @@ function paintServer(ctx: CanvasRenderingContext2D, scene: Scene, server: Server
   ctx.setLineDash([]);
   ctx.lineCap = 'butt';
   if (leader) paintCrown(ctx, x, y - crownBase(r), crownHalf(r), colours);
-  paintName(ctx, server, r, layout, colours, marks);
-  const mark = marks.memberMarks[membership];
+  ctx.fillStyle = ink;
+  const overflow = paintName(ctx, server, r, layout, colours, marks);
+  const mark = marks.memberMarks[membership] || overflow;
   if (mark && layout.roomy) {
     const top = leader ? crownBase(r) + crownHalf(r) * 1.05 : ringOf(r, layout) + 2 * layout.unit;
     const above = Math.max(top, marks.selected.has(server.id) || marks.evidence.has(server.id) ? haloOf(layout) : 0);
@@ -180,7 +180,7 @@ function paintHalo(ctx: CanvasRenderingContext2D, server: ServerItem, layout: La
 const crownBase = (r: number): number => r + Math.max(5, r * 0.16);
 const crownHalf = (r: number): number => Math.max(9, r * 0.34);
 /** Where the timer's ring runs, and the halo of what is chosen. */
-const haloOf = (layout: Layout): number => layout.radius * 1.55;
+const haloOf = (layout: Layout): number => ringOf(layout.radius, layout) + 4.5 * layout.unit;
 const ringOf = (r: number, layout: Layout): number => r + (layout.roomy ? Math.max(5, r * 0.24) : 3);
 
 /** The election timer drains clockwise from the top. */
@@ -199,13 +199,13 @@ function paintTimer(ctx: CanvasRenderingContext2D, server: ServerItem, r: number
 }
 
 /** From the second cycle of colours on a hatch tells terms apart that share a colour. */
-function paintHatch(ctx: CanvasRenderingContext2D, server: ServerItem, r: number, square: boolean, colours: Colours): void {
+function paintHatch(ctx: CanvasRenderingContext2D, server: ServerItem, r: number, square: boolean, ink: string): void {
   const hatch = termHatch(server.term);
-  if (hatch === 0 || colours.forced) return;
+  if (hatch === 0) return;
   ctx.save();
   body(ctx, server.x, server.y, r, square);
   ctx.clip();
-  ctx.strokeStyle = mixed(ON_TERM, 0.2);
+  ctx.strokeStyle = mixed(ink, 0.16);
   ctx.lineWidth = Math.max(1, r * 0.05);
   ctx.beginPath();
   for (let d = -2 * r; d <= 2 * r; d += r * 0.26) {
@@ -237,12 +237,11 @@ function paintCrown(ctx: CanvasRenderingContext2D, x: number, base: number, half
   ctx.fill();
 }
 
-function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number, layout: Layout, colours: Colours, marks: Marks): void {
+/** Writes name, role and term in the current fill colour. Returns the role's word if it does not fit into the disc. */
+function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number, layout: Layout, colours: Colours, marks: Marks): string {
   const { x, y } = server;
-  const onDisc = !server.up ? colours.soft : colours.forced || server.membership === 'none' ? colours.ink : ON_TERM;
   const share = r / layout.radius;
   const termSize = Math.max(TEXT_PX_MIN, Math.round(layout.termSize * share));
-  ctx.fillStyle = onDisc;
   ctx.font = `700 ${Math.max(TEXT_PX_MIN, Math.round(layout.nameSize * share))}px ${FONT}`;
   if (!layout.roomy) {
     // So small a disc has room for the number alone.
@@ -254,16 +253,16 @@ function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number,
     ctx.fillStyle = colours.soft;
     ctx.font = `600 ${layout.termSize}px ${FONT}`;
     ctx.fillText(String(server.term), x + (fromX / length) * (r + 19), y + (fromY / length) * (r + 16));
-    return;
+    return '';
   }
-  ctx.fillText(`S${server.id}`, x, y - r * 0.08);
-  ctx.font = `600 ${termSize}px ${FONT}`;
-  ctx.fillText(server.up ? `${marks.termWord} ${server.term}` : marks.crashedWord, x, y + r * 0.42);
-  if (server.paused) paintPause(ctx, x, y - r * 0.58, r * 0.15);
-  else if (server.up) {
-    ctx.font = `600 ${Math.max(TEXT_PX_MIN, Math.round(termSize * 0.95))}px ${FONT}`;
-    ctx.fillText(marks.roleLetters[server.role] ?? '', x, y - r * 0.58);
-  }
+  ctx.fillText(`S${server.id}`, x, y - r * 0.44);
+  ctx.font = `${termSize}px ${FONT}`;
+  if (server.up) ctx.fillText(`${marks.termWord} ${server.term}`, x, y + r * 0.47);
+  const role = server.up ? marks.roles[server.role] : marks.crashedWord;
+  if (server.paused) paintPause(ctx, x, y + r * 0.04, r * 0.15);
+  if (server.paused || textWidth(ctx, role, termSize) > r * 1.86) return role;
+  ctx.fillText(role, x, y + r * 0.04);
+  return '';
 }
 
 /** The places of the steps that an explanation has here, at the server's shoulder; the diagram marks them alike. */
@@ -312,29 +311,40 @@ function paintVotes(ctx: CanvasRenderingContext2D, scene: Scene, server: ServerI
   }
 }
 
-/** The last entries of the log: committed solid, uncommitted dashed and paler, the number and colour their term's. */
+/** The last entries of the log: committed solid, uncommitted dashed and paler, the number and colour their term's, then the value. */
 function paintStrip(ctx: CanvasRenderingContext2D, server: ServerItem, layout: Layout, colours: Colours): void {
   if (layout.slots === 0 || server.lastIndex === 0) return;
   const size = layout.slot;
   // What a snapshot stands for has an end and no number of entries.
   const elided = server.elided === 0 ? '' : server.elided === server.snapshotIndex ? `…${server.elided}` : `+${server.elided}`;
-  ctx.font = `600 ${Math.max(11, Math.round(size * 0.58))}px ${FONT}`;
+  const fontSize = Math.max(11, Math.round(size * 0.58));
+  ctx.font = `600 ${fontSize}px ${FONT}`;
   const lead = elided ? ctx.measureText(elided).width + 5 : 0;
-  const width = server.shown * size;
-  const left = server.x - (width + lead) / 2 + lead;
+  let width = server.shown * size;
+  // The newest entries get the room that is left for values.
+  let firstLabelled = server.shown;
+  for (; firstLabelled > 0; firstLabelled -= 1) {
+    const wider = width + valueWidth(ctx, server.entryValues[firstLabelled - 1], fontSize);
+    if (wider > (layout.slots + 0.5) * size) break;
+    width = wider;
+  }
+  let x = server.x - (width + lead) / 2 + lead;
   const top = server.y + layout.radius + Math.max(14, layout.radius * 0.45);
   if (elided) {
     ctx.fillStyle = colours.soft;
     ctx.textAlign = 'right';
-    ctx.fillText(elided, left - 4, top + size / 2 + 0.5);
+    ctx.fillText(elided, x - 4, top + size / 2 + 0.5);
     ctx.textAlign = 'center';
   }
   for (let slot = 0; slot < server.shown; slot += 1) {
     const term = server.entryTerms[slot] as number;
     const committed = server.shownFirst + slot <= server.commitIndex;
-    const x = left + slot * size;
+    const value = slot < firstLabelled ? '' : server.entryValues[slot];
+    const extra = valueWidth(ctx, value, fontSize);
     ctx.beginPath();
-    ctx.roundRect(x + 1, top + 1, size - 2, size - 2, Math.min(4 * layout.unit, size / 4));
+    ctx.roundRect(x + 1, top + 1, size + extra - 2, size - 2, Math.min(4 * layout.unit, size / 4));
+    ctx.fillStyle = colours.stage;
+    ctx.fill();
     if (!colours.forced) {
       ctx.globalAlpha = committed ? 1 : colours.dark ? 0.34 : 0.45;
       ctx.fillStyle = termColour(term);
@@ -350,7 +360,10 @@ function paintStrip(ctx: CanvasRenderingContext2D, server: ServerItem, layout: L
     const members = server.entryMembers[slot] === 1;
     ctx.fillText(String(term), x + size / 2, top + size / 2 + (members ? -size * 0.08 : 0.5));
     if (members) paintMembers(ctx, x + size / 2, top + size * 0.77, size);
-    if (server.entryNoOps[slot] === 1) {
+    if (value) {
+      ctx.fillRect(x + size - 2, top + size * 0.25, layout.unit / 2, size / 2);
+      ctx.fillText(value, x + size - 1.5 + extra / 2, top + size / 2 + 0.5);
+    } else if (server.entryNoOps[slot] === 1) {
       // A folded corner: the entry carries no command.
       const fold = size * 0.3;
       ctx.beginPath();
@@ -359,8 +372,11 @@ function paintStrip(ctx: CanvasRenderingContext2D, server: ServerItem, layout: L
       ctx.lineTo(x + size - 1.5, top + 1.5);
       ctx.fill();
     }
+    x += size + extra;
   }
 }
+
+const valueWidth = (ctx: CanvasRenderingContext2D, value: string | undefined, fontSize: number): number => (value ? textWidth(ctx, value, fontSize) + fontSize * 0.6 : 0);
 
 /** Three dots at the foot of an entry: it says who counts. */
 function paintMembers(ctx: CanvasRenderingContext2D, x: number, y: number, size: number): void {

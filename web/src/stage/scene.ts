@@ -1,5 +1,5 @@
 import type { Frame } from '../engine/frame';
-import { HELD, LETS, LINK, MEMBERS_BIT, MESSAGE, NO_OP_BIT, NO_TIMER, PAUSED, SERVER, WALL } from '../engine/frame-layout';
+import { HELD, LAST_INDEX_SHIFT, LETS, LINK, MEMBERS_BIT, MESSAGE, NO_OP_BIT, NO_TIMER, PAUSED, SERVER, WALL } from '../engine/frame-layout';
 import type { Role } from '../engine/types';
 import { type Layout, toPixelX, toPixelY } from './geometry';
 
@@ -75,6 +75,8 @@ export class ServerItem {
   entryTerms = new Uint32Array(12);
   entryNoOps = new Uint8Array(12);
   entryMembers = new Uint8Array(12);
+  /** Their labels, set by `EntryValues`. */
+  readonly entryValues: string[] = [];
   /** Entries before the strip. */
   elided = 0;
 }
@@ -87,6 +89,9 @@ export class MessageItem {
   reply = false;
   term = 0;
   entries = 0;
+  /** The index of an append's last entry, or 0, and the label that `EntryValues` sets for it. */
+  lastIndex = 0;
+  value = '';
   /** 0 none, 1 yes, 2 no. */
   verdict = 0;
   /** 0 on its way, 1 lost, 2 blocked. */
@@ -278,6 +283,7 @@ export class Scene {
     }
     for (let slot = 0; slot < item.shown; slot += 1) {
       const entry = frame.entry(which, tail - item.shown + slot);
+      item.entryValues[slot] = '';
       item.entryTerms[slot] = entry % MEMBERS_BIT;
       item.entryNoOps[slot] = entry >= NO_OP_BIT ? 1 : 0;
       item.entryMembers[slot] = isMembers(entry) ? 1 : 0;
@@ -322,6 +328,8 @@ export class Scene {
     if (item.kind === 'snapshot' || item.kind === 'read') this.seen[item.kind] = true;
     item.term = lane(MESSAGE.term);
     item.entries = lane(MESSAGE.entries);
+    item.lastIndex = lane(MESSAGE.flags) >>> LAST_INDEX_SHIFT;
+    item.value = '';
     item.verdict = lane(MESSAGE.verdict);
     item.state = lane(MESSAGE.state);
     item.copy = (lane(MESSAGE.flags) & 1) !== 0;

@@ -1,7 +1,10 @@
 import type { Frame } from '../engine/frame';
+import type { Session } from '../engine/session';
 import type { Input } from '../engine/types';
 import type { Colours } from '../ui/theme';
 import { WORDS } from '../i18n/format';
+import { spokenVersion } from '../i18n/registry';
+import { EntryValues, READABLE } from './entry-values';
 import { type Layout, layoutFor, type Point, toStage } from './geometry';
 import { PointerInput, type Target, targetAt } from './pointer-input';
 import { Overlay } from './overlay';
@@ -33,7 +36,7 @@ export const NOTHING_MARKED = (): Marks => ({
   timeoutNowWord: WORDS.timeoutNow,
   readWord: WORDS.legend.read,
   memberMarks: WORDS.marks,
-  roleLetters: WORDS.roleLetters,
+  roles: WORDS.roles,
   ailing: WORDS,
 });
 
@@ -61,6 +64,7 @@ export class Stage {
   private readonly ctx: CanvasRenderingContext2D | null;
   private readonly sizes: ResizeObserver;
   private readonly motion = matchMedia('(prefers-reduced-motion: reduce)');
+  private readonly values = new EntryValues();
   private width = 800;
   private height = 600;
   private density = 1;
@@ -102,6 +106,13 @@ export class Stage {
     }
     this.scene.build(frame, this.layout, this.motion.matches ? REDUCED_STEPS : 0);
     this.overlay.place(this.scene, this.layout, this.chosenWall);
+  }
+
+  /** Labels entries and appends with their values, unless the run is too fast to read them. */
+  readValues({ cluster, player, generation }: Session): void {
+    // While paused, each event empties the cache: editing a disk can change a value without changing its term.
+    const version = (generation + spokenVersion()) * 2 ** 32 + (player.playing ? 0 : cluster.frame.events);
+    if (!player.playing || player.speed <= READABLE.speedMax) this.values.fill(this.scene, cluster, version);
   }
 
   paint(colours: Colours): void {

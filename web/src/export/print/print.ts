@@ -13,6 +13,7 @@ import { roleText } from '../../views/logs/cells';
 import { LogSource } from '../../views/logs/log-data';
 import { adopt } from '../../ui/adopt-styles';
 import type { Session } from '../../engine/session';
+import { EntryValues } from '../../stage/entry-values';
 import { layoutFor } from '../../stage/geometry';
 import { paint as paintStage } from '../../stage/paint';
 import { Scene } from '../../stage/scene';
@@ -73,6 +74,7 @@ export class Print {
       const frame = live.cluster.look();
       const layout = layoutFor(WIDTH, STAGE_HEIGHT, frame.serverCount);
       scene.build(frame, layout, 0);
+      new EntryValues().fill(scene, live.cluster);
       const marks = { ...NOTHING_MARKED(), evidence: new Set(this.ui.violation?.servers) };
       const stage: Picture = { width: WIDTH, height: layout.floor, paint: (ctx, colours) => paintStage(ctx, scene, layout, colours, marks) };
       place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, picture(stage)), figure('logs', PRINT.logs, ...this.logs(live)), figure('diagram', PRINT.diagram, picture(this.diagram(live, scene))));

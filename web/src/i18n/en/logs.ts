@@ -8,7 +8,7 @@ export const LOGS = spoken('logs', {
   server: 'server',
   latest: 'Latest',
   latestAbout: 'show the end of the logs, and follow it',
-  empty: 'The logs are empty.',
+  empty: 'The logs are empty. Once there is a leader, the values you write appear here.',
   whyCommitted: 'Why is it committed?',
   cell: {
     entry: (index: number, term: number, what: string) => `index ${index}, term ${term}: ${what}`,
@@ -44,10 +44,10 @@ export const LOGS = spoken('logs', {
   solid: 'solid: committed',
   dashed: 'dashed: not yet',
   colour: 'number and colour: term',
-  more: 'legend',
+  more: 'What do the symbols mean?',
   marks: {
     unsaved: 'open below: not on disk yet',
-    'no-op': 'folded corner: a new leader’s no-op',
+    'no-op': 'folded corner: no-op, the empty first entry of a new leader',
     members: 'three dots: a configuration',
     snapshot: 'band: covered by a snapshot',
     commit: 'commitIndex',

@@ -8,7 +8,7 @@ export const logs: Catalogue['logs'] = {
   server: '服务器',
   latest: '最新',
   latestAbout: '显示日志的末尾，并跟随它',
-  empty: '还没有任何日志条目。',
+  empty: '日志还是空的。选出领导者之后，你写入的值会显示在这里。',
   whyCommitted: '它为什么已提交？',
   cell: {
     entry: (index, term, what) => `索引 ${index}，任期 ${term}：${what}`,
@@ -43,7 +43,7 @@ export const logs: Catalogue['logs'] = {
   solid: '实线：已提交',
   dashed: '虚线：尚未提交',
   colour: '数字和颜色：任期',
-  more: '图例',
+  more: '这些符号是什么意思？',
   marks: {
     unsaved: '底边敞开：还没有写到磁盘上',
     'no-op': '折角：新领导者的空操作',

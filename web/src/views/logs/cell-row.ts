@@ -6,6 +6,7 @@ import type { Range } from './columns';
 export class CellView {
   readonly root = document.createElement('div');
   readonly text = document.createElement('b');
+  private value: HTMLElement | undefined;
   index = 0;
   marks = -1;
   private left = -1;
@@ -30,6 +31,7 @@ export class CellView {
     this.index = index;
     this.root.dataset['index'] = String(index);
     this.root.setAttribute('aria-colindex', String(column));
+    this.showValue('');
     // What was said of it was said of another.
     if (this.said !== '') this.say('');
   }
@@ -52,6 +54,13 @@ export class CellView {
     if (this.what === text) return;
     this.what = text;
     this.text.textContent = text;
+  }
+
+  /** The style sheet draws the value below the term. Screen readers get it from the cell's label. */
+  showValue(value: string): void {
+    if ((this.value?.dataset['value'] ?? '') === value) return;
+    this.value ??= this.root.appendChild(document.createElement('span'));
+    this.value.dataset['value'] = value;
   }
 
   say(label: string): void {

@@ -3,6 +3,7 @@
 import { adopt } from '../../ui/adopt-styles';
 import { Panicked } from '../../engine/simulation';
 import type { Session } from '../../engine/session';
+import { READABLE } from '../../stage/entry-values';
 import style from '../../styles/logs.css';
 import terms from '../../styles/terms.css';
 import { LOGS } from '../../i18n/en/logs';
@@ -20,6 +21,8 @@ const MANY = 12;
 const REST_MS = 120;
 /** Pixels that a line of a wheel stands for. */
 const LINE_PX = 26;
+/** Longer logs get narrow cells without values. A scene's logs get them sooner, so that its figure stays in view as a whole. */
+const WIDE_ENTRIES_MAX = { run: 24, scene: 6 } as const;
 
 export class LogGrid {
   private readonly root = div('logs');
@@ -32,7 +35,7 @@ export class LogGrid {
   private readonly toldText = document.createElement('p');
   private readonly why = button('ask', LOGS.whyCommitted);
   private readonly held = button('ask', '');
-  private readonly empty = document.createElement('span');
+  private readonly empty = div('logs-empty');
   private readonly source = new LogSource();
   private rows: RowView[] = [];
   private sizes: Sizes | undefined;
@@ -40,6 +43,7 @@ export class LogGrid {
   /** Whether the end stays in sight while the logs grow. */
   private follows = true;
   private origin = 0;
+  private showsValues = false;
   /** Where keys are. */
   private place: Place | undefined;
   private marked: HTMLElement | undefined;
@@ -80,7 +84,7 @@ export class LogGrid {
     this.latest.hidden = true;
     this.told.hidden = true;
     this.told.append(this.toldText, this.held, ' ', this.why);
-    this.root.append(this.latest, scroller, this.told, this.key());
+    this.root.append(this.latest, scroller, this.empty, this.told, this.key());
     scroller.addEventListener('scroll', this.scrolled, { passive: true });
     scroller.addEventListener('wheel', this.wheel, { passive: false });
     scroller.addEventListener('click', this.click);
@@ -121,10 +125,11 @@ export class LogGrid {
   /** Draws what is in sight, and of that only what is not drawn yet. */
   draw(): void {
     const { live } = this.ui;
-    const { sizes } = this;
-    if (!live || !sizes) return;
+    if (!live || !this.sizes) return;
     try {
       live.guarded(() => {
+        this.chooseCellSize(live);
+        const sizes = this.sizes as Sizes;
         this.read(live, sizes);
         this.lay(live, sizes);
       });
@@ -132,6 +137,16 @@ export class LogGrid {
       // The session has told the panic already.
       if (!(error instanceof Panicked)) throw error;
     }
+  }
+
+  private chooseCellSize({ cluster }: Session): void {
+    const { source } = this;
+    source.look(() => cluster.look());
+    const showsValues = source.servers.length <= READABLE.serversMax && source.last <= WIDE_ENTRIES_MAX[this.ui.sceneTitle ? 'scene' : 'run'];
+    if (showsValues === this.showsValues) return;
+    this.showsValues = showsValues;
+    this.scroller.classList.toggle('values', showsValues);
+    this.measure();
   }
 
   private read({ cluster }: Session, sizes: Sizes): void {
@@ -175,6 +190,7 @@ export class LogGrid {
     this.mark();
     this.latest.hidden = this.follows || last === 0;
     this.empty.hidden = last > 0;
+    this.root.classList.toggle('empty', last === 0);
     this.tell(live);
   }
 
@@ -215,7 +231,7 @@ export class LogGrid {
         const leader = this.leader();
         for (let at = shown.from; at < shown.to; at += 1) {
           const server = source.servers[at];
-          if (server) this.rows[at]?.settle(server, knownOf(leader, server.id), (first, count) => live.cluster.entries(server.id, first, count));
+          if (server) this.rows[at]?.settle(server, knownOf(leader, server.id), source.last, this.showsValues, (first, count) => live.cluster.entries(server.id, first, count));
         }
       });
     } catch (error) {
@@ -436,7 +452,6 @@ export class LogGrid {
   private key(): HTMLElement {
     const key = div('key');
     this.empty.textContent = LOGS.empty;
-    key.append(this.empty);
     for (const text of [LOGS.solid, LOGS.dashed, LOGS.colour]) key.append(span(text));
     const more = document.createElement('details');
     const summary = document.createElement('summary');

@@ -1,6 +1,7 @@
 /** A server's row in the grid of logs. */
 
 import type { EntryState } from '../../engine/types';
+import { entryLabel } from '../../stage/entry-values';
 import { termHatch } from '../../ui/theme';
 import { WORDS } from '../../i18n/format';
 import { LOGS } from '../../i18n/en/logs';
@@ -98,13 +99,20 @@ export class RowView {
   }
 
   /** What its cells are called, and their order, once they rest. */
-  settle(server: LogServer, known: Known | undefined, entriesOf: (first: number, count: number) => readonly EntryState[]): void {
+  settle(server: LogServer, known: Known | undefined, last: number, values: boolean, entriesOf: (first: number, count: number) => readonly EntryState[]): void {
     const { cells } = this.line;
     const [first] = cells;
     if (!first) return;
     this.line.order();
     const entries = new Map(entriesOf(first.index, cells.length).map((entry) => [entry.index, entry]));
-    for (const cell of cells) cell.say(cellLabel(cell.marks, cell.index, entries.get(cell.index), server.up, known));
+    for (const cell of cells) {
+      const entry = entries.get(cell.index);
+      cell.say(cellLabel(cell.marks, cell.index, entry, server.up, known));
+      cell.showValue(values ? entryLabel(entry) : '');
+      // Columns beyond the longest log only fill the panel. The row's label has nextIndex.
+      const hidden = cell.index > Math.max(last, 1) ? 'true' : null;
+      if (cell.root.ariaHidden !== hidden) cell.root.ariaHidden = hidden;
+    }
   }
 
   /** The cell of an index, or the name for 0. */

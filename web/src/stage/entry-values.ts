@@ -1,0 +1,51 @@
+import type { EntryState } from '../engine/types';
+import { WORDS } from '../i18n/format';
+import type { Scene } from './scene';
+
+/** With more servers, or at a higher speed, values cannot be read and are left out. */
+export const READABLE = { serversMax: 9, speedMax: 0.25 } as const;
+const LABEL_LENGTH_MAX = 8;
+const CACHED_MAX = 500;
+
+interface Logs {
+  entries(server: number, first: number, count: number): EntryState[];
+}
+
+/** Cuts a text to a number of characters, including the ellipsis. */
+export function shorten(text: string, lengthMax: number): string {
+  const characters = [...text];
+  return characters.length > lengthMax ? `${characters.slice(0, lengthMax - 1).join('')}…` : text;
+}
+
+/** The short label of an entry. Configurations have a symbol instead. */
+export const entryLabel = (entry: EntryState | undefined): string => (!entry || entry.configuration ? '' : shorten(entry.command ?? WORDS.entry.noOp, LABEL_LENGTH_MAX));
+
+/** Adds the values of entries to a scene. Frames hold only numbers, so each value is read from the engine once and cached. */
+export class EntryValues {
+  private readonly cache = new Map<number, { term: number; label: string }>();
+  private version = 0;
+
+  /** `version` must change whenever an index and term may stand for another text, as on another branch. */
+  fill(scene: Scene, logs: Logs, version = 0): void {
+    if (version !== this.version || this.cache.size > CACHED_MAX) this.cache.clear();
+    this.version = version;
+    if (scene.servers.count > READABLE.serversMax) return;
+    for (let i = 0; i < scene.servers.count; i += 1) {
+      const server = scene.servers.at(i);
+      for (let slot = 0; slot < server.shown; slot += 1) server.entryValues[slot] = this.label(logs, server.id, server.shownFirst + slot, server.entryTerms[slot] as number);
+    }
+    for (let i = 0; i < scene.messages.count; i += 1) {
+      const message = scene.messages.at(i);
+      // In a later term, the sender may have replaced the entries that it sent.
+      if (message.lastIndex > 0 && scene.server(message.from)?.term === message.term) message.value = this.label(logs, message.from, message.lastIndex, -message.term);
+    }
+  }
+
+  /** A negative `term` is the sender's term, not the entry's. Such labels are cached separately. */
+  private label(logs: Logs, server: number, index: number, term: number): string {
+    const key = (index * READABLE.serversMax + server) * Math.sign(term);
+    let cached = this.cache.get(key);
+    if (cached?.term !== term) this.cache.set(key, (cached = { term, label: entryLabel(logs.entries(server, index, 1)[0]) }));
+    return cached.label;
+  }
+}
