@@ -50,6 +50,10 @@ export class UiController extends RunController implements StageHost {
   failureReport = '';
   size = { width: Infinity, height: Infinity };
   presenting = false;
+  /** Whether presenter mode shows the logs. */
+  presentsLogs = false;
+  /** The current step of a scene's story, and its time. It replaces the generated caption. */
+  declare narration: (() => { text: string; detail?: string; us?: number } | undefined) | undefined;
   /** What lies open over the page. */
   sheet: SheetName | null = null;
   /** What was typed for the search box before it was there. */

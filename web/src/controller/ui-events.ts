@@ -21,6 +21,7 @@ export interface UiEvents {
   openViolationSearch: [];
   compareBranches: [branches?: readonly [number, number]];
   explain: [question: Question];
+  explainEvent: [number: number];
   explainCommit: [index: number];
   closeExplanation: [];
   /** Simulate up to a moment that lies beyond the end of the branch. */

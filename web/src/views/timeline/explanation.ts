@@ -19,6 +19,7 @@ export class Explanation {
   ) {
     ui.subscribe({
       explain: (question) => this.askAbout(question),
+      explainEvent: (number) => this.ask((run) => run.why(number)),
       explainCommit: (index) => this.ask((run) => run.whyCommitted(index)),
       closeExplanation: () => this.close(),
     });
