@@ -5,7 +5,8 @@ import { plural } from './grammar';
 
 export const HUNT = spoken('hunt', {
   head: 'Find a violation',
-  tell: 'Switch off a rule of Raft and search for events that violate a property, or choose a situation to reach. The result is shortened as far as possible. The current run stays until you play the result.',
+  tell: 'Switch off a rule of Raft to see what it prevents, or choose a situation to reach.',
+  suggestion: 'One rule is already off: a server may vote twice. Find out what goes wrong.',
   goal: {
     head: 'Goal to reach',
     /** By what is asked for: what it is called, and what it is. */
@@ -102,7 +103,7 @@ export const HUNT = spoken('hunt', {
   },
   off: {
     head: 'Switched off',
-    none: 'No rule is disabled, so no violation should be found.',
+    none: 'All rules are on, so nothing should break. Switch one off to see what it prevents.',
     whole: 'No rule is disabled.',
     choose: 'Choose rules',
     /** Of a group of rules, how many are switched off. */
@@ -137,7 +138,9 @@ export const HUNT = spoken('hunt', {
     },
     none: 'At least one of them needs a share above 0.',
   },
-  start: 'Start',
+  start: 'Search only',
+  startAbout: 'keep the current run until you play a result',
+  findAndPlay: 'Find and play',
   pause: 'Pause',
   resume: 'Resume',
   cancel: 'Cancel',
@@ -224,8 +227,8 @@ export const HUNT = spoken('hunt', {
     wholeTells: 'Replays the same events with all rules enabled, to show what the rule prevents.',
     wholeTitle: (title: string) => `All rules on: ${title}`,
     wholeOver: 'With all rules enabled, the same steps violate no property.',
-    playing: 'Plays one step a second, and stops at the violation.',
-    playingScene: 'Plays one step a second, and stops at the goal.',
+    playing: 'Plays step by step, and stops at the violation.',
+    playingScene: 'Plays step by step, and stops at the goal.',
     sceneOver: 'Goal reached. You can continue from here.',
     kept: 'An example run that you played stays among the recent runs (O), even after you close the page.',
     link: 'Copy link',

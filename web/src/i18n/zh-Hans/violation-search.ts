@@ -4,7 +4,8 @@ import type { Catalogue } from '../catalogue';
 
 export const hunt: Catalogue['hunt'] = {
   head: '寻找反例',
-  tell: '关闭 Raft 的一条规则，本页就会找出一串事件，让某条性质因此被破坏。也可以指定一种情形，找出到达它的最短过程。结果会尽量缩短；在你播放之前，舞台上的运行不变。',
+  tell: '关闭一条规则看看后果，或指定要到达的情形。',
+  suggestion: '已关闭一条规则：服务器可以投两次票。',
   goal: {
     head: '寻找什么',
     list: {
@@ -96,7 +97,7 @@ export const hunt: Catalogue['hunt'] = {
   },
   off: {
     head: '已关闭的规则',
-    none: '没有：规则全部开启，应该找不到反例。',
+    none: '规则全部开启，应该找不到反例。关闭一条，看看它能防止什么。',
     whole: '没有：规则全部开启。',
     choose: '选择规则',
     count: (count) => `关闭 ${count} 条`,
@@ -130,7 +131,9 @@ export const hunt: Catalogue['hunt'] = {
     },
     none: '至少有一种的份额要大于 0。',
   },
-  start: '开始',
+  start: '仅搜索',
+  startAbout: '播放结果之前，保留当前的运行',
+  findAndPlay: '寻找并播放',
   pause: '暂停',
   resume: '继续',
   cancel: '取消',
@@ -211,8 +214,8 @@ export const hunt: Catalogue['hunt'] = {
     wholeTells: '做同样的事，但遵守每一条规则：在那里可以看到，所关闭的规则防止了什么。',
     wholeTitle: (title) => `规则全开：${title}`,
     wholeOver: '开启全部规则后，同样的步骤没有破坏任何性质。',
-    playing: '每秒播放一步，到性质被破坏之处停下。',
-    playingScene: '每秒播放一步，到达之处停下。',
+    playing: '逐步播放，到性质被破坏之处停下。',
+    playingScene: '逐步播放，到达之处停下。',
     sceneOver: '就是这里：从这里起可以随意继续。',
     kept: '播放过的结果保存在最近的运行（O）中，关闭页面以后也在。',
     link: '复制链接',

@@ -19,6 +19,8 @@ export type Way = 'chance' | 'everything';
 export interface FormState {
   way: Way;
   readonly off: Set<Rule>;
+  /** Whether `off` holds only the suggested rule, and the user has not chosen any. */
+  suggested: boolean;
   sought: Sought;
   /** The expression, or the name of what is looked for. */
   goal: string;
@@ -32,6 +34,7 @@ export interface FormState {
 export const initialFormState = (off: Iterable<Rule>): FormState => ({
   way: 'chance',
   off: new Set(off),
+  suggested: false,
   sought: 'violation',
   goal: '',
   on: 'rule',
@@ -41,8 +44,20 @@ export const initialFormState = (off: Iterable<Rule>): FormState => ({
   shares: Object.fromEntries(Object.entries(SHARES).map(([name, share]) => [name, String(share)])) as Record<keyof Shares, string>,
 });
 
+/** Its violation is found at once and is easy to see: two leaders in one term. */
+const SUGGESTED_RULE: Rule = 'one_vote_per_term';
+
+/** Takes over the disabled rules of a run. If there are none, a search for a violation gets the suggested rule. */
+export function withRulesOff(state: FormState, off: readonly Rule[]): FormState {
+  const suggested = off.length === 0 && state.sought === 'violation';
+  return { ...state, suggested, off: new Set(suggested ? [SUGGESTED_RULE] : off) };
+}
+
 /** Another choice of what to look for: what it stands for is written, and what it needs is switched off. */
 export function seek(wish: FormState, sought: Sought): void {
+  // Other goals are reached with all rules enabled.
+  if (wish.suggested) wish.off.clear();
+  wish.suggested = false;
   wish.sought = sought;
   wish.goal = textOf(sought, wish.goal);
   if (sought !== 'stale_read') return;

@@ -131,6 +131,7 @@ function rules(wish: FormState, changed: () => void): TemplateResult {
   const words = HUNT.off;
   const names = RULE_GROUPS.flatMap(({ rules }) => rules.map(([name]) => name)).filter((name) => wish.off.has(name));
   const toggle = (name: Rule, off: boolean): void => {
+    wish.suggested = false;
     if (off) wish.off.add(name);
     else wish.off.delete(name);
     changed();
@@ -161,6 +162,7 @@ function rules(wish: FormState, changed: () => void): TemplateResult {
         data-part="none-off"
         aria-disabled=${names.length === 0 ? 'true' : 'false'}
         @click=${() => {
+          wish.suggested = false;
           wish.off.clear();
           changed();
         }}

@@ -27,10 +27,11 @@ import { rulesText, type ResultActions, stepAt, type StoryKind, resultList } fro
 import { leads, SecondStage } from '../compare/second-stage';
 import { type StartAny, workerCount, workersReady } from './worker-pool';
 import { boundsOf, initialExhaustiveFormState } from './exhaustive-bounds';
-import { askOf, initialFormState, type FormState } from './form-state';
+import { askOf, initialFormState, type FormState, withRulesOff } from './form-state';
 import type { UiController } from '../../controller/ui-controller';
 
 const LOOK_MS = 250;
+const AUTOPLAY_STEPS_PER_SECOND = 2;
 
 /** How a story is played: as it was found, with every rule followed, or both on two stages. */
 export type Manner = 'found' | 'whole' | 'pair';
@@ -55,6 +56,8 @@ export class ViolationSearchPanel implements TabView {
   private fetching = false;
   private ticking: ReturnType<typeof setInterval> | undefined;
   private toldEnding = false;
+  /** Whether the first result plays as soon as the search ends. */
+  private autoplay = false;
   private played: Played | undefined;
   private twin: SecondStage | undefined;
   private step = -1;
@@ -103,7 +106,7 @@ export class ViolationSearchPanel implements TabView {
 
   /** Somebody asks for it: what is switched off on the stage is what is searched for, unless a story of this panel is there. */
   enter(): void {
-    if (!this.busy && !this.isPlayed) this.wish = { ...this.wish, off: new Set(this.offAtPresent()) };
+    if (!this.busy && !this.isPlayed) this.wish = withRulesOff(this.wish, this.offAtPresent());
     this.wantsFocus = true;
     this.again();
     this.ui.repaint();
@@ -113,7 +116,7 @@ export class ViolationSearchPanel implements TabView {
     this.follow(colours);
     if (!this.wantsFocus || !this.root.isConnected) return;
     this.wantsFocus = false;
-    const first = this.root.querySelector<HTMLElement>(this.busy ? '[data-part="cancel"]' : this.wish.off.size > 0 ? '[data-part="start"]' : '.hunt-rules > summary');
+    const first = this.root.querySelector<HTMLElement>(this.busy ? '[data-part="cancel"]' : '[data-part="find-and-play"]');
     first?.focus();
     first?.scrollIntoView({ block: 'nearest' });
   }
@@ -192,7 +195,7 @@ export class ViolationSearchPanel implements TabView {
 
   // ---- the search ----
 
-  private async begin(): Promise<void> {
+  private async begin(autoplay: boolean): Promise<void> {
     const { ui } = this;
     const search = this.searchFor();
     if (typeof search === 'string') return ui.tell(search);
@@ -200,6 +203,7 @@ export class ViolationSearchPanel implements TabView {
     this.wrong = '';
     this.hunt = undefined;
     this.toldEnding = false;
+    this.autoplay = autoplay;
     this.fetching = true;
     this.again();
     this.root.querySelector<HTMLElement>('[data-part="cancel"]')?.focus();
@@ -247,6 +251,8 @@ export class ViolationSearchPanel implements TabView {
       this.ui.say(this.status());
       // The button that had the focus is gone.
       if (inside) this.root.querySelector<HTMLElement>('[data-part="play-story"], [data-part="start"]')?.focus();
+      const [first] = hunt.stories;
+      if (first && this.autoplay) this.play(first, 'found', AUTOPLAY_STEPS_PER_SECOND);
       return;
     }
     this.again();
@@ -273,6 +279,7 @@ export class ViolationSearchPanel implements TabView {
   }
 
   private cancel(): void {
+    this.autoplay = false;
     if (this.hunt) this.hunt.cancel();
     else this.fetching = false;
     this.tick();
@@ -292,7 +299,7 @@ export class ViolationSearchPanel implements TabView {
     return { head: HUNT.story.reached(sought === 'own' ? goal : HUNT.goal.list[sought][0]), off };
   }
 
-  private play(story: Story, manner: Manner): void {
+  private play(story: Story, manner: Manner, stepsPerSecond = 1): void {
     const { ui } = this;
     const { live } = ui;
     this.closeTwin();
@@ -307,7 +314,7 @@ export class ViolationSearchPanel implements TabView {
     if (ui.ownsPage && manner !== 'whole') keep(() => localStorage, { bytes: story.bytes, time_us: 0, when: Date.now(), title: scenario.title ?? '', seed: scenario.seed ?? 0, servers: ui.serverCount });
     const played: Played = { story, manner, generation: live.generation, over: false };
     this.played = played;
-    ui.speed = Math.min(SPEED.max, Math.max(SPEED.min, story.step_us / 1e6));
+    ui.speed = Math.min(SPEED.max, Math.max(SPEED.min, (story.step_us * stepsPerSecond) / 1e6));
     if (manner === 'pair') void this.openTwin(played, withRaftWhole(scenario, story.property));
     else ui.play();
     ui.tell(manner === 'whole' ? HUNT.story.wholeTells : manner === 'pair' ? HUNT.story.pairTells : story.property === null ? HUNT.story.playingScene : HUNT.story.playing, true);
@@ -374,13 +381,16 @@ export class ViolationSearchPanel implements TabView {
         ${status} ${progress}`;
     }
     const found = hunt !== undefined && hunt.stories.length > 0;
-    const ask = html`${form(this.wish, this.small, this.wrong, () => this.changed())}
-      <div class="hunt-do"><button type="button" class=${found ? '' : 'primary'} data-part="start" @click=${() => void this.begin()}>${HUNT.start}</button></div>`;
+    const buttons = html`<div class="hunt-do">
+      <button type="button" class=${found ? '' : 'primary'} data-part="find-and-play" @click=${() => void this.begin(true)}>${HUNT.findAndPlay}</button>
+      <button type="button" class="plain" data-part="start" title=${HUNT.startAbout} @click=${() => void this.begin(false)}>${HUNT.start}</button>
+    </div>`;
+    const ask = html`<p>${this.wish.suggested ? HUNT.suggestion : HUNT.tell}</p> ${form(this.wish, this.small, this.wrong, () => this.changed())}`;
     // What was found comes first: whoever wants something else looks further down.
-    if (!found) return html`<h3>${HUNT.head}</h3><p>${HUNT.tell}</p>${ask} ${status} ${progress}`;
+    if (!found) return html`<h3>${HUNT.head}</h3>${buttons} ${status} ${progress} ${ask}`;
     const under = this.isPlayed && this.played ? { story: this.played.story, step: this.step } : null;
     return html`<h3>${HUNT.head}</h3>${status} ${resultList(hunt.stories, under, this.hands)} ${progress}
-      <section><p>${HUNT.tell}</p>${ask}</section>`;
+      <section>${buttons} ${ask}</section>`;
   }
 
   private status(): string {
