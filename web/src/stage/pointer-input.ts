@@ -1,5 +1,5 @@
 import { STAGE_EXTENT } from '../engine/frame-layout';
-import { clamp, distanceToLine, type Layout, type Line, standable, toStage } from './geometry';
+import { clamp, distanceToLine, type Layout, type Line, type Point, standable, toStage } from './geometry';
 import type { Scene, WallItem } from './scene';
 import type { Stage } from './stage';
 
@@ -52,6 +52,8 @@ export function shifted(line: Line, dx: number, dy: number): Line {
   return { ax: line.ax + mx, ay: line.ay + my, bx: line.bx + mx, by: line.by + my };
 }
 
+const length = ({ ax, ay, bx, by }: Line): number => Math.hypot(bx - ax, by - ay);
+
 interface Drag {
   readonly pointer: number;
   readonly target: Target;
@@ -64,6 +66,10 @@ interface Drag {
   /** Where a wall that is moved as a whole stood. */
   readonly from: Line | null;
   readonly add: boolean;
+  /** A swipe that is left to the browser. */
+  scrolls: boolean;
+  /** The position of a second finger. */
+  second?: Point;
   x: number;
   y: number;
   moved: boolean;
@@ -88,12 +94,27 @@ export class PointerInput {
     root.addEventListener('pointercancel', this.cancel);
     root.addEventListener('lostpointercapture', this.cancel);
     root.addEventListener('pointerleave', this.leave);
+    // Two fingers draw a wall, so they must not scroll or zoom.
+    root.addEventListener('touchmove', (event) => this.drag?.second && event.cancelable && event.preventDefault(), { passive: false });
+  }
+
+  /** Whether the next swipe draws a wall. The class turns scrolling off. */
+  get cutting(): boolean {
+    return this.root.classList.contains('cutting');
+  }
+
+  set cutting(on: boolean) {
+    this.root.classList.toggle('cutting', on);
   }
 
   /** The wall being drawn, in pixels, or null. */
   get draft(): Line | null {
     const drag = this.drag;
-    return drag && drag.moved && drag.target.kind === 'empty' ? { ax: drag.startX, ay: drag.startY, bx: drag.x, by: drag.y } : null;
+    if (!drag?.moved || drag.scrolls || drag.target.kind !== 'empty') return null;
+    const path = { ax: drag.startX, ay: drag.startY, bx: drag.x, by: drag.y };
+    // Two fingers either hold the ends of the wall or move along it together.
+    const span = drag.second ? { ...path, ax: drag.second.x, ay: drag.second.y } : path;
+    return length(span) > length(path) ? span : path;
   }
 
   /** What rests on the stage without having moved: a press that may become a long one. */
@@ -111,7 +132,7 @@ export class PointerInput {
   /** Sends what the hand has moved since the last frame. */
   flush(): void {
     const drag = this.drag;
-    if (!drag?.dirty) return;
+    if (!drag?.dirty || drag.scrolls) return;
     drag.dirty = false;
     const { scene, layout } = this.stage;
     const target = drag.target;
@@ -144,8 +165,12 @@ export class PointerInput {
   }
 
   private readonly down = (event: PointerEvent): void => {
-    if (this.drag || event.button !== 0 || isControl(event)) return;
+    if (event.button !== 0 || isControl(event)) return;
     const { x, y } = this.place(event);
+    if (this.drag) {
+      if (this.drag.target.kind === 'empty' && !event.isPrimary) this.drag = { ...this.drag, second: { x, y }, scrolls: false, moved: true };
+      return this.stage.host.invalidate(true);
+    }
     const reach = event.pointerType === 'mouse' ? REACH.mouse : REACH.touch;
     const { scene, layout } = this.stage;
     const target = targetAt(scene, layout, x, y, reach);
@@ -165,7 +190,8 @@ export class PointerInput {
       from = wall ? { ...wall.stage } : null;
     }
     const add = event.shiftKey || event.ctrlKey || event.metaKey;
-    this.drag = { pointer: event.pointerId, target, reach, startX: x, startY: y, holdX, holdY, from, add, x, y, moved: false, dirty: false };
+    const scrolls = reach === REACH.touch && !this.cutting && (target.kind === 'empty' || !(event.target as Element).closest('.hit'));
+    this.drag = { pointer: event.pointerId, target, reach, startX: x, startY: y, holdX, holdY, from, add, scrolls, x, y, moved: false, dirty: false };
     this.root.setPointerCapture(event.pointerId);
   };
 
@@ -176,7 +202,10 @@ export class PointerInput {
       if (event.pointerType === 'mouse') this.hover(isControl(event) ? { kind: 'empty' } : targetAt(this.stage.scene, this.stage.layout, x, y));
       return;
     }
-    if (event.pointerId !== drag.pointer) return;
+    if (event.pointerId !== drag.pointer) {
+      drag.second &&= { x, y };
+      return this.stage.host.invalidate(true);
+    }
     if (!drag.moved && Math.hypot(x - drag.startX, y - drag.startY) < drag.reach.slip) return;
     drag.moved = true;
     drag.dirty = true;
@@ -187,8 +216,8 @@ export class PointerInput {
   };
 
   private readonly up = (event: PointerEvent): void => {
-    const drag = this.drag;
-    if (!drag || event.pointerId !== drag.pointer) return;
+    const { drag, draft } = this;
+    if (!drag || (event.pointerId !== drag.pointer && !drag.second)) return;
     this.flush();
     this.drag = null;
     const { target } = drag;
@@ -196,16 +225,17 @@ export class PointerInput {
       if (target.kind === 'server') this.stage.host.choose(target.id, drag.add);
       else if (target.kind === 'empty') this.stage.host.chooseNothing();
       else this.stage.host.chooseWall(target.wall);
-    } else if (target.kind === 'empty' && Math.hypot(drag.x - drag.startX, drag.y - drag.startY) >= WALL_PX_MIN) {
-      this.drawWall(drag);
+    } else if (draft && length(draft) >= WALL_PX_MIN) {
+      this.drawWall(draft);
     }
     this.stage.host.invalidate(true);
   };
 
-  private drawWall(drag: Drag): void {
+  private drawWall({ ax, ay, bx, by }: Line): void {
+    this.cutting = false;
     const { layout, scene } = this.stage;
-    const a = toStage(layout, drag.startX, drag.startY);
-    const b = toStage(layout, drag.x, drag.y);
+    const a = toStage(layout, ax, ay);
+    const b = toStage(layout, bx, by);
     const wall = scene.freeWall;
     this.stage.host.tryDispatch({ kind: 'wall', wall, ax: a.x, ay: a.y, bx: b.x, by: b.y });
     this.stage.host.chooseWall(wall);

@@ -18,7 +18,7 @@ export const HELP = spoken('help', {
   },
   gestures: [
     ['drag a server', 'moves it; across a wall it changes sides'],
-    ['drag empty space', 'draws a wall: messages that would cross it are stopped'],
+    ['drag empty space', 'draws a wall: messages that would cross it are stopped; on a touch screen use two fingers, or press “Cut the network” first'],
     ['drag a wall’s end', 'moves that end'],
     ['click an entry', 'highlights it in all logs, and lists the servers that know it is committed'],
     ['click a server', 'selects it; with Shift or Ctrl adds it'],
