@@ -39,7 +39,8 @@ export abstract class RunController {
     () => ({ time: this.time, running: this.live?.player.playing ?? false }),
     (type, detail) => this.emitDomEvent(type, detail),
   );
-  private started: Scenario = {};
+  /** The scenario that Reset returns to. */
+  started: Scenario = {};
   private begunAt = 0;
   /** The options before a scene was opened. Changing the number of servers restores them. */
   private optionsBefore: Partial<WorldOptions> = {};

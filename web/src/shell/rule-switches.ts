@@ -1,27 +1,24 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { changedSize, ON_BY_DEFAULT, type Size, sizeIn, SIZES } from '../engine/raft-options';
+import { changedSize, ON_BY_DEFAULT, type Options, type Size, sizeIn, SIZES } from '../engine/raft-options';
 import { ACTION_TEXTS } from '../i18n/en/actions';
 import { RULES } from '../i18n/en/rules';
 import { RULE_GROUPS } from '../engine/rules';
 import { SWITCHES } from '../i18n/en/switches';
 import { sectionText, WORDS } from '../i18n/format';
 import { FEATURES } from '../i18n/en/features';
-import { OFF_BY_DEFAULT, type Options } from './rules-button';
-import styles from '../styles/rules.css';
-import { adopt } from '../ui/adopt-styles';
+import { OFF_BY_DEFAULT } from './setup-button';
 
 /** A switch for each rule that a run may have or lack, with what it does, and, folded away, one for each that Raft rests on. */
 export function ruleSwitches(options: Options, change: (options: Options) => void): TemplateResult {
   const words = SWITCHES;
-  return html`<p class="quiet">${FEATURES.anew}</p>
-    ${OFF_BY_DEFAULT.map((option, at) => {
+  return html`${OFF_BY_DEFAULT.map((option) => {
       const { tells, section } = words.list[option];
       const name = WORDS.rules.names[option];
       const barred = option === 'lease_reads' && options.check_quorum !== true;
       // A lease without what it rests on is no run.
       const besides = (on: boolean): Options => (option === 'check_quorum' && !on ? { lease_reads: false } : {});
-      const warning = option === 'pre_vote' ? preVoteWarning(options) : nothing;
-      return toggle(option, name, options[option] === true, html`${barred ? words.leaseNeeds : tells}${warning}`, section, (on) => change({ [option]: on, ...besides(on) }), at === 0, barred);
+      const warning = option === 'pre_vote' ? checkQuorumNote(options, words.preVoteAlone, options.pre_vote) : option === 'lease_reads' ? checkQuorumNote(options, words.leaseNeeds) : nothing;
+      return toggle(option, name, options[option] === true, html`${tells}`, section, (on) => change({ [option]: on, ...besides(on) }), barred, warning);
     })}
     ${ON_BY_DEFAULT.map((option) => {
       const { name, tells, section } = FEATURES.switches[option];
@@ -66,10 +63,9 @@ export function ruleSwitches(options: Options, change: (options: Options) => voi
     })}`;
 }
 
-/** Shown while CheckQuorum is off, and highlighted once Pre-Vote is on without it. */
-function preVoteWarning(options: Options): TemplateResult | typeof nothing {
-  if (options.check_quorum) return nothing;
-  return html`${WORDS.sign.gap}<span class=${options.pre_vote ? 'option-warning' : ''}>${SWITCHES.preVoteAlone}</span>`;
+/** Visible while CheckQuorum is off. It keeps its space, so that the switches below it do not move. */
+function checkQuorumNote({ check_quorum }: Options, text: string, urgent = false): TemplateResult {
+  return html`${WORDS.sign.gap}<span class=${check_quorum ? 'resolved' : urgent ? 'option-warning' : ''}>${text}</span>`;
 }
 
 /** A field for a number. What cannot be is said by the browser, and the field shows what holds. */
@@ -106,14 +102,13 @@ function toggle(
   tells: TemplateResult,
   section: string,
   change: (on: boolean) => void,
-  first = false,
   barred = false,
+  note: unknown = nothing,
 ): TemplateResult {
   return html`<label class=${barred ? 'barred' : ''}>
       <input
         type="checkbox"
         name=${name}
-        ?autofocus=${first}
         aria-describedby=${`about-${name}`}
         aria-disabled=${barred ? 'true' : 'false'}
         .checked=${on}
@@ -121,8 +116,5 @@ function toggle(
         @change=${(event: Event) => change((event.target as HTMLInputElement).checked)}
       />${label}
     </label>
-    <p id=${`about-${name}`}>${tells} <span class="section">${sectionText(section)}</span></p>`;
+    <p id=${`about-${name}`}>${tells} <span class="section">${sectionText(section)}</span>${note}</p>`;
 }
-
-/** Their styles, for the root that they are shown in. */
-export const adoptStyles = (root: ParentNode): void => adopt(root, styles);

@@ -18,7 +18,10 @@ export function selectionBar(ui: UiController): TemplateResult {
     // The run may have advanced since this was rendered.
     const refusalNow = proposalRefusal(ui);
     if (refusalNow !== null) ui.tell(refusalNow);
-    else if (ui.attempt(() => ui.propose(field.value, ui.targets[0]?.id))) field.value = '';
+    else if (field.value === '') {
+      ui.tell(WORDS.deck.empty, true);
+      field.focus();
+    } else if (ui.attempt(() => ui.propose(field.value, ui.targets[0]?.id))) field.value = '';
   };
   const one = ui.targets.length === 1 ? first : undefined;
   return html`<div class="deck" part="deck" role="group" aria-label=${first ? serverNames(ui.targets.map((server) => server.id)) : WORDS.deck.nobody}>
@@ -31,17 +34,26 @@ export function selectionBar(ui: UiController): TemplateResult {
           : html`<b>${WORDS.deck.nobody}</b>`}
     </p>
     ${first ? html`${actionButton(ui, 'crash')} ${actionButton(ui, 'restart')} ${actionButton(ui, 'timeout', '', html`${WORDS.deck.timeOut.seen}<span class="unseen">${WORDS.deck.timeOut.unseen}</span>`)} ${actionButton(ui, 'transfer')} ${actionButton(ui, 'part')} ${moreButton()}` : nothing}
-    ${ui.wallChosen > 0 && !first ? actionButton(ui, 'remove-wall') : nothing}
-    ${first && !ui.anyCut ? nothing : actionButton(ui, 'heal')} ${first ? nothing : actionButton(ui, 'add-server')}
-    ${answer ? answerText(answer) : nothing}
+    ${first ? nothing : cutButton(ui)} ${actionButton(ui, 'heal', 'plain')}
+    ${first ? nothing : actionButton(ui, ui.wallChosen > 0 ? 'remove-wall' : 'add-server', 'plain')} ${first ? nothing : actionButton(ui, 'read', 'plain')}
     <form class="propose" @submit=${submit}>
+      ${answer ? answerText(answer) : nothing}
       <input name="value" type="text" autocomplete="off" spellcheck="false" maxlength=${LIMITS.valueLength} aria-label=${WORDS.deck.value} placeholder=${WORDS.deck.placeholder} />
       <button type="submit" data-part="propose" aria-disabled=${refusal === null ? 'false' : 'true'} title=${refusal ?? WORDS.deck.proposeAbout(one?.id ?? 0)}>
         ${WORDS.deck.propose.seen}<span class="unseen">${one && refusal === null ? WORDS.deck.propose.unseen(one.id) : ''}</span>
       </button>
-      ${first ? nothing : actionButton(ui, 'read')}
     </form>
   </div>`;
+}
+
+/** On a touch screen a swipe scrolls. After this button, the next one draws a wall. */
+function cutButton(ui: UiController): TemplateResult {
+  const pointer = ui.stage?.hands;
+  const toggle = (): void => {
+    if (pointer) pointer.cutting = !pointer.cutting;
+    ui.tell(pointer?.cutting ? WORDS.hint : '', true);
+  };
+  return html`<button type="button" class="cut" aria-pressed=${pointer?.cutting ? 'true' : 'false'} @click=${toggle}>${WORDS.deck.cut}</button>`;
 }
 
 /** What it is now: its term is on the stage, so that what it is to the cluster may stand in its place. */

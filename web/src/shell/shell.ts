@@ -1,5 +1,4 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { guard } from 'lit/directives/guard.js';
 import { copyText } from '../ui/clipboard';
 import type { Diagram } from '../views/diagram/diagram';
 import { ahead } from '../engine/prefetch';
@@ -8,7 +7,6 @@ import type { Scenario } from '../engine/types';
 import type { LayoutMode } from '../ui/layout-mode';
 import { isFirstVisit } from '../storage/first-visit';
 import { ACTION_TEXTS } from '../i18n/en/actions';
-import { spokenVersion } from '../i18n/registry';
 import type { Menus } from '../commands/menus';
 import type { Print } from '../export/print/print';
 import type { Session } from '../engine/session';
@@ -19,7 +17,6 @@ import { failure } from './error-dialog';
 import { controlBar, topBar } from './controls';
 import { selectionBar } from './selection-bar';
 import type { Hint } from './first-visit-hint';
-import { languageSheet } from './language-menu';
 import type { Places } from '../ui/places';
 import type { Lazy } from '../ui/lazy';
 import { Dialogs } from './dialogs';
@@ -27,7 +24,8 @@ import { legend } from './legend';
 import { TimelineSection } from '../views/timeline/section';
 import { moreSheet } from '../commands/action-buttons';
 import { LazyRegistry } from '../ui/lazy-registry';
-import { rulesSheet } from './rules-button';
+import type { Setup } from './setup';
+import { setupSheet } from './setup-button';
 import { ScenesPanel } from './scene-list';
 import { SidePanel } from './side-panel';
 import type { UiController } from '../controller/ui-controller';
@@ -40,7 +38,7 @@ export class Shell {
   private readonly sheets: Dialogs;
   private readonly timeline: TimelineSection;
   private readonly side: SidePanel;
-  private readonly rules: Lazy<typeof import('./rule-switches')>;
+  private readonly setup: Lazy<Setup>;
   private readonly violation: Lazy<typeof import('../views/checks/violation')>;
   private readonly past: Lazy<typeof import('../views/timeline/timeline-views')>;
   private readonly pair: Lazy<BranchComparison>;
@@ -56,11 +54,7 @@ export class Shell {
   constructor(private readonly ui: UiController) {
     const changed = (): void => ui.invalidate();
     const parts = (this.parts = new LazyRegistry(changed, (why) => this.missing(why), (error) => ui.reportBug(error)));
-    this.rules = parts.late(async () => {
-      const switches = await import('./rule-switches');
-      switches.adoptStyles(ui.renderRoot);
-      return switches;
-    }, () => WORDS.rules.head);
+    this.setup = parts.late(async () => new (await import('./setup')).Setup(ui), () => WORDS.rules.head);
     this.violation = parts.late(() => import('../views/checks/violation'), () => WORDS.violation.head);
     this.hint = parts.quiet(async () => new (await import('./first-visit-hint')).Hint(ui, () => this.endHint()));
     this.menus = parts.late(async () => new (await import('./menus-and-faults')).Menus(ui), () => WORDS.panels.menus);
@@ -72,7 +66,7 @@ export class Shell {
     const diagram = (): Diagram | undefined => this.side.diagram;
     this.paper = parts.quiet(async () => new (await import('../export/print/print')).Print(ui, () => diagram()?.stretch), () => undefined);
     this.scenes = new ScenesPanel(changed, (scene) => this.renew({ seed: 0, ...scene }), parts.reportIfBug);
-    const search = parts.late(async () => new (await import('../commands/palette/search')).Search(ui, this.scenes, () => Promise.all([this.rules.want(), this.menus.want()]), () => this.menus.part), () => WORDS.sheets.search);
+    const search = parts.late(async () => new (await import('../commands/palette/search')).Search(ui, this.scenes, () => Promise.all([this.setup.want(), this.menus.want()]), () => this.menus.part), () => WORDS.sheets.search);
     this.sheets = new Dialogs(ui, parts, search, diagram);
     ui.subscribe({
       runReplaced: () => this.forget(),
@@ -136,6 +130,7 @@ export class Shell {
   frame(timestamp: number, colours: Colours): void {
     this.side.frame(timestamp, colours);
     this.pair.part?.follow(colours);
+    this.setup.part?.comparison.follow(colours);
     (this.ui.chosen.size > 0 ? this.parts.unasked(this.menus) : this.menus.part)?.follow();
   }
 
@@ -150,6 +145,7 @@ export class Shell {
   dispose(): void {
     this.paper.part?.dispose();
     this.pair.part?.close();
+    this.setup.part?.comparison.close();
     this.side.dispose();
   }
 
@@ -178,8 +174,8 @@ export class Shell {
       </div>
       <div class="told"><slot></slot></div>
       <p class="unseen" role="status" aria-live="polite">${ui.said}</p>
-      ${guard([spokenVersion(), ui.options, this.rules.part], () => rulesSheet(this.rules.part?.ruleSwitches(ui.options, (options) => this.renew({ options: { ...ui.options, ...options } })), () => this.openRules()))}
-      ${this.scenes.sheet(ui.sceneTitle)} ${languageSheet((language) => ui.emit('chooseLanguage', language))}
+      ${setupSheet(this.setup.part?.render(), () => void this.setup.want())}
+      ${this.scenes.sheet(ui.sceneTitle)}
       ${ui.targets.length > 0 ? moreSheet(ui) : nothing} ${this.sheets.render()} ${this.timeline.branches()}
       <div class="menus"></div>
       <div class="print"></div>
@@ -228,17 +224,6 @@ export class Shell {
     this.sheets.close();
     // What lies open is closed by then.
     void this.paper.want().then(() => requestAnimationFrame(() => window.print()));
-  }
-
-  /** Switches that come only now take the focus as those do that are there when the sheet opens. */
-  private openRules(): void {
-    if (this.rules.part) return;
-    void this.rules.want().then(() =>
-      requestAnimationFrame(() => {
-        const first = this.ui.renderRoot.querySelector<HTMLElement>('#rules:popover-open [autofocus]');
-        if (first && !first.closest('[popover]')?.matches(':focus-within')) first.focus();
-      }),
-    );
   }
 
   private missing(why: string): void {

@@ -8,6 +8,17 @@ export const TWIN = spoken('twin', {
   nobody: 'No leader',
   leads: (server: number, term: number) => `S${server} leads term ${term}`,
   broken: (property: string) => `${property} is violated`,
+  options: {
+    name: 'The same actions with the previous settings',
+    now: (settings: string) => `Now: ${settings}`,
+    before: (settings: string) => `Before: ${settings}`,
+    switched: (name: string, on: boolean) => `${name} ${on ? 'on' : 'off'}`,
+    rule: (rule: string, on: boolean) => `${on ? 'with' : 'without'} “${rule}”`,
+    noSnapshots: 'no automatic snapshots',
+    unchanged: 'Change a setting first.',
+    replayed: (time: string) => `Replayed up to ${time} with the new setting.`,
+    opened: 'Your actions and the timeline apply to both runs.',
+  },
   branches: {
     name: (name: string) => `${name}, in sync with the branch on the page`,
     opened: (one: string, other: string) => `Your actions apply to “${one}”; “${other}” stays in sync. ≠ marks servers that differ.`,

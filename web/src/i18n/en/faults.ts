@@ -29,7 +29,7 @@ export const FAULTS = spoken('faults', {
       },
       wan: {
         name: 'WAN',
-        tells: 'One way 30 to 50 ms and 5 ms more on average, 0.1 % lost, as between cities of one continent. Timeouts of 150 to 300 ms leave room for two round trips where etcd advises ten: raise them under Rules.',
+        tells: 'One way 30 to 50 ms and 5 ms more on average, 0.1 % lost, as between cities of one continent. Timeouts of 150 to 300 ms leave room for two round trips where etcd advises ten: raise them under Setup.',
         section: 'P§5.6',
       },
       flaky: {

@@ -3,7 +3,6 @@
 import { spoken } from '../registry';
 
 export const FEATURES = spoken('features', {
-  anew: 'Changing a setting restarts the run with the same seed.',
   switches: {
     noop_on_election: {
       name: 'No-op at election',

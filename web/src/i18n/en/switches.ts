@@ -1,11 +1,19 @@
-/** The texts of the switches under Rules, and of the card that tells of a violation: both come when there is something to show. */
+/** The texts of the switches under Setup, and of the card that tells of a violation: both come when there is something to show. */
 
 import { spoken } from '../registry';
 
 export const SWITCHES = spoken('switches', {
+  theme: { auto: 'Theme: system', light: 'Theme: light', dark: 'Theme: dark' },
+  newRun: 'New run',
+  servers: 'Servers',
+  seed: 'Seed',
+  options: 'Options',
+  replays: 'Changing a setting replays your actions with the new setting.',
+  compare: 'Compare',
+  compareAbout: 'show the run with the new and the previous settings side by side',
   list: {
     pre_vote: {
-      tells: 'Before it enters a new term, a server asks whether it could win it. A server that was cut off then cannot depose a healthy leader.',
+      tells: 'Before it enters a new term, a server asks whether it could win it. So a server that was cut off does not push out a healthy leader when it returns.',
       section: 'D§9.6',
     },
     check_quorum: {

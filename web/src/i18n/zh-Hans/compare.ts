@@ -8,6 +8,17 @@ export const twin: Catalogue['twin'] = {
   nobody: '没有领导者',
   leads: (server, term) => `S${server} 领导任期 ${term}`,
   broken: (property) => `性质被破坏：${property}`,
+  options: {
+    name: '原设置下的相同操作',
+    now: (settings) => `现在：${settings}`,
+    before: (settings) => `之前：${settings}`,
+    switched: (name, on) => `${on ? '打开' : '关闭'}“${name}”`,
+    rule: (rule, on) => `${on ? '打开' : '关闭'}规则“${rule}”`,
+    noSnapshots: '不自动创建快照',
+    unchanged: '请先更改一项设置。',
+    replayed: (time) => `已按新设置重放到 ${time}。`,
+    opened: '你的操作和时间线同时作用于两个运行。',
+  },
   branches: {
     name: (name) => `${name}，与页面上的分支同步`,
     opened: (one, other) => `操作作用于“${one}”，“${other}”与它同步。≠ 标出不同的服务器。`,

@@ -3,7 +3,6 @@
 import type { Catalogue } from '../catalogue';
 
 export const features: Catalogue['features'] = {
-  anew: '改动任何开关或数值，都会以同样的种子重新开始运行。',
   switches: {
     noop_on_election: {
       name: '当选时追加空操作（no-op）',

@@ -1,8 +1,16 @@
-/** “规则”下的开关，以及报告性质被破坏的卡片。 */
+/** “设置”下的开关，以及报告性质被破坏的卡片。 */
 
 import type { Catalogue } from '../catalogue';
 
 export const switches: Catalogue['switches'] = {
+  theme: { auto: '主题：跟随系统', light: '主题：浅色', dark: '主题：深色' },
+  newRun: '新的运行',
+  servers: '服务器',
+  seed: '种子',
+  options: '选项',
+  replays: '更改设置后，你的操作会按新设置重放。',
+  compare: '对比',
+  compareAbout: '并排显示新设置和原设置下的运行',
   list: {
     pre_vote: {
       tells: '服务器在进入新任期之前，先询问自己能否赢得它。这样，从墙后回来的服务器不会迫使领导者下台。',
