@@ -24,6 +24,7 @@ async function search(page, host, { fields, everything }) {
   const panel = host.locator('.hunt');
   await panel.locator('[data-part="start"]').waitFor();
   if (!fields) return;
+  await panel.locator('[data-part="none-off"]').dispatchEvent('click');
   if (everything) await panel.locator('input[value="everything"]').check();
   await panel.locator('.hunt-more > summary').click();
   for (const [name, value] of Object.entries(fields)) await panel.locator(`input[name="${name}"]`).fill(value);

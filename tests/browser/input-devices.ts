@@ -110,6 +110,8 @@ export function byTouch(playground: Playground): Hands {
       await tap(playground.host.getByRole('button', { name: /^Propose/ }));
     },
     async wallOff(servers) {
+      await this.chooseNothing();
+      await tap(playground.host.getByRole('button', { name: 'Cut the network' }));
       const { from, to } = await playground.wallAround(servers);
       await playground.dragByTouch(from, to);
     },

@@ -201,9 +201,17 @@ export class Playground {
     return this.host.getByRole('button', { name: `Remove wall ${wall}` });
   }
 
-  /** The button of an action, other than in the list of where to go. */
+  /** The button of an action, other than in the list of where to go or the header's overflow in Setup. */
   action(id: string): Locator {
-    return this.host.locator(`[data-action="${id}"]:not(#go-to *)`);
+    return this.host.locator(`[data-action="${id}"]:not(#go-to *, .header-overflow *)`);
+  }
+
+  /** Opens Setup and waits for its content. */
+  async openSetup(): Promise<Locator> {
+    const setup = this.host.locator('#rules');
+    await this.host.locator('[data-part="rules"]').click();
+    await expect(setup.locator('[autofocus]')).toBeFocused();
+    return setup;
   }
 
   logRow(id: number): Locator {
@@ -267,10 +275,12 @@ export class Playground {
     await this.settled();
   }
 
-  async dragByTouch(from: Point, to: Point, steps = 8): Promise<void> {
+  /** With `secondFinger`, another finger moves along at that offset. */
+  async dragByTouch(from: Point, to: Point, steps = 8, secondFinger?: Point): Promise<void> {
     this.touchSession ??= await this.page.context().newCDPSession(this.page);
+    const fingers = ({ x, y }: Point): Point[] => [{ x, y }, ...(secondFinger ? [{ x: x + secondFinger.x, y: y + secondFinger.y }] : [])];
     const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', points: Point[]): Promise<unknown> =>
-      (this.touchSession as CDPSession).send('Input.dispatchTouchEvent', { type, touchPoints: points });
+      (this.touchSession as CDPSession).send('Input.dispatchTouchEvent', { type, touchPoints: points.flatMap(fingers) });
     await touch('touchStart', [from]);
     for (let step = 1; step <= steps; step += 1) {
       await touch('touchMove', [{ x: from.x + ((to.x - from.x) * step) / steps, y: from.y + ((to.y - from.y) * step) / steps }]);

@@ -23,6 +23,10 @@ export class Panel {
     await this.playground.call((element, rules_off) => element.reset({ options: { rules_off } }), off);
     await this.playground.press('B');
     await expect(this.part('start')).toBeVisible();
+    if (off.length > 0) return;
+    // The panel suggests a rule to disable.
+    await expect(this.root.locator('.hunt-off li')).toHaveCount(1);
+    await this.part('none-off').dispatchEvent('click');
   }
 
   async find(): Promise<void> {

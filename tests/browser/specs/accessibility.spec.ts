@@ -176,7 +176,7 @@ test('Tab goes through everything that can be pressed, and the focus is always s
     seen.push(focused.name);
     things.add(focused.thing);
   }
-  for (const name of ['servers', 'seed', 'Reset', 'S1, follower, term 0, commit index 0', 'S5, follower, term 0, commit index 0', 'Value to propose', 'Events', '▶ Play']) {
+  for (const name of ['Skip to the controls', 'Setup', 'Reset', 'S1, follower, term 0, commit index 0', 'S5, follower, term 0, commit index 0', 'Value to propose', 'Events', '▶ Play']) {
     expect(seen, 'reached by Tab').toContain(name);
   }
   expect(things.size, 'no trap, nothing twice').toBe(seen.length);

@@ -5,7 +5,7 @@ const sheet = (playground: Playground): Locator => playground.host.locator('#rul
 const optionsOf = (playground: Playground) => playground.call((element) => element.scenario().options ?? {});
 
 async function openRules(playground: Playground): Promise<void> {
-  await playground.host.getByRole('button', { name: /^Rules/ }).click();
+  await playground.host.getByRole('button', { name: 'Setup' }).click();
   await expect(sheet(playground).getByRole('checkbox', { name: 'No-op at election', exact: true })).toBeVisible();
 }
 
@@ -16,16 +16,16 @@ async function write(playground: Playground, option: string, value: string): Pro
   await playground.settled();
 }
 
-test('without a no-op a new leader’s log stays empty; the run begins anew with its seed', async ({ playground }) => {
+test('without a no-op a new leader’s log stays empty; the run is replayed with its seed', async ({ playground }) => {
   await playground.call((element) => element.reset({ seed: 7 }));
   await playground.advance(1_000);
   expect((await playground.serverState(1)).log).toHaveLength(1);
   await openRules(playground);
-  await expect(sheet(playground)).toContainText('Changing a setting restarts the run with the same seed.');
+  await expect(sheet(playground)).toContainText('Changing a setting replays your actions with the new setting.');
   const noOp = sheet(playground).getByRole('checkbox', { name: 'No-op at election', exact: true });
   await expect(noOp, 'it is on unless it is switched off').toBeChecked();
   await noOp.uncheck();
-  expect(await playground.time()).toBe(0);
+  await expect.poll(() => playground.time()).toBe(1_000);
   expect((await playground.call((element) => element.scenario())).seed).toBe(7);
   await playground.elect();
   await playground.advance(500);
@@ -98,7 +98,7 @@ test.describe('by touch', () => {
       await thing.scrollIntoViewIfNeeded();
       await playground.tapAt(await playground.centre(thing));
     };
-    await tap(playground.host.getByRole('button', { name: /^Rules/ }));
+    await tap(playground.host.getByRole('button', { name: 'Setup' }));
     const sessions = sheet(playground).getByText('Sessions', { exact: true });
     await expect(sessions).toBeVisible();
     await tap(sessions);

@@ -1,71 +1,120 @@
-// The head of the page: what the run is, and the page's own buttons, in as few rows as there is room for.
+// The header, the control bar and Setup, on a laptop and on a phone.
 import { expect, type Playground, test } from '../page';
 
-/** As long as names of rules and seeds can be. */
-const busy = (playground: Playground): Promise<void> =>
-  playground.call((element) => element.reset({ seed: 1_234_567_890_123, options: { pre_vote: true, check_quorum: true, rules_off: ['one_vote_per_term'] } }));
+const boxes = (playground: Playground, selector: string): Promise<DOMRect[]> =>
+  playground.host.locator(selector).evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON() as DOMRect));
 
-/** A scene with the longest name. */
-const story = (playground: Playground): Promise<void> =>
-  playground.call(async (element) => {
-    const scenes = Object.values((await (await fetch('scenes.json')).json()) as Record<string, { title: string }>);
-    element.reset(scenes.sort((a, b) => b.title.length - a.title.length)[0]);
-  });
-
-/** The middles of the rows that the head stands in, and what is cut off or runs out of the page. */
-const rows = (playground: Playground): Promise<{ rows: number; out: string[]; scrolls: boolean }> =>
-  playground.host.evaluate((host) => {
-    const parts = [...(host.shadowRoot as ShadowRoot).querySelectorAll<HTMLElement>('header > :not(.grow)')].map((part) => ({ part, box: part.getBoundingClientRect() }));
-    const middles = parts.map(({ box }) => (box.top + box.bottom) / 2).sort((a, b) => a - b);
-    return {
-      rows: middles.filter((middle, at) => at === 0 || middle - (middles[at - 1] as number) > 6).length,
-      out: parts.filter(({ part, box }) => box.right > innerWidth + 0.5 || box.left < 0 || (!part.querySelector('.wide') && part.scrollWidth > part.clientWidth + 1)).map(({ part }) => part.textContent?.trim() ?? ''),
-      scrolls: document.documentElement.scrollWidth > innerWidth,
-    };
-  });
-
-for (const lang of ['en', 'zh-Hans']) {
-  for (const [width, most] of [[1280, 1], [1250, 1], [1100, 1], [1000, 1], [961, 1], [768, 2], [640, 2], [390, 3], [320, 3]] as const) {
-    test(`on a page of ${width} pixels the head stands in ${most === 1 ? 'one row' : `at most ${most} rows`} (${lang})`, async ({ playground, page }) => {
-      await page.setViewportSize({ width, height: 700 });
-      await playground.call((element, lang) => (element.lang = lang), lang);
-      for (const run of [() => Promise.resolve(), busy, story]) {
-        await run(playground);
-        await playground.settled();
-        const found = await rows(playground);
-        expect(found.rows).toBeLessThanOrEqual(most);
-        expect(found).toMatchObject({ out: [], scrolls: false });
-      }
-    });
-  }
-}
-
-test('signs in the place of buttons are called what they do, and are reached by keys in their order', async ({ playground, page }) => {
-  await page.setViewportSize({ width: 1000, height: 700 });
+test('controls keep their size and place while they are used', async ({ playground }) => {
+  await playground.press('1');
+  const controls = 'header > button, .controls :is(button, input), .deck :is(button, input), .stage';
+  const before = await boxes(playground, controls);
+  const setup = await playground.openSetup();
+  const switches = await boxes(playground, '#rules > label');
+  for (const name of ['Pre-Vote', 'CheckQuorum']) await setup.getByRole('checkbox', { name }).check();
   await playground.settled();
-  const { host } = playground;
-  await host.getByRole('spinbutton', { name: 'Seed' }).focus();
-  const before = await host.getByRole('spinbutton', { name: 'Seed' }).inputValue();
-  for (const name of ['New seed', 'Reset', 'Scenes', 'Rules', 'Break Raft', /^Language/, /^Theme/, 'Search', 'Share', 'Keys and gestures']) {
-    await page.keyboard.press('Tab');
-    const button = host.locator('header').getByRole('button', { name });
-    await expect(button).toBeFocused();
-    await expect(button).toHaveAttribute('title', /./);
-  }
-  await expect(host.locator('header').getByRole('button', { name: 'New seed' }).locator('svg')).toBeVisible();
-  await host.locator('header').getByRole('button', { name: 'New seed' }).click();
-  await expect(host.getByRole('spinbutton', { name: 'Seed' })).not.toHaveValue(before);
+  expect(await boxes(playground, '#rules > label')).toEqual(switches);
+  await playground.press('Escape');
+  await playground.advance(12_000);
+  for (const key of ['1', 'w', 'c', '+', 'k']) await playground.press(key);
+  await expect(playground.action('play')).toContainText('Pause');
+  expect(await boxes(playground, controls)).toEqual(before);
 });
 
-test.describe('with a finger', () => {
-  test.use({ hasTouch: true, isMobile: true, viewport: { width: 1024, height: 768 } });
+test('the first Tab stop skips to Play, and the header follows in its visible order', async ({ playground }) => {
+  const button = (name: string) => playground.host.locator('header').getByRole('button', { name });
+  for (const name of ['Skip to the controls', 'Scenes', 'Setup', 'Break Raft', 'Present', 'Share', 'Search', 'Keys and gestures']) {
+    await playground.press('Tab');
+    await expect(button(name)).toBeFocused();
+  }
+  await button('Skip to the controls').press('Enter');
+  await expect(playground.action('play')).toBeFocused();
+});
 
-  test('a tablet’s head stands in one row, of buttons that are large enough', async ({ playground }) => {
-    await busy(playground);
+test('changing an option replays the same inputs, and Compare shows both runs', async ({ playground }) => {
+  const inputs = () => playground.call((element) => element.scenario().inputs);
+  await playground.advance(500);
+  await playground.call((element) => {
+    element.partition([[1]]);
+    element.advance(2_000);
+    element.heal();
+    element.advance(1_000);
+    element.propose('x=1');
+  });
+  const done = await inputs();
+  // The last input now lies in the future.
+  await playground.call((element) => element.seek(3_400));
+  const { leader, current_term } = await playground.serverState(2);
+  expect(current_term).toBeGreaterThan(5);
+
+  const setup = await playground.openSetup();
+  const compare = setup.getByRole('button', { name: 'Compare' });
+  await expect(compare).toBeDisabled();
+  for (const name of ['Pre-Vote', 'CheckQuorum']) await setup.getByRole('checkbox', { name }).check();
+  await expect.poll(() => playground.time()).toBe(3_400);
+  expect(await inputs()).toEqual(done);
+  await compare.click();
+  const heads = playground.host.locator('.twin-caption');
+  await expect(heads.locator('b')).toHaveText(['Now: Pre-Vote on, CheckQuorum on', 'Before: Pre-Vote off, CheckQuorum off']);
+  await expect(heads.locator('p')).toHaveText([/leads term 1$/, `S${leader} leads term ${current_term}`]);
+
+  await playground.call((element) => [1, 2, 3, 4, 5].forEach((id) => element.crash(id)));
+  await expect(heads.locator('p'), 'new inputs reach both runs').toHaveText(['No leader', 'No leader']);
+  await playground.action('reset').click();
+  await expect(heads).toHaveCount(0);
+  expect(await inputs()).toEqual([]);
+});
+
+test.describe('on a touch screen', () => {
+  test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
+
+  test('the header is one row of large buttons without cut text, at every width and in both languages', async ({ playground, page }) => {
+    await playground.call(async (element) => {
+      const scenes = (await (await fetch('scenes.json')).json()) as Record<string, object>;
+      element.reset({ ...scenes['figure-8'], options: { pre_vote: true, check_quorum: true, rules_off: ['one_vote_per_term'] } });
+    });
+    for (const [lang, setup] of [['en', 'Setup'], ['zh-Hans', '设置']] as const) {
+      await playground.call((element, lang) => (element.lang = lang), lang);
+      await expect(playground.host.locator('[data-part="rules"]')).toHaveText(setup);
+      for (const width of [1280, 1024, 768, 640, 390, 375, 320]) {
+        await page.setViewportSize({ width, height: 700 });
+        await playground.settled();
+        const wrong = await playground.host.locator('header > :visible').evaluateAll(
+          (all, width) =>
+            all.flatMap((it) => {
+              const box = it.getBoundingClientRect();
+              const small = it.matches('button') && Math.min(box.width, box.height) < 44;
+              return small || box.bottom > 57 || box.right > width || it.scrollWidth > it.clientWidth + 1 ? [it.textContent] : [];
+            }),
+          width,
+        );
+        expect.soft(wrong, `${lang}, ${width} px`).toEqual([]);
+      }
+    }
+  });
+
+  test('a swipe scrolls with Play and Step in sight; a wall takes "Cut the network" or two fingers', async ({ playground, page }) => {
+    const walls = async (): Promise<number> => (await playground.state()).walls.length;
+    const { x, y } = await playground.centre(playground.stage);
+    await playground.dragByTouch({ x: x - 40, y }, { x: x + 40, y });
+    await playground.dragByTouch({ x, y }, { x, y: y - 150 });
+    await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(40);
+    expect(await walls()).toBe(0);
+    for (const top of [10_000, 0]) {
+      await page.evaluate((top) => scrollTo(0, top), top);
+      for (const id of ['play', 'step']) await expect(playground.action(id)).toBeInViewport({ ratio: 1 });
+    }
+    const cut = playground.host.getByRole('button', { name: 'Cut the network' });
+    await cut.tap();
+    await expect(cut).toHaveAttribute('aria-pressed', 'true');
     await playground.settled();
-    expect(await rows(playground)).toEqual({ rows: 1, out: [], scrolls: false });
-    const small = await playground.host.locator('header button').evaluateAll((all) => all.map((it) => it.getBoundingClientRect()).filter(({ width, height }) => width < 44 || height < 44).length);
-    expect(small).toBe(0);
+    await playground.dragByTouch({ x, y }, { x, y: y - 80 });
+    expect(await walls()).toBe(1);
+    await expect(cut).toHaveAttribute('aria-pressed', 'false');
+    const left = { x: 20, y: y + 50 };
+    await playground.dragByTouch(left, left, 1, { x: 340, y: 0 });
+    expect(await walls()).toBe(2);
+    await (await playground.openSetup()).getByRole('button', { name: 'Break Raft' }).tap();
+    await expect(playground.host.getByRole('button', { name: 'Find and play' })).toBeInViewport();
   });
 });
 
@@ -73,7 +122,7 @@ test('Escape closes what hangs from a button, wherever the focus is, and leaves 
   await playground.advance(300);
   await playground.press('2');
   const { host } = playground;
-  for (const name of ['scenes', 'languages', 'rules', 'more']) {
+  for (const name of ['scenes', 'rules', 'more']) {
     const sheet = host.locator(`#${name}`);
     await host.locator(`[data-part="${name}"]`).click();
     await expect(sheet).toBeVisible();

@@ -187,7 +187,7 @@ test('the wheel over the stage scrolls the notes', async ({ page }) => {
 test.describe('under a finger', () => {
   test.use({ hasTouch: true, viewport: { width: 420, height: 760 } });
 
-  test('a stroke over the empty stage scrolls the notes, until somebody has begun to act there', async ({ page }) => {
+  test('a stroke over the empty stage scrolls the notes, and two fingers draw a wall', async ({ page }) => {
     await openHostPage(page, `<meta name="viewport" content="width=device-width">${SCRIPT}<p style="height: 200px">notes</p><raft-playground style="height: 460px"></raft-playground><p style="height: 4000px">long notes</p>`);
     const playground = new Playground(page);
     await playground.ready();
@@ -201,7 +201,7 @@ test.describe('under a finger', () => {
     await page.evaluate(() => scrollTo(0, 0));
     await playground.server(2).evaluate((server: HTMLElement) => server.focus({ preventScroll: true }));
     await playground.settled();
-    await playground.dragByTouch({ x, y: bottom }, { x, y: top });
+    await playground.dragByTouch({ x, y: bottom }, { x, y: top }, 8, { x: 24, y: 0 });
     expect(await walls()).toBe(1);
     expect(await page.evaluate(() => scrollY)).toBe(0);
   });

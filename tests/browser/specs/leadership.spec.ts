@@ -1,8 +1,8 @@
 // Pre-Vote, CheckQuorum and handing the leadership over, on the page.
 import { expect, leaderOf, test } from '../page';
 
-test('a switch under Rules starts the same seed anew with Pre-Vote, and a server that was cut off then disturbs nobody', async ({ playground, page }) => {
-  await page.getByRole('button', { name: /^Rules/ }).click();
+test('a switch under Setup starts the same seed anew with Pre-Vote, and a server that was cut off then disturbs nobody', async ({ playground, page }) => {
+  await page.getByRole('button', { name: 'Setup' }).click();
   await page.getByRole('checkbox', { name: /Pre-Vote/ }).check();
   await page.keyboard.press('Escape');
   const scenario = await playground.call((element) => element.scenario());
@@ -42,7 +42,7 @@ test('the chosen follower is made leader, within a round trip', async ({ playgro
 });
 
 test('each rule that Raft rests on has a switch: without it the run starts anew, and the button says so', async ({ playground, page }) => {
-  const rules = page.getByRole('button', { name: /^Rules/ });
+  const rules = page.getByRole('button', { name: 'Setup' });
   await rules.click();
   const sheet = playground.host.locator('#rules');
   await expect(sheet.locator('summary')).toHaveText(['Voting 10', 'Log 10', 'Commit 2', 'Terms and timers 6', 'Membership 8', 'Snapshots 3', 'Reads 5']);
@@ -50,9 +50,9 @@ test('each rule that Raft rests on has a switch: without it the run starts anew,
   await expect(sheet.getByText('A quorum is more than half of the voters.'), 'folded away').toBeHidden();
   await sheet.getByText('Voting').click();
   await sheet.getByRole('checkbox', { name: 'A quorum is more than half of the voters.' }).uncheck();
-  await expect(sheet.locator('summary').first()).toContainText('1 off');
+  await expect(sheet.locator('summary').first()).toContainText('1 rule off');
   await page.keyboard.press('Escape');
-  await expect(rules).toHaveText(/1 off/);
+  await expect(rules).toHaveAccessibleDescription('1 rule off');
   expect((await playground.call((element) => element.scenario())).options?.rules_off).toEqual(['quorum_is_more_than_half']);
   await playground.call((element) => element.reset({ servers: 4 }));
   await playground.call((element) => element.partition([[1, 2], [3, 4]]));
@@ -69,7 +69,7 @@ test('each rule that Raft rests on has a switch: without it the run starts anew,
 });
 
 test('the Pre-Vote switch warns until CheckQuorum is on', async ({ playground, page }) => {
-  await page.getByRole('button', { name: /^Rules/ }).click();
+  await page.getByRole('button', { name: 'Setup' }).click();
   const preVote = page.getByRole('checkbox', { name: /^Pre-Vote/ });
   await expect(preVote).toHaveAccessibleDescription(/Switch CheckQuorum on too/);
   await expect(page.locator('.option-warning')).toHaveCount(0);

@@ -159,7 +159,7 @@ test('a field of the page that is given what cannot be says why, and keeps the t
   await playground.elect();
   await playground.valueField.focus();
   await playground.press('Enter');
-  await expect(playground.notice).toContainText(/1 to 64/);
+  await expect(playground.notice).toHaveText('Type a value first, for example x=1.');
   await playground.valueField.fill('a\u202eb');
   await playground.press('Enter');
   await expect(playground.notice).toContainText(/control/);

@@ -67,12 +67,12 @@ test('a server that was down while the others went on is brought up by the snaps
   await expect(playground.host.locator('.events')).toContainText(`S${late} installs S${leader}'s snapshot in place of its state`);
 });
 
-test('servers that are told to take snapshots by themselves do, under Rules', async ({ playground, page }) => {
-  await page.getByRole('button', { name: /^Rules/ }).click();
+test('servers that are told to take snapshots by themselves do, under Setup', async ({ playground, page }) => {
+  await page.getByRole('button', { name: 'Setup' }).click();
   await page.getByRole('spinbutton', { name: 'Snapshot every' }).fill('3');
   await page.keyboard.press('Enter');
   await page.keyboard.press('Escape');
-  await expect(page.getByRole('button', { name: /^Rules/ })).toHaveText(/Snapshot every 3 entries/);
+  await expect(page.getByRole('button', { name: 'Setup' })).toHaveAccessibleDescription(/Snapshot every 3 entries/);
   await expect(playground.host).toHaveAttribute('snapshot-every', '3');
   await written(playground, 6);
   expect((await playground.state()).servers.map((server) => (server.snapshot?.index ?? 0) >= 3)).toEqual([true, true, true, true, true]);
@@ -116,7 +116,7 @@ test('a read at a leader that is cut off gets no answer', async ({ playground })
 });
 
 test('lease reads take CheckQuorum, are answered at once, and go off with it', async ({ playground, page }) => {
-  const rules = page.getByRole('button', { name: /^Rules/ });
+  const rules = page.getByRole('button', { name: 'Setup' });
   const lease = page.getByRole('checkbox', { name: 'Lease reads' });
   await rules.click();
   await expect(lease).toHaveAttribute('aria-disabled', 'true');

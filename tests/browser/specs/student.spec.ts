@@ -171,6 +171,7 @@ test('a leader that was deposed unknowingly answers no read; without the rule th
   expect((await playground.state()).violation).toBeNull();
 
   await student.switchesRule(/^A leader answers a read only after a quorum/, 'Reads');
+  await student.does('reset');
   await toTheRead();
   await playground.advance(50);
   await expect(playground.violationCard).toContainText('Linearizab');
@@ -180,8 +181,7 @@ test('a leader that was deposed unknowingly answers no read; without the rule th
 test('the outage of 2020: a follower hears all but its leader, and terms rise until Pre-Vote and CheckQuorum keep them', async ({ playground }) => {
   test.setTimeout(60_000);
   const student = new Student(playground);
-  await playground.host.locator('input[name="servers"]').fill('3');
-  await playground.press('Enter');
+  await student.sets('Servers', '3');
   const cut = async (): Promise<void> => {
     await student.letsStand(1);
     await student.does('next-election');
@@ -195,6 +195,7 @@ test('the outage of 2020: a follower hears all but its leader, and terms rise un
   expect(Math.max(...without.servers.map(({ current_term }) => current_term)), 'each deposes the other').toBeGreaterThan(4);
 
   for (const feature of [/^Pre-Vote/, /^CheckQuorum/]) await student.switchesRule(feature);
+  await student.does('reset');
   await cut();
   await playground.advance(5_000);
   const { servers } = await playground.state();

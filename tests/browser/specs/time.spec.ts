@@ -147,6 +147,7 @@ test('Reset starts the same run anew, and New seed another', async ({ playground
 
   await playground.press('f');
   expect(await playground.time()).toBe(0);
+  await playground.openSetup();
   await expect(seed).not.toHaveValue('1');
   const fresh = await playground.call((element) => element.scenario().seed);
   await expect(seed).toHaveValue(String(fresh));
@@ -161,7 +162,7 @@ test('Reset starts the same run anew, and New seed another', async ({ playground
 
 for (const servers of [1, 2, 3, 9, 50]) {
   test(`a cluster of ${servers} elects a leader and commits`, async ({ playground }) => {
-    const field = playground.host.getByRole('spinbutton', { name: 'Servers' });
+    const field = (await playground.openSetup()).getByRole('spinbutton', { name: 'Servers' });
     await field.fill(String(servers));
     await field.press('Enter');
     await expect(playground.host.locator('.hit-server')).toHaveCount(servers);
@@ -183,6 +184,7 @@ for (const servers of [1, 2, 3, 9, 50]) {
 test('a number of servers or a seed that cannot be is refused, and the field shows what is', async ({ playground }) => {
   await playground.advance(300);
   const before = await playground.fingerprint();
+  await playground.openSetup();
   for (const [label, wrong, right] of [['Servers', '51', '5'], ['Servers', '0', '5'], ['Servers', '', '5'], ['Seed', '-1', '1'], ['Seed', '1.5', '1']] as const) {
     const field = playground.host.getByRole('spinbutton', { name: label });
     await field.fill(wrong);

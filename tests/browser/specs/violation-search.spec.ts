@@ -21,7 +21,7 @@ test('without the check of logs a violation is found, played to its end, and wit
   await rules.getByRole('button', { name: 'Find a violation' }).click();
   await expect(rules).toBeHidden();
   await expect(panel.root).toContainText('A vote goes only to a log at least as up-to-date');
-  await expect(panel.part('start')).toBeFocused();
+  await expect(panel.part('find-and-play')).toBeFocused();
   await panel.find();
   expect(fetched.filter((path) => /explore/.test(path)).length, 'the module is fetched once').toBe(1);
 
@@ -259,6 +259,9 @@ test('by keys alone: opened, rules chosen, started, and the story played', async
   test.setTimeout(60_000);
   const panel = new Panel(playground);
   await playground.press('B');
+  await expect(panel.part('find-and-play')).toBeFocused();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Tab');
   await expect(panel.root.locator('.hunt-rules > summary')).toBeFocused();
   await page.keyboard.press('Space');
   await page.keyboard.press('Tab');
@@ -270,7 +273,7 @@ test('by keys alone: opened, rules chosen, started, and the story played', async
   await expect(panel.root.locator('.hunt-off')).toContainText('A quorum is more than half of the voters.');
   for (let presses = 0; presses < 40; presses += 1) {
     if (await panel.part('start').evaluate((button) => button === (button.getRootNode() as ShadowRoot).activeElement)) break;
-    await page.keyboard.press('Tab');
+    await page.keyboard.press('Shift+Tab');
   }
   await page.keyboard.press('Enter');
   await expect(panel.status).toHaveText(/^Found: /, { timeout: 30_000 });
@@ -279,10 +282,13 @@ test('by keys alone: opened, rules chosen, started, and the story played', async
   expect(await playground.call((element) => element.playing)).toBe(true);
 });
 
-test('the head of the page leads to it', async ({ playground }) => {
+test('Break Raft starts with a rule disabled, and its top button plays a violation within ten seconds', async ({ playground }) => {
   await playground.host.locator('header').getByRole('button', { name: 'Break Raft' }).click();
   await expect(playground.host.getByRole('tab', { name: 'Find' })).toHaveAttribute('aria-selected', 'true');
-  await expect(new Panel(playground).part('start')).toBeVisible();
+  const panel = new Panel(playground);
+  await expect(panel.root.getByText('a server may vote twice')).toBeInViewport();
+  await panel.root.getByRole('button').first().click();
+  await expect(playground.violationCard).toContainText('Election Safety', { timeout: 10_000 });
 });
 
 test('the search box leads to it', async ({ playground, page }) => {
