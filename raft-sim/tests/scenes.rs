@@ -74,6 +74,13 @@ impl Scene {
 #[test]
 fn every_scene_says_what_it_is_and_each_of_its_inputs_is_applied() {
     let scenes = [
+        scene!("introduction"),
+        scene!("leader-dies"),
+        scene!("two-leaders"),
+        scene!("split-vote"),
+        scene!("majority-dies"),
+        scene!("cut-off-leader"),
+        scene!("ask-follower"),
         scene!("figure-6"),
         scene!("figure-7"),
         scene!("figure-8"),

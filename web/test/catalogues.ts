@@ -15,7 +15,10 @@ import { FAULTS, MENU } from '../src/i18n/en/faults';
 import { FEATURES } from '../src/i18n/en/features';
 import { HAPPENINGS, INPUTS } from '../src/i18n/en/world-events';
 import { HELP } from '../src/i18n/en/help';
-import { HINT } from '../src/i18n/en/hint';
+import { FIRST_SCREEN } from '../src/i18n/en/first-screen';
+import { SCENE_CONTROLS } from '../src/i18n/en/scene-controls';
+import { SEARCH_WORDS } from '../src/i18n/en/search-words';
+import { STORIES } from '../src/i18n/en/stories';
 import { HUNT } from '../src/i18n/en/violation-search';
 import { TWIN } from '../src/i18n/en/compare';
 import { SEARCH, SHARE } from '../src/i18n/en/share';
@@ -64,7 +67,10 @@ export const english: Catalogue = {
   menu: MENU,
   past: PAST,
   help: HELP,
-  hint: HINT,
+  firstScreen: FIRST_SCREEN,
+  sceneControls: SCENE_CONTROLS,
+  searchWords: SEARCH_WORDS,
+  stories: STORIES,
   hunt: HUNT,
   twin: TWIN,
   share: SHARE,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { fit, matching } from '../src/commands/palette/match';
+import { fit } from '../src/commands/palette/match';
+import { matching } from '../src/commands/palette/rank';
 
 const things = [
   { name: 'Next election', about: 'go on until a server is elected', kind: 'action' },

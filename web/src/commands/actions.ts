@@ -309,7 +309,11 @@ const DEFINED: readonly Defined[] = [
     group: 'run',
     keys: ['f'],
     refusal: always,
-    run: (ui) => ui.reset({ seed: ui.running().ownSimulation.freshSeed() }),
+    run: (ui) => {
+      const seed = ui.running().ownSimulation.freshSeed();
+      if (ui.sceneTitle) ui.open({ ...ui.beforeScene, seed });
+      else ui.reset({ seed });
+    },
   },
   { id: 'hunt', group: 'run', keys: ['B'], refusal: always, run: (ui) => ui.emit('openViolationSearch') },
   {

@@ -41,6 +41,8 @@ export abstract class RunController {
   );
   /** The scenario that Reset returns to. */
   started: Scenario = {};
+  /** The run to which leaving a scene returns. */
+  beforeScene: Scenario = {};
   private begunAt = 0;
   /** The options before a scene was opened. Changing the number of servers restores them. */
   private optionsBefore: Partial<WorldOptions> = {};
@@ -290,6 +292,7 @@ export abstract class RunController {
   /** Stores the scenario that the run started from. */
   recordStart(scenario: Scenario): void {
     this.started = scenario;
+    if (!scenario.title) this.beforeScene = { servers: scenario.servers ?? 5, seed: this.seed, options: this.options };
     this.begunAt = Date.now();
   }
 

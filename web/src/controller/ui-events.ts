@@ -10,6 +10,12 @@ export interface UiEvents {
   repaint: [];
   /** Another run replaced the current one. */
   runReplaced: [];
+  /** The page is hidden, and may be closed without further notice. */
+  pageHidden: [];
+  /** Open a built-in scene and play it. */
+  openScene: [name: string];
+  showFirstScreen: [];
+  closeFirstScreen: [];
   chooseLanguage: [language: Language];
   showTab: [tab: 'events'];
   focusTab: [tab: 'events' | 'diagram'];

@@ -230,7 +230,9 @@ export class RaftPlaygroundElement extends PublicApi {
   };
 
   private readonly leave = (): void => {
-    const left = document.hidden ? this.ui.recentRun() : null;
+    if (!document.hidden || !this.ui.live) return;
+    this.ui.emit('pageHidden');
+    const left = this.ui.recentRun();
     if (left) keep(() => localStorage, left);
   };
 

@@ -1,6 +1,7 @@
 import { unsafeCSS } from 'lit';
 import base from '../styles/base.css';
 import frame from '../styles/frame.css';
+import sceneBar from '../styles/scene-bar.css';
 import sheets from '../styles/sheets.css';
 import side from '../styles/side.css';
 import sizes from '../styles/sizes.css';
@@ -24,4 +25,4 @@ const tokens = `
   :host, :host([theme]) { ${customProperties(FORCED)} }
 }`;
 
-export const STYLES = [tokens, base, frame, side, sheets, sizes].map((text) => unsafeCSS(text));
+export const STYLES = [tokens, base, frame, sceneBar, side, sheets, sizes].map((text) => unsafeCSS(text));

@@ -24,6 +24,8 @@ export interface Clockwork {
 /** Turns real time into virtual time, carrying what is less than a microsecond from frame to frame. */
 export class Player {
   playing = false;
+  /** A factor on the speed, with which a story gives each step its reading time. */
+  pace = 1;
   /** Whether the last frames could not keep up, and the speed that they reached. */
   slowed = false;
   reachedSpeed = 0;
@@ -77,7 +79,7 @@ export class Player {
     this.last = timestamp;
     if (last === undefined || timestamp <= last) return false;
     const passedMs = timestamp - last;
-    const wanted = Math.min(passedMs, FRAME_MS_MAX) * 1000 * this.chosen + this.carryUs;
+    const wanted = Math.min(passedMs, FRAME_MS_MAX) * 1000 * this.chosen * this.pace + this.carryUs;
     const whole = Math.floor(wanted);
     this.carryUs = wanted - whole;
     if (whole === 0) return false;

@@ -17,7 +17,10 @@ import { faults, menu } from './zh-Hans/faults';
 import { features } from './zh-Hans/features';
 import { happenings, inputs } from './zh-Hans/world-events';
 import { help } from './zh-Hans/help';
-import { hint } from './zh-Hans/hint';
+import { firstScreen } from './zh-Hans/first-screen';
+import { sceneControls } from './zh-Hans/scene-controls';
+import { searchWords } from './zh-Hans/search-words';
+import { stories } from './zh-Hans/stories';
 import { counterexample } from './zh-Hans/counterexample';
 import { engine } from './zh-Hans/engine';
 import { hunt } from './zh-Hans/violation-search';
@@ -173,7 +176,10 @@ export const catalogue: Catalogue = {
   menu,
   past,
   help,
-  hint,
+  firstScreen,
+  sceneControls,
+  searchWords,
+  stories,
   engine,
   counterexample,
   hunt,

@@ -3,9 +3,7 @@ import { copyText } from '../ui/clipboard';
 import type { Diagram } from '../views/diagram/diagram';
 import { ahead } from '../engine/prefetch';
 import { Panicked } from '../engine/simulation';
-import type { Scenario } from '../engine/types';
 import type { LayoutMode } from '../ui/layout-mode';
-import { isFirstVisit } from '../storage/first-visit';
 import { ACTION_TEXTS } from '../i18n/en/actions';
 import type { Menus } from '../commands/menus';
 import type { Print } from '../export/print/print';
@@ -16,7 +14,6 @@ import { WORDS } from '../i18n/format';
 import { failure } from './error-dialog';
 import { controlBar, topBar } from './controls';
 import { selectionBar } from './selection-bar';
-import type { Hint } from './first-visit-hint';
 import type { Places } from '../ui/places';
 import type { Lazy } from '../ui/lazy';
 import { Dialogs } from './dialogs';
@@ -26,7 +23,7 @@ import { moreSheet } from '../commands/action-buttons';
 import { LazyRegistry } from '../ui/lazy-registry';
 import type { Setup } from './setup';
 import { setupSheet } from './setup-button';
-import { ScenesPanel } from './scene-list';
+import { Scenes } from './scenes/scenes';
 import { SidePanel } from './side-panel';
 import type { UiController } from '../controller/ui-controller';
 
@@ -34,7 +31,7 @@ import type { UiController } from '../controller/ui-controller';
 export class Shell {
   private readonly places: Places = {};
   private readonly parts: LazyRegistry;
-  private readonly scenes: ScenesPanel;
+  private readonly scenes: Scenes;
   private readonly sheets: Dialogs;
   private readonly timeline: TimelineSection;
   private readonly side: SidePanel;
@@ -46,8 +43,6 @@ export class Shell {
   private readonly paper: Lazy<Print>;
   private readonly bars: Lazy<typeof import('./compact-controls')>;
   private presented = false;
-  private readonly hint: Lazy<Hint>;
-  private hintIsOver = false;
   private generation = 0;
   private readonly coarse = matchMedia('(pointer: coarse)');
 
@@ -56,7 +51,6 @@ export class Shell {
     const parts = (this.parts = new LazyRegistry(changed, (why) => this.missing(why), (error) => ui.reportBug(error)));
     this.setup = parts.late(async () => new (await import('./setup')).Setup(ui), () => WORDS.rules.head);
     this.violation = parts.late(() => import('../views/checks/violation'), () => WORDS.violation.head);
-    this.hint = parts.quiet(async () => new (await import('./first-visit-hint')).Hint(ui, () => this.endHint()));
     this.menus = parts.late(async () => new (await import('./menus-and-faults')).Menus(ui), () => WORDS.panels.menus);
     this.pair = parts.late(async () => new (await import('../views/compare/branch-comparison')).BranchComparison(ui), () => ACTION_TEXTS.pair[0]);
     this.bars = parts.late(() => import('./compact-controls'), () => WORDS.controls.time);
@@ -65,8 +59,8 @@ export class Shell {
     this.side = new SidePanel(ui, parts, this.past);
     const diagram = (): Diagram | undefined => this.side.diagram;
     this.paper = parts.quiet(async () => new (await import('../export/print/print')).Print(ui, () => diagram()?.stretch), () => undefined);
-    this.scenes = new ScenesPanel(changed, (scene) => this.renew({ seed: 0, ...scene }), parts.reportIfBug);
-    const search = parts.late(async () => new (await import('../commands/palette/search')).Search(ui, this.scenes, () => Promise.all([this.setup.want(), this.menus.want()]), () => this.menus.part), () => WORDS.sheets.search);
+    this.scenes = new Scenes(ui, parts, this.places);
+    const search = parts.late(async () => new (await import('../commands/palette/search')).Search(ui, this.scenes.library, () => Promise.all([this.setup.want(), this.menus.want()]), () => this.menus.part), () => WORDS.sheets.search);
     this.sheets = new Dialogs(ui, parts, search, diagram);
     ui.subscribe({
       runReplaced: () => this.forget(),
@@ -128,6 +122,7 @@ export class Shell {
 
   /** With each frame: what is drawn as smoothly as the stage. */
   frame(timestamp: number, colours: Colours): void {
+    this.scenes.frame();
     this.side.frame(timestamp, colours);
     this.pair.part?.follow(colours);
     this.setup.part?.comparison.follow(colours);
@@ -159,8 +154,8 @@ export class Shell {
     const full = look === 'full';
     return html`
       <div class=${`page ${look}${live ? ' live' : ''}`} part="page">
-        ${!full ? html`<div class="unseen"><slot name="title">${WORDS.title}</slot></div>` : topBar(ui, this.scenes.button(ui.sceneTitle))}
-        <div class="bar-place">${this.places.bar?.()}${!full || this.hintIsOver ? nothing : this.hint.part?.bar()}</div>
+        ${!full ? html`<div class="unseen"><slot name="title">${WORDS.title}</slot></div>` : topBar(ui, this.scenes.button())}
+        <div class="bar-place">${this.places.bar?.()}</div>
         <div class="cover-place">${this.places.cover?.()}</div>
         <div class="caption-place">${this.places.caption?.()}</div>
         <div class="stage" part="stage">
@@ -175,7 +170,7 @@ export class Shell {
       <div class="told"><slot></slot></div>
       <p class="unseen" role="status" aria-live="polite">${ui.said}</p>
       ${setupSheet(this.setup.part?.render(), () => void this.setup.want())}
-      ${this.scenes.sheet(ui.sceneTitle)}
+      ${this.scenes.sheet()}
       ${ui.targets.length > 0 ? moreSheet(ui) : nothing} ${this.sheets.render()} ${this.timeline.branches()}
       <div class="menus"></div>
       <div class="print"></div>
@@ -204,20 +199,10 @@ export class Shell {
     void this.menus.want().then((menus) => menus?.on(event as PointerEvent, target as HTMLElement));
   }
 
-  private renew(scenario: Partial<Scenario>): void {
-    this.ui.attempt(() => this.ui.reset(scenario));
-  }
-
-  private endHint(): void {
-    this.hintIsOver = true;
-    this.ui.invalidate();
-  }
-
   /** What would move all else if it came after that: there is something to wait for where it is needed. */
   first(): Promise<unknown> | undefined {
-    const { layoutMode, ownsPage } = this.ui;
-    if (layoutMode !== 'full') return this.bars.want();
-    return ownsPage && location.hash === '' && isFirstVisit(() => localStorage) ? this.hint.want() : undefined;
+    const screen = this.scenes.first();
+    return this.ui.layoutMode === 'full' ? screen : Promise.all([screen, this.bars.want()]);
   }
 
   private print(): void {

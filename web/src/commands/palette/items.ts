@@ -1,7 +1,6 @@
 /** What can be found on the page: what can be done, who is there, and what can be seen, chosen or set. */
 
 import { ACTIONS } from '../actions';
-import type { Scenario } from '../../engine/types';
 import type { SearchableCommand } from '../searchable-commands';
 import { serverLabel, WORDS } from '../../i18n/format';
 import { ACTION_TEXTS } from '../../i18n/en/actions';
@@ -11,6 +10,8 @@ import type { Findable } from './match';
 import type { UiController } from '../../controller/ui-controller';
 
 export interface PaletteItem extends Findable {
+  /** `kind:name`, for items that keywords or questions refer to. */
+  readonly id?: string | undefined;
   readonly kind: keyof typeof SEARCH.kinds;
   readonly keys: readonly string[];
   /** Why it would change nothing now, or null. */
@@ -21,7 +22,7 @@ export interface PaletteItem extends Findable {
 export function actionsOf(ui: UiController, run: (id: string) => void): PaletteItem[] {
   return ACTIONS.filter(({ id }) => id !== 'search').map((it) => {
     const refusal = it.refusal(ui);
-    return { kind: 'action', name: it.label(ui), about: refusal ?? it.tells, english: inEnglish(ACTION_TEXTS)[it.id as keyof typeof ACTION_TEXTS][0], keys: it.keys, refusal, run: () => run(it.id) };
+    return { id: `action:${it.id}`, kind: 'action', name: it.label(ui), about: refusal ?? it.tells, english: inEnglish(ACTION_TEXTS)[it.id as keyof typeof ACTION_TEXTS][0], keys: it.keys, refusal, run: () => run(it.id) };
   });
 }
 
@@ -37,12 +38,9 @@ export function serversOf(ui: UiController, choose: (id: number) => void): Palet
   });
 }
 
-export function scenesOf(scenes: readonly Scenario[], choose: (scene: Scenario) => void): PaletteItem[] {
-  return scenes.map((scene) => ({ kind: 'scene', name: WORDS.scenes.title(scene.title ?? ''), about: WORDS.scenes.text(scene.title ?? '', scene.text ?? ''), english: scene.title ?? '', keys: [], refusal: null, run: () => choose(scene) }));
-}
-
 /** A place on the page with the name that it has for those who hear it. */
 export interface Place {
+  readonly id?: string;
   readonly kind: 'view' | 'setting';
   readonly name: string;
   readonly about: string;
@@ -50,7 +48,7 @@ export interface Place {
 }
 
 export const placesOf = (places: readonly Place[]): PaletteItem[] =>
-  places.map(({ kind, name, about, go }) => ({ kind, name, about: about || SEARCH.view, keys: [], refusal: null, run: go }));
+  places.map(({ id, kind, name, about, go }) => ({ id, kind, name, about: about || SEARCH.view, keys: [], refusal: null, run: go }));
 
 const textOf = (thing: Element | null | undefined): string => (thing?.textContent ?? '').replace(/\s+/gu, ' ').trim();
 
@@ -61,7 +59,7 @@ export function placesIn(root: ParentNode): Place[] {
     if (!panel.querySelector('[role="tab"]')) places.push({ kind: 'view', name: panel.getAttribute('aria-label') ?? '', about: '', go: () => show(panel) });
   }
   for (const tab of root.querySelectorAll<HTMLElement>('[role="tab"]')) {
-    places.push({ kind: 'view', name: textOf(tab), about: '', go: () => (tab.click(), show(tab)) });
+    places.push({ id: `view:${tab.id}`, kind: 'view', name: textOf(tab), about: '', go: () => (tab.click(), show(tab)) });
   }
   for (const button of root.querySelectorAll<HTMLElement>('.twin-caption button')) {
     places.push({ kind: 'view', name: button.getAttribute('aria-label') ?? textOf(button), about: button.title, go: () => button.click() });
@@ -74,7 +72,7 @@ export function placesIn(root: ParentNode): Place[] {
     for (const language of sheet.querySelectorAll<HTMLElement>('[data-language]')) places.push({ kind: 'setting', name: textOf(language), about: name, go: () => language.click() });
     for (const field of sheet.querySelectorAll<HTMLInputElement>('input[name], select[name]')) {
       const about = textOf(sheet.querySelector(`#${CSS.escape(field.getAttribute('aria-describedby') ?? '-')}`));
-      places.push({ kind: 'setting', name: textOf(field.closest('label')), about: `${name}${WORDS.sign.colon}${about}`, go: () => showField(button, field) });
+      places.push({ id: `setting:${field.name}`, kind: 'setting', name: textOf(field.closest('label')), about: `${name}${WORDS.sign.colon}${about}`, go: () => showField(button, field) });
     }
   }
   return places.filter(({ name }) => name !== '');

@@ -41,6 +41,8 @@ export interface Findable {
   readonly kind: string;
   /** What its name is besides: in English, where another language is spoken. */
   readonly english?: string;
+  /** Other words and phrases by which people ask for it. */
+  readonly keywords?: readonly string[];
   /** Why it would change nothing now: then others that fit come first, unless it fits far better. */
   readonly refusal?: string | null;
 }
@@ -49,23 +51,20 @@ export interface Findable {
 export const paperWords = (text: string, glossary: Readonly<Record<string, string>>): string =>
   Object.entries(glossary).flatMap(([word, paper]) => (text.includes(word) ? paper : [])).join(' ');
 
-/** Those that fit all words of a query, the best first and of equals the shortest; without a query all, as they stand. */
-export function matching<T extends Findable>(query: string, things: readonly T[], glossary: Readonly<Record<string, string>> = {}): T[] {
-  const words = query.toLowerCase().split(/\s+/u).filter(Boolean);
-  const rated = things.map((thing) => {
-    const [name, about] = [thing.name.toLowerCase(), `${thing.about} ${thing.kind}`.toLowerCase()];
-    const english = `${thing.english ?? ''} ${paperWords(name, glossary)}`.trim().toLowerCase();
-    const paper = paperWords(about, glossary);
-    const fits = words.map((word) => {
-      const inName = 2 * Math.max(fit(word, name), english === '' ? 0 : fit(word, english));
-      const inAbout = Math.max(fit(word, about), paper === '' ? 0 : fit(word, paper));
-      return Math.max(inName, inAbout >= 80 ? inAbout / 2 : 0);
-    });
-    const sum = fits.reduce((all, one) => all + one, 0);
-    return { thing, score: fits.includes(0) ? -1 : (thing.refusal ?? null) === null ? sum : sum / 2 };
-  });
-  return rated
-    .filter(({ score }) => score >= 0)
-    .sort((a, b) => (words.length === 0 ? 0 : b.score - a.score || a.thing.name.length - b.thing.name.length))
-    .map(({ thing }) => thing);
+/** The mean fit of the words, up to 240; 0 unless all of them fit. Each word is given with its synonyms. */
+export function wordScore(words: readonly (readonly string[])[], thing: Findable, glossary: Readonly<Record<string, string>>): number {
+  const [name, about] = [thing.name.toLowerCase(), `${thing.about} ${thing.kind}`.toLowerCase()];
+  const english = `${thing.english ?? ''} ${paperWords(name, glossary)}`.trim().toLowerCase();
+  const paper = paperWords(about, glossary);
+  const fitOf = (word: string): number => {
+    const inAbout = Math.max(fit(word, about), fit(word, paper));
+    return Math.max(2 * fit(word, name), 2 * fit(word, english), inAbout >= 80 ? inAbout / 2 : 0);
+  };
+  let sum = 0;
+  for (const synonyms of words) {
+    const best = Math.max(...synonyms.map(fitOf));
+    if (best === 0) return 0;
+    sum += best;
+  }
+  return sum / words.length;
 }

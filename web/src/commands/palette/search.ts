@@ -1,25 +1,20 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { action, keyText } from '../actions';
-import type { Scenario } from '../../engine/types';
-import { actionsOf, doingsOf, type PaletteItem, placesIn, placesOf, scenesOf, serversOf } from './items';
+import { actionsOf, doingsOf, type PaletteItem, placesIn, placesOf, serversOf } from './items';
 import type { Menus } from '../menus';
-import { matching } from './match';
+import { type NamedScene, scenesOf, withQuestions } from './learning-items';
+import { matching } from './rank';
 import styles from '../../styles/search.css';
 import { MENU } from '../../i18n/en/faults';
-import { glossary } from '../../i18n/registry';
+import { SCENE_CONTROLS } from '../../i18n/en/scene-controls';
+import { SEARCH_WORDS } from '../../i18n/en/search-words';
+import type { Lazy } from '../../ui/lazy';
 import { SEARCH } from '../../i18n/en/share';
 import { adopt } from '../../ui/adopt-styles';
 import type { UiController } from '../../controller/ui-controller';
 
 /** More than this nobody reads. */
 const SHOWN_MAX = 50;
-
-/** The scenes, once they are fetched. */
-export interface Scenes {
-  readonly scenes: readonly Scenario[];
-  readonly choose: (scene: Scenario) => void;
-  load(): Promise<void>;
-}
 
 /** One box that finds everything on the page. */
 export class Search {
@@ -31,7 +26,7 @@ export class Search {
 
   constructor(
     private readonly ui: UiController,
-    private readonly scenes: Scenes,
+    private readonly scenes: Lazy<{ readonly scenes: readonly NamedScene[] }>,
     /** Fetches those settings that are not on the page yet. */
     private readonly prepare: () => Promise<unknown>,
     private readonly menus: () => Menus | undefined,
@@ -46,7 +41,7 @@ export class Search {
       this.ui.typedAhead = '';
       // They are found on the page, where they stand with the next frame.
       void this.prepare().then(() => requestAnimationFrame(() => this.ui.invalidate()));
-      void this.scenes.load();
+      void this.scenes.want();
     }
     const all = this.matching();
     const shown = all.slice(0, SHOWN_MAX);
@@ -82,13 +77,17 @@ export class Search {
       ui.choose(id, false);
       stage?.overlay.focus(id);
     };
-    return matching(this.query, [
+    const command = (id: string, name: string, run: () => void): PaletteItem => ({ id: `action:${id}`, kind: 'action', name, about: '', keys: [], refusal: null, run });
+    const items = [
       ...actionsOf(ui, (id) => ui.run(action(id))),
       ...serversOf(ui, choose),
       ...this.doings(),
       ...placesOf(placesIn(this.ui.renderRoot)),
-      ...scenesOf(this.scenes.scenes, this.scenes.choose),
-    ], glossary());
+      ...scenesOf(this.scenes.part?.scenes ?? [], (name) => ui.emit('openScene', name)),
+      command('first-screen', SCENE_CONTROLS.firstScreen, () => ui.emit('showFirstScreen')),
+      command('open-trace', SEARCH_WORDS.openTrace, () => ui.toggle('share')),
+    ];
+    return matching(this.query, withQuestions(items));
   }
 
   /** Only for who has typed something: there are hundreds. They are of the moment at which the run stands. */
@@ -136,7 +135,9 @@ export class Search {
     if (one.refusal !== null) return;
     (event.currentTarget as Element).closest('dialog')?.close();
     this.closed();
-    one.run();
+    this.ui.emit('closeFirstScreen');
+    // After the render that uncovers the page, so that the result can take the focus.
+    void this.ui.element.updateComplete.then(one.run);
   }
 
   /** The box is no longer to be seen: it opens empty. */

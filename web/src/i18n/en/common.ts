@@ -150,13 +150,13 @@ export const WORDS = spoken('page', {
   },
   scenes: {
     head: 'Scenes',
-    about: 'figures of the paper and other example runs',
-    tell: 'Pick a scene, then press Play.',
+    about: 'short stories and the figures of the paper',
+    again: 'Start again',
+    leave: 'Leave',
     loading: 'Loading the scenes …',
     /** What is played and offered, by the title that its file has. */
     title: (title: string) => title,
     text: (_title: string, text: string) => text,
-    failed: 'The scenes could not be loaded. Reopen this list to try again.',
   },
   rules: {
     head: 'Setup',

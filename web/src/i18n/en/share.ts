@@ -44,11 +44,11 @@ export const SHARE = spoken('share', {
 
 export const SEARCH = spoken('search', {
   head: 'Search',
-  placeholder: 'an action, a server, a scene, a setting …',
+  placeholder: 'a question, an action, a scene, a setting …',
   none: 'No results.',
   found: (count: number) => plural(count, 'result', 'results'),
   more: (count: number) => `and ${count} more: keep typing to narrow it down`,
-  kinds: { action: 'action', doing: 'menu', server: 'server', view: 'view', scene: 'scene', setting: 'setting' },
+  kinds: { action: 'action', doing: 'menu', server: 'server', view: 'view', scene: 'scene', question: 'question', setting: 'setting' },
   view: 'show it',
   server: 'select it',
 });

@@ -142,11 +142,11 @@ export const page: Catalogue['page'] = {
   scenes: {
     head: '场景',
     about: '论文中的图示和其他情形，各自从头开始',
-    tell: '选择一个场景，然后按“播放”。',
+    again: '重新开始',
+    leave: '离开',
     loading: '正在加载场景……',
     title: (title) => sceneTitle(title),
     text: (title, text) => sceneText(title, text),
-    failed: '场景加载失败。请关闭这个列表，再打开一次重试。',
   },
   rules: {
     head: '设置',

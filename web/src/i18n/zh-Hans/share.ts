@@ -42,11 +42,11 @@ export const share: Catalogue['share'] = {
 
 export const search: Catalogue['search'] = {
   head: '搜索',
-  placeholder: '操作、服务器、场景、设置……',
+  placeholder: '问题、操作、服务器、场景、设置……',
   none: '本页上没有叫这个名字的东西。',
   found: (count) => `找到 ${count} 项`,
   more: (count) => `还有 ${count} 项：继续输入以缩小范围`,
-  kinds: { action: '操作', doing: '菜单', server: '服务器', view: '视图', scene: '场景', setting: '设置' },
+  kinds: { action: '操作', doing: '菜单', server: '服务器', view: '视图', scene: '场景', question: '问题', setting: '设置' },
   view: '显示它',
   server: '选择它',
 };

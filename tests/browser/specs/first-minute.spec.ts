@@ -1,0 +1,134 @@
+/** A newcomer's path: the first screen, the introduction, the six questions, and the next visit. */
+import type { Locator } from '@playwright/test';
+import { axeViolations } from '../axe';
+import { expect, Playground, test } from '../page';
+
+test.use({ visited: false });
+
+interface Sentence {
+  readonly text: string;
+  /** Since the click. */
+  readonly seconds: number;
+  /** Whether it is whole and inside the window. */
+  readonly readable: boolean;
+}
+
+/**
+ * Clicks a button that starts a story, and returns the captions until playback stops or a minute is over. Playback takes its time
+ * from the timestamps of animation frames, so supplying ten frames per second without waiting gives the durations that a person sees.
+ */
+async function watch(playground: Playground, button: Locator): Promise<Sentence[]> {
+  await playground.settled();
+  const frames = await playground.page.evaluateHandle(() => {
+    const held = { waiting: [] as FrameRequestCallback[], request: window.requestAnimationFrame.bind(window) };
+    window.requestAnimationFrame = (callback): number => -held.waiting.push(callback);
+    return held;
+  });
+  await expect(button).toBeInViewport({ ratio: 1 });
+  await button.click();
+  await expect.poll(() => playground.call((element) => element.playing)).toBe(true);
+  return frames.evaluate(async ({ waiting, request }) => {
+    const element = document.querySelector('raft-playground');
+    const seen: Sentence[] = [];
+    const start = performance.now();
+    for (let ms = 0; ms <= 60_000 && element?.playing; ms += 100) {
+      for (const callback of waiting.splice(0)) callback(start + ms);
+      if (ms % 2_000 === 0) await new Promise((done) => setTimeout(done));
+      const caption = element.shadowRoot?.querySelector('.caption-text');
+      const text = caption?.textContent.trim();
+      if (!caption || !text || text === seen.at(-1)?.text) continue;
+      const { top, bottom, right } = caption.getBoundingClientRect();
+      const whole = caption.scrollHeight <= caption.clientHeight + 4 && caption.scrollWidth <= caption.clientWidth;
+      seen.push({ text, seconds: ms / 1_000, readable: whole && caption.checkVisibility({ visibilityProperty: true }) && top >= 0 && bottom <= innerHeight && right <= innerWidth });
+    }
+    window.requestAnimationFrame = request;
+    waiting.forEach((callback) => request(callback));
+    return seen;
+  });
+}
+
+const part = (playground: Playground, name: string): Locator => playground.host.locator(`[data-part="${name}"]`);
+
+const NAMED = {
+  'en-GB': ['S1 is elected leader', 'x=1 is committed', 'A partition splits the network'],
+  'zh-CN': ['S1 当选领导者', 'x=1 已提交', '发生网络分区'],
+};
+const SCREENS = [{ viewport: { width: 1280, height: 720 } }, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }];
+
+for (const screen of SCREENS) {
+  for (const [locale, sentences] of Object.entries(NAMED)) {
+    test.describe(`${screen.viewport.width} px, ${locale}`, () => {
+      test.use({ ...screen, locale });
+
+      test('one click names an election, a commit and a partition within a minute', async ({ playground }) => {
+        const seen = await watch(playground, part(playground, 'start'));
+        for (const sentence of sentences) {
+          const at = seen.findIndex(({ text }) => text.includes(sentence));
+          expect(seen[at]?.seconds, sentence).toBeLessThan(45);
+          expect((seen[at + 1]?.seconds ?? 0) - (seen[at]?.seconds ?? 0), `time to read "${sentence}"`).toBeGreaterThan(5);
+        }
+        expect(seen.filter(({ readable }) => !readable)).toEqual([]);
+        for (const id of [1, 2, 3, 4, 5]) await expect(playground.server(id)).toBeInViewport({ ratio: 1 });
+        expect((await playground.state()).servers.map(({ store }) => store)).toEqual(Array(5).fill({ x: '1', y: '2' }));
+      });
+    });
+  }
+}
+
+test('each of the six questions is answered on the stage after 20 to 60 seconds', async ({ playground }) => {
+  for (const [question, answer] of [
+    ['What if the leader dies?', 'the others elect a new one'],
+    ['Can there be two leaders?', 'Yes, but never in the same term'],
+    ['What if the vote is split?', 'Nobody wins a split vote'],
+    ['What if 3 of 5 servers die?', 'Raft stops until a majority is back'],
+    ['What happens to a value written to a cut-off leader?', 'x=1 is lost: it was never committed'],
+    ['What if a client asks a follower?', 'A follower redirects the client to the leader'],
+  ] as const) {
+    const last = (await watch(playground, playground.host.getByRole('button', { name: question }))).at(-1);
+    expect(last).toMatchObject({ text: expect.stringContaining(answer), readable: true });
+    expect(last?.seconds).toBeGreaterThanOrEqual(20);
+    await playground.host.getByRole('button', { name: 'More questions' }).click();
+  }
+});
+
+test('a returning visitor finds the page as it was left, and can call the first screen back', async ({ playground, page }) => {
+  const start = part(playground, 'start');
+  await page.reload();
+  await expect(start, 'a mere reload keeps it').toBeVisible();
+  expect(await axeViolations(page)).toEqual([]);
+  await playground.host.locator('[data-question="two-leaders"]').click();
+  await playground.host.getByRole('button', { name: 'Two leaders: S1' }).click();
+  await playground.call((element) => element.pause());
+  const fingerprint = await playground.fingerprint();
+  await page.reload();
+  await expect(playground.host.locator('.caption-text')).toContainText('Two leaders: S1 in term 1');
+  expect(await playground.fingerprint()).toBe(fingerprint);
+  await expect(start).toHaveCount(0);
+
+  await part(playground, 'scenes').click();
+  await part(playground, 'first-screen').click();
+  await expect(start).toBeVisible();
+  await page.keyboard.press('Escape');
+  await expect(playground.host.locator('.controls [data-action="play"]')).toBeFocused();
+  expect(await playground.fingerprint()).toBe(fingerprint);
+
+  await page.addInitScript(() => localStorage.setItem('raft-playground.visited', '0.02#r=AAAA&t=5'));
+  await page.reload();
+  await playground.ready();
+  expect(await playground.time(), 'damaged storage gives a fresh run').toBe(0);
+});
+
+test('links skip the first screen, and a frame shows it or a story only on request', async ({ page }) => {
+  const playground = new Playground(page);
+  for (const [address, screens, stories] of [
+    ['./#r=AQUCCBA4DA0CEhaAurcDFQIZK3AaeT0y&t=1100000&n=0', 0, 0],
+    ['embed.html', 0, 0],
+    ['embed.html?first-screen', 1, 0],
+    ['embed.html?first-screen&scenario=split-vote&story', 0, 1],
+  ] as const) {
+    await page.goto(address);
+    await playground.ready();
+    await expect(part(playground, 'start'), address).toHaveCount(screens);
+    await expect(part(playground, 'next-step'), address).toHaveCount(stories);
+  }
+});

@@ -1,0 +1,15 @@
+/** The scene list and the controls of a story. */
+
+import { spoken } from '../registry';
+
+export const SCENE_CONTROLS = spoken('sceneControls', {
+  pick: 'Pick a story, then press Play.',
+  paper: 'From the paper and after',
+  firstScreen: 'Show the first screen',
+  steps: 'Steps of the scene',
+  next: 'Next step',
+  more: 'More questions',
+  changed: 'You changed this run. “Start again” returns to the story.',
+  client: 'client',
+  redirect: 'ask S3',
+});

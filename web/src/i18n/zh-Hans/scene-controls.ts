@@ -1,0 +1,15 @@
+/** 场景列表和步骤的控件。 */
+
+import type { Catalogue } from '../catalogue';
+
+export const sceneControls: Catalogue['sceneControls'] = {
+  pick: '选择一个场景，然后按“播放”。',
+  paper: '来自论文及其后续',
+  firstScreen: '显示起始页',
+  steps: '场景的步骤',
+  next: '下一步',
+  more: '更多问题',
+  changed: '你改变了这次运行。按“重新开始”回到原来的场景。',
+  client: '客户端',
+  redirect: '去找 S3',
+};

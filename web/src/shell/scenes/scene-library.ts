@@ -1,0 +1,93 @@
+import { html, type TemplateResult } from 'lit';
+import type { UiController } from '../../controller/ui-controller';
+import { loadEngine } from '../../engine/load';
+import { SPEED } from '../../engine/player';
+import type { Scenario } from '../../engine/types';
+import { FIRST_SCREEN } from '../../i18n/en/first-screen';
+import { SCENE_CONTROLS } from '../../i18n/en/scene-controls';
+import { type SceneName, STORIES } from '../../i18n/en/stories';
+import { WORDS } from '../../i18n/format';
+import { leaveAddress } from '../../storage/parse-link';
+import { fetchScenes } from '../../storage/scenes';
+import styles from '../../styles/scenes.css';
+import { adopt } from '../../ui/adopt-styles';
+import type { Places } from '../../ui/places';
+import { focusPlay } from './focus-play';
+import { Story } from './story';
+import { type BuiltInScene, builtInScene } from './story-steps';
+
+export async function loadLibrary(ui: UiController, places: Places): Promise<SceneLibrary> {
+  const [files, open] = await Promise.all([fetchScenes(), loadEngine()]);
+  const { glue } = open();
+  const scenes = (Object.keys(STORIES) as SceneName[]).flatMap((name) => (files[name] ? builtInScene(name, files[name], glue) : []));
+  return new SceneLibrary(ui, places, scenes);
+}
+
+/** Lists the built-in scenes, and opens, restarts and leaves them. */
+export class SceneLibrary {
+  readonly story: Story;
+
+  constructor(
+    private readonly ui: UiController,
+    places: Places,
+    readonly scenes: readonly BuiltInScene[],
+  ) {
+    adopt(ui.renderRoot, styles);
+    this.story = new Story(ui, scenes);
+    places.story = () => this.story.steps();
+  }
+
+  list(): TemplateResult {
+    const { ui } = this;
+    const closing = (act: () => void) => (): void => {
+      ui.renderRoot.querySelector<HTMLElement>('#scenes')?.hidePopover();
+      act();
+    };
+    const line = (scene: BuiltInScene): TemplateResult => {
+      const { title = '' } = scene.scenario;
+      return html`<button type="button" data-scene=${scene.name} aria-current=${title === ui.sceneTitle ? 'true' : 'false'} @click=${closing(() => this.openScene(scene))}>${WORDS.scenes.title(title)}</button>`;
+    };
+    const isBasic = ({ name }: BuiltInScene): boolean => name === 'introduction' || name in FIRST_SCREEN.questions;
+    return html`<p class="quiet">${SCENE_CONTROLS.pick}</p>
+      ${this.scenes.filter(isBasic).map(line)}
+      <p class="quiet">${SCENE_CONTROLS.paper}</p>
+      ${this.scenes.filter((scene) => !isBasic(scene)).map(line)}
+      <button type="button" data-part="first-screen" @click=${closing(() => ui.emit('showFirstScreen'))}>${SCENE_CONTROLS.firstScreen}</button>`;
+  }
+
+  play(name: string): void {
+    const { ui } = this;
+    if (!ui.live) return ui.element.addEventListener('ready', () => this.play(name), { once: true });
+    const scene = this.scenes.find((it) => it.name === name);
+    if (scene && this.openScene(scene)) ui.play();
+  }
+
+  /** Plays the scene from its start. A built-in one drops the user's changes. */
+  again(): void {
+    if (this.open(this.story.scene?.scenario ?? this.ui.started)) this.ui.play();
+  }
+
+  leave(): void {
+    if (this.open(this.ui.beforeScene)) focusPlay(this.ui);
+  }
+
+  private openScene({ scenario }: BuiltInScene): boolean {
+    const { ui } = this;
+    if (!this.open(scenario)) return false;
+    this.story.requested = true;
+    // At a higher speed, the sentences would pass unread.
+    if (!ui.element.hasAttribute('speed')) ui.speed = Math.min(ui.speed, SPEED.opening);
+    focusPlay(ui);
+    return true;
+  }
+
+  private open(scenario: Scenario): boolean {
+    const { ui } = this;
+    return ui.attempt(() => {
+      ui.open(scenario);
+      ui.chooseNothing();
+      ui.renderRoot.querySelector<HTMLFormElement>('form.propose')?.reset();
+      leaveAddress(ui.ownsPage);
+    });
+  }
+}

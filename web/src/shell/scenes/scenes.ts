@@ -1,0 +1,79 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import type { UiController } from '../../controller/ui-controller';
+import { WORDS } from '../../i18n/format';
+import { lastVisit, storeVisit } from '../../storage/last-visit';
+import type { Lazy } from '../../ui/lazy';
+import type { LazyRegistry } from '../../ui/lazy-registry';
+import type { Places } from '../../ui/places';
+import { hang } from '../../ui/popover';
+import type { FirstScreen } from './first-screen';
+import type { SceneLibrary } from './scene-library';
+
+const LIST_WIDTH_PX = 480;
+
+/** The part of scenes that is in the first script: the header button and the scene bar. It loads the list, the stories and the first screen. */
+export class Scenes {
+  readonly library: Lazy<SceneLibrary>;
+  private readonly firstScreen: Lazy<FirstScreen>;
+  private storesVisit = false;
+
+  constructor(
+    private readonly ui: UiController,
+    private readonly parts: LazyRegistry,
+    places: Places,
+  ) {
+    this.library = parts.late(async () => (await import('./scene-library')).loadLibrary(ui, places), () => WORDS.scenes.head);
+    this.firstScreen = parts.late(async () => new (await import('./first-screen')).FirstScreen(ui, places), () => WORDS.scenes.head);
+    places.bar = () => this.bar();
+    ui.subscribe({
+      openScene: (name) => this.library.want().then((library) => library?.play(name)),
+      showFirstScreen: () => this.firstScreen.want().then((screen) => screen?.show(true)),
+      pageHidden: () => this.storesVisit && storeVisit(() => localStorage, () => (this.firstScreen.part?.shown ? '' : ui.speed + ui.linkFragment())),
+    });
+  }
+
+  /** Shows the first screen or restores the last visit, unless a run is named. Returns what the first render has to wait for. */
+  first(): Promise<unknown> | undefined {
+    const { element, ownsPage } = this.ui;
+    if (!element.hasAttribute('first-screen') || element.getAttribute('scenario') || element.matches('[src],[readonly]')) return undefined;
+    this.storesVisit = ownsPage;
+    if (ownsPage && location.hash) return undefined;
+    const visit = ownsPage && lastVisit(() => localStorage);
+    if (!visit) return this.firstScreen.want().then((screen) => screen?.show(false));
+    return visit.includes('#') ? import('./restore-visit').then(({ restoreVisit }) => restoreVisit(this.ui, visit), this.parts.reportIfBug) : undefined;
+  }
+
+  frame(): void {
+    const { sceneTitle, ownsPage, element } = this.ui;
+    if (sceneTitle && (ownsPage || element.hasAttribute('story'))) this.parts.unasked(this.library);
+    this.library.part?.story.frame();
+  }
+
+  button(): TemplateResult {
+    return html`<button type="button" data-part="scenes" popovertarget="scenes" title=${WORDS.scenes.about}>${WORDS.scenes.head}</button>`;
+  }
+
+  sheet(): TemplateResult {
+    return html`<div id="scenes" class="more" popover role="group" aria-label=${WORDS.scenes.head} @beforetoggle=${(event: ToggleEvent) => this.toggled(event)}>${this.library.part?.list() ?? WORDS.scenes.loading}</div>`;
+  }
+
+  private bar(): unknown {
+    const { ui, library } = this;
+    const { sceneTitle } = ui;
+    const next = library.part?.story.nextButton();
+    if (!sceneTitle || ui.recording || (ui.layoutMode !== 'full' && !next)) return nothing;
+    const button = (name: 'again' | 'leave'): TemplateResult =>
+      html`<button type="button" class="plain" data-part=${`scene-${name}`} @click=${() => library.want().then((it) => it?.[name]())}>${WORDS.scenes[name]}</button>`;
+    return html`<div class="scene-bar" part="scene"><b>${WORDS.scenes.title(sceneTitle)}</b>${next}${ui.live?.bounds.readonly ? nothing : [button('again'), button('leave')]}</div>`;
+  }
+
+  private toggled(event: ToggleEvent): void {
+    const sheet = event.currentTarget as HTMLElement;
+    const button = this.ui.renderRoot.querySelector<HTMLElement>('[popovertarget="scenes"]');
+    if (!button) return;
+    if (event.newState === 'open') {
+      hang(sheet, button, LIST_WIDTH_PX);
+      void this.library.want().then((library) => library ?? sheet.hidePopover());
+    } else if (sheet.matches(':focus-within')) button.focus();
+  }
+}

@@ -1,0 +1,23 @@
+/** The state in which the page was left. It is empty before the first visit, and if the page was left at the first screen. */
+
+import type { Storing } from './recent-runs';
+
+const KEY = 'raft-playground.visited';
+
+export function lastVisit(storing: Storing): string {
+  try {
+    return storing().getItem(KEY) ?? '';
+  } catch {
+    return '';
+  }
+}
+
+/** If the state cannot be computed or stored, only the fact of the visit is stored, so that no older run is restored. */
+export function storeVisit(storing: Storing, state: () => string): void {
+  try {
+    storing().setItem(KEY, '1');
+    storing().setItem(KEY, state());
+  } catch {
+    // Storage is full or refused, or the run has no link.
+  }
+}

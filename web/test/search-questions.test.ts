@@ -1,0 +1,105 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import type { PaletteItem } from '../src/commands/palette/items';
+import { scenesOf, withQuestions } from '../src/commands/palette/learning-items';
+import { matching } from '../src/commands/palette/rank';
+import type { Scenario } from '../src/engine/types';
+import { ACTION_TEXTS } from '../src/i18n/en/actions';
+import { FEATURES } from '../src/i18n/en/features';
+import { RULES } from '../src/i18n/en/rules';
+import { SEARCH_WORDS } from '../src/i18n/en/search-words';
+import { type SceneName, STORIES } from '../src/i18n/en/stories';
+import { SWITCHES } from '../src/i18n/en/switches';
+import { WORDS } from '../src/i18n/format';
+import { speak } from '../src/i18n/registry';
+import { catalogue as chinese } from '../src/i18n/zh-Hans';
+
+type Row = readonly [expected: string, english: string, chinese: string];
+
+/** The 25 most frequent questions about Raft, and the question or scene that answers each. */
+const QUESTIONS: readonly Row[] = [
+  ['odd', 'Why an odd number of nodes? Why not two?', '为什么节点数要是奇数？两个不行吗？'],
+  ['alone', 'Two of three died: why does the last one not carry on alone?', '三个节点挂了两个，最后一个为什么不能独自继续？'],
+  ['noSuccessor', 'The leader died and nobody takes over. Why?', '主节点挂了却没有节点接管，为什么？'],
+  ['oldTerm', 'Why is an old-term entry on a majority not yet committed (Figure 8)?', '为什么旧任期的日志项在大多数节点上还不算提交？'],
+  ['committedSurvives', 'The leader commits and crashes before telling anyone. Is the entry lost?', '领导人提交后没来得及通知就宕机，日志项会丢失吗？'],
+  ['inherited', 'Can a new leader hold uncommitted entries, and what becomes of them?', '新领导人会有未提交的条目吗？'],
+  ['scene:cut-off-leader', 'What happens to writes taken by the cut-off old leader?', '被隔开的旧领导者收到的写请求会怎样？'],
+  ['hugeTerm', 'A node comes back with a huge term: why does it upset the leader?', '节点带着很大的任期号回来，为什么干扰主节点？'],
+  ['preVote', 'Pre-Vote or CheckQuorum: which helps with what?', 'Pre-Vote 和 CheckQuorum 有什么用？'],
+  ['scene:ask-follower', 'The client asks a follower. What then?', '客户端把请求发给从节点怎么办？'],
+  ['noLeader', 'What happens to requests while there is no leader?', '没有主节点时请求怎么办？'],
+  ['retry', 'My write timed out. Was it done? May I retry?', '写请求超时了，能重试吗？'],
+  ['stale', 'Can I read stale data from an old leader or a follower?', '从节点会读到旧数据吗？'],
+  ['noOp', 'Why does a new leader write an empty entry?', '为什么新 leader 要写空日志？'],
+  ['indexes', 'commitIndex, lastApplied, matchIndex, nextIndex: what is the difference?', 'matchIndex 和 nextIndex 的区别'],
+  ['lateReply', 'A reply arrives late or twice. What breaks?', '回复迟到或者重复会有什么问题？'],
+  ['whoWins', 'Given these logs, who can win?', '这些日志里谁能获胜？'],
+  ['voteTwice', 'May a node vote twice in one term? What is votedFor for?', '节点在一个任期可以投票两次吗？'],
+  ['candidate', 'A candidate hears from a leader of its own term, but the logs differ. What now?', '候选者收到同任期领导人的消息但日志不同怎么办？'],
+  ['timeouts', 'Which timeouts should I choose? Why does my leader keep changing?', '超时时间如何设置？主节点为什么频繁切换？'],
+  ['splitForever', 'Can votes split for ever?', '会永远平票吗？'],
+  ['removed', 'Why does a removed or re-added node disturb the cluster?', '移除的节点为什么会干扰集群？'],
+  ['wiped', "I wiped a node's disk and let it rejoin. Is that safe?", '清空磁盘后重新加入安全吗？'],
+  ['persisted', 'After a restart, what is replayed, and what must be on disk?', '重启后回放什么？哪些必须持久化？'],
+  ['lab', 'Why does my lab fail one run in a hundred?', '为什么我的实验跑一百次会失败一次？'],
+];
+
+const EVERYDAY_WORDS: readonly Row[] = [
+  ['action:part', 'partition', '分区'],
+  ['scene:two-leaders', 'network partition', '网络分区'],
+  ['action:crash', 'kill', '杀死'],
+  ['action:add-server', 'node', '节点'],
+  ['scene:leader-dies', 'die', '挂了'],
+  ['scene:leader-dies', 'leader dies', '主节点宕机'],
+  ['scene:majority-dies', 'quorum lost', '失去法定人数'],
+  ['scene:split-vote', 'split', '分裂'],
+  ['scene:two-leaders', 'two leaders', '两个领导者'],
+  ['scene:two-leaders', 'split brain', '脑裂'],
+  ['action:slower', 'slow motion', '慢动作'],
+  ['action:present', 'full screen', '全屏'],
+  ['action:present', 'slides', '幻灯片'],
+  ['scene:leader-dies', 'how long does an election take?', '选举要多久？'],
+];
+
+/** The page's actions, settings and scenes in the current language. */
+function pageItems(): PaletteItem[] {
+  const item = (kind: PaletteItem['kind'], id: string, name: string, about = ''): PaletteItem => ({ id: `${kind}:${id}`, kind, name, about, keys: [], refusal: null, run: () => undefined });
+  const scenes = (Object.keys(STORIES) as SceneName[]).map((name) => ({ name, scenario: JSON.parse(readFileSync(`../scenarios/${name}.json`, 'utf8')) as Scenario }));
+  return withQuestions([
+    ...Object.entries(ACTION_TEXTS).map(([id, [name, about]]) => item('action', id, name, about)),
+    ...Object.entries(RULES.list).map(([id, [name, about]]) => item('setting', id, name, about)),
+    ...Object.entries(SWITCHES.list).map(([id, { tells }]) => item('setting', id, id, tells)),
+    ...Object.entries({ ...FEATURES.switches, ...FEATURES.sizes }).flatMap(([id, it]) => (typeof it === 'string' ? [] : item('setting', id, it.name, it.tells))),
+    item('view', 'tab-server', WORDS.panels.server),
+    item('action', 'open-trace', SEARCH_WORDS.openTrace),
+    ...scenesOf(scenes, () => undefined),
+  ]);
+}
+
+function misses(rows: readonly Row[], column: 1 | 2, top: number): string[] {
+  const items = pageItems();
+  const label = ({ id, name }: PaletteItem): string | undefined => Object.entries(SEARCH_WORDS.questions).find(([, [question]]) => question === name)?.[0] ?? id;
+  return rows.flatMap((row) => {
+    const found = matching(row[column], items).slice(0, top).map(label);
+    return found.includes(row[0]) ? [] : `${row[column]} finds ${found.join()}`;
+  });
+}
+
+for (const [language, catalogue, column] of [['English', null, 1], ['Chinese', chinese, 2], ['English on the Chinese page', chinese, 1]] as const) {
+  test(`each of the 25 frequent questions finds its answer first, in ${language}`, () => {
+    speak(catalogue);
+    assert.deepEqual(misses(QUESTIONS, column, 1), []);
+  });
+
+  test(`everyday words find their scene or action among the first three results, in ${language}`, () => {
+    speak(catalogue);
+    assert.deepEqual(misses(EVERYDAY_WORDS, column, 3), []);
+  });
+}
+
+test('an unrelated question finds nothing', () => {
+  speak(chinese);
+  for (const query of ['what is the weather like today?', 'no such thing', '今天天气怎么样', 'constructor', 'zq '.repeat(100_000)]) assert.deepEqual(matching(query, pageItems()), []);
+});
