@@ -29,6 +29,7 @@ import { PAST } from '../src/i18n/en/timeline';
 import { PIECES } from '../src/i18n/en/chunk-errors';
 import { PRINT } from '../src/i18n/en/print';
 import { PROPERTIES } from '../src/i18n/en/properties';
+import { RECORDING } from '../src/i18n/en/recording';
 import { REFUSED } from '../src/i18n/en/rejected-messages';
 import { RULES } from '../src/i18n/en/rules';
 import { DEFINITIONS, EDIT, STATE } from '../src/i18n/en/state';
@@ -48,6 +49,7 @@ export const english: Catalogue = {
   clusterDecisions: CLUSTER_DECISIONS,
   happenings: HAPPENINGS,
   inputs: INPUTS,
+  recording: RECORDING,
   refused: REFUSED,
   engine: ENGINE,
   counterexample: COUNTEREXAMPLE,

@@ -42,8 +42,8 @@ test('the line shows what was lived as a whole, and what stands close together a
     { at: 0.11, term: 2, labelled: true },
     { at: 0.9, term: 3, labelled: true },
   ]);
-  assert.equal(drawn.violation, 1);
-  assert.deepEqual(layOut([], 0, 0), { now: 0, commits: [], inputs: [], elections: [], violation: null });
+  assert.deepEqual(drawn.violations, [1]);
+  assert.deepEqual(layOut([], 0, 0), { now: 0, commits: [], inputs: [], elections: [], violations: [] });
 });
 
 test('a press near a mark means it, and rather an election than a commit', () => {

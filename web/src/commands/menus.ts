@@ -79,7 +79,7 @@ export class Menus {
   doings(): SearchableCommand[] {
     const { ui } = this;
     const { live, stage } = ui;
-    if (!live || !stage) return [];
+    if (!live || !stage || ui.recording?.refusal('menu')) return [];
     const { state, settings } = live.guarded(() => readSettings(live.simulation));
     return searchableCommands({ ui, scene: stage.scene, state, settings, place: stage.placeOf(this.stageBox.width / 2, this.stageBox.height / 2) });
   }
@@ -102,7 +102,7 @@ export class Menus {
     const server = id === undefined ? undefined : stage.scene.server(id);
     const { width, radius } = stage.layout;
     const away = message ? 16 : radius * 1.1 + 6;
-    const at = message ?? server;
+    const at = ui.recording?.refusal('menu') ? undefined : (message ?? server);
     const x = at ? (at.x + away < width - 16 ? at.x + away : at.x - away) : 0;
     const y = at ? Math.max(16, at.y - away) : 0;
     const name = message ? MENU.more(this.nameOf(message.id)) : MENU.more(serverNames(ui.chosen));
@@ -170,6 +170,8 @@ export class Menus {
     const { ui } = this;
     const { live, stage } = ui;
     if (!live || !stage) return;
+    const refusal = ui.recording?.refusal('menu');
+    if (refusal) return spot.kind === 'message' ? ui.emit('explain', { about: 'message', message: spot.id }) : ui.tell(refusal);
     this.close();
     stage.hands.cancel();
     const from = (this.place.getRootNode() as ShadowRoot).activeElement as HTMLElement | null;

@@ -5,10 +5,15 @@ import type { WorldOptions } from '../engine/types';
 export interface ShownRecording {
   readonly title: string;
   readonly options: Partial<WorldOptions>;
+  /** The name of the tab with the user's lines, if there is one. */
+  readonly fileTab: string | undefined;
+  /** Replaces the hint at the foot of the stage. */
+  readonly hint: string | undefined;
   /** Why an action, an input kind or a view does not apply; null if it does. */
   refusal(what: string): string | null;
-  /** The bar below the stage: the file's name, the verdict, and the way back to the simulation. */
+  /** The bar above the stage: the file's name, the verdict, and the way back to the simulation. */
   bar(): TemplateResult;
+  replaces(tab: string): boolean;
   /** The content of a tab that differs for recordings; undefined for the other tabs. */
   tab(name: string): TemplateResult | undefined;
   dispose(): void;

@@ -18,7 +18,7 @@ export interface UiEvents {
   closeFirstScreen: [];
   chooseLanguage: [language: Language];
   showTab: [tab: 'events'];
-  focusTab: [tab: 'events' | 'diagram'];
+  focusTab: [tab: 'events' | 'diagram' | 'checks'];
   /** Open the menu of the selection. */
   openMenu: [];
   /** Open the fault settings of a link; 0 means any server. */
@@ -33,7 +33,8 @@ export interface UiEvents {
   /** Simulate up to a moment that lies beyond the end of the branch. */
   runTo: [place: Place];
   openAddress: [hash: string];
-  openFile: [file: File];
+  /** Open a scenario or traces; without files, show the file picker. */
+  openFiles: [files?: readonly File[], entries?: readonly (FileSystemEntry | null)[]];
   copyLink: [];
   print: [];
 }

@@ -71,8 +71,8 @@ export class RaftPlaygroundElement extends PublicApi {
       this.addEventListener(type, (event) => {
         if (!event.dataTransfer?.types.includes('Files')) return;
         event.preventDefault();
-        const [file] = event.dataTransfer.files;
-        if (type === 'drop' && file) this.ui.emit('openFile', file);
+        const { files, items } = event.dataTransfer;
+        if (type === 'drop') this.ui.emit('openFiles', [...files], [...items].map((item) => item.webkitGetAsEntry()));
       });
     }
   }
@@ -92,6 +92,7 @@ export class RaftPlaygroundElement extends PublicApi {
     if (this.ui.disposed) return;
     this.unsubscribeLanguage = whenSpoken(this.language.onChange);
     document.addEventListener('keydown', this.pageKey);
+    document.addEventListener('paste', this.paste);
     document.addEventListener('visibilitychange', this.leave);
     window.addEventListener('hashchange', this.addressed);
     for (const type of UNCAUGHT) window.addEventListener(type, this.uncaught);
@@ -105,6 +106,7 @@ export class RaftPlaygroundElement extends PublicApi {
   override disconnectedCallback(): void {
     super.disconnectedCallback();
     document.removeEventListener('keydown', this.pageKey);
+    document.removeEventListener('paste', this.paste);
     document.removeEventListener('visibilitychange', this.leave);
     window.removeEventListener('hashchange', this.addressed);
     for (const type of UNCAUGHT) window.removeEventListener(type, this.uncaught);
@@ -194,6 +196,7 @@ export class RaftPlaygroundElement extends PublicApi {
       this.ui.emitDomEvent('ready', { time_ms: this.time });
       (window.requestIdleCallback ?? setTimeout)(() => void this.shell.prepare());
       this.addressed();
+      if (this.ui.ownsPage && !location.hash && /[?&]trace\b/.test(location.search)) void import('../views/recording/from-address').then((part) => part.openFromAddress(this.ui));
       if (this.ui.wantsToPlay || (this.hasAttribute('autoplay') && !matchMedia('(prefers-reduced-motion: reduce)').matches)) this.play();
     } catch (error) {
       // What is wrong may be put right.
@@ -238,6 +241,14 @@ export class RaftPlaygroundElement extends PublicApi {
 
   private readonly addressed = (): void => {
     if (this.ui.ownsPage && this.ui.live) this.ui.emit('openAddress', location.hash);
+  };
+
+  /** Opens pasted files, and pasted text of several lines. */
+  private readonly paste = ({ clipboardData: data }: ClipboardEvent): void => {
+    if (!data || !(this.ui.ownsPage || this.matches(':focus-within')) || this.renderRoot.querySelector(':read-write:focus')) return;
+    const text = data.getData('text');
+    const files = data.files.length === 0 && /.\r?\n./.test(text) ? [new File([text], '')] : [...data.files];
+    if (files.length > 0) this.ui.emit('openFiles', files);
   };
 
   private readonly pageKey = (event: KeyboardEvent): void => {

@@ -3,7 +3,7 @@
 import type { Scenario } from '../engine/types';
 import { isExpected, messageOf } from '../ui/errors';
 import { arrive, scenarioOf } from '../storage/open-link';
-import { readScenario } from '../storage/file';
+import { isScenario, readScenario } from '../storage/file';
 import { readFragment } from '../storage/parse-link';
 import { fetchScenes } from '../storage/scenes';
 import { EMBED } from '../i18n/en/embed';
@@ -29,7 +29,9 @@ async function openFile(ui: UiController, src: string): Promise<void> {
   try {
     const response = await fetch(src).catch((error: unknown) => Promise.reject(refuse(Error, messageOf(error))));
     if (!response.ok) throw refuse(Error, EMBED.status(response.status));
-    ui.open(await readScenario(await response.blob()));
+    const file = new File([await response.blob()], src.replace(/[?#,].*/s, '').split('/').pop() || src);
+    if (await isScenario(file)) ui.open(await readScenario(file));
+    else await (await import('../views/recording/opener')).openerOf(ui).load([file]);
   } catch (error) {
     throw explained(error, (why) => EMBED.badFile(src, why));
   }

@@ -29,6 +29,8 @@ export class Player {
   /** Whether the last frames could not keep up, and the speed that they reached. */
   slowed = false;
   reachedSpeed = 0;
+  /** Lower for a recording, whose messages may take microseconds. */
+  minSpeed: number = SPEED.min;
   private chosen: number = SPEED.opening;
   private carryUs = 0;
   private last: number | undefined;
@@ -46,9 +48,9 @@ export class Player {
   }
 
   set speed(speed: number) {
-    if (typeof speed !== 'number') throw refuse(TypeError, WRONG.speed(typeof speed, SPEED.min, SPEED.max));
-    if (!(speed >= SPEED.min && speed <= SPEED.max)) {
-      throw refuse(RangeError, WRONG.speed(String(speed), SPEED.min, SPEED.max));
+    if (typeof speed !== 'number') throw refuse(TypeError, WRONG.speed(typeof speed, this.minSpeed, SPEED.max));
+    if (!(speed >= this.minSpeed && speed <= SPEED.max)) {
+      throw refuse(RangeError, WRONG.speed(String(speed), this.minSpeed, SPEED.max));
     }
     this.chosen = speed;
     this.carryUs = 0;
@@ -104,21 +106,21 @@ export class Player {
 }
 
 /** Where a speed stands on a slider from 0 to 1000, logarithmic. */
-export const speedToSlider = (speed: number): number =>
-  Math.round((Math.log(speed / SPEED.min) / Math.log(SPEED.max / SPEED.min)) * 1000);
+export const speedToSlider = (speed: number, min: number = SPEED.min): number =>
+  Math.round((Math.log(speed / min) / Math.log(SPEED.max / min)) * 1000);
 
 /** The speed at a place of the slider, in two figures. */
-export function sliderToSpeed(place: number): number {
-  const speed = SPEED.min * (SPEED.max / SPEED.min) ** (place / 1000);
-  return clampSpeed(speed < 1 ? 1 / Number((1 / speed).toPrecision(2)) : Number(speed.toPrecision(2)));
+export function sliderToSpeed(place: number, min: number = SPEED.min): number {
+  const speed = min * (SPEED.max / min) ** (place / 1000);
+  return clampSpeed(speed < 1 ? 1 / Number((1 / speed).toPrecision(2)) : Number(speed.toPrecision(2)), min);
 }
 
 /** The next speed up or down in steps of 1, 2, 5. */
-export function nextSpeed(speed: number, up: boolean): number {
+export function nextSpeed(speed: number, up: boolean, min: number = SPEED.min): number {
   const steps: number[] = [];
-  for (let power = 0.001; power <= 100; power *= 10) for (const by of [1, 2, 5]) steps.push(clampSpeed(Number((power * by).toPrecision(1))));
+  for (let power = min; power <= 100; power *= 10) for (const by of [1, 2, 5]) steps.push(clampSpeed(Number((power * by).toPrecision(1)), min));
   const found = up ? steps.find((step) => step > speed * 1.001) : steps.reverse().find((step) => step < speed * 0.999);
-  return found ?? clampSpeed(up ? SPEED.max : SPEED.min);
+  return found ?? (up ? SPEED.max : min);
 }
 
-const clampSpeed = (speed: number): number => Math.min(SPEED.max, Math.max(SPEED.min, speed));
+const clampSpeed = (speed: number, min: number): number => Math.min(SPEED.max, Math.max(min, speed));

@@ -368,6 +368,11 @@ export class Session {
     const scene = this.look();
     const flags = this.flags;
     this.flags = 0;
+    // A recording continues after a violation, perhaps straight to the next one.
+    if (this.ended && cluster !== this.ownSimulation && (flags & FLAG.any || !cluster.look().violated)) {
+      this.ended = false;
+      this.listener.moved();
+    }
     if ((flags & FLAG.leader) !== 0) {
       for (let i = 0; i < scene.servers.count; i += 1) {
         const server = scene.servers.at(i);

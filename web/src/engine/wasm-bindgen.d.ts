@@ -24,8 +24,8 @@ declare module 'wasm-engine-explore/wasm' {
   const address: string;
   export default address;
 }
-/** The script of the worker that searches, which bundling/settings.mjs makes whole: its address, relative to the module. */
-declare module 'worker:views/violation-search/worker' {
+/** The script of a worker, which bundling/settings.mjs makes whole: its address, relative to the module. */
+declare module 'worker:*' {
   const address: string;
   export default address;
 }

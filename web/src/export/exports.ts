@@ -53,8 +53,8 @@ export class Exports {
         ${this.button(EXPORTS.mermaid.copy, stage, 'about-mermaid', () => this.copySequence())} ${this.button(EXPORTS.mermaid.save, stage, 'about-mermaid', () => this.saveSequence())}
       </div>
       <p id="about-mermaid" class="quiet">${EXPORTS.mermaid.tells}</p>
-      <div class="exports-row">${this.button(EXPORTS.trace.save, stage ?? (this.writing ? EXPORTS.trace.busy : null), 'about-trace', () => this.saveTrace())}</div>
-      <p id="about-trace" class="quiet">${EXPORTS.trace.tells}</p>
+      <div class="exports-row">${this.button(EXPORTS.trace.save, stage ?? this.ui.recording?.refusal('simulation') ?? (this.writing ? EXPORTS.trace.busy : null), 'about-trace', () => this.saveTrace())}</div>
+      <p id="about-trace" class="quiet">${this.ui.recording?.refusal('simulation') ?? EXPORTS.trace.tells}</p>
       <div class="exports-row">${actionButton(this.ui, 'present')}</div>
       <p class="quiet">${EXPORTS.presentTells}</p>
       <p class="quiet">${EXPORTS.printTells}</p>
@@ -147,7 +147,7 @@ export class Exports {
     const { themeName } = ui;
     const colours: Colours = coloursFor(themeName, (query) => matchMedia(query).matches);
     const name = this.name(what, kind);
-    const made = kind === 'svg' ? Promise.resolve(svg(picture, colours, title)) : png(picture, colours);
+    const made = kind === 'svg' ? Promise.resolve(svg(picture, colours, ui.recording?.title ?? title)) : png(picture, colours);
     void made.then(
       (blob) => {
         saveAs(blob, name);
@@ -159,6 +159,6 @@ export class Exports {
 
   private name(what: string, ending: string): string {
     const { sceneTitle, seed, live } = this.ui;
-    return momentName(sceneTitle, seed, live?.cluster.timeUs ?? 0, what, ending);
+    return momentName(sceneTitle, this.ui.recording ? null : seed, live?.cluster.timeUs ?? 0, what, ending);
   }
 }

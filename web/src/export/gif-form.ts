@@ -99,12 +99,12 @@ export class GifForm {
       await new Promise((done) => setTimeout(done));
       if (this.wanted !== wanted) throw new Stopped();
     };
-    const { simulation } = live;
-    const scenario = live.guarded(() => simulation.decode(simulation.encode({ bookmarks: [] })));
+    const { recording, stage } = ui;
+    const source = recording ? live.cluster : live.guarded(() => live.simulation.decode(live.simulation.encode({ bookmarks: [] })));
     const colours = coloursFor(ui.themeName, (query) => matchMedia(query).matches);
-    const caption = (us: number): readonly [string, string] => [words.caption(seed, timeText(us)), speedText(speed)];
+    const caption = (us: number): readonly [string, string] => [recording ? `${recording.title} · ${timeText(us)}` : words.caption(seed, timeText(us)), speedText(speed)];
     ui.tell(words.making(0), true);
-    void renderGif({ scenario, momentsUs: plan.momentsUs, colours, caption, rest })
+    void renderGif({ source, painter: stage?.painter, momentsUs: plan.momentsUs, colours, caption, rest })
       .then(
         (blob) => {
           saveAs(blob, name);

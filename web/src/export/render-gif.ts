@@ -1,5 +1,6 @@
 /** Makes a film: lives the run once more beside the one on the page, and paints it picture by picture. */
 
+import { Run } from '../engine/run';
 import { Simulation } from '../engine/simulation';
 import { loadEngine } from '../engine/load';
 import type { Scenario } from '../engine/types';
@@ -25,7 +26,9 @@ const CAPTION_PX = 16;
 const STRETCH_MS = 24;
 
 export interface GifJob {
-  readonly scenario: Scenario;
+  /** A scenario to simulate, or the recording that the page shows. */
+  readonly source: Scenario | Run;
+  readonly painter: typeof paint | undefined;
   readonly momentsUs: readonly number[];
   readonly colours: Colours;
   /** What stands under the pictures, at the left and at the right. */
@@ -44,16 +47,16 @@ export class GifTooLarge extends Error {
   }
 }
 
-export async function renderGif({ scenario, momentsUs, colours, caption, rest }: GifJob): Promise<Blob> {
+export async function renderGif({ source, painter = paint, momentsUs, colours, caption, rest }: GifJob): Promise<Blob> {
   const open = await loadEngine();
-  const camera = new Camera(colours, caption);
+  const visit = (...plan: Plan): Promise<void> => (source instanceof Run ? seekThrough(source, ...plan) : live(Simulation.start(open, source), ...plan));
+  const camera = new Camera(colours, caption, painter);
   const counted = new ColourCount();
   const every = Math.max(1, Math.ceil(momentsUs.length / SAMPLES));
   const samples = momentsUs.filter((_, at) => at % every === 0 || at === momentsUs.length - 1);
-  await live(Simulation.start(open, scenario), samples, (cluster) => counted.add(camera.picture(cluster)), (share) => rest(share * 0.3));
+  await visit(samples, (cluster) => counted.add(camera.picture(cluster)), (share) => rest(share * 0.3));
   const gif = new GifWriter(GIF_FORMAT.width, GIF_FORMAT.height, counted.palette());
-  await live(
-    Simulation.start(open, scenario),
+  await visit(
     momentsUs,
     (cluster, at) => {
       gif.add(camera.picture(cluster), at === momentsUs.length - 1 ? LAST_HUNDREDTHS : PICTURE_HUNDREDTHS);
@@ -64,8 +67,24 @@ export async function renderGif({ scenario, momentsUs, colours, caption, rest }:
   return gif.end();
 }
 
+type Plan = [momentsUs: readonly number[], look: (run: Run, at: number) => void, rest: (share: number) => Promise<void>];
+
+/** Visits moments of the run that the page shows, and returns to the page's position before each pause. */
+async function seekThrough(run: Run, ...[momentsUs, look, rest]: Plan): Promise<void> {
+  for (const [at, us] of momentsUs.entries()) {
+    const { timeUs, eventsOfNow } = run;
+    try {
+      run.seek(us);
+      look(run, at);
+    } finally {
+      run.seek(timeUs, eventsOfNow);
+    }
+    await rest(at / momentsUs.length);
+  }
+}
+
 /** Lives from moment to moment; where a property breaks before the last, the moments behind that look like it. */
-async function live(cluster: Simulation, momentsUs: readonly number[], look: (cluster: Simulation, at: number) => void, rest: (share: number) => Promise<void>): Promise<void> {
+async function live(cluster: Simulation, ...[momentsUs, look, rest]: Plan): Promise<void> {
   let since = performance.now();
   const pause = async (share: number): Promise<void> => {
     if (performance.now() - since < STRETCH_MS) return;
@@ -94,12 +113,13 @@ class Camera {
   constructor(
     private readonly colours: Colours,
     private readonly caption: GifJob['caption'],
+    private readonly painter: typeof paint,
   ) {
     this.ctx = ground(GIF_FORMAT.width, GIF_FORMAT.height, true).ctx;
   }
 
   /** The stage as it is now, without what a hand has chosen. */
-  picture(cluster: Simulation): Uint32Array {
+  picture(cluster: Run): Uint32Array {
     const { ctx, scene, colours } = this;
     const { width, height } = GIF_FORMAT;
     const frame = cluster.look();
@@ -108,7 +128,7 @@ class Camera {
     new EntryValues().fill(scene, cluster);
     const evidence = frame.violated ? new Set(cluster.standing().violation?.servers) : new Set<number>();
     const marks: Marks = { ...NOTHING_MARKED(), evidence };
-    paint(ctx, scene, layout, colours, marks);
+    this.painter(ctx, scene, layout, colours, marks);
     ctx.font = `600 ${CAPTION_PX}px ${FONT}`;
     ctx.textBaseline = 'middle';
     ctx.fillStyle = colours.soft;

@@ -27,6 +27,7 @@ import type { PAST } from './en/timeline';
 import type { PIECES } from './en/chunk-errors';
 import type { PRINT } from './en/print';
 import type { PROPERTIES } from './en/properties';
+import type { RECORDING } from './en/recording';
 import type { REFUSED } from './en/rejected-messages';
 import type { RULES } from './en/rules';
 import type { DEFINITIONS, EDIT, STATE } from './en/state';
@@ -48,6 +49,7 @@ export interface Catalogue {
   readonly clusterDecisions: typeof CLUSTER_DECISIONS;
   readonly happenings: typeof HAPPENINGS;
   readonly inputs: typeof INPUTS;
+  readonly recording: typeof RECORDING;
   readonly refused: typeof REFUSED;
   readonly engine: typeof ENGINE;
   readonly counterexample: typeof COUNTEREXAMPLE;

@@ -14,6 +14,8 @@ type Happened = (record: Fields) => string;
 
 /** Puts a record into words. A kind that this page does not know is named as it is. */
 export function sentence(record: EventRecord): Sentence {
+  // The events of a recording bring their own texts.
+  if (typeof record['sentence'] === 'function') return (record['sentence'] as () => Sentence)();
   const section = typeof record['section'] === 'string' ? sectionText(record['section']) : '';
   if (record.kind === 'decision') {
     const event = record['event'] as Fields & { kind: string };

@@ -31,6 +31,7 @@ import { page } from './zh-Hans/common';
 import { past } from './zh-Hans/timeline';
 import { pieces } from './zh-Hans/chunk-errors';
 import { print } from './zh-Hans/print';
+import { recording } from './zh-Hans/recording';
 import { properties } from './zh-Hans/properties';
 import { refused } from './zh-Hans/rejected-messages';
 import { rules } from './zh-Hans/rules';
@@ -161,6 +162,7 @@ export const catalogue: Catalogue = {
   inputs,
   refused,
   properties,
+  recording,
   rules,
   switches,
   violation,

@@ -45,7 +45,7 @@ export function slimBar(ui: UiController, timeUs: number): TemplateResult {
     ${playButton(ui)} ${signed(ui, 'step-back', '‹')} ${signed(ui, 'step', '›')} ${signed(ui, 'next-election', '›|')}
     ${clock(timeUs)}
     <span class="grow"></span>
-    ${ui.elsewhere === null
+    ${ui.elsewhere === null || ui.recording
       ? nothing
       : html`<a class="remix" part="remix" href=${ui.elsewhere} target="_blank" rel="noopener" title=${BAR.remixTells} @pointerdown=${leave} @focus=${leave} @click=${leave}>
           <span class="word">${BAR.remix}</span> <span aria-hidden="true">↗</span><span class="unseen short">${BAR.remix}</span>

@@ -26,7 +26,7 @@ export class Dialogs {
     ui.subscribe({
       openAddress: (hash) => /^#[rtn]=/.test(hash) && withShare((share) => share.openAddress(hash)),
       runTo: (place) => withShare((share) => share.liveTo(place)),
-      openFile: (file) => withShare((share) => share.openFile(file)),
+      openFiles: (...files) => import('./open-files').then((part) => part.openFiles(ui, ...files), (error: unknown) => ui.showError(error)),
       copyLink: () => withShare((share) => share.copyLink()),
     });
   }

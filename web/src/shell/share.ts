@@ -3,7 +3,7 @@ import { action } from '../commands/actions';
 import { copyText } from '../ui/clipboard';
 import type { Exports, Sight } from '../export/exports';
 import { arrive, scenarioOf } from '../storage/open-link';
-import { fileName, readScenario, saveAs } from '../storage/file';
+import { fileName, saveAs } from '../storage/file';
 import { LINK_CHARACTERS_MAX, leaveAddress, readFragment } from '../storage/parse-link';
 import { type Link, type Place, writeFragment } from '../storage/format-link';
 import { oneFile } from '../storage/one-file';
@@ -53,7 +53,7 @@ export class Share {
         <h2 id="share-head">${SHARE.head}</h2>
         <button type="button" @click=${(event: Event) => close(event)}>${SHARE.close}</button>
       </div>
-      <button type="button" class=${fits && hasAddress ? 'primary' : ''} data-part="copy-link" autofocus aria-disabled=${fits && hasAddress ? 'false' : 'true'} aria-describedby="about-link" @click=${(event: Event) => this.pressedCopy(event, fits && hasAddress)}>
+      ${ui.recording ? html`<p class="quiet">${ui.recording.refusal('share-run')}</p>` : html`<button type="button" class=${fits && hasAddress ? 'primary' : ''} data-part="copy-link" autofocus aria-disabled=${fits && hasAddress ? 'false' : 'true'} aria-describedby="about-link" @click=${(event: Event) => this.pressedCopy(event, fits && hasAddress)}>
         ${SHARE.link}
       </button>
       <p id="about-link" class=${fits ? 'quiet' : 'too-long'}>
@@ -62,10 +62,10 @@ export class Share {
       <button type="button" data-part="save" aria-describedby="about-save" @click=${(event: Event) => (ui.attempt(() => this.save()), close(event))}>${SHARE.save}</button>
       <p id="about-save" class="quiet">${SHARE.saveTells}</p>
       <button type="button" data-part="save-page" aria-describedby="about-page" @click=${(event: Event) => (ui.attempt(() => this.savePage()), close(event))}>${SHARE.page}</button>
-      <p id="about-page" class="quiet">${SHARE.pageTells}</p>
+      <p id="about-page" class="quiet">${SHARE.pageTells}</p>`}
       <button type="button" data-part="open" aria-describedby="about-open" @click=${(event: Event) => picker(event)?.click()}>${SHARE.openFile}</button>
       <p id="about-open" class="quiet">${SHARE.openTells}</p>
-      <input type="file" hidden aria-label=${SHARE.openFile} accept=".json,application/json" @change=${(event: Event) => this.picked(event)} />
+      <input type="file" hidden aria-label=${SHARE.openFile} multiple @change=${(event: Event) => this.picked(event)} />
       <button type="button" data-part="print" aria-describedby="about-print" @click=${() => ui.run(action('print'))}>${action('print').label(ui)}</button>
       <p id="about-print" class="quiet">${SHARE.printTells}</p>
       ${this.exports.part?.section() ?? nothing} ${ownsPage ? this.recent(this.runs) : nothing}
@@ -123,18 +123,6 @@ export class Share {
       return;
     }
     if (link) await this.go(link, SHARE.badLink, SHARE.arrived);
-  }
-
-  async openFile(file: File): Promise<void> {
-    const { ui } = this;
-    const bad = (why: string): string => SHARE.badFile(file.name, why);
-    try {
-      this.ui.open(await readScenario(file));
-      leaveAddress(this.ui.ownsPage);
-      ui.tell(SHARE.opened(file.name, ui.bookmarked.length), true);
-    } catch (error) {
-      ui.showError(error, bad);
-    }
   }
 
   /** Goes on to a moment that was not lived yet. */
@@ -201,9 +189,9 @@ export class Share {
 
   private picked(event: Event): void {
     const field = event.currentTarget as HTMLInputElement;
-    const [file] = field.files ?? [];
+    const files = [...(field.files ?? [])];
     close(event);
-    if (file) void this.openFile(file);
+    if (files.length > 0) this.ui.emit('openFiles', files);
   }
 
   private pressedCopy(event: Event, can: boolean): void {

@@ -71,6 +71,7 @@ export class SidePanel {
     this.events.clear();
     this.logs.part?.forget();
     this.held = undefined;
+    if (this.tabs.open === (this.ui.recording?.fileTab ? 'hunt' : 'file')) this.tabs.show('events');
   }
 
   /** Another language is spoken: what was made of texts is made anew, and stands where it stood. */
@@ -119,7 +120,7 @@ export class SidePanel {
   }
 
   frame(timestamp: number, colours: Colours): void {
-    this.openView()?.part?.frame(timestamp, colours);
+    if (!this.ui.recording?.replaces(this.tabs.open)) this.openView()?.part?.frame(timestamp, colours);
     if (this.tabs.open !== 'hunt') this.views.hunt.part?.follow(colours);
   }
 
@@ -140,16 +141,16 @@ export class SidePanel {
       <div class="story-place">${story}</div>
       <section class="panel top" aria-label=${WORDS.panels.logs}>
         <h2 class="head">${WORDS.panels.logs}</h2>
-        <div class="logs-place"></div>
+        ${ui.recording?.tab('logs') ?? html`<div class="logs-place"></div>`}
       </section>
       <section class="panel" aria-label=${WORDS.panels.events}>
-        ${this.tabs.render(server?.id ?? 0)}
+        ${this.tabs.render(server?.id ?? 0, ui.recording?.fileTab)}
         <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${this.tabs.open}`} @click=${this.explanation.follow} @keydown=${rove}>
           ${this.tabs.open === 'events'
             ? (this.explanation.panel(eventCount) ?? guard([spokenVersion(), this.events.version, ui.choice], () => this.events.render(ui.chosen, this.eventLines.part?.renderLines)))
             : this.tabs.open === 'server'
               ? this.server()
-              : html`<div class="room"></div>`}
+              : (ui.recording?.tab(this.tabs.open) ?? html`<div class="room"></div>`)}
         </div>
       </section>
     </div>`;

@@ -2,8 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { WORDS } from '../i18n/format';
 
 export type ViewTab = 'diagram' | 'checks' | 'clients' | 'faults' | 'hunt';
-export type Tab = 'events' | 'server' | ViewTab;
-const TABS: readonly Tab[] = ['events', 'server', 'diagram', 'checks', 'clients', 'faults', 'hunt'];
+export type Tab = 'events' | 'server' | 'file' | ViewTab;
 
 /** The tabs beside the stage: which one is open, and the row of their names. */
 export class Tabs {
@@ -29,7 +28,7 @@ export class Tabs {
   }
 
   /** The row of names; a chosen server has the name of its tab. */
-  render(server: number): TemplateResult {
+  render(server: number, file?: string): TemplateResult {
     const names = WORDS.panels;
     const tab = (name: Tab, text: string): TemplateResult => html`<button
       type="button"
@@ -46,13 +45,13 @@ export class Tabs {
     return html`<div class="tabs" role="tablist">
       ${tab('events', names.events)} ${tab('server', server > 0 ? `S${server}` : names.server)} ${tab('diagram', names.diagram)}
       ${tab('checks', names.checks)} ${tab('clients', names.clients)} ${tab('faults', names.faults)}
-      ${this.hunts ? tab('hunt', names.hunt) : nothing}
+      ${file ? tab('file', file) : this.hunts ? tab('hunt', names.hunt) : nothing}
     </div>`;
   }
 
   private press(event: KeyboardEvent): void {
     if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
-    const tabs = TABS.filter((tab) => tab !== 'hunt' || this.hunts);
+    const tabs = [...this.root().querySelectorAll('.tabs [role="tab"]')].map(({ id }) => id.slice('tab-'.length));
     const by = event.key === 'ArrowRight' ? 1 : tabs.length - 1;
     this.goTo(tabs[(tabs.indexOf(this.open) + by) % tabs.length] as Tab);
     event.preventDefault();

@@ -51,6 +51,8 @@ export class Stage {
   layout: Layout = layoutFor(800, 600, 5);
   chosen: ReadonlySet<number> = new Set();
   chosenWall = 0;
+  /** A recording replaces it, to draw what is unknown. */
+  painter = paint;
   evidence: ReadonlySet<number> = new Set();
   /** The steps of an explanation that happened at each server, by their places in it. */
   explained: ReadonlyMap<number, string> = new Map();
@@ -137,7 +139,7 @@ export class Stage {
       evidence: this.evidence,
       explained: new Map([...this.plates, ...this.explained]),
     };
-    paint(ctx, this.scene, this.layout, colours, marks);
+    this.painter(ctx, this.scene, this.layout, colours, marks);
   }
 
   /** What lies under a pixel of the stage. */

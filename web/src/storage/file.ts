@@ -6,14 +6,29 @@ import { refuse } from '../engine/refusal';
 
 export const FILE_BYTES_MAX = 5_000_000;
 
+/** The files start with an ASCII character, so a zero byte shows UTF-16 without a byte-order mark. */
+export function encodingOf([first, second]: Uint8Array): string {
+  return (first === 0xff && second === 0xfe) || second === 0 ? 'utf-16le' : (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8';
+}
+
+/** The first 64 KiB of a file, as text. */
+export async function headOf(file: Blob): Promise<string> {
+  const bytes = new Uint8Array(await file.slice(0, 1 << 16).arrayBuffer());
+  return new TextDecoder(encodingOf(bytes)).decode(bytes);
+}
+
+/** A scenario is one JSON value, valid or not. Traces and logs are text, or have one object per line. */
+export async function isScenario(file: Blob): Promise<boolean> {
+  const head = await headOf(file);
+  return /^\s*(\{|\[\s*[\]{])/.test(head) && !/^\s*\{("raft_trace"|.*\}\r?\n\s*\S)/.test(head);
+}
+
 /** Decodes UTF-8 or UTF-16, by the same rules as the command (`raft-cli/src/load/decode.rs`). `Blob.text()` is specified for UTF-8 only. */
 function decode(bytes: Uint8Array): string {
   const startsWith = (...start: number[]): boolean => start.every((byte, at) => bytes[at] === byte);
   if (startsWith(0xff, 0xfe, 0, 0) || startsWith(0, 0, 0xfe, 0xff)) throw refuse(TypeError, FILES.encoding);
   if (startsWith(0x1f, 0x8b) || startsWith(0x50, 0x4b, 3, 4)) throw refuse(TypeError, FILES.compressed);
-  // JSON starts with an ASCII character, so a zero byte shows UTF-16 without a byte-order mark.
-  const encoding = startsWith(0xff, 0xfe) || bytes[1] === 0 ? 'utf-16le' : startsWith(0xfe, 0xff) || bytes[0] === 0 ? 'utf-16be' : 'utf-8';
-  const decoder = new TextDecoder(encoding, { fatal: true });
+  const decoder = new TextDecoder(encodingOf(bytes), { fatal: true });
   try {
     return decoder.decode(bytes);
   } catch {
@@ -41,9 +56,9 @@ export function fileName(title: string | undefined, seed: number, ending = 'json
 }
 
 /** A name for what was taken at a moment: `raft-seed-1-at-1250.5ms-stage.png`. */
-export function momentName(title: string | undefined, seed: number, us: number, what: string, ending: string): string {
+export function momentName(title: string | undefined, seed: number | null, us: number, what: string, ending: string): string {
   const words = wordsOf(title);
-  return `raft-${words ? `${words}-` : ''}seed-${seed}-at-${us / 1_000}ms-${what}.${ending}`;
+  return `raft-${words ? `${words}-` : ''}${seed === null ? '' : `seed-${seed}-`}at-${us / 1_000}ms-${what}.${ending}`;
 }
 
 const wordsOf = (title = ''): string | undefined => title.toLowerCase().match(/[\p{L}\p{N}]+/gu)?.join('-').slice(0, 48);

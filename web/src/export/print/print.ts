@@ -15,7 +15,6 @@ import { adopt } from '../../ui/adopt-styles';
 import type { Session } from '../../engine/session';
 import { EntryValues } from '../../stage/entry-values';
 import { layoutFor } from '../../stage/geometry';
-import { paint as paintStage } from '../../stage/paint';
 import { Scene } from '../../stage/scene';
 import { NOTHING_MARKED } from '../../stage/stage';
 import styles from '../../styles/print.css';
@@ -76,7 +75,7 @@ export class Print {
       scene.build(frame, layout, 0);
       new EntryValues().fill(scene, live.cluster);
       const marks = { ...NOTHING_MARKED(), evidence: new Set(this.ui.violation?.servers) };
-      const stage: Picture = { width: WIDTH, height: layout.floor, paint: (ctx, colours) => paintStage(ctx, scene, layout, colours, marks) };
+      const stage: Picture = { width: WIDTH, height: layout.floor, paint: (ctx, colours) => this.ui.stage?.painter(ctx, scene, layout, colours, marks) };
       place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, picture(stage)), figure('logs', PRINT.logs, ...this.logs(live)), figure('diagram', PRINT.diagram, picture(this.diagram(live, scene))));
     });
   };
@@ -86,7 +85,7 @@ export class Print {
     const { cluster } = live;
     const branches = cluster.branches();
     const branch = branches.length > 1 ? branchText(branches[cluster.branch]?.name ?? '') : '';
-    const head = [text('h1', sceneTitle ?? WORDS.title), text('p', PRINT.moment(timeText(cluster.timeUs), seed, servers, branch))];
+    const head = [text('h1', sceneTitle ?? WORDS.title), text('p', this.ui.recording ? timeText(cluster.timeUs) : PRINT.moment(timeText(cluster.timeUs), seed, servers, branch))];
     return violation ? [...head, text('p', PRINT.broken(PROPERTIES.list[violation.property as Property]?.[0] ?? violation.property))] : head;
   }
 
@@ -95,7 +94,7 @@ export class Print {
     source.look(() => cluster.look());
     const { servers, last } = source;
     const indexes = indexesOf(last);
-    if (indexes.length === 0) return [text('p', LOGS.empty)];
+    if (indexes.length === 0) return [text('p', this.ui.recording?.refusal('logs') ?? LOGS.empty)];
     const first = indexes[0] as number;
     source.read({ from: first, to: last + 1 }, { from: 0, to: servers.length }, (...window) => cluster.cells(...window));
     const table = document.createElement('table');

@@ -7,6 +7,7 @@ import { spoken } from '../registry';
 const ms = (value: number): string => `${Number(value.toFixed(1))} ms`;
 
 export const STATE = spoken('state', {
+  unknown: '? (not in the trace)',
   nobody: 'nobody',
   nothing: 'nothing',
   heads: {

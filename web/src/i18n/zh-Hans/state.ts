@@ -7,6 +7,7 @@ const ms = (value: number): string => `${Number(value.toFixed(1))} ms`;
 const servers = (ids: readonly number[]): string => listed([...ids].sort((a, b) => a - b).map((id) => `S${id}`));
 
 export const state: Catalogue['state'] = {
+  unknown: '？（轨迹中没有）',
   nobody: '无',
   nothing: '空',
   heads: {

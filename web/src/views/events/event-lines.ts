@@ -42,6 +42,8 @@ export function line(told: Placed, asks = told.caused): HTMLLIElement {
     section.textContent = told.section;
     text.append(' ', section);
   }
+  const source = told.source?.();
+  if (source) text.append(Object.assign(document.createElement('code'), { className: 'source', textContent: source, title: source }));
   item.append(button('when', timeText(told.timeUs).replace(' ms', ''), WORDS.events.goTo), text);
   if (asks) item.append(button('ask', WORDS.events.why, WORDS.events.whyAbout));
   return item;

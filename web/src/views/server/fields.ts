@@ -1,5 +1,6 @@
 /** What the panel of a server lists, decided: the fields of the paper's Figure 2 under its headings, and what else a server has. */
 
+import { type RecordedServer, UNKNOWN } from '../../engine/recording/types';
 import { asksForVotes, VOTE } from '../../stage/scene';
 import { serverNames, timeText, WORDS } from '../../i18n/format';
 import { STATE, type Term } from '../../i18n/en/state';
@@ -21,7 +22,35 @@ const named = (id: number): string => (id > 0 ? `S${id}` : STATE.nobody);
 const majority = (voters: readonly number[]): number => Math.floor(voters.length / 2) + 1;
 const section = (head: string, fields: readonly Field[], note = ''): Section => ({ head, fields, note });
 
+/** The bit that marks each field as unknown in a recording. */
+const UNKNOWN_BITS: Partial<Record<Term, number>> = {
+  currentTerm: UNKNOWN.term,
+  votedFor: UNKNOWN.vote,
+  log: UNKNOWN.log,
+  durable: UNKNOWN.disk,
+  commitIndex: UNKNOWN.commit,
+  lastApplied: UNKNOWN.applied,
+  role: UNKNOWN.role,
+  voters: UNKNOWN.members,
+  member: UNKNOWN.members,
+};
+const ONLY_SIMULATED: readonly Term[] = ['store', 'disk', 'clock'];
+
+/** UNKNOWN bits; 0 for a simulated server. */
+export const unknownOf = ({ more }: StateView): number => (more as Partial<RecordedServer> | null)?.unknown ?? 0;
+
 export function sectionsOf(view: StateView): Section[] {
+  const unknown = unknownOf(view);
+  if (unknown === 0) return knownSections(view);
+  const recorded = ({ term, value }: Field): Field | [] => {
+    if (ONLY_SIMULATED.includes(term)) return [];
+    if (unknown & (UNKNOWN_BITS[term] ?? 0) || (term === 'leader' && view.server.leader === 0)) return { term, value: STATE.unknown };
+    return { term, value: term === 'snapshot' ? `…${view.server.snapshotIndex}` : value };
+  };
+  return knownSections(view).map(({ head, fields, note }) => section(head, fields.flatMap(recorded), note === STATE.alone ? STATE.unknown : note));
+}
+
+function knownSections(view: StateView): Section[] {
   const { server, more, entries } = view;
   const { up } = server;
   const leads = up && server.role === 'leader';

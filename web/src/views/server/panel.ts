@@ -3,13 +3,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { type EntryName, isSame } from '../logs/cells';
+import { UNKNOWN } from '../../engine/recording/types';
 import { adopt } from '../../ui/adopt-styles';
 import style from '../../styles/server.css';
 import { entryText, sectionText, WORDS } from '../../i18n/format';
 import { DEFINITIONS, EDIT, STATE, type Term } from '../../i18n/en/state';
 import { definitionListeners } from './term-definition';
 import { editsOf, lastOnDisk, type Typed } from './edit';
-import { type Section, sectionsOf } from './fields';
+import { type Section, sectionsOf, unknownOf } from './fields';
 import type { StateView } from './server-state';
 import type { UiController } from '../../controller/ui-controller';
 
@@ -37,12 +38,12 @@ export function openEditor(root: ParentNode): boolean {
 export function statePanel(view: StateView, chosen: EntryName | null, ui: UiController): TemplateResult {
   const { server } = view;
   const leads = server.up && server.role === 'leader';
-  const state = server.up ? WORDS.roles[server.role] : WORDS.crashed;
+  const state = !server.up ? WORDS.crashed : unknownOf(view) & UNKNOWN.role ? STATE.unknown : WORDS.roles[server.role];
   return html`<div class="state" @pointerover=${definitionListeners.over} @pointerout=${definitionListeners.out} @focusin=${definitionListeners.focus} @focusout=${definitionListeners.blur} @click=${definitionListeners.click} @keydown=${definitionListeners.key}>
     <p class="who"><b>S${server.id}</b> ${state}${server.paused ? `${WORDS.sign.comma}${WORDS.paused}` : nothing}
-      ${leads ? html`<button type="button" class="ask" data-why-leader=${server.id}>${STATE.whyLeads}</button>` : nothing} ${questions(view)}
+      ${leads ? html`<button type="button" class="ask" data-why-leader=${server.id}>${STATE.whyLeads}</button>` : nothing} ${unknownOf(view) & UNKNOWN.role ? nothing : questions(view)}
     </p>
-    ${sectionsOf(view).map((section) => [sectionPart(section, view), section.head === STATE.heads.persistent ? keyed(view.server.id, editor(view, ui)) : nothing])}
+    ${sectionsOf(view).map((section) => [sectionPart(section, view), section.head === STATE.heads.persistent && !ui.recording ? keyed(view.server.id, editor(view, ui)) : nothing])}
     ${entryList(view, chosen)}
     <div class="term-tip" popover="manual" aria-hidden="true"></div>
   </div>`;
@@ -56,7 +57,7 @@ function sectionPart({ head, fields, note }: Section, view: StateView): Template
         ? html`<dl class="facts">${fields.map(({ term, value }) => html`<div><dt>${termButton(term)}</dt><dd data-field=${term}>${value}</dd></div>`)}</dl>`
         : nothing
     }
-    ${leaders ? followerTable(view) : nothing} ${note ? html`<p class="quiet">${note}</p>` : nothing}`;
+    ${leaders ? followerTable(view, unknownOf(view) > 0) : nothing} ${note ? html`<p class="quiet">${note}</p>` : nothing}`;
 }
 
 /** What makes it what it is can be asked, besides why it leads. */
@@ -107,7 +108,7 @@ function editor(view: StateView, ui: UiController): TemplateResult {
 const termButton = (term: Term): TemplateResult => html`<button type="button" class="term" data-term=${term} aria-describedby=${`about-${term}`}>${STATE.names[term]}</button
   ><span id=${`about-${term}`} hidden>${DEFINITIONS[term][0]} ${sectionText(DEFINITIONS[term][1])}</span>`;
 
-const followerTable = ({ followers }: StateView): TemplateResult => html`<table class="followers">
+const followerTable = ({ followers }: StateView, recorded: boolean): TemplateResult => html`<table class="followers">
   <thead>
     <tr>
       <th scope="col"><span class="unseen">${STATE.server}</span></th>
@@ -120,7 +121,7 @@ const followerTable = ({ followers }: StateView): TemplateResult => html`<table 
         <th scope="row">S${id}</th>
         <td>${next}</td>
         <td>${match}</td>
-        <td>${STATE.flows[flow]}${onTheWay > 0 ? html`${WORDS.sign.comma}${STATE.onTheWay(onTheWay)}` : nothing}</td>
+        <td>${recorded ? '?' : STATE.flows[flow]}${onTheWay > 0 ? html`${WORDS.sign.comma}${STATE.onTheWay(onTheWay)}` : nothing}</td>
       </tr>`,
     )}
   </tbody>

@@ -24,7 +24,7 @@ export interface Layout {
   readonly commits: readonly number[];
   readonly inputs: readonly number[];
   readonly elections: readonly Election[];
-  readonly violation: number | null;
+  readonly violations: readonly number[];
 }
 
 export function layOut(marks: readonly Mark[], nowUs: number, livedUs: number): Layout {
@@ -43,8 +43,8 @@ export function layOut(marks: readonly Mark[], nowUs: number, livedUs: number): 
     if (labelled) labelledAt = at;
     elections.unshift({ at, term, labelled });
   }
-  const violation = marks.find(({ kind }) => kind === 'violation');
-  return { now: place(nowUs), commits: thinned('commit'), inputs: thinned('input'), elections, violation: violation ? place(violation.us) : null };
+  const violations = marks.filter(({ kind }) => kind === 'violation').map(({ us }) => place(us));
+  return { now: place(nowUs), commits: thinned('commit'), inputs: thinned('input'), elections, violations };
 }
 
 /** The mark that stands nearest to a place, within `reach`; what is rarer than a commit is meant before one. */

@@ -43,7 +43,7 @@ export class TimeLine {
   render(view: TimelineState): TemplateResult {
     this.view = view;
     const { nowUs, livedUs, marks, branches, present } = view;
-    const { now, commits, inputs, elections, violation } = layOut(marks, nowUs, livedUs);
+    const { now, commits, inputs, elections, violations } = layOut(marks, nowUs, livedUs);
     // What a file brought and was not lived yet has no place on it.
     this.bookmarks = onLine(this.ui.bookmarks.all, branches, present).filter(({ timeUs }) => timeUs <= livedUs);
     const here = this.ui.bookmark('here');
@@ -72,7 +72,7 @@ export class TimeLine {
           ${forkedUs === undefined ? nothing : svg`<path class="fork" d=${`M${Math.min(1, forkedUs / livedUs) * 1000} 14V34`} />`}
           <path class="commits" d=${ticks(commits, 14, 20)} />
           <path class="inputs" d=${ticks(inputs, 26, 34)} />
-          ${violation === null ? nothing : svg`<path class="broken" d=${`M${violation * 1000} 2V34`} />`}
+          ${violations.map((at) => svg`<path class="broken" d=${`M${at * 1000} 2V34`} />`)}
         </svg>
         <svg class="flags" aria-hidden="true">
           ${elections.map(

@@ -1,0 +1,176 @@
+import { RECORDING } from '../../i18n/en/recording';
+import { recordedSentence } from '../../i18n/recorded-event-text';
+import type { Frame } from '../frame';
+import { refuse } from '../refusal';
+import { Run, type RunEngine } from '../run';
+import type { Branch, EventRecord, Input, JumpKind, Playground, Reason } from '../types';
+import type { RecordedServer, RecordedViolation, Recording, RecordingInfo, Source, SourceLines, Verdict } from './types';
+
+/** Actions and views that change a run. */
+const CHANGES = new Set(['crash', 'restart', 'timeout', 'transfer', 'propose', 'read', 'snapshot', 'add-server', 'join', 'learn', 'leave', 'part', 'remove-wall', 'heal', 'undo', 'menu', 'faults']);
+/** Actions and views that need a scenario. */
+const NEEDS_SCENARIO = new Set(['simulation', 'reset', 'fresh-seed', 'hunt', 'pair', 'copy-link']);
+
+/** The trace of any Raft implementation, as a run that can be viewed but not changed. */
+export class RecordedRun extends Run {
+  override readonly endUs: number;
+  sources: SourceLines | undefined;
+  /** The address of the frame. Reset it after every change of the engine. */
+  protected framePointer: number | undefined;
+  private readonly firstEvent: number;
+  private readonly startUs: number;
+
+  constructor(
+    protected engine: Recording,
+    protected memory: { readonly buffer: ArrayBuffer },
+  ) {
+    super();
+    this.endUs = engine.lived_us();
+    ({ first_event: this.firstEvent, start_us: this.startUs } = engine.info());
+  }
+
+  override refusal(what: string): string | null {
+    return CHANGES.has(what) ? RECORDING.refusals.change : NEEDS_SCENARIO.has(what) ? RECORDING.refusals.scenario : null;
+  }
+
+  advance(us: number, maxEvents: number): number {
+    return this.changing().advance(us, maxEvents);
+  }
+
+  step(): number {
+    return this.changing().step();
+  }
+
+  stepBack(): boolean {
+    return this.changing().step_back();
+  }
+
+  seek(timeUs: number, events?: number): void {
+    this.changing().seek(timeUs, events);
+  }
+
+  seekEvent(event: number): void {
+    this.changing().seek_event(event);
+  }
+
+  jump(kind: JumpKind, forward: boolean): boolean {
+    return this.changing().jump(kind, forward) > 0;
+  }
+
+  /** Servers can be dragged, which changes only the picture. */
+  apply(input: Input): void {
+    if (input.kind !== 'move') throw refuse(Error, RECORDING.refusals.change);
+    this.changing().move_server(input.server, input.x, input.y);
+  }
+
+  get branch(): number {
+    return 0;
+  }
+
+  branches(): Branch[] {
+    return [{ branch: 0, name: 'run', parent: null, forked_at: null, lived: { time_us: this.livedUs, events: 0xffff_ffff } }];
+  }
+
+  switchBranch(branch: number): void {
+    if (branch !== 0) throw refuse(RangeError, RECORDING.refusals.change);
+  }
+
+  renameBranch(branch: number, name: string): void;
+  renameBranch(): void {
+    throw refuse(Error, RECORDING.refusals.change);
+  }
+
+  leaseUntilUs(): null {
+    return null;
+  }
+
+  look(): Frame {
+    this.framePointer ??= this.engine.frame();
+    return this.frame.read(this.memory.buffer, this.framePointer);
+  }
+
+  /** Views expect consecutive numbers, so events before the viewable stretch come as placeholders. */
+  override events(after: number, max: number): EventRecord[] {
+    const length = Math.max(0, Math.min(max, this.firstEvent - 1 - after));
+    const omitted = Array.from({ length }, (_, at) => ({ number: after + at + 1, time_us: this.startUs, kind: 'recorded', trace: 'omitted' }));
+    return [...omitted, ...(length < max ? super.events(after + length, max - length) : [])].map((record) => this.withSentence(record));
+  }
+
+  override why(event: number, entry?: number): Reason[] | null {
+    return this.withSentences(super.why(event, entry));
+  }
+
+  override whyLeader(server: number): Reason[] | null {
+    return this.withSentences(super.whyLeader(server));
+  }
+
+  override whyCommitted(index: number): Reason[] | null {
+    return this.withSentences(super.whyCommitted(index));
+  }
+
+  info(): RecordingInfo {
+    return this.engine.info();
+  }
+
+  /** The first violation of each property, in order. */
+  violations(): RecordedViolation[] {
+    return this.engine.violations();
+  }
+
+  verdicts(): Verdict[] {
+    return this.engine.verdicts();
+  }
+
+  recordedServer(server: number): RecordedServer {
+    return { unknown: 0, silent_since_ms: null, ...this.server(server) };
+  }
+
+  source(event: number): Source | null {
+    return this.engine.source(event);
+  }
+
+  eventAt({ file, line }: Source): number {
+    return this.engine.event_at(file, line);
+  }
+
+  get nextEventUs(): number | undefined {
+    return this.engine.next_event_us();
+  }
+
+  /** "line 12", or "n1.log:12" among several files. */
+  sourceLabel({ file, line }: Source): string {
+    const names = this.sources?.names ?? [];
+    return names.length > 1 ? `${names[file]}:${line}` : RECORDING.line(line);
+  }
+
+  /** The engine's memory goes with its instance, once no view or export refers to the run. */
+  dispose(): void {
+    this.sources = undefined;
+  }
+
+  protected call<K extends keyof RunEngine>(method: K, ...args: Parameters<Playground[K]>): ReturnType<Playground[K]> {
+    return Reflect.apply(this.engine[method], this.engine, args);
+  }
+
+  /** Returns the engine for a call that outdates the frame. */
+  protected changing(): Recording {
+    this.framePointer = undefined;
+    return this.engine;
+  }
+
+  private withSentences(reasons: Reason[] | null): Reason[] | null {
+    for (const { record } of reasons ?? []) this.withSentence(record);
+    return reasons;
+  }
+
+  /** Adds the function that `sentence()` calls. It is not enumerable, so the record can still be posted as a message. */
+  private withSentence(record: EventRecord): EventRecord {
+    if (record['trace'] === undefined) return record;
+    const source = (): string => {
+      const place = { file: Number(record['file']), line: Number(record['line']) };
+      const text = this.sources?.line(place);
+      return text === undefined ? '' : `${this.sourceLabel(place)}  ${text}`;
+    };
+    return Object.defineProperty(record, 'sentence', { value: () => ({ ...recordedSentence(record), source }) });
+  }
+}

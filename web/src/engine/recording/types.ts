@@ -1,0 +1,106 @@
+/** The wasm class `Recording` and its data. */
+
+import type { RunEngine } from '../run';
+import type { Moment, Playground, Violation } from '../types';
+
+export const FORMATS = ['raft_trace', 'state_lines', 'etcd_tla', 'etcd_log', 'hashicorp', 'text'] as const;
+
+/** Bits of a recorded server's `unknown`. `silent` means that its lines have ended early, or that it has none. */
+export const UNKNOWN = { role: 1, term: 2, vote: 4, log: 8, commit: 16, applied: 32, disk: 64, members: 128, timer: 256, silent: 512 } as const;
+/** Bits that recordings add to a message's flags. */
+export const MESSAGE_FLAG = { inferred: 4, kindUnknown: 8, entriesUnknown: 16 } as const;
+/** The state of a message that was sent and never received. */
+export const FATE_UNKNOWN = 3;
+
+/** The fields that recordings add to a server's state. */
+export interface RecordedServer {
+  readonly unknown: number;
+  readonly silent_since_ms: number | null;
+}
+
+export interface RecordingOptions {
+  /** `growing` takes ordered lines and can be viewed between pushes. `check` keeps only the verdicts. */
+  readonly mode?: 'file' | 'growing' | 'check';
+  readonly format?: string;
+  /** In a trace too long to view, keep the stretch around this event. */
+  readonly around?: number;
+}
+
+/** Files count from 0, lines from 1. */
+export interface Source {
+  readonly file: number;
+  readonly line: number;
+}
+
+export interface RecordingInfo {
+  readonly format: string;
+  readonly content: 'full' | 'elections' | 'text';
+  readonly about: string;
+  readonly servers: number;
+  readonly names: readonly string[];
+  readonly observed: readonly string[];
+  readonly lines: number;
+  readonly lines_used: number;
+  readonly events: number;
+  /** The stretch that can be viewed. */
+  readonly first_event: number;
+  readonly last_event: number;
+  readonly start_us: number;
+  /** The median delay of messages. */
+  readonly message_us: number | null;
+  readonly clock_shifts_us: readonly number[];
+  readonly skipped: readonly (Source & { readonly why: string })[];
+  readonly skipped_count: number;
+}
+
+/** The reason why a property, or a part of it, was not checked. */
+export interface Gap {
+  readonly kind: string;
+  readonly event?: string;
+  readonly property?: string;
+  readonly server?: number;
+  readonly source?: Source;
+}
+
+export interface RecordedViolation extends Violation {
+  readonly id: string;
+  readonly event: number;
+  /** Null outside the stretch that can be viewed. */
+  readonly moment: Moment | null;
+  readonly source: Source;
+  /** Set if a gap in the trace may have caused the violation. */
+  readonly doubt?: Gap | null;
+}
+
+export interface Verdict {
+  readonly id: string;
+  readonly verdict: 'holds' | 'violated' | 'not_checked';
+  readonly gaps: readonly Gap[];
+}
+
+export interface Recording extends RunEngine, Pick<Playground, 'advance' | 'step' | 'step_back' | 'seek' | 'jump' | 'frame' | 'free'> {
+  /** Returns the number of violations so far. */
+  push(bytes: Uint8Array): number;
+  push_match(line: number, time: string, server: string, text: string): void;
+  next_file(): void;
+  /** Does a slice of the remaining work. Returns true when all is done. */
+  finish(): boolean;
+  info(): RecordingInfo;
+  violations(): RecordedViolation[];
+  verdicts(): Verdict[];
+  source(event: number): Source | null;
+  /** The first event of that line, or else of the nearest earlier line; 0 if there is none. */
+  event_at(file: number, line: number): number;
+  seek_event(event: number): void;
+  next_event_us(): number | undefined;
+  move_server(server: number, x: number, y: number): void;
+  extend(timeUs: number): void;
+  cut(lines: number, timeUs: number): void;
+  set_network(walls: Uint32Array, links: Uint32Array): void;
+}
+
+/** The user's own lines. */
+export interface SourceLines {
+  readonly names: readonly string[];
+  line(source: Source): string | undefined;
+}

@@ -1,0 +1,27 @@
+/** `?trace=PATH` opens files of the same site. A bare `?trace` waits for the window that opened or framed the page. */
+
+import type { UiController } from '../../controller/ui-controller';
+import { RECORDING } from '../../i18n/en/recording';
+import { openerOf } from './opener';
+
+export function openFromAddress(ui: UiController): void {
+  const opener = openerOf(ui);
+  const addresses = new URLSearchParams(location.search).getAll('trace').filter(Boolean);
+  if (addresses.length > 0) return void opener.fetch(addresses);
+  opener.progress(RECORDING.opening.waiting);
+  addEventListener('message', ({ data, source, origin }: MessageEvent<unknown>) => {
+    if (ui.disposed || !source || source === window || (source !== window.opener && source !== parent)) return;
+    // A report that was opened from a disk has no origin to name.
+    if (data === 'PING') source.postMessage('PONG', { targetOrigin: /^https?:/.test(origin) ? origin : '*' });
+    if (typeof data !== 'object' || data === null || !('raftTrace' in data)) return;
+    const files = [data.raftTrace].flat().map(fileOf);
+    if (files.length > 0 && files.every((file) => file !== undefined)) void opener.open(files);
+    else opener.fail(RECORDING.label, RECORDING.errors.message);
+  });
+}
+
+function fileOf(trace: unknown): File | undefined {
+  const { buffer, title } = (trace ?? {}) as { buffer?: unknown; title?: unknown };
+  const valid = typeof buffer === 'string' || buffer instanceof ArrayBuffer || buffer instanceof Blob || ArrayBuffer.isView(buffer);
+  return valid ? new File([buffer as BlobPart], typeof title === 'string' ? title.slice(0, 200) : RECORDING.label) : undefined;
+}

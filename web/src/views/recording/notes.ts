@@ -1,0 +1,21 @@
+/** Texts about the limits of a recording and its checks. */
+
+import { propertyName } from '../../engine/properties';
+import type { Gap, RecordingInfo } from '../../engine/recording/types';
+import { PROPERTIES, type Property } from '../../i18n/en/properties';
+import { RECORDING } from '../../i18n/en/recording';
+import { WORDS } from '../../i18n/format';
+
+export function gapText({ kind, event, property, server, source }: Gap): string {
+  const text = RECORDING.gaps[kind as keyof typeof RECORDING.gaps] as string | ((value: unknown) => string);
+  const name = property && (PROPERTIES.list[property as Property]?.[0] ?? propertyName(property));
+  return typeof text === 'function' ? text(event ?? name ?? server ?? source?.line) : text;
+}
+
+/** Describes clock corrections and a shortened view; empty if there are none. */
+export function adjustments(info: RecordingInfo): string[] {
+  const shifts = info.clock_shifts_us.flatMap((us, at) => (us === 0 ? [] : `S${at + 1} ${us > 0 ? '+' : '−'}${Math.abs(us) / 1_000} ms`));
+  const notes = shifts.length > 0 ? [RECORDING.file.clocks(shifts.join(WORDS.sign.list))] : [];
+  if (info.first_event > 1 || info.last_event < info.events) notes.push(RECORDING.file.stretch(info.first_event, info.last_event));
+  return notes;
+}

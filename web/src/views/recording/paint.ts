@@ -1,0 +1,123 @@
+/** Paints the stage of a recording. Whatever the trace does not contain is dashed, hatched or marked with "?". */
+
+import { MESSAGE } from '../../engine/frame-layout';
+import type { RecordedRun } from '../../engine/recording/recorded-run';
+import { FATE_UNKNOWN, MESSAGE_FLAG, type RecordedServer, UNKNOWN } from '../../engine/recording/types';
+import { RECORDING } from '../../i18n/en/recording';
+import { timeText } from '../../i18n/format';
+import type { Layout } from '../../stage/geometry';
+import { paint } from '../../stage/paint';
+import { paintPlate } from '../../stage/paint-fault-badges';
+import type { MessageItem, Scene, ServerItem } from '../../stage/scene';
+import { type Colours, FONT, mixed, TEXT_PX_MIN } from '../../ui/theme';
+
+const TURN = Math.PI * 2;
+const NAME_CHARACTERS_MAX = 20;
+/** With more such messages, their labels would cover each other. */
+const FATE_LABELS_MAX = 3;
+
+export function recordingPainter(run: RecordedRun): typeof paint {
+  const names = run.info().names.map((name) => (name.length > NAME_CHARACTERS_MAX ? `…${name.slice(1 - NAME_CHARACTERS_MAX)}` : name));
+  return (ctx, scene, layout, colours, marks) => {
+    const frame = run.look();
+    const [known, inferred, unknown]: [MessageItem[], MessageItem[], MessageItem[]] = [[], [], []];
+    for (let at = 0; at < scene.messages.count; at += 1) {
+      const message = scene.messages.at(at);
+      const flags = frame.message(at, MESSAGE.flags);
+      if (flags & MESSAGE_FLAG.inferred) inferred.push(message);
+      else if (message.state === FATE_UNKNOWN || flags & MESSAGE_FLAG.kindUnknown) unknown.push(message);
+      else known.push(message);
+    }
+    const messages = { items: known, count: known.length, at: (at: number) => known[at] };
+    paint(ctx, Object.create(scene, { messages: { value: messages } }) as Scene, layout, colours, marks);
+    for (const message of inferred) paintInferred(ctx, scene, message, layout, colours);
+    for (const message of unknown) paintUnknownMessage(ctx, message, unknown.length <= FATE_LABELS_MAX, layout, colours);
+    for (let at = 0; at < scene.servers.count; at += 1) paintServerNotes(ctx, scene.servers.at(at), run.recordedServer(at + 1), names[at], layout, colours);
+  };
+}
+
+/** A dashed arrow from rim to rim. */
+function paintInferred(ctx: CanvasRenderingContext2D, scene: Scene, message: MessageItem, { radius, unit }: Layout, colours: Colours): void {
+  const [from, to] = [scene.server(message.from), scene.server(message.to)];
+  if (!from || !to) return;
+  const { dx, dy } = message;
+  const [gap, head] = [radius * 1.2, 9 * unit];
+  const [x, y] = [to.x - dx * gap, to.y - dy * gap];
+  ctx.strokeStyle = colours.accent;
+  ctx.lineWidth = 2 * unit;
+  ctx.setLineDash([6 * unit, 5 * unit]);
+  ctx.beginPath();
+  ctx.moveTo(from.x + dx * gap, from.y + dy * gap);
+  ctx.lineTo(x, y);
+  ctx.stroke();
+  ctx.setLineDash([]);
+  ctx.beginPath();
+  ctx.moveTo(x - head * (dx + dy / 2), y - head * (dy - dx / 2));
+  ctx.lineTo(x, y);
+  ctx.lineTo(x - head * (dx - dy / 2), y - head * (dy + dx / 2));
+  ctx.stroke();
+}
+
+function paintUnknownMessage(ctx: CanvasRenderingContext2D, { x, y, gone, state }: MessageItem, labelled: boolean, layout: Layout, colours: Colours): void {
+  ctx.globalAlpha = 1 - gone;
+  paintDisc(ctx, x, y, 9, colours);
+  ctx.font = `700 ${TEXT_PX_MIN}px ${FONT}`;
+  ctx.fillStyle = colours.soft;
+  ctx.fillText('?', x, y + 0.5);
+  if (state === FATE_UNKNOWN && labelled && layout.roomy) paintPlate(ctx, RECORDING.stage.fateUnknown, x, y + 22, layout, colours);
+  ctx.globalAlpha = 1;
+}
+
+function paintDisc(ctx: CanvasRenderingContext2D, x: number, y: number, radius: number, colours: Colours): void {
+  ctx.beginPath();
+  ctx.arc(x, y, radius, 0, TURN);
+  ctx.fillStyle = colours.stage;
+  ctx.fill();
+  ctx.lineWidth = 1.25;
+  ctx.strokeStyle = colours.soft;
+  ctx.stroke();
+}
+
+function paintServerNotes(ctx: CanvasRenderingContext2D, server: ServerItem, { unknown, silent_since_ms }: RecordedServer, name: string | undefined, layout: Layout, colours: Colours): void {
+  const { x, y, id } = server;
+  const { radius, termSize } = layout;
+  const words = RECORDING.stage;
+  const silent = server.up && (unknown & UNKNOWN.silent) !== 0;
+  if (server.up && unknown & UNKNOWN.term) paintUnknownServer(ctx, server, layout, colours);
+  else if (silent && !colours.forced) {
+    // The last known state stays readable.
+    ctx.beginPath();
+    ctx.arc(x, y, radius, 0, TURN);
+    ctx.fillStyle = mixed('#B8BCC2', 0.55);
+    ctx.fill();
+  }
+  if (!layout.roomy) return;
+  const plate = (text: string, top: number): void => {
+    ctx.font = `600 ${termSize}px ${FONT}`;
+    const half = ctx.measureText(text).width / 2 + 6;
+    paintPlate(ctx, text, Math.max(half, Math.min(layout.width - half, x)), Math.max(termSize, top), layout, colours);
+  };
+  const since = silent_since_ms === null ? words.silent : words.silentSince(timeText(silent_since_ms * 1_000));
+  const note = [name && name !== `S${id}` && name !== String(id) ? `“${name}”` : '', silent ? since : ''].filter(Boolean).join(' · ');
+  if (note) plate(note, y - radius * 1.55 - termSize * (server.membership === 'voter' ? 0.85 : 2.3));
+  if (unknown & UNKNOWN.log && server.lastIndex === 0) plate(words.logUnknown, y + radius * 1.55 + termSize);
+}
+
+function paintUnknownServer(ctx: CanvasRenderingContext2D, { x, y, id }: ServerItem, layout: Layout, colours: Colours): void {
+  const r = layout.radius + 1;
+  paintDisc(ctx, x, y, r, colours);
+  ctx.save();
+  ctx.clip();
+  ctx.beginPath();
+  for (let offset = -2 * r; offset < 2 * r; offset += 8) {
+    ctx.moveTo(x + offset - r, y + r);
+    ctx.lineTo(x + offset + r, y - r);
+  }
+  ctx.strokeStyle = colours.hairline;
+  ctx.stroke();
+  ctx.restore();
+  ctx.fillStyle = colours.ink;
+  ctx.font = `700 ${Math.max(TEXT_PX_MIN, layout.nameSize)}px ${FONT}`;
+  ctx.fillText(`S${id}`, x, layout.roomy ? y - r * 0.2 : y);
+  if (layout.roomy) ctx.fillText('?', x, y + r * 0.4);
+}

@@ -1,0 +1,159 @@
+/** Shows a recording in place of the simulation, and brings the simulation back. */
+
+import { html, type TemplateResult } from 'lit';
+import type { ShownRecording } from '../../controller/shown-recording';
+import type { UiController } from '../../controller/ui-controller';
+import { SPEED } from '../../engine/player';
+import type { RecordedRun } from '../../engine/recording/recorded-run';
+import type { SourceLines } from '../../engine/recording/types';
+import type { Run } from '../../engine/run';
+import { RECORDING } from '../../i18n/en/recording';
+import { timeText } from '../../i18n/format';
+import { paint } from '../../stage/paint';
+import { keep } from '../../storage/recent-runs';
+import { SourceText } from '../../storage/source-text';
+import checksStyle from '../../styles/checks.css';
+import style from '../../styles/recording.css';
+import { adopt } from '../../ui/adopt-styles';
+import { FileView } from './file-view';
+import { recordingPainter } from './paint';
+import { Verdicts } from './verdicts';
+
+const SPEED_MIN = 1e-5;
+/** A usual message takes this long on the screen. */
+const MESSAGE_SHOWN_US = 800_000;
+/** In real time: playback skips a longer silence, up to shortly before the next event. */
+const SILENCE = { checkMs: 500, longerThanUs: 2_000_000, leftUs: 500_000 } as const;
+
+export interface ShowOptions {
+  readonly name: string;
+  /** A `SourceText` also gets the tab "File". */
+  readonly sources?: SourceLines;
+  /** More controls for the bar. */
+  readonly extra?: () => TemplateResult;
+  /** The event of the violation to open at; by default the first one. */
+  readonly startEvent?: number | undefined;
+  /** Reads the files again, to view the stretch around an event. */
+  readonly readAround?: (event: number) => void;
+  readonly chooseFormat?: () => void;
+}
+
+export function showRecording(ui: UiController, run: RecordedRun, options: ShowOptions): void {
+  const left = ui.recentRun();
+  if (left) keep(() => localStorage, left);
+  ui.recording?.dispose();
+  for (const sheet of [checksStyle, style]) adopt(ui.renderRoot, sheet);
+  run.sources = options.sources;
+  const view = new RecordingView(ui, run, options);
+  ui.recording = view;
+  replaceRun(ui, run);
+  view.verdicts.start(options.startEvent);
+}
+
+function replaceRun(ui: UiController, run: Run): void {
+  const session = ui.running();
+  session.show(run);
+  ui.pause();
+  ui.chooseNothing();
+  ui.emit('runReplaced');
+  session.arrive();
+}
+
+class RecordingView implements ShownRecording {
+  readonly options = {};
+  readonly title: string;
+  readonly verdicts: Verdicts;
+  private readonly file: FileView | undefined;
+  private readonly restore: () => void;
+
+  constructor(
+    private readonly ui: UiController,
+    private readonly run: RecordedRun,
+    private readonly shown: ShowOptions,
+  ) {
+    this.title = shown.name;
+    this.verdicts = new Verdicts(ui, run, shown.readAround);
+    this.file = shown.sources instanceof SourceText ? new FileView(ui, run, shown.sources, shown.chooseFormat) : undefined;
+    const { player } = ui.running();
+    const { stage, speed, bookmarked } = ui;
+    const { message_us } = run.info();
+    player.minSpeed = SPEED_MIN;
+    if (!ui.element.hasAttribute('speed')) player.speed = message_us === null ? SPEED.opening : Math.min(1, Math.max(SPEED_MIN, message_us / MESSAGE_SHOWN_US));
+    ui.bookmarks.all = [];
+    if (stage) stage.painter = recordingPainter(run);
+    const timer = setInterval(() => this.skipSilence(), SILENCE.checkMs);
+    this.restore = () => {
+      clearInterval(timer);
+      player.minSpeed = SPEED.min;
+      player.speed = speed;
+      ui.bookmarks.all = bookmarked;
+      if (stage) stage.painter = paint;
+    };
+  }
+
+  get fileTab(): string | undefined {
+    return this.file && RECORDING.file.tab;
+  }
+
+  get hint(): string | undefined {
+    return this.run.refusal('part') ? RECORDING.stage.hint : undefined;
+  }
+
+  refusal(what: string): string | null {
+    const { run } = this;
+    const { info } = this.verdicts;
+    if (what === 'share-run') return RECORDING.refusals.share;
+    if (what === 'logs' && info.content !== 'full') return RECORDING.refusals.logs;
+    if (what === 'clients' && !info.observed.includes('client')) return RECORDING.refusals.clients;
+    if (Number.isFinite(run.endUs)) {
+      if (what === 'step' && run.nextEventUs === undefined) return RECORDING.refusals.end;
+      const kind = what === 'next-election' ? 'leader' : what === 'next-commit' ? 'commit' : undefined;
+      const { timeUs, eventsOfNow } = run;
+      if (kind && !this.ui.running().marks.all.some((mark) => mark.kind === kind && (mark.us - timeUs || mark.events - eventsOfNow) > 0)) return RECORDING.refusals[kind];
+    }
+    return run.refusal(what);
+  }
+
+  bar(): TemplateResult {
+    const back = this.ui.running().bounds.readonly ? undefined : html`<button type="button" class="plain" data-part="close-recording" @click=${() => this.close()}>${RECORDING.close}</button>`;
+    return html`<section class="recording-bar" aria-label=${RECORDING.label}>
+      <div class="recording-row"><p class="recording-name" title=${this.title}><span class="quiet">${RECORDING.label}</span> <b>${this.title}</b></p>${this.shown.extra?.()}${back}</div>
+      ${this.verdicts.summary()}
+    </section>`;
+  }
+
+  replaces(tab: string): boolean {
+    return tab === 'checks' || this.refusal(tab) !== null;
+  }
+
+  tab(name: string): TemplateResult | undefined {
+    if (name === 'checks') return this.verdicts.list();
+    if (name === 'file') return this.file?.render();
+    const refusal = this.refusal(name);
+    return refusal === null ? undefined : html`<p class="recording-absent" data-view=${name}><span>${refusal}</span></p>`;
+  }
+
+  dispose(): void {
+    this.ui.recording = undefined;
+    this.restore();
+    this.file?.dispose();
+    this.run.dispose();
+  }
+
+  private close(): void {
+    const { ui } = this;
+    this.dispose();
+    replaceRun(ui, ui.running().ownSimulation);
+    ui.renderRoot.querySelector<HTMLElement>('[data-action="play"]')?.focus();
+  }
+
+  private skipSilence(): void {
+    const { ui, run } = this;
+    if (!ui.playing || !Number.isFinite(run.endUs)) return;
+    const silentUs = (run.nextEventUs ?? run.endUs) - run.timeUs;
+    if (silentUs < SILENCE.longerThanUs * ui.speed) return;
+    const skippedUs = Math.floor(silentUs - SILENCE.leftUs * ui.speed);
+    ui.running().pass(skippedUs);
+    ui.tell(RECORDING.skippedTime(timeText(skippedUs)), true);
+  }
+}

@@ -1,0 +1,131 @@
+/** The verdicts of a recording: the summary above the stage, and the tab "Checks". */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import type { UiController } from '../../controller/ui-controller';
+import { propertyName } from '../../engine/properties';
+import type { RecordedRun } from '../../engine/recording/recorded-run';
+import type { RecordedViolation, RecordingInfo, Verdict } from '../../engine/recording/types';
+import { CHECKS } from '../../i18n/en/checks';
+import { PROPERTIES, type Property } from '../../i18n/en/properties';
+import { RECORDING } from '../../i18n/en/recording';
+import { sectionText, timeText, WORDS } from '../../i18n/format';
+import { spokenVersion } from '../../i18n/registry';
+import { type Evidence, evidenceCard, gather } from '../checks/evidence';
+import { PROPERTY_NOTES } from '../checks/property-status';
+import { adjustments, gapText } from './notes';
+
+const LOOKS = { violated: ['broken', '✕'], holds: ['holds', '✓'], not_checked: ['off', '–'] } as const;
+const ORDER = Object.keys(LOOKS);
+
+interface Results {
+  readonly key: string;
+  readonly info: RecordingInfo;
+  readonly violations: readonly RecordedViolation[];
+  readonly verdicts: readonly Verdict[];
+}
+
+export class Verdicts {
+  private cached: Results | undefined;
+  /** Of the violation that was reached last. It stays while the user steps back to its causes. */
+  private evidence: Evidence | undefined;
+
+  constructor(
+    private readonly ui: UiController,
+    private readonly run: RecordedRun,
+    private readonly readAround?: (event: number) => void,
+  ) {}
+
+  get info(): RecordingInfo {
+    return this.results.info;
+  }
+
+  start(event?: number): void {
+    const { violations } = this.results;
+    const violation = violations.find((one) => one.event === event) ?? violations[0];
+    if (violation?.moment) this.goTo(violation);
+  }
+
+  summary(): TemplateResult {
+    const { ui } = this;
+    const words = RECORDING.verdict;
+    const { violations, verdicts, info } = this.results;
+    const all = ui.layoutMode === 'full' && !ui.presenting ? html`<button type="button" data-part="evidence" @click=${() => ui.emit('focusTab', 'checks')}>${words.all}</button>` : nothing;
+    const current = this.current();
+    if (!current) {
+      const held = verdicts.filter(({ verdict }) => verdict === 'holds').length;
+      const notes = [held > 0 ? words.counts(held, verdicts.length - held) : RECORDING.gaps.text_only, ...adjustments(info)];
+      if (info.skipped_count > 0) notes.push(RECORDING.file.skipped(info.skipped_count));
+      return html`<div class="recording-row">
+        <div class="recording-verdict" role="status"><h2 class=${held > 0 ? 'good' : ''}>${held > 0 ? words.holds : words.unchecked}</h2><p class="quiet">${notes.join(WORDS.sign.gap)}</p></div>${all}
+      </div>`;
+    }
+    const at = violations.indexOf(current);
+    const next = violations[at + 1] ?? violations[0] ?? current;
+    const here = ui.violation !== null;
+    const facts = [this.where(current), ...(violations.length > 1 ? [words.position(at + 1, violations.length)] : [])];
+    return html`<div class="recording-verdict" role="alert">
+        <h2 class="bad">${words.violated(propertyName(current.property))} <span class="quiet">${facts.join(' · ')}</span></h2>
+        <p class="recording-sentence">${PROPERTIES.found(current)}</p>
+        ${current.doubt ? html`<p class="quiet">${words.doubt(gapText(current.doubt))}</p>` : nothing}
+      </div>
+      <div class="recording-row">
+        ${all}
+        ${here && next === current ? nothing : html`<button type="button" data-part="next-violation" @click=${() => this.goTo(here ? next : current)}>${!here ? words.go : at + 1 < violations.length ? words.next : words.first}</button>`}
+      </div>`;
+  }
+
+  list(): TemplateResult {
+    const { ui, results } = this;
+    const evidence = this.current() && this.evidence;
+    const content = (): TemplateResult => html`<p class="quiet">${[RECORDING.verdict.about, ...adjustments(results.info)].join(WORDS.sign.gap)}</p>
+      ${evidence ? evidenceCard(Math.round(evidence.violation.time_ms * 1_000), true, evidence, ui.chosen, ui) : nothing}
+      <ul class="properties" aria-label=${CHECKS.properties}>${results.verdicts.map((verdict) => this.row(verdict))}</ul>`;
+    return html`<div class="checks recorded">${guard([results, evidence, ui.choice, spokenVersion()], content)}</div>`;
+  }
+
+  private row({ id, verdict, gaps }: Verdict): TemplateResult {
+    const [name, says] = PROPERTIES.list[id as Property];
+    const [look, sign] = LOOKS[verdict];
+    const violation = this.results.violations.find((one) => one.id === id);
+    return html`<li class=${`is-${look}`} data-property=${id}>
+      <i aria-hidden="true">${sign}</i>
+      <div>
+        <p><b>${name}</b> <span class="section">${sectionText(PROPERTY_NOTES[id as Property][0])}</span>
+          <span class="standing">${verdict === 'holds' && gaps.length > 0 ? RECORDING.verdict.partly : CHECKS.standings[look]}</span></p>
+        <p class="quiet">${says}</p>
+        ${violation ? html`<p>${PROPERTIES.found(violation)}</p><button type="button" @click=${() => this.goTo(violation)}>${CHECKS.broken.goThere}${WORDS.sign.colon}${this.where(violation)}</button>` : nothing}
+        ${gaps.length > 0 ? html`<p>${gaps.map(gapText).join(WORDS.sign.gap)}</p>` : nothing}
+      </div>
+    </li>`;
+  }
+
+  private where({ time_ms, source }: RecordedViolation): string {
+    return timeText(time_ms * 1_000) + (this.run.sources ? ` · ${this.run.sourceLabel(source)}` : '');
+  }
+
+  /** Read once for a file, and after each change of a recording that grows. */
+  private get results(): Results {
+    const { run } = this;
+    const key = Number.isFinite(run.endUs) ? '' : [run.livedUs, run.eventCount, this.ui.live?.generation].join();
+    if (this.cached?.key !== key) {
+      const verdicts = run.verdicts().sort((a, b) => ORDER.indexOf(a.verdict) - ORDER.indexOf(b.verdict));
+      this.cached = { key, info: run.info(), violations: run.violations(), verdicts };
+    }
+    return this.cached;
+  }
+
+  private current(): RecordedViolation | undefined {
+    const { violation } = this.ui;
+    if (violation && violation !== this.evidence?.violation) this.evidence = gather(this.run, violation);
+    const { violations } = this.results;
+    return violations.find(({ property }) => property === this.evidence?.violation.property) ?? violations[0];
+  }
+
+  private goTo({ moment, event, indexes: [index = 0], servers: [server = 1] }: RecordedViolation): void {
+    if (!moment) return this.readAround?.(event);
+    this.ui.paused().seek(moment.time_us, moment.events);
+    // Selecting the entry scrolls the log grid to it.
+    this.ui.chooseEntry(index > 0 ? { index, term: 0, server } : null);
+  }
+}
