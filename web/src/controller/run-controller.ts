@@ -131,7 +131,7 @@ export abstract class RunController {
   }
 
   get ended(): boolean {
-    return this.live?.ended ?? false;
+    return !this.recording && (this.live?.ended ?? false);
   }
 
   get speed(): number {

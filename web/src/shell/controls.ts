@@ -10,6 +10,7 @@ import type { UiController } from '../controller/ui-controller';
 export function controlBar(ui: UiController): TemplateResult {
   const { live, speed } = ui;
   const timeUs = live?.cluster.timeUs ?? 0;
+  const min = live?.player.minSpeed ?? SPEED.min;
   // A few dropped frames are not worth a message.
   const slowed = live?.player.slowed && live.player.reachedSpeed < speed / 2;
   const setSpeed = (wanted: number): boolean => ui.attempt(() => (ui.speed = wanted));
@@ -28,11 +29,11 @@ export function controlBar(ui: UiController): TemplateResult {
           min="0"
           max="1000"
           step="1"
-          .value=${String(speedToSlider(speed))}
+          .value=${String(speedToSlider(speed, min))}
           aria-valuetext=${speedText(speed)}
-          @input=${(event: Event) => setSpeed(sliderToSpeed(Number((event.target as HTMLInputElement).value)))}
+          @input=${(event: Event) => setSpeed(sliderToSpeed(Number((event.target as HTMLInputElement).value), min))}
         />
-        <span class=${slowed ? 'speed-text slowed' : 'speed-text'} title=${WORDS.controls.speedAbout(SPEED.min, SPEED.max)}>${slowed ? WORDS.controls.slowed(speedText(live.player.reachedSpeed)) : speedText(speed)}</span>
+        <span class=${slowed ? 'speed-text slowed' : 'speed-text'} title=${WORDS.controls.speedAbout(min, SPEED.max)}>${slowed ? WORDS.controls.slowed(speedText(live.player.reachedSpeed)) : speedText(speed)}</span>
       </label>
     </div>
   </div>`;

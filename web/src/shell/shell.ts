@@ -155,14 +155,14 @@ export class Shell {
     return html`
       <div class=${`page ${look}${live ? ' live' : ''}`} part="page">
         ${!full ? html`<div class="unseen"><slot name="title">${WORDS.title}</slot></div>` : topBar(ui, this.scenes.button())}
-        <div class="bar-place">${this.places.bar?.()}</div>
+        <div class="bar-place">${ui.recording?.bar() ?? this.places.bar?.()}</div>
         <div class="cover-place">${this.places.cover?.()}</div>
         <div class="caption-place">${this.places.caption?.()}</div>
         <div class="stage" part="stage">
-          ${legend(this.coarse.matches, ui.notice, ui.news, joint, { preVote: ui.options.pre_vote ?? false, ...seen })} ${live || ui.failed ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
+          ${legend(ui.recording?.hint ?? (this.coarse.matches ? WORDS.hintTouch : WORDS.hint), ui.notice, ui.news, joint, { preVote: ui.options.pre_vote ?? false, ...seen })} ${live || ui.failed ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
           ${ui.failed ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined) : nothing}
         </div>
-        ${this.broken() ?? (full ? selectionBar(ui) : nothing)}
+        ${this.broken() ?? (full && !ui.recording?.refusal('propose') ? selectionBar(ui) : nothing)}
         ${full ? this.side.render(this.timeline.number, this.places.story?.()) : nothing}
         ${look === 'none' ? nothing : html`<div class="line-place" part="line">${this.timeline.line()}</div>`}
         ${full ? controlBar(ui) : this.bar(look, live?.cluster.timeUs ?? 0)}
@@ -189,7 +189,7 @@ export class Shell {
   private broken(): TemplateResult | undefined {
     const { violation, live } = this.ui;
     const copy = (): void => this.copy(() => JSON.stringify(live?.simulation.scenario(), null, 1));
-    return violation ? this.parts.unasked(this.violation)?.violationCard(violation, () => this.side.tabs.show('checks'), copy) : undefined;
+    return violation && !this.ui.recording ? this.parts.unasked(this.violation)?.violationCard(violation, () => this.side.tabs.show('checks'), copy) : undefined;
   }
 
   /** A press on the stage that may ask for a menu. */
