@@ -2,6 +2,8 @@
 
 import type { Catalogue } from '../src/i18n/catalogue';
 import { ACTION_TEXTS, REFUSALS } from '../src/i18n/en/actions';
+import { CAPTIONS } from '../src/i18n/en/captions';
+import { SPLIT_VOTE } from '../src/i18n/en/split-vote';
 import { CHECKS } from '../src/i18n/en/checks';
 import { CLIENTS } from '../src/i18n/en/clients';
 import { DECISIONS } from '../src/i18n/en/decisions';
@@ -63,6 +65,8 @@ export const english: Catalogue = {
   edit: EDIT,
   definitions: DEFINITIONS,
   diagram: DIAGRAM,
+  captions: CAPTIONS,
+  splitVote: SPLIT_VOTE,
   checks: CHECKS,
   clients: CLIENTS,
   faults: FAULTS,

@@ -20,8 +20,8 @@ function look(count: number, loud: ReadonlySet<number>, paused: boolean): { fetc
     fetched.push([after, max]);
     return Array.from({ length: Math.min(max, count - after) }, (_, at) => record(after + at + 1));
   };
-  panel.catchUp(count, paused, fetch, () => told(loud));
-  panel.catchUp(count, paused, fetch, () => told(loud));
+  panel.catchUp(count, paused, fetch, told(loud));
+  panel.catchUp(count, paused, fetch, told(loud));
   return { fetched, kept: panel.upTo };
 }
 

@@ -7,7 +7,7 @@ import { BOOKMARKS_MAX } from '../engine/bookmarks';
 import { LIMITS } from '../engine/frame-layout';
 import { ACTION_TEXTS, REFUSALS } from '../i18n/en/actions';
 import type { Membership, ServerItem } from '../stage/scene';
-import { serverNames } from '../i18n/format';
+import { serverNames, WORDS } from '../i18n/format';
 import { nextSpeed } from '../engine/player';
 import type { UiController } from '../controller/ui-controller';
 
@@ -75,7 +75,7 @@ export function proposalRefusal(ui: UiController): string | null {
   const [first] = ui.targets;
   const refusal = oneOrNone(ui);
   if (refusal !== null || !first || first.role === 'leader') return refusal;
-  return REFUSALS.onlyLeaderAppends(first.id);
+  return REFUSALS.onlyLeaderAppends(first.id, WORDS.roles[first.role], leaderOf(ui)?.id);
 }
 
 /** The leader that would be asked to change the members. */
@@ -224,6 +224,13 @@ const DEFINED: readonly Defined[] = [
     keys: ['t'],
     refusal: forTargets(hasTimer, (names, many) => REFUSALS.noTimer(names, many)),
     run: each(hasTimer, 'time_out'),
+  },
+  {
+    id: 'split-vote',
+    group: 'server',
+    keys: ['T'],
+    refusal: ended,
+    run: (ui) => void import('./split-vote').then(({ runSplitVote }) => runSplitVote(ui), (error: unknown) => ui.showError(error)),
   },
   {
     id: 'transfer',

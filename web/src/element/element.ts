@@ -78,7 +78,7 @@ export class RaftPlaygroundElement extends PublicApi {
   }
 
   static override get observedAttributes(): string[] {
-    return [...super.observedAttributes, 'theme', 'lang', 'speed', 'loading', 'controls', 'poster', 'servers', 'seed', ...SETTINGS];
+    return [...super.observedAttributes, 'theme', 'lang', 'speed', 'loading', 'controls', 'captions', 'poster', 'servers', 'seed', ...SETTINGS];
   }
 
   override connectedCallback(): void {
@@ -126,7 +126,7 @@ export class RaftPlaygroundElement extends PublicApi {
       if (value === 'eager' && this.isConnected) this.start();
     } else if (name === 'speed') {
       if (this.ui.live && value !== null) this.ui.attempt(() => (this.speed = Number(value)));
-    } else if (name === 'controls' || name === 'poster') this.ui.invalidate();
+    } else if (name === 'controls' || name === 'captions' || name === 'poster') this.ui.invalidate();
     else if (this.begins) {
       this.ui.failed = '';
       void this.playbackAttributes().then((settings) => settings.changed(name), (error: unknown) => this.ui.fail(error));

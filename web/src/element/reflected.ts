@@ -4,7 +4,7 @@
 export const SETTINGS = ['src', 'scenario', 'start-at', 'range', 'pause-on', 'readonly'] as const;
 
 // `scenario()` is a method of old, so that the attribute of this name is no property.
-const TEXTS = ['src', 'start-at', 'range', 'pause-on', 'loading', 'controls', 'theme', 'poster', 'full-page'] as const;
+const TEXTS = ['src', 'start-at', 'range', 'pause-on', 'loading', 'controls', 'captions', 'theme', 'poster', 'full-page'] as const;
 const SWITCHES = ['autoplay', 'readonly'] as const;
 
 const propertyOf = (attribute: string): string => attribute.replace(/-./g, (sign) => sign.slice(1).toUpperCase());

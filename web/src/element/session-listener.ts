@@ -6,7 +6,7 @@ import type { Shell } from '../shell/shell';
 import type { Listener } from '../engine/session';
 import type { Scene } from '../stage/scene';
 import { WRONG } from '../i18n/en/argument-errors';
-import { membersText, WORDS } from '../i18n/format';
+import { entryText, membersText, WORDS } from '../i18n/format';
 
 /** Turns what a session reports into UI state, screen reader messages and the element's public events. */
 export class SessionListener implements Listener {
@@ -43,7 +43,8 @@ export class SessionListener implements Listener {
   }
 
   committed(index: number, server: number): void {
-    this.ui.liveRegion.tell('commit', WORDS.said.committed(index));
+    const [entry] = this.ui.running().cluster.entries(server, index, 1);
+    this.ui.liveRegion.tell('commit', WORDS.said.committed(index, entry ? entryText(entry) : ''));
     this.ui.emitDomEvent('commit', { time_ms: this.ui.time, index, server });
   }
 

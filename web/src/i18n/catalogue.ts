@@ -1,6 +1,8 @@
 /** All texts of the page, as English has them: what does not say all of that, or more, is no catalogue. */
 
 import type { ACTION_TEXTS, REFUSALS } from './en/actions';
+import type { CAPTIONS } from './en/captions';
+import type { SPLIT_VOTE } from './en/split-vote';
 import type { CHECKS } from './en/checks';
 import type { CLIENTS } from './en/clients';
 import type { DECISIONS } from './en/decisions';
@@ -63,6 +65,8 @@ export interface Catalogue {
   readonly edit: typeof EDIT;
   readonly definitions: typeof DEFINITIONS;
   readonly diagram: typeof DIAGRAM;
+  readonly captions: typeof CAPTIONS;
+  readonly splitVote: typeof SPLIT_VOTE;
   readonly checks: typeof CHECKS;
   readonly clients: typeof CLIENTS;
   readonly faults: typeof FAULTS;

@@ -6,6 +6,8 @@
 
 import type { Catalogue } from './catalogue';
 import { actions, refusals } from './zh-Hans/actions';
+import { captions } from './zh-Hans/captions';
+import { splitVote } from './zh-Hans/split-vote';
 import { checks } from './zh-Hans/checks';
 import { clients } from './zh-Hans/clients';
 import { decisions } from './zh-Hans/decisions';
@@ -172,6 +174,8 @@ export const catalogue: Catalogue = {
   edit,
   definitions,
   diagram,
+  captions,
+  splitVote,
   checks,
   clients,
   faults,

@@ -6,6 +6,7 @@ import { LINK_CHARACTERS_MAX } from '../storage/parse-link';
 import { BAR } from '../i18n/en/embed';
 import { adopt } from '../ui/adopt-styles';
 import styles from '../styles/compact-controls.css';
+import presenterStyles from '../styles/presenter.css';
 import { timeText, WORDS } from '../i18n/format';
 import { actionButton } from '../commands/action-buttons';
 import type { UiController } from '../controller/ui-controller';
@@ -18,16 +19,22 @@ const clock = (timeUs: number): TemplateResult => html`<span class="time" data-t
 /** A sign in the place of a name that is heard. */
 const signed = (ui: UiController, id: string, sign: string): TemplateResult => actionButton(ui, id, '', html`<span aria-hidden="true">${sign}</span><span class="unseen">${action(id).label(ui)}</span>`);
 
-/** From bookmark to bookmark, and back to the page. */
+/** Playback, bookmarks, a split vote, the logs, and the way back to the page. */
 export function presenterBar(ui: UiController, timeUs: number): TemplateResult {
+  adopt(ui.renderRoot, presenterStyles);
+  const toggleLogs = (): void => {
+    ui.presentsLogs = !ui.presentsLogs;
+    ui.invalidate();
+  };
   const here = ui.bookmark('here');
   const { bookmarked } = ui;
-  const where = here ? BAR.at(here.name, bookmarked.indexOf(here) + 1, bookmarked.length) : bookmarked.length > 0 ? BAR.between(bookmarked.length) : BAR.none;
+  const where = here ? BAR.at(here.name, bookmarked.indexOf(here) + 1, bookmarked.length) : bookmarked.length > 0 ? BAR.between(bookmarked.length) : '';
   return html`<div class="controls" part="controls" role="group" aria-label=${WORDS.controls.time}>
     ${playButton(ui)} ${signed(ui, 'previous-bookmark', '‹')} ${signed(ui, 'next-bookmark', '›')}
     <span class="presented" role="status">${where}</span>
-    <span class="grow"></span>
-    ${clock(timeUs)} ${actionButton(ui, 'present')}
+    ${clock(timeUs)} ${actionButton(ui, 'split-vote')} ${actionButton(ui, 'heal')}
+    <button type="button" aria-pressed=${ui.presentsLogs} @click=${toggleLogs}>${WORDS.panels.logs}</button>
+    ${actionButton(ui, 'present')}
   </div>`;
 }
 

@@ -17,6 +17,7 @@ import { selectionBar } from './selection-bar';
 import type { Places } from '../ui/places';
 import type { Lazy } from '../ui/lazy';
 import { Dialogs } from './dialogs';
+import { CaptionSection } from '../views/captions/section';
 import { legend } from './legend';
 import { TimelineSection } from '../views/timeline/section';
 import { moreSheet } from '../commands/action-buttons';
@@ -34,6 +35,7 @@ export class Shell {
   private readonly scenes: Scenes;
   private readonly sheets: Dialogs;
   private readonly timeline: TimelineSection;
+  private readonly captions: CaptionSection;
   private readonly side: SidePanel;
   private readonly setup: Lazy<Setup>;
   private readonly violation: Lazy<typeof import('../views/checks/violation')>;
@@ -56,6 +58,8 @@ export class Shell {
     this.bars = parts.late(() => import('./compact-controls'), () => WORDS.controls.time);
     this.past = parts.late(() => import('../views/timeline/timeline-views'), () => WORDS.panels.past);
     this.timeline = new TimelineSection(ui, parts, this.past);
+    this.captions = new CaptionSection(ui, parts);
+    this.places.caption = this.captions.render;
     this.side = new SidePanel(ui, parts, this.past);
     const diagram = (): Diagram | undefined => this.side.diagram;
     this.paper = parts.quiet(async () => new (await import('../export/print/print')).Print(ui, () => diagram()?.stretch), () => undefined);
@@ -89,6 +93,7 @@ export class Shell {
         if (this.generation !== live.generation) this.forget();
         if (what !== 'logs') {
           this.side.refreshEvents(live);
+          this.captions.refresh(live);
           this.timeline.read(live);
           this.compare(live);
         }
@@ -159,11 +164,11 @@ export class Shell {
         <div class="cover-place">${this.places.cover?.()}</div>
         <div class="caption-place">${this.places.caption?.()}</div>
         <div class="stage" part="stage">
-          ${legend(ui.recording?.hint ?? (this.coarse.matches ? WORDS.hintTouch : WORDS.hint), ui.notice, ui.news, joint, { preVote: ui.options.pre_vote ?? false, ...seen })} ${live || ui.failed ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
+          ${legend(ui.recording?.hint ?? (this.coarse.matches ? WORDS.hintTouch : WORDS.hint), ui.notice, ui.news, joint, { preVote: ui.options.pre_vote ?? false, ...seen }, Math.max(1, ...ui.everyServer.map(({ term }) => term)))} ${live || ui.failed ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
           ${ui.failed ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined) : nothing}
         </div>
         ${this.broken() ?? (full && !ui.recording?.refusal('propose') ? selectionBar(ui) : nothing)}
-        ${full ? this.side.render(this.timeline.number, this.places.story?.()) : nothing}
+        ${full || (ui.presenting && ui.presentsLogs) ? this.side.render(this.timeline.number, this.places.story?.()) : nothing}
         ${look === 'none' ? nothing : html`<div class="line-place" part="line">${this.timeline.line()}</div>`}
         ${full ? controlBar(ui) : this.bar(look, live?.cluster.timeUs ?? 0)}
       </div>

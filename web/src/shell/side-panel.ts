@@ -10,7 +10,7 @@ import type { Session } from '../engine/session';
 import type { StateView } from '../views/server/server-state';
 import type { Colours } from '../ui/theme';
 import { WORDS } from '../i18n/format';
-import { EventsPanel, rove } from '../views/events/events';
+import type { EventsPanel } from '../views/events/events';
 import type { Faults } from '../views/faults/fault-drawer';
 import type { Lazy } from '../ui/lazy';
 import { LazyRegistry } from '../ui/lazy-registry';
@@ -24,7 +24,7 @@ export class SidePanel {
   readonly tabs: Tabs;
   private readonly explanation: Explanation;
   private readonly logs: Lazy<LogGrid>;
-  private readonly events: EventsPanel;
+  private events: EventsPanel | undefined;
   private readonly eventLines: Lazy<typeof import('../views/events/event-lines')>;
   private readonly state: Lazy<typeof import('../views/server/panel')>;
   private held: StateView | undefined;
@@ -38,7 +38,6 @@ export class SidePanel {
     past: Lazy<typeof import('../views/timeline/timeline-views')>,
   ) {
     this.explanation = new Explanation(ui, parts, past);
-    this.events = new EventsPanel(() => ui.invalidate(), (record) => this.ui.lastRead.hear(record));
     this.tabs = new Tabs(() => ui.renderRoot, (tab) => this.turn(tab));
     this.logs = parts.late(async () => new (await import('../views/logs/grid')).LogGrid(ui), () => WORDS.panels.logs);
     this.eventLines = parts.late(() => import('../views/events/event-lines'), () => WORDS.panels.events);
@@ -68,7 +67,7 @@ export class SidePanel {
   forget(): void {
     this.ui.lastRead.forget();
     this.explanation.close();
-    this.events.clear();
+    this.events?.clear();
     this.logs.part?.forget();
     this.held = undefined;
     if (this.tabs.open === (this.ui.recording?.fileTab ? 'hunt' : 'file')) this.tabs.show('events');
@@ -76,7 +75,7 @@ export class SidePanel {
 
   /** Another language is spoken: what was made of texts is made anew, and stands where it stood. */
   onLanguageChange(): void {
-    this.events.clear();
+    this.events?.clear();
     // A search goes on.
     const { hunt, ...views } = this.views;
     hunt.part?.onLanguageChange();
@@ -85,12 +84,16 @@ export class SidePanel {
   }
 
   refreshEvents({ cluster }: Session): void {
+    const lines = cluster.eventCount > 0 ? this.parts.unasked(this.eventLines) : this.eventLines.part;
+    if (!lines) return;
+    lines.adoptStyles(this.ui.renderRoot);
+    this.events ??= new lines.EventsPanel(() => this.ui.invalidate(), (record) => this.ui.lastRead.hear(record));
     // Before it was asked, nobody waits for an answer.
     if (cluster.eventCount < this.events.upTo) this.ui.lastRead.forget();
     const fetch = (after: number, max: number): EventRecord[] => cluster.events(after, max);
     // While time runs, a list that nobody sees waits, unless an answer is to be heard.
     const seen = this.tabs.open === 'events' || !this.ui.playing || this.ui.lastRead.waits;
-    if (seen) this.events.catchUp(cluster.eventCount, !this.ui.playing, fetch, () => this.parts.unasked(this.eventLines)?.sentence);
+    if (seen) this.events.catchUp(cluster.eventCount, !this.ui.playing, fetch, lines.sentence);
   }
 
   refreshLogs(live: Session): void {
@@ -145,15 +148,22 @@ export class SidePanel {
       </section>
       <section class="panel" aria-label=${WORDS.panels.events}>
         ${this.tabs.render(server?.id ?? 0, ui.recording?.fileTab)}
-        <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${this.tabs.open}`} @click=${this.explanation.follow} @keydown=${rove}>
+        <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${this.tabs.open}`} @click=${this.explanation.follow} @keydown=${this.eventLines.part?.rove}>
           ${this.tabs.open === 'events'
-            ? (this.explanation.panel(eventCount) ?? guard([spokenVersion(), this.events.version, ui.choice], () => this.events.render(ui.chosen, this.eventLines.part?.renderLines)))
+            ? (this.explanation.panel(eventCount) ?? this.eventList())
             : this.tabs.open === 'server'
               ? this.server()
               : (ui.recording?.tab(this.tabs.open) ?? html`<div class="room"></div>`)}
         </div>
       </section>
     </div>`;
+  }
+
+  private eventList(): unknown {
+    const { ui, events } = this;
+    const lines = this.eventLines.part;
+    if (!lines || !events?.upTo) return html`<p class="quiet">${ui.playing ? WORDS.events.waiting : WORDS.events.none}</p>`;
+    return guard([spokenVersion(), events.version, ui.choice], () => events.render(ui.chosen, lines.renderLines));
   }
 
   private server(): TemplateResult | typeof nothing {

@@ -36,14 +36,14 @@ export const WORDS = spoken('page', {
     restarted: (id: number) => `S${id} has restarted.`,
     appeared: (id: number) => `S${id} has started.`,
     leads: (leader: number, term: number) => `S${leader} leads term ${term}.`,
-    committed: (index: number) => `Committed up to index ${index}.`,
+    committed: (index: number, value: string) => `Committed up to entry ${index}${value && `: ${value}`}.`,
   },
   /** A branch that nobody has named. */
   branch: (number: number) => `branch ${number}`,
   firstBranch: 'run',
   language: 'Language',
   timeoutNow: 'timeout now',
-  hint: 'drag between servers to cut the network',
+  hint: 'Drag between servers to cut the network',
   hintTouch: 'draw a wall with two fingers',
   loading: 'Loading the cluster …',
   stage: 'Stage: the servers and the messages between them',
@@ -79,6 +79,7 @@ export const WORDS = spoken('page', {
     faults: 'Faults',
     hunt: 'Find',
     menus: 'The menu',
+    captions: 'Captions',
   },
   ask: {
     message: 'Why was it sent?',
@@ -90,10 +91,16 @@ export const WORDS = spoken('page', {
   },
   events: {
     none: 'Nothing has happened yet. Press Play, or step to the first event.',
-    all: 'all messages and timers',
+    waiting: 'The servers wait for the first timer to run out.',
+    echoes: {
+      learn: (count: number) => `${count} followers learn this`,
+      copy: (count: number) => `${count} followers copy this`,
+      vote: (count: number) => `${count} servers vote this way`,
+    },
+    all: 'Show every message and timer',
     only: (servers: string) => `only ${servers}`,
     subject: 'Events listed',
-    anySubject: 'all events',
+    anySubject: 'All events',
     subjects: {
       elections: 'elections and terms',
       log: 'log and commits',

@@ -23,7 +23,6 @@ export const BAR = spoken('bar', {
   remix: 'Open in the Playground',
   remixTells: 'opens this run at this moment on the full page',
   /** Which bookmark the presenter stands at. */
-  none: 'No bookmarks yet. Press B to add one.',
   at: (name: string, at: number, all: number) => `${at} of ${all}: ${name}`,
   between: (all: number) => plural(all, 'bookmark', 'bookmarks'),
 });

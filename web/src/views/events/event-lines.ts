@@ -2,9 +2,14 @@
 
 import { repeat } from 'lit/directives/repeat.js';
 import { timeText, WORDS } from '../../i18n/format';
-import type { Placed, Told } from './events';
+import styles from '../../styles/events.css';
+import { adopt } from '../../ui/adopt-styles';
+import type { Placed, Row } from './events';
 
 export { sentence } from '../../i18n/event-text';
+export { EventsPanel, rove } from './events';
+
+export const adoptStyles = (root: ParentNode): void => adopt(root, styles);
 
 function button(look: string, text: string, says: string): HTMLButtonElement {
   const made = document.createElement('button');
@@ -55,10 +60,27 @@ export function stop(item: HTMLLIElement, here: boolean): HTMLLIElement {
   return item;
 }
 
+/** The line of a row, with the button that unfolds its echoes. */
+function rowLine({ told, count, open, toggle }: Row): HTMLLIElement {
+  const item = (told.line ??= line(told));
+  item.classList.toggle('decisive', told.decisive === true);
+  if (!told.echo) return item;
+  let echoes = item.querySelector<HTMLButtonElement>('.echoes');
+  if (count === 1) echoes?.remove();
+  else {
+    echoes ??= (item.querySelector('.what') as Element).appendChild(button('echoes', '', ''));
+    const text = WORDS.events.echoes[told.echo.kind](count);
+    if (echoes.textContent !== text) echoes.textContent = text;
+    echoes.setAttribute('aria-expanded', String(open));
+    echoes.onclick = toggle;
+  }
+  return item;
+}
+
 /** Renders the lines of a list, reusing those that exist. */
-export const renderLines = (list: readonly Told[]): unknown =>
+export const renderLines = (rows: readonly Row[]): unknown =>
   repeat(
-    list,
-    (told) => told.number,
-    (told, at) => stop((told.line ??= line(told)), at === 0),
+    rows,
+    ({ told }) => told.number,
+    (row, at) => stop(rowLine(row), at === 0),
   );

@@ -2,6 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { EventRecord } from '../../engine/types';
 import { type Sentence, type Subject, SUBJECTS } from '../../i18n/event-category';
 import { serverNames, WORDS } from '../../i18n/format';
+import { foldEchoes, type Weight, weightOf } from './echoes';
 
 /** Events that are kept to be listed. */
 const KEPT_MAX = 3_000;
@@ -17,7 +18,7 @@ const LISTED_MIN = 20;
 export type Tell = (record: EventRecord) => Sentence;
 
 /** A sentence with its place in the run. */
-export interface Placed extends Sentence {
+export interface Placed extends Sentence, Weight {
   readonly number: number;
   readonly timeUs: number;
   /** Whether something that is recorded brought it about. */
@@ -27,6 +28,14 @@ export interface Placed extends Sentence {
 export interface Told extends Placed {
   /** Its line in the list, made when it is first shown and never changed. */
   line?: HTMLLIElement;
+}
+
+/** A listed event. With `count` above 1 it heads a group of echoes, which `toggle` opens and closes. */
+export interface Row {
+  readonly told: Told;
+  readonly count: number;
+  readonly open: boolean;
+  readonly toggle: () => void;
 }
 
 /** The story of the run, newest first, in whole sentences. */
@@ -40,6 +49,7 @@ export class EventsPanel {
   private gap = false;
   private skipped = false;
   private shown = SHOWN_FIRST;
+  private readonly unfolded = new Set<number>();
   private all = false;
   private onlyChosen = false;
   private subject: Subject | '' = '';
@@ -57,10 +67,11 @@ export class EventsPanel {
     this.gap = false;
     this.skipped = false;
     this.shown = SHOWN_FIRST;
+    this.unfolded.clear();
   }
 
-  /** Fetches what has happened since, the newest if there is too much of it, once there are words for it. */
-  catchUp(count: number, paused: boolean, fetch: (after: number, max: number) => EventRecord[], telling: () => Tell | undefined): void {
+  /** Fetches what has happened since, the newest if there is too much of it. */
+  catchUp(count: number, paused: boolean, fetch: (after: number, max: number) => EventRecord[], tell: Tell): void {
     if (count < this.upTo) this.goBack(count);
     const max = paused ? FETCH_PAUSED_MAX : FETCH_MAX;
     if (paused && this.skipped) {
@@ -69,8 +80,7 @@ export class EventsPanel {
       this.skipped = false;
       this.gap = this.upTo > 0;
     }
-    const tell = count === this.upTo && !(paused && this.lacks()) ? undefined : telling();
-    if (!tell) return;
+    if (count === this.upTo && !(paused && this.lacks())) return;
     this.version += 1;
     if (count - this.upTo > max) {
       this.gap = true;
@@ -114,7 +124,7 @@ export class EventsPanel {
     this.version += 1;
   }
 
-  render(chosen: ReadonlySet<number>, renderLines?: (list: readonly Told[]) => unknown): TemplateResult {
+  render(chosen: ReadonlySet<number>, renderLines: (rows: readonly Row[]) => unknown): TemplateResult {
     const list: Told[] = [];
     for (let i = this.told.length - 1; i >= 0 && list.length <= this.shown; i -= 1) {
       const told = this.told[i] as Told;
@@ -135,9 +145,9 @@ export class EventsPanel {
           ${SUBJECTS.map((subject) => html`<option value=${subject} ?selected=${subject === this.subject}>${WORDS.events.subjects[subject]}</option>`)}
         </select>
       </div>
-      ${list.length === 0 ? html`<p class="quiet">${this.told.length > 0 ? WORDS.events.noneSuch : WORDS.events.none}</p>` : nothing}
+      ${list.length === 0 ? html`<p class="quiet">${WORDS.events.noneSuch}</p>` : nothing}
       <ol class="events" reversed>
-        ${renderLines?.(list) ?? nothing}
+        ${renderLines(this.rows(list))}
       </ol>
       ${more
         ? html`<button type="button" class="quiet-button" @click=${() => this.filter(() => (this.shown += 100))}>${WORDS.events.more}</button>`
@@ -145,6 +155,17 @@ export class EventsPanel {
           ? html`<p class="quiet">${WORDS.events.gap}</p>`
           : nothing}
     `;
+  }
+
+  private rows(list: readonly Told[]): Row[] {
+    const { unfolded } = this;
+    const groups = this.all ? list.map((told) => [told] as const) : foldEchoes(list);
+    return groups.flatMap((group) => {
+      const [first] = group;
+      const open = unfolded.has(first.number);
+      const toggle = (): void => this.filter(() => unfolded.delete(first.number) || unfolded.add(first.number));
+      return (open ? group : [first]).map((told) => ({ told, count: told === first ? group.length : 1, open, toggle }));
+    });
   }
 
   private filter(change: () => unknown): void {
@@ -159,6 +180,7 @@ const isChecked = (event: Event): boolean => (event.target as HTMLInputElement).
 /** A record as it is listed. */
 export const placed = (record: EventRecord, tell: Tell): Placed => ({
   ...tell(record),
+  ...weightOf(record),
   number: record.number,
   timeUs: record.time_us,
   caused: typeof record.cause === 'number',

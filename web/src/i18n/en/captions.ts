@@ -1,0 +1,114 @@
+/** The captions: a sentence, a detail below it, and the answer to "Why?". `value` is a written value or the name of an entry. */
+
+import { spoken } from '../registry';
+import { plural } from './grammar';
+
+export const CAPTIONS = spoken('captions', {
+  why: 'Why?',
+  back: 'Back',
+  entry: (index: number) => `Entry ${index}`,
+  ruleOff: 'A rule is off or a disk lies, so Raft’s guarantees may not hold in this run.',
+  noLeader: {
+    text: 'There is no leader.',
+    detail: 'Each ring is a timer. When it runs out, its server asks for votes.',
+    why: 'A server leads only after it wins an election. Until then, writes have to wait.',
+  },
+  leads: {
+    text: (id: number, term: number) => `S${id} is the leader of term ${term}.`,
+    detail: 'Its heartbeats restart the timers of its followers.',
+    why: 'A leader stays until it fails, steps down or hears of a newer term.',
+  },
+  candidate: {
+    text: (id: number) => `S${id} starts an election and asks for votes.`,
+    detail: (needed: number, term: number) => `It takes ${plural(needed, 'vote', 'votes')} to lead term ${term}.`,
+    joint: 'It takes a majority of the old voters and one of the new voters.',
+    why: 'A server starts an election when its timer runs out, or when it is told to.',
+  },
+  cannotWin: {
+    text: (id: number) => `S${id} cannot win: it is cut off from the majority.`,
+    detail: (have: number, needed: number) => `It reaches ${have} of the ${needed} voters it needs, counting itself.`,
+  },
+  splitVote: {
+    text: (candidates: number, needed: number) => `Split vote: none of the ${candidates} candidates gets ${needed} votes.`,
+    detail: 'The next timeout starts a new election.',
+    why: 'Each server has one vote per term. Random timeouts make another split unlikely.',
+  },
+  elected: {
+    text: (id: number, votes: number, voters: number) => `S${id} is the new leader: ${votes} of ${voters} voted for it.`,
+    joint: (id: number) => `S${id} is the new leader: a majority voted for it.`,
+    term: (id: number, term: number) => `S${id} leads term ${term}.`,
+    took: (ms: number) => `The election took ${ms} ms.`,
+    afterCrash: (ms: number, crashed: number, sinceMs: number) => `The election took ${ms} ms and ended ${sinceMs} ms after S${crashed} crashed.`,
+    why: 'Each server votes once per term, so only one candidate can get a majority.',
+  },
+  twoLeaders: {
+    text: (id: number, old: number) => `Two leaders: S${id} is elected, but S${old} still thinks it leads.`,
+    many: (leaders: number, id: number) => `${leaders} servers think they lead. S${id} has the newest term.`,
+    detail: (old: number, term: number) => `The old leader, S${old}, cannot commit new values: a majority has reached term ${term}.`,
+    why: 'The old leader has not heard of the new term. Each term still has only one leader.',
+  },
+  steppedDown: {
+    text: (id: number) => `S${id} is no longer the leader.`,
+    newerTerm: (term: number) => `It learned of the newer term ${term} and became a follower.`,
+    why: 'A leader steps down on a newer term, on its removal, or when CheckQuorum fails.',
+  },
+  sent: {
+    text: (id: number, value: string) => `S${id}, the leader, sends ${value} to the others.`,
+    detail: 'It is committed once a majority has it.',
+    why: 'A value on one server would be lost with that server, so the leader copies it first.',
+  },
+  stuck: {
+    text: (id: number, value: string) => `S${id} accepts ${value}, but cannot commit it.`,
+    cutOff: (id: number) => `The leader, S${id}, cannot reach a majority.`,
+  },
+  committed: {
+    text: (value: string, have: number, voters: number) => `${value} is committed: ${have} of ${voters} ${voters === 1 ? 'server has' : 'servers have'} it.`,
+    joint: (value: string) => `${value} is committed: a majority has it.`,
+    detail: 'That is a majority, so it can no longer be lost.',
+    why: 'Any later leader needs a vote from this majority, and gets it only if it has the entry.',
+  },
+  withheld: {
+    text: (index: number) => `Entry ${index} is on a majority, but is not committed.`,
+    detail: (term: number, current: number) => `It is from term ${term}. The leader first has to commit an entry of term ${current}.`,
+    why: 'A server with a newer last entry could still be elected and overwrite it.',
+  },
+  lost: {
+    text: (value: string) => `${value} is lost: it was never committed.`,
+    deleted: (value: string, id: number) => `${value} is deleted from the log of S${id}.`,
+    detail: 'The new leader’s entries replace it.',
+    why: 'Only committed entries are safe. No client was told that this one succeeded.',
+  },
+  redirect: {
+    text: (id: number, leader: number) => `S${id} is a follower: it sends the client to the leader, S${leader}.`,
+    unknown: (id: number) => `S${id} turned the client away: it was not the leader.`,
+    detail: 'Only the leader accepts writes.',
+    why: 'One server decides the order of all writes, so that all logs agree.',
+  },
+  crashed: {
+    text: (id: number) => `S${id} has crashed.`,
+    leader: (id: number) => `The leader, S${id}, has crashed.`,
+    noHeartbeats: 'Its heartbeats stop, so a follower’s timer will run out.',
+    detail: 'A majority is left, so the cluster can go on.',
+  },
+  restarted: {
+    text: (id: number) => `S${id} has restarted.`,
+    detail: 'It starts as a follower, with the log from its disk.',
+    why: 'Term, vote and log are on disk. A leader sends whatever the server has missed.',
+  },
+  network: {
+    split: (names: string, count: number) => `The network is split: ${names} ${count === 1 ? 'is' : 'are'} cut off.`,
+    parts: (parts: number) => `The network is split into ${parts} parts.`,
+    detail: 'Only the side with a majority can elect a leader and commit.',
+    partial: 'Some links are cut.',
+    healed: 'The network is whole again.',
+    healedDetail: 'No link is cut.',
+    healedWhy: 'Each message carries a term, so servers that are behind find out and catch up.',
+  },
+  noMajority: {
+    text: (have: number, needed: number) => `No majority: only ${have} servers can reach each other, ${needed} are needed.`,
+    voters: 'No majority: too few voters can reach each other.',
+    detail: 'No new leader and no new value can get a majority.',
+    why: 'Any two majorities share a server, so they cannot decide different things.',
+  },
+  violated: { text: 'Raft is broken: a safety property is violated.', detail: 'Time has stopped at the event that broke it.' },
+});

@@ -1,0 +1,65 @@
+import { html, nothing, type TemplateResult } from 'lit';
+import type { UiController } from '../../controller/ui-controller';
+import type { Session } from '../../engine/session';
+import { CAPTIONS } from '../../i18n/en/captions';
+import { WORDS } from '../../i18n/format';
+import { spokenVersion } from '../../i18n/registry';
+import styles from '../../styles/captions.css';
+import { adopt } from '../../ui/adopt-styles';
+import { CaptionPicker } from './caption-picker';
+import type { Caption } from './sentences';
+
+/** The caption above the stage. */
+export class CaptionBand {
+  private picker: CaptionPicker | undefined;
+  private version = '';
+  private caption: Caption | undefined;
+  /** The event count at which "Why?" was pressed. The caption stays until the run moves on. */
+  private askedAt: number | undefined;
+  private showsReason = false;
+
+  constructor(private readonly ui: UiController) {
+    adopt(ui.renderRoot, styles);
+  }
+
+  refresh({ simulation, generation }: Session): void {
+    const { ui } = this;
+    const version = `${generation} ${spokenVersion()}`;
+    if (!this.picker || version !== this.version) this.picker = new CaptionPicker(simulation, !ui.options.rules_off?.length);
+    else if (!ui.playing && this.askedAt === simulation.eventCount) return;
+    this.version = version;
+    this.askedAt = undefined;
+    this.showsReason = false;
+    const generated = this.picker.pick(ui.scene, ui.playing ? ui.speed : 0, performance.now());
+    const step = ui.narration?.();
+    const sameEvent = step?.text === generated.text || (generated.event && step?.us === generated.event.timeUs);
+    const caption = step ? { ...(sameEvent ? generated : {}), ...step } : generated;
+    if (this.caption && caption.text !== this.caption.text) this.announce(caption);
+    this.caption = caption;
+  }
+
+  render(): TemplateResult {
+    const { text, detail, why } = this.caption ?? {};
+    return html`<p class="caption-text">${text}</p>
+      <p class="caption-more">
+        <span class="caption-detail">${this.showsReason ? why : detail}</span>
+        ${why ? html`<button type="button" class="caption-why" @click=${this.toggleReason}>${this.showsReason ? CAPTIONS.back : CAPTIONS.why}</button>` : nothing}
+      </p>`;
+  }
+
+  /** Replaces the short announcement of the same event, if that is still waiting. */
+  private announce({ text, detail = '', event }: Caption): void {
+    const subjects: Readonly<Record<string, string>> = { became_leader: 'leader', committed: 'commit', crashed: `up ${event?.server}`, restarted: `up ${event?.server}` };
+    this.ui.liveRegion.tell(subjects[event?.kind ?? ''] ?? 'caption', `${text}${WORDS.sign.gap}${detail}`);
+  }
+
+  /** Pauses and shows the rule in place of the detail. The event list, if there is one, shows the chain of causes. */
+  private readonly toggleReason = (): void => {
+    const { ui, caption } = this;
+    this.askedAt = ui.paused().cluster.eventCount;
+    this.showsReason = !this.showsReason;
+    if (!this.showsReason) return ui.emit('closeExplanation');
+    if (caption?.event?.cause && ui.layoutMode === 'full' && !ui.presenting) ui.emit('explainEvent', caption.event.number);
+    ui.say(caption?.why ?? '');
+  };
+}

@@ -1,0 +1,70 @@
+import type { Simulation } from '../../engine/simulation';
+import type { Scene } from '../../stage/scene';
+import { type KeyEvent, RecentEvents } from './recent-events';
+import { blockingCaption, type Caption, eventCaption, stateCaption } from './sentences';
+import { Situation } from './situation';
+
+/** During playback, a caption stays for this much real time, unless a fault occurs or it is out of date. */
+export const READING_MS = { opening: 2_000, other: 3_000 } as const;
+/** Records that one update may read. Above real time there are too many, and captions describe only the state. */
+const RECORDS_MAX = { paused: 2_000, playing: 200, fast: 0 } as const;
+/** Captions that may wait for their turn, and events that are tried to find them. */
+const WAITING_MAX = 3;
+const TRIED_MAX = 60;
+
+const isFault = ({ kind }: KeyEvent): boolean => kind === 'network' || kind === 'crashed' || kind === 'restarted';
+
+/** Chooses the one caption to show, for one branch of a run. */
+export class CaptionPicker {
+  private readonly recent = new RecentEvents();
+  private shown: Caption | undefined;
+  private shownAtMs = 0;
+  /** Events up to this number have had their turn. */
+  private passed = 0;
+  private eventCount = 0;
+
+  constructor(
+    private readonly simulation: Simulation,
+    private readonly allRulesOn: boolean,
+  ) {}
+
+  /** `speed` is 0 while paused. Then the latest event wins, whichever way the moment was reached. */
+  pick(scene: Scene, speed: number, nowMs: number): Caption {
+    const { simulation, recent } = this;
+    const { eventCount } = simulation;
+    recent.update(simulation, RECORDS_MAX[speed === 0 ? 'paused' : speed > 1 ? 'fast' : 'playing']);
+    const now = new Situation(simulation, scene, recent.list, this.allRulesOn);
+    const continues = speed > 0 && this.shown !== undefined && eventCount >= this.eventCount;
+    if (!continues) this.passed = 0;
+    const blocking = blockingCaption(now);
+    const next = blocking ?? (continues ? this.nextInTurn(now, nowMs) : this.waiting(now, 1)[0]) ?? stateCaption(now);
+    if (next.text !== this.shown?.text) this.shownAtMs = nowMs;
+    this.passed = blocking ? eventCount : (next.event?.number ?? this.passed);
+    this.eventCount = eventCount;
+    this.shown = next;
+    return next;
+  }
+
+  private nextInTurn(now: Situation, nowMs: number): Caption | undefined {
+    const { shown } = this;
+    const fault = now.events.filter((event) => event.number > this.passed && isFault(event)).pop();
+    const urgent = fault && eventCaption(fault, now);
+    if (urgent) return urgent;
+    const current = shown?.event && eventCaption(shown.event, now);
+    const held = current ?? (shown?.opening ? shown : undefined);
+    if (held && nowMs - this.shownAtMs < READING_MS[held.opening ? 'opening' : 'other']) return held;
+    const waiting = this.waiting(now, WAITING_MAX);
+    return waiting.find(({ opening }) => !opening) ?? waiting.pop() ?? current;
+  }
+
+  /** The latest captions that have not had their turn, oldest first. One per kind, so that commits cannot crowd out an election. */
+  private waiting(now: Situation, max: number): Caption[] {
+    const found: Caption[] = [];
+    for (const event of now.events.slice(-TRIED_MAX).reverse()) {
+      if (event.number <= this.passed || found.length === max) break;
+      const caption = found.some((other) => other.event?.kind === event.kind) ? undefined : eventCaption(event, now);
+      if (caption) found.unshift(caption);
+    }
+    return found;
+  }
+}

@@ -1,0 +1,65 @@
+import { AILS } from '../../engine/frame-layout';
+import type { Simulation } from '../../engine/simulation';
+import type { EntryState } from '../../engine/types';
+import type { Scene, ServerItem } from '../../stage/scene';
+import type { KeyEvent } from './recent-events';
+
+/** The cluster at one moment, with the queries that captions need. */
+export class Situation {
+  readonly servers: readonly ServerItem[];
+  /** The servers that act as leaders, newest term first. */
+  readonly leaders: readonly ServerItem[];
+  /** Whether Raft's assumptions hold, so that a caption may state its guarantees. */
+  readonly sound: boolean;
+
+  constructor(
+    readonly simulation: Simulation,
+    readonly scene: Scene,
+    readonly events: readonly KeyEvent[],
+    allRulesOn: boolean,
+  ) {
+    this.servers = scene.servers.items.slice(0, scene.servers.count);
+    this.leaders = this.servers.filter(({ up, role }) => up && role === 'leader').sort((a, b) => b.term - a.term);
+    this.sound = allRulesOn && this.servers.every(({ ails }) => (ails & AILS.diskLies) === 0);
+  }
+
+  /** Whether every server is a voter, so that "3 of 5 servers" describes a quorum. */
+  get allVote(): boolean {
+    return this.scene.oldVoters === 0 && this.scene.voters === this.servers.length;
+  }
+
+  entry(server: number, index: number): EntryState | undefined {
+    return this.simulation.entries(server, index, 1).find((entry) => entry.index === index);
+  }
+
+  /** The latest matching event before `event`. */
+  before(event: KeyEvent, matches: (earlier: KeyEvent) => boolean): KeyEvent | undefined {
+    return this.events.filter((earlier) => earlier.number < event.number && matches(earlier)).pop();
+  }
+
+  /** The running servers that can exchange messages with a server, including itself. */
+  peers({ id }: ServerItem): ServerItem[] {
+    const frame = this.simulation.look();
+    return this.servers.filter((peer) => peer.id === id || (peer.up && !frame.isCut(id - 1, peer.id - 1) && !frame.isCut(peer.id - 1, id - 1)));
+  }
+
+  isCutOff(server: ServerItem): boolean {
+    return this.peers(server).length < server.votesNeeded;
+  }
+
+  /** The groups of servers between which no message passes, smallest first. */
+  parts(): number[][] {
+    const frame = this.simulation.look();
+    const remaining = new Set(this.servers.map(({ id }) => id));
+    const parts: number[][] = [];
+    for (const first of remaining) {
+      const part = new Set([first]);
+      for (const a of part) {
+        remaining.delete(a);
+        for (const b of remaining) if (!frame.isCut(a - 1, b - 1) || !frame.isCut(b - 1, a - 1)) part.add(b);
+      }
+      parts.push([...part]);
+    }
+    return parts.sort((a, b) => a.length - b.length);
+  }
+}

@@ -1,0 +1,41 @@
+/** Sorts events by weight: decisive ones stand out, and the same event at several servers is folded into one line. */
+
+import type { EventRecord } from '../../engine/types';
+import { because, type Fields, n } from '../../i18n/event-fields';
+
+export interface Weight {
+  readonly decisive?: boolean;
+  /** Events with the same kind and key are echoes of each other. */
+  readonly echo?: { readonly kind: 'learn' | 'copy' | 'vote'; readonly key: string };
+}
+
+const DECISIVE = new Set(['became_leader', 'entries_removed', 'commit_withheld', 'crashed', 'restarted', 'violated', 'partition', 'heal']);
+
+export function weightOf(record: EventRecord): Weight {
+  const event = (record.kind === 'input_applied' ? record['input'] : (record['event'] ?? record)) as Fields;
+  const key = (...names: string[]): string => names.map((name) => `${name} ${n(event[name])}`).join();
+  switch (event['kind']) {
+    case 'committed':
+      return because(event).because === 'quorum_holds' ? { decisive: true } : { echo: { kind: 'learn', key: key('from', 'to') } };
+    case 'append_accepted':
+      return { echo: { kind: 'copy', key: key('leader', 'appended', 'match_index') } };
+    case 'vote_granted':
+      return { echo: { kind: 'vote', key: key('candidate') } };
+    default:
+      return { decisive: DECISIVE.has(String(event['kind'])) };
+  }
+}
+
+/** A later repetition is news of its own, such as a server catching up after a restart. */
+const ECHO_US_MAX = 100_000;
+
+/** Groups a list that is sorted newest first. A group starts with its oldest event and takes that event's place. */
+export function foldEchoes<T extends Weight & { readonly timeUs: number; readonly servers: readonly number[] }>(list: readonly T[]): [T, ...T[]][] {
+  const groups: [T, ...T[]][] = [];
+  for (const event of [...list].reverse()) {
+    const group = event.echo && groups.find(([first]) => first.echo?.key === event.echo?.key);
+    if (group && event.timeUs - group[0].timeUs <= ECHO_US_MAX && group.every(({ servers }) => servers[0] !== event.servers[0])) group.push(event);
+    else groups.unshift([event]);
+  }
+  return groups;
+}

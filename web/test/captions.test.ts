@@ -1,0 +1,165 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import { pathToFileURL } from 'node:url';
+import { splitVote } from '../src/commands/split-vote';
+import { Simulation } from '../src/engine/simulation';
+import type { Glue, Input, Scenario } from '../src/engine/types';
+import { sentence } from '../src/i18n/event-text';
+import { EntryValues } from '../src/stage/entry-values';
+import { layoutFor } from '../src/stage/geometry';
+import { Scene } from '../src/stage/scene';
+import { CaptionPicker, READING_MS } from '../src/views/captions/caption-picker';
+import { foldEchoes, weightOf } from '../src/views/events/echoes';
+
+const glue = (await import(pathToFileURL('pkg/raft_wasm.js').href)) as Glue;
+const { memory } = glue.initSync({ module: new WebAssembly.Module(readFileSync('pkg/raft_wasm_bg.wasm')) });
+
+/** A run in the real engine, with its captions. With seed 1, S4 wins the first election. */
+class Watched {
+  readonly simulation: Simulation;
+  readonly shown: { text: string; atMs: number }[] = [];
+  private readonly picker: CaptionPicker;
+  private clockMs = 0;
+
+  constructor(scenario: Scenario = {}) {
+    this.simulation = Simulation.start(() => ({ glue, memory, said: [] }), { version: 1, seed: 1, servers: 5, ...scenario });
+    this.picker = new CaptionPicker(this.simulation, !scenario.options?.rules_off?.length);
+  }
+
+  get scene(): Scene {
+    const scene = new Scene();
+    scene.build(this.simulation.look(), layoutFor(900, 500, 5), 0);
+    return scene;
+  }
+
+  caption(speed = 0): string {
+    const { text, detail = '' } = this.picker.pick(this.scene, speed, this.clockMs);
+    return `${text} ${detail}`;
+  }
+
+  /** Applies inputs, plays at the default speed, and returns the captions that were shown, one per line. */
+  play(ms: number, ...inputs: Input[]): string {
+    const from = this.shown.length;
+    for (const input of inputs) this.simulation.apply(input);
+    for (let played = 0; played < ms; played += 2) {
+      this.simulation.pass(2_000);
+      this.clockMs += 100;
+      const text = this.caption(0.02);
+      if (text !== this.shown[this.shown.length - 1]?.text) this.shown.push({ text, atMs: this.clockMs });
+    }
+    return this.shown.slice(from).map(({ text }) => text).join('\n');
+  }
+}
+
+function withLeader(scenario?: Scenario): Watched {
+  const run = new Watched(scenario);
+  run.play(400);
+  return run;
+}
+const sceneFile = (name: string): Scenario => JSON.parse(readFileSync(`../scenarios/${name}.json`, 'utf8')) as Scenario;
+
+test('an election, a redirect and a commit are named in order, each long enough to read', () => {
+  const run = new Watched();
+  assert.match(run.play(400), /^There is no leader.*\nS4 starts an election.*\nS4 is the new leader: 3 of 5 voted for it\..* took \d\d ms\.$/);
+  assert.match(run.play(300, { kind: 'propose', value: 'x=1' }), /is a follower: it sends the client to the leader, S4[^]*x=1 is committed: 3 of 5 servers have it/);
+  run.shown.slice(1).forEach(({ text, atMs }, before) => assert.ok(atMs - (run.shown[before]?.atMs ?? 0) >= READING_MS.opening, text));
+});
+
+test('a scripted write to a follower names the leader', () => {
+  const run = new Watched({ inputs: [{ at_us: 400_000, input: { kind: 'propose', value: 'x=1', server: 2 } }] });
+  assert.match(run.play(420), /S2 is a follower: it sends the client to the leader, S4/);
+});
+
+test('a crash of the leader is named, and then the time until the next one is elected', () => {
+  assert.match(withLeader().play(500, { kind: 'crash', server: 4 }), /^The leader, S4, has crashed[^]*is the new leader.* ended \d{3} ms after S4 crashed/);
+});
+
+test('the lack of a majority is named for exactly as long as it lasts', () => {
+  const run = withLeader();
+  assert.match(run.play(800, ...[3, 4, 5].map((server): Input => ({ kind: 'crash', server }))), /^No majority: only 2 servers can reach each other, 3 are needed\..*$/);
+  assert.match(run.play(800, { kind: 'restart', server: 3 }), /^S3 has restarted[^]*is the new leader/);
+});
+
+test('a cut-off leader cannot commit, and its value is lost by name, also after seeking', () => {
+  const run = withLeader();
+  assert.match(run.play(70, { kind: 'partition', groups: [[4, 5]] }), /^The network is split: S4 and S5 are cut off/);
+  assert.match(run.play(500, { kind: 'propose', value: 'x=1', server: 4 }), /S4 accepts x=1, but cannot commit it[^]*Two leaders.*The old leader, S4, cannot commit/);
+  assert.match(run.play(400, { kind: 'heal' }), /^The network is whole again[^]*x=1 is lost: it was never committed/);
+  const jumped = new Watched(run.simulation.scenario());
+  const forwards = Array.from({ length: 130 }, () => (jumped.simulation.pass(10_000), jumped.caption()));
+  for (const [step, expected] of [...forwards.entries()].reverse()) {
+    run.simulation.seek((step + 1) * 10_000);
+    assert.equal(run.caption(), expected);
+  }
+  run.simulation.seek(1_300_000);
+  assert.match(run.caption(), /^x=1 is lost/);
+});
+
+test('a candidate in a minority is said to be unable to win', () => {
+  assert.match(withLeader().play(500, { kind: 'partition', groups: [[1, 2]] }), /S[12] cannot win.* 2 of the 3 voters/);
+});
+
+test('Figure 8 names the entry that a majority does not commit, and no guarantee is given without the rule', () => {
+  assert.match(new Watched(sceneFile('figure-8')).play(3_500), /Entry 2 is on a majority, but is not committed/);
+  const broken = new Watched(sceneFile('figure-8-without-rule')).play(3_500);
+  assert.match(broken, /Raft is broken.*$/);
+  assert.doesNotMatch(broken, /no longer be lost|never committed/);
+});
+
+test('under random faults, what a caption says about leaders, votes and values holds', () => {
+  for (let seed = 1; seed <= 3; seed += 1) {
+    const run = new Watched({ seed, options: { election_timeout_us_max: 180_000 } });
+    const lost = new Set<string>();
+    for (let step = 1; step <= 600; step += 1) {
+      const { simulation } = run;
+      const leader = run.scene.leader()?.id;
+      if (step % 160 === 60) simulation.apply({ kind: 'partition', groups: [[leader ?? 1]] });
+      if (step % 160 === 140) simulation.apply({ kind: 'heal' });
+      if (leader && step % 21 === 0) simulation.apply({ kind: 'propose', value: `x=${step}`, server: leader });
+      simulation.pass(5_000);
+      const text = run.caption();
+      const { servers } = simulation.state();
+      const leaders = servers.filter(({ role }) => role === 'leader').map(({ id }) => `S${id}`);
+      const committed = servers.flatMap(({ log, commit_index }) => log.slice(0, commit_index).map(({ command }) => command ?? ''));
+      const [subject = ''] = text.split(' ');
+      const context = `seed ${seed}, step ${step}: ${text}`;
+      if (text.includes('is the new leader')) assert.deepEqual(leaders, [subject], context);
+      if (text.startsWith('Two leaders')) assert.equal(leaders.length, 2, context);
+      if (text.includes(' is committed:')) assert.ok(committed.includes(subject), context);
+      if (text.includes(' is lost')) lost.add(subject);
+      assert.ok(!committed.some((value) => lost.has(value)), context);
+    }
+  }
+});
+
+test('"Split vote" leaves a term without a leader, for any seed and size, with a leader or Pre-Vote', () => {
+  for (let seed = 0; seed < 60; seed += 1) {
+    const run = new Watched({ seed, servers: 2 + (seed % 5), options: { pre_vote: seed % 2 === 1, check_quorum: seed % 4 > 1 } });
+    run.simulation.pass((seed % 3) * 700_000);
+    splitVote(run.simulation, false, (input) => run.simulation.apply(input));
+    assert.match(run.caption(), /^Split vote: none of the \d candidates/, `seed ${seed}`);
+    run.simulation.pass(140_000);
+    assert.equal(run.scene.leader(), undefined, `seed ${seed}`);
+    run.simulation.pass(2_000_000);
+    assert.ok(run.scene.leader(), `seed ${seed}`);
+  }
+});
+
+test('entries and appends carry their values, which are read from the engine only once', () => {
+  const run = withLeader();
+  run.play(4, { kind: 'propose', value: 'greeting=hello', server: 4 });
+  const values = new EntryValues();
+  values.fill(run.scene, run.simulation);
+  const { scene } = run;
+  values.fill(scene, { entries: () => assert.fail('the values are cached') });
+  assert.deepEqual(scene.server(4)?.entryValues, ['no-op', 'greetin…']);
+  assert.deepEqual(scene.messages.items.map(({ value }) => value).filter(Boolean), Array(4).fill('greetin…'));
+});
+
+test('the event list folds what four followers do alike, and stresses the election and the commit', () => {
+  const events = withLeader().simulation.events(0, 1_000).map((record) => ({ ...sentence(record), ...weightOf(record), timeUs: record.time_us }));
+  const groups = foldEchoes(events.filter(({ quiet }) => !quiet).reverse());
+  const notable = groups.filter(([first]) => first.decisive || first.echo).map((group) => `${group.length} ${group[0].echo?.kind ?? group[0].text.slice(0, 10)}`);
+  assert.deepEqual(notable, ['4 learn', '1 S4 commits', '4 copy', '1 S4 becomes', '4 vote']);
+});
