@@ -11,7 +11,7 @@ export { expect };
 export type { ClusterState, Point, RaftPlayground, Scenario, Segment };
 
 interface Fixtures {
-  /** Whether somebody was on the page before: then there is no hint of the first steps. */
+  /** Whether somebody was on the page before: then there is no first screen. */
   visited: boolean;
   /** Complaints that a test provokes on purpose. */
   expected: RegExp[];

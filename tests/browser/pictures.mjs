@@ -121,12 +121,12 @@ const VIEWS = {
     await host.locator('dialog.search input').waitFor();
     await page.keyboard.insertText('crash');
   },
-  hint: async () => undefined,
+  first: async () => undefined,
   presenter: key('Shift+P', '.page.presenting'),
 };
 
 /** What leaves another run behind, or needs a page of its own. */
-const ALONE = new Set(['violation', 'hunt', 'found', 'branches', 'pair', 'scenes', 'hint', 'presenter']);
+const ALONE = new Set(['violation', 'hunt', 'found', 'branches', 'pair', 'scenes', 'first', 'presenter']);
 
 const [folder, ...rest] = process.argv.slice(2);
 const only = rest.includes('--only') ? (rest[rest.indexOf('--only') + 1] ?? '').split(',') : Object.keys(VIEWS);
@@ -141,18 +141,16 @@ await withSite(async (browser, address) => {
     for (const theme of THEMES) {
       for (const lang of LANGUAGES) {
         const context = await browser.newContext({ viewport: { width, height }, colorScheme: theme, hasTouch: phone, isMobile: phone });
+        await context.addInitScript(() => localStorage.setItem('raft-playground.visited', location.search.endsWith('=first') ? '' : '1'));
         const page = await context.newPage();
         const host = page.locator('raft-playground');
         page.on('pageerror', (error) => console.error(`${size} ${theme} ${lang}: ${error.message}`));
         for (const view of only) {
           if (ALONE.has(view) || view === only[0]) {
-            await page.goto(`${address}?lang=${lang}`);
-            await host.evaluate((it) => /** @type {RaftPlayground} */ (it).ready);
-            await page.evaluate((visited) => (visited ? localStorage.setItem('raft-playground.visited', '1') : localStorage.clear()), view !== 'hint');
-            await page.reload();
+            await page.goto(`${address}?lang=${lang}&view=${view}`);
             await host.evaluate((it) => /** @type {RaftPlayground} */ (it).ready);
             await host.locator('.hit-server').first().waitFor();
-            if (view !== 'hint') await host.evaluate(/** @type {never} */ (/** @type {unknown} */ (liveMuch)));
+            if (view !== 'first') await host.evaluate(/** @type {never} */ (/** @type {unknown} */ (liveMuch)));
           } else {
             for (let times = 0; times < 3; times += 1) await page.keyboard.press('Escape');
             await page.evaluate(() => scrollTo(0, 0));

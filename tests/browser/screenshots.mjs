@@ -75,7 +75,7 @@ await withSite(async (browser, address) => {
       isMobile: view.phone ?? false,
       deviceScaleFactor,
     });
-    // Not the first visit: no hint of the first steps.
+    // Not the first visit: no first screen.
     await context.addInitScript(() => localStorage.setItem('raft-playground.visited', '1'));
     const page = await context.newPage();
     await page.goto(address);

@@ -12,7 +12,7 @@
  * Attributes (see docs/embed/attributes.md):
  * - run: `scenario` or `src`, otherwise `servers` and `seed`;
  * - playback: `speed`, `start-at`, `autoplay`, `range`, `pause-on`;
- * - interaction: `readonly`, `controls`, `captions`;
+ * - interaction: `readonly`, `controls`, `first-screen`, `story`, `captions`;
  * - appearance: `loading`, `poster`, `theme`, `lang`. All elements of a page use the language that was set last;
  * - Raft options: `pre-vote`, `check-quorum`, `lease-reads` (boolean) and `snapshot-every` (entries). They set the
  *   `WorldOptions` of the first run, and afterwards reflect the current ones;

@@ -22,7 +22,7 @@ for (const sandbox of ['', 'sandbox="allow-scripts"']) {
       expect(await element.evaluate(async (it: RaftPlayground) => {
         await it.ready;
         return [it.scenario().title, it.speed, it.getAttribute('theme')];
-      })).toEqual(['Figure 8: on a majority, and yet not committed', 0.5, 'dark']);
+      })).toEqual(['Figure 8: why a majority is not always enough', 0.5, 'dark']);
       await frame.locator('.controls [data-action="play"]').click();
       await expect.poll(() => element.evaluate((it: RaftPlayground) => it.time)).toBeGreaterThan(0);
       // Nothing is asked for that is refused, but for the one script by which that is found out.
@@ -79,7 +79,7 @@ test.describe('from a disk', () => {
     await playground.ready();
     await playground.elect();
     await playground.host.locator('[data-part="scenes"]').click();
-    await expect(playground.host.locator('[data-scene]')).toHaveCount(7);
+    await expect(playground.host.locator('[data-scene]')).toHaveCount(14);
     await page.keyboard.press('Escape');
     await playground.press('?');
     await expect(playground.help).toBeVisible();

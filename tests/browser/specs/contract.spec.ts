@@ -120,7 +120,7 @@ test('an attribute that changes makes another run, and one that is wrong says so
   await playground.advance(300);
   const heard = playground.call((element) => new Promise<string>((done) => element.addEventListener('error', (event) => done((event as CustomEvent<{ message: string }>).detail.message), { once: true })));
   await playground.host.evaluate((element) => element.setAttribute('scenario', 'figure-9'));
-  expect(await heard).toMatch(/^scenario is "figure-9"; expected the fragment of a link, or one of figure-6, /);
+  expect(await heard).toMatch(/^scenario is "figure-9"; expected the fragment of a link, or one of ask-follower, cut-off-leader, figure-6, /);
   await expect(playground.host.getByRole('alert')).toContainText('figure-9');
   await playground.host.evaluate((element) => element.setAttribute('scenario', 'figure-10'));
   await expect.poll(() => playground.call((element) => element.scenario().title)).toContain('Figure 10');

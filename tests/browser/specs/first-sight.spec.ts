@@ -33,12 +33,12 @@ test.describe('on a phone', () => {
   test.describe('for the first time', () => {
     test.use({ visited: false });
 
-    test('the hint of the first steps is there with all else, and moves nothing', async ({ page }) => {
+    test('the first screen is there with all else, and moves nothing', async ({ page }) => {
       const shifted = await watchShifts(page);
-      await delay(page, 'first-visit-hint');
+      await delay(page, 'first-screen');
       await page.goto('./');
       await isThere(page);
-      await expect(page.locator('.hint')).toBeVisible();
+      await expect(page.locator('.first-screen')).toBeVisible();
       await page.waitForTimeout(300);
       expect(await shifted()).toBeLessThan(0.01);
     });

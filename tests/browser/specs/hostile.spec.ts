@@ -50,7 +50,7 @@ test('markup in names and captions is only ever text', async ({ page }) => {
   await openHostPage(page, `${SCRIPT}<raft-playground src="evil.json" start-at="1500" controls="full" style="height: 700px"></raft-playground>`);
   const playground = new Playground(page);
   await playground.ready();
-  await expect(playground.host.locator('[data-part="scenes"]')).toContainText('<img');
+  await expect(playground.host.locator('.scene-bar')).toContainText('<img');
   await expect(playground.host.locator('.events')).toContainText(MARKUP);
   expect(await playground.host.evaluate((element) => element.shadowRoot?.querySelectorAll('img, script').length)).toBe(0);
   expect(dialogs).toEqual([]);

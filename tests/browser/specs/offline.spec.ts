@@ -16,7 +16,7 @@ test('after the first visit the page opens without a network, with all that it n
   await playground.ready();
   await playground.elect();
   await playground.host.locator('[data-part="scenes"]').click();
-  await expect(playground.host.locator('[data-scene]')).toHaveCount(7);
+  await expect(playground.host.locator('[data-scene]')).toHaveCount(14);
   await page.keyboard.press('Escape');
   await playground.openSetup();
   await playground.host.locator('[data-language="zh-Hans"]').click();

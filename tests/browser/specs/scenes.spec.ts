@@ -1,3 +1,4 @@
+import { axeViolations } from '../axe';
 import { expect, test } from '../page';
 
 test('a scene is chosen from the list, lived to its end, and left by another number of servers', async ({ page, playground }) => {
@@ -5,11 +6,11 @@ test('a scene is chosen from the list, lived to its end, and left by another num
   const sheet = playground.host.locator('#scenes');
   await button.click();
   const scenes = sheet.locator('[data-scene]');
-  await expect(scenes).toHaveCount(7);
-  await expect(sheet).toContainText('Seven of them are on a majority');
+  await expect(scenes).toHaveCount(14);
+  await expect(sheet).not.toContainText('is violated');
   await scenes.filter({ hasText: 'The bug of 2015' }).click();
   await expect(sheet).toBeHidden();
-  await expect(button).toContainText('The bug of 2015');
+  await expect(playground.host.locator('.scene-bar')).toContainText('The bug of 2015');
   const first = await playground.state();
   expect(first.servers.map((server) => [server.role, server.current_term])).toEqual([['leader', 1], ...Array.from({ length: 4 }, () => ['follower', 1])]);
   await playground.advance(5_000);
@@ -21,10 +22,50 @@ test('a scene is chosen from the list, lived to its end, and left by another num
   expect((await playground.state()).violation?.property).toBe('Leader Completeness');
 
   await page.evaluate(() => document.querySelector('raft-playground')?.reset({ servers: 3 }));
-  await expect(button).toHaveText('Scenes');
+  await expect(playground.host.locator('.scene-bar')).toHaveCount(0);
   await playground.advance(2_000);
   const { servers, violation } = await playground.state();
   expect(servers).toHaveLength(3);
   expect(servers.filter((server) => server.role === 'leader')).toHaveLength(1);
   expect(violation).toBeNull();
+});
+
+test('a scene starts clean, tells its steps, yields to the user, survives Reset and ends with Leave or a new seed', async ({ page, playground }) => {
+  const { host } = playground;
+  const [bar, caption, current] = [host.locator('.scene-bar'), host.locator('.caption-text'), host.locator('[aria-current="step"]')];
+  const press = (name: string): Promise<void> => bar.getByRole('button', { name }).click();
+  const open = async (): Promise<void> => {
+    await host.locator('[data-part=scenes]').click();
+    await host.locator('[data-scene="figure-8"]').click();
+    await expect(current).toContainText('(a) S1 leads term 2');
+  };
+  await playground.call((element) => element.reset({ servers: 3, seed: 7 }));
+  const before = await playground.fingerprint();
+  await playground.server(2).click();
+  await playground.valueField.fill('y=2');
+  await open();
+  await expect(playground.server(2)).toHaveAttribute('aria-pressed', 'false');
+  await expect(playground.valueField).toHaveValue('');
+
+  await press('Next step');
+  for (const place of [caption, current]) await expect(place).toContainText('(b) S1 crashes');
+  expect(await playground.time()).toBe(500);
+  expect(await axeViolations(page)).toEqual([]);
+
+  await playground.call((element) => element.crash(5));
+  await expect(host.locator('.scene-steps')).toContainText('You changed this run');
+  await expect(caption).not.toContainText('(b)');
+  await press('Start again');
+  await expect(caption).toContainText('(a)');
+  await playground.press('R');
+  expect(await playground.time()).toBe(0);
+  await expect(current).toContainText('(a)');
+
+  await press('Leave');
+  await expect(bar).toHaveCount(0);
+  expect(await playground.fingerprint()).toBe(before);
+  await open();
+  await playground.press('f');
+  await expect(bar).toHaveCount(0);
+  expect((await playground.state()).servers).toHaveLength(3);
 });

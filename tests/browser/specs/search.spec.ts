@@ -1,4 +1,5 @@
 import { ACTIONS } from '../../../web/src/commands/actions';
+import { SEARCH_WORDS } from '../../../web/src/i18n/en/search-words';
 import { expect, type Playground, test } from '../page';
 
 const box = (playground: Playground) => playground.host.getByRole('combobox', { name: 'Search' });
@@ -104,6 +105,19 @@ test('panels, scenes and settings are found and gone to', async ({ playground })
   await search(playground, 'votes once in a term');
   await playground.press('Enter');
   await expect(playground.host.locator('#rules input[name="one_vote_per_term"]')).toBeFocused();
+});
+
+test('a question is answered in the list and leads to its setting, and everyday words act', async ({ playground }) => {
+  await search(playground, 'question');
+  await expect(found(playground).locator('.kind', { hasText: 'question' }), 'each has a target on the page').toHaveCount(Object.keys(SEARCH_WORDS.questions).length);
+  await box(playground).fill('can a node vote twice?');
+  await expect(found(playground).first()).toContainText('two candidates could win');
+  await playground.press('Enter');
+  await expect(playground.host.locator('#rules input[name="one_vote_per_term"]')).toBeFocused();
+  await playground.press('Escape');
+  await search(playground, 'kill s2');
+  await playground.press('Enter');
+  expect((await playground.serverState(2)).up).toBe(false);
 });
 
 test('what only menus and the drawer can do is found, server by server, and done', async ({ playground }) => {

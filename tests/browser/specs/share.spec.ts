@@ -81,7 +81,7 @@ test('a link copied in the past of a run, between two events of a moment, stands
 
 test('a scene can be shared, and a change of the address is obeyed', async ({ playground, page, context }) => {
   await playground.host.getByRole('button', { name: 'Scenes' }).click();
-  await playground.host.locator('[data-scene="0"]').click();
+  await playground.host.locator('[data-scene="figure-6"]').click();
   await playground.advance(40);
   await page.keyboard.press('y');
   await expect(playground.notice).toContainText('Link copied');

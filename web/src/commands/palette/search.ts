@@ -85,7 +85,7 @@ export class Search {
       ...placesOf(placesIn(this.ui.renderRoot)),
       ...scenesOf(this.scenes.part?.scenes ?? [], (name) => ui.emit('openScene', name)),
       command('first-screen', SCENE_CONTROLS.firstScreen, () => ui.emit('showFirstScreen')),
-      command('open-trace', SEARCH_WORDS.openTrace, () => ui.toggle('share')),
+      command('open-trace', SEARCH_WORDS.openTrace, () => ui.emit('openFiles')),
     ];
     return matching(this.query, withQuestions(items));
   }

@@ -21,6 +21,7 @@ export const SEARCH_WORDS = spoken('searchWords', {
     'scene:figure-7': 'log conflict, repair, truncate',
     'scene:figure-10': 'membership change, reconfiguration',
     'action:part': 'network partition, split, cut the network',
+    'action:add-server': 'node, new node, grow, scale out',
     'action:heal': 'reconnect, end the partition',
     'action:crash': 'stop a server, shut down',
     'action:restart': 'revive, recover, reboot',

@@ -18,6 +18,7 @@ export const searchWords: Catalogue['searchWords'] = {
     'scene:figure-7': '日志冲突，修复，截断',
     'scene:figure-10': '成员变更',
     'action:part': '网络分区，分裂，切断网络',
+    'action:add-server': '节点，新增节点，扩容',
     'action:heal': '重新连接，结束分区',
     'action:crash': '停止服务器，关机',
     'action:restart': '复活，开机',
