@@ -66,7 +66,7 @@ test('an entry that is clicked is pointed out in every log that holds it, told o
   await expect(told).toContainText('Index 3, term 1: k=2. In 5 of 5 logs: S1, S2, S3, S4 and S5.');
   await expect(told).toContainText('Known to be committed by');
   await told.getByRole('button', { name: 'Why is it committed?' }).click();
-  await expect(playground.host.locator('.chain li').first()).toContainText(/commits index(es)? .*3/);
+  await expect(playground.host.locator('.chain li').first()).toContainText(/commits entr(y|ies) .*3/);
   await playground.press('Escape');
   await expect(playground.host.locator('.cell[aria-selected]')).toHaveCount(0);
   await expect(told).toBeHidden();

@@ -21,7 +21,7 @@ test('the stage is shown large with few controls, and one key goes from bookmark
   await expect(playground.host.locator('header')).toHaveCount(0);
   await expect(playground.host.getByRole('tablist')).toHaveCount(0);
   await expect(playground.valueField).toHaveCount(0);
-  await expect(controls(playground).getByRole('button')).toHaveCount(4);
+  await expect(controls(playground).getByRole('button')).toHaveCount(7);
   await expect(controls(playground).locator('[data-action="play"]')).toBeFocused();
   await expect(playground.notice).toContainText('move between bookmarks');
   await expect.poll(async () => (await playground.stage.boundingBox())?.width).toBeGreaterThan((before?.width ?? 0) * 1.3);
@@ -54,7 +54,9 @@ test('it begins from the sheet for sharing and ends by its button; without bookm
   await playground.host.getByRole('button', { name: 'Share', exact: true }).click();
   await playground.host.locator('dialog.share').getByRole('button', { name: 'Present', exact: true }).click();
   await expect(playground.host.locator('dialog')).toHaveCount(0);
-  await expect(shown(playground)).toHaveText('No bookmarks yet. Press B to add one.');
+  await expect(shown(playground)).toHaveText('');
+  await playground.press('PageDown');
+  await expect(playground.notice).toContainText('Press B to add one.');
   expect(await axeViolations(page)).toEqual([]);
   await playground.press('p');
   await expect(playground.host.locator('header')).toHaveCount(0);

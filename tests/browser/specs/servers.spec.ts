@@ -65,7 +65,7 @@ test('an action that would change nothing is marked, and says why when it is pre
   await refuses('restart', /running/);
   await playground.valueField.fill('x=1');
   await playground.clickAt(await playground.centre(playground.host.locator('[data-part="propose"]')));
-  await expect(playground.notice).toHaveText(/is not the leader/);
+  await expect(playground.notice).toHaveText(/is a follower and cannot accept writes\. The leader is S\d/);
   await expect(playground.valueField, 'what was written is not lost').toHaveValue('x=1');
   await playground.clickAt(await playground.serverCentre(leader.id));
   await refuses('timeout', /no election timer/);
@@ -147,6 +147,6 @@ test('what happens is told in whole sentences with their sections, newest first'
   expect(numbers).toEqual([...numbers].sort((a, b) => b - a));
   await expect(lines.filter({ hasText: `S${leader.id}` }).filter({ hasText: '§5.2' }).first()).toBeVisible();
   const quiet = await lines.count();
-  await playground.host.getByLabel('all messages and timers').check();
+  await playground.host.getByLabel('Show every message and timer').check();
   await expect.poll(() => lines.count()).toBeGreaterThan(quiet);
 });

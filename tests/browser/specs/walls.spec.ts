@@ -33,7 +33,7 @@ const eventTexts = async (playground: Playground): Promise<string[]> => {
 };
 
 test('a message whose way crosses a new wall stops there, and is seen to', async ({ playground }) => {
-  await playground.host.getByLabel('all messages and timers').check();
+  await playground.host.getByLabel('Show every message and timer').check();
   const { message, timeMs } = await messageOnItsWay(playground, 0.1, 0.4);
   await wallAcross(playground, message.from, message.to);
   const { links_cut } = await playground.state();
@@ -56,7 +56,7 @@ test('a message whose way crosses a new wall stops there, and is seen to', async
 });
 
 test('a message that had passed the place of a new wall arrives', async ({ playground }) => {
-  await playground.host.getByLabel('all messages and timers').check();
+  await playground.host.getByLabel('Show every message and timer').check();
   const { message, timeMs } = await messageOnItsWay(playground, 0.6, 0.9);
   await wallAcross(playground, message.from, message.to);
   await playground.advance(message.arrives_ms - timeMs - 0.001);

@@ -20,7 +20,7 @@ test('a moment in the events is a way there, and its server is chosen', async ({
   await expect(playground.server(leader)).toHaveAttribute('aria-pressed', 'true');
   await expect(playground.host.locator('.events li').first(), 'what comes after it has not happened').toContainText(`S${leader}`);
   await playground.advance(500);
-  await expect(playground.host.locator('.events')).toContainText('commits index 2');
+  await expect(playground.host.locator('.events')).toContainText('commits entry 2');
 });
 
 test('behind a long quiet that nobody looked at the events still tell who was elected', async ({ playground }) => {
@@ -64,7 +64,7 @@ test('why an entry is committed: the copies that were counted, back to who propo
   await playground.host.getByRole('tab', { name: `S${leader}` }).click();
   await playground.host.getByRole('button', { name: 'Why is index 2 committed?' }).click();
   const chain = playground.host.locator('.chain li');
-  await expect(chain.first()).toContainText(`S${leader} commits index 2`);
+  await expect(chain.first()).toContainText(`S${leader} commits entry 2`);
   await expect(chain.last()).toContainText(`You propose “x=1” to S${leader}.`);
   await expect(playground.host.locator('.why')).toContainText('This was a manual action');
 });
@@ -211,7 +211,7 @@ test('a message, a vote, a role and an entry can be asked about where they are s
   // An entry: under the grid, of the server whose cell it is.
   await playground.logCell(voter, 2).click();
   await host.getByRole('button', { name: `Why does S${voter} hold it?` }).click();
-  await expect(chain.first()).toContainText(`S${voter} appends 1 entry from S${leader}`);
+  await expect(chain.first()).toContainText(new RegExp(`S${voter} copies entry \\d from S${leader}`));
   await expect(chain.last()).toContainText('You propose “x=1”');
 
   // A message: in its menu, by keys from its server's.
