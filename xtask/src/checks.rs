@@ -4,7 +4,7 @@ use crate::counts::{self, Counts};
 use crate::error::Error;
 use crate::setup::Tools;
 use crate::step::{Step, logged_step, seconds, step};
-use crate::{npm, programs, release, sizes, toolchain};
+use crate::{go, npm, programs, release, sizes, toolchain};
 use std::path::PathBuf;
 use std::process::Command;
 use std::time::{Duration, Instant};
@@ -31,7 +31,7 @@ enum Verdict {
     Tested(Counts, Option<Error>),
 }
 
-const CHECKS: [Check; 12] = [
+const CHECKS: [Check; 13] = [
     Check {
         name: "fmt",
         about: "Rust is formatted (cargo fmt)",
@@ -143,21 +143,28 @@ const CHECKS: [Check; 12] = [
         },
     },
     Check {
+        name: "go",
+        about: "Tracing and running Go labs (node --test)",
+        prepare: command_and_site,
+        run: |tools, step| {
+            let mut node = tools.go()?.node(&tools.workspace)?;
+            node.arg("--test").args(go::test_files(&tools.workspace)?).env("RAFT_SIM", command_path(tools));
+            tested(step, &mut node, counts::node)
+        },
+    },
+    Check {
         name: "browser",
         about: "The page in a real browser (Playwright)",
         prepare: |tools| {
             tools.browser()?;
             tools.browser_test_packages()?;
             // What the page writes is held against what the command writes.
-            step("Compile the command raft-sim (cargo test --no-run)", |step| {
-                step.run(cargo(tools, &NATIVE_TESTS).args(["--no-run", "--test", "command"]))?.ok().map(drop)
-            })?;
-            tools.site()
+            command_and_site(tools)
         },
         run: |tools, step| {
             let mut playwright = npm::program(&tools.workspace.browser_tests(), "playwright");
             playwright.arg("test").env("CHROMIUM", tools.browser()?.program);
-            playwright.env("RAFT_SIM", tools.workspace.target().join("debug").join(programs::executable("raft-sim")));
+            playwright.env("RAFT_SIM", command_path(tools));
             tested(step, &mut playwright, counts::playwright)
         },
     },
@@ -180,6 +187,17 @@ fn cargo(tools: &Tools, words: &[&str]) -> Command {
 
 fn cargo_succeeds(tools: &Tools, step: &Step, words: &[&str]) -> Result<String, Error> {
     step.run(&mut cargo(tools, words))?.ok()
+}
+
+fn command_and_site(tools: &Tools) -> Result<(), Error> {
+    step("Compile the command raft-sim (cargo test --no-run)", |step| {
+        step.run(cargo(tools, &NATIVE_TESTS).args(["--no-run", "--test", "command"]))?.ok()
+    })?;
+    tools.site_with_go()
+}
+
+fn command_path(tools: &Tools) -> PathBuf {
+    tools.workspace.target().join("debug").join(programs::executable("raft-sim"))
 }
 
 fn no_std(tools: &Tools, step: &Step) -> Result<Verdict, Error> {
@@ -244,6 +262,10 @@ struct Row {
 /// Runs the chosen checks, each whatever became of those before it; `true` where all passed.
 pub(crate) fn run(tools: &Tools, chosen: &[&str]) -> bool {
     if chosen.contains(&"native") && chosen.contains(&"site") {
+        if chosen.contains(&"go") {
+            // The background build then includes Go's compiler. The check reports a failed installation.
+            drop(tools.go());
+        }
         tools.start_site_build();
     }
     let rows: Vec<Row> =

@@ -4,6 +4,7 @@
 //! - [`workspace`] knows where things are, [`step`] runs a piece of work and says how long it took.
 //! - [`toolchain`], [`programs`], [`apt`] and [`npm`] install what is missing; [`setup`] remembers what was looked at.
 //! - [`site`] builds `dist/`, skipping what [`stamp`] finds unchanged; [`sizes`] weighs it.
+//! - [`go`] finds or installs Go, and adds its compiler to the site.
 //! - [`release`] packs crates and site, and puts all that is given to others into `release/`; [`promises`] holds the crates to theirs.
 //! - [`http`] decides what a request is answered with, [`serve`] moves the bytes.
 //! - [`checks`] is `cargo xtask test`; [`counts`] reads how many tests ran.
@@ -14,6 +15,7 @@ mod args;
 mod checks;
 mod counts;
 mod error;
+mod go;
 mod http;
 mod npm;
 mod programs;

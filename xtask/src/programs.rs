@@ -68,7 +68,7 @@ pub(crate) fn path_with<'a>(dirs: impl IntoIterator<Item = &'a Path>) -> Result<
 }
 
 /// Shared by every checkout of the project, so that a second one starts quickly.
-fn cache_directory() -> Result<PathBuf, Error> {
+pub(crate) fn cache_directory() -> Result<PathBuf, Error> {
     let variable = |name: &str| std::env::var_os(name).filter(|value| !value.is_empty()).map(PathBuf::from);
     let base = if cfg!(windows) {
         variable("LOCALAPPDATA")

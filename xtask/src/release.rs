@@ -75,7 +75,7 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
         Some(revision) => promises::change_as_versioned(tools, revision)?,
         None => println!("The public API check is skipped. Enable it with `--since REV`."),
     }
-    tools.site()?;
+    tools.site_with_go()?;
     let package = workspace.scratch().join("npm");
     step("Pack the site for npm (npm pack)", |step| {
         empty(&package)?;

@@ -1,6 +1,7 @@
 //! What the project needs on this machine, each looked at once per run and installed when it is missing.
 
 use crate::error::Error;
+use crate::go::Go;
 use crate::step::step;
 use crate::toolchain::{self, BareMetal, Toolchain};
 use crate::workspace::Workspace;
@@ -23,6 +24,7 @@ pub(crate) struct Tools {
     wasm_bindgen: Memo<PathBuf>,
     wasm_pack: Memo<PathBuf>,
     browser: Memo<Browser>,
+    go: Memo<Go>,
     web_packages: Memo<()>,
     browser_test_packages: Memo<()>,
     engine: Memo<()>,
@@ -46,6 +48,7 @@ impl Tools {
             wasm_bindgen: Memo::new(),
             wasm_pack: Memo::new(),
             browser: Memo::new(),
+            go: Memo::new(),
             web_packages: Memo::new(),
             browser_test_packages: Memo::new(),
             engine: Memo::new(),
@@ -75,6 +78,10 @@ impl Tools {
     /// The directory of wasm-pack.
     pub(crate) fn wasm_pack(&self) -> Result<PathBuf, Error> {
         recall(&self.wasm_pack, || programs::cargo_program("wasm-pack", "wasm-pack", programs::WASM_PACK_VERSION))
+    }
+
+    pub(crate) fn go(&self) -> Result<Go, Error> {
+        recall(&self.go, Go::find_or_install)
     }
 
     pub(crate) fn web_packages(&self) -> Result<(), Error> {
@@ -132,6 +139,13 @@ impl Tools {
         self.await_site_build()?;
         recall(&self.site, || site::build(self))
     }
+
+    /// The site with Go's compiler, which tests and releases require.
+    pub(crate) fn site_with_go(&self) -> Result<(), Error> {
+        let go = self.go()?;
+        self.site()?;
+        go.add_to_site(&self.workspace)
+    }
 }
 
 fn find_browser() -> Option<Browser> {
@@ -153,6 +167,7 @@ pub(crate) fn everything(tools: &Tools, test: bool) -> Result<(), Error> {
         tools.bare_metal()?;
         tools.wasm_pack()?;
         tools.browser()?;
+        tools.go()?;
         tools.browser_test_packages()?;
     }
     Ok(())

@@ -1,6 +1,7 @@
 //! From the sources to dist/: compile the engine, write its glue, shrink it, bundle the page around it.
 
 use crate::error::Error;
+use crate::go;
 use crate::npm;
 use crate::setup::Tools;
 use crate::stamp::Stamp;
@@ -60,6 +61,7 @@ const MODULES: [Module; 3] = [
 pub(crate) fn build(tools: &Tools) -> Result<(), Error> {
     let engine_is_new = engine(tools)?;
     let page_is_new = page(tools)?;
+    go::add_to_site_if_possible(&tools.workspace);
     if !engine_is_new && !page_is_new {
         println!("The site is up to date.");
     }

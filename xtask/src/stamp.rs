@@ -9,7 +9,7 @@ use std::hash::{DefaultHasher, Hasher};
 use std::path::{Path, PathBuf};
 
 /// Directories that hold what tools made, never what people wrote.
-const NEVER_INPUTS: [&str; 3] = ["node_modules", "target", ".git"];
+const NEVER_INPUTS: [&str; 4] = ["node_modules", "target", ".git", crate::go::FOLDER];
 
 pub(crate) struct Stamp {
     file: PathBuf,
@@ -69,7 +69,7 @@ fn collect(path: &Path, files: &mut BTreeSet<PathBuf>) -> Result<(), Error> {
     } else if path.is_dir() {
         for entry in std::fs::read_dir(path).map_err(|cause| Error::file("list", path, cause))? {
             let entry = entry.map_err(|cause| Error::file("list", path, cause))?;
-            if !NEVER_INPUTS.iter().any(|name| entry.file_name() == *name) {
+            if !NEVER_INPUTS.iter().any(|name| entry.path().ends_with(name)) {
                 collect(&entry.path(), files)?;
             }
         }
