@@ -10,9 +10,11 @@
 //   rest     paused, and playing while nobody sees it: no animation frame, no processor
 //   memory   of wasm and page over some minutes of play (--minutes, 10 if left out)
 //   first    from a cold start at a quarter of the processor's speed to a cluster that moves
+//   recording  time and memory for opening a trace of 200,000 events
 // With --check a figure over its budget ends in failure.
 import { frames, logs } from './bench-frames.mjs';
 import { machine } from './bench-measure.mjs';
+import { recording } from './bench-recording.mjs';
 import { fast, first, memory, rest, seek } from './bench-run.mjs';
 import { searching } from './bench-searching.mjs';
 import { withSite } from './site.mjs';
@@ -35,6 +37,7 @@ const PARTS = {
   fast: (browser, address) => fast(browser, address, seconds),
   rest: (browser, address) => rest(browser, address, seconds),
   first,
+  recording,
   memory: (browser, address) => memory(browser, address, minutes),
 };
 const wanted = option('only', Object.keys(PARTS).join(',')).split(',');

@@ -331,6 +331,7 @@ const DEFINED: readonly Defined[] = [
     run: (ui) => ui.emit('copyLink'),
   },
   { id: 'share', group: 'page', keys: ['o'], refusal: always, run: (ui) => ui.toggle('share') },
+  { id: 'open-trace', group: 'page', keys: ['O'], refusal: always, run: (ui) => ui.emit('openFiles') },
   { id: 'print', group: 'page', keys: ['Mod+p'], refusal: always, run: (ui) => ui.emit('print') },
   { id: 'search', group: 'page', keys: ['/', 'Mod+k'], refusal: always, run: (ui) => ui.toggle('search') },
   {

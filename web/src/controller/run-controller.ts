@@ -214,7 +214,7 @@ export abstract class RunController {
   }
 
   get sceneTitle(): string | undefined {
-    return (this.recording ?? this.started).title;
+    return this.recording ? undefined : this.started.title;
   }
 
   scenario(): Scenario {

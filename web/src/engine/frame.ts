@@ -25,6 +25,7 @@ export class Frame {
   private entries = 0;
   private links = 0;
   private followers = 0;
+  private unknowns = 0;
 
   /** Looks at the records behind `pointer`, the address of the header. */
   read(buffer: ArrayBuffer, pointer: number): this {
@@ -53,7 +54,13 @@ export class Frame {
     this.entries = at(HEADER.entriesPtr) >>> 2;
     this.links = at(HEADER.linksPtr) >>> 2;
     this.followers = at(HEADER.followersPtr) >>> 2;
+    this.unknowns = at(HEADER.lanes - 1) >>> 2;
     return this;
+  }
+
+  /** The UNKNOWN bits of a recorded server; 0 in a simulation. */
+  unknown(which: number): number {
+    return this.unknowns && this.at(this.unknowns + which);
   }
 
   /** A lane of a server: `which` counts from 0, `lane` is one of SERVER. */

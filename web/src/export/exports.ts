@@ -159,6 +159,6 @@ export class Exports {
 
   private name(what: string, ending: string): string {
     const { sceneTitle, seed, live } = this.ui;
-    return momentName(sceneTitle, this.ui.recording ? null : seed, live?.cluster.timeUs ?? 0, what, ending);
+    return momentName(this.ui.recording?.title ?? sceneTitle, this.ui.recording ? null : seed, live?.cluster.timeUs ?? 0, what, ending);
   }
 }

@@ -53,6 +53,7 @@ export class Setup {
         })}
       </div>
       <button type="button" data-part="theme" @click=${() => ui.element.setAttribute('theme', NEXT_THEME[ui.themeName])}>${SWITCHES.theme[ui.themeName]}</button>
+      <span @click=${this.close}>${actionButton(ui, 'open-trace')}</span>
     </div>`;
   }
 

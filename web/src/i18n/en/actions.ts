@@ -39,6 +39,7 @@ export const ACTION_TEXTS = spoken('actions', {
   'fresh-seed': ['New seed', 'start a run with a new seed'],
   hunt: ['Find a violation', 'search for an order of events that breaks Raft, with rules switched off'],
   'copy-link': ['Copy link', 'copy a link to this moment'],
+  'open-trace': ['Open a trace', 'check the trace or logs of your own Raft'],
   print: ['Print', 'print the stage, logs and diagram'],
   share: ['Share', 'save, share and open runs'],
   search: ['Search', 'find anything on this page'],

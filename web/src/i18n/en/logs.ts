@@ -26,7 +26,7 @@ export const LOGS = spoken('logs', {
     crashed: 'down',
     /** A follower is called nothing. */
     roles: { pre_candidate: 'pre-vote', candidate: 'candidate', leader: 'leader' },
-    knows: (term: number, commit: number, applied: number) => `currentTerm ${term}, commitIndex ${commit}, lastApplied ${applied}`,
+    knows: (term: number, commit: number, applied: number | string) => `currentTerm ${term}, commitIndex ${commit}, lastApplied ${applied}`,
     disk: (term: number) => `down: state on disk, currentTerm ${term}`,
     behind: (last: number) => `its last entry has index ${last}, further to the left`,
     snapshot: (index: number) => `a snapshot covers the log up to index ${index}`,

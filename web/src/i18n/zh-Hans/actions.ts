@@ -38,6 +38,7 @@ export const actions: Catalogue['actions'] = {
   'fresh-seed': ['换种子', '用新的种子开始一次运行'],
   hunt: ['寻找反例', '关闭一些规则，找出能破坏 Raft 的事件序列'],
   'copy-link': ['复制链接', '复制指向这一时刻的链接'],
+  'open-trace': ['打开轨迹', '检查你自己的 Raft 的轨迹或日志'],
   print: ['打印', '把这一刻印在纸上：舞台、日志和时空图'],
   share: ['分享', '保存、分享和打开运行'],
   search: ['搜索', '查找本页上的任何内容'],

@@ -28,7 +28,7 @@ export class Scenes {
     ui.subscribe({
       openScene: (name) => this.library.want().then((library) => library?.play(name)),
       showFirstScreen: () => this.firstScreen.want().then((screen) => screen?.show(true)),
-      pageHidden: () => this.storesVisit && storeVisit(() => localStorage, () => (this.firstScreen.part?.shown ? '' : ui.speed + ui.linkFragment())),
+      pageHidden: () => this.storesVisit && !ui.recording && storeVisit(() => localStorage, () => (this.firstScreen.part?.shown ? '' : ui.speed + ui.linkFragment())),
     });
   }
 
@@ -36,6 +36,7 @@ export class Scenes {
   first(): Promise<unknown> | undefined {
     const { element, ownsPage } = this.ui;
     if (!element.hasAttribute('first-screen') || element.getAttribute('scenario') || element.matches('[src],[readonly]')) return undefined;
+    if (ownsPage && /[?&]trace\b/.test(location.search)) return undefined;
     this.storesVisit = ownsPage;
     if (ownsPage && location.hash) return undefined;
     const visit = ownsPage && lastVisit(() => localStorage);
@@ -61,7 +62,7 @@ export class Scenes {
     const { ui, library } = this;
     const { sceneTitle } = ui;
     const next = library.part?.story.nextButton();
-    if (!sceneTitle || ui.recording || (ui.layoutMode !== 'full' && !next)) return nothing;
+    if (!sceneTitle || (ui.layoutMode !== 'full' && !next)) return nothing;
     const button = (name: 'again' | 'leave'): TemplateResult =>
       html`<button type="button" class="plain" data-part=${`scene-${name}`} @click=${() => library.want().then((it) => it?.[name]())}>${WORDS.scenes[name]}</button>`;
     return html`<div class="scene-bar" part="scene"><b>${WORDS.scenes.title(sceneTitle)}</b>${next}${ui.live?.bounds.readonly ? nothing : [button('again'), button('leave')]}</div>`;

@@ -19,6 +19,7 @@ export interface LogServer {
   readonly current_term: number;
   readonly commit_index: number;
   readonly last_applied: number;
+  readonly appliedUnknown?: boolean;
   readonly durable_index: number;
   readonly last_index: number;
   /** The last index that its snapshot stands for; 0 without one. */
@@ -127,7 +128,7 @@ export function cellLabel(marks: number, index: number, entry: EntryState | unde
 /** What a server's row is called for those who do not see it. */
 export function rowLabel(server: LogServer, known: Known | undefined): string {
   const words = LOGS.row;
-  const what = server.up ? words.knows(server.current_term, server.commit_index, server.last_applied) : words.disk(server.current_term);
+  const what = server.up ? words.knows(server.current_term, server.commit_index, server.appliedUnknown ? '?' : server.last_applied) : words.disk(server.current_term);
   const base = server.snapshot_index > 0 ? words.snapshot(server.snapshot_index) : '';
   return [what, base, known ? words.known(known.by, known.match, known.next) : ''].filter(Boolean).join(WORDS.sign.semicolon);
 }

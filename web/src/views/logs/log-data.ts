@@ -1,5 +1,6 @@
 import type { Frame } from '../../engine/frame';
 import { FOLLOWER, SERVER } from '../../engine/frame-layout';
+import { UNKNOWN } from '../../engine/recording/types';
 import { ROLES } from '../../stage/scene';
 import type { LogServer } from './cells';
 import type { Range } from './columns';
@@ -64,6 +65,7 @@ function serversOf(frame: Frame): LogServer[] {
       current_term: lane(SERVER.term),
       commit_index: lane(SERVER.commitIndex),
       last_applied: lane(SERVER.lastApplied),
+      appliedUnknown: (frame.unknown(which) & UNKNOWN.applied) !== 0,
       durable_index: lane(SERVER.durableIndex),
       last_index: lane(SERVER.lastIndex),
       snapshot_index: lane(SERVER.snapshotIndex),

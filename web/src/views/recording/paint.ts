@@ -32,7 +32,10 @@ export function recordingPainter(run: RecordedRun): typeof paint {
     paint(ctx, Object.create(scene, { messages: { value: messages } }) as Scene, layout, colours, marks);
     for (const message of inferred) paintInferred(ctx, scene, message, layout, colours);
     for (const message of unknown) paintUnknownMessage(ctx, message, unknown.length <= FATE_LABELS_MAX, layout, colours);
-    for (let at = 0; at < scene.servers.count; at += 1) paintServerNotes(ctx, scene.servers.at(at), run.recordedServer(at + 1), names[at], layout, colours);
+    for (let at = 0; at < scene.servers.count; at += 1) {
+      const bits = run.look().unknown(at);
+      paintServerNotes(ctx, scene.servers.at(at), bits & UNKNOWN.silent ? run.recordedServer(at + 1) : { unknown: bits, silent_since_ms: null }, names[at], layout, colours);
+    }
   };
 }
 

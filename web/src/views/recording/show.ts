@@ -41,6 +41,8 @@ export interface ShowOptions {
 export function showRecording(ui: UiController, run: RecordedRun, options: ShowOptions): void {
   const left = ui.recentRun();
   if (left) keep(() => localStorage, left);
+  // Closing the page later must not lose the simulation.
+  ui.emit('pageHidden');
   ui.recording?.dispose();
   for (const sheet of [checksStyle, style]) adopt(ui.renderRoot, sheet);
   run.sources = options.sources;

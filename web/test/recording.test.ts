@@ -1,0 +1,43 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { nextSpeed, sliderToSpeed } from '../src/engine/player';
+import { isScenario } from '../src/storage/file';
+import { SourceText } from '../src/storage/source-text';
+
+function read(bytes: Uint8Array, chunk: number): SourceText {
+  const text = new SourceText();
+  text.startFile('a.log');
+  for (let at = 0; at < bytes.length; at += chunk) text.push(bytes.subarray(at, at + chunk), at + chunk >= bytes.length);
+  return text;
+}
+
+test('lines keep their numbers in every encoding, line ending and chunk size', () => {
+  const lines = ['first', '', 'Vote 领导者 (a.*)', 'last vote'];
+  for (const ending of ['\n', '\r\n']) {
+    for (const whole of [lines.join(ending), `\ufeff${lines.join(ending)}${ending}`]) {
+      for (const bytes of [Buffer.from(whole), Buffer.from(whole, 'utf16le'), Buffer.from(whole, 'utf16le').swap16()]) {
+        for (const chunk of [2, 3, 7, 1_000]) {
+          const text = read(bytes, chunk);
+          assert.deepEqual([1, 2, 3, 4, 5].map((line) => text.line({ file: 0, line })), [...lines, undefined]);
+          assert.deepEqual([...text.search('VOTE')].flat().map(({ line }) => line), [3, 4]);
+          assert.deepEqual([...text.search('.*')].flat(), [{ file: 0, line: 3 }]);
+        }
+      }
+    }
+  }
+});
+
+test('scenarios, broken ones included, are told from traces and logs by content', async () => {
+  for (const text of ['{"version":1}\n', '{\n  "options": {}\n}\n', '{"version":1', '[]', '{"version":1,"options":{}\n}', '{"options":{}\n,"version":1}', '{"inputs":[\n{"at_us":1}\n]}']) {
+    assert.equal(await isScenario(new Blob([text])), true, text);
+  }
+  for (const text of ['{"raft_trace":1}', '{"us":1}\r\n{"us":2}', '{"us":1}\nPASS', '=== RUN\n{"raft_trace":1}', '[INFO] raft', '[1] up', '{S1} up']) {
+    assert.equal(await isScenario(new Blob([text])), false, text);
+  }
+});
+
+test('the slider and the keys reach the lower speed limit of a recording', () => {
+  assert.equal(sliderToSpeed(0, 1e-5), 1e-5);
+  assert.equal(nextSpeed(0.001, false, 1e-5), 0.0005);
+  assert.equal(nextSpeed(0.001, false), 0.001);
+});
