@@ -1,0 +1,48 @@
+// Package labgob is encoding/gob with a warning about fields that gob skips.
+package labgob
+
+import (
+	"encoding/gob"
+	"io"
+	"log"
+	"reflect"
+)
+
+type LabEncoder struct{ gob *gob.Encoder }
+type LabDecoder struct{ gob *gob.Decoder }
+
+func NewEncoder(w io.Writer) *LabEncoder { return &LabEncoder{gob.NewEncoder(w)} }
+func NewDecoder(r io.Reader) *LabDecoder { return &LabDecoder{gob.NewDecoder(r)} }
+
+func (e *LabEncoder) Encode(value any) error {
+	CheckFields(reflect.TypeOf(value))
+	return e.gob.Encode(value)
+}
+
+func (e *LabEncoder) EncodeValue(value reflect.Value) error { return e.Encode(value.Interface()) }
+func (d *LabDecoder) Decode(value any) error                { return d.gob.Decode(value) }
+
+func Register(value any)                  { gob.Register(value) }
+func RegisterName(name string, value any) { gob.RegisterName(name, value) }
+
+var checked = map[reflect.Type]bool{}
+
+// CheckFields warns once about each unexported field in a type.
+func CheckFields(t reflect.Type) {
+	if t == nil || checked[t] || t.PkgPath() == "time" {
+		return
+	}
+	checked[t] = true
+	switch t.Kind() {
+	case reflect.Struct:
+		for i := range t.NumField() {
+			if field := t.Field(i); field.IsExported() {
+				CheckFields(field.Type)
+			} else {
+				log.Printf("labgob: the lower-case field %s of %s is neither sent nor saved", field.Name, t.Name())
+			}
+		}
+	case reflect.Slice, reflect.Array, reflect.Pointer, reflect.Map:
+		CheckFields(t.Elem())
+	}
+}
