@@ -7,7 +7,7 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, Entries, EntryId, Index, Log, ServerId, Term, Time};
 
-use super::committed_log::UNKNOWN;
+use super::committed_log::{OwnLog, UNKNOWN};
 use super::durability::{OnDisk, Promise};
 use super::{Check, Checkers, Disks, Property, ServerShadow, Violation};
 use crate::util::index_of;
@@ -55,6 +55,39 @@ impl Checkers {
     /// A leader may find anything committed by counting: that rule is not followed, and the trace says so.
     pub(crate) const fn without_own_term_commit(&mut self) {
         self.own_term_commit = false;
+    }
+
+    /// Repeats a rejected change of a server's log without checking who may make it, so that the checks can continue.
+    pub(crate) fn forced(&mut self, server: ServerId, change: impl FnOnce(&mut Self) -> Check) -> Check {
+        let unseen = std::mem::replace(&mut self.unseen, UNKNOWN);
+        let ghost = &mut self.ghosts[index_of(server)];
+        let role = (std::mem::replace(&mut ghost.term, UNKNOWN), ghost.leads.take());
+        let check = change(self);
+        let ghost = &mut self.ghosts[index_of(server)];
+        ((ghost.term, ghost.leads), self.unseen) = (role, unseen);
+        check
+    }
+
+    /// Replaces a server's log, as a restart does.
+    pub(crate) fn told_log(&mut self, now: Time, server: ServerId, log: &Log) -> Check {
+        self.ghosts[index_of(server)].log = OwnLog::default();
+        self.rests_on(now, server, log.base(), log)
+    }
+
+    /// Completes a leader's commit that lacks a quorum.
+    pub(crate) fn told_commit_without_quorum(&mut self, now: Time, server: ServerId, index: Index) -> Check {
+        self.committed_in(now, self.ghosts[index_of(server)].term, index)
+    }
+
+    /// Whether the servers that `count` are a quorum of the configuration that `server` uses.
+    pub(crate) fn is_quorum(
+        &self,
+        server: ServerId,
+        from: ConfigurationFrom,
+        count: &dyn Fn(ServerId) -> bool,
+    ) -> bool {
+        let reached = |members: &Configuration| members.tally(count).reached();
+        self.ghosts.get(index_of(server)).is_some_and(|ghost| reached(ghost.effective_configuration(from, reached).1))
     }
 
     /// A server is in this term now, and leads no more.

@@ -3,13 +3,15 @@
 mod clients;
 mod disks;
 mod initial;
+mod recovery;
 
 use std::collections::BTreeMap;
 
 use raft_core::{Configuration, Entries, Entry, EntryId, Index, Log, Payload, ServerId, Term, Time};
 
-use disks::{Committed, Committing, Known};
+use disks::{Committed, Known};
 use initial::{beginning, covered_by_snapshots};
+use recovery::Recovery;
 
 use super::log_tree::{Place, START};
 use super::report::Evidence;
@@ -49,6 +51,7 @@ pub(super) struct TraceChecker {
     pub(super) moments: ServerStates,
     keeps: bool,
     pub(super) evidence: Option<Evidence>,
+    pub(super) recovery: Recovery,
 }
 
 impl TraceChecker {
@@ -92,6 +95,7 @@ impl TraceChecker {
             moments: ServerStates::default(),
             keeps,
             evidence: None,
+            recovery: Recovery::default(),
         };
         if !header.own_term_commit {
             judge.checkers.without_own_term_commit();
@@ -154,6 +158,20 @@ impl TraceChecker {
         self.states.len()
     }
 
+    pub(super) fn state(&self, server: ServerId) -> Option<&ServerState> {
+        self.states.get(index_of(server))
+    }
+
+    /// The highest index that any server has committed.
+    pub(super) fn committed(&self) -> Index {
+        self.committed.last()
+    }
+
+    /// Whether the servers that `count` are a quorum for `server`.
+    pub(super) fn is_quorum(&self, server: ServerId, count: &dyn Fn(ServerId) -> bool) -> bool {
+        self.checkers.is_quorum(server, self.configuration_from, count)
+    }
+
     /// Asks the checkers, with what the disks hold, unless they have found something already.
     fn ask(&mut self, what: impl FnOnce(&mut Checkers, &Known<'_>) -> Check) -> Check {
         if self.evidence.is_some() {
@@ -167,6 +185,9 @@ impl TraceChecker {
     /// Keeps the first violation, with the lines that belong to it.
     fn look(&mut self, line: u64, check: Check) {
         let Err(violation) = check else { return };
+        if !self.recovery.is_new(violation.property) {
+            return;
+        }
         let mut lines: Vec<u64> = violation.terms.iter().filter_map(|term| self.won.get(term).copied()).collect();
         lines.extend(violation.indexes.iter().filter_map(|&index| self.committed.line(index)));
         for &server in &violation.servers {
@@ -179,7 +200,7 @@ impl TraceChecker {
         lines.push(line);
         lines.sort_unstable();
         lines.dedup();
-        self.evidence = Some(Evidence { line, violation: *violation, lines });
+        self.keep(Evidence { line, violation: *violation, lines });
     }
 
     fn known(&self, field: &str, server: ServerId) -> Taken {
@@ -289,20 +310,12 @@ impl TraceChecker {
             TraceEvent::Commit(_, index) if index == state.commit => Ok(()),
             TraceEvent::Commit(_, index) => {
                 self.states[index_of(id)].commit = index;
-                let check = self.ask(|checkers, disks| {
-                    // What is committed by this line is on disks as what it was before: entries of a log.
-                    let disks = Committing { disks, last: state.last, index };
-                    checkers.told_commit(now, id, index, configuration_from, &disks)
-                });
-                if check.is_ok() && self.judges() {
-                    self.commit(line, state.last, index);
-                }
-                check
+                self.check_commit(line, now, id, index)
             }
             TraceEvent::Apply { index, term, state: digest, .. } => {
                 let digest = self.digest(digest)?;
                 self.states[index_of(id)].applied = index;
-                let check = self.ask(|checkers, _| {
+                let check = self.ask_logs(|checkers, _| {
                     checkers.told_apply(now, id, index, term)?;
                     digest.map_or(Ok(()), |digest| checkers.told_state(now, id, index, digest))
                 });
@@ -323,7 +336,7 @@ impl TraceChecker {
             TraceEvent::Save(_, disk) => {
                 self.write(id, disk)?;
                 match disk.last {
-                    Some(last) => self.ask(|checkers, disks| checkers.saved(now, id, last, disks)),
+                    Some(last) => self.ask_logs(|checkers, disks| checkers.saved(now, id, last, disks)),
                     None => Ok(()),
                 }
             }
@@ -421,7 +434,7 @@ impl TraceChecker {
                 members = Some(configuration.clone());
             }
         }
-        let check = self.ask(|checkers, _| {
+        let write = |checkers: &mut Checkers| {
             if entries.is_empty() {
                 return checkers.told_append(now, id, from, &Entries::NONE);
             }
@@ -432,7 +445,9 @@ impl TraceChecker {
                 next = next.plus(run.len() as u64);
             }
             Ok(())
-        });
+        };
+        let check = self.ask_logs(|checkers, _| write(checkers));
+        let check = self.recover_log(line, id, check, &write);
         // Behind a hole nothing can stand, which the checkers have found by now.
         if let Some(before) = self.moments.forest.at(state.last, from.previous()) {
             self.states[index_of(id)].last = self.grow(before, from, entries, line);
@@ -448,7 +463,9 @@ impl TraceChecker {
         if last == EntryId::START {
             return Err(invalid_field("last", "[0, 0]", "an entry, as [index, term]"));
         }
-        let check = self.ask(|checkers, _| checkers.told_snapshot(now, id, last));
+        let write = |checkers: &mut Checkers| checkers.told_snapshot(now, id, last);
+        let check = self.ask_logs(|checkers, _| write(checkers));
+        let check = self.recover_log(line, id, check, &write);
         let state = self.states[index_of(id)];
         let place = self.base(last, line);
         let stays = self.moments.forest.at(state.last, last.index).is_some_and(|at| self.moments.forest.id(at) == last);
@@ -509,7 +526,7 @@ impl TraceChecker {
             return Err(invalid_field("snapshot", found, "an entry of the log that the server starts with"));
         }
         let (term, vote) = disk.term.unwrap_or((state.disk_term, state.disk_vote));
-        let log: Log = forest.log(base, last);
+        let log = if self.recovery.logs_lost { Log::after(EntryId::START) } else { forest.log(base, last) };
         let is_other = last != state.disk_last;
         self.states[index_of(id)] = ServerState {
             role: ServerRole::Follower,
@@ -523,9 +540,9 @@ impl TraceChecker {
             disk_term: term,
             disk_vote: vote,
         };
-        Ok(self.ask(|checkers, disks| {
-            checkers.started(now, id, term, &log)?;
-            if is_other { checkers.disk_changed(now, id, disks) } else { Ok(()) }
-        }))
+        let check = self.ask(|checkers, _| checkers.started(now, id, term, &log));
+        let check = self.recover_log(line, id, check, &|checkers| checkers.told_log(now, id, &log));
+        self.look(line, check);
+        Ok(if is_other { self.ask_logs(|checkers, disks| checkers.disk_changed(now, id, disks)) } else { Ok(()) })
     }
 }

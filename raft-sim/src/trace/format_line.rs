@@ -9,15 +9,19 @@ use crate::checkers::linearizability::OperationKind;
 use crate::util::kv_store::Operation;
 use crate::world::trace_event::{Header, Line, OnDisk, TraceEvent};
 
-/// The version that is written and read.
+/// The version that is written unless a trace needs the additions of version 2.
 pub const VERSION: u64 = 1;
 
 impl Header {
     /// As a line, without its end.
     #[must_use]
     pub fn to_json(&self) -> String {
+        self.json(VERSION).end()
+    }
+
+    pub(super) fn json(&self, version: u64) -> Json {
         let mut json = Json::new();
-        json.number("raft_trace", VERSION);
+        json.number("raft_trace", version);
         json.number("servers", self.servers.into());
         if let Some(configuration) = &self.configuration {
             json.key("configuration");
@@ -31,7 +35,7 @@ impl Header {
         if !self.about.is_empty() {
             json.text("about", &self.about);
         }
-        json.end()
+        json
     }
 }
 
@@ -51,14 +55,14 @@ impl Line {
 }
 
 /// An object that is being written.
-struct Json(String);
+pub(super) struct Json(String);
 
 impl Json {
-    fn new() -> Self {
+    pub(super) fn new() -> Self {
         Self("{".to_owned())
     }
 
-    fn end(mut self) -> String {
+    pub(super) fn end(mut self) -> String {
         self.0.push('}');
         self.0
     }
@@ -69,7 +73,7 @@ impl Json {
         }
     }
 
-    fn key(&mut self, name: &str) {
+    pub(super) fn key(&mut self, name: &str) {
         self.separate();
         // Writing to a text does not fail.
         let _ = write!(self.0, "\"{name}\":");
@@ -79,39 +83,39 @@ impl Json {
         let _ = write!(self.0, "{number}");
     }
 
-    fn quoted(&mut self, text: &str) {
+    pub(super) fn quoted(&mut self, text: &str) {
         // A text can always be written.
         self.0 += &serde_json::to_string(text).unwrap_or_default();
     }
 
-    fn number(&mut self, name: &str, number: u64) {
+    pub(super) fn number(&mut self, name: &str, number: u64) {
         self.key(name);
         self.plain(number);
     }
 
-    fn text(&mut self, name: &str, text: &str) {
+    pub(super) fn text(&mut self, name: &str, text: &str) {
         self.key(name);
         self.quoted(text);
     }
 
-    fn truth(&mut self, name: &str, truth: bool) {
+    pub(super) fn truth(&mut self, name: &str, truth: bool) {
         self.key(name);
         self.0 += if truth { "true" } else { "false" };
     }
 
-    fn given(&mut self, name: &str, number: Option<u64>) {
+    pub(super) fn given(&mut self, name: &str, number: Option<u64>) {
         if let Some(number) = number {
             self.number(name, number);
         }
     }
 
-    fn given_text(&mut self, name: &str, text: Option<&str>) {
+    pub(super) fn given_text(&mut self, name: &str, text: Option<&str>) {
         if let Some(text) = text {
             self.text(name, text);
         }
     }
 
-    fn list<T>(&mut self, items: &[T], each: impl Fn(&mut Self, &T)) {
+    pub(super) fn list<T>(&mut self, items: &[T], each: impl Fn(&mut Self, &T)) {
         self.0.push('[');
         for (at, item) in items.iter().enumerate() {
             if at > 0 {
@@ -194,7 +198,7 @@ impl Json {
         self.number("sequence", sequence);
     }
 
-    fn fact(&mut self, fact: &TraceEvent) {
+    pub(super) fn fact(&mut self, fact: &TraceEvent) {
         match fact {
             TraceEvent::Join(_) | TraceEvent::Candidate(_) | TraceEvent::StepDown(_) => {}
             TraceEvent::Begin(_, begin) => {

@@ -7,24 +7,43 @@
 //! - [`Header`] and [`Line`] are what stands in a trace, with all kinds of [`TraceEvent`].
 //! - [`Reader`] takes lines; [`read`] feeds it from a file. Both keep within [`Limits`].
 //! - [`TraceReport`] is what came of it: a [`Verdict`] for each property, the evidence, and the [`ServerStates`] to look at.
+//! - [`Loader`] reads files of any [`Format`]. [`TraceCheck`] orders their events by causes and finds every violated property.
+//!   The result is a [`Trace`].
+//! - [`OrderedCheck`] runs the same checks on a trace that is in order and still growing.
 
 mod checker;
+mod convert;
+mod events;
 mod format_line;
-mod log_tree;
+mod load;
+mod loaded;
+pub(crate) mod log_tree;
+mod order;
+mod ordered_check;
 mod parse_line;
 mod reader;
 mod report;
-mod server_states;
+pub(crate) mod server_states;
 mod syntax;
+mod verdicts;
+mod version_2;
 
 use raft_core::Command;
 
 pub use crate::deprecated::trace_names::*;
 pub use crate::world::trace_event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
+pub use convert::Format;
+pub use events::{Event, Source};
 pub use format_line::VERSION;
+pub use load::{Decoder, LoadError, LoadErrorKind, LoadOptions, Loader, Skipped};
+pub use loaded::Trace;
+pub use order::TraceCheck;
+pub use ordered_check::{Finding, OrderedCheck};
 pub use reader::{Limits, OnError, Reader, TraceError, read};
 pub use report::{Evidence, LeftOut, TraceReport, Verdict};
 pub use server_states::{LogEntry, ServerRole, ServerState, ServerStates};
+pub use verdicts::{Gap, Outcome, PropertyVerdict};
+pub use version_2::Content;
 
 use crate::checkers::linearizability::OperationKind;
 
@@ -41,6 +60,6 @@ fn command_of(text: &str) -> Command {
 }
 
 /// The text of such a command.
-fn text_of(command: &Command) -> Option<&str> {
+pub(crate) fn text_of(command: &Command) -> Option<&str> {
     std::str::from_utf8(command.bytes().strip_prefix(&PLAIN)?).ok()
 }

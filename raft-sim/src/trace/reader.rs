@@ -33,6 +33,8 @@ impl Limits {
     /// For a page: lines of 100 kB, 50 MB, 500,000 lines with 200,000 entries. What each server was at each line takes
     /// 60 MB at most then.
     pub const SMALL: Self = Self { line_bytes: 100_000, bytes: 50_000_000, lines: 500_000, entries: 200_000 };
+    /// For a [`Loader`](super::Loader) in 256 MiB of memory: 100 MiB of text and 1,000,000 events, with room for other lines.
+    pub const PAGE: Self = Self { line_bytes: 1_000_000, bytes: 100 << 20, lines: 1_100_000, entries: 1_000_000 };
 }
 
 impl Default for Limits {
@@ -130,7 +132,9 @@ enum Stage {
     Judges(Header, Box<TraceChecker>),
 }
 
-/// Takes the lines of a trace.
+/// Checks a trace of version 1 in its written order, up to the first violation, without keeping its events.
+///
+/// For other formats and for unsynchronized clocks, use a [`Loader`](super::Loader).
 pub struct Reader {
     limits: Limits,
     on_error: OnError,
@@ -207,7 +211,7 @@ impl Reader {
             }
             Ok(Err(wrong)) => self.wrong(wrong.into()),
             Err(error) if !terminated && syntax::is_cut_off(text, &error) => {
-                self.skip(self.line, &"the last line is cut off, as when the writing process is killed");
+                self.skip(self.line, &syntax::CUT_OFF);
                 Ok(())
             }
             Err(error) => self.wrong(no_json(error)),
@@ -390,7 +394,7 @@ impl Reader {
     }
 }
 
-fn checked_header(header: Header) -> Result<Header, Box<FieldError>> {
+pub(super) fn checked_header(header: Header) -> Result<Header, Box<FieldError>> {
     check_range("servers", header.servers.into(), 1, Scenario::SERVERS_MAX.into())?;
     for server in header.configuration.iter().flat_map(raft_core::Configuration::members) {
         check_range("configuration", server.0.into(), 1, header.servers.into())?;
@@ -402,7 +406,7 @@ fn checked_header(header: Header) -> Result<Header, Box<FieldError>> {
 }
 
 /// Whether a server can begin like that; what several of them come to together the checkers see.
-fn check_begin(
+pub(super) fn check_begin(
     header: &Header,
     begins: &[(u64, Time, ServerId, Begin)],
     server: ServerId,

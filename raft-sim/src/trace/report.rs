@@ -73,13 +73,13 @@ pub struct TraceReport {
 
 /// What a trace must say for a property to be looked at: any of these, or it is always looked at; and with each of those
 /// it is looked at in one more respect.
-struct Needs {
-    any: &'static [Observed],
-    all: &'static [Observed],
-    more: &'static [(Observed, &'static str)],
+pub(super) struct Needs {
+    pub(super) any: &'static [Observed],
+    pub(super) all: &'static [Observed],
+    pub(super) more: &'static [(Observed, &'static str)],
 }
 
-const fn needs(property: Property) -> Needs {
+pub(super) const fn needs(property: Property) -> Needs {
     use Observed::{Acknowledge, Apply, Client, Configuration, Progress, Read, Save, Send, State, Vote};
     let (any, all, more): (&'static [Observed], &'static [Observed], &'static [(Observed, &'static str)]) =
         match property {

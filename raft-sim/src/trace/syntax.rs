@@ -4,6 +4,9 @@ use serde_json::Error;
 
 use crate::format::value::quoted;
 
+/// The reason for skipping an incomplete last line.
+pub(super) const CUT_OFF: &str = "the last line is cut off, as when the writing process is killed";
+
 /// Whether `text` is the beginning of a JSON object whose end is missing.
 pub(super) fn is_cut_off(text: &[u8], error: &Error) -> bool {
     error.is_eof() && text.trim_ascii_start().starts_with(b"{")

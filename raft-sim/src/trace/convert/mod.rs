@@ -1,0 +1,117 @@
+//! The formats, their detection and their converters. `docs/trace-formats.md` describes them.
+//!
+//! A converter must not cause a violation: what a format leaves open is omitted or marked as assumed.
+
+mod builder;
+mod etcd_log;
+mod etcd_tla;
+mod faultline;
+mod hashicorp;
+mod json;
+mod moirae;
+mod raft_trace;
+mod state_lines;
+mod text;
+mod time;
+
+use serde::Serialize;
+
+pub(super) use builder::Builder;
+pub(super) use json::{is_cut_off, parse_json};
+pub(super) use text::matched_line;
+
+use super::LoadError;
+use super::version_2::FullHeader;
+
+/// A format of traces or logs.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Format {
+    /// `raft_trace` 1 or 2.
+    RaftTrace,
+    /// One line with a server's whole state per change.
+    StateLines,
+    /// The trace that etcd/raft writes for its TLA+ specification.
+    EtcdTla,
+    /// A trace of the simulator moirae.
+    Moirae,
+    /// A trace of the simulator faultline.
+    Faultline,
+    /// The ordinary log of etcd/raft or raft-rs.
+    EtcdLog,
+    /// The ordinary log of hashicorp/raft.
+    Hashicorp,
+    /// Lines with a time and a server.
+    Text,
+}
+
+/// Turns the lines of one format into events.
+pub(super) trait Converter {
+    /// Converts a line that is not blank. Returns `false` for other output.
+    fn line(&mut self, line: &[u8], out: &mut Builder) -> Result<bool, LoadError>;
+
+    /// Completes the events after the last file, and returns their header. The default suits ordinary logs.
+    fn finish(self: Box<Self>, out: &mut Builder) -> Result<FullHeader, LoadError> {
+        out.sort_servers();
+        out.header()
+    }
+}
+
+impl Format {
+    /// All formats with their names. Detection prefers the earlier ones.
+    pub const ALL: &'static [(&'static str, Self)] = &[
+        ("raft_trace", Self::RaftTrace),
+        ("state_lines", Self::StateLines),
+        ("etcd_tla", Self::EtcdTla),
+        ("moirae", Self::Moirae),
+        ("faultline", Self::Faultline),
+        ("etcd_log", Self::EtcdLog),
+        ("hashicorp", Self::Hashicorp),
+        ("text", Self::Text),
+    ];
+
+    /// Its name in [`ALL`](Self::ALL).
+    #[must_use]
+    pub fn name(self) -> &'static str {
+        Self::ALL.iter().find(|(_, known)| *known == self).map_or("", |(name, _)| name)
+    }
+
+    pub(super) const fn is_json(self) -> bool {
+        !matches!(self, Self::EtcdLog | Self::Hashicorp | Self::Text)
+    }
+
+    /// The format of `line`, if it replaces the `current` one. Logs often surround a trace, so only they are replaced.
+    pub(super) fn detect(line: &[u8], current: Option<Self>) -> Option<Self> {
+        if current.is_some_and(Self::is_json) {
+            return None;
+        }
+        let line = text::plain(line);
+        let is_json = line.contains('"');
+        let has = |parts: &[&str]| is_json && parts.iter().all(|part| line.contains(part));
+        let mut preferred = Self::ALL.iter().map(|&(_, format)| format).take_while(|&format| Some(format) != current);
+        preferred.find(|format| match format {
+            Self::RaftTrace => has(&["\"raft_trace\""]) || has(&["\"time_us\"", "\"event\""]),
+            Self::StateLines => has(&["\"me\"", "\"of\"", "\"log\""]),
+            Self::EtcdTla => has(&["\"nid\"", "\"state\"", "\"role\""]),
+            Self::Moirae => has(&["\"header\"", "\"kind\"", "\"seed\"", "\"nodes\""]),
+            Self::Faultline => has(&["\"faultline_trace\""]),
+            Self::EtcdLog => etcd_log::recognizes(&line),
+            Self::Hashicorp => hashicorp::recognizes(&line),
+            Self::Text => text::split(&line).is_some(),
+        })
+    }
+
+    pub(super) fn converter(self) -> Box<dyn Converter> {
+        match self {
+            Self::RaftTrace => Box::new(raft_trace::RaftTrace::default()),
+            Self::StateLines => Box::new(state_lines::StateLines::default()),
+            Self::EtcdTla => Box::new(etcd_tla::EtcdTla::default()),
+            Self::Moirae => Box::new(moirae::Moirae::default()),
+            Self::Faultline => Box::new(faultline::Faultline::default()),
+            Self::EtcdLog => Box::new(etcd_log::EtcdLog::default()),
+            Self::Hashicorp => Box::new(hashicorp::Hashicorp::default()),
+            Self::Text => Box::new(text::Text),
+        }
+    }
+}

@@ -1,0 +1,82 @@
+//! `raft_trace` itself, in one file or in one per server.
+
+use super::{Builder, Converter, json};
+use crate::trace::version_2::{FullHeader, member};
+use crate::trace::{Event, LoadError, LoadErrorKind, Source, TraceEvent, syntax};
+
+#[derive(Default)]
+pub(super) struct RaftTrace {
+    header: Option<FullHeader>,
+    latest_header: Source,
+    /// One bit for each server with an event so far, and for each whose latest event precedes the latest header.
+    seen: u64,
+    seen_before_header: u64,
+}
+
+fn missing_header() -> LoadError {
+    LoadError::new(LoadErrorKind::InvalidHeader, "the header, with `raft_trace`", "an event")
+}
+
+impl RaftTrace {
+    /// A further header starts the next run, unless it may belong to the next server's lines.
+    fn add_header(&mut self, header: FullHeader, out: &mut Builder) -> Result<(), LoadError> {
+        let Some(first) = &self.header else {
+            self.header = Some(header);
+            return Ok(());
+        };
+        let mut comparable = header.clone();
+        comparable.base.about.clone_from(&first.base.about);
+        let differs = comparable != *first;
+        let had_whole_cluster = first.one_clock || (self.seen & !self.seen_before_header).count_ones() > 1;
+        if out.source.file == 0 && (differs || had_whole_cluster) {
+            (out.ended_run, self.seen) = (self.header.replace(header), 0);
+        } else if differs {
+            return Err(LoadError::mixed("a second, different header"));
+        }
+        (self.latest_header, self.seen_before_header) = (out.source, self.seen);
+        Ok(())
+    }
+
+    /// Within a run, a header may repeat only for another server or a restarted process.
+    fn check_same_run(&mut self, event: &Event) -> Result<(), LoadError> {
+        let bit = event.server.map_or(0, |server| 1 << server.0);
+        if self.seen_before_header & bit != 0
+            && !matches!(event.fact, Some(TraceEvent::Crash(..) | TraceEvent::Restart(..)))
+        {
+            return Err(LoadError::mixed("a second header").at(self.latest_header));
+        }
+        self.seen |= bit;
+        self.seen_before_header &= !bit;
+        Ok(())
+    }
+}
+
+impl Converter for RaftTrace {
+    fn line(&mut self, line: &[u8], out: &mut Builder) -> Result<bool, LoadError> {
+        let in_header = |error: LoadError| {
+            let kind = if syntax::resembles_header(line) { LoadErrorKind::InvalidHeader } else { error.kind };
+            LoadError { kind, ..error }
+        };
+        let Some(tree) = json::object(line, &["time_us", "event", "raft_trace"]).map_err(in_header)? else {
+            return Ok(false);
+        };
+        if member(&tree, "raft_trace").is_some() {
+            let header = FullHeader::parse(tree).map_err(|error| in_header(error.into()))?;
+            return self.add_header(header, out).map(|()| true);
+        }
+        let (event, annotation) = self.header.as_ref().ok_or_else(missing_header)?.event(tree, out.source)?;
+        self.check_same_run(&event)?;
+        match &event.fact {
+            Some(TraceEvent::Append(_, _, entries)) => out.count_entries(entries.len() as u64)?,
+            Some(TraceEvent::Begin(_, begin)) => out.count_entries(begin.entries.len() as u64)?,
+            _ => {}
+        }
+        out.events.push(event);
+        out.annotate(annotation);
+        Ok(true)
+    }
+
+    fn finish(self: Box<Self>, _: &mut Builder) -> Result<FullHeader, LoadError> {
+        self.header.ok_or_else(missing_header)
+    }
+}

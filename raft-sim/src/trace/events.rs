@@ -1,0 +1,79 @@
+//! Events with the lines that they were read from.
+
+use std::ops::{Index, IndexMut};
+
+use raft_core::{ServerId, Time};
+use serde::Serialize;
+
+use super::TraceEvent;
+
+/// A line of an input file.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
+pub struct Source {
+    /// The file, counted from 0 in the order of reading.
+    pub file: u32,
+    /// The line, counted from 1.
+    pub line: u32,
+}
+
+/// An event of a trace in any format.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct Event {
+    /// Microseconds from the writer's origin. In a [`Trace`](super::Trace), clock corrections are included.
+    pub at: Time,
+    /// The server that acts; `None` for clients.
+    pub server: Option<ServerId>,
+    /// What happened; `None` for a note, which is a line of text without a known meaning.
+    pub fact: Option<TraceEvent>,
+    /// Where it was read. One line can yield several events.
+    pub source: Source,
+    /// Whether a converter inferred it.
+    pub assumed: bool,
+}
+
+impl Event {
+    /// Whether the values of log entries, and so the configurations in them, are unknown.
+    pub(super) const fn assumes_entries(&self) -> bool {
+        self.assumed
+            && matches!(self.fact, Some(TraceEvent::Append(..) | TraceEvent::Begin(..) | TraceEvent::Configuration(..)))
+    }
+}
+
+/// The position of an event in [`Events`].
+pub(super) type EventId = u32;
+
+const CHUNK_EVENTS: usize = 4_096;
+
+/// Events in the order of reading. One growing vector would need up to three times the memory.
+#[derive(Debug, Default)]
+pub(super) struct Events {
+    chunks: Vec<Vec<Event>>,
+    len: EventId,
+}
+
+impl Events {
+    pub(super) const fn len(&self) -> EventId {
+        self.len
+    }
+
+    pub(super) fn push(&mut self, event: Event) {
+        let chunk = self.len as usize / CHUNK_EVENTS;
+        self.chunks.resize_with(chunk + 1, || Vec::with_capacity(CHUNK_EVENTS));
+        self.chunks[chunk].push(event);
+        self.len += 1;
+    }
+}
+
+impl Index<EventId> for Events {
+    type Output = Event;
+
+    fn index(&self, id: EventId) -> &Event {
+        &self.chunks[id as usize / CHUNK_EVENTS][id as usize % CHUNK_EVENTS]
+    }
+}
+
+impl IndexMut<EventId> for Events {
+    fn index_mut(&mut self, id: EventId) -> &mut Event {
+        &mut self.chunks[id as usize / CHUNK_EVENTS][id as usize % CHUNK_EVENTS]
+    }
+}

@@ -1,0 +1,318 @@
+//! Splits files into lines, detects their format and passes the lines to its converter.
+
+mod decode;
+mod error;
+
+pub use decode::Decoder;
+pub(super) use error::Problems;
+pub use error::{LoadError, LoadErrorKind, Skipped};
+
+use super::convert::{self, Builder, Converter};
+use super::version_2::FullHeader;
+use super::{Format, Limits, OnError, Source, TraceCheck, syntax};
+use crate::checkers::Property;
+use crate::format::value::quoted;
+
+const FILES_MAX: u32 = 1_000;
+
+/// Options for reading and checking.
+#[derive(Clone, Debug)]
+pub struct LoadOptions {
+    /// Limits for all files together. `lines` also limits the number of events.
+    pub limits: Limits,
+    /// Whether an invalid line refuses the trace. Lines that do not belong to the format are always ignored.
+    pub on_error: OnError,
+    /// The format; `None` detects it from the content.
+    pub format: Option<Format>,
+    /// Whether all times come from one clock, as with `one_clock` in the header.
+    pub one_clock: bool,
+    /// Properties that are not checked.
+    pub except: Vec<Property>,
+    /// Whether to keep the text of log lines.
+    pub keep_text: bool,
+}
+
+impl Default for LoadOptions {
+    fn default() -> Self {
+        Self {
+            limits: Limits::DEFAULT,
+            on_error: OnError::Refuse,
+            format: None,
+            one_clock: false,
+            except: Vec::new(),
+            keep_text: false,
+        }
+    }
+}
+
+/// Reads the files of one run in chunks.
+///
+/// ```
+/// use raft_sim::trace::{Format, LoadOptions, Loader};
+/// let mut loader = Loader::new(LoadOptions::default());
+/// for log in ["10:00:00 INFO: a1 became leader at term 2\n", "10:00:01 INFO: b2 became leader at term 2\n"] {
+///     loader.start_file()?;
+///     loader.push(log.as_bytes())?;
+/// }
+/// let trace = loader.finish()?.finish()?;
+/// assert_eq!(trace.format, Format::EtcdLog);
+/// assert_eq!(trace.findings[0].violation.text, "S1 and S2 were both elected leader in term 2.");
+/// # Ok::<(), raft_sim::trace::LoadError>(())
+/// ```
+pub struct Loader {
+    pub(super) options: LoadOptions,
+    pub(super) builder: Builder,
+    pub(super) problems: Problems,
+    pub(super) lines: u64,
+    /// For each file, the number of lines that belong to the format.
+    pub(super) lines_used: Vec<u64>,
+    /// The number of the current run, from 1. A `raft_trace` file can hold several.
+    pub(super) run: u32,
+    selected_run: Option<u32>,
+    /// The earlier run that is the result.
+    result: Option<Box<TraceCheck>>,
+    converter: Option<(Format, Box<dyn Converter>)>,
+    decoder: Decoder,
+    /// The start of a line whose end has not been read yet.
+    partial: Vec<u8>,
+    source: Source,
+    bytes: u64,
+    /// The error to report if no line belongs to a format.
+    unknown: Option<LoadError>,
+    stopped: bool,
+}
+
+impl Loader {
+    /// A loader without input.
+    #[must_use]
+    pub fn new(options: LoadOptions) -> Self {
+        Self {
+            builder: Builder::new(&options),
+            problems: Problems::default(),
+            lines: 0,
+            run: 1,
+            selected_run: None,
+            result: None,
+            lines_used: Vec::new(),
+            converter: options.format.map(|format| (format, format.converter())),
+            decoder: Decoder::default(),
+            partial: Vec::new(),
+            source: Source::default(),
+            bytes: 0,
+            unknown: None,
+            stopped: false,
+            options,
+        }
+    }
+
+    /// Chooses among the runs in one file, from 1. The default is the first run with a violation, or else the last.
+    pub const fn select_run(&mut self, run: u32) {
+        self.selected_run = Some(run);
+    }
+
+    /// Ends the current file and starts the next. It is optional before the first file.
+    ///
+    /// # Errors
+    /// Those of [`push`](Self::push), and for more than 1,000 files.
+    pub fn start_file(&mut self) -> Result<(), LoadError> {
+        self.end_file()?;
+        self.source = Source { file: self.lines_used.len() as u32, line: 0 };
+        self.lines_used.push(0);
+        if self.source.file >= FILES_MAX { Err(LoadError::limit(FILES_MAX.into(), "files")) } else { Ok(()) }
+    }
+
+    /// Reads the next bytes of the current file. A chunk may end anywhere.
+    ///
+    /// # Errors
+    /// For an unsupported encoding. Other errors wait for [`TraceCheck::finish`], because they must not
+    /// hide an earlier violation.
+    pub fn push(&mut self, chunk: &[u8]) -> Result<(), LoadError> {
+        if self.lines_used.is_empty() {
+            self.start_file()?;
+        }
+        chunk.chunks(1 << 16).try_for_each(|chunk| self.split(chunk, false))
+    }
+
+    /// Reads a line of any text that the caller has split with a regular expression. `time` may be empty.
+    ///
+    /// Lines are numbered from 1 and must rise within a file. Use either this method or [`push`](Self::push).
+    ///
+    /// # Errors
+    /// If lines of another format were read.
+    pub fn push_match(&mut self, line: u32, time: &str, server: &str, text: &str) -> Result<(), LoadError> {
+        self.push(&[])?;
+        if self.converter.get_or_insert_with(|| (Format::Text, Format::Text.converter())).0 != Format::Text {
+            return Err(LoadError::mixed("a pattern together with another format"));
+        }
+        if self.stopped {
+            return Ok(());
+        }
+        self.lines += u64::from(line.saturating_sub(self.source.line));
+        self.source.line = line;
+        self.builder.start_line(self.source);
+        let used = convert::matched_line(&mut self.builder, time, server, text);
+        self.record(used);
+        Ok(())
+    }
+
+    /// Whether an error has ended the reading. Further input is ignored.
+    #[must_use]
+    pub const fn has_stopped(&self) -> bool {
+        self.stopped
+    }
+
+    /// Ends the reading.
+    ///
+    /// # Errors
+    /// If the files hold no trace, or do not belong together.
+    pub fn finish(mut self) -> Result<TraceCheck, LoadError> {
+        self.end_file()?;
+        if let Some(mut check) = self.result {
+            (check.runs, check.input.lines, check.input.lines_used) =
+                (self.run, self.lines, vec![self.lines_used.iter().sum()]);
+            return Ok(*check);
+        }
+        if let Some(run) = self.selected_run.filter(|&run| run != self.run) {
+            let missing =
+                LoadError::new(LoadErrorKind::Empty, &format!("run {run}"), &format!("runs 1 to {}", self.run));
+            return Err(self.problems.refusal.unwrap_or(missing));
+        }
+        let Some((format, converter)) = self.converter.take().filter(|_| self.lines_used.iter().any(|&used| used > 0))
+        else {
+            let empty = || LoadError::new(LoadErrorKind::Empty, "a trace", "no line");
+            return Err(self.problems.refusal.or(self.unknown).unwrap_or_else(empty));
+        };
+        for (file, _) in (0..).zip(&self.lines_used).filter(|&(_, &used)| used == 0 && !self.stopped) {
+            self.problems
+                .skip(Source { file, line: 1 }, format!("the file has no line in the format {}", format.name()));
+        }
+        let header = converter.finish(&mut self.builder)?;
+        TraceCheck::new(self, format, header)
+    }
+
+    /// Checks a run that another one follows, and keeps it only if it is the result.
+    fn end_run(&mut self, header: FullHeader) -> Result<(), LoadError> {
+        let mut ended = Self { run: self.run, ..Self::new(self.options.clone()) };
+        std::mem::swap(&mut ended.builder, &mut self.builder);
+        ended.problems = std::mem::take(&mut self.problems);
+        self.run += 1;
+        if self.result.is_none() && self.selected_run.is_none_or(|run| run == ended.run) {
+            let mut check = TraceCheck::new(ended, Format::RaftTrace, header)?;
+            if self.selected_run.is_some() || check.finds_violation() {
+                self.result = Some(Box::new(check));
+            } else {
+                self.problems = check.input.problems;
+            }
+        }
+        Ok(())
+    }
+
+    fn end_file(&mut self) -> Result<(), LoadError> {
+        self.split(&[], true)?;
+        self.decoder = Decoder::default();
+        if self.partial.is_empty() || self.stopped { Ok(()) } else { self.end_line(false) }
+    }
+
+    fn split(&mut self, chunk: &[u8], last: bool) -> Result<(), LoadError> {
+        let limits = self.options.limits;
+        let text = self.decoder.decode(chunk, last).map_err(|error| error.at(Source { line: 1, ..self.source }))?;
+        for part in text.split_inclusive(|&byte| byte == b'\n') {
+            if self.stopped {
+                break;
+            }
+            self.bytes += part.len() as u64;
+            if self.bytes > limits.bytes {
+                self.source.line = self.source.line.saturating_add(1);
+                self.record(Err(LoadError::limit(limits.bytes, "bytes")));
+                break;
+            }
+            if self.partial.len() <= limits.line_bytes.saturating_add(2) {
+                self.partial.extend_from_slice(part);
+            }
+            if part.ends_with(b"\n") {
+                self.end_line(true)?;
+            }
+        }
+        Ok(())
+    }
+
+    fn end_line(&mut self, terminated: bool) -> Result<(), LoadError> {
+        let mut line = std::mem::take(&mut self.partial);
+        line.pop_if(|byte| *byte == b'\n');
+        line.pop_if(|byte| *byte == b'\r');
+        self.lines += 1;
+        self.source.line = self.source.line.saturating_add(1);
+        let used = self.convert(&line, terminated);
+        line.clear();
+        self.partial = line;
+        if let Some(header) = self.builder.ended_run.take() {
+            self.end_run(header)?;
+        }
+        self.record(used);
+        Ok(())
+    }
+
+    /// Returns whether the line belongs to the format.
+    fn convert(&mut self, line: &[u8], terminated: bool) -> Result<bool, LoadError> {
+        let limits = self.options.limits;
+        if self.lines > limits.lines {
+            return Err(LoadError::limit(limits.lines, "lines"));
+        }
+        if !terminated && self.source.line == 1 && line.contains(&b'\r') {
+            let found = "CR alone; save the file with LF or CRLF";
+            return Err(LoadError::new(LoadErrorKind::Encoding, "lines that end with LF", found));
+        }
+        if line.len() > limits.line_bytes {
+            return Err(LoadError::new(
+                LoadErrorKind::InvalidLine,
+                &format!("at most {} bytes", limits.line_bytes),
+                "more",
+            ));
+        }
+        // Merged files can have a byte-order mark on any line.
+        let line = line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line).trim_ascii();
+        if line.is_empty() {
+            return Ok(false);
+        }
+        self.detect(line);
+        let Some((format, converter)) = &mut self.converter else { return Ok(false) };
+        if !terminated && format.is_json() && convert::is_cut_off(line) && self.lines_used.iter().any(|&used| used > 0)
+        {
+            self.problems.skip(self.source, syntax::CUT_OFF.to_owned());
+            return Ok(false);
+        }
+        self.builder.start_line(self.source);
+        self.builder.may_be_cut_off = !terminated;
+        converter.line(line, &mut self.builder)
+    }
+
+    /// Chooses the format. A line of a more informative format turns all earlier lines into other output.
+    fn detect(&mut self, line: &[u8]) {
+        if self.unknown.is_none() {
+            let found = match std::str::from_utf8(line) {
+                Ok(text) => format!("none; the text starts with {}", quoted(text)),
+                Err(_) => "bytes that are not valid Unicode (save the file as UTF-8)".to_owned(),
+            };
+            let expected = format!("a line in {} format", self.options.format.map_or("a known", Format::name));
+            self.unknown = Some(LoadError::new(LoadErrorKind::UnknownFormat, &expected, &found).at(self.source));
+        }
+        let current = self.converter.as_ref().map(|&(format, _)| format);
+        if self.options.format.is_none()
+            && let Some(format) = Format::detect(line, current)
+        {
+            self.converter = Some((format, format.converter()));
+            (self.builder, self.problems) = (Builder::new(&self.options), Problems::default());
+            self.lines_used.fill(0);
+        }
+    }
+
+    fn record(&mut self, used: Result<bool, LoadError>) {
+        match used.and_then(|used| self.builder.check_limit().map(|()| used)).map_err(|error| error.at(self.source)) {
+            Ok(used) => self.lines_used[self.source.file as usize] += u64::from(used),
+            Err(error) => {
+                self.stopped = error.kind != LoadErrorKind::InvalidLine;
+                self.problems.add(error, self.options.on_error);
+            }
+        }
+    }
+}

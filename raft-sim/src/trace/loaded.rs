@@ -1,0 +1,108 @@
+//! A trace that has been read, ordered and checked.
+
+use raft_core::ServerId;
+
+use super::events::{EventId, Events};
+use super::version_2::{Annotation, FullHeader};
+use super::{Content, Event, Finding, Format, Header, PropertyVerdict, Skipped, Source};
+use crate::checkers::ConfigurationFrom;
+use crate::checkers::client_history::Linearizability;
+
+/// The events of a trace in causal order, with the results of the checks.
+#[derive(Debug)]
+pub struct Trace {
+    /// The format of the files.
+    pub format: Format,
+    /// The header, as read or as a converter derived it.
+    pub header: Header,
+    /// The servers' own names, S1 first. There may be fewer names than servers.
+    pub names: Vec<String>,
+    /// How much of Raft's state the trace records.
+    pub content: Content,
+    /// Whether a converter inferred log entries.
+    pub assumed: bool,
+    /// Which run of the file this is, from 1. See [`Loader::select_run`](super::Loader::select_run).
+    pub run: u32,
+    /// The number of runs in the file.
+    pub runs: u32,
+    /// The number of lines in all files.
+    pub lines: u64,
+    /// The number of lines that belong to the format.
+    pub lines_used: u64,
+    /// The first 1,000 invalid lines. Other output is ignored and not listed.
+    pub skipped: Vec<Skipped>,
+    /// The number of invalid lines.
+    pub skipped_count: u64,
+    /// For each server, how far its clock was moved forward, relative to the median server.
+    pub clock_corrections_us: Vec<i64>,
+    /// The servers without any line.
+    pub silent: Vec<ServerId>,
+    /// The first violation of each property, in order.
+    pub findings: Vec<Finding>,
+    /// The numbers of client operations.
+    pub linearizability: Linearizability,
+    pub(super) full_header: FullHeader,
+    pub(super) verdicts: Vec<PropertyVerdict>,
+    pub(super) events: Events,
+    pub(super) order: Vec<EventId>,
+    pub(super) annotations: Vec<(Source, Annotation)>,
+}
+
+impl Trace {
+    /// The number of events.
+    #[must_use]
+    pub const fn len(&self) -> usize {
+        self.order.len()
+    }
+
+    /// Whether there is no event.
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.order.is_empty()
+    }
+
+    /// The event at a position of the causal order, from 0.
+    #[must_use]
+    pub fn event(&self, position: usize) -> Option<&Event> {
+        self.order.get(position).map(|&id| &self.events[id])
+    }
+
+    /// All events in causal order. Their times never fall.
+    pub fn events(&self) -> impl ExactSizeIterator<Item = &Event> {
+        self.order.iter().map(|&id| &self.events[id])
+    }
+
+    /// The log line of an event, if it has one and [`keep_text`](super::LoadOptions::keep_text) was set.
+    #[must_use]
+    pub fn text(&self, position: usize) -> Option<&str> {
+        self.annotation(self.event(position)?)?.text.as_deref()
+    }
+
+    fn annotation(&self, event: &Event) -> Option<&Annotation> {
+        let found = self.annotations.binary_search_by_key(&event.source, |&(source, _)| source);
+        found.ok().map(|at| &self.annotations[at].1)
+    }
+
+    /// The verdicts, in the order of [`Property::ALL`](crate::Property::ALL).
+    #[must_use]
+    pub fn verdicts(&self) -> Vec<PropertyVerdict> {
+        self.verdicts.clone()
+    }
+
+    pub(crate) const fn configuration_from(&self) -> ConfigurationFrom {
+        self.full_header.configuration_from
+    }
+
+    /// The lines of the equivalent `raft_trace`, without line endings. `files` are the names to write in `source`.
+    pub fn to_json_lines<'a>(&'a self, files: &'a [String]) -> impl Iterator<Item = String> + 'a {
+        let line = move |event: &Event| {
+            let annotation = self.annotation(event);
+            let source = match self.format {
+                Format::RaftTrace => annotation.and_then(|annotation| annotation.source.clone()),
+                _ => files.get(event.source.file as usize).map(|file| format!("{file}:{}", event.source.line)),
+            };
+            event.to_json(source.as_deref(), annotation.and_then(|annotation| annotation.text.as_deref()))
+        };
+        std::iter::once(self.full_header.to_json()).chain(self.events().map(line))
+    }
+}
