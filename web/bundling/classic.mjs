@@ -11,6 +11,8 @@ import { packed, smaller } from './minify.mjs';
 export const inside = (pkg) => ({
   name: 'inside',
   setup(plugin) {
+    // Running Go needs the site's folder go/.
+    plugin.onLoad({ filter: /[\\/]own-raft[\\/]open\.ts$/ }, () => ({ contents: "export * from './unavailable';", loader: 'ts' }));
     plugin.onLoad({ filter: /[\\/]src[\\/]engine[\\/]wasm-url\.ts$/ }, async ({ path }) => ({
       contents: `import { unpack } from './unpack';
         export const engine = () => unpack('${await packed(await readFile(join(pkg, 'raft_wasm_bg.wasm')))}');`,

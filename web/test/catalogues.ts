@@ -31,6 +31,7 @@ import { PAST } from '../src/i18n/en/timeline';
 import { PIECES } from '../src/i18n/en/chunk-errors';
 import { PRINT } from '../src/i18n/en/print';
 import { PROPERTIES } from '../src/i18n/en/properties';
+import { OWN } from '../src/i18n/en/own-raft';
 import { RECORDING } from '../src/i18n/en/recording';
 import { REFUSED } from '../src/i18n/en/rejected-messages';
 import { RULES } from '../src/i18n/en/rules';
@@ -51,6 +52,7 @@ export const english: Catalogue = {
   clusterDecisions: CLUSTER_DECISIONS,
   happenings: HAPPENINGS,
   inputs: INPUTS,
+  own: OWN,
   recording: RECORDING,
   refused: REFUSED,
   engine: ENGINE,
@@ -104,4 +106,4 @@ export function leaves({ glossary: _, ...texts }: Catalogue): Map<string, Leaf> 
  * English that stands in Chinese all the same: names of keys, of the page and of programs, and what the paper calls so. What
  * stands in braces is a form.
  */
-export const ENGLISH_IN_CHINESE = /Raft Playground|Page (?:Up|Down)|Shift (?:F\d+|[A-Z])|Ctrl [A-Z]|Command K|In Search of an Understandable Consensus Algorithm|Lease Read|raft-sim (?:check|run --trace)|await element\.ready|raft-playground\.iife\.js/g;
+export const ENGLISH_IN_CHINESE = /Raft Playground|raft\.go|Page (?:Up|Down)|Shift (?:F\d+|[A-Z])|Ctrl [A-Z]|Command K|In Search of an Understandable Consensus Algorithm|Lease Read|raft-sim (?:check|run --trace)|await element\.ready|raft-playground\.iife\.js/g;

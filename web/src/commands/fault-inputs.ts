@@ -93,5 +93,5 @@ export function presetOf(preset: Preset): { link: LinkSetting; disk: DiskSetting
 /** All links and disks as a preset has them; empty when they are so already. */
 export function applyPreset(settings: Settings, preset: Preset): Input[] {
   const { link, disk } = presetOf(preset);
-  return [...setLinks(settings.links, link), ...setDisks(settings.servers, disk)];
+  return [...setLinks(settings.links, link), ...setDisks(settings.networkOnly ? [] : settings.servers, disk)];
 }

@@ -51,7 +51,7 @@ export function fromAction(ui: UiController, it: Action, more: Partial<Item> = {
 
 /** Something that is an input, or several; refused when it would change nothing. */
 export function doing({ ui }: Moment, id: string, label: string, inputs: readonly Input[], why: string, more: Partial<Item> = {}): Item {
-  const refusal = ui.ended ? MENU.ended : inputs.length === 0 ? why : null;
+  const refusal = ui.ended ? MENU.ended : inputs[0] ? (ui.recording?.refusal(inputs[0].kind) ?? null) : why;
   return { id, label, refusal, run: () => ui.dispatch(...inputs), ...more };
 }
 

@@ -80,7 +80,7 @@ export class Menus {
     const { ui } = this;
     const { live, stage } = ui;
     if (!live || !stage || ui.recording?.refusal('menu')) return [];
-    const { state, settings } = live.guarded(() => readSettings(live.simulation));
+    const { state, settings } = live.guarded(() => readSettings(live));
     return searchableCommands({ ui, scene: stage.scene, state, settings, place: stage.placeOf(this.stageBox.width / 2, this.stageBox.height / 2) });
   }
 
@@ -183,7 +183,7 @@ export class Menus {
     this.message = spot.kind === 'message' ? spot.id : NO_MESSAGE;
     const { left, top } = this.stageBox;
     try {
-      const { state, settings } = live.guarded(() => readSettings(live.simulation));
+      const { state, settings } = live.guarded(() => readSettings(live));
       live.look();
       const moment: Moment = { ui, scene: stage.scene, state, settings, place: stage.placeOf(x - left, y - top) };
       this.opened = { path: [{ page: pageOf(spot, moment), at: 0 }], moment, x, y, from, played, openedMs: performance.now() };

@@ -18,7 +18,7 @@ export interface UiEvents {
   closeFirstScreen: [];
   chooseLanguage: [language: Language];
   showTab: [tab: 'events'];
-  focusTab: [tab: 'events' | 'diagram' | 'checks'];
+  focusTab: [tab: 'events' | 'diagram' | 'checks' | 'file'];
   /** Open the menu of the selection. */
   openMenu: [];
   /** Open the fault settings of a link; 0 means any server. */

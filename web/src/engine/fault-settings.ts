@@ -47,6 +47,8 @@ export interface ServerNow {
 }
 
 export interface Settings {
+  /** Set if the run has no settings for disks, clocks and processing. */
+  readonly networkOnly?: true;
   readonly links: readonly LinkNow[];
   readonly servers: readonly ServerNow[];
   readonly held: number;

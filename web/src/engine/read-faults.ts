@@ -1,11 +1,11 @@
 import type { Standing } from './run';
-import type { Simulation } from './simulation';
+import type { Session } from './session';
 import { type LinkConfig, type Settings, settingsOf } from './fault-settings';
 
 /** The state of a run at this moment, and what is set in it. */
-export function readSettings(simulation: Simulation): { state: Standing; settings: Settings } {
-  const state = simulation.standing();
-  return { state, settings: settingsOf(state, simulation.options(), decodeLinks(simulation.links())) };
+export function readSettings(session: Pick<Session, 'cluster' | 'simulation'>): { state: Standing; settings: Settings } {
+  const state = session.cluster.standing();
+  return { state, settings: session.cluster.settings?.(state) ?? settingsOf(state, session.simulation.options(), decodeLinks(session.simulation.links())) };
 }
 
 /** Reads the lanes in the order of `Playground::links` in raft-wasm. */

@@ -1,3 +1,4 @@
+import type { Settings } from './fault-settings';
 import { Frame } from './frame';
 import { FLAG } from './frame-layout';
 import type { Branch, ClusterState, EntryState, EventRecord, Input, JumpKind, Linearizability, Playground, Question, Reason, ServerState, TimelineMark } from './types';
@@ -22,6 +23,8 @@ export abstract class Run {
 
   /** Why an action, an input kind or a view does not apply to this kind of run; null if it does. */
   refusal?(what: string): string | null;
+  /** The faults of a run that accepts inputs but is not a simulation. */
+  settings?(state: Standing): Settings;
   /** Lets time pass, for at most `maxEvents` events. Returns FLAG bits. */
   abstract advance(us: number, maxEvents: number): number;
   /** Goes to the next event. Returns FLAG bits. */

@@ -29,6 +29,7 @@ import type { PAST } from './en/timeline';
 import type { PIECES } from './en/chunk-errors';
 import type { PRINT } from './en/print';
 import type { PROPERTIES } from './en/properties';
+import type { OWN } from './en/own-raft';
 import type { RECORDING } from './en/recording';
 import type { REFUSED } from './en/rejected-messages';
 import type { RULES } from './en/rules';
@@ -51,6 +52,7 @@ export interface Catalogue {
   readonly clusterDecisions: typeof CLUSTER_DECISIONS;
   readonly happenings: typeof HAPPENINGS;
   readonly inputs: typeof INPUTS;
+  readonly own: typeof OWN;
   readonly recording: typeof RECORDING;
   readonly refused: typeof REFUSED;
   readonly engine: typeof ENGINE;

@@ -33,6 +33,7 @@ import { page } from './zh-Hans/common';
 import { past } from './zh-Hans/timeline';
 import { pieces } from './zh-Hans/chunk-errors';
 import { print } from './zh-Hans/print';
+import { own } from './zh-Hans/own-raft';
 import { recording } from './zh-Hans/recording';
 import { properties } from './zh-Hans/properties';
 import { refused } from './zh-Hans/rejected-messages';
@@ -164,6 +165,7 @@ export const catalogue: Catalogue = {
   inputs,
   refused,
   properties,
+  own,
   recording,
   rules,
   switches,

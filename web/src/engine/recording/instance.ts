@@ -10,7 +10,9 @@ export interface RecordingGlue extends AnyGlue {
 
 let compiled: WebAssembly.Module | undefined;
 
+export const recordingModule = async (): Promise<WebAssembly.Module> => (compiled ??= await compile(wasmAddress));
+
 /** Creates an instance for one recording. Wasm memory never shrinks, so only dropping the instance releases it. */
 export async function recordingInstance(): Promise<ReturnType<typeof instanceOf<RecordingGlue>>> {
-  return instanceOf<RecordingGlue>(freshGlue, (compiled ??= await compile(wasmAddress)));
+  return instanceOf<RecordingGlue>(freshGlue, await recordingModule());
 }

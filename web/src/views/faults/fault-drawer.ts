@@ -66,12 +66,12 @@ export class Faults implements TabView {
       live.guarded(() => {
         const { cluster } = live;
         const { branch, timeUs, eventCount } = cluster;
-        const moment = playing ? live.simulation.inputCount : `${timeUs} ${eventCount}`;
+        const moment = playing && !ui.recording ? live.simulation.inputCount : `${timeUs} ${eventCount}`;
         const key = `${moment} ${branch} ${live.generation} ${ui.choice}`;
         if (key === this.drawn) return;
         this.drawn = key;
         this.readAt = now;
-        render(this.template(readSettings(live.simulation).settings), this.root);
+        render(this.template(readSettings(live).settings), this.root);
         this.readMs = performance.now() - now;
       });
     } catch (error) {
@@ -94,7 +94,7 @@ export class Faults implements TabView {
   private template(settings: Settings): TemplateResult {
     this.followChoice(settings);
     return html`<p class="quiet">${FAULTS.tell}</p>
-      ${this.now(settings)} ${this.presets(settings)} ${this.links(settings)} ${this.servers(settings)}`;
+      ${this.now(settings)} ${this.presets(settings)} ${this.links(settings)} ${settings.networkOnly ? html`<p class="quiet">${this.ui.recording?.refusal('set_disk')}</p>` : this.servers(settings)}`;
   }
 
   /** Whoever is chosen on the stage is meant here too. */

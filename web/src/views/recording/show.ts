@@ -29,6 +29,10 @@ export interface ShowOptions {
   readonly name: string;
   /** A `SourceText` also gets the tab "File". */
   readonly sources?: SourceLines;
+  /** These replace the word "Recording", the tab "File" and the verdict in the bar. */
+  readonly label?: () => string;
+  readonly tab?: { readonly name: string; render(): TemplateResult };
+  readonly summary?: (verdict: () => TemplateResult) => TemplateResult;
   /** More controls for the bar. */
   readonly extra?: () => TemplateResult;
   /** The event of the violation to open at; by default the first one. */
@@ -94,7 +98,7 @@ class RecordingView implements ShownRecording {
   }
 
   get fileTab(): string | undefined {
-    return this.file && RECORDING.file.tab;
+    return this.shown.tab?.name ?? (this.file && RECORDING.file.tab);
   }
 
   get hint(): string | undefined {
@@ -104,7 +108,7 @@ class RecordingView implements ShownRecording {
   refusal(what: string): string | null {
     const { run } = this;
     const { info } = this.verdicts;
-    if (what === 'share-run') return RECORDING.refusals.share;
+    if (what === 'share-run') return run.refusal(what) ?? RECORDING.refusals.share;
     if (what === 'logs' && info.content !== 'full') return RECORDING.refusals.logs;
     if (what === 'clients' && !info.observed.includes('client')) return RECORDING.refusals.clients;
     if (Number.isFinite(run.endUs)) {
@@ -117,10 +121,11 @@ class RecordingView implements ShownRecording {
   }
 
   bar(): TemplateResult {
+    const label = this.shown.label?.() ?? RECORDING.label;
     const back = this.ui.running().bounds.readonly ? undefined : html`<button type="button" class="plain" data-part="close-recording" @click=${() => this.close()}>${RECORDING.close}</button>`;
-    return html`<section class="recording-bar" aria-label=${RECORDING.label}>
-      <div class="recording-row"><p class="recording-name" title=${this.title}><span class="quiet">${RECORDING.label}</span> <b>${this.title}</b></p>${this.shown.extra?.()}${back}</div>
-      ${this.verdicts.summary()}
+    return html`<section class="recording-bar" aria-label=${label}>
+      <div class="recording-row"><p class="recording-name" title=${this.title}><span class="quiet">${label}</span> <b>${this.title}</b></p>${this.shown.extra?.()}${back}</div>
+      ${this.shown.summary?.(() => this.verdicts.summary()) ?? this.verdicts.summary()}
     </section>`;
   }
 
@@ -130,7 +135,7 @@ class RecordingView implements ShownRecording {
 
   tab(name: string): TemplateResult | undefined {
     if (name === 'checks') return this.verdicts.list();
-    if (name === 'file') return this.file?.render();
+    if (name === 'file') return (this.shown.tab ?? this.file)?.render();
     const refusal = this.refusal(name);
     return refusal === null ? undefined : html`<p class="recording-absent" data-view=${name}><span>${refusal}</span></p>`;
   }

@@ -1,0 +1,90 @@
+/** One server from its start to its crash: commands go in, reports come out. */
+
+import { GoProcess } from './go-process';
+import { COMMAND, REPORT, type Report, textOf } from './protocol';
+
+export const NO_DATA: Uint8Array = new Uint8Array();
+const OUTPUT_CHARACTERS_MAX = 200_000;
+/** More reports in one step come from a loop that never waits. */
+const REPORTS_MAX = 100_000;
+const PLACES_MAX = 6;
+
+/** Everything that a server did until all its goroutines waited. */
+export interface Step {
+  reports: Report[];
+  output: string;
+  /** Whether GetState has returned, from this step's call or an earlier one. */
+  answered: boolean;
+  /** Why the program has ended. */
+  failure?: string;
+}
+
+/** The innermost line of the user's code in each goroutine of a stack dump. */
+export function placesIn(goroutines: readonly string[]): string[] {
+  return [...new Set(goroutines.flatMap((stack) => /^\t\/src\/(.+\.go:\d+)/m.exec(stack)?.[1] ?? []))].slice(0, PLACES_MAX);
+}
+
+export class GoServer {
+  readonly process: GoProcess;
+  private command: Report = { kind: COMMAND.observe, numbers: [], data: NO_DATA };
+  private step: Step = { reports: [], output: '', answered: false };
+
+  constructor(module: WebAssembly.Module, seed: number, nowUs: () => number) {
+    const playground = {
+      command: (at: number): void => new Int32Array(this.process.memory, at >>> 0).set([this.command.kind, this.command.data.length, ...this.command.numbers]),
+      data: (at: number): void => new Uint8Array(this.process.memory, at >>> 0).set(this.command.data),
+      report: (kind: number, numbersAt: number, count: number, dataAt: number, size: number): void => {
+        const { memory } = this.process;
+        const report = { kind, numbers: Array.from(new Int32Array(memory, numbersAt >>> 0, count)), data: size > 0 ? new Uint8Array(memory, dataAt >>> 0, size).slice() : NO_DATA };
+        if (kind === REPORT.output) this.print(textOf(report));
+        else if (this.step.reports.length < REPORTS_MAX) this.step.reports.push(report);
+      },
+    };
+    const env = { GOTRACEBACK: 'single' };
+    this.process = new GoProcess(module, { seed, nowUs, env, imports: { playground }, print: (text) => this.print(text) });
+  }
+
+  start(numbers: readonly number[], disk: Uint8Array): Step {
+    // After a trap in an init function, the first command fails and reports it.
+    this.process.start().catch(() => undefined);
+    return this.execute(COMMAND.start, numbers, disk);
+  }
+
+  execute(kind: number, numbers: readonly number[] = [], data = NO_DATA): Step {
+    return this.run(() => this.wake({ kind, numbers, data }));
+  }
+
+  fireTimer(): Step {
+    return this.run(() => this.process.fireTimer());
+  }
+
+  private run(action: () => void): Step {
+    const { step, process } = this;
+    const isRole = ({ kind }: Report): boolean => kind === REPORT.role;
+    try {
+      action();
+      // A late answer of GetState may be out of date.
+      step.answered = step.reports.some(isRole);
+      if (step.answered) step.reports = step.reports.filter((report) => !isRole(report));
+      const { output } = step;
+      this.wake({ kind: COMMAND.observe, numbers: [], data: NO_DATA });
+      step.answered ||= step.reports.some(isRole);
+      // Lines that GetState prints for the observer are noise.
+      if (process.exitCode === undefined) step.output = output;
+    } catch (error) {
+      step.failure = String(error);
+    }
+    if (process.exitCode !== undefined) step.failure = /^(?:panic|fatal error): .*/m.exec(step.output)?.[0] ?? `os.Exit(${process.exitCode})`;
+    this.step = { reports: [], output: '', answered: false };
+    return step;
+  }
+
+  private wake(command: Report): void {
+    this.command = command;
+    if (this.process.exitCode === undefined) (this.process.global['wake'] as () => void)();
+  }
+
+  private print(text: string): void {
+    if (this.step.output.length < OUTPUT_CHARACTERS_MAX) this.step.output += text;
+  }
+}

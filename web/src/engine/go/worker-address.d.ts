@@ -1,0 +1,4 @@
+declare module 'worker:engine/go/worker' {
+  const address: string;
+  export default address;
+}

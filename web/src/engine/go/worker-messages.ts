@@ -1,0 +1,59 @@
+/** The messages between the page and a worker that compiles or runs Go. */
+
+import type { Manifest } from './compiler';
+import type { Line, Program, Schedule, ScheduledInput } from './protocol';
+import type { Stretch } from './replayer';
+import type { Finding } from './search';
+import type { BuildFailure, Sources } from './sources';
+import type { TrialResult } from './trial';
+
+/** The address of the folder go/, and its manifest. */
+export interface Site {
+  readonly folder: string;
+  readonly manifest: Manifest;
+}
+
+/** `checker` is the wasm module with the class `Recording`. */
+export interface Jobs {
+  build(site: Site, sources: Sources): Promise<{ module: WebAssembly.Module; code: string }>;
+  trial(module: WebAssembly.Module): TrialResult;
+  /** A worker serves one run, so it uses `program` and `setup` only the first time. */
+  lines(program: Program, setup: Omit<Schedule, 'inputs'>, stretch: Stretch): Line[];
+  search(program: Program, checker: WebAssembly.Module, seed: number): Finding | null;
+  shorten(program: Program, checker: WebAssembly.Module, finding: Finding): Finding;
+}
+
+export interface Request {
+  readonly site: Site;
+  readonly job: keyof Jobs;
+  readonly args: unknown[];
+}
+
+export interface Progress {
+  /** The share of the toolchain that has been downloaded. */
+  readonly share?: number;
+  /** The server whose code is about to run. */
+  readonly running?: { readonly server: number; readonly us: number; readonly inputs?: readonly ScheduledInput[] };
+  readonly shorter?: Finding;
+}
+
+/** A search reports its position at least this often. */
+export const SEARCH_PROGRESS_US = 250_000;
+
+export type JobFailure =
+  | BuildFailure
+  | { readonly kind: 'download'; readonly name: string }
+  | { readonly kind: 'memory' }
+  | { readonly kind: 'cancelled' }
+  | ({ readonly kind: 'loop' } & NonNullable<Progress['running']>);
+
+export type Reply = { readonly progress: Progress } | { readonly result: unknown } | { readonly failure: JobFailure } | { readonly bug: string };
+
+/** The real time for which one step of a server may run. */
+export const LOOP_SECONDS = 5;
+
+export class JobError extends Error {
+  constructor(readonly failure: JobFailure) {
+    super(failure.kind);
+  }
+}

@@ -1,0 +1,66 @@
+/** The tab "Your code": notes on the run, sharing, and the lines that the servers have printed. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { UiController } from '../../controller/ui-controller';
+import type { GoRun } from '../../engine/go/go-run';
+import type { SavedRun } from '../../engine/go/saved-run';
+import { OWN } from '../../i18n/en/own-raft';
+import { timeText } from '../../i18n/format';
+import { fileName, saveAs } from '../../storage/file';
+import { LINK_CHARACTERS_MAX } from '../../storage/parse-link';
+import { copyText } from '../../ui/clipboard';
+import { button } from './panel';
+import { writeRunLink } from './run-link';
+
+const LINES_MAX = 100;
+
+export class CodeTab {
+  private filter = '';
+
+  /** `controls` renders the buttons that start another run. */
+  constructor(
+    private readonly ui: UiController,
+    private readonly run: GoRun,
+    private readonly code: string,
+    private readonly notes: () => readonly string[],
+    private readonly controls: () => TemplateResult,
+  ) {}
+
+  get name(): string {
+    return OWN.tab;
+  }
+
+  render(): TemplateResult {
+    const { ui, run } = this;
+    const lines = run.output(LINES_MAX, (server, text) => `s${server} ${text.toLowerCase()}`.includes(this.filter.toLowerCase()));
+    const setFilter = (event: Event): void => {
+      this.filter = (event.target as HTMLInputElement).value;
+      ui.invalidate();
+    };
+    const save = (text: string, ending: string): void => saveAs(new Blob([text]), fileName(undefined, run.schedule.seed, ending));
+    return html`<div class="recording-file own-code">
+      ${this.notes().map((note) => html`<p>${note}</p>`)}
+      <div class="recording-row">
+        ${ui.ownsPage ? button('own-link', OWN.copyLink, () => void this.copyLink()) : nothing} ${button('own-save', OWN.saveRun, () => save(JSON.stringify(this.saved()), 'go-run.json'))}
+        ${button('own-trace', OWN.saveTrace, () => save(run.trace(), 'jsonl'))} ${this.controls()}
+      </div>
+      <input type="search" aria-label=${OWN.filter} placeholder=${OWN.filter} .value=${this.filter} @input=${setFilter} />
+      <p class="quiet">${lines.length > 0 ? OWN.output(LINES_MAX) : OWN.noOutput}</p>
+      <ul>
+        ${lines.map(({ us, output }) => html`<li><button type="button" class="to-line" @click=${() => ui.goToTime(us)}>${timeText(us)}</button><code><b>S${output?.server}</b> ${output?.text}</code></li>`)}
+      </ul>
+    </div>`;
+  }
+
+  private saved(): SavedRun {
+    return { raft_go_run: 1, code: this.code, time_us: this.run.timeUs, ...this.run.schedule };
+  }
+
+  private async copyLink(): Promise<void> {
+    const { ui } = this;
+    const fragment = await writeRunLink(this.saved());
+    if (fragment.length > LINK_CHARACTERS_MAX) return ui.tell(OWN.linkTooLong);
+    history.replaceState(history.state, '', fragment);
+    await copyText(location.href).then(() => ui.tell(OWN.linkCopied, true), () => ui.tell(OWN.linkInAddress, true));
+  }
+}

@@ -1,0 +1,60 @@
+/** The panel above the stage that asks for the sources, and shows progress and failures. */
+
+import { html, nothing, render, type TemplateResult } from 'lit';
+import type { UiController } from '../../controller/ui-controller';
+import { OWN } from '../../i18n/en/own-raft';
+import { RECORDING } from '../../i18n/en/recording';
+import { copyText } from '../../ui/clipboard';
+import { type Explained, STATE_METHOD } from './problem-text';
+
+export const button = (part: string, text: string, click: () => void): TemplateResult => html`<button type="button" data-part=${part} @click=${click}>${text}</button>`;
+
+export function problemCard(ui: UiController, { headline, advice, code }: Explained): TemplateResult {
+  const copy = (): void => void copyText(STATE_METHOD).then(() => ui.tell(OWN.copied, true), () => ui.tell(OWN.notCopied));
+  return html`<div class="own-problem" role="alert">
+    <h2>${headline}</h2>
+    <p>${advice}</p>
+    ${code ? html`<pre tabindex="0">${code}</pre>` : nothing} ${code === STATE_METHOD ? button('copy-method', OWN.copyMethod, copy) : nothing}
+  </div>`;
+}
+
+export function pickButtons(ui: UiController): TemplateResult {
+  const pick = (webkitdirectory: boolean): void => {
+    const input = Object.assign(document.createElement('input'), { type: 'file', multiple: true, webkitdirectory });
+    input.onchange = () => ui.emit('openFiles', [...(input.files ?? [])]);
+    input.click();
+  };
+  return html`${button('pick-folder', OWN.pickFolder, () => pick(true))}${button('pick-files', OWN.pickFiles, () => pick(false))}`;
+}
+
+export class Panel {
+  private readonly root = document.createElement('div');
+
+  constructor(
+    private readonly ui: UiController,
+    private readonly cancel: () => void,
+  ) {}
+
+  ask(text: string): void {
+    this.show(html`<p role="status">${text}</p>`, pickButtons(this.ui));
+  }
+
+  progress(text: string, share?: number): void {
+    this.show(nothing, html`<span role="status">${text}</span><progress class="grow" aria-label=${text} value=${share ?? nothing}></progress>`);
+  }
+
+  fail(explained: Explained): void {
+    this.show(problemCard(this.ui, explained), pickButtons(this.ui));
+  }
+
+  hide(): void {
+    this.root.remove();
+  }
+
+  private show(content: unknown, controls: TemplateResult): void {
+    render(html`<section class="recording-opening own-opening">${content}<div class="recording-row">${controls}${button('cancel', RECORDING.opening.cancel, this.cancel)}</div></section>`, this.root);
+    if (this.root.isConnected) return;
+    this.ui.renderRoot.querySelector('.bar-place')?.prepend(this.root);
+    this.root.scrollIntoView({ block: 'nearest' });
+  }
+}
