@@ -44,6 +44,8 @@ mod deprecated;
 pub mod explore;
 pub mod format;
 mod history;
+#[cfg(feature = "trace")]
+pub mod recording;
 mod scenario;
 pub mod soak;
 #[cfg(feature = "trace")]

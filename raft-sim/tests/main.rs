@@ -29,6 +29,8 @@ mod marks;
 mod members;
 mod origin;
 mod reads;
+#[cfg(feature = "trace")]
+mod recording;
 mod scenario;
 mod scenes;
 mod snapshots;

@@ -1,9 +1,12 @@
 //! Fills the records that the page reads in every frame. The vectors are kept and reused: once they have grown, a frame
 //! allocates nothing.
 
+#[cfg(feature = "trace")]
+pub(crate) mod recorded;
+
 use raft_core::{
     AppendOutcome, Body, Flow, Index, Log, Message, Payload, Progress, Role, Server, ServerId, SnapshotOutcome, Tally,
-    Time,
+    Term, Time,
 };
 use raft_sim::{Fate, InFlight, Link, Node, Stops, Wall, World, WorldOptions};
 
@@ -89,10 +92,20 @@ impl Frame {
             }
         }
         self.header = Header {
+            flags: if world.violation().is_some() { VIOLATED } else { 0 },
+            leader_changes: low(world.leader_changes()),
+            commits: low(world.commits()),
+            ..self.layout(now, world.event_count())
+        };
+        address(&raw const self.header)
+    }
+
+    /// A header with the moment, and the sizes and addresses of the records.
+    fn layout(&self, now: Time, events: u64) -> Header {
+        Header {
             version: LAYOUT_VERSION,
             time_lo: low(now.0),
             time_hi: high(now.0),
-            flags: if world.violation().is_some() { VIOLATED } else { 0 },
             server_count: lane(self.servers.len() as u64),
             server_lanes: lanes::<ServerRecord>(),
             servers_ptr: address(self.servers.as_ptr()),
@@ -105,16 +118,13 @@ impl Frame {
             entry_slots: ENTRY_SLOTS as u32,
             entries_ptr: address(self.entries.as_ptr()),
             links_ptr: address(self.links.as_ptr()),
-            events_lo: low(world.event_count()),
-            events_hi: high(world.event_count()),
-            leader_changes: low(world.leader_changes()),
-            commits: low(world.commits()),
+            events_lo: low(events),
+            events_hi: high(events),
             follower_count: lane(self.followers.len() as u64),
             follower_lanes: lanes::<FollowerRecord>(),
             followers_ptr: address(self.followers.as_ptr()),
-            reserved: 0,
-        };
-        address(&raw const self.header)
+            ..Header::default()
+        }
     }
 }
 
@@ -124,13 +134,17 @@ pub(crate) fn push_entries(cells: &mut Vec<u32>, node: &Node, first: Index, coun
     cells.resize(start + count, 0);
     for (index, term, payload) in log(node).iter_from(first) {
         let Some(cell) = cells.get_mut(start + index.since(first) as usize) else { break };
-        let bit = match payload {
-            Payload::Command(_) => 0,
-            Payload::Noop => NO_OP_BIT,
-            Payload::Configuration(_) => MEMBERS_BIT,
-        };
-        *cell = (low(term.0) & !(NO_OP_BIT | MEMBERS_BIT)) | bit;
+        *cell = entry_lane(term, payload);
     }
+}
+
+const fn entry_lane(term: Term, payload: &Payload) -> u32 {
+    let bit = match payload {
+        Payload::Command(_) => 0,
+        Payload::Noop => NO_OP_BIT,
+        Payload::Configuration(_) => MEMBERS_BIT,
+    };
+    (low(term.0) & !(NO_OP_BIT | MEMBERS_BIT)) | bit
 }
 
 /// A server's log, or what the disk of a crashed one holds.

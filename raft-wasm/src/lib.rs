@@ -1,4 +1,4 @@
-//! JavaScript bindings for raft-sim: one class, [`Playground`].
+//! JavaScript bindings for raft-sim: [`Playground`] simulates a run. With the feature `trace`, `Recording` shows a trace.
 //!
 //! All logic is in raft-sim. Frames are read from linear memory ([`Playground::frame`]), and other data is returned as plain
 //! objects on demand. raft-sim validates all arguments; an invalid one throws a `TypeError` or `RangeError`
@@ -10,6 +10,8 @@ mod evaluate;
 mod explore;
 mod frame;
 mod read;
+#[cfg(feature = "trace")]
+mod recording;
 mod records;
 mod state;
 #[cfg(test)]
@@ -299,14 +301,7 @@ impl Playground {
     /// `RangeError` when `kind` is none of these.
     #[allow(clippy::cast_precision_loss)] // Far below 2^53.
     pub fn jump(&mut self, kind: &str, forward: bool) -> Result<f64, JsValue> {
-        let mark = match kind {
-            "leader" => Mark::Leader,
-            "commit" => Mark::Commit,
-            "violation" => Mark::Violation,
-            "input" => Mark::Input,
-            _ => return Err(range_error(format!("kind is {kind}; expected leader, commit, violation or input"))),
-        };
-        Ok(self.history.jump(mark, forward).unwrap_or(0) as f64)
+        Ok(self.history.jump(mark_named(kind)?, forward).unwrap_or(0) as f64)
     }
 
     /// Ten lanes for each direction of each link: `from`, `to`, `delay_us_min`, `delay_us_max`, `delay_tail_us`, `loss_ppm`,
@@ -332,17 +327,9 @@ impl Playground {
 
     /// The number of the event behind a `message`, or behind the `vote`, `term`, `role` or `entry` of a server; 0 if none is
     /// found. `number` is the number of the message or the index of the entry.
-    #[allow(clippy::cast_precision_loss, clippy::cast_sign_loss)] // Far below 2^53; nothing has the number 0.
+    #[allow(clippy::cast_precision_loss)] // Far below 2^53.
     pub fn origin(&mut self, about: &str, server: u32, number: f64) -> f64 {
-        let (server, number) = (ServerId(server), number as u64);
-        let subject = match about {
-            "message" => Subject::Message(number),
-            "vote" => Subject::Vote(server),
-            "term" => Subject::Term(server),
-            "role" => Subject::Role(server),
-            "entry" => Subject::Entry(server, Index(number)),
-            _ => return 0.0,
-        };
+        let Some(subject) = subject_named(about, server, number) else { return 0.0 };
         self.history.origin(subject).unwrap_or(0) as f64
     }
 
@@ -467,6 +454,31 @@ impl Playground {
         set(happened, flag::ANY);
         flags
     }
+}
+
+fn mark_named(kind: &str) -> Result<Mark, JsValue> {
+    let mark = match kind {
+        "leader" => Mark::Leader,
+        "commit" => Mark::Commit,
+        "violation" => Mark::Violation,
+        "input" => Mark::Input,
+        _ => return Err(range_error(format!("kind is {kind}; expected leader, commit, violation or input"))),
+    };
+    Ok(mark)
+}
+
+#[allow(clippy::cast_sign_loss)] // Nothing has the number 0.
+fn subject_named(about: &str, server: u32, number: f64) -> Option<Subject> {
+    let (server, number) = (ServerId(server), number as u64);
+    let subject = match about {
+        "message" => Subject::Message(number),
+        "vote" => Subject::Vote(server),
+        "term" => Subject::Term(server),
+        "role" => Subject::Role(server),
+        "entry" => Subject::Entry(server, Index(number)),
+        _ => return None,
+    };
+    Some(subject)
 }
 
 fn type_error(wrong: Box<FieldError>) -> JsValue {

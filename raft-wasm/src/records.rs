@@ -97,7 +97,8 @@ pub(crate) struct Header {
     pub(crate) follower_count: u32,
     pub(crate) follower_lanes: u32,
     pub(crate) followers_ptr: u32,
-    pub(crate) reserved: u32,
+    /// In a recording: one lane for each server, with the bits of its unknown values. 0 in a simulated run.
+    pub(crate) unknown_ptr: u32,
 }
 
 /// One server. Sets of servers are bit masks in two lanes: bit i is server i + 1.

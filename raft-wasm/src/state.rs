@@ -1,5 +1,8 @@
 //! What the page reads on demand, as plain objects: `web/src/raft-playground.d.ts` says the same to TypeScript.
 
+#[cfg(feature = "trace")]
+pub(crate) mod recorded;
+
 use raft_core::{
     Command, Configuration, EntryId, Flow, Index, Payload, Progress, Role, RoleName, Server, ServerId, Term, Time,
 };

@@ -7,10 +7,10 @@ use super::{History, Moment};
 use crate::world::record::{EventKind, Record};
 
 /// Number of commits of a branch that are all marked.
-const COMMITS_ALL_MARKED: u64 = 1_000;
+pub(crate) const COMMITS_ALL_MARKED: u64 = 1_000;
 
 /// Later commits are marked at least 1/256 of the elapsed time apart: at most 180 marks each time that the run doubles.
-const COMMIT_RESOLUTION: u64 = 256;
+pub(crate) const COMMIT_RESOLUTION: u64 = 256;
 
 /// The kinds of events that are marked and can be jumped to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]

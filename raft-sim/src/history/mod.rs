@@ -10,7 +10,7 @@ mod checkpoints;
 mod diff;
 mod explain;
 mod find_event;
-mod marks;
+pub(crate) mod marks;
 mod memory_size;
 mod origin;
 mod refusals;

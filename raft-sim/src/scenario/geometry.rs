@@ -132,7 +132,7 @@ impl Stage {
     }
 
     /// One of so many places around the middle.
-    fn place(number: u32, places: u32) -> Position {
+    pub(crate) fn place(number: u32, places: u32) -> Position {
         let (number, places) = (i64::from(number), i64::from(places));
         let middle = i64::from(Self::SIZE / 2);
         Position {

@@ -145,7 +145,7 @@ impl ServerStates {
     }
 }
 
-fn shown(payload: &Payload) -> String {
+pub(crate) fn shown(payload: &Payload) -> String {
     match payload {
         Payload::Noop => String::new(),
         Payload::Command(command) => match (text_of(command), Operation::decode(command)) {

@@ -1,0 +1,177 @@
+//! Fills a frame from a recording.
+
+use raft_core::{Configuration, Index, RoleName, ServerId, Time};
+use raft_sim::recording::{MessageKind, MessageState, RecordedMessage, RecordedServer, Recording};
+
+use super::{Frame, address, bit, bits, entry_lane, high, lane, low};
+use crate::records::{
+    ENTRY_SLOTS, FollowerRecord, HELD, Header, JOINT, LEARNER, MessageRecord, NO_TIMER, OLD_VOTER, ServerRecord,
+    VIOLATED, VOTER, WallRecord,
+};
+
+#[cfg(test)]
+mod tests;
+
+/// A message's state: the trace shows no arrival.
+const FATE_UNKNOWN: u32 = 3;
+/// In a message's flags: the trace has no messages, and this one is inferred.
+const INFERRED: u32 = 4;
+/// The same: its kind is not recognised.
+const KIND_UNKNOWN: u32 = 8;
+/// The same: the number of its entries is unknown.
+const ENTRIES_UNKNOWN: u32 = 16;
+/// A follower's flow, which traces do not show.
+const REPLICATES: u32 = 2;
+
+/// A frame, and one lane of unknown values for each server.
+#[derive(Default)]
+pub(crate) struct RecordedFrame {
+    frame: Frame,
+    unknown: Vec<u32>,
+}
+
+impl RecordedFrame {
+    /// Sets the walls and links of all later frames.
+    pub(crate) fn set_network(&mut self, walls: &[u32], links: Vec<u32>) {
+        let wall = |&[id, ax, ay, bx, by, lets]: &[u32; 6]| WallRecord { id, ax, ay, bx, by, lets };
+        self.frame.walls = walls.as_chunks().0.iter().map(wall).collect();
+        self.frame.links = links;
+    }
+
+    /// Writes the viewed moment, and returns the header's address.
+    pub(crate) fn refresh(&mut self, recording: &Recording) -> u32 {
+        let (frame, now, messages) = (&mut self.frame, recording.now(), recording.messages());
+        frame.messages.clear();
+        frame.messages.extend(messages.iter().map(|message| message_record(message, now)));
+        frame.servers.clear();
+        frame.entries.clear();
+        frame.followers.clear();
+        self.unknown.clear();
+        for server in recording.ids().filter_map(|id| recording.server(id)) {
+            let record = server_record(&server, &messages);
+            let tail = Index(server.last_index.0 + 1 - u64::from(record.tail_count));
+            push_entries(&mut frame.entries, recording, server.id, tail, ENTRY_SLOTS);
+            frame.servers.push(record);
+            self.unknown.push(server.unknown);
+            for (follower, matched, next) in server.followers.unwrap_or_default() {
+                frame.followers.push(FollowerRecord {
+                    leader: server.id.0,
+                    follower: follower.0,
+                    next_index: lane(next.0),
+                    match_index: lane(matched.0),
+                    flow: REPLICATES,
+                    on_the_way: 0,
+                });
+            }
+        }
+        frame.links.resize(frame.servers.len().pow(2), 0);
+        frame.header = Header {
+            flags: if recording.violation().is_some() { VIOLATED } else { 0 },
+            leader_changes: low(recording.leader_changes()),
+            commits: low(recording.commits()),
+            unknown_ptr: address(self.unknown.as_ptr()),
+            ..frame.layout(now, recording.event_count().into())
+        };
+        address(&raw const frame.header)
+    }
+}
+
+/// Appends the lanes of `count` indexes of a log; 0 where there is no entry.
+pub(crate) fn push_entries(cells: &mut Vec<u32>, recording: &Recording, id: ServerId, first: Index, count: usize) {
+    let start = cells.len();
+    cells.resize(start + count, 0);
+    for (entry, payload) in recording.entries(id, first, count as u64) {
+        cells[start + entry.index.since(first) as usize] = entry_lane(entry.term, payload);
+    }
+}
+
+fn server_record(server: &RecordedServer<'_>, messages: &[RecordedMessage]) -> ServerRecord {
+    let tail_count = server.last_index.since(server.snapshot.index).min(ENTRY_SLOTS as u64);
+    let (role, has_votes) = match server.role {
+        RoleName::Follower => (0, false),
+        RoleName::Candidate => (1, true),
+        RoleName::Leader => (2, true),
+        RoleName::PreCandidate => (3, false),
+    };
+    let brings_vote = |message: &&RecordedMessage| {
+        has_votes
+            && (message.to, message.term) == (server.id, server.term)
+            && (message.kind, message.accepts) == (MessageKind::RequestVoteReply, Some(true))
+            && matches!(message.state, MessageState::Travels | MessageState::Held)
+    };
+    let (counted, refused) = (bits(&server.granted), bits(server.refused));
+    let granted = messages.iter().filter(brings_vote).fold(0, |set, message| set | bit(message.from)) & !counted;
+    let [voters, old_voters, learners] = server.configuration.map_or([0; 3], |members| {
+        [members.voters(), members.old_voters().unwrap_or(&[]), members.learners()].map(bits)
+    });
+    let quorum = server.configuration.map(|members| members.tally(|_| false));
+    let member = |servers: u64, kind: u32| if servers & bit(server.id) != 0 { kind } else { 0 };
+    let joint = if server.configuration.is_some_and(Configuration::is_joint) { JOINT } else { 0 };
+    ServerRecord {
+        id: server.id.0,
+        up: server.up.into(),
+        role,
+        term: lane(server.term.0),
+        voted_for: server.voted_for.map_or(0, |id| id.0),
+        leader: server.leader.map_or(0, |id| id.0),
+        commit_index: lane(server.commit_index.0),
+        last_applied: lane(server.last_applied.0),
+        last_index: lane(server.last_index.0),
+        durable_index: lane(server.durable_index.0),
+        x: server.position.x,
+        y: server.position.y,
+        timer_left: NO_TIMER,
+        timer_total: NO_TIMER,
+        counted_lo: low(counted),
+        counted_hi: high(counted),
+        granted_lo: low(granted),
+        granted_hi: high(granted),
+        refused_lo: low(refused),
+        refused_hi: high(refused),
+        tail_first: lane(server.last_index.0 - tail_count + 1),
+        tail_count: lane(tail_count),
+        votes_needed: quorum.map_or(0, |quorum| quorum.voters.needed as u32),
+        old_needed: quorum.and_then(|quorum| quorum.old).map_or(0, |old| old.needed as u32),
+        member: member(voters, VOTER) | member(old_voters, OLD_VOTER) | member(learners, LEARNER) | joint,
+        voters_lo: low(voters),
+        voters_hi: high(voters),
+        old_voters_lo: low(old_voters),
+        old_voters_hi: high(old_voters),
+        learners_lo: low(learners),
+        learners_hi: high(learners),
+        snapshot_index: lane(server.snapshot.index.0),
+        ..ServerRecord::default()
+    }
+}
+
+fn message_record(message: &RecordedMessage, now: Time) -> MessageRecord {
+    let (held, other) = (message.state == MessageState::Held, message.kind == MessageKind::Other);
+    let (state, wall) = match message.state {
+        MessageState::Travels | MessageState::Held => (0, 0),
+        MessageState::Lost => (1, 0),
+        MessageState::Blocked(wall) => (2, wall),
+        MessageState::Unknown => (FATE_UNKNOWN, 0),
+    };
+    let flags = [
+        (held, HELD),
+        (message.inferred, INFERRED),
+        (other, KIND_UNKNOWN),
+        (message.entries.is_none(), ENTRIES_UNKNOWN),
+    ];
+    MessageRecord {
+        id: message.number,
+        from: message.from.0,
+        to: message.to.0,
+        kind: (if other { MessageKind::AppendEntries } else { message.kind }) as u32,
+        term: lane(message.term.0),
+        entries: message.entries.unwrap_or(0),
+        verdict: message.accepts.map_or(0, |accepts| if accepts { 1 } else { 2 }),
+        since_sent: lane((if held { message.ends_at } else { now }).since(message.sent_at)),
+        whole_way: lane(message.arrives_at.since(message.sent_at)),
+        until_end: lane(message.ends_at.since(message.sent_at)),
+        state,
+        since_end: lane(message.faded),
+        flags: flags.iter().map(|&(is, bit)| u32::from(is) * bit).sum(),
+        wall,
+    }
+}

@@ -1,0 +1,202 @@
+//! Compares the frames of a recording with those of the run that wrote its trace, after every event.
+//!
+//! These lanes are left out, because no trace contains them:
+//!
+//! - header: the event count (a trace has other events) and the addresses; walls and links;
+//! - servers: timers, `saving`, `snapshot_bytes`, `ails`, pauses, the answers to Pre-Votes, and positions after a drag;
+//! - followers: `flow`, `on_the_way` and `next_index`, which also changes with each send, without a `progress` event;
+//! - messages: `entries`, the verdicts of Pre-Vote and ReadIndex replies, copies, and all that are never received.
+//!
+//! Other lanes are unknown for a while. The comparisons below say when.
+#![allow(clippy::unwrap_used)]
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use raft_core::Time;
+use raft_sim::recording::{Options, Recorder};
+use raft_sim::soak::profiles::Plan;
+use raft_sim::trace::{Line, TraceEvent};
+use raft_sim::{Input, Moment, Node, Scenario, World};
+use wasm_bindgen_test::{console_log, wasm_bindgen_test};
+
+use super::{ENTRY_SLOTS, Frame, RecordedFrame};
+
+const RUNS: u64 = 100;
+const STEPS_MAX: usize = 1_500;
+const PRE_CANDIDATE: u32 = 3;
+
+#[derive(Default)]
+struct Comparison {
+    seed: u64,
+    now: Time,
+    /// The first difference of each lane.
+    differences: BTreeMap<&'static str, String>,
+    servers: u64,
+    servers_in_full: u64,
+    messages: u64,
+}
+
+macro_rules! same {
+    ($comparison:ident, $run:expr, $recorded:expr; $($lane:ident),+) => {$(
+        if $run.$lane != $recorded.$lane {
+            $comparison.differs(stringify!($lane), &$run, &$recorded);
+        }
+    )+};
+}
+
+/// Facts about a whole trace.
+struct Traced {
+    steps: Vec<Vec<Line>>,
+    /// By message number: the number of its `send` event, and the time of its `receive`.
+    sends: BTreeMap<u64, u32>,
+    receives: BTreeMap<u64, Time>,
+    recorder: Recorder,
+}
+
+fn traced(scenario: Scenario) -> Traced {
+    let (mut world, header) = World::traced(scenario).unwrap();
+    world.observe(false);
+    let steps: Vec<_> = (0..STEPS_MAX).map_while(|_| world.step_event().then(|| world.take_trace())).collect();
+    let (mut sends, mut receives, mut text) = (BTreeMap::new(), BTreeMap::new(), header.to_json() + "\n");
+    for (number, line) in (1..).zip(steps.iter().flatten()) {
+        text += &(line.to_json() + "\n");
+        if let TraceEvent::Send { message: Some(message), .. } = line.fact {
+            sends.insert(message, number);
+        } else if let TraceEvent::Receive(_, message) = line.fact {
+            receives.insert(message, line.at);
+        }
+    }
+    let mut recorder = Recorder::new(Options::default());
+    recorder.push(text.as_bytes()).unwrap();
+    while !recorder.finish().unwrap() {}
+    recorder.recording_mut().extend(world.now());
+    Traced { steps, sends, receives, recorder }
+}
+
+impl Comparison {
+    fn differs(&mut self, lane: &'static str, run: &dyn std::fmt::Debug, recorded: &dyn std::fmt::Debug) {
+        let Self { seed, now, .. } = *self;
+        self.differences.entry(lane).or_insert_with(|| format!("seed {seed} at {now}: {run:?}, recorded {recorded:?}"));
+    }
+
+    fn run(&mut self, scenario: Scenario) {
+        let on_circle = !scenario.inputs.iter().any(|one| matches!(one.input, Input::Move { .. } | Input::Wall { .. }));
+        let (mut traced, mut world) = (traced(scenario.clone()), World::new(scenario).unwrap());
+        let (mut run, mut recorded) = (Frame::default(), RecordedFrame::default());
+        let (mut moment, mut unclear) = (Moment::default(), BTreeSet::new());
+        for lines in std::mem::take(&mut traced.steps) {
+            world.step_event();
+            self.now = world.now();
+            if moment.time_us != self.now.0 {
+                moment = Moment { time_us: self.now.0, events: 0 };
+            }
+            moment.events += lines.iter().filter(|line| line.at == self.now).count() as u32;
+            traced.recorder.recording_mut().seek(moment);
+            run.refresh(&world);
+            recorded.refresh(traced.recorder.recording());
+            let recorded = &recorded.frame;
+            for line in &lines {
+                let Some(server) = line.fact.server().map(|id| &run.servers[id.0 as usize - 1]) else { continue };
+                // The content of a copy is unknown. A Pre-Vote that has waited for the disk may be out of date.
+                let misleads = match &line.fact {
+                    TraceEvent::Receive(_, message) => !traced.sends.contains_key(message),
+                    TraceEvent::Send { kind: Some(kind), .. } => kind == "PreVote" && server.role != PRE_CANDIDATE,
+                    _ => false,
+                };
+                if misleads {
+                    unclear.insert((server.id, server.term));
+                }
+            }
+            same!(self, run.header, recorded.header; version, time_lo, time_hi, flags, server_count, leader_changes, commits, follower_count);
+            for (node, server) in world.servers().iter().zip(&run.servers) {
+                self.server(node, &run, recorded, on_circle, !unclear.contains(&(server.id, server.term)));
+            }
+            for (run, recorded) in run.followers.iter().zip(&recorded.followers) {
+                same!(self, run, recorded; leader, follower, match_index);
+            }
+            self.messages(&run, recorded, &traced);
+        }
+    }
+
+    fn server(&mut self, node: &Node, run: &Frame, recorded: &Frame, on_circle: bool, is_clear: bool) {
+        let slot = node.id().0 as usize - 1;
+        let tails = [run, recorded].map(|frame| &frame.entries[slot * ENTRY_SLOTS..][..ENTRY_SLOTS]);
+        let (run, recorded) = (&run.servers[slot], &recorded.servers[slot]);
+        self.servers += 1;
+        if (run.up.min(1), run.role == 2) != (recorded.up, recorded.role == 2) {
+            self.differs("up, leads", run, recorded);
+        }
+        same!(self, run, recorded; id, term, commit_index, last_applied, last_index, member, votes_needed, old_needed);
+        same!(self, run, recorded; voters_lo, voters_hi, old_voters_lo, old_voters_hi, learners_lo, learners_hi);
+        if on_circle {
+            same!(self, run, recorded; x, y);
+        }
+        // Only the restart shows which snapshot was on the disk.
+        if node.is_up() || run.snapshot_index == recorded.snapshot_index {
+            same!(self, run, recorded; snapshot_index, tail_first, tail_count);
+            if tails[0] != tails[1] {
+                self.differs("entries", &tails[0], &tails[1]);
+            }
+        }
+        // A vote shows only when it is saved, and a slow server learns of a save later than the trace does.
+        if run.saving > 0 || node.backlog() > 0 {
+            return;
+        }
+        same!(self, run, recorded; voted_for, durable_index);
+        if is_clear {
+            self.servers_in_full += 1;
+            same!(self, run, recorded; role, leader);
+            if run.role != PRE_CANDIDATE {
+                same!(self, run, recorded; counted_lo, counted_hi, refused_lo, refused_hi);
+            }
+        }
+    }
+
+    fn messages(&mut self, run: &Frame, recorded: &Frame, traced: &Traced) {
+        let mut matched = Vec::new();
+        for run in &run.messages {
+            let id = u64::from(run.id);
+            let (Some(&send), Some(&received)) = (traced.sends.get(&id), traced.receives.get(&id)) else { continue };
+            let Ok(at) = recorded.messages.binary_search_by_key(&send, |message| message.id) else {
+                self.differs("message", run, &"none");
+                continue;
+            };
+            let recorded = &recorded.messages[at];
+            self.messages += 1;
+            matched.push(run.kind);
+            same!(self, run, recorded; from, to, kind, term, state, wall);
+            if !matches!(run.kind, 5 | 10) {
+                same!(self, run, recorded; verdict);
+            }
+            // A trace does not show whether a message was held, or waited at its receiver.
+            if self.now.0 + u64::from(run.whole_way) == received.0 + u64::from(run.since_sent)
+                && run.since_sent >= recorded.since_sent
+            {
+                same!(self, run, recorded; since_sent, whole_way, since_end);
+            }
+        }
+        // The votes in flight are known if both sides have the same replies in flight.
+        let replies = |frame: &Frame| frame.messages.iter().filter(|one| one.kind == 1 && one.state == 0).count();
+        if [replies(run), replies(recorded)] == [matched.iter().filter(|&&kind| kind == 1).count(); 2] {
+            for (run, recorded) in run.servers.iter().zip(&recorded.servers) {
+                if run.role != PRE_CANDIDATE && (run.role, run.counted_lo) == (recorded.role, recorded.counted_lo) {
+                    same!(self, run, recorded; granted_lo, granted_hi);
+                }
+            }
+        }
+    }
+}
+
+#[wasm_bindgen_test]
+fn every_lane_that_a_trace_can_know_equals_the_simulations_after_every_event() {
+    let mut comparison = Comparison::default();
+    for seed in 0..RUNS {
+        comparison.seed = seed;
+        let plan = if seed % 4 == 0 { Plan::Swarm } else { Plan::Hunt };
+        comparison.run(plan.run(seed, 20_000_000, &[]).scenario);
+    }
+    let Comparison { differences, servers, servers_in_full, messages, .. } = comparison;
+    console_log!("compared {servers} server rows, {servers_in_full} of them in full, and {messages} message rows");
+    assert!(differences.is_empty(), "{differences:#?}");
+    assert!(servers_in_full > servers / 2 && servers_in_full > 100_000 && messages > 100_000);
+}

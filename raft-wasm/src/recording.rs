@@ -1,0 +1,297 @@
+//! The class `Recording`: a trace with the reading methods, frame layout and object shapes of [`Playground`](crate::Playground).
+//!
+//! Numbers must be whole and from 0 to 2^53 - 1; others throw a `RangeError`. Refused input throws a `RangeError` whose
+//! `refusal` is `{kind, source, message}`. Methods without a comment work as in `Playground`.
+#![allow(clippy::cast_precision_loss)] // All numbers of a trace are below 2^53.
+
+use js_sys::RangeError;
+use raft_core::{Index, ServerId, Time};
+use raft_sim::Moment;
+use raft_sim::format::value::{Unwritable, ValueTree};
+use raft_sim::recording::{self, Options, Played, RecordedViolation, Recorder};
+use raft_sim::trace::{LoadError, PropertyVerdict, Source};
+use wasm_bindgen::prelude::*;
+
+use crate::frame::recorded::{RecordedFrame, push_entries};
+use crate::read::tree;
+use crate::state::recorded::{self as state, set};
+use crate::{
+    CELLS_MAX, flag, mark_named, range_error, refusal, small_number, subject_named, to_js, type_error, whole_number,
+    write,
+};
+
+/// A bit of the result of `advance` and `step`: the recording is at its end.
+const END: u32 = 32;
+
+/// A trace that is read in chunks and viewed like a run.
+#[wasm_bindgen]
+pub struct Recording {
+    recorder: Recorder,
+    frame: RecordedFrame,
+}
+
+#[wasm_bindgen]
+impl Recording {
+    /// An empty recording. Throws a `TypeError` for invalid options.
+    #[wasm_bindgen(constructor)]
+    pub fn new(options: &JsValue) -> Result<Self, JsValue> {
+        let options =
+            if options.is_undefined() { Ok(Options::default()) } else { tree(options).and_then(Options::read_from) };
+        Ok(Self { recorder: Recorder::new(options.map_err(type_error)?), frame: RecordedFrame::default() })
+    }
+
+    /// Reads the next bytes. Returns the number of violations so far; files have none before `finish`.
+    pub fn push(&mut self, bytes: &[u8]) -> Result<usize, JsValue> {
+        self.recorder.push(bytes).map_err(load_error)?;
+        Ok(self.view().violations().len())
+    }
+
+    /// Reads a line of any text, split by the user's regular expression.
+    pub fn push_match(&mut self, line: f64, time: &str, server: &str, text: &str) -> Result<(), JsValue> {
+        let line = small_number(line, "line")?;
+        self.recorder.loader().and_then(|loader| loader.push_match(line, time, server, text)).map_err(load_error)
+    }
+
+    /// Ends a file and starts the next.
+    pub fn next_file(&mut self) -> Result<(), JsValue> {
+        // An empty first file counts too.
+        self.recorder
+            .loader()
+            .and_then(|loader| loader.push(&[]).and_then(|()| loader.start_file()))
+            .map_err(load_error)
+    }
+
+    /// Ends the input and does a slice of the remaining work. Call it until it returns true.
+    pub fn finish(&mut self) -> Result<bool, JsValue> {
+        self.recorder.finish().map_err(load_error)
+    }
+
+    /// Moves the end forward without an event.
+    pub fn extend(&mut self, time_us: f64) -> Result<(), JsValue> {
+        self.view_mut().extend(Time(whole_number(time_us, "time_us")?));
+        Ok(())
+    }
+
+    /// Keeps the first lines of a growing recording, which then ends at `time_us`.
+    pub fn cut(&mut self, lines: f64, time_us: f64) -> Result<(), JsValue> {
+        let (lines, time_us) = (small_number(lines, "lines")?, whole_number(time_us, "time_us")?);
+        self.recorder.cut(lines as usize, Time(time_us)).map_err(load_error)
+    }
+
+    /// Sets the wall records and link lanes of all later frames.
+    pub fn set_network(&mut self, walls: &[u32], links: Vec<u32>) {
+        self.frame.set_network(walls, links);
+    }
+
+    /// Moves a server in the picture.
+    pub fn move_server(&mut self, server: f64, x: f64, y: f64) -> Result<(), JsValue> {
+        self.view_mut().move_server(server_id(server)?, small_number(x, "x")?, small_number(y, "y")?);
+        Ok(())
+    }
+
+    /// The format, the skipped lines, the clock corrections and the viewable stretch.
+    pub fn info(&self) -> Result<JsValue, JsValue> {
+        write::value(&self.recorder.info())
+    }
+
+    /// The first violation of each property in the whole trace.
+    pub fn violations(&self) -> Result<JsValue, JsValue> {
+        let view = |found: &RecordedViolation| {
+            let mut view = state::violation(&found.violation)?;
+            set(&mut view, "id", ValueTree::of(&found.violation.property)?);
+            set(&mut view, "event", ValueTree::of(&found.event)?);
+            set(&mut view, "moment", ValueTree::of(&self.view().moment_of(found.event))?);
+            set(&mut view, "source", ValueTree::of(&found.source)?);
+            set(&mut view, "doubt", ValueTree::of(&found.doubt)?);
+            Ok(view)
+        };
+        written(self.view().violations().iter().map(view).collect::<Result<_, _>>().map(ValueTree::List))
+    }
+
+    /// The verdict on each property in the whole trace.
+    pub fn verdicts(&self) -> Result<JsValue, JsValue> {
+        let view = |verdict: &PropertyVerdict| {
+            let mut view = ValueTree::of(verdict)?;
+            set(&mut view, "id", ValueTree::of(&verdict.property)?);
+            set(&mut view, "property", ValueTree::Text(verdict.property.name().into()));
+            Ok(view)
+        };
+        written(self.recorder.verdicts().iter().map(view).collect::<Result<_, _>>().map(ValueTree::List))
+    }
+
+    /// The file and line of an event; null outside the viewable stretch.
+    pub fn source(&self, event: f64) -> Result<JsValue, JsValue> {
+        to_js(&self.view().source(small_number(event, "event")?))
+    }
+
+    /// The first viewable event of a line, or else of the nearest earlier line; 0 if there is none.
+    pub fn event_at(&self, file: f64, line: f64) -> Result<u32, JsValue> {
+        let source = Source { file: small_number(file, "file")?, line: small_number(line, "line")? };
+        Ok(self.view().event_at(source).unwrap_or(0))
+    }
+
+    /// Goes to the moment right after an event, or to the nearest end.
+    pub fn seek_event(&mut self, event: f64) -> Result<(), JsValue> {
+        self.view_mut().seek_event(small_number(event, "event")?);
+        Ok(())
+    }
+
+    /// The time of the next event; undefined after the last.
+    pub fn next_event_us(&self) -> Option<f64> {
+        self.view().next_event_at().map(|at| at.0 as f64)
+    }
+
+    /// Stops once at each violation. At the end, the result has the bits 1 and 32.
+    pub fn advance(&mut self, us: f64, max_steps: f64) -> Result<u32, JsValue> {
+        let played = self.view_mut().advance(whole_number(us, "us")?, whole_number(max_steps, "max_steps")?);
+        Ok(self.flags(played))
+    }
+
+    pub fn step(&mut self) -> u32 {
+        let played = self.view_mut().step();
+        self.flags(played)
+    }
+
+    pub fn step_back(&mut self) -> bool {
+        self.view_mut().step_back()
+    }
+
+    /// Goes to a moment, or to the nearest end.
+    pub fn seek(&mut self, time_us: f64, events: Option<f64>) -> Result<(), JsValue> {
+        let events = events.map_or(Ok(u32::MAX), |events| small_number(events, "events"))?;
+        self.view_mut().seek(Moment { time_us: whole_number(time_us, "time_us")?, events });
+        Ok(())
+    }
+
+    pub fn jump(&mut self, kind: &str, forward: bool) -> Result<u32, JsValue> {
+        Ok(self.view_mut().jump(mark_named(kind)?, forward).unwrap_or(0))
+    }
+
+    pub fn time_us(&self) -> f64 {
+        self.view().now().0 as f64
+    }
+
+    pub fn lived_us(&self) -> f64 {
+        self.view().end().0 as f64
+    }
+
+    pub fn event_count(&self) -> u32 {
+        self.view().event_count()
+    }
+
+    pub fn events_of_now(&self) -> u32 {
+        self.view().moment().events
+    }
+
+    pub fn frame(&mut self) -> u32 {
+        self.frame.refresh(self.recorder.recording())
+    }
+
+    pub fn state(&self) -> Result<JsValue, JsValue> {
+        written(state::cluster(self.view(), self.recorder.linearizability(), true))
+    }
+
+    pub fn standing(&self) -> Result<JsValue, JsValue> {
+        written(state::cluster(self.view(), self.recorder.linearizability(), false))
+    }
+
+    /// A server also has `unknown` and `silent_since_ms`.
+    pub fn server(&self, server: f64) -> Result<JsValue, JsValue> {
+        written(state::server(self.view(), server_id(server)?, false))
+    }
+
+    /// The numbers are those of the whole trace.
+    pub fn linearizability(&self) -> Result<JsValue, JsValue> {
+        to_js(&self.recorder.linearizability())
+    }
+
+    pub fn cells(&self, first: f64, count: f64, server: f64, servers: f64) -> Result<Vec<u32>, JsValue> {
+        let (first, count) = (Index(whole_number(first, "first")?), small_number(count, "count")? as usize);
+        let (server, servers) = (small_number(server, "server")? as usize, small_number(servers, "servers")? as usize);
+        if count > CELLS_MAX {
+            return Err(range_error(format!("count is {count}; expected at most {CELLS_MAX}")));
+        }
+        let mut cells = Vec::new();
+        for id in self.view().ids().skip(server.saturating_sub(1)).take(servers) {
+            push_entries(&mut cells, self.view(), id, first, count);
+        }
+        Ok(cells)
+    }
+
+    pub fn entries(&self, server: f64, first: f64, count: f64) -> Result<JsValue, JsValue> {
+        let (first, count) = (Index(whole_number(first, "first")?), whole_number(count, "count")?);
+        to_js(&state::entries(self.view(), server_id(server)?, first, count))
+    }
+
+    pub fn events(&self, after: f64, max: f64) -> Result<JsValue, JsValue> {
+        // One at a time: 200,000 records as trees would not fit into the memory.
+        let list = js_sys::Array::new();
+        for record in self.view().records(small_number(after, "after")?).take(small_number(max, "max")? as usize) {
+            list.push(&write::value(&record)?);
+        }
+        Ok(list.into())
+    }
+
+    pub fn why(&self, event: f64, entry: Option<f64>) -> Result<JsValue, JsValue> {
+        or_null(self.view().why(small_number(event, "event")?, Index(whole_number(entry.unwrap_or(0.0), "entry")?)))
+    }
+
+    pub fn why_leader(&self, server: f64) -> Result<JsValue, JsValue> {
+        or_null(self.view().why_leader(server_id(server)?))
+    }
+
+    pub fn why_committed(&self, index: f64) -> Result<JsValue, JsValue> {
+        or_null(self.view().why_committed(Index(whole_number(index, "index")?)))
+    }
+
+    pub fn origin(&self, about: &str, server: u32, number: f64) -> u32 {
+        subject_named(about, server, number).and_then(|subject| self.view().origin(subject)).unwrap_or(0)
+    }
+
+    pub fn mark(&self, index: usize) -> Result<JsValue, JsValue> {
+        or_null(self.view().mark(index))
+    }
+
+    pub fn commit_count(&self) -> f64 {
+        self.view().commit_count() as f64
+    }
+}
+
+impl Recording {
+    const fn view(&self) -> &recording::Recording {
+        self.recorder.recording()
+    }
+
+    const fn view_mut(&mut self) -> &mut recording::Recording {
+        self.recorder.recording_mut()
+    }
+
+    fn flags(&self, played: Played) -> u32 {
+        let view = self.view();
+        let flags = [
+            (played.reached, flag::REACHED),
+            (played.violation, flag::VIOLATION),
+            (played.leader, flag::LEADER),
+            (played.commit, flag::COMMIT),
+            (played.any, flag::ANY),
+            (view.now() == view.end() && view.next_event_at().is_none(), END),
+        ];
+        flags.iter().map(|&(is, bit)| u32::from(is) * bit).sum()
+    }
+}
+
+fn server_id(number: f64) -> Result<ServerId, JsValue> {
+    small_number(number, "server").map(ServerId)
+}
+
+fn written(value: Result<ValueTree, Unwritable>) -> Result<JsValue, JsValue> {
+    write::value(&value.map_err(range_error)?)
+}
+
+fn or_null(value: Option<ValueTree>) -> Result<JsValue, JsValue> {
+    write::value(&value.unwrap_or(ValueTree::Nothing))
+}
+
+fn load_error(error: LoadError) -> JsValue {
+    refusal(RangeError::new(&error.to_string()).into(), to_js(&error))
+}

@@ -1,0 +1,115 @@
+//! The state of a recording, in the shapes of a simulated run's.
+
+use raft_core::{Index, Payload, ServerId};
+use raft_sim::format::value::{Unwritable, ValueTree};
+use raft_sim::recording::{MessageState, RecordedServer, Recording, command_text};
+use raft_sim::{Linearizability, SortedMap, Violation};
+
+use super::{
+    ByServer, ClientsView, ClockView, DiskView, EntryView, MembersView, MessageView, ServerView, SnapshotView,
+    StateView, ViolationView, VotesView, milliseconds,
+};
+
+/// Adds a field to an object, or replaces it.
+pub(crate) fn set(object: &mut ValueTree, name: &'static str, value: ValueTree) {
+    if let ValueTree::Fields(fields) = object {
+        fields.retain(|field| field.0 != name);
+        fields.push((name.into(), value));
+    }
+}
+
+pub(crate) fn violation(violation: &Violation) -> Result<ValueTree, Unwritable> {
+    ValueTree::of(&ViolationView::of(violation))
+}
+
+pub(crate) fn cluster(
+    recording: &Recording,
+    linearizability: Linearizability,
+    logs: bool,
+) -> Result<ValueTree, Unwritable> {
+    let messages = recording.messages().into_iter();
+    let in_flight =
+        messages.filter(|one| !one.inferred && matches!(one.state, MessageState::Travels | MessageState::Held));
+    let mut state = ValueTree::of(&StateView {
+        time_ms: milliseconds(recording.now()),
+        fingerprint: String::new(),
+        servers: Vec::new(),
+        messages_in_flight: in_flight
+            .map(|message| MessageView {
+                id: message.number.into(),
+                from: message.from,
+                to: message.to,
+                name: message.kind.name(),
+                term: message.term,
+                sent_ms: milliseconds(message.sent_at),
+                arrives_ms: milliseconds(message.arrives_at),
+                held: message.state == MessageState::Held,
+            })
+            .collect(),
+        links_cut: Vec::new(),
+        walls: Vec::new(),
+        clients: ClientsView { waiting: Vec::new(), linearizability },
+        violation: recording.violation().map(ViolationView::of),
+    })?;
+    let servers = recording.ids().map(|id| server(recording, id, logs)).collect::<Result<_, _>>()?;
+    set(&mut state, "servers", ValueTree::List(servers));
+    Ok(state)
+}
+
+pub(crate) fn server(recording: &Recording, id: ServerId, log: bool) -> Result<ValueTree, Unwritable> {
+    let Some(server) = recording.server(id) else { return Ok(ValueTree::Nothing) };
+    let RecordedServer { up, role, voted_for, leader, commit_index, last_applied, durable_index, snapshot, .. } =
+        server;
+    let progress = |of: fn(&(ServerId, Index, Index)) -> (ServerId, Index)| {
+        server.followers.as_ref().map(|followers| ByServer(followers.iter().map(of).collect()))
+    };
+    let needed = server.configuration.map_or(0, |members| members.tally(|_| false).voters.needed);
+    let mut view = ValueTree::of(&ServerView {
+        id,
+        up,
+        paused: false,
+        step_ms: 0.0,
+        backlog: 0,
+        clock: ClockView { rate_ppm: 1_000_000, shows_ms: milliseconds(recording.now()) },
+        disk: DiskView { ms_min: 0.0, ms_max: 0.0, lies: false },
+        role,
+        current_term: server.term,
+        voted_for,
+        leader,
+        commit_index,
+        last_applied,
+        durable_index,
+        election_timer: None,
+        votes: VotesView { granted: server.granted, refused: server.refused.to_vec(), needed },
+        log: entries(recording, id, Index(1), if log { u64::MAX } else { 0 }),
+        next_index: progress(|&(follower, _, next)| (follower, next)),
+        match_index: progress(|&(follower, matched, _)| (follower, matched)),
+        flow: None,
+        configuration: server.configuration.map(MembersView::of),
+        snapshot: (snapshot.index > Index::ZERO).then_some(SnapshotView {
+            index: snapshot.index,
+            term: snapshot.term,
+            bytes: 0,
+        }),
+        store: &SortedMap::default(),
+        x: server.position.x,
+        y: server.position.y,
+    })?;
+    set(&mut view, "unknown", ValueTree::Whole(server.unknown.into()));
+    set(&mut view, "silent_since_ms", ValueTree::of(&server.silent_since.map(milliseconds))?);
+    Ok(view)
+}
+
+pub(crate) fn entries(recording: &Recording, id: ServerId, first: Index, count: u64) -> Vec<EntryView> {
+    let entries = recording.entries(id, first, count).into_iter().map(|(entry, payload)| EntryView {
+        index: entry.index,
+        term: entry.term,
+        command: command_text(payload),
+        configuration: if let Payload::Configuration(members) = payload {
+            Some(MembersView::of(members))
+        } else {
+            None
+        },
+    });
+    entries.collect()
+}
