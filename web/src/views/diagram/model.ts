@@ -113,6 +113,8 @@ export class Model extends EventModel {
 
   protected take(record: EventRecord): void {
     const us = record.time_us;
+    // A recording's role changes can follow from other events.
+    if (record['implied']) this.decided(num(record['server']), record['implied'] as Record<string, unknown>, us);
     switch (record.kind) {
       case 'sent':
         this.sent(record);
