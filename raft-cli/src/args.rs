@@ -1,5 +1,7 @@
 //! The command line.
 
+mod traces;
+
 use std::num::NonZeroUsize;
 use std::ops::Range;
 use std::path::PathBuf;
@@ -10,6 +12,8 @@ use clap::{Parser, Subcommand, ValueEnum};
 use raft_core::Rule;
 use raft_sim::explore::{FeatureSet, Goal, Shares, SmallWorld};
 use raft_sim::soak::profiles::Plan;
+
+pub(crate) use traces::{Check, Open, TraceInput};
 
 use crate::output::escape;
 
@@ -45,6 +49,10 @@ pub(crate) enum Task {
     Run(Run),
     /// Check a trace from any Raft implementation.
     Check(Check),
+    /// Print traces or logs of any known format as one `raft_trace`, ordered by causes.
+    Convert(TraceInput),
+    /// Show a trace in the playground, served on 127.0.0.1.
+    Open(Open),
     /// Run many randomly generated scenarios and report the result of each.
     #[command(after_help = SOAK_HELP)]
     Soak(Soak),
@@ -426,19 +434,6 @@ pub(crate) struct Run {
     /// Continue after a violation to show its consequences. Later events are not checked.
     #[arg(long)]
     pub(crate) continue_after_violation: bool,
-    /// Print the result as one line of JSON.
-    #[arg(long)]
-    pub(crate) json: bool,
-}
-
-/// Check a trace from any Raft implementation.
-#[derive(clap::Args, Debug)]
-pub(crate) struct Check {
-    /// Trace file in JSON Lines (docs/trace.md), or `-` for standard input.
-    pub(crate) trace: PathBuf,
-    /// Skip unreadable or inconsistent lines and check the rest.
-    #[arg(long)]
-    pub(crate) keep_going: bool,
     /// Print the result as one line of JSON.
     #[arg(long)]
     pub(crate) json: bool,

@@ -1,91 +1,188 @@
-//! `raft-sim check`: whether a trace keeps Raft's promises, whichever Raft wrote it.
+//! `raft-sim check`: checks Raft's properties on the trace of any implementation.
 
 use std::io::Write;
+use std::path::PathBuf;
 
-use raft_sim::trace::{Evidence, LeftOut, OnError, TraceReport, Verdict as Known};
-use raft_sim::{Linearizability, Property};
+use raft_sim::trace::{Content, Finding, Format, Gap, LoadOptions, Source, Trace, Verdict as Known};
+use raft_sim::{Linearizability, Property, Violation};
 use serde::Serialize;
 
 use crate::args::Check;
 use crate::error::Error;
 use crate::output::escape;
-use crate::{Verdict, load, write_line};
+use crate::trace_input::{self, place};
+use crate::{Verdict, write_line};
 
-/// What a trace came to, as a line of JSON.
-#[derive(Serialize, Debug)]
+/// The result as a line of JSON.
+#[derive(Serialize)]
 struct Outcome<'a> {
     verdict: &'static str,
     lines: u64,
-    facts: u64,
+    facts: usize,
     left_out_count: u64,
-    left_out: &'a [LeftOut],
+    left_out: Vec<LeftOut<'a>>,
     properties: Vec<Row>,
-    evidence: Option<&'a Evidence>,
+    /// The first of `violations`.
+    evidence: Option<Evidence<'a>>,
     linearizability: Linearizability,
+    violations: Vec<Evidence<'a>>,
+    format: Format,
+    lines_used: u64,
+    run: u32,
+    runs: u32,
+    names: &'a [String],
+    clock_corrections_us: &'a [i64],
 }
 
-#[derive(Serialize, Debug)]
+#[derive(Serialize)]
+struct LeftOut<'a> {
+    #[serde(flatten)]
+    source: Source,
+    why: &'a str,
+}
+
+#[derive(Serialize)]
 struct Row {
     property: Property,
     #[serde(flatten)]
     known: Known,
+    gaps: Vec<Gap>,
+}
+
+#[derive(Serialize)]
+struct Evidence<'a> {
+    #[serde(flatten)]
+    source: Source,
+    violation: &'a Violation,
+    /// The line numbers of `related`.
+    lines: Vec<u32>,
+    related: Vec<Source>,
+    doubt: Option<Gap>,
+}
+
+impl<'a> Evidence<'a> {
+    fn new(trace: &Trace, finding: &'a Finding) -> Self {
+        let mut related: Vec<Source> =
+            finding.related.iter().filter_map(|&position| Some(trace.event(position)?.source)).collect();
+        related.dedup();
+        let lines = related.iter().map(|source| source.line).collect();
+        Self { source: finding.source, violation: &finding.violation, lines, related, doubt: finding.doubt }
+    }
 }
 
 pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error> {
-    let on_error = if args.keep_going { OnError::LeaveOut } else { OnError::Refuse };
-    let checked = load::trace(&args.trace, on_error)?;
-    if args.json {
-        let outcome = Outcome {
-            verdict: if checked.holds() { "holds" } else { "violated" },
-            lines: checked.lines,
-            facts: checked.facts,
-            left_out_count: checked.left_out_count,
-            left_out: &checked.left_out,
-            properties: checked.verdicts().into_iter().map(|(property, known)| Row { property, known }).collect(),
-            evidence: checked.evidence.as_ref(),
-            linearizability: checked.linearizability,
-        };
-        write_line(out, &outcome)?;
-    } else {
-        write_for_people(&checked, out)?;
+    let trace = trace_input::load(&args.input, LoadOptions { except: args.except.clone(), ..LoadOptions::default() })?;
+    if trace.content == Content::Text {
+        let why = "expected terms and roles to check, found text only. View it with `raft-sim open`, or write a trace (docs/trace.md)";
+        return Err(Error::unreadable(&args.input.files[0], why));
     }
-    Ok(if checked.holds() { Verdict::Holds } else { Verdict::Fails })
+    if args.json {
+        write_line(out, &outcome(&trace))?;
+    } else {
+        report(&trace, &args.input.files, out)?;
+    }
+    Ok(if trace.findings.is_empty() { Verdict::Holds } else { Verdict::Fails })
 }
 
-fn write_for_people(checked: &TraceReport, out: &mut impl Write) -> Result<(), Error> {
-    writeln!(out, "{} lines, {} events, {} initial servers", checked.lines, checked.facts, checked.header.servers)?;
-    for LeftOut { line, why } in &checked.left_out {
-        writeln!(out, "skipped: line {line}: {}", escape(why))?;
+fn outcome(trace: &Trace) -> Outcome<'_> {
+    let violations = || trace.findings.iter().map(|finding| Evidence::new(trace, finding));
+    let rows =
+        trace.verdicts().into_iter().map(|one| Row { property: one.property, known: one.in_words(), gaps: one.gaps });
+    Outcome {
+        verdict: if trace.findings.is_empty() { "holds" } else { "violated" },
+        lines: trace.lines,
+        facts: trace.len(),
+        left_out_count: trace.skipped_count,
+        left_out: trace.skipped.iter().map(|line| LeftOut { source: line.source, why: &line.why }).collect(),
+        properties: rows.collect(),
+        evidence: violations().next(),
+        linearizability: trace.linearizability,
+        violations: violations().collect(),
+        format: trace.format,
+        lines_used: trace.lines_used,
+        run: trace.run,
+        runs: trace.runs,
+        names: &trace.names,
+        clock_corrections_us: &trace.clock_corrections_us,
     }
-    let unnamed = checked.left_out_count - checked.left_out.len() as u64;
+}
+
+/// Lines that report what was read, corrected and skipped. They are not escaped.
+pub(crate) fn describe_input(trace: &Trace, files: &[PathBuf]) -> Vec<String> {
+    let mut lines =
+        vec![format!("{} lines, {} events, {} initial servers", trace.lines, trace.len(), trace.header.servers)];
+    if trace.format != Format::RaftTrace || trace.lines_used != trace.lines {
+        lines.push(format!("format: {}, {} lines used", trace.format.name(), trace.lines_used));
+    }
+    if trace.runs > 1 {
+        let others = if trace.findings.is_empty() { "" } else { " (--run N checks another)" };
+        lines.push(format!("run {} of {}: {}{others}", trace.run, trace.runs, trace.header.about));
+    }
+    let names = (1..).zip(&trace.names).filter(|(server, name)| server.to_string() != **name);
+    let clocks = (1..).zip(&trace.clock_corrections_us).filter(|&(_, &us)| us != 0);
+    let lists: [(&str, Vec<String>); 3] = [
+        ("servers", names.map(|(server, name)| format!("S{server} is {name}")).collect()),
+        ("clocks corrected", clocks.map(|(server, us)| format!("S{server} by {us:+} µs")).collect()),
+        ("servers without a line", trace.silent.iter().map(ToString::to_string).collect()),
+    ];
+    lines.extend(
+        lists.iter().filter(|(_, list)| !list.is_empty()).map(|(title, list)| format!("{title}: {}", list.join(", "))),
+    );
+    lines.extend(trace.skipped.iter().map(|line| format!("skipped: line {}: {}", place(files, line.source), line.why)));
+    let unnamed = trace.skipped_count - trace.skipped.len() as u64;
     if unnamed > 0 {
-        writeln!(out, "skipped: {unnamed} more")?;
+        lines.push(format!("skipped: {unnamed} more"));
     }
-    for (property, known) in checked.verdicts() {
-        let (word, rest) = match known {
+    lines
+}
+
+/// Prints the result for people.
+pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> Result<(), Error> {
+    for line in describe_input(trace, files) {
+        writeln!(out, "{}", escape(line))?;
+    }
+    let verdicts = trace.verdicts();
+    for verdict in &verdicts {
+        let (word, rest) = match verdict.in_words() {
             Known::Holds { but } if but.is_empty() => ("holds", String::new()),
             Known::Holds { but } => ("holds", format!("; not checked: {}", but.join("; "))),
             Known::Violated => ("violated", String::new()),
             Known::NotChecked { because } => ("not checked", format!(": {because}")),
         };
-        writeln!(out, "{:<28} {word}{rest}", property.name())?;
+        writeln!(out, "{:<28} {word}{rest}", verdict.property.name())?;
     }
-    match &checked.evidence {
-        Some(Evidence { line, violation, lines }) => {
-            writeln!(out, "line {line}: {}", escape(violation))?;
-            let lines: Vec<String> = lines.iter().map(ToString::to_string).collect();
-            writeln!(out, "see lines {}", lines.join(", "))?;
-            if violation.property == Property::CommittedIsDurable {
-                writeln!(
-                    out,
-                    "If the members were changing, check `configuration_from` in the header (docs/trace.md)."
-                )?;
-            }
-            if checked.has_gaps() {
-                writeln!(out, "Lines were skipped. The missing events may be the cause of this violation.")?;
-            }
+    for gap in verdicts.iter().flat_map(|verdict| &verdict.gaps) {
+        if let Gap::CommitOrder { source } = *gap {
+            writeln!(
+                out,
+                "By the clocks, line {} commits an entry before a quorum has saved it.",
+                escape(place(files, source))
+            )?;
+            writeln!(out, "If all servers share one clock, that is a violation: check again with --one-clock.")?;
         }
-        None => writeln!(out, "no checked property is violated")?,
+    }
+    for finding in &trace.findings {
+        write_evidence(&Evidence::new(trace, finding), files, out)?;
+    }
+    if trace.findings.is_empty() {
+        writeln!(out, "no checked property is violated")?;
+    }
+    Ok(())
+}
+
+fn write_evidence(evidence: &Evidence<'_>, files: &[PathBuf], out: &mut impl Write) -> Result<(), Error> {
+    let line = |source: &Source| escape(place(files, *source));
+    writeln!(out, "line {}: {}", line(&evidence.source), escape(evidence.violation))?;
+    writeln!(out, "see lines {}", evidence.related.iter().map(line).collect::<Vec<_>>().join(", "))?;
+    if evidence.violation.property == Property::CommittedIsDurable {
+        writeln!(out, "If the members were changing, check `configuration_from` in the header (docs/trace.md).")?;
+    }
+    match evidence.doubt {
+        Some(Gap::SkippedLines) => {
+            writeln!(out, "Lines were skipped. The missing events may be the cause of this violation.")?
+        }
+        Some(gap) => writeln!(out, "Missing events may be the cause of this violation: {gap}.")?,
+        None => {}
     }
     Ok(())
 }

@@ -7,7 +7,6 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use raft_sim::trace::{self, Limits, OnError, TraceError, TraceReport};
 use raft_sim::{Scenario, ScenarioFile, World};
 
 pub(crate) use results::{append_to, json_lines, require_results};
@@ -19,7 +18,7 @@ use crate::outcome::Outcome;
 const FILE_BYTES_MAX: u64 = 5_000_000;
 
 /// Opens a file, or the standard input for `-`.
-fn open(path: &Path) -> io::Result<Box<dyn Read>> {
+pub(crate) fn open(path: &Path) -> io::Result<Box<dyn Read>> {
     Ok(if path == Path::new("-") { Box::new(io::stdin().lock()) } else { Box::new(File::open(path)?) })
 }
 
@@ -68,16 +67,6 @@ pub(crate) fn scenario_file(path: &Path, seed: Option<u64>) -> Result<ScenarioFi
 pub(crate) fn world(path: &Path, seed: Option<u64>) -> Result<(u64, World), Error> {
     let scenario = scenario(path, seed)?;
     Ok((scenario.seed, World::new(scenario).map_err(|why| Error::unreadable(path, why))?))
-}
-
-/// The trace in a file, or on the standard input for `-`.
-pub(crate) fn trace(path: &Path, on_error: OnError) -> Result<TraceReport, Error> {
-    let input = open(path).and_then(decode::stream).map_err(|error| Error::File { path: path.into(), error })?;
-    trace::read(input, Limits::default(), on_error, false).map_err(|why| {
-        let can_skip = on_error == OnError::Refuse && matches!(why, TraceError::Line { .. });
-        let hint = if can_skip { ". --keep-going skips other output and invalid events" } else { "" };
-        Error::unreadable(path, format!("{why}{hint}"))
-    })
 }
 
 /// The results of a soak.

@@ -2,6 +2,7 @@
 //!
 //! - [`args`] is the command line, [`error`] what can go wrong, said with its facts.
 //! - [`load`] reads scenarios, [`run`] lives one, and writes its trace; [`check`] checks anybody's trace.
+//! - [`trace_input`] reads traces, [`convert`] rewrites them, and [`open`] shows them in the page with [`serve`].
 //! - [`diagnosis`] reports what a run did not do, and why. [`output`] escapes all output and handles closed pipes.
 //! - [`expect`] reports the results of a scenario's expectations.
 //! - `schema` prints [`raft_sim::Scenario::schema`].
@@ -17,6 +18,7 @@
 mod args;
 mod base64;
 mod check;
+mod convert;
 mod cpu_time;
 mod diagnosis;
 mod error;
@@ -25,14 +27,17 @@ mod expect;
 mod explore;
 mod explore_rules;
 mod load;
+mod open;
 mod outcome;
 mod output;
 mod parallel;
 mod progress;
 mod rules;
 mod run;
+mod serve;
 mod show;
 mod soak;
+mod trace_input;
 
 use std::io::{self, Write};
 use std::process::ExitCode;
@@ -73,6 +78,8 @@ fn main() -> ExitCode {
     let done = match task {
         Task::Run(args) => run::run(&args, &mut out),
         Task::Check(args) => check::check(&args, &mut out),
+        Task::Convert(args) => convert::convert(&args, &mut out).map(|()| Verdict::Holds),
+        Task::Open(args) => open::open(&args, &mut out).map(|()| Verdict::Holds),
         Task::Soak(args) => soak::soak(&args, &mut out),
         Task::Merge(args) => soak::merge(&args, &mut out),
         Task::Rules(args) => rules::rules(&args, &mut out),

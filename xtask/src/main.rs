@@ -6,7 +6,7 @@
 //! - [`site`] builds `dist/`, skipping what [`stamp`] finds unchanged; [`sizes`] weighs it.
 //! - [`go`] finds or installs Go, and adds its compiler to the site.
 //! - [`release`] packs crates and site, and puts all that is given to others into `release/`; [`promises`] holds the crates to theirs.
-//! - [`http`] decides what a request is answered with, [`serve`] moves the bytes.
+//! - [`serve`] serves `dist/` on this machine.
 //! - [`checks`] is `cargo xtask test`; [`counts`] reads how many tests ran.
 #![cfg_attr(test, allow(clippy::unwrap_used, reason = "a test that unwraps nothing has failed, which is the point"))]
 
@@ -16,7 +16,6 @@ mod checks;
 mod counts;
 mod error;
 mod go;
-mod http;
 mod npm;
 mod programs;
 mod promises;

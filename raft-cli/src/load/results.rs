@@ -1,7 +1,7 @@
 //! Result files of `soak` and `explore`: JSON Lines that are merged or resumed.
 
 use std::fs::{self, File, OpenOptions};
-use std::io::{self, Read, Write};
+use std::io::{self, Write};
 use std::path::Path;
 
 use serde::de::{DeserializeOwned, IgnoredAny};
@@ -25,9 +25,8 @@ fn without_mark(line: &[u8]) -> &[u8] {
 
 /// Reads a result file. Blank lines are ignored; a last line that is cut off is skipped with a warning.
 pub(crate) fn json_lines<T: DeserializeOwned>(path: &Path) -> Result<Vec<T>, Error> {
-    let mut bytes = Vec::new();
-    File::open(path)
-        .and_then(|file| decode::stream(file)?.read_to_end(&mut bytes))
+    let bytes = fs::read(path)
+        .and_then(|bytes| decode::utf8(&bytes))
         .map_err(|error| Error::File { path: path.into(), error })?;
     if bytes.windows(3).any(|window| window == b"}\r{") {
         return Err(Error::unreadable(path, "expected lines that end with LF or CRLF, found CR alone"));
@@ -61,7 +60,7 @@ pub(crate) fn append_to(path: &Path) -> Result<File, Error> {
     let open = || {
         let mut file = OpenOptions::new().create(true).append(true).open(path)?;
         let bytes = fs::read(path)?;
-        if decode::detect(&bytes)?.0.is_some() {
+        if decode::is_utf16(&bytes)? {
             return Err(io::Error::other("expected UTF-8 to append to, found UTF-16; save the file as UTF-8"));
         }
         let length = complete_length(&bytes);

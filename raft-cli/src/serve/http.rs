@@ -133,6 +133,16 @@ pub(crate) fn answer(root: &Path, request: &Request) -> Response {
     }
 }
 
+/// Answers with a user's file as plain text. The request must name this machine as its host, because another site could
+/// read the file by resolving its own name to 127.0.0.1 (DNS rebinding).
+pub(crate) fn private_file(head: &str, path: &Path) -> Response {
+    let host = head.lines().filter_map(|line| line.split_once(':')).find(|(name, _)| name.eq_ignore_ascii_case("host"));
+    if !matches!(host.and_then(|(_, host)| host.trim().split(':').next()), Some("127.0.0.1" | "localhost")) {
+        return Response::plain("403 Forbidden");
+    }
+    std::fs::read(path).map_or(Response::plain(NOT_FOUND), |body| Response { body, ..Response::plain("200 OK") })
+}
+
 /// The decoded names between the slashes, or `None` where one of them is not a plain file name: steps upwards, and
 /// what some system takes for a separator, a drive or an end, never get as far as the file system.
 fn segments(path: &str) -> Option<Vec<String>> {

@@ -1,0 +1,22 @@
+//! `raft-sim convert`: writes traces and logs of any format as one `raft_trace` in causal order.
+
+use std::io::Write;
+
+use raft_sim::trace::LoadOptions;
+
+use crate::args::TraceInput;
+use crate::error::Error;
+use crate::output::note;
+use crate::{check, trace_input};
+
+pub(crate) fn convert(input: &TraceInput, out: &mut impl Write) -> Result<(), Error> {
+    let trace = trace_input::load(input, LoadOptions { keep_text: true, ..LoadOptions::default() })?;
+    for line in check::describe_input(&trace, &input.files) {
+        note!("{line}");
+    }
+    let files: Vec<String> = input.files.iter().map(|path| path.display().to_string()).collect();
+    for line in trace.to_json_lines(&files) {
+        writeln!(out, "{line}")?;
+    }
+    Ok(())
+}
