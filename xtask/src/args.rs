@@ -250,7 +250,7 @@ const SETUP_HELP: &str = "Install the tools needed to build the page.
 
 Usage: cargo xtask setup [--test]
 
-  --test   Also install the tools for `cargo xtask test`: wasm-pack, a browser and its driver, Playwright";
+  --test   Also install the tools for `cargo xtask test`: wasm-pack, a browser and its driver, Playwright, Go";
 
 fn test_help() -> String {
     let mut help = "Install missing tools, then run every check. Ends with a table and a line `N passed, N failed`.
