@@ -53,6 +53,8 @@ pub(crate) enum Task {
     Convert(TraceInput),
     /// Show a trace in the playground, served on 127.0.0.1.
     Open(Open),
+    /// Run the tests of a Go lab in virtual time, with repeatable seeds.
+    Lab(crate::lab::Lab),
     /// Run many randomly generated scenarios and report the result of each.
     #[command(after_help = SOAK_HELP)]
     Soak(Soak),

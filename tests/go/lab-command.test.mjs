@@ -1,0 +1,86 @@
+// `raft-sim lab` with real Go and Node.js.
+import assert from 'node:assert/strict';
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, test } from 'node:test';
+import { COPY, goHost } from '../../web/bundling/go-host.mjs';
+import { moduleFiles } from './fixture.mjs';
+import { RAFT_SIM, folderWith, run } from './support.mjs';
+
+const SMALL = {
+  'go.mod': 'module small\n\ngo 1.22\n',
+  'small_test.go': `package small
+import ("math/rand"; "os"; "testing"; "time")
+func TestSleeps(t *testing.T) { time.Sleep(time.Minute) }
+func TestFlaky(t *testing.T) { if n := rand.Int(); n%2 == 0 { t.Fatal(n, os.Getenv("NOTE")) } }
+func TestSpins(t *testing.T) { time.Sleep(time.Second); for {} }
+func TestBlocks(t *testing.T) { select {} }
+`,
+};
+
+const words = (options, command) => ['lab', ...options.split(' '), '--', ...command.replace('go test', 'go test -vet=off').split(' ')];
+
+async function lab(folder, options, command, code, pattern, variables) {
+  const result = await run(folder, [RAFT_SIM, ...words(options, command)], variables);
+  assert.equal(result.code, code, result.text);
+  assert.match(result.text, pattern);
+  return result.text;
+}
+
+describe('raft-sim lab', { concurrency: 2 }, () => {
+  test('its Go host is the one of the page', () => {
+    assert.ok(readFileSync(COPY, 'utf8') === goHost(), 'run `node web/bundling/go-host.mjs`');
+  });
+
+  test('a correct Raft passes, and nothing is kept', async (t) => {
+    const folder = folderWith(t, moduleFiles({ layout: 'raft1', traced: true }));
+    const text = await lab(folder, '--times 1', 'go test ./raft1', 0, /1 of 1 runs done: 0 failed tests, 0 violated/);
+    assert.doesNotMatch(text, /No property was checked/);
+    assert.ok(!existsSync(join(folder, 'raft-lab')));
+  });
+
+  test('a violating trace is kept although the tests pass, and depends only on the seed', async (t) => {
+    const folder = join(folderWith(t, moduleFiles({ bug: 'vote-not-persisted', traced: true })), 'raft');
+    const expected = /seed 1: tests passed, but.*\n.*which its disk does not hold[^]*second run of seed 1 was identical/;
+    await lab(folder, '--times 2 --jobs 2', 'go test -run 3B', 1, expected);
+    assert.equal((await run(folder, [RAFT_SIM, 'check', 'raft-lab/seed-2.jsonl'])).code, 1);
+    assert.notEqual(...[1, 2].map((seed) => readFileSync(join(folder, `raft-lab/seed-${seed}.jsonl`), 'utf8')));
+  });
+
+  test('the printed command repeats a flaky failure, also in another folder', async (t) => {
+    const folders = [folderWith(t, SMALL), folderWith(t, SMALL)];
+    const text = await lab(folders[0], '--times 6', 'NOTE=a=b go test -run Flaky', 1, /[1-5] failed tests[^]*No property was checked/);
+    const [, command, seed] = text.match(/first failure: raft-sim (lab --seed (\d+) .*)/);
+    assert.match((await run(folders[1], [RAFT_SIM, ...command.split(' ')])).text, /tests failed: TestFlaky/);
+    const [first, second] = folders.map((folder) => readFileSync(join(folder, `raft-lab/seed-${seed}.log`), 'utf8'));
+    assert.match(first, /\d+ a=b/);
+    assert.equal(second, first);
+  });
+
+  test('an endless loop and a deadlock are named', async (t) => {
+    const folder = folderWith(t, SMALL);
+    await lab(folder, '--times 1 --stall-seconds 1', 'go test -run Spins', 1, /a loop ran for 1 s without waiting/);
+    await lab(folder, '--times 1', 'go test -run Blocks', 1, /panic: test timed out after 10m/);
+  });
+
+  test('Ctrl+C prints the summary and removes the temporary files', { skip: process.platform === 'win32' }, async (t) => {
+    const TMPDIR = folderWith(t, {});
+    const child = spawn(RAFT_SIM, words('--times 10000 --jobs 1', 'go test -run Sleeps'), { cwd: folderWith(t, SMALL), env: { ...process.env, TMPDIR } });
+    let text = '';
+    child.stdout.on('data', (data) => (text += data)).once('data', () => child.kill('SIGINT'));
+    assert.deepEqual(await once(child, 'close'), [2, null]);
+    assert.match(text, /[1-9]\d* of 10000 runs done: 0 failed tests.*; \d+0 s of virtual time/);
+    assert.deepEqual(readdirSync(TMPDIR), []);
+  });
+
+  test('mistakes in the command give a reason and no verdict', async (t) => {
+    const folder = folderWith(t, { ...SMALL, 'broken/a_test.go': 'package broken\nvar a = b\n' });
+    await lab(folder, '--times 1', 'make test', 2, /expected `go test` after `--`, found `make test`/);
+    await lab(folder, '--times 1', 'go test -race', 2, /remove `-race`/);
+    await lab(folder, '--times 1', 'go test -run Nothing', 2, /no tests to run/);
+    await lab(folder, '--times 1', 'go test ./broken', 2, /a_test.go:2:9: undefined: b/);
+    await lab(folder, '--times 1', 'go test', 2, /needs Go 1.22 or later on the PATH; found no `go`/, { PATH: folder });
+  });
+});

@@ -1,0 +1,25 @@
+import { execFile } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { writeFiles } from './fixture.mjs';
+
+export const ROOT = resolve(import.meta.dirname, '../..');
+export const RAFT_SIM = resolve(ROOT, process.env.RAFT_SIM ?? 'target/debug/raft-sim');
+
+/** Writes files into a folder that is removed after the test. */
+export function folderWith(t, files) {
+  const folder = mkdtempSync(join(tmpdir(), 'raft go '));
+  t.after(() => rmSync(folder, { recursive: true }));
+  writeFiles(folder, files);
+  return folder;
+}
+
+/** Resolves to the exit code and all output. */
+export function run(cwd, [program, ...args], variables = {}) {
+  // Without paths in the compiled packages, all variants share Go's build cache.
+  const env = { ...process.env, GOFLAGS: '-trimpath', GOWORK: 'off', ...variables };
+  return new Promise((done) => {
+    execFile(program, args, { cwd, env }, (error, stdout, stderr) => done({ code: error ? error.code : 0, text: stdout + stderr }));
+  });
+}
