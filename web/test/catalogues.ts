@@ -12,6 +12,7 @@ import { DIAGRAM } from '../src/i18n/en/diagram';
 import { BAR, EMBED } from '../src/i18n/en/embed';
 import { COUNTEREXAMPLE } from '../src/i18n/en/counterexample';
 import { ENGINE } from '../src/i18n/en/engine';
+import { EVENT_LIST } from '../src/i18n/en/event-list';
 import { EXPORTS } from '../src/i18n/en/exports';
 import { FAULTS, MENU } from '../src/i18n/en/faults';
 import { FEATURES } from '../src/i18n/en/features';
@@ -62,6 +63,7 @@ export const english: Catalogue = {
   switches: SWITCHES,
   violation: VIOLATION,
   features: FEATURES,
+  eventList: EVENT_LIST,
   logs: LOGS,
   state: STATE,
   edit: EDIT,

@@ -1,6 +1,7 @@
 import type { Input } from '../engine/types';
 import type { MessageState } from '../raft-playground';
 import { MENU } from '../i18n/en/faults';
+import { EVENT_LIST } from '../i18n/en/event-list';
 import { WORDS } from '../i18n/format';
 import { doing, type Item, type Moment, opening, type Page } from './items';
 import { linkPage } from './link-items';
@@ -61,7 +62,7 @@ export function messagePage(id: number, moment: Moment): Page {
         title: `${messageText(message)}${WORDS.sign.colon}${words.delay}`,
         items: DELAYS_US.map((us) => doing(moment, `delay-${us / 1000}`, words.takes(us), [{ kind: 'set_delay', message: id, us }], '')),
       })),
-      { id: 'why', label: WORDS.ask.message, refusal: null, run: () => moment.ui.emit('explain', { about: 'message', message: id }), shows: true, apart: true },
+      { id: 'why', label: EVENT_LIST.ask.message, refusal: null, run: () => moment.ui.emit('explain', { about: 'message', message: id }), shows: true, apart: true },
       opening('link', words.link, null, () => linkPage(from, to, moment)),
     ],
   };

@@ -4,6 +4,7 @@ import { pause, resume, setClocks, setDisks, slow } from './fault-inputs';
 import { CLOCK_RATE, type ServerNow } from '../engine/fault-settings';
 import type { ServerItem } from '../stage/scene';
 import { MENU } from '../i18n/en/faults';
+import { EVENT_LIST } from '../i18n/en/event-list';
 import { WORDS } from '../i18n/format';
 import { choice, doing, fromAction, type Item, leavesJoint, type Moment, namesOf, notJoint, opening, type Page } from './items';
 import { linkPage } from './link-items';
@@ -91,7 +92,7 @@ function heartbeat(moment: Moment, names: string, asleep: string | null): Item {
 
 /** What of a server can be explained. */
 function whys({ id, up, role, term, votedFor }: ServerItem, { ui }: Moment): Item[] {
-  const words = WORDS.ask;
+  const words = EVENT_LIST.ask;
   const ask = (about: 'role' | 'term' | 'vote', label: string, refusal: string | null = null): Item => ({ id: `why-${about}`, label, refusal, run: () => ui.emit('explain', { about, server: id }), shows: true });
   return [
     ask('role', words.role[role], up ? null : MENU.server.down(`S${id}`)),

@@ -11,6 +11,7 @@ import type { DIAGRAM } from './en/diagram';
 import type { BAR, EMBED } from './en/embed';
 import type { COUNTEREXAMPLE } from './en/counterexample';
 import type { ENGINE } from './en/engine';
+import type { EVENT_LIST } from './en/event-list';
 import type { EXPORTS } from './en/exports';
 import type { FAULTS, MENU } from './en/faults';
 import type { FEATURES } from './en/features';
@@ -62,6 +63,7 @@ export interface Catalogue {
   readonly switches: typeof SWITCHES;
   readonly violation: typeof VIOLATION;
   readonly features: typeof FEATURES;
+  readonly eventList: typeof EVENT_LIST;
   readonly logs: typeof LOGS;
   readonly state: typeof STATE;
   readonly edit: typeof EDIT;

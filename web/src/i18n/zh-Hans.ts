@@ -16,6 +16,7 @@ import { diagram } from './zh-Hans/diagram';
 import { bar, embed } from './zh-Hans/embed';
 import { exports } from './zh-Hans/exports';
 import { faults, menu } from './zh-Hans/faults';
+import { eventList } from './zh-Hans/event-list';
 import { features } from './zh-Hans/features';
 import { happenings, inputs } from './zh-Hans/world-events';
 import { help } from './zh-Hans/help';
@@ -171,6 +172,7 @@ export const catalogue: Catalogue = {
   switches,
   violation,
   features,
+  eventList,
   logs,
   state,
   edit,

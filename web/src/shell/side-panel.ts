@@ -14,7 +14,7 @@ import type { EventsPanel } from '../views/events/events';
 import type { Faults } from '../views/faults/fault-drawer';
 import type { Lazy } from '../ui/lazy';
 import { LazyRegistry } from '../ui/lazy-registry';
-import { Explanation } from '../views/timeline/explanation';
+import type { Explanation } from '../views/timeline/explanation';
 import type { TabView } from '../views/tab-view';
 import { type Tab, Tabs } from './tabs';
 import type { UiController } from '../controller/ui-controller';
@@ -22,7 +22,7 @@ import type { UiController } from '../controller/ui-controller';
 /** The column beside the stage: the log grid, and the tabs with their views. */
 export class SidePanel {
   readonly tabs: Tabs;
-  private readonly explanation: Explanation;
+  private explanation: Explanation | undefined;
   private readonly logs: Lazy<LogGrid>;
   private events: EventsPanel | undefined;
   private readonly eventLines: Lazy<typeof import('../views/events/event-lines')>;
@@ -35,9 +35,8 @@ export class SidePanel {
   constructor(
     private readonly ui: UiController,
     private readonly parts: LazyRegistry,
-    past: Lazy<typeof import('../views/timeline/timeline-views')>,
+    private readonly past: Lazy<typeof import('../views/timeline/timeline-views')>,
   ) {
-    this.explanation = new Explanation(ui, parts, past);
     this.tabs = new Tabs(() => ui.renderRoot, (tab) => this.turn(tab));
     this.logs = parts.late(async () => new (await import('../views/logs/grid')).LogGrid(ui), () => WORDS.panels.logs);
     this.eventLines = parts.late(() => import('../views/events/event-lines'), () => WORDS.panels.events);
@@ -50,6 +49,9 @@ export class SidePanel {
       hunt: parts.late(async () => new (await import('../views/violation-search/panel')).ViolationSearchPanel(ui), () => ACTION_TEXTS.hunt[0]),
     };
     ui.subscribe({
+      explain: (question) => this.withExplanation((it) => it.askAbout(question)),
+      explainEvent: (number) => this.withExplanation((it) => it.ask((run) => run.why(number))),
+      explainCommit: (index) => this.withExplanation((it) => it.ask((run) => run.whyCommitted(index))),
       showTab: (tab) => this.tabs.show(tab),
       focusTab: (tab) => this.tabs.goTo(tab),
       openFaults: (from, to) => this.openFaults(from, to),
@@ -66,7 +68,7 @@ export class SidePanel {
   /** A new run has begun. */
   forget(): void {
     this.ui.lastRead.forget();
-    this.explanation.close();
+    this.explanation?.close();
     this.events?.clear();
     this.logs.part?.forget();
     this.held = undefined;
@@ -148,9 +150,9 @@ export class SidePanel {
       </section>
       <section class="panel" aria-label=${WORDS.panels.events}>
         ${this.tabs.render(server?.id ?? 0, ui.recording?.fileTab)}
-        <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${this.tabs.open}`} @click=${this.explanation.follow} @keydown=${this.eventLines.part?.rove}>
+        <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${this.tabs.open}`} @click=${this.clicked} @keydown=${this.eventLines.part?.rove}>
           ${this.tabs.open === 'events'
-            ? (this.explanation.panel(eventCount) ?? this.eventList())
+            ? (this.explanation?.panel(eventCount) ?? this.eventList())
             : this.tabs.open === 'server'
               ? this.server()
               : (ui.recording?.tab(this.tabs.open) ?? html`<div class="room"></div>`)}
@@ -177,6 +179,18 @@ export class SidePanel {
   private openView(): Lazy<TabView> | undefined {
     return (this.views as Partial<Record<Tab, Lazy<TabView>>>)[this.tabs.open];
   }
+
+  /** Explanations load with the timeline. */
+  private async withExplanation(use: (explanation: Explanation) => void): Promise<void> {
+    this.parts.tryAgain(this.past);
+    const past = this.past.part ?? (await this.past.want());
+    if (past) use((this.explanation ??= new past.Explanation(this.ui)));
+  }
+
+  private readonly clicked = (event: Event): void => {
+    const button = (event.target as Element).closest('button');
+    if (button) void this.withExplanation((it) => it.follow(button));
+  };
 
   private openFaults(from: number, to: number): void {
     this.ui.presenting = false;

@@ -1,7 +1,8 @@
 /** The lines of an event list. Loaded with the sentences, once there is an event to list. */
 
 import { repeat } from 'lit/directives/repeat.js';
-import { timeText, WORDS } from '../../i18n/format';
+import { EVENT_LIST } from '../../i18n/en/event-list';
+import { timeText } from '../../i18n/format';
 import styles from '../../styles/events.css';
 import { adopt } from '../../ui/adopt-styles';
 import type { Placed, Row } from './events';
@@ -49,8 +50,8 @@ export function line(told: Placed, asks = told.caused): HTMLLIElement {
   }
   const source = told.source?.();
   if (source) text.append(Object.assign(document.createElement('code'), { className: 'source', textContent: source, title: source }));
-  item.append(button('when', timeText(told.timeUs).replace(' ms', ''), WORDS.events.goTo), text);
-  if (asks) item.append(button('ask', WORDS.events.why, WORDS.events.whyAbout));
+  item.append(button('when', timeText(told.timeUs).replace(' ms', ''), EVENT_LIST.goTo), text);
+  if (asks) item.append(button('ask', EVENT_LIST.why, EVENT_LIST.whyAbout));
   return item;
 }
 
@@ -69,7 +70,7 @@ function rowLine({ told, count, open, toggle }: Row): HTMLLIElement {
   if (count === 1) echoes?.remove();
   else {
     echoes ??= (item.querySelector('.what') as Element).appendChild(button('echoes', '', ''));
-    const text = WORDS.events.echoes[told.echo.kind](count);
+    const text = EVENT_LIST.echoes[told.echo.kind](count);
     if (echoes.textContent !== text) echoes.textContent = text;
     echoes.setAttribute('aria-expanded', String(open));
     echoes.onclick = toggle;

@@ -1,7 +1,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { EventRecord } from '../../engine/types';
 import { type Sentence, type Subject, SUBJECTS } from '../../i18n/event-category';
-import { serverNames, WORDS } from '../../i18n/format';
+import { EVENT_LIST } from '../../i18n/en/event-list';
+import { serverNames } from '../../i18n/format';
 import { foldEchoes, type Weight, weightOf } from './echoes';
 
 /** Events that are kept to be listed. */
@@ -136,23 +137,23 @@ export class EventsPanel {
     if (more) list.pop();
     return html`
       <div class="filters">
-        <label><input type="checkbox" .checked=${this.all} @change=${(event: Event) => this.filter(() => (this.all = isChecked(event)))} />${WORDS.events.all}</label>
+        <label><input type="checkbox" .checked=${this.all} @change=${(event: Event) => this.filter(() => (this.all = isChecked(event)))} />${EVENT_LIST.all}</label>
         ${chosen.size > 0
-          ? html`<label><input type="checkbox" .checked=${this.onlyChosen} @change=${(event: Event) => this.filter(() => (this.onlyChosen = isChecked(event)))} />${WORDS.events.only(serverNames(chosen))}</label>`
+          ? html`<label><input type="checkbox" .checked=${this.onlyChosen} @change=${(event: Event) => this.filter(() => (this.onlyChosen = isChecked(event)))} />${EVENT_LIST.only(serverNames(chosen))}</label>`
           : nothing}
-        <select aria-label=${WORDS.events.subject} @change=${(event: Event) => this.filter(() => (this.subject = (event.target as HTMLSelectElement).value as Subject | ''))}>
-          <option value="">${WORDS.events.anySubject}</option>
-          ${SUBJECTS.map((subject) => html`<option value=${subject} ?selected=${subject === this.subject}>${WORDS.events.subjects[subject]}</option>`)}
+        <select aria-label=${EVENT_LIST.subject} @change=${(event: Event) => this.filter(() => (this.subject = (event.target as HTMLSelectElement).value as Subject | ''))}>
+          <option value="">${EVENT_LIST.anySubject}</option>
+          ${SUBJECTS.map((subject) => html`<option value=${subject} ?selected=${subject === this.subject}>${EVENT_LIST.subjects[subject]}</option>`)}
         </select>
       </div>
-      ${list.length === 0 ? html`<p class="quiet">${WORDS.events.noneSuch}</p>` : nothing}
+      ${list.length === 0 ? html`<p class="quiet">${EVENT_LIST.noneSuch}</p>` : nothing}
       <ol class="events" reversed>
         ${renderLines(this.rows(list))}
       </ol>
       ${more
-        ? html`<button type="button" class="quiet-button" @click=${() => this.filter(() => (this.shown += 100))}>${WORDS.events.more}</button>`
+        ? html`<button type="button" class="quiet-button" @click=${() => this.filter(() => (this.shown += 100))}>${EVENT_LIST.more}</button>`
         : this.gap
-          ? html`<p class="quiet">${WORDS.events.gap}</p>`
+          ? html`<p class="quiet">${EVENT_LIST.gap}</p>`
           : nothing}
     `;
   }

@@ -7,7 +7,7 @@ import { READABLE } from '../../stage/entry-values';
 import style from '../../styles/logs.css';
 import terms from '../../styles/terms.css';
 import { LOGS } from '../../i18n/en/logs';
-import { WORDS } from '../../i18n/format';
+import { EVENT_LIST } from '../../i18n/en/event-list';
 import { knownOf, type LogServer, tellEntry, termOf } from './cells';
 import { atEnd, columnLeft, columnsDrawn, endLeft, firstInSight, isNumbered, lastColumn, leftFor, originOf, pageOf, type Place, planeWidth, type Range, type Viewport, rowsDrawn, type Sizes, topFor, walked } from './columns';
 import { CellRow, Spare } from './cell-row';
@@ -432,7 +432,7 @@ export class LogGrid {
     const { text, committed } = tellEntry(entry, entry.server, servers, (server) => entries[server]);
     this.toldText.textContent = text;
     this.why.hidden = !committed;
-    this.held.textContent = WORDS.ask.entry(entry.server);
+    this.held.textContent = EVENT_LIST.ask.entry(entry.server);
     this.held.hidden = !servers.some(({ id, snapshot_index }, at) => id === entry.server && (entries[at] !== undefined || snapshot_index >= entry.index));
   }
 

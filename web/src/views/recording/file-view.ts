@@ -6,6 +6,7 @@ import type { UiController } from '../../controller/ui-controller';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
 import type { RecordingInfo, Source } from '../../engine/recording/types';
 import { RECORDING } from '../../i18n/en/recording';
+import { EVENT_LIST } from '../../i18n/en/event-list';
 import { WORDS } from '../../i18n/format';
 import type { SourceText } from '../../storage/source-text';
 import { adjustments } from './notes';
@@ -79,7 +80,7 @@ export class FileView {
   private row(source: Source, here: Source | null, first: boolean): TemplateResult {
     const current = source.file === here?.file && source.line === here.line;
     return html`<li aria-current=${current ? 'true' : nothing}>
-      <button type="button" class="to-line" tabindex=${first ? 0 : -1} title=${WORDS.events.goTo} @click=${() => this.goTo(source)}>${this.run.sourceLabel(source)}</button><code>${this.text.line(source)}</code>
+      <button type="button" class="to-line" tabindex=${first ? 0 : -1} title=${EVENT_LIST.goTo} @click=${() => this.goTo(source)}>${this.run.sourceLabel(source)}</button><code>${this.text.line(source)}</code>
     </li>`;
   }
 

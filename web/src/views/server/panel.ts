@@ -7,6 +7,7 @@ import { UNKNOWN } from '../../engine/recording/types';
 import { adopt } from '../../ui/adopt-styles';
 import style from '../../styles/server.css';
 import { entryText, sectionText, WORDS } from '../../i18n/format';
+import { EVENT_LIST } from '../../i18n/en/event-list';
 import { DEFINITIONS, EDIT, STATE, type Term } from '../../i18n/en/state';
 import { definitionListeners } from './term-definition';
 import { editsOf, lastOnDisk, type Typed } from './edit';
@@ -62,7 +63,7 @@ function sectionPart({ head, fields, note }: Section, view: StateView): Template
 
 /** What makes it what it is can be asked, besides why it leads. */
 function questions({ server }: StateView): TemplateResult[] {
-  const { ask } = WORDS;
+  const { ask } = EVENT_LIST;
   const asked: (readonly [asks: string, text: string])[] = [];
   if (server.up && server.role !== 'leader') asked.push(['role', ask.role[server.role]]);
   if (server.term > 0) asked.push(['term', ask.term(server.term)]);

@@ -1,38 +1,27 @@
 import type { TemplateResult } from 'lit';
 import type { Reason, Question } from '../../engine/types';
-import type { Lazy } from '../../ui/lazy';
-import type { LazyRegistry } from '../../ui/lazy-registry';
+import { placesByServer, stepsOf } from './cause-chain';
+import { explanationPanel } from './explanation-panel';
 import type { Run } from '../../engine/run';
 import type { UiController } from '../../controller/ui-controller';
 
-type Past = typeof import('./timeline-views');
 type Asked = { readonly reasons: Reason[] | null };
 
 /** The explanation that was asked for, as long as it is open. */
 export class Explanation {
   private asked: Asked | undefined;
 
-  constructor(
-    private readonly ui: UiController,
-    private readonly parts: LazyRegistry,
-    private readonly past: Lazy<Past>,
-  ) {
-    ui.subscribe({
-      explain: (question) => this.askAbout(question),
-      explainEvent: (number) => this.ask((run) => run.why(number)),
-      explainCommit: (index) => this.ask((run) => run.whyCommitted(index)),
-      closeExplanation: () => this.close(),
-    });
+  constructor(private readonly ui: UiController) {
+    ui.subscribe({ closeExplanation: () => this.close() });
   }
 
   /** The explanation in sentences, in place of the events. */
   panel(number: number): TemplateResult | undefined {
     const { asked } = this;
-    return asked && this.parts.unasked(this.past)?.explanationPanel(asked.reasons, number, () => this.close(), () => this.ui.emit('focusTab', 'diagram'));
+    return asked && explanationPanel(asked.reasons, number, () => this.close(), () => this.ui.emit('focusTab', 'diagram'));
   }
 
-  private ask(why: (run: Run) => Reason[] | null): void {
-    this.parts.tryAgain(this.past);
+  ask(why: (run: Run) => Reason[] | null): void {
     if (this.ui.attempt(() => this.explain({ reasons: this.ui.withEngine(why) }))) this.ui.emit('showTab', 'events');
   }
 
@@ -50,20 +39,13 @@ export class Explanation {
     if (asked === this.asked) return;
     this.asked = asked;
     this.ui.reasons = asked?.reasons ?? null;
-    const mark = (places: ReadonlyMap<number, string>): void => {
-      if (this.ui.stage) this.ui.stage.explained = places;
-      this.ui.invalidate();
-    };
-    if (!asked?.reasons) return mark(new Map());
-    const { reasons } = asked;
-    void this.past.want().then((past) => past && this.asked === asked && mark(past.placesByServer(past.stepsOf(reasons))));
+    if (this.ui.stage) this.ui.stage.explained = asked?.reasons ? placesByServer(stepsOf(asked.reasons)) : new Map();
+    this.ui.invalidate();
   }
 
   /** A press on a moment goes there; one on "why?" asks. */
-  readonly follow = (event: Event): void => {
+  readonly follow = (button: HTMLElement): void => {
     const { ui } = this;
-    const button = (event.target as Element).closest('button');
-    if (!button) return;
     const { whyLeader, whyCommitted, asks } = button.dataset;
     const { number, us, about, entry } = button.closest('li')?.dataset ?? {};
     if (whyLeader !== undefined) this.ask((run) => run.whyLeader(Number(whyLeader)));

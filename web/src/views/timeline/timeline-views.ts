@@ -4,11 +4,10 @@ import sheet from '../../styles/timeline.css';
 import terms from '../../styles/terms.css';
 import { adopt } from '../../ui/adopt-styles';
 import { branchesSheet, TimeLine } from './timeline';
-import { placesByServer, stepsOf } from './cause-chain';
 import { staleReadNote } from './stale-read-note';
-import { explanationPanel } from './explanation-panel';
+import { Explanation } from './explanation';
 
-export { branchesSheet, staleReadNote, placesByServer, stepsOf, TimeLine, explanationPanel };
+export { branchesSheet, staleReadNote, TimeLine, Explanation };
 
 const adopted = new WeakSet<object>();
 

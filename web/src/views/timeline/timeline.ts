@@ -87,12 +87,6 @@ export class TimeLine {
           <circle cx=${percent(now)} cy="23" r="7" />
         </svg>
       </div>
-      ${actionButton(this.ui, 'undo')}
-      <button type="button" data-part="go-to" popovertarget="go-to" title=${PAST.goToAbout}>${PAST.goTo} <span aria-hidden="true">▾</span></button>
-      <button type="button" data-part="bookmarks" popovertarget="bookmarks" title=${PAST.bookmarks.about}>
-        <svg class="ribbon" viewBox="0 0 10 14" width="10" height="14" aria-hidden="true"><path d="M1 .5h8v13l-4-4-4 4z" /></svg>
-        <span class="unseen">${PAST.bookmarks.head}</span> <span aria-hidden="true">▾</span>
-      </button>
       ${
         branches.length > 1
           ? html`<button type="button" class="on" data-part="branches" popovertarget="branches" title=${PAST.branches.about}>
@@ -100,6 +94,12 @@ export class TimeLine {
             </button>`
           : nothing
       }
+      ${actionButton(this.ui, 'undo')}
+      <button type="button" data-part="go-to" popovertarget="go-to" title=${PAST.goToAbout}>${PAST.goTo} <span aria-hidden="true">▾</span></button>
+      <button type="button" data-part="bookmarks" popovertarget="bookmarks" title=${PAST.bookmarks.about}>
+        <svg class="ribbon" viewBox="0 0 10 14" width="10" height="14" aria-hidden="true"><path d="M1 .5h8v13l-4-4-4 4z" /></svg>
+        <span class="unseen">${PAST.bookmarks.head}</span> <span aria-hidden="true">▾</span>
+      </button>
       ${actionSheet(this.ui, 'go-to', PAST.goToAbout, GO_TO.map(action))} ${bookmarksSheet(this.ui, view)}
     </div>`;
   }
