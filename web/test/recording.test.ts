@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { nextSpeed, sliderToSpeed } from '../src/engine/player';
+import { FORMATS } from '../src/engine/recording/types';
+import { RECORDING } from '../src/i18n/en/recording';
 import { isScenario } from '../src/storage/file';
 import { SourceText } from '../src/storage/source-text';
 
@@ -40,4 +43,16 @@ test('the slider and the keys reach the lower speed limit of a recording', () =>
   assert.equal(sliderToSpeed(0, 1e-5), 1e-5);
   assert.equal(nextSpeed(0.001, false, 1e-5), 0.0005);
   assert.equal(nextSpeed(0.001, false), 0.001);
+});
+
+test('every format and every reason for an unchecked property has a text', () => {
+  const folder = '../raft-sim/src/trace';
+  const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.rs'));
+  const source = files.map((name) => readFileSync(`${folder}/${name}`, 'utf8')).join('');
+  const variants = (name: string): string[] => {
+    const body = new RegExp(`pub enum ${name} .*?\n}`, 's').exec(source)?.[0] ?? '';
+    return (body.match(/(?<=^ {4})[A-Z]\w+/gm) ?? []).map((variant) => variant.replace(/\B[A-Z]/g, '_$&').toLowerCase()).sort();
+  };
+  assert.deepEqual(Object.keys(RECORDING.gaps).sort(), variants('Gap'));
+  assert.deepEqual([...FORMATS].sort(), variants('Format'));
 });

@@ -3,7 +3,7 @@
 import type { RunEngine } from '../run';
 import type { Moment, Playground, Violation } from '../types';
 
-export const FORMATS = ['raft_trace', 'state_lines', 'etcd_tla', 'etcd_log', 'hashicorp', 'text'] as const;
+export const FORMATS = ['raft_trace', 'state_lines', 'etcd_tla', 'etcd_log', 'hashicorp', 'moirae', 'faultline', 'text'] as const;
 
 /** Bits of a recorded server's `unknown`. `silent` means that its lines have ended early, or that it has none. */
 export const UNKNOWN = { role: 1, term: 2, vote: 4, log: 8, commit: 16, applied: 32, disk: 64, members: 128, timer: 256, silent: 512 } as const;
@@ -24,6 +24,10 @@ export interface RecordingOptions {
   readonly format?: string;
   /** In a trace too long to view, keep the stretch around this event. */
   readonly around?: number;
+  /** The run to show, from 1, if the file has several. */
+  readonly run?: number;
+  readonly one_clock?: boolean;
+  readonly keep_text?: boolean;
 }
 
 /** Files count from 0, lines from 1. */
@@ -36,6 +40,9 @@ export interface RecordingInfo {
   readonly format: string;
   readonly content: 'full' | 'elections' | 'text';
   readonly about: string;
+  /** A file may hold several runs, such as one per test. */
+  readonly run: number;
+  readonly runs: number;
   readonly servers: number;
   readonly names: readonly string[];
   readonly observed: readonly string[];

@@ -7,6 +7,8 @@ export const RECORDING = spoken('recording', {
   close: 'Back to the simulation',
   line: (line: number) => `line ${line}`,
   files: (first: string, more: number) => `${first} and ${more} more`,
+  runs: 'Run in this file',
+  run: (run: number, runs: number) => `Run ${run} of ${runs}`,
   pasted: 'Pasted text',
   skippedTime: (time: string) => `Skipped ${time} without events.`,
   refusals: {
@@ -31,6 +33,7 @@ export const RECORDING = spoken('recording', {
     first: 'Back to the first violation',
     all: 'All checks',
     about: 'These verdicts cover the whole recording. Each violated property is listed with its first occurrence.',
+    oneClock: 'Check again: all servers share one clock',
     partly: 'holds as far as checked',
   },
   gaps: {
@@ -47,8 +50,8 @@ export const RECORDING = spoken('recording', {
     search_limit: 'The search for an order of the operations reached its limit.',
     client_clocks: 'The order of client requests depends on clocks that differ.',
     commit_order: (line: number) => `The commit in line ${line} precedes its saves; this was taken as a clock difference.`,
-    missing_lines: 'Some lines seem to be missing.',
-    silent_server: (server: number) => `S${server} has no lines.`,
+    missing_lines: 'A server’s lines end early; check that its file is complete.',
+    silent_server: (server: number) => `S${server} has no lines; add its file.`,
   },
   stage: {
     silentSince: (time: string) => `no line since ${time}`,
@@ -63,6 +66,8 @@ export const RECORDING = spoken('recording', {
     etcd_tla: 'TLA trace of etcd/raft',
     etcd_log: 'Log of etcd or raft-rs',
     hashicorp: 'Log of hashicorp/raft',
+    moirae: 'Trace of moirae',
+    faultline: 'Trace of faultline',
     text: 'Text',
   },
   file: {

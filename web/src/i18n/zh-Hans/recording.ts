@@ -7,6 +7,8 @@ export const recording: Catalogue['recording'] = {
   close: '返回模拟',
   line: (line) => `第 ${line} 行`,
   files: (first, more) => `${first} 及另外 ${more} 个文件`,
+  runs: '文件中的运行',
+  run: (run, runs) => `第 ${run} 次运行，共 ${runs} 次`,
   pasted: '粘贴的文本',
   skippedTime: (time) => `已跳过没有事件的 ${time}。`,
   refusals: {
@@ -31,6 +33,7 @@ export const recording: Catalogue['recording'] = {
     first: '回到第一处违反',
     all: '全部检查',
     about: '这些结论涵盖整份记录。每条被违反的性质列出其首次出现之处。',
+    oneClock: '重新检查：所有服务器共用一个时钟',
     partly: '在已检查的范围内成立',
   },
   gaps: {
@@ -47,8 +50,8 @@ export const recording: Catalogue['recording'] = {
     search_limit: '对操作顺序的搜索达到了上限。',
     client_clocks: '客户端请求的顺序取决于互不一致的时钟。',
     commit_order: (line) => `第 ${line} 行的提交早于相应的写盘；这被视为时钟偏差。`,
-    missing_lines: '似乎缺少一些行。',
-    silent_server: (server) => `没有 S${server} 的任何行。`,
+    missing_lines: '有服务器的记录提前结束；请检查它的文件是否完整。',
+    silent_server: (server) => `没有 S${server} 的任何行；请加入它的文件。`,
   },
   stage: {
     silentSince: (time) => `自 ${time} 起没有记录`,
@@ -63,6 +66,8 @@ export const recording: Catalogue['recording'] = {
     etcd_tla: 'etcd/raft 的 TLA 轨迹',
     etcd_log: 'etcd 或 raft-rs 的日志',
     hashicorp: 'hashicorp/raft 的日志',
+    moirae: 'moirae 的轨迹',
+    faultline: 'faultline 的轨迹',
     text: '文本',
   },
   file: {

@@ -46,8 +46,9 @@ class Opener {
       progress(0);
       const { run, sources } = await readRecording(files, options, signal, progress);
       if (this.ui.disposed) return;
-      const readAround = (around: number): void => void this.open(files, { ...options, around });
-      showRecording(this.ui, run, { name, sources, startEvent: options.around, readAround, chooseFormat: () => void this.form(files, options) });
+      const { around, ...lasting } = options;
+      const readAgain = (changes: ReadOptions): void => void this.open(files, { ...lasting, ...changes });
+      showRecording(this.ui, run, { name, sources, startEvent: around, readAgain, chooseFormat: () => void this.form(files, options) });
     } catch (error) {
       if (!signal.aborted) throw error;
     } finally {

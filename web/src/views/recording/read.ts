@@ -11,6 +11,8 @@ import { pauses } from './pauses';
 
 const MEGABYTES_MAX = 100;
 const FILES_MAX = 200;
+/** The texts of larger files do not fit into the engine's memory. Their events show only the whole line. */
+const KEPT_TEXT_BYTES_MAX = 20e6;
 /** A read waits for another process, so reads are larger than the slices of work. */
 const READ_BYTES = 4 << 20;
 const SLICE_BYTES = 256 << 10;
@@ -38,7 +40,7 @@ export async function readRecording(files: readonly File[], { pattern, ...option
   checkSize(total);
   const matcher = pattern === undefined ? undefined : new Matcher(pattern);
   const { glue, memory } = await recordingInstance();
-  const engine = new glue.Recording(options);
+  const engine = new glue.Recording({ ...options, keep_text: total <= KEPT_TEXT_BYTES_MAX });
   const sources = new SourceText();
   const pause = pauses(signal);
   let read = 0;

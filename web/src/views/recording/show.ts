@@ -5,7 +5,7 @@ import type { ShownRecording } from '../../controller/shown-recording';
 import type { UiController } from '../../controller/ui-controller';
 import { SPEED } from '../../engine/player';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
-import type { SourceLines } from '../../engine/recording/types';
+import type { RecordingOptions, SourceLines } from '../../engine/recording/types';
 import type { Run } from '../../engine/run';
 import { RECORDING } from '../../i18n/en/recording';
 import { timeText } from '../../i18n/format';
@@ -37,8 +37,8 @@ export interface ShowOptions {
   readonly extra?: () => TemplateResult;
   /** The event of the violation to open at; by default the first one. */
   readonly startEvent?: number | undefined;
-  /** Reads the files again, to view the stretch around an event. */
-  readonly readAround?: (event: number) => void;
+  /** Reads the files again with other options. */
+  readonly readAgain?: (changes: RecordingOptions) => void;
   readonly chooseFormat?: () => void;
 }
 
@@ -78,7 +78,7 @@ class RecordingView implements ShownRecording {
     private readonly shown: ShowOptions,
   ) {
     this.title = shown.name;
-    this.verdicts = new Verdicts(ui, run, shown.readAround);
+    this.verdicts = new Verdicts(ui, run, shown.readAgain);
     this.file = shown.sources instanceof SourceText ? new FileView(ui, run, shown.sources, shown.chooseFormat) : undefined;
     const { player } = ui.running();
     const { stage, speed, bookmarked } = ui;
@@ -124,7 +124,7 @@ class RecordingView implements ShownRecording {
     const label = this.shown.label?.() ?? RECORDING.label;
     const back = this.ui.running().bounds.readonly ? undefined : html`<button type="button" class="plain" data-part="close-recording" @click=${() => this.close()}>${RECORDING.close}</button>`;
     return html`<section class="recording-bar" aria-label=${label}>
-      <div class="recording-row"><p class="recording-name" title=${this.title}><span class="quiet">${label}</span> <b>${this.title}</b></p>${this.shown.extra?.()}${back}</div>
+      <div class="recording-row"><p class="recording-name" title=${this.title}><span class="quiet">${label}</span> <b>${this.title}</b></p>${this.runChoice()}${this.shown.extra?.()}${back}</div>
       ${this.shown.summary?.(() => this.verdicts.summary()) ?? this.verdicts.summary()}
     </section>`;
   }
@@ -145,6 +145,14 @@ class RecordingView implements ShownRecording {
     this.restore();
     this.file?.dispose();
     this.run.dispose();
+  }
+
+  private runChoice(): TemplateResult | undefined {
+    const { run, runs, about } = this.verdicts.info;
+    if (!(runs > 1)) return undefined;
+    const option = (one: number): TemplateResult => html`<option .selected=${one === run}>${RECORDING.run(one, runs)}${one === run && about ? ` · ${about}` : ''}</option>`;
+    const choose = (event: Event): void => this.shown.readAgain?.({ run: (event.target as HTMLSelectElement).selectedIndex + 1 });
+    return html`<select aria-label=${RECORDING.runs} @change=${choose}>${Array.from({ length: runs }, (_, at) => option(at + 1))}</select>`;
   }
 
   private close(): void {

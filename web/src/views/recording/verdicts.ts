@@ -5,7 +5,7 @@ import { guard } from 'lit/directives/guard.js';
 import type { UiController } from '../../controller/ui-controller';
 import { propertyName } from '../../engine/properties';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
-import type { RecordedViolation, RecordingInfo, Verdict } from '../../engine/recording/types';
+import type { RecordedViolation, RecordingInfo, RecordingOptions, Verdict } from '../../engine/recording/types';
 import { CHECKS } from '../../i18n/en/checks';
 import { PROPERTIES, type Property } from '../../i18n/en/properties';
 import { RECORDING } from '../../i18n/en/recording';
@@ -33,7 +33,7 @@ export class Verdicts {
   constructor(
     private readonly ui: UiController,
     private readonly run: RecordedRun,
-    private readonly readAround?: (event: number) => void,
+    private readonly readAgain?: (changes: RecordingOptions) => void,
   ) {}
 
   get info(): RecordingInfo {
@@ -54,7 +54,7 @@ export class Verdicts {
     const current = this.current();
     if (!current) {
       const held = verdicts.filter(({ verdict }) => verdict === 'holds').length;
-      const notes = [held > 0 ? words.counts(held, verdicts.length - held) : RECORDING.gaps.text_only, ...adjustments(info)];
+      const notes = [held > 0 ? words.counts(held, verdicts.length - held) : gapText(verdicts[0]?.gaps[0] ?? { kind: 'text_only' }), ...adjustments(info)];
       if (info.skipped_count > 0) notes.push(RECORDING.file.skipped(info.skipped_count));
       return html`<div class="recording-row">
         <div class="recording-verdict" role="status"><h2 class=${held > 0 ? 'good' : ''}>${held > 0 ? words.holds : words.unchecked}</h2><p class="quiet">${notes.join(WORDS.sign.gap)}</p></div>${all}
@@ -96,6 +96,7 @@ export class Verdicts {
         <p class="quiet">${says}</p>
         ${violation ? html`<p>${PROPERTIES.found(violation)}</p><button type="button" @click=${() => this.goTo(violation)}>${CHECKS.broken.goThere}${WORDS.sign.colon}${this.where(violation)}</button>` : nothing}
         ${gaps.length > 0 ? html`<p>${gaps.map(gapText).join(WORDS.sign.gap)}</p>` : nothing}
+        ${gaps.some(({ kind }) => kind === 'commit_order' || kind === 'client_clocks') ? html`<button type="button" @click=${() => this.readAgain?.({ one_clock: true })}>${RECORDING.verdict.oneClock}</button>` : nothing}
       </div>
     </li>`;
   }
@@ -123,7 +124,7 @@ export class Verdicts {
   }
 
   private goTo({ moment, event, indexes: [index = 0], servers: [server = 1] }: RecordedViolation): void {
-    if (!moment) return this.readAround?.(event);
+    if (!moment) return this.readAgain?.({ around: event });
     this.ui.paused().seek(moment.time_us, moment.events);
     // Selecting the entry scrolls the log grid to it.
     this.ui.chooseEntry(index > 0 ? { index, term: 0, server } : null);
