@@ -101,10 +101,10 @@ export class Menus {
     const [id] = ui.chosen;
     const server = id === undefined ? undefined : stage.scene.server(id);
     const { width, radius } = stage.layout;
-    const away = message ? 16 : radius * 1.1 + 6;
+    const away = message ? 16 : radius + 17;
     const at = ui.recording?.refusal('menu') ? undefined : (message ?? server);
-    const x = at ? (at.x + away < width - 16 ? at.x + away : at.x - away) : 0;
-    const y = at ? Math.max(16, at.y - away) : 0;
+    const x = at ? (at.x + away < width - 22 ? at.x + away : at.x - away) : 0;
+    const y = at ? Math.max(22, at.y - away) : 0;
     const name = message ? MENU.more(this.nameOf(message.id)) : MENU.more(serverNames(ui.chosen));
     const placed = at ? `${x.toFixed(1)} ${y.toFixed(1)} ${message?.id ?? ''} ${ui.choice}` : '';
     if (placed === this.placed) return;

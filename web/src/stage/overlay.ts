@@ -56,7 +56,7 @@ export class Overlay {
       this.root.insertBefore(button, this.root.children[this.servers.length - 1] ?? null);
     }
     // Larger than the disc, so that the focus is seen around the timer's ring.
-    const size = Math.max(24, layout.radius * 2.7);
+    const size = Math.max(24, layout.radius * 2.56);
     for (let i = 0; i < scene.servers.count; i += 1) {
       const server = scene.servers.at(i);
       this.put(this.servers[i] as HTMLElement, server.x, server.y, size);

@@ -291,7 +291,7 @@ function paintVotes(ctx: CanvasRenderingContext2D, scene: Scene, server: ServerI
     const counts = peer.membership === 'voter' || peer.membership === 'old_voter';
     if (peer.id === server.id || (!counts && server.votes[i] === VOTE.open)) continue;
     const length = Math.hypot(peer.x - server.x, peer.y - server.y) || 1;
-    const rim = layout.radius * 1.02;
+    const rim = layout.radius * 1.1;
     const x = server.x + ((peer.x - server.x) / length) * rim;
     const y = server.y + ((peer.y - server.y) / length) * rim;
     const vote = server.votes[i];
