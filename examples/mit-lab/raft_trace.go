@@ -369,6 +369,10 @@ func (m *tracedMutex) writeLog(before, now traceState) {
 		reflect.DeepEqual(old[same].command, now.log[same].command) {
 		same++
 	}
+	if before.base < now.base && now.base <= before.commit && same == 0 && len(now.log) > 0 {
+		traceFail("after the snapshot of server %d, index %d holds another entry. Check Snapshot, and the loop in traceRead.",
+			m.rf.me, now.base+1)
+	}
 	from := now.base + same + 1
 	var entries [][2]interface{}
 	for i, entry := range now.log[same:] {
