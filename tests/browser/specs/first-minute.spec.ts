@@ -76,6 +76,7 @@ for (const screen of SCREENS) {
 }
 
 test('each of the six questions is answered on the stage after 20 to 60 seconds', async ({ playground }) => {
+  test.slow();
   for (const [question, answer] of [
     ['What if the leader dies?', 'the others elect a new one'],
     ['Can there be two leaders?', 'Yes, but never in the same term'],

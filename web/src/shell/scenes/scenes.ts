@@ -1,8 +1,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
+import { loadErrorText } from '../../engine/load-error';
 import { WORDS } from '../../i18n/format';
 import { lastVisit, storeVisit } from '../../storage/last-visit';
-import type { Lazy } from '../../ui/lazy';
+import { Lazy } from '../../ui/lazy';
 import type { LazyRegistry } from '../../ui/lazy-registry';
 import type { Places } from '../../ui/places';
 import { hang } from '../../ui/popover';
@@ -15,6 +16,7 @@ const LIST_WIDTH_PX = 480;
 export class Scenes {
   readonly library: Lazy<SceneLibrary>;
   private readonly firstScreen: Lazy<FirstScreen>;
+  private failed = false;
   private storesVisit = false;
 
   constructor(
@@ -22,7 +24,11 @@ export class Scenes {
     private readonly parts: LazyRegistry,
     places: Places,
   ) {
-    this.library = parts.late(async () => (await import('./scene-library')).loadLibrary(ui, places), () => WORDS.scenes.head);
+    // Unlike other parts, a missing library leaves the search box open.
+    this.library = new Lazy(async () => (await import('./scene-library')).loadLibrary(ui, places), () => ui.invalidate(), (error) => {
+      this.failed = true;
+      ui.showError(error, () => loadErrorText(WORDS.scenes.head, error));
+    });
     this.firstScreen = parts.late(async () => new (await import('./first-screen')).FirstScreen(ui, places), () => WORDS.scenes.head);
     places.bar = () => this.bar();
     ui.subscribe({
@@ -35,7 +41,7 @@ export class Scenes {
   /** Shows the first screen or restores the last visit, unless a run is named. Returns what the first render has to wait for. */
   first(): Promise<unknown> | undefined {
     const { element, ownsPage } = this.ui;
-    if (!element.hasAttribute('first-screen') || element.getAttribute('scenario') || element.matches('[src],[readonly]')) return undefined;
+    if (!element.hasAttribute('first-screen') || element.getAttribute('scenario') || element.matches('[src],[readonly],[autoplay]')) return undefined;
     if (ownsPage && /[?&]trace\b/.test(location.search)) return undefined;
     this.storesVisit = ownsPage;
     if (ownsPage && location.hash) return undefined;
@@ -45,8 +51,8 @@ export class Scenes {
   }
 
   frame(): void {
-    const { sceneTitle, ownsPage, element } = this.ui;
-    if (sceneTitle && (ownsPage || element.hasAttribute('story'))) this.parts.unasked(this.library);
+    const { sceneTitle, recording, ownsPage, element } = this.ui;
+    if (sceneTitle && !recording && !this.failed && (ownsPage || element.hasAttribute('story'))) void this.library.want();
     this.library.part?.story.frame();
   }
 
