@@ -39,7 +39,8 @@ impl Default for Options {
 }
 
 impl Options {
-    /// Reads an object with the optional fields `mode`, `format`, `except`, `skip_invalid`, `keep_text`, `run` and `around`.
+    /// Reads an object with the optional fields `mode`, `format`, `except`, `skip_invalid`, `keep_text`,
+    /// `one_clock`, `run` and `around`.
     ///
     /// # Errors
     /// Names the first invalid or unknown field.
@@ -50,6 +51,7 @@ impl Options {
         object.fill("except", &mut options.load.except);
         object.fill("keep_text", &mut options.load.keep_text);
         object.fill("around", &mut options.around);
+        object.fill("one_clock", &mut options.load.one_clock);
         object.fill("run", &mut options.run);
         if object.take("skip_invalid") == Some(false) {
             options.load.on_error = OnError::Refuse;
