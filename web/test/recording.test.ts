@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { EventFeed } from '../src/engine/event-feed';
 import { nextSpeed, sliderToSpeed } from '../src/engine/player';
 import { FORMATS } from '../src/engine/recording/types';
 import { RECORDING } from '../src/i18n/en/recording';
 import { isScenario } from '../src/storage/file';
 import { SourceText } from '../src/storage/source-text';
+import { Model } from '../src/views/diagram/model';
 
 function read(bytes: Uint8Array, chunk: number): SourceText {
   const text = new SourceText();
@@ -55,4 +57,17 @@ test('every format and every reason for an unchecked property has a text', () =>
   };
   assert.deepEqual(Object.keys(RECORDING.gaps).sort(), variants('Gap'));
   assert.deepEqual([...FORMATS].sort(), variants('Format'));
+});
+
+test('the diagram shows text lines and unreceived messages, and drops them for the next recording', () => {
+  const records = [
+    { number: 1, time_us: 1, kind: 'recorded', trace: 'note', server: 2 },
+    { number: 2, time_us: 2, kind: 'sent', message: 2, from: 1, to: 2, unreceived: true },
+  ];
+  const feed = new EventFeed((after) => new Model(after));
+  const run = { count: 2, timeUs: 2, livedUs: 9, branch: 0, generation: 1, runs: 1, playing: false };
+  feed.catchUp(run, () => records);
+  assert.deepEqual([feed.model.marks[0]?.kind, feed.model.messages[0]?.fate], ['note', 'unreceived']);
+  feed.catchUp({ ...run, count: 0, timeUs: 0, generation: 2, runs: 2 }, () => []);
+  assert.deepEqual([feed.model.marks, feed.model.messages], [[], []]);
 });

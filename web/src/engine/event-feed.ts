@@ -11,6 +11,8 @@ export interface Standing {
   readonly branch: number;
   /** Counts up whenever the run is another one, or has been lived again. */
   readonly generation: number;
+  /** Changes when another run is shown. A recording has a future at once, which must not be taken for that of the previous run. */
+  readonly runs?: number;
   readonly playing: boolean;
 }
 
@@ -30,6 +32,7 @@ export class EventFeed<M extends EventModel> {
   private next: M | undefined;
   private generation = -1;
   private branch = 0;
+  private runs: number | undefined;
   /** Up to which record the model is known to be that of the run. */
   private checked = 0;
   private skipped = false;
@@ -79,9 +82,10 @@ export class EventFeed<M extends EventModel> {
   /** The run has been lived again, or is another one: the latest record that both have tells. */
   private moved(run: Standing, fetch: Fetch): void {
     const { model } = this;
-    const anew = this.generation < 0 || run.branch !== this.branch || run.count - model.upTo > KEPT_MAX;
+    const anew = this.generation < 0 || run.runs !== this.runs || run.branch !== this.branch || run.count - model.upTo > KEPT_MAX;
     this.generation = run.generation;
     this.branch = run.branch;
+    this.runs = run.runs;
     const both = Math.min(run.count, model.upTo);
     this.checked = Math.min(this.checked, both);
     const over = model.upTo > run.count && run.livedUs <= run.timeUs;

@@ -22,7 +22,8 @@ export function membersText(servers: readonly { id: number; membership: keyof ty
 }
 
 /** What a server is at this moment, for those who do not see the stage. */
-export function serverLabel({ id, up, paused, role, term, commitIndex, membership }: { id: number; up: boolean; paused?: boolean; role: Role; term: number; commitIndex: number; membership: keyof typeof WORDS.marks }): string {
+export function serverLabel({ id, up, paused, role, term, commitIndex, membership, unknown }: { unknown?: boolean; id: number; up: boolean; paused?: boolean; role: Role; term: number; commitIndex: number; membership: keyof typeof WORDS.marks }): string {
+  if (unknown) return `S${id}, ?`;
   const besides = membership === 'voter' ? '' : WORDS.memberships[membership];
   return WORDS.server.label(id, up ? WORDS.roles[role] : WORDS.crashed, paused ? WORDS.paused : '', besides, term, commitIndex);
 }

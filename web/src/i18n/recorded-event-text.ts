@@ -35,7 +35,7 @@ function textOf(kind: string, record: EventRecord): string {
     case 'vote':
       return n('for') === server ? words.ownVote(server, n('term')) : words.vote(server, n('for'), n('term'));
     case 'send':
-      return (isVote(record) ? words.vote(server, n('vote'), n('term')) : words.send(server, name, n('to'))) + (record['received'] === false ? WORDS.sign.gap + words.fateUnknown : '');
+      return (isVote(record) ? words.vote(server, n('vote'), n('term')) : words.send(server, name, n('to'))) + (record['unreceived'] ? WORDS.sign.gap + words.fateUnknown : '');
     case 'receive':
       return n('from') > 0 ? words.receive(server, name, n('from')) : words.receiveUnknown(server);
     case 'append':

@@ -252,11 +252,11 @@ function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number,
     const length = Math.hypot(fromX, fromY) || 1;
     ctx.fillStyle = colours.soft;
     ctx.font = `600 ${layout.termSize}px ${FONT}`;
-    ctx.fillText(String(server.term), x + (fromX / length) * (r + 19), y + (fromY / length) * (r + 16));
+    ctx.fillText(server.unknown ? '?' : String(server.term), x + (fromX / length) * (r + 19), y + (fromY / length) * (r + 16));
     return '';
   }
   ctx.fillText(`S${server.id}`, x, y - r * 0.44);
-  ctx.font = `${termSize}px ${FONT}`;
+  ctx.font = `400 ${termSize}px ${FONT}`;
   if (server.up) ctx.fillText(`${marks.termWord} ${server.term}`, x, y + r * 0.47);
   const role = server.up ? marks.roles[server.role] : marks.crashedWord;
   if (server.paused) paintPause(ctx, x, y + r * 0.04, r * 0.15);
@@ -328,7 +328,7 @@ function paintStrip(ctx: CanvasRenderingContext2D, server: ServerItem, layout: L
     if (wider > (layout.slots + 0.5) * size) break;
     width = wider;
   }
-  let x = server.x - (width + lead) / 2 + lead;
+  let x = Math.max(lead, Math.min(layout.width - width, server.x - (width - lead) / 2));
   const top = server.y + layout.radius + Math.max(14, layout.radius * 0.45);
   if (elided) {
     ctx.fillStyle = colours.soft;

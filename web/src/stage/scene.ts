@@ -1,4 +1,4 @@
-import type { Frame } from '../engine/frame';
+import { type Frame, TERM_UNKNOWN } from '../engine/frame';
 import { HELD, LAST_INDEX_SHIFT, LETS, LINK, MEMBERS_BIT, MESSAGE, NO_OP_BIT, NO_TIMER, PAUSED, SERVER, WALL } from '../engine/frame-layout';
 import type { Role } from '../engine/types';
 import { type Layout, toPixelX, toPixelY } from './geometry';
@@ -37,6 +37,8 @@ export class ServerItem {
   id = 0;
   up = true;
   paused = false;
+  /** True if a recording knows neither its role nor its term. */
+  declare unknown?: boolean;
   /** Bits of AILS. */
   ails = 0;
   role: Role = 'follower';
@@ -240,6 +242,7 @@ export class Scene {
     item.id = lane(SERVER.id);
     item.up = lane(SERVER.up) !== 0;
     item.paused = lane(SERVER.up) === PAUSED;
+    item.unknown = (frame.unknown(which) & TERM_UNKNOWN) !== 0;
     item.ails = lane(SERVER.ails);
     item.role = ROLES[lane(SERVER.role)] ?? 'follower';
     item.term = lane(SERVER.term);

@@ -166,6 +166,7 @@ export class RecordedRun extends Run {
   /** Adds the function that `sentence()` calls. It is not enumerable, so the record can still be posted as a message. */
   private withSentence(record: EventRecord): EventRecord {
     if (record['trace'] === undefined) return record;
+    if (record['received'] === false && Number.isFinite(this.endUs)) Object.assign(record, { unreceived: true });
     const source = (): string => {
       const place = { file: Number(record['file']), line: Number(record['line']) };
       const text = this.sources?.line(place);

@@ -34,6 +34,7 @@ export const DIAGRAM = spoken('diagram', {
   story: (parts: readonly string[]) => `${parts.join(', ')}.`,
   sent: (us: number) => `Sent at ${timeText(us)}`,
   fates: {
+    unreceived: 'fate unknown',
     open: 'in flight',
     delivered: (us: number, tookUs: number) => `arrived at ${timeText(us)}, after ${ms(tookUs)}`,
     lost: (us: number, why: string) => `lost at ${timeText(us)}: ${why}`,

@@ -58,7 +58,7 @@ export const RECORDING = spoken('recording', {
     silent: 'no lines',
     logUnknown: 'log unknown',
     fateUnknown: 'fate unknown',
-    hint: 'Dashed: a message that must have been sent. ?: not in the trace.',
+    hint: 'Dashed arrows are inferred; “?” means unknown.',
   },
   formats: {
     raft_trace: 'Raft trace',

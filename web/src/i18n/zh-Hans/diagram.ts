@@ -34,6 +34,7 @@ export const diagram: Catalogue['diagram'] = {
   story: (parts) => `${parts.join('，')}。`,
   sent: (us) => `发送于 ${timeText(us)}`,
   fates: {
+    unreceived: '去向未知',
     open: '在途',
     delivered: (us, tookUs) => `到达于 ${timeText(us)}，用时 ${ms(tookUs)}`,
     lost: (us, why) => `丢失于 ${timeText(us)}：${why}`,

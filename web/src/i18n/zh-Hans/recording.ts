@@ -58,7 +58,7 @@ export const recording: Catalogue['recording'] = {
     silent: '没有记录',
     logUnknown: '日志未知',
     fateUnknown: '去向未知',
-    hint: '虚线：必定发送过的消息。?：轨迹中没有。',
+    hint: '虚线箭头是推断的；“?”表示未知。',
   },
   formats: {
     raft_trace: 'Raft 轨迹',

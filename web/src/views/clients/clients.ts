@@ -199,7 +199,7 @@ export class Clients implements TabView, DiagramPointerTarget {
 
   private catchUp(live: Session): void {
     const { cluster, generation } = live;
-    const run = { count: cluster.eventCount, timeUs: cluster.timeUs, livedUs: cluster.livedUs, branch: cluster.branch, generation, playing: this.ui.playing };
+    const run = { count: cluster.eventCount, timeUs: cluster.timeUs, livedUs: cluster.livedUs, branch: cluster.branch, runs: live.runs, generation, playing: this.ui.playing };
     this.source.catchUp(run, (after, max) => cluster.events(after, max));
   }
 

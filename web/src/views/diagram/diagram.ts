@@ -296,7 +296,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
 
   private catchUp(live: Session): void {
     const { cluster, generation } = live;
-    const run = { count: cluster.eventCount, timeUs: cluster.timeUs, livedUs: cluster.livedUs, branch: cluster.branch, generation, playing: this.ui.playing };
+    const run = { count: cluster.eventCount, timeUs: cluster.timeUs, livedUs: cluster.livedUs, branch: cluster.branch, runs: live.runs, generation, playing: this.ui.playing };
     this.source.catchUp(run, (after, max) => cluster.events(after, max));
   }
 

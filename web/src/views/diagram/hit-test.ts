@@ -1,6 +1,7 @@
 /** What on the diagram a hand points at, which of it comes next, and what it is in words. */
 
 import { WORDS } from '../../i18n/format';
+import { sentence } from '../../i18n/event-text';
 import { DIAGRAM } from '../../i18n/en/diagram';
 import { distance, inSight, type Line, lineOf, type Plan, serverAt, timeAt, type View, xOf, yOf } from './layout';
 import type { Commit, Election, Mark, MessageLine, Model, Span } from './model';
@@ -99,14 +100,14 @@ export function nextSpot(model: Model, from: Spot | null, forward: boolean, us: 
 }
 
 /** A spot in words: what it is, and when. */
-export function tellSpot(spot: Spot, present: (server: number) => { readonly role: keyof typeof WORDS.roles; readonly term: number; readonly up: boolean } | undefined): readonly [head: string, more: string] {
+export function tellSpot(spot: Spot, present: (server: number) => { readonly role: keyof typeof WORDS.roles; readonly term: number; readonly up: boolean; readonly unknown?: boolean } | undefined): readonly [head: string, more: string] {
   switch (spot.kind) {
     case 'message':
       return tellMessage(spot.message);
     case 'commit':
       return [DIAGRAM.committed(spot.commit.server, spot.commit.index, spot.commit.counted), DIAGRAM.at(spot.commit.atUs)];
     case 'mark':
-      return [DIAGRAM.markAt(spot.mark.server, DIAGRAM.marks[spot.mark.kind]), DIAGRAM.at(spot.mark.atUs)];
+      return [spot.mark.kind === 'note' ? sentence(spot.mark.record).text : DIAGRAM.markAt(spot.mark.server, DIAGRAM.marks[spot.mark.kind]), DIAGRAM.at(spot.mark.atUs)];
     case 'election': {
       const { fromUs, toUs, term, leader } = spot.election;
       return [leader > 0 ? DIAGRAM.elected(leader, term) : toUs < 0 ? DIAGRAM.electionOpen(term) : DIAGRAM.nobody(term), toUs < 0 ? DIAGRAM.since(fromUs) : DIAGRAM.took(fromUs, toUs)];
@@ -116,6 +117,7 @@ export function tellSpot(spot: Spot, present: (server: number) => { readonly rol
     case 'barrier':
       return [DIAGRAM.wall(spot.wall), spot.toUs < 0 ? DIAGRAM.since(spot.fromUs) : DIAGRAM.took(spot.fromUs, spot.toUs)];
     case 'span': {
+      if (present(spot.server)?.unknown) return [`S${spot.server}`, '?'];
       const { role, term, up, paused } = spot.span.role === null ? { ...spot.span, ...present(spot.server) } : spot.span;
       const is = !up ? WORDS.crashed : role === null ? DIAGRAM.unknownState : `${WORDS.roles[role]}${paused ? `${WORDS.sign.comma}${WORDS.paused}` : ''}`;
       return [DIAGRAM.span(spot.server, is, term), spot.span.fromUs > 0 ? DIAGRAM.since(spot.span.fromUs) : ''];
@@ -129,7 +131,7 @@ function tellMessage(message: MessageLine): readonly [string, string] {
   const parts = [DIAGRAM.sent(message.sentUs)];
   if (message.held) parts.push(DIAGRAM.held);
   if (message.waitsUs >= 0) parts.push(DIAGRAM.waited(message.waitsUs));
-  if (message.fate === 'open') parts.push(fates.open);
+  if (message.fate === 'open' || message.fate === 'unreceived') parts.push(fates[message.fate]);
   else if (message.fate === 'delivered') parts.push(fates.delivered(message.endUs, message.endUs - message.sentUs));
   else if (message.fate === 'blocked') parts.push(fates.blocked(message.endUs, message.wall));
   else if (message.fate === 'lost') parts.push(fates.lost(message.endUs, (DIAGRAM.whyLost as Readonly<Record<string, string>>)[message.why] ?? message.why));

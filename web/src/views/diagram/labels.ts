@@ -136,7 +136,8 @@ export const markRadius = (plan: Plan): number => Math.min(6, plan.lane / 2 - 1)
 function markBoxes(plan: Plan, view: View, model: Model): Box[] {
   const r = markRadius(plan);
   const boxes: Box[] = [];
-  for (const { server, atUs } of model.marks) {
+  for (const { server, atUs, kind } of model.marks) {
+    if (kind === 'note') continue;
     const x = xOf(plan, view, atUs);
     if (server > 0 && x >= plan.left - r && x <= plan.right + r) boxes.push({ x: x - r, y: yOf(plan, server), width: 2 * r, height: 2 * r });
   }
@@ -185,6 +186,7 @@ function gaps(room: Room, plan: Plan, view: View, model: Model, measure: Measure
 function spans(room: Room, plan: Plan, view: View, model: Model, now: Labelled, measure: Measure): void {
   const wanted: { readonly server: number; readonly span: Span; readonly from: number; readonly to: number }[] = [];
   eachSpan(plan, view, model, now.nowUs, now.present, (server, span, from, to, previous) => {
+    if (now.present(server)?.unknown) return;
     if (span.up && !(previous && previous.term === span.term && previous.role === span.role && previous.up)) wanted.push({ server, span, from, to });
   });
   const rank = ({ role }: Span): number => (role === 'leader' ? 0 : role === 'follower' || role === null ? 2 : 1);

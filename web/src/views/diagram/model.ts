@@ -2,7 +2,7 @@ import type { EventRecord, Input, Role } from '../../engine/types';
 import { drop, EventModel, num } from '../../engine/event-model';
 
 /** What became of a message. Of one whose end fell into a stretch that nobody looked at, nothing is known. */
-export type Fate = 'open' | 'delivered' | 'lost' | 'blocked' | 'unknown';
+export type Fate = 'open' | 'delivered' | 'lost' | 'blocked' | 'unreceived' | 'unknown';
 
 export interface MessageLine {
   readonly id: number;
@@ -58,7 +58,7 @@ export interface Commit {
   readonly counted: boolean;
 }
 
-export type MarkKind = 'crashed' | 'restarted' | 'appeared' | 'refused' | 'violated';
+export type MarkKind = 'crashed' | 'restarted' | 'appeared' | 'refused' | 'violated' | 'note';
 
 export interface Mark {
   readonly kind: MarkKind;
@@ -159,6 +159,9 @@ export class Model extends EventModel {
       case 'refused':
         this.marks.push({ kind: 'refused', server: num(record['server']), atUs: us, record });
         break;
+      case 'recorded':
+        if (record['trace'] === 'note') this.marks.push({ kind: 'note', server: num(record['server']), atUs: us, record });
+        break;
       case 'violated':
         this.marks.push({ kind: 'violated', server: 0, atUs: us, record });
         break;
@@ -170,6 +173,11 @@ export class Model extends EventModel {
 
   private sent(record: EventRecord): void {
     const message = this.line(record, record.time_us, false);
+    // A finished recording knows that the message never arrives, but not why.
+    if (record['unreceived']) {
+      this.open.delete(message.id);
+      Object.assign(message, { fate: 'unreceived', share: 0.5, endUs: message.sentUs + this.usualUs / 2 });
+    }
     const { from, term, name } = message;
     const asks: Role | null = name === 'RequestVote' ? 'candidate' : name === 'PreVote' ? 'pre_candidate' : null;
     const leads = name === 'AppendEntries' || name === 'InstallSnapshot' || name === 'TimeoutNow';
@@ -345,7 +353,7 @@ export class Model extends EventModel {
     const kept = this.messages.findIndex((message) => message.number > this.first);
     const gone = this.messages.splice(0, kept < 0 ? this.messages.length : kept);
     for (const message of gone) if (message.fate === 'open') this.open.delete(message.id);
-    this.fromUs = this.messages[0]?.sentUs ?? this.endUs;
+    this.fromUs = this.messages[0]?.sentUs ?? this.marks.find(({ record }) => record.number > this.first)?.atUs ?? this.endUs;
     const since = this.fromUs;
     drop(this.elections, (election) => election.toUs >= 0 && election.toUs < since);
     drop(this.commits, (commit) => commit.atUs < since);

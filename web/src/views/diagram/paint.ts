@@ -292,6 +292,7 @@ function paintMessages(ctx: CanvasRenderingContext2D, plan: Plan, view: View, me
   }
   draw((message) => message.fate === 'lost', colours.warning, thin ? 0.8 : 1.4, [3, 3]);
   draw((message) => message.fate === 'blocked', colours.warning, thin ? 0.8 : 1.4, []);
+  draw((message) => message.fate === 'unreceived', colours.soft, 0.8, [1, 3]);
   paintWaiting(ctx, plan, view, messages, colours, now);
   paintEnds(ctx, plan, view, messages, colours, now, dots);
 }
@@ -420,7 +421,7 @@ function paintMarks(ctx: CanvasRenderingContext2D, plan: Plan, view: View, model
       continue;
     }
     const y = yOf(plan, mark.server);
-    ctx.arc(x, y, r, 0, TURN);
+    ctx.arc(x, y, mark.kind === 'note' ? 2 : r, 0, TURN);
     ctx.fillStyle = colours.panel;
     ctx.fill();
     if (mark.kind === 'crashed') {

@@ -5,7 +5,7 @@ import { type Plan, timeAt, type View, xOf } from './layout';
 import { lastBegun, type Model, type Span } from './model';
 
 /** Servers as they are at the present, for those of whom no record has told anything. */
-export type Present = (server: number) => { readonly role: Role; readonly term: number; readonly up: boolean } | undefined;
+export type Present = (server: number) => { readonly role: Role; readonly term: number; readonly up: boolean; readonly unknown?: boolean } | undefined;
 
 export type Draw = (server: number, span: Span, from: number, to: number, previous: Span | undefined) => void;
 

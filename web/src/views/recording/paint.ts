@@ -98,7 +98,9 @@ function paintServerNotes(ctx: CanvasRenderingContext2D, server: ServerItem, { u
   const plate = (text: string, top: number): void => {
     ctx.font = `600 ${termSize}px ${FONT}`;
     const half = ctx.measureText(text).width / 2 + 6;
-    paintPlate(ctx, text, Math.max(half, Math.min(layout.width - half, x)), Math.max(termSize, top), layout, colours);
+    // Without room above the server, the note stands beside it.
+    const [left, middle] = top < termSize * 0.7 ? [x + radius * 1.55 + half, y - radius] : [x, top];
+    paintPlate(ctx, text, Math.max(half, Math.min(layout.width - half, left)), middle, layout, colours);
   };
   const since = silent_since_ms === null ? words.silent : words.silentSince(timeText(silent_since_ms * 1_000));
   const note = [name && name !== `S${id}` && name !== String(id) ? `“${name}”` : '', silent ? since : ''].filter(Boolean).join(' · ');

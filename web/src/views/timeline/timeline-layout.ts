@@ -9,6 +9,7 @@ import { PAST } from '../../i18n/en/timeline';
 const CELLS = 250;
 /** The numbers of terms stand at least so far apart, in parts of the whole. */
 const LABELS_APART = 0.025;
+const LABEL_PX = 24;
 /** More elections than this are drawn without their terms. */
 const ELECTIONS_MAX = 60;
 
@@ -27,7 +28,7 @@ export interface Layout {
   readonly violations: readonly number[];
 }
 
-export function layOut(marks: readonly Mark[], nowUs: number, livedUs: number): Layout {
+export function layOut(marks: readonly Mark[], nowUs: number, livedUs: number, widthPx = Infinity): Layout {
   const place = (us: number): number => (livedUs > 0 ? Math.min(1, us / livedUs) : 0);
   const thinned = (kind: Mark['kind']): number[] => {
     const cells = new Set(marks.filter((mark) => mark.kind === kind).map((mark) => Math.round(place(mark.us) * CELLS)));
@@ -39,7 +40,7 @@ export function layOut(marks: readonly Mark[], nowUs: number, livedUs: number): 
   // From the end, for the latest leader is the one that matters.
   for (const { us, term = 0 } of won.slice(-ELECTIONS_MAX).reverse()) {
     const at = place(us);
-    const labelled = labelledAt - at >= LABELS_APART;
+    const labelled = labelledAt - at >= Math.max(LABELS_APART, LABEL_PX / widthPx);
     if (labelled) labelledAt = at;
     elections.unshift({ at, term, labelled });
   }

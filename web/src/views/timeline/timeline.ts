@@ -43,7 +43,7 @@ export class TimeLine {
   render(view: TimelineState): TemplateResult {
     this.view = view;
     const { nowUs, livedUs, marks, branches, present } = view;
-    const { now, commits, inputs, elections, violations } = layOut(marks, nowUs, livedUs);
+    const { now, commits, inputs, elections, violations } = layOut(marks, nowUs, livedUs, this.ui.size.width);
     // What a file brought and was not lived yet has no place on it.
     this.bookmarks = onLine(this.ui.bookmarks.all, branches, present).filter(({ timeUs }) => timeUs <= livedUs);
     const here = this.ui.bookmark('here');
