@@ -44,6 +44,7 @@ func traceKilled(rf *Raft) bool {
 
 // Nothing below needs changes.
 
+// traceLoad keeps the import in use if traceKilled is adapted.
 var traceLoad = atomic.LoadInt32
 
 // traceOptional returns an integer field, or 0 while Raft has no such field.
@@ -92,9 +93,18 @@ type tracedMutex struct {
 	data             []byte
 	unsent           bool // state.vote is not in the trace yet
 	voteLines        []traceVoteLine
+	crashLine        traceLine
 }
 
-type traceVoteLine struct{ term, vote, from, to int }
+// traceLine is the place of an event in the file.
+type traceLine struct{ offset, size int }
+
+func (l traceLine) erase() { traceWriteAt(l.offset, strings.Repeat(" ", l.size-1)) }
+
+type traceVoteLine struct {
+	traceLine
+	term, vote int
+}
 
 // traceCluster is the trace of one test.
 type traceCluster struct {
@@ -145,7 +155,7 @@ func (m *tracedMutex) trace(rf *Raft) {
 
 func (m *tracedMutex) Lock() {
 	m.RWMutex.Lock()
-	if m.rf != nil && !traceKilled(m.rf) {
+	if m.rf != nil {
 		traceLock.Lock()
 		m.cluster.sections++
 		m.lockedAt = m.cluster.sections
@@ -155,7 +165,7 @@ func (m *tracedMutex) Lock() {
 
 func (m *tracedMutex) Unlock() {
 	defer m.RWMutex.Unlock()
-	if m.lockedAt == 0 {
+	if m.rf == nil {
 		return
 	}
 	change := traceChange{traceState: traceRead(m.rf), server: m, data: m.rf.persister.ReadRaftState()}
@@ -280,7 +290,14 @@ func (c *traceCluster) last(s traceState) traceID { return c.id(s, s.base+len(s.
 func (c *traceCluster) record(change traceChange) {
 	m, now := change.server, change.traceState
 	if m.crashed {
-		return
+		// At the end of a test, killed servers still answer the others. The crash moves behind their last change.
+		s := m.state
+		changed := now.term > s.term || now.commit > s.commit || now.leads && !s.leads || change.disk != nil || c.last(now) != c.last(s)
+		if !changed || c.servers[m.rf.me] != m {
+			return
+		}
+		m.crashLine.erase()
+		m.crashed = false
 	}
 	if !m.started {
 		m.start(change)
@@ -334,7 +351,7 @@ func (m *tracedMutex) start(change traceChange) {
 	// The tester disconnects a server and copies its disk before it calls Kill. Votes after that were never sent.
 	for _, line := range previous.voteLines {
 		if !bytes.Equal(previous.data, m.data) && (line.term > s.term || line.term == s.term && line.vote != s.vote) {
-			traceWriteAt(line.from, strings.Repeat(" ", line.to-line.from-1))
+			line.erase()
 		}
 	}
 	for len(s.log) > 0 && !c.entries[c.last(s)] {
@@ -349,7 +366,7 @@ func (m *tracedMutex) crash() {
 	if !m.crashed {
 		m.cluster.findLateSaves()
 		m.crashed, m.unsent = true, false
-		m.write("crash")
+		m.crashLine = m.write("crash")
 	}
 }
 
@@ -433,9 +450,8 @@ func (m *tracedMutex) sendVoteIfSaved() {
 
 func (m *tracedMutex) sendVote() {
 	if m.unsent {
-		from := traceSize
-		m.write("vote", "term", m.state.term, "for", m.state.vote+1)
-		m.voteLines = append(m.voteLines, traceVoteLine{m.state.term, m.state.vote, from, traceSize})
+		line := m.write("vote", "term", m.state.term, "for", m.state.vote+1)
+		m.voteLines = append(m.voteLines, traceVoteLine{line, m.state.term, m.state.vote})
 		m.unsent, m.cluster.hasVotes = false, true
 	}
 }
@@ -476,12 +492,14 @@ func (c *traceCluster) diskFields(s traceState) []interface{} {
 }
 
 // write adds an event; fields are pairs of name and value. It is unbuffered, so that a panic loses nothing.
-func (m *tracedMutex) write(event string, fields ...interface{}) {
+func (m *tracedMutex) write(event string, fields ...interface{}) traceLine {
 	line := fmt.Sprintf(`{"time_us":%d,"server":%d,"event":%q`, time.Since(m.cluster.start).Microseconds(), m.rf.me+1, event)
 	for i := 0; i < len(fields); i += 2 {
 		line += fmt.Sprintf(",%q:%s", fields[i], traceJSON(fields[i+1]))
 	}
-	traceSize += traceWriteAt(traceSize, line+"}\n")
+	place := traceLine{traceSize, traceWriteAt(traceSize, line+"}\n")}
+	traceSize += place.size
+	return place
 }
 
 func traceWriteAt(offset int, text string) int {

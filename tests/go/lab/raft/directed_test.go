@@ -139,6 +139,14 @@ func TestDirectedVoteAfterDiskIsCopied(t *testing.T) {
 	elect(s1, c.servers[1])
 }
 
+func TestDirectedKilledServerAnswers(t *testing.T) {
+	_, s1, s2, _ := directed(t)
+	elect(s1, s2)
+	s2.Kill()
+	s1.Start("x=1")
+	sendLog(s1, s2)
+}
+
 func TestDirectedSaveAfterUnlock(t *testing.T) {
 	_, s1, s2, _ := directed(t)
 	e := campaign(s1)

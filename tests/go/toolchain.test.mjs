@@ -1,0 +1,16 @@
+// The files that `cargo xtask build` puts into dist/go.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { ROOT } from './support.mjs';
+
+const read = (name) => readFileSync(join(ROOT, 'dist', name));
+
+test("the site has Go's files with their license, and does not precache them", () => {
+  const { compile, link, packages, wasm_exec, bytes } = JSON.parse(read('go/manifest.json'));
+  const names = [compile, link, packages, wasm_exec];
+  assert.equal(names.reduce((sum, name) => sum + read(`go/${name}`).length, 0), bytes);
+  assert.match(String(read('go/LICENSE')), /The Go Authors[^]*Redistributions in binary form/);
+  for (const name of names) assert.ok(!read('service-worker.js').includes(name), name);
+});
