@@ -35,7 +35,7 @@ export const captions: Catalogue['captions'] = {
   elected: {
     text: (id, votes, voters) => `S${id} 成为新的领导者：${voters} 台中有 ${votes} 台投票给它。`,
     joint: (id) => `S${id} 成为新的领导者：多数派投票给它。`,
-    term: (id, term) => `S${id} 赢得任期 ${term}。`,
+    term: (id, term) => `S${id} 是任期 ${term} 的领导者。`,
     took: (ms) => `选举用时 ${ms} ms。`,
     afterCrash: (ms, crashed, sinceMs) => `选举用时 ${ms} ms，在 S${crashed} 崩溃 ${sinceMs} ms 后结束。`,
     why: '每台服务器每个任期只投一票，所以只有一个候选人能得到多数派。',
