@@ -87,6 +87,8 @@ test('panels, scenes and settings are found and gone to', async ({ playground })
   await expect(found(playground).first()).toContainText('scene');
   await playground.press('Enter');
   await expect.poll(async () => (await playground.call((element) => element.scenario())).title).toContain('Figure 7');
+  expect(await playground.call((element) => element.playing)).toBe(true);
+  await playground.call((element) => element.pause());
 
   await search(playground, 'server view');
   const view = found(playground).filter({ hasText: 'view' }).filter({ hasText: 'Server' });

@@ -13,7 +13,7 @@ export const SEARCH_WORDS = spoken('searchWords', {
     'scene:introduction': 'what is raft, how it works, introduction, tutorial, tour, lesson',
     'scene:leader-dies': 'crash, failover, how long does an election take',
     'scene:two-leaders': 'network partition, split brain, multiple leaders',
-    'scene:split-vote': 'split vote, tie, equal timeouts, two candidates',
+    'scene:split-vote': 'split, tie, equal timeouts, two candidates',
     'scene:majority-dies': 'quorum lost, no majority, three of five, unavailable, outage',
     'scene:cut-off-leader': 'write to the old leader, lost write, partition, minority, data loss',
     'scene:ask-follower': 'redirect, forward a request, not the leader',
