@@ -288,7 +288,7 @@ test('Break Raft starts with a rule disabled, and its top button plays a violati
   const panel = new Panel(playground);
   await expect(panel.root.getByText('a server may vote twice')).toBeInViewport();
   await panel.root.getByRole('button').first().click();
-  await expect(playground.violationCard).toContainText('Election Safety', { timeout: 10_000 });
+  await expect(playground.violationCard).toContainText('One Vote per Term', { timeout: 10_000 });
 });
 
 test('the search box leads to it', async ({ playground, page }) => {

@@ -28,7 +28,7 @@ export function selectionBar(ui: UiController): TemplateResult {
     <p class="who">
       ${first
         ? html`<b>${serverNames(ui.targets.map((server) => server.id))}</b>
-            ${one ? html`<span title=${state(one)}>${state(one)}</span>` : html`<span>${WORDS.deck.servers(ui.targets.length)}</span>`}`
+            ${answer ? answerText(answer) : one ? html`<span title=${state(one)}>${state(one)}</span>` : html`<span>${WORDS.deck.servers(ui.targets.length)}</span>`}`
         : ui.wallChosen > 0
           ? html`<b>${WORDS.wall(ui.wallChosen)}</b>`
           : html`<b>${WORDS.deck.nobody}</b>`}
@@ -37,7 +37,7 @@ export function selectionBar(ui: UiController): TemplateResult {
     ${first ? nothing : cutButton(ui)} ${actionButton(ui, 'heal', 'plain')}
     ${first ? nothing : actionButton(ui, ui.wallChosen > 0 ? 'remove-wall' : 'add-server', 'plain')} ${first ? nothing : actionButton(ui, 'read', 'plain')}
     <form class="propose" @submit=${submit}>
-      ${answer ? answerText(answer) : nothing}
+      ${answer && !first ? answerText(answer) : nothing}
       <input name="value" type="text" autocomplete="off" spellcheck="false" maxlength=${LIMITS.valueLength} aria-label=${WORDS.deck.value} placeholder=${WORDS.deck.placeholder} />
       <button type="submit" data-part="propose" aria-disabled=${refusal === null ? 'false' : 'true'} title=${refusal ?? WORDS.deck.proposeAbout(one?.id ?? 0)}>
         ${WORDS.deck.propose.seen}<span class="unseen">${one && refusal === null ? WORDS.deck.propose.unseen(one.id) : ''}</span>

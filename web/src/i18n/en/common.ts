@@ -44,7 +44,7 @@ export const WORDS = spoken('page', {
   language: 'Language',
   timeoutNow: 'timeout now',
   hint: 'Drag between servers to cut the network',
-  hintTouch: 'draw a wall with two fingers',
+  hintTouch: 'Draw a wall with two fingers',
   loading: 'Loading the cluster …',
   stage: 'Stage: the servers and the messages between them',
   legend: {

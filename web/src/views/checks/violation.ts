@@ -14,7 +14,7 @@ export function violationCard(violation: Violation, evidence: () => void, copy: 
     <p>${PROPERTIES.found(violation)}</p>
     <p class="quiet">${words.broken(propertySays(violation.property))}</p>
     <p class="quiet">
-      ${timeText(violation.time_ms * 1000)}${violation.servers.length > 0 ? ` · ${words.servers} ${serverNames(violation.servers)}` : nothing}${violation.indexes.length > 0 ? ` · ${words.indexes} ${list(violation.indexes)}` : nothing}${violation.terms.length > 0 ? ` · ${words.terms} ${list(violation.terms)}` : nothing}
+      ${timeText(violation.time_ms * 1000)}${violation.servers.length > 0 ? ` · ${words.servers} ${serverNames([...new Set(violation.servers)])}` : nothing}${violation.indexes.length > 0 ? ` · ${words.indexes} ${list(violation.indexes)}` : nothing}${violation.terms.length > 0 ? ` · ${words.terms} ${list(violation.terms)}` : nothing}
       · ${words.note}
     </p>
     <button type="button" data-part="evidence" @click=${evidence}>${words.evidence}</button>

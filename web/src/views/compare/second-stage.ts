@@ -6,6 +6,7 @@ import { loadEngine } from '../../engine/load';
 import type { Scenario } from '../../engine/types';
 import { TWIN } from '../../i18n/en/compare';
 import { adopt } from '../../ui/adopt-styles';
+import { EntryValues } from '../../stage/entry-values';
 import { layoutFor } from '../../stage/geometry';
 import { paint } from '../../stage/paint';
 import { Scene } from '../../stage/scene';
@@ -40,6 +41,10 @@ export interface Surroundings {
   repaint(): void;
 }
 
+/** A long run catches up over several frames, so that the page stays responsive. */
+const CATCH_UP_MS_MAX = 100;
+const SLICE_US = 1_000_000;
+
 /** There is room for one second stage. */
 const beside = new WeakMap<HTMLElement, SecondStage>();
 
@@ -52,6 +57,7 @@ export class SecondStage {
   private readonly ctx: CanvasRenderingContext2D | null;
   private readonly scene = new Scene();
   private readonly sizes: ResizeObserver;
+  private values = new EntryValues();
   private painted = '';
 
   private constructor(
@@ -96,13 +102,14 @@ export class SecondStage {
     if (width === 0 || height === 0 || !ctx) return;
     const layout = layoutFor(width, height, frame.serverCount);
     scene.build(frame, layout, 0);
-    const look = `${timeUs} ${frame.events} ${width} ${height} ${density} ${colours.stage} ${colours.ink}`;
+    const look = `${cluster.timeUs} ${frame.events} ${width} ${height} ${density} ${colours.stage} ${colours.ink}`;
     const { captions, plates = new Map<number, string>() } = tell(scene, frame.violated);
     for (const at of [0, 1] as const) write(heads[at], captions[at]);
     this.name();
     const looks = `${look} ${[...plates].join(' ')}`;
     if (looks === this.painted) return;
     this.painted = looks;
+    this.values.fill(scene, cluster);
     canvas.width = Math.round(width * density);
     canvas.height = Math.round(height * density);
     ctx.setTransform(density, 0, 0, density, 0, 0);
@@ -112,6 +119,7 @@ export class SecondStage {
   /** Another run is lived here from now on. */
   begin(scenario: Scenario): void {
     this.cluster.restart(scenario);
+    this.values = new EntryValues();
     this.painted = '';
   }
 
@@ -135,7 +143,11 @@ export class SecondStage {
   private liveTo(timeUs: number): void {
     const { cluster } = this;
     if (timeUs < cluster.timeUs) return cluster.seek(timeUs);
-    while (cluster.timeUs < timeUs) if ((cluster.pass(timeUs - cluster.timeUs) & FLAG.violation) !== 0) return;
+    const deadline = performance.now() + CATCH_UP_MS_MAX;
+    while (cluster.timeUs < timeUs) {
+      if (performance.now() > deadline) return this.around.repaint();
+      if ((cluster.pass(Math.min(SLICE_US, timeUs - cluster.timeUs)) & FLAG.violation) !== 0) return;
+    }
   }
 }
 

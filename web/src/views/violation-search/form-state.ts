@@ -44,7 +44,7 @@ export const initialFormState = (off: Iterable<Rule>): FormState => ({
   shares: Object.fromEntries(Object.entries(SHARES).map(([name, share]) => [name, String(share)])) as Record<keyof Shares, string>,
 });
 
-/** Its violation is found at once and is easy to see: two leaders in one term. */
+/** Its violation is found at once and takes three steps. */
 const SUGGESTED_RULE: Rule = 'one_vote_per_term';
 
 /** Takes over the disabled rules of a run. If there are none, a search for a violation gets the suggested rule. */

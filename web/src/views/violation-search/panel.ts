@@ -31,7 +31,6 @@ import { askOf, initialFormState, type FormState, withRulesOff } from './form-st
 import type { UiController } from '../../controller/ui-controller';
 
 const LOOK_MS = 250;
-const AUTOPLAY_STEPS_PER_SECOND = 2;
 
 /** How a story is played: as it was found, with every rule followed, or both on two stages. */
 export type Manner = 'found' | 'whole' | 'pair';
@@ -252,7 +251,7 @@ export class ViolationSearchPanel implements TabView {
       // The button that had the focus is gone.
       if (inside) this.root.querySelector<HTMLElement>('[data-part="play-story"], [data-part="start"]')?.focus();
       const [first] = hunt.stories;
-      if (first && this.autoplay) this.play(first, 'found', AUTOPLAY_STEPS_PER_SECOND);
+      if (first && this.autoplay) this.play(first, 'found');
       return;
     }
     this.again();
@@ -299,7 +298,7 @@ export class ViolationSearchPanel implements TabView {
     return { head: HUNT.story.reached(sought === 'own' ? goal : HUNT.goal.list[sought][0]), off };
   }
 
-  private play(story: Story, manner: Manner, stepsPerSecond = 1): void {
+  private play(story: Story, manner: Manner): void {
     const { ui } = this;
     const { live } = ui;
     this.closeTwin();
@@ -314,11 +313,11 @@ export class ViolationSearchPanel implements TabView {
     if (ui.ownsPage && manner !== 'whole') keep(() => localStorage, { bytes: story.bytes, time_us: 0, when: Date.now(), title: scenario.title ?? '', seed: scenario.seed ?? 0, servers: ui.serverCount });
     const played: Played = { story, manner, generation: live.generation, over: false };
     this.played = played;
-    ui.speed = Math.min(SPEED.max, Math.max(SPEED.min, (story.step_us * stepsPerSecond) / 1e6));
+    ui.speed = Math.min(SPEED.max, Math.max(SPEED.min, story.step_us / 1e6));
     if (manner === 'pair') void this.openTwin(played, withRaftWhole(scenario, story.property));
     else ui.play();
     ui.tell(manner === 'whole' ? HUNT.story.wholeTells : manner === 'pair' ? HUNT.story.pairTells : story.property === null ? HUNT.story.playingScene : HUNT.story.playing, true);
-    ui.renderRoot.querySelector('.stage')?.scrollIntoView({ block: 'nearest' });
+    for (const part of ['.stage', '.caption-place']) ui.renderRoot.querySelector(part)?.scrollIntoView({ block: 'nearest' });
   }
 
   /** The same with Raft whole on a second stage; both begin once it is there. */
