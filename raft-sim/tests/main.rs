@@ -41,10 +41,14 @@ mod trace;
 #[cfg(feature = "trace")]
 mod trace_document;
 #[cfg(feature = "trace")]
+mod trace_formats;
+#[cfg(feature = "trace")]
 mod trace_fuzz;
 #[cfg(feature = "trace")]
 mod trace_handwritten;
 #[cfg(feature = "trace")]
 mod trace_lines;
+#[cfg(feature = "trace")]
+mod trace_order;
 mod up_to_date;
 mod world;

@@ -98,6 +98,11 @@ impl Builder {
         self.names.iter().position(|known| known == name).map(|index| ServerId(index as u32 + 1))
     }
 
+    /// Whether `name` is known and is not the start of another known name.
+    pub(super) fn is_whole_name(&self, name: &str) -> bool {
+        self.names.iter().filter(|known| known.starts_with(name)).eq([name])
+    }
+
     /// The server with this name, which is added if it is new.
     pub(super) fn named(&mut self, name: &str) -> Result<ServerId, LoadError> {
         if let Some(server) = self.find(name) {

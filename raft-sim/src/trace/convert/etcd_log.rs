@@ -121,7 +121,8 @@ impl Converter for EtcdLog {
         let mut message = message(&line);
         // Only a complete, recognized line introduces a server.
         let name = speaker(&line).filter(|name| {
-            let may_be_cut_off = out.may_be_cut_off && line.ends_with(&format!("raft_id: {name}"));
+            let ends_in_name = line.contains("raft_id") && line.ends_with(name);
+            let may_be_cut_off = out.may_be_cut_off && ends_in_name && !out.is_whole_name(name);
             !may_be_cut_off && (message.is_some() || out.find(name).is_some())
         });
         let time_us = time::of_line_us(&line);
