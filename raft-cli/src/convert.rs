@@ -2,7 +2,7 @@
 
 use std::io::Write;
 
-use raft_sim::trace::LoadOptions;
+use raft_sim::trace::{Gap, LoadOptions};
 
 use crate::args::TraceInput;
 use crate::error::Error;
@@ -13,6 +13,11 @@ pub(crate) fn convert(input: &TraceInput, out: &mut impl Write) -> Result<(), Er
     let trace = trace_input::load(input, LoadOptions { keep_text: true, ..LoadOptions::default() })?;
     for line in check::describe_input(&trace, &input.files) {
         note!("{line}");
+    }
+    // The output would show such a violation without the warning about skipped lines.
+    if !input.keep_going && trace.findings.iter().any(|finding| finding.doubt == Some(Gap::SkippedLines)) {
+        let why = "the skipped lines may cause a false violation. Repair them, or pass --keep-going";
+        return Err(Error::unreadable(&input.files[0], why));
     }
     let files: Vec<String> = input.files.iter().map(|path| path.display().to_string()).collect();
     for line in trace.to_json_lines(&files) {

@@ -197,6 +197,18 @@ fn the_tla_trace_has_assumed_logs_unless_it_starts_late() {
 }
 
 #[test]
+fn equal_tla_messages_in_flight_do_not_look_like_clock_skew() {
+    let line = |(time, node): (usize, u8)| {
+        let name = if node == 1 { "SendAppendEntriesRequest" } else { "ReceiveAppendEntriesRequest" };
+        let message = r#"{"type":"MsgHeartbeat","from":"1","to":"2","term":2,"index":0,"entries":0,"commit":0}"#;
+        let state = r#""state":{"term":2,"commit":0},"role":"StateFollower","log":0"#;
+        format!("{{\"ts\":{time},\"name\":\"{name}\",\"nid\":\"{node}\",{state},\"msg\":{message}}}\n")
+    };
+    let trace = load(&[[1, 1, 2, 2, 1].into_iter().enumerate().map(line).collect::<String>()]);
+    assert_eq!((outline(&trace).matches("receive").count(), trace.clock_corrections_us), (2, vec![0, 0]));
+}
+
+#[test]
 fn a_new_tla_leader_overwrites_the_entries_of_a_restarted_one() {
     let line = |name: &str, node: u8, role: &str, [term, commit, log]: [u8; 3]| {
         let message = format!(

@@ -35,12 +35,14 @@ fn words(text: &str) -> impl DoubleEndedIterator<Item = &str> {
 fn speaker(line: &str) -> Option<&str> {
     let before = |marker: &str| words(line.split_once(marker)?.0).next_back();
     let is_id = |word: &&str| (1..=20).contains(&word.len()) && word.bytes().all(|byte| byte.is_ascii_hexdigit());
+    // "peer X became active" is about another server.
+    let became = if line.contains(" at term ") { before(" became ") } else { None };
     let of_etcd = || {
-        [" became ", " [logterm: ", " [term: ", " is starting a new election", " received Msg", " switched to "]
+        [" [logterm: ", " [term: ", " is starting a new election", " received Msg", " switched to "]
             .into_iter()
             .find_map(before)
     };
-    value_of(line, "raft_id").or_else(|| value_of(line, "newRaft ")).or_else(of_etcd).filter(is_id)
+    value_of(line, "raft_id").or_else(|| value_of(line, "newRaft ")).or(became).or_else(of_etcd).filter(is_id)
 }
 
 pub(super) fn recognizes(line: &str) -> bool {

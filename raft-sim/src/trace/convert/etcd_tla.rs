@@ -101,12 +101,12 @@ impl EtcdTla {
             for &(.., send) in sends {
                 self.set_number(send, send);
             }
-            for (done, &(.., receive)) in receives.iter().enumerate() {
-                while sends.len() > receives.len() - done && self.rows[sends[1].2].time_us <= self.rows[receive].time_us
-                {
-                    sends = &sends[1..];
-                }
-                if let Some(&(.., send)) = sends.split_off_first() {
+            // Backwards, so that no earlier receive takes the only send that precedes a later one.
+            for (earlier, &(.., receive)) in receives.iter().enumerate().rev() {
+                let in_time =
+                    sends.partition_point(|&(.., send)| self.rows[send].time_us <= self.rows[receive].time_us);
+                sends = &sends[..in_time.max(earlier + 1).min(sends.len())];
+                if let Some(&(.., send)) = sends.split_off_last() {
                     self.set_number(receive, send);
                 }
             }

@@ -132,15 +132,16 @@ impl<'a> Replay<'a> {
     fn row(&mut self, server: ServerId, row: &'a Row) -> Result<(), LoadError> {
         let vote = self.server(row.vote);
         let (node, out) = (&mut self.nodes[index_of(server)], &mut self.out);
+        out.start_line(row.source);
+        out.set_time(Some(row.time_us));
         if row.step == Step::Init {
+            out.end_line(server, "");
             node.restarts = node.started;
             return Ok(());
         }
         if !std::mem::replace(&mut node.started, true) {
             self.has_logs &= node.log.len() as u64 == row.last_index;
         }
-        out.start_line(row.source);
-        out.set_time(Some(row.time_us));
         if std::mem::take(&mut node.restarts) {
             out.check_same_run(server, row.term)?;
             out.discard_unsaved(server, row.term);
