@@ -410,6 +410,13 @@ test('the help lists every shortcut, and every shortcut works', async ({ playgro
       await playground.press('D');
       await expect(playground.host.locator('.twin')).toHaveCount(0);
     },
+    'Shift T': async () => {
+      await playground.press('T');
+      await expect(playground.host.locator('.caption-text')).toContainText('Split vote');
+    },
+    'Shift O': async () => {
+      await Promise.all([page.waitForEvent('filechooser'), playground.press('O')]);
+    },
   };
   expect(keys.sort(), 'the shortcuts that are listed are those tried here').toEqual(Object.keys(works).sort());
   for (const [key, act] of Object.entries(works)) await test.step(key, act);

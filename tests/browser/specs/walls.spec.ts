@@ -33,8 +33,8 @@ const eventTexts = async (playground: Playground): Promise<string[]> => {
 };
 
 test('a message whose way crosses a new wall stops there, and is seen to', async ({ playground }) => {
-  await playground.host.getByLabel('Show every message and timer').check();
   const { message, timeMs } = await messageOnItsWay(playground, 0.1, 0.4);
+  await playground.host.getByLabel('Show every message and timer').check();
   await wallAcross(playground, message.from, message.to);
   const { links_cut } = await playground.state();
   expect(links_cut).toContainEqual({ from: message.from, to: message.to, by: 'wall' });
@@ -56,8 +56,8 @@ test('a message whose way crosses a new wall stops there, and is seen to', async
 });
 
 test('a message that had passed the place of a new wall arrives', async ({ playground }) => {
-  await playground.host.getByLabel('Show every message and timer').check();
   const { message, timeMs } = await messageOnItsWay(playground, 0.6, 0.9);
+  await playground.host.getByLabel('Show every message and timer').check();
   await wallAcross(playground, message.from, message.to);
   await playground.advance(message.arrives_ms - timeMs - 0.001);
   expect((await playground.state()).messages_in_flight.map((other) => other.id), 'still on its way a microsecond before').toContain(message.id);

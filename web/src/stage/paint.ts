@@ -1,5 +1,5 @@
 import { FONT, ON_TERM, type Colours, mixed, termColour, termHatch, TEXT_PX_MIN } from '../ui/theme';
-import { clamp, type Layout } from './geometry';
+import { type Layout } from './geometry';
 import { type FaultBadgeTexts, paintFaultBadges, paintLinks, paintPause, paintPlate } from './paint-fault-badges';
 import { paintMessages } from './paint-messages';
 import { paintWall, paintWallStroke } from './paint-walls';
