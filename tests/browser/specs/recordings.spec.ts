@@ -1,0 +1,203 @@
+/** Traces and logs, opened in the page. */
+import { readFileSync } from 'node:fs';
+import { resolve } from 'node:path';
+import type { Locator } from '@playwright/test';
+import { axeViolations } from '../axe';
+import { raftSim } from '../cli';
+import { expect, openHostPage, Playground, test } from '../page';
+
+const pathOf = (path: string): string => resolve(import.meta.dirname, '../../..', path);
+const read = (path: string): string => readFileSync(pathOf(path), 'utf8');
+const fixture = (name: string): string => read(`raft-sim/tests/fixtures/traces/${name}`);
+const bar = ({ host }: Playground): Locator => host.locator('.recording-bar');
+const opening = ({ host }: Playground): Locator => host.locator('.recording-opening');
+const click = ({ host }: Playground, name: string): Promise<void> => host.getByRole('button', { name, exact: true }).click();
+
+async function tab({ host }: Playground, name: string): Promise<Locator> {
+  await host.locator(`#tab-${name}`).click();
+  return host.locator('#tab-panel');
+}
+
+/** Drops files, given as contents by name. A number stands for so many zero bytes. */
+function drop(playground: Playground, files: Record<string, string | number>): Promise<void> {
+  return playground.call((element, files) => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, content] of Object.entries(files)) dataTransfer.items.add(new File([typeof content === 'number' ? new Uint8Array(content) : content], name));
+    element.dispatchEvent(new DragEvent('drop', { dataTransfer }));
+  }, files);
+}
+
+async function open(playground: Playground, name: string, text: string): Promise<void> {
+  await drop(playground, { [name]: text });
+  await expect(bar(playground)).toContainText(name, { timeout: 60_000 });
+}
+
+const jsonLines = (...lines: object[]): string => lines.map((line) => `${JSON.stringify(line)}\n`).join('');
+const HEADER = { raft_trace: 1, servers: 3, observed: ['vote'] };
+const SECOND_VOTE = [
+  { time_us: 1, server: 1, event: 'term', term: 2 },
+  { time_us: 2, server: 1, event: 'vote', term: 2, for: 1 },
+  { time_us: 3, server: 1, event: 'vote', term: 2, for: 2 },
+];
+const FALLING_TERM = { time_us: 9_000_000, server: 1, event: 'term', term: 1 };
+
+test('the page opens its own trace, every view works or says why not, and the simulation comes back', async ({ playground, page }) => {
+  await playground.elect();
+  await playground.call((element) => element.propose('x=1'));
+  await playground.advance(200);
+  const simulated = await playground.state();
+  const trace = await playground.call(async (element) => (await element.exportTrace()).text());
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), playground.press('O')]);
+  await chooser.setFiles({ name: 'own.jsonl', mimeType: 'text/plain', buffer: Buffer.from(trace) });
+  await expect(bar(playground)).toContainText('No violation found');
+
+  await playground.press('e');
+  await expect(await tab(playground, 'events')).toContainText(/wins term 1 with the votes of .*line \d+ .*"leader"/s);
+  await playground.press('e');
+  await expect(playground.notice).toHaveText('The recording has no later election.');
+  await playground.press('m');
+  await playground.call((element) => element.seek(element.livedMs));
+  const essentials = ({ servers }: typeof simulated): unknown => servers.map(({ role, commit_index, log }) => [role, commit_index, log.map(({ command }) => command)]);
+  expect(essentials(await playground.state())).toEqual(essentials(simulated));
+
+  await playground.press('1');
+  await playground.press('c');
+  await expect(playground.notice).toContainText('A recording cannot be changed');
+  await expect(await tab(playground, 'server')).toContainText('currentTerm');
+  await expect(await tab(playground, 'faults')).toContainText('A recording cannot be changed');
+  for (const name of ['clients', 'diagram']) await expect((await tab(playground, name)).locator('canvas').first()).toBeVisible();
+  for (const picture of [/Stage.*SVG/i, /Diagram.*PNG/i, /GIF/]) {
+    if (picture.test('GIF')) await playground.call((element) => element.seek(10));
+    await playground.press('o');
+    const [download] = await Promise.all([page.waitForEvent('download'), playground.host.getByRole('button', { name: picture }).click()]);
+    expect(download.suggestedFilename()).toMatch(/^raft-own-jsonl-at-/);
+  }
+  expect(await playground.time()).toBe(10);
+  await playground.press('/');
+  await page.keyboard.type('next election');
+  await expect(playground.host.getByRole('option').first()).toContainText('Next election');
+  await playground.press('Escape');
+
+  await tab(playground, 'file');
+  await click(playground, 'Back to the simulation');
+  await expect(playground.host.locator('#tab-events')).toHaveAttribute('aria-selected', 'true');
+  expect(await playground.fingerprint()).toBe(simulated.fingerprint);
+  await playground.call((element) => element.crash(1));
+});
+
+test('traces of the command, of real clusters and of planted bugs get their verdicts', async ({ playground }) => {
+  await open(playground, 'command.jsonl', raftSim('run', 'scenarios/figure-8.json', '--until', '2s', '--trace', '-'));
+  await expect(bar(playground)).toContainText('No violation found');
+  for (const [name, verdict] of Object.entries({
+    'passes-with-save.jsonl': /No violation found/,
+    'clock-skew-2ms.jsonl': /No violation found.*Clocks were corrected/s,
+    'own-term-commit.jsonl': /Own-Term Commit is violated/,
+    'vote-not-saved.jsonl': /Durable before Sent is violated/,
+  })) {
+    await open(playground, name, fixture(name));
+    await expect(bar(playground)).toContainText(verdict);
+  }
+  await open(playground, 'two-tests.jsonl', fixture('passes-with-save.jsonl') + fixture('vote-not-saved.jsonl'));
+  await expect(bar(playground)).toContainText('is violated');
+  await bar(playground).getByRole('combobox').selectOption('Run 1 of 2');
+  await expect(bar(playground)).toContainText('No violation found');
+  for (const [name, sentence] of Object.entries({
+    'vote-not-persisted': 'S2 votes for S1 in term 1, which its disk does not hold.',
+    'commit-by-counting': 'S1 leads term 2 and finds index 1 committed',
+    'no-up-to-date-check': 'S3 leads term 2 without the entry at index 1',
+    'truncation-without-conflict': 'no disk of theirs holds the entry at index 2',
+    'stale-reply-accepted': 'S2 and S1 were both elected leader in term 2.',
+  })) {
+    await open(playground, name, read(`tests/go/traces/${name}.jsonl`));
+    await expect(bar(playground)).toContainText(sentence);
+    expect((await playground.state()).violation?.text, 'the page stands at the violation').toContain(sentence);
+  }
+});
+
+test('a pasted trace opens at its first violation, continues to the next, and its lines can be searched', async ({ playground, page }) => {
+  const markup = '<img src=x onerror=alert(1)>';
+  await page.evaluate((text) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', text);
+    document.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+  }, `=== RUN Test\n${jsonLines({ ...HEADER, about: markup }, ...SECOND_VOTE)}debug ${markup}\n${jsonLines(FALLING_TERM)}{"time_us":90`);
+  await expect(bar(playground)).toContainText(/One Vote per Term is violated.*line 5 · violation 1 of 2/s);
+  expect((await playground.state()).violation?.servers).toContain(1);
+  await click(playground, 'All checks');
+  await expect(playground.host.locator('[data-property="committed_is_durable"]')).toContainText(/not checked.*no “save” events/s);
+  expect(await axeViolations(page)).toEqual([]);
+  await click(playground, 'Continue to the next violation');
+  await expect(bar(playground)).toContainText(/Terms Never Fall is violated.*line 7/s);
+
+  const file = await tab(playground, 'file');
+  await file.getByRole('searchbox').fill('DEBUG');
+  await expect(file.locator('li code')).toHaveText([`debug ${markup}`]);
+  await expect(playground.host.locator('img')).toHaveCount(0);
+  await click(playground, 'line 6');
+  expect(await playground.time()).toBeLessThan(1);
+
+  // Playing goes on from a violation, skips nine silent seconds and stops at the next one.
+  await playground.call((element) => element.seek(0.003));
+  await expect(bar(playground)).toContainText('violation 1 of 2');
+  await playground.host.locator('[data-action="play"]').click();
+  await expect(playground.notice).toContainText('without events');
+  await expect(bar(playground)).toContainText('violation 2 of 2');
+  expect(await playground.call((element) => element.playing)).toBe(false);
+});
+
+test('bad files leave the run unchanged, and any text opens by a regular expression that can be cancelled', async ({ playground }) => {
+  await drop(playground, { 'huge.log': 100_000_001 });
+  await expect(opening(playground)).toContainText('at most 100 MB');
+  await drop(playground, { 'header.jsonl': jsonLines({ ...HEADER, servers: 500 }, ...SECOND_VOTE) });
+  await expect(opening(playground)).toContainText(/line 1.*servers/s);
+
+  await drop(playground, { 'a.log': `alpha says <b>hello</b> at 1\n${'a'.repeat(60)}!\n`, 'b.log': 'gamma says bye at 2\n' });
+  await expect(opening(playground)).toContainText('not recognised');
+  const tryPattern = async (pattern: string): Promise<void> => {
+    await opening(playground).getByRole('textbox').fill(pattern);
+    await click(playground, 'Open');
+  };
+  for (const [pattern, says] of Object.entries({ '(': 'Correct the regular', says: 'needs a group', '(?<server>nobody)': 'No line matches' })) {
+    await tryPattern(pattern);
+    await expect(opening(playground)).toContainText(says);
+  }
+  await expect(bar(playground)).toHaveCount(0);
+  await tryPattern(String.raw`(?<server>\w+) says (?<text>.*) at (?<time>\d+)`);
+  await expect(bar(playground)).toContainText('Nothing was checked');
+  await playground.call((element) => element.seek(element.livedMs));
+  await expect(await tab(playground, 'events')).toContainText(/S2: bye.*b\.log:1.*S1: <b>hello<\/b>/s);
+  await expect(playground.host.locator('.panel.top')).toContainText('The logs are unknown');
+
+  await (await tab(playground, 'file')).locator('summary').first().click();
+  await click(playground, 'Read as another format');
+  const [worker] = await Promise.all([playground.page.waitForEvent('worker'), tryPattern('^(?<server>(a+)+)$')]);
+  await playground.server(1).click();
+  await expect((await tab(playground, 'server')).locator('[data-field="currentTerm"]')).toContainText('?');
+  await Promise.all([new Promise((closed) => worker.once('close', closed)), click(playground, 'Cancel')]);
+  await expect(opening(playground)).toHaveCount(0);
+  await expect(bar(playground)).toContainText('a.log and 1 more');
+});
+
+test('a trace opens from the address, from src, and from another window by the documented function', async ({ page, baseURL }) => {
+  const body = jsonLines(HEADER, ...SECOND_VOTE);
+  await page.route(({ pathname }) => pathname.endsWith('/run.jsonl'), (route) => route.fulfill({ body }));
+  await page.goto('./?trace=trace/0/run.jsonl');
+  await expect(bar(new Playground(page))).toContainText(/run\.jsonl.*One Vote per Term/s);
+  await openHostPage(page, '<script src="raft-playground.iife.js"></script><raft-playground src="run.jsonl"></raft-playground>');
+  await expect(bar(new Playground(page))).toContainText('One Vote per Term');
+
+  const [, recipe] = /```js\n(.*?)```/s.exec(read('docs/recordings.md')) ?? [];
+  const [popup] = await Promise.all([page.waitForEvent('popup'), page.evaluate(`(${recipe})('${baseURL}', new TextEncoder().encode(${JSON.stringify(body)}).buffer, 'Test 3B')`)]);
+  await expect(bar(new Playground(popup))).toContainText(/Test 3B.*One Vote per Term/s);
+});
+
+test('a trace too long to view shows the stretch around each violation', async ({ playground }) => {
+  const filler = Array.from({ length: 250_000 }, (_, at) => `{"time_us":${at + 10},"server":2,"event":"term","term":${at + 3}}\n`).join('');
+  await open(playground, 'long.jsonl', jsonLines(HEADER, ...SECOND_VOTE) + filler + jsonLines(FALLING_TERM));
+  await expect(await tab(playground, 'checks')).toContainText(/events 1 to \d+ can be viewed/);
+  await click(playground, 'Continue to the next violation');
+  await expect(bar(playground)).toContainText('Terms Never Fall is violated', { timeout: 60_000 });
+  await playground.call((element) => element.seek(0));
+  await tab(playground, 'events');
+  await expect((await tab(playground, 'diagram')).locator('canvas').first()).toBeVisible();
+});
