@@ -15,6 +15,8 @@ try {
     outdir: out,
     outExtension: { '.js': '.mjs' },
     bundle: true,
+    // Imported lazily, and needs a browser.
+    external: ['*/recording/opener'],
     format: 'esm',
     platform: 'node',
     target: 'node20',

@@ -41,7 +41,7 @@ export async function recording(browser, address) {
   const text = await writer.host.evaluate(writeTrace, EVENTS);
   await writer.context.close();
   console.log(`\nOpening ${EVENTS} events (${(text.length / 1e6).toFixed(1)} MB) in a new page, including the download of the trace module:\n`);
-  table([['ms', 'right'], ['longest frame, ms', 'right'], ['wasm MiB', 'right'], ['page MiB, without the text', 'right']]);
+  table([['ms', 'right'], ['longest frame, ms', 'right'], ['wasm MiB', 'right'], ['page MiB', 'right']]);
   const times = [];
   for (let run = 0; run < 3; run += 1) {
     const { context, host, cdp } = await openPage(browser, address);

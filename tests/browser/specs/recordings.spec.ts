@@ -178,6 +178,18 @@ test('bad files leave the run unchanged, and any text opens by a regular express
   await expect(bar(playground)).toContainText('a.log and 1 more');
 });
 
+test.describe('on a first visit', () => {
+  test.use({ visited: false });
+
+  test('the first screen gives way to the error of a dropped file', async ({ page }) => {
+    await page.goto('./');
+    const playground = new Playground(page);
+    await playground.call((element) => element.ready);
+    await drop(playground, { 'empty.log': '' });
+    await expect(opening(playground).getByRole('alert')).toBeVisible();
+  });
+});
+
 test('a trace opens from the address, from src, and from another window by the documented function', async ({ page, baseURL }) => {
   const body = jsonLines(HEADER, ...SECOND_VOTE);
   await page.route(({ pathname }) => pathname.endsWith('/run.jsonl'), (route) => route.fulfill({ body }));

@@ -99,6 +99,7 @@ export const RECORDING = spoken('recording', {
   },
   errors: {
     tooLarge: (found: number, most: number) => `It has ${found} MB; the page reads at most ${most} MB. Use raft-sim check for larger files.`,
+    memory: (most: number) => `It needs more than the ${most} MiB of memory that the page has. Use raft-sim check, or record a shorter run.`,
     tooMany: (most: number) => `Too many files; open at most ${most} at once.`,
     noFiles: 'The folder has no files.',
     unreadable: 'The file has changed or cannot be read. Choose it again.',

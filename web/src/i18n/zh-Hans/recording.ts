@@ -99,6 +99,7 @@ export const recording: Catalogue['recording'] = {
   },
   errors: {
     tooLarge: (found, most) => `它有 ${found} MB；页面最多读取 ${most} MB。更大的文件请用 raft-sim check。`,
+    memory: (most) => `它所需的内存超过页面的 ${most} MiB 上限。请用 raft-sim check，或记录更短的运行。`,
     tooMany: (most) => `文件太多；一次最多打开 ${most} 个。`,
     noFiles: '文件夹中没有文件。',
     unreadable: '文件已更改或无法读取。请重新选择。',

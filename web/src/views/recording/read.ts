@@ -11,6 +11,7 @@ import { pauses } from './pauses';
 
 const MEGABYTES_MAX = 100;
 const FILES_MAX = 200;
+const MEMORY_MIB_MAX = 256;
 /** The texts of larger files do not fit into the engine's memory. Their events show only the whole line. */
 const KEPT_TEXT_BYTES_MAX = 20e6;
 /** A read waits for another process, so reads are larger than the slices of work. */
@@ -57,11 +58,15 @@ export async function readRecording(files: readonly File[], { pattern, ...option
         progress(read / total);
       }
     }
+    if (matcher?.matched === 0) throw refuse(Error, RECORDING.errors.noMatch);
+    do await pause();
+    while (!engine.finish());
+  } catch (error) {
+    // A failed allocation traps. Vectors double, so that can happen from half of the limit on.
+    const full = error instanceof WebAssembly.RuntimeError && memory.buffer.byteLength > (MEMORY_MIB_MAX / 2) * 2 ** 20;
+    throw full ? refuse(RangeError, RECORDING.errors.memory(MEMORY_MIB_MAX)) : error;
   } finally {
     matcher?.dispose();
   }
-  if (matcher?.matched === 0) throw refuse(Error, RECORDING.errors.noMatch);
-  do await pause();
-  while (!engine.finish());
   return { run: new RecordedRun(engine, memory), sources };
 }

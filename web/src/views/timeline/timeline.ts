@@ -75,7 +75,7 @@ export class TimeLine {
           ${violations.map((at) => svg`<path class="broken" d=${`M${at * 1000} 2V34`} />`)}
         </svg>
         <svg class="flags" aria-hidden="true">
-          ${elections.map(
+          ${[...elections.filter(({ labelled }) => !labelled), ...elections.filter(({ labelled }) => labelled)].map(
             ({ at, term, labelled }) => svg`<line x1=${percent(at)} x2=${percent(at)} y1="2" y2="22" />
               ${
                 labelled
