@@ -22,7 +22,7 @@ export const recording: Catalogue['recording'] = {
     logs: '日志未知：这个文件没有记录日志条目。',
   },
   verdict: {
-    violated: (name) => `违反了${name}`,
+    violated: (name) => `违反了“${name}”`,
     position: (at, count) => `第 ${at} 处违反，共 ${count} 处`,
     holds: '未发现违反',
     unchecked: '未做任何检查',
@@ -46,7 +46,7 @@ export const recording: Catalogue['recording'] = {
     assumed_entries: '文件缺少条目内容；假定它们与领导者的相同。',
     no_configurations: '文件没有记录成员。',
     skipped_lines: '有些行被跳过了。',
-    after_violation: (name) => `检查在违反${name}之处结束。`,
+    after_violation: (name) => `检查在违反“${name}”之处结束。`,
     search_limit: '对操作顺序的搜索达到了上限。',
     client_clocks: '客户端请求的顺序取决于互不一致的时钟。',
     commit_order: (line) => `第 ${line} 行的提交早于相应的写盘；这被视为时钟偏差。`,
@@ -147,7 +147,7 @@ export const recording: Catalogue['recording'] = {
     askWrite: (client, value) => `客户端 ${client} 请求写入 ${value}。`,
     answer: (client) => `客户端 ${client} 得到响应。`,
     give_up: (client) => `客户端 ${client} 不再等待。`,
-    violated: (name) => `违反了${name}。`,
+    violated: (name) => `违反了“${name}”。`,
     omitted: '这个事件在可查看的范围之前。',
   },
 };
