@@ -59,7 +59,7 @@ export function serverPage(moment: Moment): Page {
       {
         id: 'edit-disk',
         label: words.editDisk,
-        refusal: ui.ended ? MENU.ended : one ? null : words.chooseOne,
+        refusal: moment.ui.recording?.refusal('edit_disk') ?? (ui.ended ? MENU.ended : one ? null : words.chooseOne),
         run: () => moment.ui.emit('openDiskEditor', one?.id ?? 0),
       },
       page('clock', words.clock, () => clocks(servers, moment)),

@@ -24,7 +24,7 @@ export class Dialogs {
     this.share = parts.late(async () => new (await import('./share')).Share(ui, diagram), () => WORDS.sheets.share);
     const withShare = (use: (share: Share) => unknown): unknown => this.share.want().then((share) => share && use(share));
     ui.subscribe({
-      openAddress: (hash) => /^#[rtn]=/.test(hash) && withShare((share) => share.openAddress(hash)),
+      openAddress: (hash) => /^#([rtn]|go)=/.test(hash) && withShare((share) => share.openAddress(hash)),
       runTo: (place) => withShare((share) => share.liveTo(place)),
       openFiles: (...files) => import('./open-files').then((part) => part.openFiles(ui, ...files), (error: unknown) => ui.showError(error)),
       copyLink: () => withShare((share) => share.copyLink()),

@@ -1,4 +1,4 @@
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { actionButton } from '../commands/action-buttons';
 import type { UiController } from '../controller/ui-controller';
@@ -28,7 +28,7 @@ export class Setup {
   render(): unknown {
     const { ui } = this;
     const state = [spokenVersion(), ui.live?.runs, ui.serverCount, ui.themeName, ui.recording, ui.presenting];
-    return guard(state, () => html`${this.headerOverflow()} ${this.appearance()} ${ui.recording ? nothing : this.runSettings()}`);
+    return guard(state, () => html`${this.headerOverflow()} ${this.appearance()} ${ui.recording ? html`<p class="quiet">${ui.recording.refusal('simulation')}</p>` : this.runSettings()}`);
   }
 
   /** The buttons that a narrow header has no room for. */
@@ -54,6 +54,7 @@ export class Setup {
       </div>
       <button type="button" data-part="theme" @click=${() => ui.element.setAttribute('theme', NEXT_THEME[ui.themeName])}>${SWITCHES.theme[ui.themeName]}</button>
       <span @click=${this.close}>${actionButton(ui, 'open-trace')}</span>
+      <button type="button" data-part="own-raft" @click=${this.openOwnRaft}>${SWITCHES.ownRaft}</button>
     </div>`;
   }
 
@@ -82,6 +83,11 @@ export class Setup {
     };
     return html`<label>${SWITCHES[name]} <input type="number" name=${name} min=${min} max=${LIMITS[name]} step="1" .value=${String(value)} @change=${change} /></label>`;
   }
+
+  private readonly openOwnRaft = (): void => {
+    this.close();
+    import('../views/own-raft/open').then((part) => part.openOwnRaft(this.ui), (error: unknown) => this.ui.showError(error));
+  };
 
   private readonly close = (): void => this.ui.renderRoot.querySelector<HTMLElement>('#rules:popover-open')?.hidePopover();
 }

@@ -117,6 +117,7 @@ export class Share {
   async openAddress(hash: string): Promise<void> {
     let link: Link | null;
     try {
+      if (hash.startsWith('#go=')) return (await import('../views/own-raft/open')).openOwnRaft(this.ui, hash);
       link = readFragment(hash);
     } catch (error) {
       this.ui.showError(error, SHARE.badLink);

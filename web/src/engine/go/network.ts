@@ -7,7 +7,7 @@ import type { Input } from '../types';
 import { SERVER_IDS, SERVERS } from './protocol';
 
 export const MILLION = 1_000_000;
-export const DEFAULT_LINK: LinkSetting = { delay_us_min: 10_000, delay_us_max: 20_000, delay_tail_us: 0, loss_ppm: 0, duplicate_ppm: 0, in_order: false };
+export const DEFAULT_LINK: LinkSetting = { delay_us_min: 15_000, delay_us_max: 25_000, delay_tail_us: 0, loss_ppm: 0, duplicate_ppm: 0, in_order: false };
 
 type Point = readonly [x: number, y: number];
 type Wall = WallLine & { wall: number; stops: WallStops; loss_ppm: number };

@@ -29,7 +29,7 @@ export const OWN = spoken('own', {
   replay: 'Replay schedule',
   otherCode: 'Open code',
   filter: 'Filter printed lines by text or server',
-  output: (max: number) => `Printed by your servers, newest first (at most ${max} lines):`,
+  output: (max: number) => `Printed by your servers, newest first (at most ${max} lines).`,
   noOutput: 'No printed lines to show at this moment. Your debug output appears here.',
   search: {
     start: 'Find a bug',
@@ -40,7 +40,7 @@ export const OWN = spoken('own', {
   },
   notes: {
     seed: (seed: number) => `Seed ${seed}. After changing your code, drop it here again.`,
-    found: (seed: number, before: number, after: number) => `Found with seed ${seed}. Actions kept after shortening: ${after} of ${before}.`,
+    found: (seed: number, before: number, after: number) => `Found with seed ${seed}. Actions kept: ${after} of ${before}.`,
     otherCode: 'This schedule was made with other code or another compiler, so the run may differ.',
     noLeader: 'In a trial run without faults, your servers elected no leader within five seconds.',
     noCommit: 'In a trial run without faults, a command was not applied on all servers within five seconds.',

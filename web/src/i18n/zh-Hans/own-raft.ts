@@ -29,7 +29,7 @@ export const own: Catalogue['own'] = {
   replay: '重放操作序列',
   otherCode: '打开代码',
   filter: '按文字或服务器筛选输出',
-  output: (max) => `你的服务器的输出，最新的在前（最多 ${max} 行）：`,
+  output: (max) => `你的服务器的输出，最新的在前（最多 ${max} 行）。`,
   noOutput: '此刻没有可显示的输出。你的调试输出会显示在这里。',
   search: {
     start: '查找缺陷',

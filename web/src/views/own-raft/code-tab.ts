@@ -44,11 +44,11 @@ export class CodeTab {
         ${ui.ownsPage ? button('own-link', OWN.copyLink, () => void this.copyLink()) : nothing} ${button('own-save', OWN.saveRun, () => save(JSON.stringify(this.saved()), 'go-run.json'))}
         ${button('own-trace', OWN.saveTrace, () => save(run.trace(), 'jsonl'))} ${this.controls()}
       </div>
-      <input type="search" aria-label=${OWN.filter} placeholder=${OWN.filter} .value=${this.filter} @input=${setFilter} />
-      <p class="quiet">${lines.length > 0 ? OWN.output(LINES_MAX) : OWN.noOutput}</p>
+      <input type="text" aria-label=${OWN.filter} placeholder=${OWN.filter} .value=${this.filter} @input=${setFilter} />
       <ul>
         ${lines.map(({ us, output }) => html`<li><button type="button" class="to-line" @click=${() => ui.goToTime(us)}>${timeText(us)}</button><code><b>S${output?.server}</b> ${output?.text}</code></li>`)}
       </ul>
+      <p class="quiet">${lines.length > 0 ? OWN.output(LINES_MAX) : OWN.noOutput}</p>
     </div>`;
   }
 

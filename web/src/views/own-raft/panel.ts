@@ -54,6 +54,7 @@ export class Panel {
   private show(content: unknown, controls: TemplateResult): void {
     render(html`<section class="recording-opening own-opening">${content}<div class="recording-row">${controls}${button('cancel', RECORDING.opening.cancel, this.cancel)}</div></section>`, this.root);
     if (this.root.isConnected) return;
+    this.ui.emit('closeFirstScreen');
     this.ui.renderRoot.querySelector('.bar-place')?.prepend(this.root);
     this.root.scrollIntoView({ block: 'nearest' });
   }

@@ -14,6 +14,7 @@ import type { TrialResult } from '../../engine/go/trial';
 import { JobError, type Site } from '../../engine/go/worker-messages';
 import { recordingInstance, recordingModule } from '../../engine/recording/instance';
 import { refuse } from '../../engine/refusal';
+import { WRONG } from '../../i18n/en/argument-errors';
 import { FILES } from '../../i18n/en/links';
 import { OWN } from '../../i18n/en/own-raft';
 import { FILE_BYTES_MAX, readScenario } from '../../storage/file';
@@ -75,6 +76,7 @@ export class Workbench {
 
   open(what: readonly File[] | string): void {
     this.begin(async (signal) => {
+      if (this.ui.running().bounds.readonly) throw refuse(Error, WRONG.readonly);
       const files = typeof what === 'string' ? [] : what;
       const sources = files.filter(({ name }) => /\.go$|(^|\/)go\.mod$/.test(name));
       const runFile = sources.length === 0 ? files[0] : files.find((file) => /^[^/]*go-run[^/]*\.json$/.test(pathOf(file)));

@@ -1,0 +1,112 @@
+// Compiles variants of the fixture with the page's compiler and runs them in the page's world.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { setImmediate as settled } from 'node:timers/promises';
+import { raftFiles, replaced } from './fixture.mjs';
+import { compile, firstFinding, linesOf, openRun, page } from './own-raft.mjs';
+
+function variant(replacements, options) {
+  const files = raftFiles(options);
+  return { ...files, 'raft.go': replaced(files['raft.go'], replacements) };
+}
+
+const APPEND = '\trf.log = append(rf.log, LogEntry{rf.currentTerm, command})\n';
+/** Correct, unless one of two commands is proposed. It also prints through the standard output. */
+const SOURCES = variant(
+  [
+    [APPEND, `\tif command == "panic" { rf.log[99].Term++ }\n\tif command == "deadlock" { rf.mu.Lock() }\n\tfmt.Println("start", command, time.Now())\n${APPEND}`],
+    ['\t"log"\n', '\t"fmt"\n\t"log"\n'],
+  ],
+  { layout: 'raft1' },
+);
+const placeOf = (text) => `raft.go:${SOURCES['raft.go'].split('\n').findIndex((line) => line.includes(text)) + 1}`;
+const correct = await compile(SOURCES);
+
+const scheduleOf = (...inputs) => ({ seed: 3, link: page.DEFAULT_LINK, inputs: inputs.map(([ms, input]) => ({ at_us: ms * 1000, input })) });
+const propose = (value) => ({ kind: 'propose', value });
+const BUSY = scheduleOf([1000, propose('a')], [1200, { kind: 'crash', server: 2 }], [1500, propose('b')], [2500, { kind: 'restart', server: 2 }]);
+
+test('a correct Raft passes the trial run and random schedules', () => {
+  assert.deepEqual(correct.trial, { abilities: { saves: true, restoresVote: true, snapshots: true }, elects: true, commits: true, doubt: undefined });
+  assert.equal(firstFinding(correct, 7), null);
+});
+
+test('20 runs of one seed give the same lines, and another seed gives others', () => {
+  const runs = new Set(Array.from({ length: 20 }, () => JSON.stringify(linesOf(correct, BUSY, 3e6))));
+  assert.equal(runs.size, 1);
+  assert.match([...runs][0], /start b 2027/);
+  assert.ok(!runs.has(JSON.stringify(linesOf(correct, { ...BUSY, seed: 4 }, 3e6))));
+});
+
+test('a branch from a checkpoint equals the same run from the start', () => {
+  const replayer = new page.Replayer(new page.World(correct.program, BUSY));
+  const whole = replayer.lines({ inputs: BUSY.inputs, fromLine: 0, untilUs: 20e6 });
+  for (const at_us of [15e6, 2.5e6, 2.2e6, 1.1e6, 0]) {
+    const inputs = [...BUSY.inputs.filter((input) => input.at_us <= at_us), { at_us, input: propose('c') }];
+    const shared = whole.filter(({ us }) => us <= at_us);
+    const untilUs = at_us + 1e6;
+    assert.deepEqual([...shared, ...replayer.lines({ inputs, fromLine: shared.length, untilUs })], linesOf(correct, { ...BUSY, inputs }, untilUs));
+  }
+});
+
+test('the page’s run holds and releases a message, and branches in the past', async () => {
+  const run = await openRun(correct, scheduleOf(), 1.5e6);
+  const act = async (input, us) => {
+    run.apply(input);
+    await settled();
+    run.pass(us);
+  };
+  const commands = () => run.state().servers[0].log.map(({ command }) => command);
+  await act(propose('a'), 1000);
+  const { id } = run.standing().messages_in_flight.at(-1);
+  const message = () => run.standing().messages_in_flight.find((one) => one.id === id);
+  await act({ kind: 'hold', message: id }, 500_000);
+  assert.equal(message().held, true);
+  await act({ kind: 'release', message: id }, 50_000);
+  assert.deepEqual([message(), run.branch, commands()], [undefined, 0, ['a']]);
+  assert.throws(() => run.apply({ kind: 'restart', server: 1 }), /S1 is running/);
+  assert.throws(() => run.apply({ kind: 'time_out', server: 1 }), /interface has no call/);
+  run.seek(1.4e6);
+  await act(propose('b'), 400_000);
+  assert.deepEqual([run.branch, commands()], [1, ['b']]);
+  run.switchBranch(0);
+  assert.deepEqual([run.timeUs, commands(), run.violations()], [1.8e6, ['a'], []]);
+});
+
+test('a panic and a deadlock are reported with their lines', () => {
+  const explained = (command) => page.explain(linesOf(correct, scheduleOf([1500, propose(command)]), 5e6).find(({ problem }) => problem).problem);
+  assert.match(explained('panic').code, new RegExp(`^${placeOf('"panic"')}: panic: runtime error: index out of range`));
+  const { headline, advice } = explained('deadlock');
+  assert.match(headline, /^S\d has not answered since 1\s500.0 ms; its lock is held/);
+  assert.ok(advice.includes(placeOf('"deadlock"')), advice);
+});
+
+test('a vote that is saved but never restored is found, shortened and repeated', async () => {
+  const compiled = await compile(variant([['= saved.Term, saved.Vote,', '= saved.Term, -1,']]));
+  const short = page.shorten(compiled, firstFinding(compiled, 5));
+  assert.deepEqual([short.what, short.schedule.inputs], ['Durable before Sent', []]);
+  assert.deepEqual(page.replay(compiled, short.schedule, short.us), short);
+});
+
+test('a Raft with relative imports, its own package, go-deadlock, no-ops and no saves runs and is not accused', async () => {
+  const files = variant([
+    ['\trf.persister.Save(buffer.Bytes(), rf.snapshot)\n', ''],
+    ['"6.824/labrpc"', '"../labrpc"\n"6.824/util"\n"github.com/sasha-s/go-deadlock"'],
+    ['sync.Mutex', 'deadlock.Mutex'],
+    ['rf.state = Leader\n', 'rf.state = Leader\nrf.log = append(rf.log, LogEntry{rf.currentTerm, util.NoOp{map[string][]int{"by": {-1, rf.me}}}})\n'],
+  ]);
+  const util = 'package util\nimport "6.824/labgob"\ntype NoOp struct{ Data map[string][]int }\nfunc init() { labgob.Register(NoOp{}) }\n';
+  const compiled = await compile({ ...files, 'util/util.go': util, 'go.mod': 'module 6.824\ngo 1.15\n' });
+  assert.deepEqual([compiled.trial.commits, compiled.trial.abilities.saves], [true, false]);
+  assert.equal(firstFinding(compiled, 4), null);
+});
+
+test('a field `log` that keeps removed entries gets a request for the method, which then works', async () => {
+  const files = variant([['\tvar buffer bytes.Buffer\n', '\tvar buffer bytes.Buffer\n\trf.STALE = append(rf.STALE, rf.log[copy(rf.STALE, rf.log):]...)\n']]);
+  const renamed = (text) => text.replaceAll('rf.log', 'rf.live').replaceAll('STALE', 'log');
+  files['raft.go'] = replaced(renamed(files['raft.go']), [['\tdead ', '\tlive []LogEntry\n\tdead '], ['log: []LogEntry{{}}', 'log: []LogEntry{{}}, live: []LogEntry{{}}']]);
+  assert.equal(page.explain((await compile(files)).trial.doubt).code, page.STATE_METHOD);
+  const described = await compile({ ...files, 'state.go': `package raft\n${renamed(page.STATE_METHOD)}` });
+  // The method, as it is offered, reports no snapshot index.
+  assert.deepEqual([described.trial.doubt, described.trial.abilities.snapshots, firstFinding(described, 4)], [undefined, false, null]);
+});
