@@ -33,7 +33,7 @@ export function controlBar(ui: UiController): TemplateResult {
           aria-valuetext=${speedText(speed)}
           @input=${(event: Event) => setSpeed(sliderToSpeed(Number((event.target as HTMLInputElement).value), min))}
         />
-        <span class=${slowed ? 'speed-text slowed' : 'speed-text'} title=${WORDS.controls.speedAbout(min, SPEED.max)}>${slowed ? WORDS.controls.slowed(speedText(live.player.reachedSpeed)) : speedText(speed)}</span>
+        <span class="speed-text ${slowed ? 'slowed' : ''}" title=${WORDS.controls.speedAbout(min, SPEED.max)}>${slowed ? WORDS.controls.slowed(speedText(live.player.reachedSpeed)) : speedText(speed)}</span>
       </label>
     </div>
   </div>`;
