@@ -84,6 +84,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly (readonly [literal: string | 
   'engine/frame.ts': [[/^the frame has /, 'page and wasm of two versions: for who has put them together']],
   'element/session-listener.ts': [[/^(members|leader|commit)$/, 'what a word is about, for the narrator; it is not said']],
   'controller/run-controller.ts': [[/^up \$\{id\}$/, 'what a word is about, for the narrator; it is not said']],
+  'views/captions/caption-band.ts': [['up ${event?.server}', 'the key of an announcement; it is not read out']],
   'element/messages.ts': [[/./, 'for who writes the page around a frame: nobody else sees an answer to a message']],
   'ui/svg.ts': [[/^the (painting is not finished|writer of SVG does not know)/, 'a mistake in the page itself']],
   'views/violation-search/goals.ts': [
