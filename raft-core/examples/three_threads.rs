@@ -1,10 +1,10 @@
-//! Three servers that drive raft-core for real: a thread each, channels for a network, files for disks.
+//! Three servers that drive raft-core for real: a server thread and a disk thread each, channels for a network, files for disks.
 //! `cargo run -p raft-core --example three_threads -- DIRECTORY x=1 y=2` elects a leader, sends it the commands and ends when
 //! all three servers have applied them. Kill it at any moment and run it again with the same directory: the servers go on from
 //! what their disks hold, and whatever was committed is there.
 use raft_core::{
-    Command, Configuration, Durable, Effect, Effects, Entries, Index, Input, LogWrite, Options, Payload, Save,
-    SaveNumber, Server, ServerId, Term, Time,
+    Command, Configuration, Durable, Effect, Effects, Entries, Index, Input, Limits, LogWrite, Message, Options,
+    Payload, Save, SaveNumber, Server, ServerId, Term, Time,
 };
 use std::fs::{File, OpenOptions, create_dir_all};
 use std::io::{Read, Write};
@@ -13,6 +13,8 @@ use std::time::{Duration, Instant, UNIX_EPOCH};
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 const IDS: [ServerId; 3] = [ServerId(1), ServerId(2), ServerId(3)];
+/// Without a bound, a steady load could delay the sync forever.
+const JOBS_PER_SYNC_MAX: usize = 1_000;
 
 /// A disk is a file with a line for each save: term, vote (0: none), where the log changes (0: nowhere), the term of the
 /// entries from there on, and these (empty: a no-op). A real one would have checksums, and begin anew with each snapshot.
@@ -26,6 +28,8 @@ fn open(path: &str) -> Result<(File, Durable), Failure> {
     for line in std::str::from_utf8(&bytes)?.lines() {
         durable.write(&parsed(line).ok_or_else(|| format!("{path}: `{line}` is no save"))?);
     }
+    // The last process may have died between a write and its sync. The server treats all that it starts from as durable.
+    file.sync_all()?;
     Ok((file, durable))
 }
 
@@ -40,15 +44,53 @@ fn parsed(line: &str) -> Option<Save> {
 }
 
 fn write(mut disk: &File, save: &Save) -> std::io::Result<()> {
+    // With the feature `serde`, a `Save` can be written whole, in any format.
+    assert!(save.snapshot.is_none(), "this file format has no snapshots");
     let (from, entries) = save.log.as_ref().map_or((Index::ZERO, &Entries::NONE), |log| (log.from, &log.entries));
     let vote = save.voted_for.map_or(0, |id| id.0);
     let mut line = format!("{}\t{vote}\t{from}\t{}", save.current_term, entries.term()).into_bytes();
     for payload in entries.payloads() {
         line.push(b'\t');
-        line.extend(if let Payload::Command(command) = payload { command.bytes() } else { b"" });
+        match payload {
+            Payload::Command(command) => line.extend(command.bytes()),
+            Payload::Noop => {}
+            Payload::Configuration(_) => unreachable!("this file format has no membership changes"),
+        }
     }
     line.push(b'\n');
-    disk.write_all(&line).and_then(|()| disk.sync_data())
+    disk.write_all(&line)
+}
+
+/// Work for a disk thread. A message that must wait for a save is queued behind that save.
+enum DiskJob {
+    Write(Save),
+    SendWhenSynced(Message),
+}
+
+/// Writes all queued saves, syncs once, and only then reports them and releases the messages that waited.
+fn run_disk(id: ServerId, file: &File, jobs: &Receiver<DiskJob>, network: &[Sender<Input>]) -> Result<(), Failure> {
+    while let Ok(first) = jobs.recv() {
+        let (mut written, mut held) = (None, Vec::new());
+        for job in std::iter::once(first).chain(jobs.try_iter()).take(JOBS_PER_SYNC_MAX) {
+            match job {
+                DiskJob::Write(save) => {
+                    write(file, &save)?;
+                    written = Some(save.number);
+                }
+                DiskJob::SendWhenSynced(message) => held.push(message),
+            }
+        }
+        if let Some(number) = written {
+            file.sync_data()?;
+            network[id.0 as usize - 1].send(Input::Saved(number))?;
+        }
+        held.into_iter().try_for_each(|message| send(network, message))?;
+    }
+    Ok(())
+}
+
+fn send(network: &[Sender<Input>], message: Message) -> Result<(), Failure> {
+    Ok(network[message.to.0 as usize - 1].send(Input::Receive(message))?)
 }
 
 /// What the client is told when a server applies a command, or leads and has applied all that was committed before.
@@ -56,7 +98,7 @@ struct Report(ServerId, bool, Vec<String>);
 
 struct Node {
     server: Server,
-    disk: File,
+    disk: Sender<DiskJob>,
     /// The state machine is the list of commands. They are numbered, so that one that was sent twice is applied once (P§8).
     applied: Vec<String>,
     network: Vec<Sender<Input>>,
@@ -65,8 +107,7 @@ struct Node {
 
 impl Node {
     fn run(&mut self, inbox: &Receiver<Input>) -> Result<(), Failure> {
-        // Each save is on disk before anything else is done: none has to be reported.
-        let (began, mut effects) = (Instant::now(), Effects::new().saved_at_once());
+        let (began, mut effects) = (Instant::now(), Effects::new());
         let now = || Time(began.elapsed().as_micros() as u64);
         loop {
             // What is due comes before what has arrived, however much that is.
@@ -80,8 +121,9 @@ impl Node {
 
     fn carry_out(&mut self, effect: Effect) -> Result<(), Failure> {
         match effect {
-            Effect::Save(save) => write(&self.disk, &save)?,
-            Effect::Send { message, .. } => self.network[message.to.0 as usize - 1].send(Input::Receive(message))?,
+            Effect::Save(save) => self.disk.send(DiskJob::Write(save))?,
+            Effect::Send { message, after: None } => send(&self.network, message)?,
+            Effect::Send { message, after: Some(_) } => self.disk.send(DiskJob::SendWhenSynced(message))?,
             Effect::Apply { entries, .. } => {
                 let own = self.server.is_leader() && entries.term() == self.server.current_term();
                 for payload in entries.payloads() {
@@ -95,7 +137,14 @@ impl Node {
                     self.client.send(Ok(Report(self.server.id(), leads, self.applied.clone())))?;
                 }
             }
-            _ => {} // Snapshots, reads, changes of members. That a leadership is lost shows in the next one.
+            // The client sends its open commands to the next leader.
+            Effect::LeadershipLost { .. } | Effect::Event(_) => {}
+            Effect::Restore(_)
+            | Effect::ReadReady { .. }
+            | Effect::ReadFailed { .. }
+            | Effect::ChangeAbandoned { .. } => {
+                unreachable!("this example has no snapshots, reads or membership changes")
+            }
         }
         Ok(())
     }
@@ -112,11 +161,18 @@ fn main() -> Result<(), Failure> {
     let (network, inboxes): (Vec<_>, Vec<_>) = IDS.map(|_| channel()).into_iter().unzip();
     let (client, reports) = channel();
     for (id, inbox) in IDS.into_iter().zip(inboxes) {
-        let (disk, durable) = open(&format!("{directory}/{id}.disk"))?;
+        let (file, durable) = open(&format!("{directory}/{id}.disk"))?;
+        // A new file survives a power cut only if its directory is synced too.
+        #[cfg(unix)]
+        File::open(&directory)?.sync_all()?;
         println!("{id} starts in term {} with {} entries", durable.current_term, durable.log.len());
         // Another seed in each life, or the server would repeat its draws.
-        let options = Options { seed: UNIX_EPOCH.elapsed()?.as_nanos() as u64, ..Options::default() };
-        let server = Server::start(id, Configuration::of_voters(IDS)?, options, durable, Time::ZERO)?;
+        let seed = UNIX_EPOCH.elapsed()?.as_nanos() as u64;
+        let options = Options { seed, pre_vote: true, check_quorum: true, ..Options::default() };
+        let server = Server::start(id, Configuration::of_voters(IDS)?, options, durable, Time::ZERO)?
+            .with_limits(Limits::RECOMMENDED);
+        let ((disk, jobs), peers, failures) = (channel(), network.clone(), client.clone());
+        std::thread::spawn(move || run_disk(id, &file, &jobs, &peers).or_else(|failure| failures.send(Err(failure))));
         let mut node = Node { server, disk, applied: Vec::new(), network: network.clone(), client: client.clone() };
         std::thread::spawn(move || node.run(&inbox).or_else(|failure| node.client.send(Err(failure))));
     }

@@ -15,14 +15,10 @@ use crate::{Index, ServerId};
 /// Invariants: each list holds a server once, in rising order; a voter is no learner, but a voter that is on its way out
 /// may be one already; without new voters there are no old ones.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Configuration {
     voters: Vec<ServerId>,
-    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Option::is_none"))]
     old: Option<Vec<ServerId>>,
-    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Vec::is_empty"))]
     learners: Vec<ServerId>,
-    #[cfg_attr(feature = "serde", serde(skip_serializing_if = "core::ops::Not::not"))]
     stays_joint: bool,
 }
 
@@ -364,6 +360,30 @@ impl Configurations {
     pub(crate) fn rest_on(&mut self, base: Arc<Configuration>, upto: Index) {
         self.in_log.retain(|&(at, _)| at > upto);
         self.base = base;
+    }
+}
+
+/// Only text formats omit empty fields: binary formats may identify fields by their position.
+#[cfg(feature = "serde")]
+impl serde::Serialize for Configuration {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        use serde::ser::SerializeStruct;
+        let all = !serializer.is_human_readable();
+        let (old, learners, stays_joint) =
+            (all || self.old.is_some(), all || !self.learners.is_empty(), all || self.stays_joint);
+        let count = 1 + usize::from(old) + usize::from(learners) + usize::from(stays_joint);
+        let mut fields = serializer.serialize_struct("Configuration", count)?;
+        fields.serialize_field("voters", &self.voters)?;
+        if old {
+            fields.serialize_field("old", &self.old)?;
+        }
+        if learners {
+            fields.serialize_field("learners", &self.learners)?;
+        }
+        if stays_joint {
+            fields.serialize_field("stays_joint", &self.stays_joint)?;
+        }
+        fields.end()
     }
 }
 

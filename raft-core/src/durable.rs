@@ -17,6 +17,7 @@ pub struct Snapshot {
     /// The configuration as of that entry: lastConfig (D Fig. 5.3).
     pub configuration: Arc<Configuration>,
     /// The state, as the state machine wrote it. Raft never looks inside.
+    #[cfg_attr(feature = "serde", serde(with = "crate::byte_string"))]
     pub data: Arc<[u8]>,
 }
 
@@ -28,17 +29,34 @@ impl fmt::Debug for Snapshot {
 
 /// What a server has on disk: all that a restart leaves of it (P Fig. 2, "persistent state").
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
-#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
+#[cfg_attr(feature = "serde", derive(serde::Deserialize))]
 pub struct Durable {
     /// The latest term this server has seen.
     pub current_term: Term,
     /// Whom it voted for in that term.
     pub voted_for: Option<ServerId>,
     /// The latest snapshot, if there is one. Whoever starts a server restores the state machine from it.
-    #[cfg_attr(feature = "serde", serde(default, skip_serializing_if = "Option::is_none"))]
+    #[cfg_attr(feature = "serde", serde(default))]
     pub snapshot: Option<Snapshot>,
     /// The log after what the snapshot stands for, from index 1 without one.
     pub log: Log,
+}
+
+/// Only text formats omit a missing snapshot: binary formats may identify fields by their position.
+#[cfg(feature = "serde")]
+impl serde::Serialize for Durable {
+    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        use serde::ser::SerializeStruct;
+        let snapshot = self.snapshot.is_some() || !serializer.is_human_readable();
+        let mut fields = serializer.serialize_struct("Durable", 3 + usize::from(snapshot))?;
+        fields.serialize_field("current_term", &self.current_term)?;
+        fields.serialize_field("voted_for", &self.voted_for)?;
+        if snapshot {
+            fields.serialize_field("snapshot", &self.snapshot)?;
+        }
+        fields.serialize_field("log", &self.log)?;
+        fields.end()
+    }
 }
 
 impl Durable {

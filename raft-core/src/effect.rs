@@ -75,6 +75,7 @@ pub enum ReadFailure {
 
 /// What must be durable. Everything in one save becomes durable together or not at all.
 #[derive(Clone, PartialEq, Eq, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Save {
     /// Its number.
     pub number: SaveNumber,
@@ -90,6 +91,7 @@ pub struct Save {
 
 /// A change to the durable log: forget everything from an index on, then append.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct LogWrite {
     /// The index of the first new entry. What the disk holds there and after goes.
     pub from: Index,

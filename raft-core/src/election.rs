@@ -7,6 +7,7 @@ use crate::message::at_least_as_up_to_date;
 use crate::pending::Reads;
 use crate::progress::LeaderState;
 use crate::server::{Role, Votes};
+use crate::types::Unhashed;
 use crate::{Body, Effects, EntryId, Event, Payload, Rejected, Round, Rule, Server, ServerId, Term, Time};
 
 impl Server {
@@ -285,6 +286,7 @@ impl Server {
             catching_up: None,
             round: Round::ZERO,
             reads: Reads::default(),
+            uncommitted_bytes: Unhashed(0),
         });
         // Nothing is known of the followers' logs; the leader starts from the guess that they equal its own (P§5.3).
         self.keep_progress_of_members();

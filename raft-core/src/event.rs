@@ -310,7 +310,7 @@ pub enum Event {
         last_included: EntryId,
         /// Up to where its bytes are here now.
         upto: u64,
-        /// Whether the part was the next one; another is of no use.
+        /// Whether the part was the next one.
         was_next: bool,
     },
     /// A snapshot took the place of the state machine's state and of the log up to its last entry.

@@ -52,6 +52,7 @@ pub enum Input {
 
 /// A change of members: who they shall be.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
+#[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Change {
     /// The voters, in any order.
     pub voters: Vec<ServerId>,
@@ -228,6 +229,14 @@ pub enum Rejected {
         /// The hint.
         conflict_index: Index,
     },
+    /// The proposal exceeds [`Limits::uncommitted_bytes_max`](crate::Limits::uncommitted_bytes_max). The leader is overloaded
+    /// or has no quorum.
+    TooMuchUncommitted {
+        /// The uncommitted bytes including this proposal.
+        found: usize,
+        /// The limit.
+        limit: usize,
+    },
 }
 
 impl fmt::Display for Rejected {
@@ -256,6 +265,9 @@ impl fmt::Display for Rejected {
             }
             Self::CannotCompact { upto, snapshot, applied } => {
                 write!(f, "snapshot index is {upto}; expected above {snapshot} and at most {applied}")
+            }
+            Self::TooMuchUncommitted { found, limit } => {
+                write!(f, "{found} bytes would be uncommitted; expected at most {limit}")
             }
             Self::TermsUsedUp => write!(f, "limit reached: at most {} terms", Term::LIMIT),
             Self::UnknownSave { claimed, issued } => {

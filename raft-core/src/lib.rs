@@ -104,9 +104,12 @@
 //! To bound the log, the caller serializes its state machine at an applied index and passes it in [`Input::Compact`]. The
 //! resulting [`Snapshot`] covers the log up to that index and includes the configuration there (P§7).
 //!
-//! A follower that needs compacted entries receives the snapshot in chunks, each after the reply to the previous one
+//! A follower that needs compacted entries receives the snapshot in chunks
 //! ([`Body::InstallSnapshot`], [`Flow::Snapshot`], P Fig. 13). If its log contains the snapshot's last entry, it keeps the later
 //! entries. It ignores a snapshot that ends at or before its commit index. See `snapshots.rs`.
+//!
+//! With [`Limits::RECOMMENDED`], several chunks are in flight, and a tail of compacted entries serves followers that are only
+//! slightly behind.
 //!
 //! # 9. Reads
 //!
@@ -124,19 +127,30 @@
 //! only after a save), entries to apply and reads to answer. [`Server::next_wake_up`] returns the next deadline, so no periodic tick
 //! is needed. An invalid input returns [`Rejected`] and changes nothing.
 //!
-//! A proposal has one of three outcomes. Its index is applied with its own term (success) or with another term (replaced), or
-//! [`Effect::LeadershipLost`] reports that the outcome is unknown. Every read ends in [`Effect::ReadReady`] or
-//! [`Effect::ReadFailed`].
+//! If `step` returns an error, the request has ended: answer the client at once, because no effect follows. An accepted request
+//! ends as follows, provided that the server keeps running, is woken up and completes its saves:
+//!
+//! - A read ends in [`Effect::ReadReady`] or [`Effect::ReadFailed`], at most the longest election timeout later.
+//! - A proposal succeeds when its index is applied with its own term. If [`Effect::LeadershipLost`] comes first, the outcome is
+//!   unknown: the index may later be applied with that term or another one, or be skipped by [`Effect::Restore`].
+//!
+//! A proposal stays open while its leader neither commits nor steps down. Without [`Options::check_quorum`], a leader that is cut
+//! off stays in this state until the partition heals. With it, the leader steps down within twice the longest election timeout.
+//! A network that delivers heartbeats but drops the entries also keeps proposals open, so clients need a timeout of their own.
 //!
 //! ```
 //! use std::collections::VecDeque;
 //! use raft_core::{
-//!     Change, Command, Configuration, Durable, Effect, Effects, Input, Options, Payload, ReadId, Server, ServerId, Time,
+//!     Change, Command, Configuration, Durable, Effect, Effects, Input, Limits, Message, Options, Payload, ReadId,
+//!     SaveNumber, Server, ServerId, Time,
 //! };
 //!
-//! /// Three servers whose disks and network take no time.
+//! /// Three servers with disks and a network in memory.
 //! struct Cluster {
 //!     servers: Vec<Server>,
+//!     disks: Vec<Durable>,
+//!     /// Each server's messages that wait for a save.
+//!     held: Vec<Vec<(SaveNumber, Message)>>,
 //!     applied: Vec<Vec<String>>,
 //!     answered: Vec<ReadId>,
 //! }
@@ -145,15 +159,27 @@
 //!     /// Passes an input to one server and executes all resulting effects.
 //!     fn run(&mut self, at: usize, input: Input, now: Time) -> Result<(), raft_core::Rejected> {
 //!         let mut inputs = VecDeque::from([(at, input)]);
-//!         // With an asynchronous disk, report each save with `Input::Saved` and hold messages until then.
-//!         let mut effects = Effects::new().saved_at_once();
+//!         let deliver = |message: Message| (message.to.0 as usize - 1, Input::Receive(message));
+//!         let mut effects = Effects::new();
 //!         while let Some((at, input)) = inputs.pop_front() {
-//!             self.servers[at].step(now, input, &mut effects)?;
+//!             if let Input::Saved(done) = input {
+//!                 let released = self.held[at].extract_if(.., |(after, _)| *after <= done);
+//!                 inputs.extend(released.map(|(_, message)| deliver(message)));
+//!             }
+//!             match self.servers[at].step(now, input, &mut effects) {
+//!                 // A late reply from a removed server is harmless. A service logs rejected messages and continues.
+//!                 Ok(_) | Err(raft_core::Rejected::UnknownSender { .. }) => {}
+//!                 Err(rejected) => return Err(rejected),
+//!             }
 //!             for effect in effects.drain() {
 //!                 match effect {
-//!                     Effect::Send { message, .. } => {
-//!                         inputs.push_back((message.to.0 as usize - 1, Input::Receive(message)));
+//!                     Effect::Save(save) => {
+//!                         // A real disk reports the save only after its sync.
+//!                         self.disks[at].write(&save);
+//!                         inputs.push_back((at, Input::Saved(save.number)));
 //!                     }
+//!                     Effect::Send { message, after: None } => inputs.push_back(deliver(message)),
+//!                     Effect::Send { message, after: Some(save) } => self.held[at].push((save, message)),
 //!                     Effect::Apply { entries, .. } => {
 //!                         for payload in entries.payloads() {
 //!                             if let Payload::Command(command) = payload {
@@ -162,7 +188,10 @@
 //!                         }
 //!                     }
 //!                     Effect::ReadReady { read, .. } => self.answered.push(read),
-//!                     _ => {}
+//!                     Effect::Restore(_) => unreachable!("this example takes no snapshots"),
+//!                     // A service answers the waiting clients here.
+//!                     Effect::ReadFailed { .. } | Effect::LeadershipLost { .. } | Effect::ChangeAbandoned { .. } => {}
+//!                     Effect::Event(event) => println!("{event}"),
 //!                 }
 //!             }
 //!         }
@@ -172,9 +201,14 @@
 //!
 //! let ids = [1, 2, 3].map(ServerId);
 //! let configuration = Configuration::of_voters(ids)?;
-//! let start = |id| Server::start(id, configuration.clone(), Options::default(), Durable::default(), Time(0));
-//! let servers = ids.into_iter().map(start).collect::<Result<Vec<_>, _>>()?;
-//! let mut cluster = Cluster { servers, applied: vec![Vec::new(); 3], answered: Vec::new() };
+//! let options = Options { pre_vote: true, check_quorum: true, ..Options::default() };
+//! let mut servers = Vec::new();
+//! for id in ids {
+//!     let server = Server::start(id, configuration.clone(), options.clone(), Durable::default(), Time(0))?;
+//!     servers.push(server.with_limits(Limits::RECOMMENDED));
+//! }
+//! let (disks, held) = (vec![Durable::default(); 3], vec![Vec::new(); 3]);
+//! let mut cluster = Cluster { servers, disks, held, applied: vec![Vec::new(); 3], answered: Vec::new() };
 //!
 //! // The server with the shortest timeout starts an election and wins.
 //! let leader = (0..3).min_by_key(|&at| cluster.servers[at].next_wake_up()).unwrap();
@@ -207,7 +241,8 @@
 //! - restore the state machine from [`Durable::snapshot`];
 //! - have clients number their commands, so that a retried command is applied once (P§8).
 //!
-//! `examples/three_threads.rs` does this with threads, channels and files, and recovers from being killed at any moment.
+//! `examples/three_threads.rs` runs servers with channels and files. Each has a disk thread that syncs many saves at once. It
+//! recovers from being killed at any moment.
 //!
 //! # 11. Message validation
 //!
@@ -227,6 +262,8 @@
 
 extern crate alloc;
 
+#[cfg(feature = "serde")]
+mod byte_string;
 mod configuration;
 mod deprecated;
 mod durability;
@@ -234,8 +271,10 @@ mod durable;
 mod effect;
 mod election;
 mod event;
+mod event_text;
 mod input;
 mod leader_contact;
+mod limits;
 mod log;
 mod membership;
 mod message;
@@ -263,6 +302,7 @@ pub use event::{
     AppendRefusal, CommitReason, Event, Ignored, NewConfiguration, RoleName, StepDown, TimerReset, VoteRefusal,
 };
 pub use input::{Change, Input, Rejected};
+pub use limits::Limits;
 pub use log::{Command, Entries, Entry, Log, Payload};
 pub use message::{AppendOutcome, Body, Message, SnapshotOutcome, at_least_as_up_to_date};
 pub use options::{InvalidOptions, Options};

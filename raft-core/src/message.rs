@@ -91,6 +91,7 @@ pub enum Body {
         /// Where in the snapshot's bytes this part begins.
         offset: u64,
         /// The bytes from there on.
+        #[cfg_attr(feature = "serde", serde(with = "crate::byte_string"))]
         data: Box<[u8]>,
         /// Whether this is the last part.
         done: bool,

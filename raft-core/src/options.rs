@@ -5,6 +5,9 @@ use core::fmt;
 use crate::Rule;
 
 /// What can be chosen for a server. All times are in microseconds.
+///
+/// The defaults follow the paper. A service should enable [`pre_vote`](Self::pre_vote) and
+/// [`check_quorum`](Self::check_quorum), and set [`Limits`](crate::Limits).
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Options {
     /// The shortest election timeout. Timeouts are drawn evenly from this range (P§5.2), by default 150 to 300 ms.

@@ -1,8 +1,10 @@
 //! State of unfinished work: saves, reads and a partly received snapshot.
 
+use alloc::boxed::Box;
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
 
+use crate::types::Unhashed;
 use crate::{EntryId, Index, LogWrite, ReadId, Round, SaveNumber, ServerId, Term, Time};
 
 /// Saves that were asked for and are not known to be done.
@@ -114,4 +116,34 @@ pub(crate) struct Arriving {
     pub(crate) term: Term,
     pub(crate) last_included: EntryId,
     pub(crate) data: Vec<u8>,
+    /// Chunks that arrived before their predecessors.
+    pub(crate) early: Unhashed<Vec<Chunk>>,
+}
+
+/// A piece of a snapshot's data.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub(crate) struct Chunk {
+    pub(crate) offset: u64,
+    pub(crate) data: Box<[u8]>,
+    pub(crate) done: bool,
+}
+
+impl Arriving {
+    /// Appends a chunk, or keeps it if it is at most `ahead` chunks early. Returns whether the snapshot is complete.
+    pub(crate) fn add(&mut self, mut chunk: Chunk, ahead: u8, chunk_bytes: usize) -> bool {
+        let early = &mut self.early.0;
+        while chunk.offset == self.data.len() as u64 {
+            self.data.extend_from_slice(&chunk.data);
+            match early.iter().position(|next| next.offset == self.data.len() as u64) {
+                Some(at) if !chunk.done => chunk = early.swap_remove(at),
+                _ => return chunk.done,
+            }
+        }
+        let reach = u64::from(ahead) * chunk_bytes.max(chunk.data.len()) as u64;
+        let is_near = chunk.offset.checked_sub(self.data.len() as u64).is_some_and(|gap| gap <= reach);
+        if is_near && early.len() < ahead.into() && early.iter().all(|kept| kept.offset != chunk.offset) {
+            early.push(chunk);
+        }
+        false
+    }
 }

@@ -2,9 +2,9 @@
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
-use core::hash::{Hash, Hasher};
 
 use crate::pending::Reads;
+use crate::types::Unhashed;
 use crate::{Configuration, Index, Options, Round, ServerId, Snapshot, Time};
 
 /// What belongs to leading.
@@ -24,6 +24,8 @@ pub struct LeaderState {
     pub round: Round,
     /// The reads that wait for an answer, and what answers them.
     pub(crate) reads: Reads,
+    /// The size of the uncommitted commands of this term. It is counted only if it has a limit.
+    pub(crate) uncommitted_bytes: Unhashed<usize>,
 }
 
 impl LeaderState {
@@ -50,7 +52,7 @@ const WINDOW_AFTER_CONFLICT: u32 = 8;
 /// What a leader knows of one follower's log.
 ///
 /// Invariant: `match_index < next_index`, and `next_index` is at most one past the leader's last index.
-#[derive(Clone, PartialEq, Eq, Debug)]
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Progress {
     /// The follower.
     pub id: ServerId,
@@ -60,7 +62,7 @@ pub struct Progress {
     /// acknowledged entries ([`Event::FollowerLostEntries`](crate::Event::FollowerLostEntries)).
     pub match_index: Index,
     /// The leader's round when `match_index` last rose. Appends of later rounds were sent after that acknowledgement arrived.
-    match_round: Round,
+    match_round: Unhashed<Round>,
     /// How it is being sent the log.
     pub flow: Flow,
     /// Whether it has answered since the leader last looked for a quorum (D§6.2).
@@ -76,26 +78,8 @@ pub struct Progress {
     /// The snapshot that it is being sent. It is sent to its end, whatever the leader's latest is by then: where snapshots are
     /// taken faster than they travel, none would ever arrive.
     pub(crate) snapshot: Option<Snapshot>,
-}
-
-/// Omits `match_round`. Fingerprints of stored runs include this hash and must stay the same across releases.
-impl Hash for Progress {
-    fn hash<H: Hasher>(&self, state: &mut H) {
-        let Self {
-            id,
-            next_index,
-            match_index,
-            match_round: _,
-            flow,
-            heard,
-            round,
-            window,
-            in_flight,
-            bytes_in_flight,
-            snapshot,
-        } = self;
-        (id, next_index, match_index, flow, heard, round, window, in_flight, bytes_in_flight, snapshot).hash(state);
-    }
+    /// The offset up to which that snapshot was sent, and the round in which the last of those chunks left.
+    pub(crate) snapshot_sent: Unhashed<(u64, Round)>,
 }
 
 /// How a follower is being sent the log.
@@ -112,7 +96,7 @@ pub enum Flow {
     Snapshot {
         /// The last index that the snapshot stands for.
         last_included_index: Index,
-        /// Where the part on its way begins. It is sent again with the next heartbeat.
+        /// The start of the first unacknowledged chunk. It is sent again with the next heartbeat.
         offset: u64,
     },
 }
@@ -124,7 +108,8 @@ impl Progress {
             id,
             next_index,
             match_index: Index::ZERO,
-            match_round: Round::ZERO,
+            match_round: Unhashed(Round::ZERO),
+            snapshot_sent: Unhashed((0, Round::ZERO)),
             flow: Flow::Probe { asked: false },
             heard: false,
             round: Round::ZERO,
@@ -152,7 +137,7 @@ impl Progress {
     /// A refusal of `match_round` or earlier proves nothing: the acknowledgement may have overtaken it. A snapshot in
     /// flight covers everything up to `match_index`, so it repairs the follower anyway.
     pub(crate) fn needs_repair(&self, prev_log_index: Index, round: Round) -> bool {
-        prev_log_index <= self.match_index && round > self.match_round && !matches!(self.flow, Flow::Snapshot { .. })
+        prev_log_index <= self.match_index && round > self.match_round.0 && !matches!(self.flow, Flow::Snapshot { .. })
     }
 
     /// Goes back to where the logs may agree.
@@ -208,7 +193,7 @@ impl Progress {
     pub(crate) fn matches(&mut self, match_index: Index, current_round: Round) -> bool {
         let news = match_index > self.match_index;
         if news {
-            self.match_round = current_round;
+            self.match_round.0 = current_round;
             self.window = self.window.saturating_add(1);
         }
         self.match_index = self.match_index.max(match_index);

@@ -6,8 +6,8 @@ use crate::event::{AppendRefusal, CommitReason, Ignored};
 use crate::progress::Flow;
 use crate::server::Role;
 use crate::{
-    AppendOutcome, Body, Command, Effects, Entries, EntryId, Event, Index, Payload, Rejected, Round, Rule, Server,
-    ServerId, Term, Time,
+    AppendOutcome, Body, Command, Effects, Entries, EntryId, Event, Index, Limits, Payload, Rejected, Round, Rule,
+    Server, ServerId, Term, Time,
 };
 
 /// The rules that keep matchIndex true while disks work. With one of them disabled, a refusal at matchIndex is no evidence
@@ -25,17 +25,24 @@ const MATCH_INDEX_RULES: [Rule; 10] = [
     Rule::TruncateOnlyOnConflict,
 ];
 
+/// What a command counts towards [`Limits::uncommitted_bytes_max`].
+fn counted_bytes(command: &Command) -> usize {
+    command.bytes().len() + Limits::COMMAND_OVERHEAD_BYTES
+}
+
 /// The leader's side.
 impl Server {
-    pub(crate) fn propose(&mut self, payload: Payload, effects: &mut Effects) -> Result<EntryId, Rejected> {
+    pub(crate) fn propose(&mut self, command: Command, effects: &mut Effects) -> Result<EntryId, Rejected> {
         self.may_propose(1)?;
-        let first = self.append_to_own_log(payload, effects);
+        self.reserve_uncommitted(core::slice::from_ref(&command))?;
+        let first = self.append_to_own_log(Payload::Command(command), effects);
         self.send_new_entries(effects);
         Ok(first)
     }
 
     pub(crate) fn propose_batch(&mut self, commands: Vec<Command>, effects: &mut Effects) -> Result<EntryId, Rejected> {
         self.may_propose(commands.len())?;
+        self.reserve_uncommitted(&commands)?;
         let entries = Entries::new(self.current_term, commands.into_iter().map(Payload::Command));
         let first = self.append_all_to_own_log(entries, effects);
         self.send_new_entries(effects);
@@ -51,6 +58,36 @@ impl Server {
             return Err(Rejected::BatchSize { found: count });
         }
         self.check_log_has_room(count as u64)
+    }
+
+    /// Counts new commands towards the limit. Entries of earlier terms do not count: they may need a proposal to commit.
+    #[inline]
+    fn reserve_uncommitted(&mut self, commands: &[Command]) -> Result<(), Rejected> {
+        let (Some(limit), Some(leading)) = (self.limits.0.uncommitted_bytes_max, self.leading_mut()) else {
+            return Ok(());
+        };
+        let before = leading.uncommitted_bytes.0;
+        let found = commands.iter().map(counted_bytes).fold(before, usize::saturating_add);
+        if before > 0 && found > limit {
+            return Err(Rejected::TooMuchUncommitted { found, limit });
+        }
+        leading.uncommitted_bytes.0 = found;
+        Ok(())
+    }
+
+    /// Stops counting entries that were just committed.
+    #[inline]
+    pub(crate) fn release_uncommitted(&mut self, entries: &Entries) {
+        if let Role::Leader(leading) = &mut self.role
+            && leading.uncommitted_bytes.0 > 0
+            && entries.term() == self.current_term
+        {
+            for payload in entries.payloads() {
+                if let Payload::Command(command) = payload {
+                    leading.uncommitted_bytes.0 = leading.uncommitted_bytes.0.saturating_sub(counted_bytes(command));
+                }
+            }
+        }
     }
 
     /// Whether so many entries may still be appended.
@@ -132,12 +169,13 @@ impl Server {
         let follower = &mut leading.followers[at];
         let (to, next) = (follower.id, follower.next_index);
         let prev_log_index = next.previous();
+        let log = if next <= self.tail.0.last_index() { &mut self.tail.0 } else { &mut self.log };
         // next_index is at most one past the end; but what comes before it may be gone.
-        let Some(prev_log_term) = self.log.term_at(prev_log_index) else {
+        let Some(prev_log_term) = log.term_at(prev_log_index) else {
             self.send_snapshot(at, effects);
             return false;
         };
-        let (entries, bytes) = self.log.batch(next, entries, bytes);
+        let (entries, bytes) = log.batch(next, entries, bytes);
         follower.sent(entries.len(), bytes);
         let leader_commit = self.commit_index;
         let body = Body::AppendEntries { prev_log_index, prev_log_term, entries, leader_commit, round };

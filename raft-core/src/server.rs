@@ -9,7 +9,8 @@ use crate::progress::LeaderState;
 #[cfg(feature = "mutations")]
 use crate::progress::Progress;
 use crate::random::{draw_on, scaled};
-use crate::{Configuration, Index, Log, Options, Rule, SaveNumber, ServerId, Snapshot, Term, Time};
+use crate::types::Unhashed;
+use crate::{Configuration, Index, Limits, Log, Options, Rule, SaveNumber, ServerId, Snapshot, Term, Time};
 
 /// What a server is, with what belongs to that role only.
 #[allow(clippy::large_enum_variant)] // There is one in each server, and the largest is the one that works.
@@ -66,6 +67,7 @@ pub struct ElectionTimer {
 pub struct Server {
     pub(crate) id: ServerId,
     pub(crate) options: Options,
+    pub(crate) limits: Unhashed<Limits>,
 
     // Figure 2, persistent.
     pub(crate) current_term: Term,
@@ -73,6 +75,8 @@ pub struct Server {
     pub(crate) log: Log,
     /// What stands for the log before its first entry (P§7).
     pub(crate) snapshot: Option<Snapshot>,
+    /// The last compacted entries ([`Limits::tail_entries`]). It ends where `log` begins, or at index 0.
+    pub(crate) tail: Unhashed<Log>,
 
     // Figure 2, volatile.
     pub(crate) commit_index: Index,

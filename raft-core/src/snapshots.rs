@@ -5,11 +5,12 @@ use alloc::sync::Arc;
 use alloc::vec::Vec;
 
 use crate::event::{AppendRefusal, Ignored, NewConfiguration};
-use crate::pending::Arriving;
+use crate::pending::{Arriving, Chunk};
 use crate::progress::Flow;
+use crate::types::Unhashed;
 use crate::{
-    AppendOutcome, Body, Configuration, Effect, Effects, EntryId, Event, Index, Rejected, Round, Rule, Server,
-    ServerId, Snapshot, SnapshotOutcome, Term, Time,
+    AppendOutcome, Body, Configuration, Effect, Effects, EntryId, Event, Index, Log, Rejected, Role, Round, Rule,
+    Server, ServerId, Snapshot, SnapshotOutcome, Term, Time,
 };
 
 /// What an InstallSnapshot carries.
@@ -40,30 +41,82 @@ impl Server {
         }
         let bytes = data.len();
         effects.emit(|| Event::LogCompacted { last_included, bytes, entries: upto.since(before) as usize });
+        self.keep_tail(upto);
         self.configurations.compact(upto);
         self.snapshot = Some(Snapshot { last_included, configuration, data });
         self.snapshot_changed(last_included, effects);
         Ok(())
     }
 
-    /// Sends a follower, by its place, the part of the snapshot that it needs next.
+    /// Keeps the last entries up to this index, which is about to be compacted.
+    fn keep_tail(&mut self, upto: Index) {
+        let (count, tail) = (self.limits.0.tail_entries, &mut self.tail.0);
+        if count == 0 {
+            return;
+        }
+        if tail.last() != self.log.base() {
+            *tail = Log::after(self.log.base());
+        }
+        for (_, entries) in self.log.between(Index::ZERO, upto) {
+            tail.push(entries);
+        }
+        let index = Index(upto.0.saturating_sub(count));
+        if let Some(term) = tail.term_at(index) {
+            tail.compact(EntryId { index, term });
+        }
+    }
+
+    /// Starts a transfer to the follower at this position, or repeats its first unacknowledged chunk.
     pub(crate) fn send_snapshot(&mut self, at: usize, effects: &mut Effects) {
-        let chunk = self.options.snapshot_chunk_bytes;
-        let Some(latest) = self.snapshot.clone() else { return };
-        let Some(leading) = self.leading_mut() else { return };
-        let round = leading.round;
+        let (Role::Leader(leading), Some(latest)) = (&mut self.role, &self.snapshot) else { return };
         let Some(follower) = leading.followers.get_mut(at) else { return };
-        let (snapshot, from) = match (follower.flow, follower.snapshot.take()) {
+        let (snapshot, offset) = match (follower.flow, follower.snapshot.take()) {
             (Flow::Snapshot { offset, .. }, Some(under_way)) => (under_way, offset),
-            _ => (latest, 0),
+            _ => (latest.clone(), 0),
         };
-        let Snapshot { last_included, configuration, data } = snapshot.clone();
-        let part = data.get(from as usize..).unwrap_or(&[]);
-        let part = &part[..part.len().min(chunk)];
-        let done = from as usize + part.len() == data.len();
-        let flow = Flow::Snapshot { last_included_index: last_included.index, offset: from };
-        follower.begin(flow, last_included.index.next());
+        let last_included_index = snapshot.last_included.index;
+        follower.begin(Flow::Snapshot { last_included_index, offset }, last_included_index.next());
         follower.snapshot = Some(snapshot);
+        if offset == 0 {
+            follower.snapshot_sent.0.0 = 0;
+        }
+        self.send_chunk(at, offset, effects);
+    }
+
+    /// Fills the window after a reply of `round` has asked for `offset`.
+    fn send_next_chunks(&mut self, at: usize, offset: u64, round: Round, effects: &mut Effects) {
+        let (chunk, ahead) = (self.options.snapshot_chunk_bytes as u64, u64::from(self.limits.0.snapshot_chunks_ahead));
+        // The first chunk travels alone. If another overtook it, the reply would look like that of a restarted follower.
+        if offset == 0 || ahead == 0 {
+            return self.send_snapshot(at, effects);
+        }
+        let Some(leading) = self.leading_mut() else { return };
+        let follower = &mut leading.followers[at];
+        let Some(snapshot) = &follower.snapshot else { return };
+        let (sent, sent_round) = follower.snapshot_sent.0;
+        // A reply of a later round answers a heartbeat that left after all chunks. The first one may just have
+        // overtaken them. After the second, the missing chunks count as lost.
+        if offset < sent && round == sent_round.next() {
+            return;
+        }
+        let mut next = if round > sent_round { offset } else { sent.max(offset) };
+        let end = offset.saturating_add((ahead + 1) * chunk).min(snapshot.data.len() as u64);
+        if next < end {
+            follower.snapshot_sent.0 = (end, leading.round);
+        }
+        while next < end {
+            self.send_chunk(at, next, effects);
+            next += chunk;
+        }
+    }
+
+    fn send_chunk(&mut self, at: usize, from: u64, effects: &mut Effects) {
+        let Some(leading) = self.leading() else { return };
+        let (follower, round) = (&leading.followers[at], leading.round);
+        let Some(Snapshot { last_included, configuration, data }) = follower.snapshot.clone() else { return };
+        let part = data.get(from as usize..).unwrap_or(&[]);
+        let part = &part[..part.len().min(self.options.snapshot_chunk_bytes)];
+        let done = from as usize + part.len() == data.len();
         let to = follower.id;
         let bytes = part.len();
         effects.emit(|| Event::SnapshotSent { follower: to, last_included, offset: from, bytes, done });
@@ -102,7 +155,7 @@ impl Server {
                         if *sending == last_included_index && (offset > *sent || (offset == 0 && *sent > 0)) =>
                     {
                         *sent = offset;
-                        self.send_snapshot(at, effects);
+                        self.send_next_chunks(at, offset, round, effects);
                     }
                     _ => effects.emit(|| Event::ReplyIgnored { from, reason: Ignored::AnsweredAlready }),
                 }
@@ -156,16 +209,15 @@ impl Server {
             return SnapshotOutcome::Wants { offset: 0 };
         }
         if !self.arriving.as_ref().is_some_and(same) {
-            self.arriving = Some(Arriving { term, last_included, data: Vec::new() });
+            self.arriving = Some(Arriving { term, last_included, data: Vec::new(), early: Unhashed::default() });
         }
         let Some(arriving) = &mut self.arriving else { return SnapshotOutcome::Wants { offset: 0 } };
         let was_next = offset == arriving.data.len() as u64;
-        if was_next {
-            arriving.data.extend_from_slice(&data);
-        }
+        let (ahead, chunk_bytes) = (self.limits.0.snapshot_chunks_ahead, self.options.snapshot_chunk_bytes);
+        let is_complete = arriving.add(Chunk { offset, data, done }, ahead, chunk_bytes);
         let upto = arriving.data.len() as u64;
         effects.emit(|| Event::SnapshotPartTaken { leader, last_included, upto, was_next });
-        if !(was_next && done) {
+        if !is_complete {
             return SnapshotOutcome::Wants { offset: upto };
         }
         let data = core::mem::take(&mut arriving.data);
@@ -191,9 +243,10 @@ impl Server {
         #[cfg(feature = "mutations")]
         if last_included.index < self.log.base().index {
             // Only with a broken rule: back to an older state.
-            self.log = crate::Log::after(EntryId::START);
+            self.log = Log::after(EntryId::START);
         }
         self.snapshot_changed(last_included, effects);
+        self.tail = Unhashed::default();
         let kept = self.log.len();
         effects.emit(|| Event::SnapshotInstalled { leader, last_included, kept });
         self.commit_index = last_included.index;

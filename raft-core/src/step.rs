@@ -10,9 +10,10 @@ use crate::random::draw;
 use crate::replication::Append;
 use crate::server::{Role, Server, Votes};
 use crate::snapshots::Part;
+use crate::types::Unhashed;
 use crate::{
-    Body, Configuration, Durable, Effect, Effects, EntryId, Event, Index, Input, InvalidStart, Message, Options,
-    Payload, Rejected, Rule, ServerId, Term, Time,
+    Body, Configuration, Durable, Effect, Effects, EntryId, Event, Index, Input, InvalidStart, Limits, Message,
+    Options, Payload, Rejected, Rule, ServerId, Term, Time,
 };
 
 impl Server {
@@ -44,6 +45,8 @@ impl Server {
         let mut server = Self {
             id,
             options,
+            limits: Unhashed(Limits::PAPER),
+            tail: Unhashed::default(),
             current_term,
             voted_for,
             commit_index: log.base().index,
@@ -69,6 +72,13 @@ impl Server {
         Ok(server)
     }
 
+    /// Sets the limits. Call it directly after [`start`](Self::start): commands proposed earlier are not counted.
+    #[must_use]
+    pub fn with_limits(mut self, limits: Limits) -> Self {
+        self.limits.0 = limits;
+        self
+    }
+
     /// Hands the server an input at this moment of its own clock, and appends to `effects` what it wants done.
     ///
     /// For proposals and changes of members the answer is where the first entry stands in the log that was appended for
@@ -84,7 +94,7 @@ impl Server {
                 self.check(&message)?;
                 self.receive(now, message, effects);
             }
-            Input::Propose(command) => answer = Some(self.propose(Payload::Command(command), effects)?),
+            Input::Propose(command) => answer = Some(self.propose(command, effects)?),
             Input::ProposeBatch(commands) => answer = Some(self.propose_batch(commands, effects)?),
             Input::Saved(number) => self.saved(now, number, effects)?,
             Input::Transfer(to) => self.start_transfer(now, to, effects)?,
@@ -312,6 +322,7 @@ impl Server {
             let first = self.last_applied.next();
             let entries = self.log.share(first, to);
             self.last_applied = self.last_applied.plus(entries.len() as u64);
+            self.release_uncommitted(&entries);
             effects.push(Effect::Apply { first, entries });
         }
         if !self.follows(Rule::ConfigurationInForceWhenAppended) {

@@ -132,3 +132,12 @@ impl fmt::Display for EntryId {
         write!(f, "{}.{}", self.index, self.term)
     }
 }
+
+/// A field that a derived `Hash` skips. Fingerprints of stored runs include a server's hash and must not change, so state
+/// that was added after the first release is wrapped in this.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default)]
+pub(crate) struct Unhashed<T>(pub(crate) T);
+
+impl<T> core::hash::Hash for Unhashed<T> {
+    fn hash<H: core::hash::Hasher>(&self, _: &mut H) {}
+}

@@ -111,7 +111,17 @@ impl Journey {
     /// # Errors
     /// When a server cannot start again from what its disk holds.
     pub fn run(&self, seed: u64) -> Result<Cluster, InvalidStart> {
-        self.go(seed, None)
+        self.run_prepared(seed, |_| {})
+    }
+
+    /// The same, after `prepare` has changed the new cluster.
+    ///
+    /// # Errors
+    /// As [`Self::run`].
+    pub fn run_prepared(&self, seed: u64, prepare: impl FnOnce(&mut Cluster)) -> Result<Cluster, InvalidStart> {
+        let mut cluster = self.world(seed)?;
+        prepare(&mut cluster);
+        self.go(cluster, seed, None)
     }
 
     /// The same in a world whose disks are instant, and whose servers are told of each save (`reported`) or need not be.
@@ -119,11 +129,10 @@ impl Journey {
     /// # Errors
     /// As [`Self::run`].
     pub fn run_on_instant_disks(&self, seed: u64, reported: bool) -> Result<Cluster, InvalidStart> {
-        self.go(seed, Some(reported))
+        self.go(self.world(seed)?, seed, Some(reported))
     }
 
-    fn go(&self, seed: u64, reported: Option<bool>) -> Result<Cluster, InvalidStart> {
-        let mut cluster = self.world(seed)?;
+    fn go(&self, mut cluster: Cluster, seed: u64, reported: Option<bool>) -> Result<Cluster, InvalidStart> {
         let servers = self.voters + self.newcomers;
         let mut draws = Draws { seed, step: 0, drawn: 0 };
         let drawn = draws.below(3) > 0;
@@ -331,6 +340,7 @@ pub fn refused_messages(cluster: &Cluster) -> Vec<(u32, Rejected)> {
                 | Rejected::ChangeUnderWay { .. }
                 | Rejected::NothingCommittedInTerm { .. }
                 | Rejected::NothingToChange
+                | Rejected::TooMuchUncommitted { .. }
                 | Rejected::UnknownSender { .. }
         )
     };

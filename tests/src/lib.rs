@@ -14,13 +14,17 @@ use std::collections::BTreeMap;
 
 use raft_core::{
     Body, Change, Command, Configuration, Durable, Effect, Effects, Entry, EntryId, Event, Index, Input, InvalidStart,
-    Message, Options, Payload, ReadId, Rejected, Role, RuleSet, SaveNumber, Server, ServerId, StepDown, Term, Time,
+    Limits, Message, Options, Payload, ReadId, Rejected, Role, RuleSet, SaveNumber, Server, ServerId, StepDown, Term,
+    Time,
 };
 
 /// What a test can ask of a cluster that it takes apart.
 #[derive(Clone, Debug)]
 pub struct Cluster {
     options: Options,
+    limits: Limits,
+    /// Every effect of every server, if a test sets this to a list.
+    pub effects: Option<Vec<(u32, Effect)>>,
     nodes: BTreeMap<u32, Node>,
     /// Messages on their way, oldest first.
     pub network: Vec<Message>,
@@ -92,6 +96,8 @@ impl Cluster {
     ) -> Result<Self, InvalidStart> {
         let mut cluster = Self {
             options: options.clone(),
+            limits: Limits::PAPER,
+            effects: None,
             nodes: BTreeMap::new(),
             network: Vec::new(),
             events: Vec::new(),
@@ -118,7 +124,8 @@ impl Cluster {
     pub fn start(&mut self, id: u32, beginning: Configuration, disk: Durable) -> Result<(), InvalidStart> {
         let (now, lives) = self.nodes.get(&id).map_or((Time::ZERO, 0), |node| (node.now, node.lives + 1));
         let options = Options { seed: self.options.seed.wrapping_add(lives), ..self.options.clone() };
-        let server = Server::start(ServerId(id), beginning.clone(), options, disk.clone(), now)?;
+        let server =
+            Server::start(ServerId(id), beginning.clone(), options, disk.clone(), now)?.with_limits(self.limits);
         let machine = disk.snapshot.as_ref().map_or_else(Vec::new, |snapshot| lines(&snapshot.data));
         let (saves, waiting) = (Vec::new(), Vec::new());
         self.nodes.insert(id, Node { beginning, disk, server: Some(server), now, lives, machine, saves, waiting });
@@ -144,6 +151,14 @@ impl Cluster {
         cluster.deliver(|_| true);
         cluster.beat(1);
         Ok(cluster)
+    }
+
+    /// Sets the limits of all servers, also for later restarts.
+    pub fn set_limits(&mut self, limits: Limits) {
+        self.limits = limits;
+        for node in self.nodes.values_mut() {
+            node.server = node.server.take().map(|server| server.with_limits(limits));
+        }
     }
 
     /// A running server.
@@ -210,6 +225,9 @@ impl Cluster {
             if first != id {
                 self.violations.push(format!("Election Safety: S{first} and S{id} lead term {term}"));
             }
+        }
+        if let Some(all) = &mut self.effects {
+            all.extend(effects.as_slice().iter().map(|effect| (id, effect.clone())));
         }
         for effect in effects.drain() {
             match effect {

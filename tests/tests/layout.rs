@@ -14,7 +14,7 @@ const CORE_LAYERS: &[&str] = &[
     // State.
     "server quorum progress pending",
     // API: the values that callers pass and receive.
-    "input effect event message options rule types log configuration durable random",
+    "input effect event event_text message byte_string options limits rule types log configuration durable random",
 ];
 
 const LINES_MAX: usize = 600;

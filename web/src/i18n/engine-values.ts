@@ -28,6 +28,7 @@ export interface Rejections {
   not_joint: NoValues;
   invalid_members: { because: 'empty' } | ({ because: 'twice' | 'voter_and_learner' } & Server);
   batch_size: { found: number };
+  too_much_uncommitted: { found: number; limit: number };
   cannot_compact: { upto: number; snapshot: number; applied: number };
   terms_used_up: NoValues;
   unknown_save: { claimed: number; issued: number };

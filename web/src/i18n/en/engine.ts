@@ -17,6 +17,7 @@ const rejections: TextTable<Rejections> = {
   not_joint: () => 'no committed joint configuration to leave',
   invalid_members: (why) => (why.because === 'empty' ? 'the configuration needs a voter' : why.because === 'twice' ? `S${why.server} is listed twice` : `S${why.server} is both a voter and a learner`),
   batch_size: ({ found }) => `a batch cannot have ${found} commands`,
+  too_much_uncommitted: ({ found, limit }) => `${found} bytes would be uncommitted; expected at most ${limit}`,
   cannot_compact: ({ upto, snapshot, applied }) => `snapshot index is ${upto}; expected above ${snapshot} and at most ${applied}`,
   terms_used_up: () => 'the term limit is reached',
   unknown_save: ({ claimed, issued }) => `save number is ${claimed}; expected at most ${issued}`,

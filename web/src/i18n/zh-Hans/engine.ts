@@ -16,6 +16,7 @@ const rejections: Catalogue['engine']['rejections'] = {
   not_joint: () => '没有可退出的已提交联合配置',
   invalid_members: (why) => (why.because === 'empty' ? '配置中必须有投票成员' : why.because === 'twice' ? `S${why.server} 重复出现` : `S${why.server} 不能既是投票成员又是学习者`),
   batch_size: ({ found }) => `一批不能有 ${found} 条命令`,
+  too_much_uncommitted: ({ found, limit }) => `未提交的数据将达到 ${found} 字节；应不超过 ${limit}`,
   cannot_compact: ({ upto, snapshot, applied }) => `快照索引是 ${upto}；应大于 ${snapshot} 且不超过 ${applied}`,
   terms_used_up: () => '任期已达上限',
   unknown_save: ({ claimed, issued }) => `写盘编号是 ${claimed}；不应超过 ${issued}`,

@@ -1,0 +1,37 @@
+//! Memory that a server may spend on uncommitted commands and on followers that lag.
+
+/// Memory that a server may spend on uncommitted commands and on followers that lag. A service passes
+/// [`Limits::RECOMMENDED`], or a changed copy, to [`Server::with_limits`](crate::Server::with_limits).
+///
+/// Safety does not depend on these values, and servers with different limits work together.
+///
+/// ```
+/// let mut limits = raft_core::Limits::RECOMMENDED;
+/// limits.uncommitted_bytes_max = Some(1 << 20);
+/// ```
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct Limits {
+    /// A leader rejects a proposal with [`TooMuchUncommitted`](crate::Rejected::TooMuchUncommitted) if the uncommitted
+    /// commands of its term would exceed this size. Each command counts with its length plus
+    /// [`COMMAND_OVERHEAD_BYTES`](Self::COMMAND_OVERHEAD_BYTES). While there are none, a proposal of any size is accepted.
+    pub uncommitted_bytes_max: Option<usize>,
+    /// The number of compacted entries that stay in memory, so that a follower that is slightly behind needs no snapshot.
+    /// They are not saved, and are not part of [`Server::log`](crate::Server::log).
+    pub tail_entries: u64,
+    /// The number of snapshot chunks that a leader sends ahead of the first unacknowledged one. A follower keeps as many
+    /// when they arrive out of order.
+    pub snapshot_chunks_ahead: u8,
+}
+
+impl Limits {
+    /// Raft as in the paper, which a server starts with: no bound, no tail, and one chunk at a time.
+    pub const PAPER: Self = Self { uncommitted_bytes_max: None, tail_entries: 0, snapshot_chunks_ahead: 0 };
+
+    /// 64 MiB of uncommitted commands, a tail of 5,000 entries, and 64 chunks in flight (4 MiB at the default chunk size).
+    pub const RECOMMENDED: Self =
+        Self { uncommitted_bytes_max: Some(64 << 20), tail_entries: 5_000, snapshot_chunks_ahead: 63 };
+
+    /// The memory of a log entry and of its command's reference counts. It makes the bound hold for empty commands too.
+    pub const COMMAND_OVERHEAD_BYTES: usize = 40;
+}
