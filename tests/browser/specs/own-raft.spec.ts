@@ -1,0 +1,128 @@
+import { execFileSync } from 'node:child_process';
+import { readFileSync } from 'node:fs';
+import { BUGS, raftFiles } from '../../go/fixture.mjs';
+import { type ClusterState, committedOf, expect, leaderOf, type Playground, test } from '../page';
+
+const LONG = process.env['RAFT_GO_LONG'] === '1';
+const BUILD = { timeout: 120_000 };
+test.describe.configure({ timeout: 300_000 });
+test.use({ actionTimeout: 30_000 });
+
+const part = (playground: Playground, name: string) => playground.host.locator(`[data-part="${name}"]`);
+
+function drop(playground: Playground, files: Record<string, string>): Promise<void> {
+  return playground.call((element, texts) => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, text] of Object.entries(texts)) dataTransfer.items.add(new File([text], name));
+    element.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+  }, files);
+}
+
+async function start(playground: Playground, files: Record<string, string>): Promise<void> {
+  await drop(playground, files);
+  await expect(playground.host.locator('.own-opening progress')).toBeVisible();
+  await expect(playground.host.locator('.own-opening')).toBeHidden(BUILD);
+  await playground.call((element) => element.pause());
+}
+
+/** The servers run in a worker, so the page must get turns between the steps. */
+async function runUntil(playground: Playground, wanted: (state: ClusterState) => unknown): Promise<ClusterState> {
+  await expect.poll(async () => Boolean(wanted(await playground.advance(100).then(() => playground.state()))), { intervals: [10], timeout: 30_000 }).toBe(true);
+  return playground.state();
+}
+
+async function download(playground: Playground, name: string): Promise<string> {
+  const [file] = await Promise.all([playground.page.waitForEvent('download'), part(playground, name).click()]);
+  return file.path();
+}
+
+test('dropped Go servers survive a wall and a crash, go back in time, and give the trace that Node gives', async ({ playground }) => {
+  const { host } = playground;
+  await start(playground, raftFiles());
+  const first = leaderOf(await runUntil(playground, leaderOf))?.id ?? 0;
+  const wall = await playground.wallAround([first]);
+  await playground.dragByMouse(wall.from, wall.to);
+  await runUntil(playground, (state) => (leaderOf(state)?.id ?? first) !== first);
+  await playground.valueField.fill('x=7');
+  await playground.valueField.press('Enter');
+  await playground.action('heal').click();
+  await runUntil(playground, ({ servers }) => servers.every((server) => committedOf(server).includes('x=7')));
+
+  await playground.server(first).click();
+  await playground.action('crash').click();
+  await runUntil(playground, ({ servers }) => !servers[first - 1]?.up);
+  await playground.action('restart').click();
+  const { time_ms } = await runUntil(playground, ({ servers }) => servers.every(({ up, last_applied }) => up && last_applied === 1));
+  await playground.action('step-back').click();
+  expect(await playground.time()).toBeLessThan(time_ms);
+
+  await host.locator('#tab-faults').click();
+  await host.getByRole('button', { name: 'Flaky' }).click();
+  await runUntil(playground, (state) => state.time_ms > time_ms + 500);
+  expect(await playground.call((element) => element.branches().present)).toBe(1);
+  await expect(host.locator('.recording-verdict .good')).toBeVisible();
+
+  await host.locator('#tab-file').click();
+  await expect(host.locator('.own-code')).toContainText(`S${first} peer ${first - 1} leads term`);
+  const saved = await download(playground, 'own-save');
+  const inNode = execFileSync(process.execPath, ['../go/own-raft-check.mjs', '--trace', saved], { encoding: 'utf8' });
+  expect(readFileSync(await download(playground, 'own-trace'), 'utf8')).toBe(inNode);
+  for (let repeat = 0; repeat < (LONG ? 20 : 1); repeat += 1) {
+    await playground.call((element) => element.seek(0));
+    await drop(playground, { 'run.json': readFileSync(saved, 'utf8') });
+    await expect.poll(() => playground.time(), BUILD).toBeGreaterThan(0);
+    expect(readFileSync(await download(playground, 'own-trace'), 'utf8')).toBe(inNode);
+  }
+});
+
+test('"Find a bug" names the property and its link shows it again; a compile error and an endless loop are explained', async ({ playground, page }) => {
+  const { host } = playground;
+  const files = raftFiles({ layout: 'raft1', bug: 'no-up-to-date-check' });
+  await start(playground, files);
+  await part(playground, 'find-bug').click();
+  await expect(host.locator('.recording-verdict .bad')).toContainText('Leader Completeness', BUILD);
+  await expect.poll(async () => (await playground.state()).violation?.property, BUILD).toBe('Leader Completeness');
+  const { violation } = await playground.state();
+  await expect(host.locator('.own-code li').first()).toContainText('leads term');
+  await part(playground, 'own-link').click();
+  await expect(page).toHaveURL(/#go=/);
+
+  await page.route('**/go/*.gz', (route) => route.abort());
+  await page.reload();
+  await expect(host.locator('.own-opening')).toContainText('This run needs the code');
+  await start(playground, files);
+  expect((await playground.state()).violation).toEqual(violation);
+
+  await drop(playground, { ...files, 'util.go': 'package raft\n\nfunc f() { unused := 1 }\n' });
+  await expect(host.locator('.own-problem')).toContainText(/util.go:3:12: .*not used/, BUILD);
+
+  await start(playground, { ...files, 'raft.go': String(files['raft.go']).replace('\trf.log = append(rf.log, ', '\tfor command == "loop" {}\n$&') });
+  const leader = leaderOf(await runUntil(playground, leaderOf));
+  await playground.call((element) => element.propose('loop'));
+  await expect(host.locator('.own-problem')).toContainText(`S${leader?.id} entered a loop that never waits`, BUILD);
+});
+
+test('the single file says that it cannot run Go', async ({ playground, page }) => {
+  await page.goto(new URL('../../../dist/raft-playground.html', import.meta.url).href);
+  await expect(playground.server(1)).toBeVisible();
+  await drop(playground, raftFiles());
+  await expect(playground.notice).toContainText('this build has no Go compiler');
+});
+
+if (LONG) {
+  test('each of the ten bugs is found within 30 seconds', async ({ playground }) => {
+    test.setTimeout(900_000);
+    for (const { name, properties } of BUGS) {
+      const dropped = Date.now();
+      await start(playground, raftFiles({ bug: name }));
+      await runUntil(playground, leaderOf);
+      const elected = Date.now();
+      await part(playground, 'find-bug').click();
+      await playground.host.locator('.own-code', { hasText: 'Found with seed' }).waitFor(BUILD);
+      const searchMs = Date.now() - elected;
+      console.log(`${name}: leader ${elected - dropped} ms after the drop; found and shortened in ${searchMs} ms`);
+      await expect(playground.host.locator('.recording-verdict .bad')).toContainText(new RegExp(properties.join('|')));
+      expect.soft(searchMs, name).toBeLessThan(30_000);
+    }
+  });
+}
