@@ -5,7 +5,7 @@ import { spoken } from '../registry';
 
 export const OWN = spoken('own', {
   label: 'Your Raft',
-  tab: 'Your code',
+  tab: 'Code',
   ask: 'Drop the folder with your raft.go onto the page (MIT 6.5840 or 6.824 lab). It is compiled and run in this browser; nothing is uploaded.',
   askForRun: 'This run needs the code that it was made with. Drop the folder with that raft.go onto the page.',
   pickFolder: 'Choose a folder',
@@ -50,7 +50,7 @@ export const OWN = spoken('own', {
     notInLab: 'The lab’s Raft interface has no call for this.',
     notModelled: 'Paused or slow servers, disk and clock faults, and flapping links exist only in the simulation.',
     simulation: 'Rules, Pre-Vote and comparisons belong to the simulation; your servers run only your code.',
-    inTab: 'For your own servers, use “Find a bug” or the buttons in the tab “Your code”.',
+    inTab: 'For your own servers, use “Find a bug” or the buttons in the tab “Code”.',
     restart: 'Your code saves no state yet, so a server cannot restart.',
     snapshot: 'Snapshots are not tested: the page could not see Snapshot() shorten your log correctly.',
     leader: (seconds: number) => `No server wins an election in the next ${seconds} seconds.`,
@@ -80,7 +80,7 @@ export const OWN = spoken('own', {
     memory: 'Close other tabs or use a larger device. Also check your code for data that grows without limit.',
     loop: (seconds: number) => `It was stopped after ${seconds} seconds. Every long-running loop must sleep, or wait for a channel or a condition.`,
     flood: 'Look for a loop that sends without waiting.',
-    panic: 'It counts as crashed. Its output is in the tab “Your code”.',
+    panic: 'It counts as crashed. Its output is in the tab “Code”.',
     stuck: (places: string) => `Its goroutines are waiting at ${places}.`,
     method: 'Add this method with your own field names, and drop the code again. It must list the entries after the snapshot, without taking the lock.',
     ownMethod: 'Check your method PlaygroundState(). If it is right, this is a bug in your Raft.',

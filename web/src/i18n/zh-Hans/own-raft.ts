@@ -5,7 +5,7 @@ import { timeText } from '../format';
 
 export const own: Catalogue['own'] = {
   label: '你的 Raft',
-  tab: '你的代码',
+  tab: '代码',
   ask: '把含有 raft.go 的文件夹拖到页面上（MIT 6.5840 或 6.824 实验）。代码在本浏览器中编译和运行，不会上传。',
   askForRun: '这次运行需要当时所用的代码。请把含有该 raft.go 的文件夹拖到页面上。',
   pickFolder: '选择文件夹',
@@ -50,7 +50,7 @@ export const own: Catalogue['own'] = {
     notInLab: '实验的 Raft 接口没有对应的调用。',
     notModelled: '服务器暂停或变慢、磁盘和时钟故障、链路时断时续，只能在模拟中使用。',
     simulation: '规则、预投票和对比属于模拟；你的服务器只运行你的代码。',
-    inTab: '对于你自己的服务器，请使用“查找缺陷”或“你的代码”标签页中的按钮。',
+    inTab: '对于你自己的服务器，请使用“查找缺陷”或“代码”标签页中的按钮。',
     restart: '你的代码还没有保存状态，因此服务器无法重启。',
     snapshot: '不测试快照：页面无法确认 Snapshot() 正确地缩短了日志。',
     leader: (seconds) => `接下来 ${seconds} 秒内没有服务器当选。`,
@@ -80,7 +80,7 @@ export const own: Catalogue['own'] = {
     memory: '请关闭其他标签页或换用内存更大的设备，并检查代码中是否有无限增长的数据。',
     loop: (seconds) => `它已在 ${seconds} 秒后被终止。长期运行的循环必须休眠，或等待通道或条件变量。`,
     flood: '请检查是否有不等待就不断发送的循环。',
-    panic: '它被视为已崩溃。它的输出在“你的代码”标签页中。',
+    panic: '它被视为已崩溃。它的输出在“代码”标签页中。',
     stuck: (places) => `它的协程正在这些位置等待：${places}。`,
     method: '请添加下面的方法，换成你自己的字段名，再重新拖入代码。它应列出快照之后的条目，并且不要加锁。',
     ownMethod: '请检查你的 PlaygroundState() 方法。如果它没有问题，这就是你的 Raft 的缺陷。',

@@ -1,4 +1,4 @@
-/** The tab "Your code": notes on the run, sharing, and the lines that the servers have printed. */
+/** The tab "Code": notes on the run, sharing, and the lines that the servers have printed. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
