@@ -1,9 +1,10 @@
 /** Traces and logs, opened in the page. */
+import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { axeViolations } from '../axe';
-import { raftSim } from '../cli';
+import { raftSim, startRaftSim } from '../cli';
 import { expect, openHostPage, Playground, test } from '../page';
 
 const pathOf = (path: string): string => resolve(import.meta.dirname, '../../..', path);
@@ -190,17 +191,53 @@ test.describe('on a first visit', () => {
   });
 });
 
-test('a trace opens from the address, from src, and from another window by the documented function', async ({ page, baseURL }) => {
+test('a trace opens from the address and from src', async ({ page }) => {
   const body = jsonLines(HEADER, ...SECOND_VOTE);
   await page.route(({ pathname }) => pathname.endsWith('/run.jsonl'), (route) => route.fulfill({ body }));
   await page.goto('./?trace=trace/0/run.jsonl');
   await expect(bar(new Playground(page))).toContainText(/run\.jsonl.*One Vote per Term/s);
   await openHostPage(page, '<script src="raft-playground.iife.js"></script><raft-playground src="run.jsonl"></raft-playground>');
   await expect(bar(new Playground(page))).toContainText('One Vote per Term');
+});
 
-  const [, recipe] = /```js\n(.*?)```/s.exec(read('docs/recordings.md')) ?? [];
-  const [popup] = await Promise.all([page.waitForEvent('popup'), page.evaluate(`(${recipe})('${baseURL}', new TextEncoder().encode(${JSON.stringify(body)}).buffer, 'Test 3B')`)]);
-  await expect(bar(new Playground(popup))).toContainText(/Test 3B.*One Vote per Term/s);
+test('raft-sim open serves a trace that can be exported and printed, and its page can send one to another origin', async ({ page, baseURL }) => {
+  const server = startRaftSim('open', 'raft-sim/tests/fixtures/traces/own-term-commit.jsonl', '--page', 'dist', '--port', '0', '--no-open');
+  try {
+    const [address = ''] = /http:\S+/.exec(String(await once(server.stdout, 'data'))) ?? [];
+    await page.goto(address);
+    const playground = new Playground(page);
+    await expect(bar(playground)).toContainText('Own-Term Commit is violated');
+    await playground.press('o');
+    const [download] = await Promise.all([page.waitForEvent('download'), click(playground, 'Save as Mermaid')]);
+    expect(readFileSync(await download.path(), 'utf8')).toMatch(/sequenceDiagram.*47/s);
+    await page.emulateMedia({ media: 'print' });
+    await expect(playground.host.locator('.print figcaption')).toHaveText(['Stage', 'Logs', 'Space-time diagram']);
+
+    const [, recipe] = /```js\n(.*?)```/s.exec(read('docs/recordings.md')) ?? [];
+    const [popup] = await Promise.all([page.waitForEvent('popup'), page.evaluate(`(${recipe})('${baseURL}', new TextEncoder().encode(${JSON.stringify(jsonLines(HEADER, ...SECOND_VOTE))}).buffer, 'Test 3B')`)]);
+    await expect(bar(new Playground(popup))).toContainText(/Test 3B.*One Vote per Term/s);
+  } finally {
+    server.kill();
+  }
+});
+
+test('a commit before its saves is a violation only if the servers share a clock', async ({ playground }) => {
+  const store = (server: number): object[] => [{ server, event: 'append', from: 1, entries: [[1]] }, { server, event: 'save', last: [1, 1] }];
+  const terms = [1, 2].map((server) => ({ server, event: 'term', term: 1 }));
+  const events = [...terms, { server: 1, event: 'leader', term: 1 }, ...store(1), { server: 1, event: 'commit', index: 1 }, ...store(2)];
+  await open(playground, 'early.jsonl', jsonLines({ ...HEADER, observed: ['save'] }, ...events.map((event, time_us) => ({ time_us, ...event }))));
+  await expect(bar(playground)).toContainText('No violation found');
+  await click(playground, 'All checks');
+  await click(playground, 'Check again: all servers share one clock');
+  await expect(bar(playground)).toContainText('Committed Is Durable is violated');
+});
+
+test('the single file says why it cannot open a trace', async ({ page }) => {
+  await page.goto(`file://${pathOf('dist/raft-playground.html')}`);
+  const playground = new Playground(page);
+  await playground.ready();
+  await drop(playground, { 'run.jsonl': jsonLines(HEADER, ...SECOND_VOTE) });
+  await expect(opening(playground)).toContainText('not part of this standalone script');
 });
 
 test('a trace too long to view shows the stretch around each violation', async ({ playground }) => {
