@@ -24,8 +24,9 @@ const WASM_FEATURES: [&str; 6] = [
 /// Small, and small again by what the first turn left. What is called once is not put into its caller: that makes the
 /// module smaller, but two functions that look alike are worth more to gzip than one long one.
 /// The two skipped passes also save bytes that gzip would save anyway, and make the rest less regular.
-/// Functions by their names, as those of one crate are alike.
-const WASM_PASSES: [&str; 10] = [
+/// The lowest kilobyte of memory is the far end of the 1 MiB stack, so constants may be folded into offsets.
+const WASM_PASSES: [&str; 11] = [
+    "--low-memory-unused",
     "--skip-pass=merge-similar-functions",
     "--skip-pass=local-cse",
     "--flatten",
@@ -33,10 +34,12 @@ const WASM_PASSES: [&str; 10] = [
     "-Oz",
     "-Oz",
     "--one-caller-inline-max-function-size=5",
-    "--reorder-functions-by-name",
+    "--reorder-functions",
     "--strip-producers",
     "--strip-target-features",
 ];
+
+const ORDER_FUNCTIONS: &str = "web/bundling/order-functions.mjs";
 
 /// A WebAssembly module of the site, made from raft-wasm.
 struct Module {
@@ -97,11 +100,19 @@ pub(crate) fn engine(tools: &Tools) -> Result<bool, Error> {
         })?;
 
         let module = workspace.engine().join(format!("{name}_bg.wasm"));
-        step("Optimize for size (wasm-opt)", |step| {
-            let mut command = npm::program(&workspace.web(), "wasm-opt");
-            let passes: &[&str] = if *fast { &["-O3"] } else { &WASM_PASSES };
-            command.args(passes).args(WASM_FEATURES).arg(&module).arg("-o").arg(&module);
-            step.run(&mut command)?.ok().map(drop)
+        step("Optimize the module (wasm-opt)", |step| {
+            let optimize = |passes: &[&str]| {
+                let mut command = npm::program(&workspace.web(), "wasm-opt");
+                command.args(passes).args(WASM_FEATURES).arg(&module).arg("-o").arg(&module);
+                step.run(&mut command)?.ok().map(drop)
+            };
+            if *fast {
+                return optimize(&["-O3"]);
+            }
+            optimize(&WASM_PASSES)?;
+            step.run(Command::new("node").arg(workspace.root().join(ORDER_FUNCTIONS)).arg(&module))?.ok()?;
+            // The levels apply to writing the module.
+            optimize(&["--reorder-functions-by-name", "--optimize-level=2", "--shrink-level=2"])
         })?;
     }
     stamp.write()?;
@@ -144,8 +155,16 @@ fn size_options(toolchain: &toolchain::Toolchain) -> &'static [&'static str] {
 
 fn engine_stamp(workspace: &Workspace) -> Stamp {
     // This file is among the inputs: how the engine is built is part of what it becomes.
-    let inputs =
-        ["Cargo.toml", "Cargo.lock", ".cargo/config.toml", "raft-core", "raft-sim", "raft-wasm", "xtask/src/site.rs"];
+    let inputs = [
+        "Cargo.toml",
+        "Cargo.lock",
+        ".cargo/config.toml",
+        "raft-core",
+        "raft-sim",
+        "raft-wasm",
+        "xtask/src/site.rs",
+        ORDER_FUNCTIONS,
+    ];
     Stamp::new(
         stamp_file(workspace, "engine"),
         inputs.map(|name| workspace.root().join(name)).into(),
