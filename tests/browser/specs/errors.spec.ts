@@ -36,6 +36,11 @@ for (const [where, path] of [
       element.addEventListener('error', (event) => reports.push((event as CustomEvent<{ report: string }>).detail.report));
       return reports;
     });
+    if (path.includes('.events.')) {
+      // The event list is loaded with the first event.
+      await playground.elect();
+      await expect(playground.host.locator('.events .ask').first()).toBeVisible();
+    }
     await plantBug(playground, path);
     // A frame may have opened the dialog already.
     await playground.action('step').dispatchEvent('click');

@@ -224,9 +224,9 @@ test('by keys alone it is chosen, bounded and started', async ({ playground, pag
   }
   await page.keyboard.press('Control+a');
   await page.keyboard.type('4');
-  for (let presses = 0; presses < 4; presses += 1) {
+  for (let presses = 0; presses < 12; presses += 1) {
     if (await panel.part('start').evaluate((button) => button === (button.getRootNode() as ShadowRoot).activeElement)) break;
-    await page.keyboard.press('Tab');
+    await page.keyboard.press('Shift+Tab');
   }
   await page.keyboard.press('Enter');
   await expect(panel.status).toHaveText('Found: an example run of 2 steps. No shorter one exists.', { timeout: 20_000 });

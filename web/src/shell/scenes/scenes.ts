@@ -42,7 +42,7 @@ export class Scenes {
   first(): Promise<unknown> | undefined {
     const { element, ownsPage } = this.ui;
     if (!element.hasAttribute('first-screen') || element.getAttribute('scenario') || element.matches('[src],[readonly],[autoplay]')) return undefined;
-    if (ownsPage && /[?&]trace\b/.test(location.search)) return undefined;
+    if (ownsPage && (top !== self || /[?&]trace\b/.test(location.search))) return undefined;
     this.storesVisit = ownsPage;
     if (ownsPage && location.hash) return undefined;
     const visit = ownsPage && lastVisit(() => localStorage);
