@@ -71,7 +71,8 @@ impl<'a> Evidence<'a> {
 }
 
 pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error> {
-    let trace = trace_input::load(&args.input, LoadOptions { except: args.except.clone(), ..LoadOptions::default() })?;
+    let options = LoadOptions { except: args.except.clone(), strict: true, ..LoadOptions::default() };
+    let trace = trace_input::load(&args.input, options)?;
     if trace.content == Content::Text {
         let why = "expected terms and roles to check, found text only. View it with `raft-sim open`, or write a trace (docs/trace.md)";
         return Err(Error::unreadable(&args.input.files[0], why));

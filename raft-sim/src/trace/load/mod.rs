@@ -20,8 +20,10 @@ const FILES_MAX: u32 = 1_000;
 pub struct LoadOptions {
     /// Limits for all files together. `lines` also limits the number of events.
     pub limits: Limits,
-    /// Whether an invalid line refuses the trace. Lines that do not belong to the format are always ignored.
+    /// Whether an invalid line refuses the trace.
     pub on_error: OnError,
+    /// Whether other output is invalid in a file that starts with a `raft_trace` line. Elsewhere it is always ignored.
+    pub strict: bool,
     /// The format; `None` detects it from the content.
     pub format: Option<Format>,
     /// Whether all times come from one clock, as with `one_clock` in the header.
@@ -37,6 +39,7 @@ impl Default for LoadOptions {
         Self {
             limits: Limits::DEFAULT,
             on_error: OnError::Refuse,
+            strict: false,
             format: None,
             one_clock: false,
             except: Vec::new(),
@@ -79,6 +82,8 @@ pub struct Loader {
     bytes: u64,
     /// The error to report if no line belongs to a format.
     unknown: Option<LoadError>,
+    /// Whether [`LoadOptions::strict`] applies to the current file.
+    strict_file: bool,
     stopped: bool,
 }
 
@@ -100,6 +105,7 @@ impl Loader {
             source: Source::default(),
             bytes: 0,
             unknown: None,
+            strict_file: false,
             stopped: false,
             options,
         }
@@ -118,6 +124,7 @@ impl Loader {
         self.end_file()?;
         self.source = Source { file: self.lines_used.len() as u32, line: 0 };
         self.lines_used.push(0);
+        self.strict_file = false;
         if self.source.file >= FILES_MAX { Err(LoadError::limit(FILES_MAX.into(), "files")) } else { Ok(()) }
     }
 
@@ -283,7 +290,13 @@ impl Loader {
         }
         self.builder.start_line(self.source);
         self.builder.may_be_cut_off = !terminated;
-        converter.line(line, &mut self.builder)
+        let used = converter.line(line, &mut self.builder)?;
+        self.strict_file |= self.options.strict && used && self.source.line == 1 && *format == Format::RaftTrace;
+        if self.strict_file && !used {
+            let found = format!("the text {}", quoted(&String::from_utf8_lossy(line)));
+            return Err(LoadError::new(LoadErrorKind::InvalidLine, "an event in JSON", &found));
+        }
+        Ok(used)
     }
 
     /// Chooses the format. A line of a more informative format turns all earlier lines into other output.
