@@ -64,7 +64,8 @@ export class Shell {
     const diagram = (): Diagram | undefined => this.side.diagram;
     this.paper = parts.quiet(async () => new (await import('../export/print/print')).Print(ui, () => diagram()?.stretch), () => undefined);
     this.scenes = new Scenes(ui, parts, this.places);
-    const search = parts.late(async () => new (await import('../commands/palette/search')).Search(ui, this.scenes.library, () => Promise.all([this.setup.want(), this.menus.want()]), () => this.menus.part), () => WORDS.sheets.search);
+    // The search finds settings and languages in Setup, so the two load together.
+    const search = parts.late(async () => new (await Promise.all([import('../commands/palette/search'), this.setup.want()]))[0].Search(ui, this.scenes.library, () => this.menus.want(), () => this.menus.part), () => WORDS.sheets.search);
     this.sheets = new Dialogs(ui, parts, search, diagram);
     ui.subscribe({
       runReplaced: () => this.forget(),

@@ -27,7 +27,7 @@ export class Search {
   constructor(
     private readonly ui: UiController,
     private readonly scenes: Lazy<{ readonly scenes: readonly NamedScene[] }>,
-    /** Fetches those settings that are not on the page yet. */
+    /** Loads the menus. */
     private readonly prepare: () => Promise<unknown>,
     private readonly menus: () => Menus | undefined,
   ) {
