@@ -164,7 +164,7 @@ test('the same seed tells the same stories with one worker and with three', asyn
 test('a search can be paused, goes on, and is cancelled; meanwhile the page lives', async ({ playground, page }) => {
   const panel = new Panel(playground);
   await panel.open();
-  await expect(panel.root).toContainText('No rule is disabled');
+  await expect(panel.root).toContainText('All rules are on');
   await panel.root.getByRole('spinbutton', { name: 'Seconds' }).fill('600');
   await panel.part('start').click();
   const runs = async (): Promise<number> => Number(((await panel.root.locator('.hunt-figures dd').first().textContent()) ?? '').replace(/\D/g, ''));
