@@ -110,3 +110,9 @@ test('a field `log` that keeps removed entries gets a request for the method, wh
   // The method, as it is offered, reports no snapshot index.
   assert.deepEqual([described.trial.doubt, described.trial.abilities.snapshots, firstFinding(described, 4)], [undefined, false, null]);
 });
+
+test('applying the placeholder of a snapshot is a violation, not a doubt about the reading', async () => {
+  const compiled = await compile(variant([['ApplyMsg{SnapshotValid: true,', 'ApplyMsg{CommandValid: true, CommandIndex: rf.lastApplied,']]));
+  const schedule = scheduleOf([1500, propose('a')], ...['compact', 'crash', 'restart'].map((kind, i) => [2000 + 100 * i, { kind, server: 2 }]));
+  assert.equal(page.replay(compiled, schedule, 3e6)?.what, 'State Machine Safety');
+});

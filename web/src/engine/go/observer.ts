@@ -187,7 +187,9 @@ export class Observation {
     const { server } = this;
     // Some servers apply the placeholder at index 0, which the lab tolerates.
     if (index === 0 && !command) return;
-    if (server.log[index - 1]?.[1] !== (command || null)) this.doubt ??= { kind: 'apply', index };
+    // Applying an index of the snapshot again is out of order, whatever the command is.
+    const repeatsSnapshot = index >= 1 && index <= Math.min(server.base, server.cursor);
+    if (!repeatsSnapshot && server.log[index - 1]?.[1] !== (command || null)) this.doubt ??= { kind: 'apply', index };
     this.checkGuess(!this.shared.commitGuessed || index <= server.commit, { kind: 'field', name: 'commitIndex' });
     if (index !== server.cursor + 1 || index > server.applied) this.events.push({ event: 'apply', index });
     server.cursor = index;
