@@ -73,7 +73,6 @@ function pageItems(): PaletteItem[] {
     ...Object.entries(SWITCHES.list).map(([id, { tells }]) => item('setting', id, id, tells)),
     ...Object.entries({ ...FEATURES.switches, ...FEATURES.sizes }).flatMap(([id, it]) => (typeof it === 'string' ? [] : item('setting', id, it.name, it.tells))),
     item('view', 'tab-server', WORDS.panels.server),
-    item('action', 'open-trace', SEARCH_WORDS.openTrace),
     ...scenesOf(scenes, () => undefined),
   ]);
 }

@@ -7,7 +7,6 @@ import { matching } from './rank';
 import styles from '../../styles/search.css';
 import { MENU } from '../../i18n/en/faults';
 import { SCENE_CONTROLS } from '../../i18n/en/scene-controls';
-import { SEARCH_WORDS } from '../../i18n/en/search-words';
 import type { Lazy } from '../../ui/lazy';
 import { SEARCH } from '../../i18n/en/share';
 import { adopt } from '../../ui/adopt-styles';
@@ -85,7 +84,6 @@ export class Search {
       ...placesOf(placesIn(this.ui.renderRoot)),
       ...scenesOf(this.scenes.part?.scenes ?? [], (name) => ui.emit('openScene', name)),
       command('first-screen', SCENE_CONTROLS.firstScreen, () => ui.emit('showFirstScreen')),
-      command('open-trace', SEARCH_WORDS.openTrace, () => ui.emit('openFiles')),
     ];
     return matching(this.query, withQuestions(items));
   }

@@ -7,7 +7,6 @@ export const SEARCH_WORDS = spoken('searchWords', {
   fillers: 'a an and are as at be but by can could did do does for from get gets happen happens has have how i if in is it its may me my of on or s should that the then there these this to was we what when which while who why will with would you',
   /** Groups of words, each led by the one that the page uses. */
   synonyms: 'server node nodes machine machines peer peers replica replicas/crash kill kills killed die dies died dead death/leader master primary/majority quorum/partition netsplit partitioned isolate isolated disconnect/lost lose loses losing loss/write written wrote/two 2/three 3/five 5/ever forever/odd even/disk persist persisted persistence/huge high higher/disturb disrupt disrupts upset',
-  openTrace: 'Open a trace of your own Raft',
   /** Other words for scenes and actions, by the id of their search result. */
   keywords: {
     'scene:introduction': 'what is raft, how it works, introduction, tutorial, tour, lesson',
