@@ -72,7 +72,7 @@ pub use scenario::initial::{
 };
 pub use scenario::input::{Input, TimedInput, VALUE_CHARS_MAX};
 pub use scenario::input_error::{InputError, InvalidInput};
-pub use scenario::{Scenario, ScenarioError, WorldOptions};
+pub use scenario::{Scenario, ScenarioError, WorldOptions, scenes};
 pub use soak::liveness::{Progress, QuietPeriod, Stall};
 pub use util::fingerprint::Fingerprint;
 pub use util::kv_store::{Operation, READ_MARK, Store, VALUE_BYTES_MAX, Wanted};

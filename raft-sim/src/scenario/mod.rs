@@ -12,6 +12,7 @@ pub(crate) mod input_check;
 pub(crate) mod input_error;
 pub(crate) mod input_parser;
 pub(crate) mod link;
+pub mod scenes;
 #[cfg(feature = "schema")]
 pub(crate) mod schema;
 
