@@ -54,6 +54,8 @@ export class UiController extends RunController implements StageHost {
   presentsLogs = false;
   /** The current step of a scene's story, and its time. It replaces the generated caption. */
   declare narration: (() => { text: string; detail?: string; us?: number } | undefined) | undefined;
+  /** Set while a lesson is open. Its strip replaces the scene bar and the caption. */
+  declare lesson: { render(): unknown; frame(): void } | undefined;
   /** What lies open over the page. */
   sheet: SheetName | null = null;
   /** What was typed for the search box before it was there. */

@@ -14,6 +14,8 @@ export interface UiEvents {
   pageHidden: [];
   /** Open a built-in scene and play it. */
   openScene: [name: string];
+  /** Open a built-in lesson, such as `figure-8` or `questions/two-of-three-died`. */
+  openLesson: [name: string];
   showFirstScreen: [];
   closeFirstScreen: [];
   chooseLanguage: [language: Language];
