@@ -7,6 +7,8 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { wholeScript, widgetModule } from './bundling/classic.mjs';
+import { MODULES } from './bundling/engine-plugin.mjs';
+import { packedQuickly } from './bundling/minify.mjs';
 import { serviceWorker } from './bundling/offline.mjs';
 import { oneFile } from './bundling/one-file.mjs';
 import { classicScripts } from './bundling/classic-chunks.mjs';
@@ -20,7 +22,7 @@ const option = (name, otherwise) => {
 const pkg = option('pkg', 'pkg');
 const out = option('out', '../dist');
 
-if (!['raft_wasm.js', 'raft_wasm_trace.js', 'raft_wasm_explore.js'].every((name) => existsSync(join(pkg, name)))) {
+if (!Object.values(MODULES).every((name) => existsSync(join(pkg, `${name}.js`)))) {
   console.error(`${pkg} holds no wasm door. \`cargo xtask build\` at the project's root makes it and then calls this.`);
   process.exit(1);
 }
@@ -36,8 +38,10 @@ await rm(out, { recursive: true, force: true });
 await mkdir(out, { recursive: true });
 const { page, frame, wasm } = await buildSite(pkg, out);
 for (const [name, script] of Object.entries(await classicScripts(pkg, out))) await writeFile(join(out, name), script);
-await writeFile(join(out, 'raft-playground.widget.js'), await widgetModule(pkg, out));
-await writeFile(join(out, 'raft-playground.html'), await oneFile(await wholeScript(pkg, out)));
+await writeFile(join(out, 'raft-playground.widget.js'), await widgetModule(pkg, out, { lessons: false }));
+await writeFile(join(out, 'raft-playground.lessons.widget.js'), await widgetModule(pkg, out, { lessons: true }));
+await writeFile(join(out, 'raft-playground.html'), await oneFile(await wholeScript(pkg, out, { lessons: false })));
+await writeFile(join(out, 'raft-playground.lessons.html'), await oneFile(await wholeScript(pkg, out, { lessons: true }), packedQuickly));
 for (const types of ['raft-playground.d.ts', 'raft-playground.widget.d.ts']) await copyFile(join(web, 'src', types), join(out, types));
 // One file, fetched when somebody opens the list of scenes or names one.
 await writeFile(join(out, 'scenes.json'), JSON.stringify(await scenes()));

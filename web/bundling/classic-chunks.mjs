@@ -4,9 +4,10 @@
 import { build, transform } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { readFile, readdir } from 'node:fs/promises';
-import { basename, dirname, join, relative } from 'node:path';
+import { basename, join } from 'node:path';
 import { inside } from './classic.mjs';
 import { enginePlugin } from './engine-plugin.mjs';
+import { IMPORT, pathOf, withLessons } from './lessons.mjs';
 import { shared, styleTexts, web, workers } from './settings.mjs';
 import { smaller } from './minify.mjs';
 
@@ -14,14 +15,13 @@ const src = join(web, 'src');
 
 /** Imported late elsewhere, and by nearly all who play a scene: the scene itself, the bar, the time line, the logs, and words for what happened. */
 const AT_FIRST = ['controller/commit-text', 'shell/compact-controls', 'element/playback-attributes', 'i18n/engine-text', 'views/logs/grid', 'views/events/event-lines', 'views/timeline/timeline-views', 'views/checks/violation', 'controller/no-progress-text'];
+/** The lessons' texts and their WebAssembly module form a chunk of their own. */
+const LESSONS = /\/shipped-/;
 const LANGUAGE = /^i18n\/[a-z]{2,3}(-[A-Z]\w+)*$/;
 
 /** A mark that is bare of what it stands for until all pieces are made: the hash of the build, and the integrity of a piece. */
 const BUILD = '<build>';
 const integrityMark = (piece) => `<integrity of ${piece}>`;
-
-const IMPORT = /(?<!typeof )\bimport\('(\.[^']+)'\)/g;
-const pathOf = (from, name) => relative(src, join(dirname(from), name)).replaceAll('\\', '/');
 
 /** All modules that are imported late, by their paths. */
 async function lateModules() {
@@ -41,7 +41,7 @@ const gathered = (paths, whole) =>
 async function beginnings() {
   const late = await lateModules();
   const languages = late.filter((path) => LANGUAGE.test(path));
-  const others = late.filter((path) => !LANGUAGE.test(path) && !AT_FIRST.includes(path));
+  const others = late.filter((path) => !LANGUAGE.test(path) && !LESSONS.test(path) && !AT_FIRST.includes(path));
   const unknown = AT_FIRST.filter((path) => !late.includes(path));
   if (unknown.length > 0) throw new Error(`Expected to be imported late somewhere, as bundling/classic-chunks.mjs has it: ${unknown.join(', ')}`);
   // What comes later has all of the first piece at hand.
@@ -51,9 +51,10 @@ async function beginnings() {
     kept: `import { keep } from './build/iife/chunk-loader';\n${gathered(AT_FIRST, (modules) => `keep(${modules});`)}`,
     first: "import 'piece:kept';\nimport './main';\n",
     late: later(others),
+    lessons: later(late.filter((path) => LESSONS.test(path))),
     ...Object.fromEntries(languages.map((path) => [basename(path), later([path])])),
   };
-  return { texts, names: ['late', ...languages.map((path) => basename(path))] };
+  return { texts, names: ['late', 'lessons', ...languages.map((path) => basename(path))] };
 }
 
 const inPieces = (texts) => ({
@@ -92,7 +93,7 @@ export async function classicScripts(pkg, out) {
     loader: { '.wasm': 'file' },
     assetNames: '[name]-[hash]',
     legalComments: 'eof',
-    plugins: [inPieces(texts), enginePlugin(pkg), inside(pkg), styleTexts, workers(pkg)],
+    plugins: [inPieces(texts), enginePlugin(pkg), inside(pkg), withLessons, styleTexts, workers(pkg)],
     metafile: true,
     write: false,
   });

@@ -4,8 +4,9 @@ import { build } from 'esbuild';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { enginePlugin } from './engine-plugin.mjs';
+import { withLessons, withoutLessons } from './lessons.mjs';
 import { main, scenes, shared, styleTexts, web, workers } from './settings.mjs';
-import { packed, smaller } from './minify.mjs';
+import { packed, packedQuickly, smaller } from './minify.mjs';
 
 /** What is a file of its own beside the module stands in the script: the engine, and the scenes. */
 export const inside = (pkg) => ({
@@ -19,6 +20,10 @@ export const inside = (pkg) => ({
       loader: 'ts',
       watchFiles: [path],
     }));
+    plugin.onLoad({ filter: /[\\/]lessons[\\/]shipped-engine\.ts$/ }, async () => ({
+      contents: `import { unpack } from '../unpack';
+        export const engine = () => unpack('${packedQuickly(await readFile(join(pkg, 'raft_wasm_lesson_bg.wasm')))}');`,
+    }));
     plugin.onLoad({ filter: /[\\/]src[\\/]storage[\\/]scenes\.ts$/ }, async () => ({
       contents: `export const fetchScenes = async () => (${JSON.stringify(await scenes())});`,
       loader: 'ts',
@@ -26,7 +31,16 @@ export const inside = (pkg) => ({
   },
 });
 
-const whole = async (pkg, out, settings) => {
+/** The lesson module includes the simulation, so a script that contains it needs no other engine. */
+const lessonEngineOnly = {
+  name: 'lesson-engine-only',
+  setup(plugin) {
+    plugin.onLoad({ filter: /[\\/]src[\\/]engine[\\/]wasm-url\.ts$/ }, () => ({ contents: "export { lessonModule as engine } from './lessons/instance';" }));
+  },
+};
+
+const whole = async (pkg, out, lessons, settings) => {
+  const content = lessons ? [enginePlugin(pkg, 'raft_wasm_lesson'), lessonEngineOnly, inside(pkg), withLessons] : [enginePlugin(pkg), inside(pkg), withoutLessons];
   const made = await build({
     ...shared,
     outdir: out,
@@ -35,19 +49,20 @@ const whole = async (pkg, out, settings) => {
     loader: { '.wasm': 'file' },
     assetNames: '[name]-[hash]',
     legalComments: 'eof',
-    plugins: [enginePlugin(pkg), inside(pkg), styleTexts, workers(pkg)],
+    plugins: [...content, styleTexts, workers(pkg)],
     write: false,
     ...settings,
   });
   // What it names beside itself is there already: the site's own files have the same names.
   const { text } = made.outputFiles.find(({ path }) => path.endsWith('.js') && !path.includes('worker-'));
-  return (await smaller(text, { module: settings.format === 'esm' })).code;
+  // The files with lessons have no size budget, and terser takes seconds for each.
+  return lessons ? text : (await smaller(text, { module: settings.format === 'esm' })).code;
 };
 
 /** The element as one classic script with all in it, for the page that is one file. */
-export const wholeScript = (pkg, out) =>
-  whole(pkg, out, { entryPoints: [main], format: 'iife', inject: [...shared.inject, join(web, 'src/engine/script-url.ts')] });
+export const wholeScript = (pkg, out, { lessons }) =>
+  whole(pkg, out, lessons, { entryPoints: [main], format: 'iife', inject: [...shared.inject, join(web, 'src/engine/script-url.ts')] });
 
 /** The element as a widget: a module, which a notebook may hold as text. */
-export const widgetModule = (pkg, out) =>
-  whole(pkg, out, { entryPoints: [join(web, 'src/build/widget/widget.ts')], format: 'esm', inject: [...shared.inject, join(web, 'src/build/widget/module-url.ts')] });
+export const widgetModule = (pkg, out, { lessons }) =>
+  whole(pkg, out, lessons, { entryPoints: [join(web, 'src/build/widget/widget.ts')], format: 'esm', inject: [...shared.inject, join(web, 'src/build/widget/module-url.ts')] });

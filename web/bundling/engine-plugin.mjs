@@ -5,11 +5,14 @@
 import { build } from 'esbuild';
 import { join } from 'node:path';
 
-export const enginePlugin = (pkg) => ({
+/** The names of the modules in pkg/, by the specifiers that import them. */
+export const MODULES = { 'wasm-engine': 'raft_wasm', 'wasm-engine-trace': 'raft_wasm_trace', 'wasm-engine-explore': 'raft_wasm_explore', 'wasm-engine-lesson': 'raft_wasm_lesson' };
+
+/** `first` is the module that the page opens with. */
+export const enginePlugin = (pkg, first = 'raft_wasm') => ({
   name: 'wasm-engine',
   setup(plugin) {
-    // The module that the page opens with, the one that also writes traces, and the one that also searches.
-    for (const [specifier, name] of [['wasm-engine', 'raft_wasm'], ['wasm-engine-trace', 'raft_wasm_trace'], ['wasm-engine-explore', 'raft_wasm_explore']]) {
+    for (const [specifier, name] of Object.entries({ ...MODULES, 'wasm-engine': first })) {
       plugin.onResolve({ filter: new RegExp(`^${specifier}/glue$`) }, () => ({ path: join(pkg, `${name}.js`), namespace: 'wasm-engine' }));
       plugin.onResolve({ filter: new RegExp(`^${specifier}/wasm$`) }, () => ({ path: join(pkg, `${name}_bg.wasm`) }));
     }

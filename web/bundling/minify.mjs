@@ -1,6 +1,7 @@
 // What the bundler leaves is made smaller once more: by a minifier that looks further, and a compressor that takes its time.
 import zopfli from '@gfx/zopfli';
 import { promisify } from 'node:util';
+import { deflateRawSync } from 'node:zlib';
 import { minify } from 'terser';
 
 const deflate = promisify(zopfli.deflate);
@@ -28,3 +29,6 @@ export async function packed(bytes) {
   if (!packedBefore.has(key)) packedBefore.set(key, Buffer.from(await deflate(Buffer.from(bytes), { numiterations: 15 })).toString('base64'));
   return packedBefore.get(key);
 }
+
+/** Like `packed`, for files without a size budget: a few percent larger, and many times faster. */
+export const packedQuickly = (bytes) => deflateRawSync(bytes, { level: 9 }).toString('base64');

@@ -6,7 +6,9 @@ import { join } from 'node:path';
 import { shared, web } from './settings.mjs';
 
 /** What is large and few ask for: a first visit would fetch it for nothing. The modules are kept once somebody has asked for them. */
-const FOR_FEW = /_(trace|explore)_bg-|^raft-playground\.(html|(.+\.)?iife\.js|widget\.js)$/;
+const FOR_FEW = /_(trace|explore)_bg-|^raft-playground\.(.+\.)?(html|iife\.js|widget\.js)$/;
+/** Cached together when the first lesson is opened. */
+const FOR_LESSONS = /_lesson_bg-|^shipped-/;
 
 export async function serviceWorker(out) {
   const names = (await readdir(out)).filter((name) => /\.(html|css|js|json|wasm)$/.test(name) && name !== 'service-worker.js').sort();
@@ -15,14 +17,14 @@ export async function serviceWorker(out) {
   for (const name of names) {
     const bytes = await readFile(join(out, name));
     version.update(`${name} ${createHash('sha256').update(bytes).digest('hex')}\n`);
-    if (!FOR_FEW.test(name)) kept.push(name);
+    if (!FOR_FEW.test(name) && !FOR_LESSONS.test(name)) kept.push(name);
   }
   const made = await build({
     ...shared,
     inject: [],
     entryPoints: [join(web, 'src/storage/offline/worker.ts')],
     format: 'iife',
-    define: { FILES: JSON.stringify(kept), VERSION: JSON.stringify(version.digest('hex').slice(0, 16)) },
+    define: { FILES: JSON.stringify(kept), LESSON_FILES: JSON.stringify(names.filter((name) => FOR_LESSONS.test(name))), VERSION: JSON.stringify(version.digest('hex').slice(0, 16)) },
     write: false,
   });
   return made.outputFiles[0].text;

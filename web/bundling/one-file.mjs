@@ -22,11 +22,11 @@ const policy = (scripts, style) =>
   ].join('; ');
 
 /** The page as a file, by its classic script. */
-export async function oneFile(script) {
+export async function oneFile(script, pack = packed) {
   const { target, minify } = shared;
   const loader = (await transform(await readFile(join(web, 'src/build/single-file/loader.ts'), 'utf8'), { target, minify, loader: 'ts' })).code.trim();
   const style = (await transform(await readFile(join(web, 'src/page.css'), 'utf8'), { loader: 'css', minify: true })).code.trim();
   const page = await readFile(join(web, 'src/build/single-file/page.html'), 'utf8');
-  const parts = { policy: policy([loader, script], style), style, packed: await packed(script), loader };
+  const parts = { policy: policy([loader, script], style), style, packed: await pack(script), loader };
   return page.replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]);
 }

@@ -3,6 +3,7 @@ import { build } from 'esbuild';
 import { readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { enginePlugin } from './engine-plugin.mjs';
+import { withLessons } from './lessons.mjs';
 import { main, shared, styleTexts, web, workers } from './settings.mjs';
 import { smaller } from './minify.mjs';
 
@@ -61,7 +62,7 @@ export async function buildSite(pkg, out) {
     chunkNames: '[name]-[hash]',
     loader: { '.wasm': 'file' },
     assetNames: '[name]-[hash]',
-    plugins: [enginePlugin(pkg), styleTexts, workers(pkg), oneFirstPart],
+    plugins: [enginePlugin(pkg), styleTexts, workers(pkg), withLessons, oneFirstPart],
   });
   await writeSmaller(outputFiles);
   const { outputs } = metafile;

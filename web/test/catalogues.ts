@@ -30,6 +30,7 @@ import { LOGS } from '../src/i18n/en/logs';
 import { WORDS } from '../src/i18n/en/common';
 import { PAST } from '../src/i18n/en/timeline';
 import { PIECES } from '../src/i18n/en/chunk-errors';
+import { TEACHING } from '../src/i18n/en/teaching';
 import { PRINT } from '../src/i18n/en/print';
 import { PROPERTIES } from '../src/i18n/en/properties';
 import { OWN } from '../src/i18n/en/own-raft';
@@ -86,6 +87,7 @@ export const english: Catalogue = {
   share: SHARE,
   search: SEARCH,
   exports: EXPORTS,
+  teaching: TEACHING,
   embed: EMBED,
   bar: BAR,
   print: PRINT,
@@ -108,4 +110,4 @@ export function leaves({ glossary: _, ...texts }: Catalogue): Map<string, Leaf> 
  * English that stands in Chinese all the same: names of keys, of the page and of programs, and what the paper calls so. What
  * stands in braces is a form.
  */
-export const ENGLISH_IN_CHINESE = /Raft Playground|raft\.go|Page (?:Up|Down)|Shift (?:F\d+|[A-Z])|Ctrl [A-Z]|Command K|In Search of an Understandable Consensus Algorithm|Lease Read|raft-sim (?:check|run --trace)|await element\.ready|raft-playground\.iife\.js/g;
+export const ENGLISH_IN_CHINESE = /Raft Playground|raft\.go|Page (?:Up|Down)|Shift (?:F\d+|[A-Z])|Ctrl [A-Z]|Command K|In Search of an Understandable Consensus Algorithm|Lease Read|raft-sim (?:check|run --trace)|raft-sim lesson check|raft-playground\.lessons\.[\w.]+|\.lesson\.md|await element\.ready|raft-playground\.iife\.js/g;

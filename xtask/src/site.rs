@@ -52,11 +52,12 @@ struct Module {
     features: &'static [&'static str],
 }
 
-/// What the page opens with, and what it fetches when somebody saves a trace or searches for a violation: few do, and all would
-/// pay for it.
-const MODULES: [Module; 3] = [
+/// What the page opens with, and what it fetches when somebody saves a trace, opens a lesson or searches for a violation:
+/// few do, and all would pay for it.
+const MODULES: [Module; 4] = [
     Module { about: "the engine", name: "raft_wasm", fast: false, features: &[] },
     Module { about: "the trace engine", name: "raft_wasm_trace", fast: false, features: &["--features", "trace"] },
+    Module { about: "the lesson engine", name: "raft_wasm_lesson", fast: false, features: &["--features", "lesson"] },
     Module { about: "the search engine", name: "raft_wasm_explore", fast: true, features: &["--features", "explore"] },
 ];
 
@@ -173,7 +174,8 @@ fn engine_stamp(workspace: &Workspace) -> Stamp {
 }
 
 fn page_stamp(workspace: &Workspace) -> Stamp {
-    Stamp::new(stamp_file(workspace, "page"), vec![workspace.web()], vec![workspace.dist()])
+    let inputs = vec![workspace.web(), workspace.root().join("scenarios"), workspace.root().join("lessons")];
+    Stamp::new(stamp_file(workspace, "page"), inputs, vec![workspace.dist()])
 }
 
 fn stamp_file(workspace: &Workspace, name: &str) -> PathBuf {

@@ -24,6 +24,14 @@ declare module 'wasm-engine-explore/wasm' {
   const address: string;
   export default address;
 }
+/** The same for the module that also judges lessons. */
+declare module 'wasm-engine-lesson/glue' {
+  export function freshGlue(console: unknown): unknown;
+}
+declare module 'wasm-engine-lesson/wasm' {
+  const address: string;
+  export default address;
+}
 /** The script of a worker, which bundling/settings.mjs makes whole: its address, relative to the module. */
 declare module 'worker:*' {
   const address: string;

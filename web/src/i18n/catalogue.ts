@@ -28,6 +28,7 @@ import type { LOGS } from './en/logs';
 import type { WORDS } from './en/common';
 import type { PAST } from './en/timeline';
 import type { PIECES } from './en/chunk-errors';
+import type { TEACHING } from './en/teaching';
 import type { PRINT } from './en/print';
 import type { PROPERTIES } from './en/properties';
 import type { OWN } from './en/own-raft';
@@ -86,6 +87,7 @@ export interface Catalogue {
   readonly share: typeof SHARE;
   readonly search: typeof SEARCH;
   readonly exports: typeof EXPORTS;
+  readonly teaching: typeof TEACHING;
   readonly embed: typeof EMBED;
   readonly bar: typeof BAR;
   readonly print: typeof PRINT;

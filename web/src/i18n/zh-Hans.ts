@@ -14,6 +14,7 @@ import { decisions } from './zh-Hans/decisions';
 import { clusterDecisions } from './zh-Hans/membership-events';
 import { diagram } from './zh-Hans/diagram';
 import { bar, embed } from './zh-Hans/embed';
+import { teaching } from './zh-Hans/teaching';
 import { exports } from './zh-Hans/exports';
 import { faults, menu } from './zh-Hans/faults';
 import { eventList } from './zh-Hans/event-list';
@@ -197,6 +198,7 @@ export const catalogue: Catalogue = {
   share,
   search,
   exports,
+  teaching,
   embed,
   bar,
   print,

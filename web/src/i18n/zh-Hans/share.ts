@@ -18,6 +18,7 @@ export const share: Catalogue['share'] = {
   page: '保存为单个文件',
   pageTells: '整个 Playground，连同这次运行和此刻。浏览器无需主机和网络即可打开它。',
   pageSaved: (name) => `已保存 ${name}：双击即可打开。`,
+  noLessons: '此文件不含课程；请使用 raft-playground.lessons.html，在笔记本中则使用 raft-playground.lessons.widget.js。',
   noPlace: '脚本旁的单文件页面与它不匹配',
   pageNotSaved: (why) => `无法保存页面：${why}。`,
   openFile: '打开文件……',

@@ -11,3 +11,13 @@ export async function keepForLater(): Promise<void> {
     // A private window, a frame without storage, a page that is one file.
   }
 }
+
+/** Asks the page's service worker to cache the lessons. It does not see the requests of a first visit. */
+export async function keepLessons(): Promise<void> {
+  try {
+    const { active } = await navigator.serviceWorker.ready;
+    if (active?.scriptURL === beside('./service-worker.js').href) active.postMessage('lessons');
+  } catch {
+    // Service workers are unavailable here.
+  }
+}

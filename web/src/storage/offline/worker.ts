@@ -6,12 +6,15 @@
 /** Put here by bundling/offline.mjs: the files of the set, and the hash of all that is in them. */
 declare const FILES: readonly string[];
 declare const VERSION: string;
+/** Cached only when the page asks for it. */
+declare const LESSON_FILES: readonly string[];
 
 /** Of a service worker's own scope, what is used here: the page's types know another one. */
 interface Scope {
   readonly registration: { readonly scope: string };
   addEventListener(type: 'install' | 'activate', listener: (event: { waitUntil(done: Promise<unknown>): void }) => void): void;
   addEventListener(type: 'fetch', listener: (event: { readonly request: Request; respondWith(answer: Promise<Response>): void }) => void): void;
+  addEventListener(type: 'message', listener: (event: { readonly data: unknown; waitUntil(done: Promise<unknown>): void }) => void): void;
   skipWaiting(): Promise<void>;
 }
 const scope = globalThis as unknown as Scope;
@@ -59,6 +62,9 @@ async function fixed(request: Request): Promise<Response> {
 
 scope.addEventListener('install', (event) => event.waitUntil(fill()));
 scope.addEventListener('activate', (event) => event.waitUntil(clear()));
+scope.addEventListener('message', (event) => {
+  if (event.data === 'lessons') event.waitUntil(Promise.allSettled(LESSON_FILES.map((name) => fixed(new Request(new URL(name, scope.registration.scope))))));
+});
 scope.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || !request.url.startsWith(scope.registration.scope)) return;

@@ -1,0 +1,76 @@
+// Puts the folder lessons/ into a build, or leaves all lesson code out of it.
+import { readFile, readdir } from 'node:fs/promises';
+import { existsSync } from 'node:fs';
+import { basename, dirname, join, relative } from 'node:path';
+import { web } from './settings.mjs';
+
+const LESSONS = join(web, '../lessons');
+const src = join(web, 'src');
+
+/** Matches a dynamic import of a relative path. */
+export const IMPORT = /(?<!typeof )\bimport\('(\.[^']+)'\)/g;
+/** The path within src/ of the module that the file `from` imports as `name`. */
+export const pathOf = (from, name) => relative(src, join(dirname(from), name)).replaceAll('\\', '/');
+
+const readJson = async (path) => JSON.parse(await readFile(path, 'utf8'));
+const mapValues = (object, map) => Object.fromEntries(Object.entries(object).map(([key, value]) => [key, map(value, key)]));
+
+/** Reads the lessons in the folders of `parent`: by name, the texts by language and the scenes by file name. */
+async function readLessons(parent) {
+  const lessons = {};
+  for (const name of existsSync(parent) ? (await readdir(parent)).sort() : []) {
+    const folder = join(parent, name);
+    if (!existsSync(join(folder, `${name}.lesson.md`))) continue;
+    const { texts, scenes } = (lessons[name] = { texts: {}, scenes: {} });
+    for (const file of (await readdir(folder)).sort()) {
+      const [isText, tag = 'en'] = /^[^.]+(?:\.([\w-]+))?\.lesson\.md$/.exec(file) ?? [];
+      if (isText) texts[tag] = await readFile(join(folder, file), 'utf8');
+      else if (file.endsWith('.json')) scenes[file] = JSON.stringify(await readJson(join(folder, file)));
+    }
+  }
+  return lessons;
+}
+
+/** The list of lessons needs only these two lines of each file, so it opens without the lesson module. */
+function summary({ texts }, name) {
+  const title = mapValues(texts, (text, tag) => {
+    const found = /^# +(.*\S)/m.exec(text);
+    if (!found) throw new Error(`The lesson ${name} (${tag}) has no title; expected a line that starts with "# ".`);
+    return found[1];
+  });
+  return { title, minutes: Number(/^minutes: *(\d+)/m.exec(texts.en)?.[1] ?? 1) };
+}
+
+/** The content of a placeholder in src/storage/lessons/. */
+async function contentOf(module) {
+  const all = { lesson: await readLessons(LESSONS), question: await readLessons(join(LESSONS, 'questions')) };
+  if (module === 'summaries') {
+    const [course, questionList] = await Promise.all(['course.json', 'questions.json'].map((file) => readJson(join(LESSONS, file))));
+    return { course, questionList, lessons: mapValues(all.lesson, summary), questions: mapValues(all.question, summary) };
+  }
+  const tag = module.slice('shipped-'.length);
+  return mapValues(all, (lessons) => mapValues(lessons, ({ texts, scenes }) => (tag === 'en' ? { text: texts.en, scenes } : texts[tag])));
+}
+
+/** Lessons become ordinary lazy modules, which every bundler and the classic script can load. */
+export const withLessons = {
+  name: 'with-lessons',
+  setup(plugin) {
+    plugin.onLoad({ filter: /[\\/]storage[\\/]lessons[\\/](summaries|shipped-[\w-]+)\.ts$/ }, async ({ path }) => ({
+      contents: `export default ${JSON.stringify(await contentOf(basename(path, '.ts')))};`,
+    }));
+  },
+};
+
+/** Replaces each dynamic import from a folder named lessons/ with a rejection that names the files that have them. */
+export const withoutLessons = {
+  name: 'without-lessons',
+  setup(plugin) {
+    plugin.onLoad({ filter: /[\\/]engine[\\/]has-lessons\.ts$/ }, () => ({ contents: 'export const HAS_LESSONS = false;' }));
+    plugin.onLoad({ filter: /[\\/]src[\\/].*\.ts$/ }, async ({ path }) => {
+      const source = await readFile(path, 'utf8');
+      const replaced = source.replace(IMPORT, (call, name) => (pathOf(path, name).includes('/lessons/') ? 'refuseLessons()' : call));
+      return replaced === source ? undefined : { contents: `${replaced}\nimport { refuseLessons } from ${JSON.stringify(join(src, 'build/without-lessons'))};\n`, loader: 'ts' };
+    });
+  },
+};

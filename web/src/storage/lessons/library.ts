@@ -1,0 +1,55 @@
+/** The shipped lessons and questions. Their list, their files and each translation are fetched separately, on first use. */
+
+import { refuse } from '../../engine/refusal';
+import { TEACHING } from '../../i18n/en/teaching';
+import summaries from './summaries';
+
+export type ShippedKind = 'lesson' | 'question';
+export type Shipped<T> = Readonly<Record<ShippedKind, Readonly<Record<string, T>>>>;
+
+/** A text by language tag. */
+export type Translated = Readonly<Record<string, string>> & { readonly en: string };
+
+export interface LessonSummary {
+  readonly title: Translated;
+  readonly minutes: number;
+}
+
+export interface Chapter {
+  readonly title: Translated;
+  readonly lessons: readonly string[];
+}
+
+export interface LessonIndex {
+  readonly course: { readonly tour: Chapter; readonly chapters: readonly Chapter[] };
+  readonly questionList: { readonly questions: readonly string[] };
+  readonly lessons: Readonly<Record<string, LessonSummary>>;
+  readonly questions: Readonly<Record<string, LessonSummary>>;
+}
+
+/** The files of one lesson. */
+export interface LessonSource {
+  readonly kind: ShippedKind | 'file';
+  /** The file name without `.lesson.md`. */
+  readonly name: string;
+  readonly text: string;
+  /** JSON texts by file name. */
+  readonly scenes: Readonly<Record<string, string>>;
+  /** The translations of a user's file, by language tag. */
+  readonly translations: Readonly<Record<string, string>>;
+}
+
+const TRANSLATIONS: Readonly<Record<string, () => Promise<{ default: Shipped<string> }>>> = { 'zh-Hans': () => import('./shipped-zh-Hans') };
+
+export const lessonIndex = (): Promise<LessonIndex> => Promise.resolve(summaries);
+
+export async function shippedLesson(kind: ShippedKind, name: string): Promise<LessonSource> {
+  const names = Object.keys(summaries[`${kind}s`]);
+  const files = names.includes(name) && (await import('./shipped-en')).default[kind][name];
+  if (!files) throw refuse(RangeError, TEACHING.unknown(kind, JSON.stringify(name.slice(0, 64)), names.join(', ')));
+  return { kind, name, ...files, translations: {} };
+}
+
+export async function translationOf({ kind, name, translations }: LessonSource, tag: string): Promise<string | undefined> {
+  return kind === 'file' ? translations[tag] : (await TRANSLATIONS[tag]?.())?.default[kind][name];
+}
