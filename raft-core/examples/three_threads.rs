@@ -17,7 +17,8 @@ const IDS: [ServerId; 3] = [ServerId(1), ServerId(2), ServerId(3)];
 const JOBS_PER_SYNC_MAX: usize = 1_000;
 
 /// A disk is a file with a line for each save: term, vote (0: none), where the log changes (0: nowhere), the term of the
-/// entries from there on, and these (empty: a no-op). A real one would have checksums, and begin anew with each snapshot.
+/// entries from there on, and these (empty: a no-op). A real one would have checksums, and after a snapshot would
+/// replace the file with the whole `Durable`. See "Building a service" in the crate documentation.
 fn open(path: &str) -> Result<(File, Durable), Failure> {
     let mut file = OpenOptions::new().read(true).append(true).create(true).open(path)?;
     let (mut bytes, mut durable) = (Vec::new(), Durable::default());
@@ -166,7 +167,7 @@ fn main() -> Result<(), Failure> {
         #[cfg(unix)]
         File::open(&directory)?.sync_all()?;
         println!("{id} starts in term {} with {} entries", durable.current_term, durable.log.len());
-        // Another seed in each life, or the server would repeat its draws.
+        // Every start needs a new seed: see `Options::seed`.
         let seed = UNIX_EPOCH.elapsed()?.as_nanos() as u64;
         let options = Options { seed, pre_vote: true, check_quorum: true, ..Options::default() };
         let server = Server::start(id, Configuration::of_voters(IDS)?, options, durable, Time::ZERO)?

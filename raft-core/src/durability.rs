@@ -59,7 +59,7 @@ impl Server {
         }
         let blindly = !self.follows(Rule::SnapshotEdgeChecked);
         let held = self.log.has(last_included);
-        #[cfg(feature = "mutations")]
+        #[cfg(feature = "rule-switches")]
         if blindly {
             self.log.compact_blindly(last_included);
         }

@@ -84,6 +84,9 @@ pub struct Save {
     /// Whom this server voted for in that term.
     pub voted_for: Option<ServerId>,
     /// A snapshot that takes the place of the one before and of the log up to its last entry. Comes before `log`.
+    ///
+    /// If the stored log has that entry (same index and term), keep the later entries: this save does not repeat them.
+    /// Otherwise discard the whole log. [`Durable::write`](crate::Durable::write) handles both cases.
     pub snapshot: Option<Snapshot>,
     /// The change to the log, if there is one.
     pub log: Option<LogWrite>,

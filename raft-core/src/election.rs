@@ -102,8 +102,8 @@ impl Server {
         match decision {
             Ok(()) => {
                 effects.emit(|| Event::PreVoteGranted { candidate, next_term, candidate_last, own_last });
-                if let Role::Follower { heard_at, .. } = &mut self.role
-                    && !self.options.follows(Rule::PreVoteIsNoContact)
+                if !self.follows(Rule::PreVoteIsNoContact)
+                    && let Role::Follower { heard_at, .. } = &mut self.role
                 {
                     *heard_at = now;
                 }

@@ -156,7 +156,8 @@ pub enum Rejected {
         /// Who claims to have sent it.
         from: ServerId,
     },
-    /// A snapshot or an entry with a configuration that no cluster can have.
+    /// A snapshot or an entry has no voters. A joining server also rejects [`Input::Compact`] this way until it has applied
+    /// a configuration or restored a snapshot.
     ConfigurationWithoutVoters,
     /// A snapshot's part that was never sent, or cannot be.
     AbsurdOffset {

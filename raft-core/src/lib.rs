@@ -16,6 +16,7 @@
 //! 10. [Driving a server](#10-driving-a-server)
 //! 11. [Message validation](#11-message-validation)
 //! 12. [Events and disabled rules](#12-events-and-disabled-rules)
+//! 13. [Building a service](#13-building-a-service)
 //!
 //! # 1. Purpose and guarantees
 //!
@@ -133,8 +134,11 @@
 //! - A read ends in [`Effect::ReadReady`] or [`Effect::ReadFailed`], at most the longest election timeout later.
 //! - A proposal succeeds when its index is applied with its own term. If [`Effect::LeadershipLost`] comes first, the outcome is
 //!   unknown: the index may later be applied with that term or another one, or be skipped by [`Effect::Restore`].
+//! - A membership change succeeds when the requested configuration is applied, and fails with [`Effect::ChangeAbandoned`].
+//!   If [`Effect::LeadershipLost`] comes first, the outcome is unknown.
+//! - A leadership transfer ends in [`Effect::LeadershipLost`], or without an effect after the longest election timeout.
 //!
-//! A proposal stays open while its leader neither commits nor steps down. Without [`Options::check_quorum`], a leader that is cut
+//! A proposal or change stays open while its leader neither commits nor steps down. Without [`Options::check_quorum`], a leader that is cut
 //! off stays in this state until the partition heals. With it, the leader steps down within twice the longest election timeout.
 //! A network that delivers heartbeats but drops the entries also keeps proposals open, so clients need a timeout of their own.
 //!
@@ -234,12 +238,8 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
-//! The caller must also:
-//!
-//! - make each save atomic, and complete saves in order;
-//! - restart a server with a new [`Options::seed`], or it repeats its random draws;
-//! - restore the state machine from [`Durable::snapshot`];
-//! - have clients number their commands, so that a retried command is applied once (P§8).
+//! Clients must number their commands, so that the state machine applies a retried command once (P§8).
+//! [Section 13](#13-building-a-service) lists the caller's other duties.
 //!
 //! `examples/three_threads.rs` runs servers with channels and files. Each has a disk thread that syncs many saves at once. It
 //! recovers from being killed at any moment.
@@ -253,8 +253,52 @@
 //! # 12. Events and disabled rules
 //!
 //! With [`Effects::observed`], every decision produces an [`Event`] with its reason, the values compared and the section. Each
-//! rule that an implementation could omit is a [`Rule`], named at the line that it governs. The feature `mutations` lets you
+//! rule that an implementation could omit is a [`Rule`], named at the line that it governs. The feature `rule-switches` lets you
 //! disable it to see the consequences. Without that feature, the switches add no machine code.
+//!
+//! # 13. Building a service
+//!
+//! ## Storage
+//!
+//! - Write each [`Save`] atomically and in order, for example as one record with a length and a checksum. One sync can cover many
+//!   saves. Report the last one with [`Input::Saved`], and release the messages whose `after` is at most that number.
+//! - `after` never names a save that you have already reported. Save numbers begin at 1 after each start.
+//! - Only messages wait for saves. Execute [`Effect::Apply`] and [`Effect::Restore`] at once, and answer the clients.
+//! - **A save with a snapshot does not repeat the entries after it.** To shorten the file, keep a [`Durable`] current with
+//!   [`Durable::write`]. Write all of it to a new file, sync that, rename it over the old one and sync the directory.
+//! - If a write or sync fails, stop the server without reporting the save.
+//!
+//! ## Restarts
+//!
+//! - Replay the saves with [`Durable::write`]. Cut off an incomplete last record, and sync the file before the server starts.
+//! - Pass [`Server::start`] the same configuration as at the first start, even after membership changes.
+//! - **Use a new [`Options::seed`] at every start.** Otherwise a delayed reply from before the restart can cause a stale read
+//!   on a follower. A [`ReadId`] only has to be unique among the server's open reads.
+//! - Restore the state machine from [`Durable::snapshot`]. All later committed entries are applied again. A state machine with
+//!   its own storage saves its last applied index and skips the entries up to it.
+//! - A server that lost its disk has lost its vote too. Replace it by a server with a new id, in a membership change.
+//!
+//! ## Compaction
+//!
+//! Each server decides for itself when to compact, for example every 10,000 entries. Execute all pending effects, then pass the
+//! state and [`Server::last_applied`] in [`Input::Compact`]. A joining server rejects this until it has applied a configuration
+//! or restored a snapshot; keep it running and try again later. The whole snapshot stays in memory.
+//!
+//! ## Network and clock
+//!
+//! - You map each [`ServerId`] to an address. To replicate an address, propose it as a command before you add the server.
+//! - Sending must not block the server. Drop a message if its connection is down or its queue is full; Raft recovers from loss.
+//! - A message carries at most [`Options::snapshot_chunk_bytes`] of a snapshot or [`Options::bytes_per_append_max`] of commands.
+//!   A single larger command is sent whole, so limit the size of commands before you propose them.
+//! - Take the time from a monotonic clock. Choose election timeouts well above a round trip plus a sync (P§5.6).
+//!
+//! ## Adding and removing servers
+//!
+//! 1. Start the new server with [`Configuration::unknown`] and an empty disk.
+//! 2. Pass the leader [`Input::Reconfigure`] with all members. [`Change::to_voters`] removes any learner that it does not list.
+//! 3. After [`Effect::ChangeAbandoned`] or [`Effect::LeadershipLost`], repeat the request at the current leader. A change is abandoned
+//!    if a catch-up round takes ten times the longest election timeout. The new server stays a learner and continues to catch up.
+//! 4. Stop a removed server yourself once the change is applied. It may never receive the entry that removes it.
 // `inline(always)` stands at functions that each entry passes through: a call costs as much as what some of them do. It is
 // measured by `instructions` in tests/bench. In the page's wasm size counts for more.
 #![no_std]
@@ -307,7 +351,7 @@ pub use log::{Command, Entries, Entry, Log, Payload};
 pub use message::{AppendOutcome, Body, Message, SnapshotOutcome, at_least_as_up_to_date};
 pub use options::{InvalidOptions, Options};
 pub use progress::{CatchUp, CatchingUp, Flow, LeaderState, Progress, Transfer};
-#[cfg(feature = "mutations")]
+#[cfg(feature = "rule-switches")]
 pub use rule::RuleSet;
 pub use rule::{Rule, Section};
 pub use server::{ElectionTimer, Role, Server, Votes};

@@ -626,7 +626,7 @@ impl Log {
     }
 
     /// As [`Self::compact`], but what stands behind stays whatever it stood behind: the rule that is broken here.
-    #[cfg(feature = "mutations")]
+    #[cfg(feature = "rule-switches")]
     pub(crate) fn compact_blindly(&mut self, base: EntryId) {
         if let Some(term) = self.term_at(base.index) {
             self.compact(EntryId { index: base.index, term });

@@ -138,17 +138,17 @@ impl Server {
     pub(crate) fn keep_progress_of_members(&mut self) {
         let own = self.id;
         let next_index = self.log.last_index().next();
-        #[cfg(feature = "mutations")]
-        let (remembered, remembers) = (self.remembered.clone(), !self.options.follows(Rule::ProgressFreshOnReAdding));
+        #[cfg(feature = "rule-switches")]
+        let (remembered, remembers) = (self.remembered.clone(), !self.follows(Rule::ProgressFreshOnReAdding));
         let members = self.configuration.members();
         let Some(leading) = self.leading_mut() else { return };
         let known = core::mem::take(&mut leading.followers);
-        #[cfg(feature = "mutations")]
+        #[cfg(feature = "rule-switches")]
         let gone = known.iter().filter(|follower| remembers && !members.contains(&follower.id)).cloned();
-        #[cfg(feature = "mutations")]
+        #[cfg(feature = "rule-switches")]
         let gone: Vec<Progress> = gone.collect();
         let fresh = |id| {
-            #[cfg(feature = "mutations")]
+            #[cfg(feature = "rule-switches")]
             if let Some(old) = remembered.iter().find(|old| old.id == id) {
                 let mut progress = Progress::fresh(id, next_index);
                 progress.match_index = old.match_index;
@@ -158,7 +158,7 @@ impl Server {
         };
         let progress = |&id: &ServerId| known.iter().find(|known| known.id == id).cloned().unwrap_or_else(|| fresh(id));
         leading.followers = members.iter().filter(|&&id| id != own).map(progress).collect();
-        #[cfg(feature = "mutations")]
+        #[cfg(feature = "rule-switches")]
         self.remembered.extend(gone);
     }
 

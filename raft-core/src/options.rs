@@ -2,8 +2,6 @@
 
 use core::fmt;
 
-use crate::Rule;
-
 /// What can be chosen for a server. All times are in microseconds.
 ///
 /// The defaults follow the paper. A service should enable [`pre_vote`](Self::pre_vote) and
@@ -47,9 +45,11 @@ pub struct Options {
     pub lease_reads: bool,
     /// By how many parts per million one server's clock may run faster than another's: what leases rest on.
     pub clock_drift_ppm_max: u64,
-    /// Where the server's random draws come from. A restarted server needs another seed, or it repeats itself.
+    /// The source of election timeouts and of the ids of forwarded reads. Use a new seed at every start: with a repeated
+    /// id, a delayed reply can cause a stale read.
     pub seed: u64,
-    /// The rules that this server does not follow.
+    /// The disabled rules. Only the deprecated feature `mutations` adds this field; prefer
+    /// `Server::with_disabled_rules`.
     #[cfg(feature = "mutations")]
     pub broken: crate::RuleSet,
 }
@@ -103,19 +103,6 @@ impl core::error::Error for InvalidOptions {}
 impl Options {
     /// The longest time that can be chosen: an hour.
     pub const TIME_US_MAX: u64 = 3_600_000_000;
-
-    /// Whether a server with these options follows a rule: always, unless it was started without.
-    #[cfg(feature = "mutations")]
-    pub(crate) const fn follows(&self, rule: Rule) -> bool {
-        !self.broken.contains(rule)
-    }
-
-    /// Whether a server with these options follows a rule: always.
-    #[cfg(not(feature = "mutations"))]
-    #[allow(clippy::unused_self)] // The feature `mutations` gives it something to look at.
-    pub(crate) const fn follows(&self, _rule: Rule) -> bool {
-        true
-    }
 
     /// Whether every option is in its range.
     ///

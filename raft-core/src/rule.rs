@@ -21,7 +21,7 @@ impl serde::Serialize for Section {
 
 macro_rules! rules {
     ($($(#[$doc:meta])* $rule:ident = $name:literal, $section:literal, $guards:literal;)*) => {
-        /// A rule that can be switched off with the feature `mutations`, to see what it guards against.
+        /// A rule that can be switched off with the feature `rule-switches`, to see what it guards against.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
         pub enum Rule {
             $($(#[$doc])* $rule,)*
@@ -223,11 +223,11 @@ impl<'de> serde::Deserialize<'de> for Rule {
 }
 
 /// A set of rules.
-#[cfg(feature = "mutations")]
+#[cfg(feature = "rule-switches")]
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 pub struct RuleSet(u64);
 
-#[cfg(feature = "mutations")]
+#[cfg(feature = "rule-switches")]
 impl RuleSet {
     /// Whether the set holds this rule.
     #[must_use]
@@ -236,7 +236,7 @@ impl RuleSet {
     }
 }
 
-#[cfg(feature = "mutations")]
+#[cfg(feature = "rule-switches")]
 impl FromIterator<Rule> for RuleSet {
     fn from_iter<I: IntoIterator<Item = Rule>>(rules: I) -> Self {
         Self(rules.into_iter().fold(0, |set, rule| set | 1 << rule as u64))

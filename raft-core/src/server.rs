@@ -6,7 +6,7 @@ use alloc::vec::Vec;
 use crate::configuration::Configurations;
 use crate::pending::{Arriving, Forwarded, Saves};
 use crate::progress::LeaderState;
-#[cfg(feature = "mutations")]
+#[cfg(feature = "rule-switches")]
 use crate::progress::Progress;
 use crate::random::{draw_on, scaled};
 use crate::types::Unhashed;
@@ -67,6 +67,9 @@ pub struct ElectionTimer {
 pub struct Server {
     pub(crate) id: ServerId,
     pub(crate) options: Options,
+    /// With `mutations`, this is the last field of `options`. It must follow them directly to give the same fingerprints.
+    #[cfg(all(feature = "rule-switches", not(feature = "mutations")))]
+    pub(crate) disabled_rules: crate::RuleSet,
     pub(crate) limits: Unhashed<Limits>,
 
     // Figure 2, persistent.
@@ -104,7 +107,7 @@ pub struct Server {
     /// How many numbers were given to such reads in this life.
     pub(crate) contexts_used: u64,
     /// What broken rules remember of other servers' logs.
-    #[cfg(feature = "mutations")]
+    #[cfg(feature = "rule-switches")]
     pub(crate) remembered: Vec<Progress>,
 }
 
@@ -219,9 +222,26 @@ impl Server {
         }
     }
 
-    /// Whether this server follows a rule.
+    /// The rules that [`with_disabled_rules`](Self::with_disabled_rules) has disabled.
+    #[cfg(feature = "rule-switches")]
+    #[must_use]
+    pub const fn disabled_rules(&self) -> crate::RuleSet {
+        #[cfg(feature = "mutations")]
+        return self.options.broken;
+        #[cfg(not(feature = "mutations"))]
+        self.disabled_rules
+    }
+
+    /// Whether a rule is enabled.
+    #[cfg(feature = "rule-switches")]
     pub(crate) const fn follows(&self, rule: Rule) -> bool {
-        self.options.follows(rule)
+        !self.disabled_rules().contains(rule)
+    }
+
+    /// Without the switches, every rule is enabled.
+    #[cfg(not(feature = "rule-switches"))]
+    pub(crate) const fn follows(&self, _rule: Rule) -> bool {
+        true
     }
 
     pub(crate) const fn leading(&self) -> Option<&LeaderState> {

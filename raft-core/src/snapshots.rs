@@ -240,7 +240,7 @@ impl Server {
         let keep_upto = if held { last_included.index } else { Index::LIMIT };
         self.configurations.rest_on(configuration.clone(), keep_upto);
         self.snapshot = Some(Snapshot { configuration, ..snapshot.clone() });
-        #[cfg(feature = "mutations")]
+        #[cfg(feature = "rule-switches")]
         if last_included.index < self.log.base().index {
             // Only with a broken rule: back to an older state.
             self.log = Log::after(EntryId::START);

@@ -76,6 +76,17 @@ impl Server {
         Ok(server)
     }
 
+    /// The second half of [`start_as`](Self::start_as), for a server that has just been started
+    /// [`with_disabled_rules`](Self::with_disabled_rules). The rules decide which states are valid.
+    ///
+    /// # Errors
+    /// When the state contradicts the server's disk or configuration.
+    #[cfg(feature = "rule-switches")]
+    pub fn with_start_state(mut self, state: StartState, now: Time) -> Result<Self, InvalidStart> {
+        self.stand(state, now).map_err(InvalidStart::Standing)?;
+        Ok(self)
+    }
+
     fn stand(&mut self, StartState { commit_index, role }: StartState, now: Time) -> Result<(), InvalidStartState> {
         let (at_least, at_most) = (self.commit_index, self.log.last_index());
         if commit_index < at_least || commit_index > at_most {

@@ -20,7 +20,8 @@ impl Server {
     /// A server as it starts, for the first time (`Durable::default()`) or again from what its disk holds.
     ///
     /// `configuration` is what the log begins with: the members on whom all agreed before the first entry, or
-    /// [`Configuration::unknown`] for a server that is to be added to a cluster. What the disk holds comes before it.
+    /// [`Configuration::unknown`] for a server that is to be added to a cluster. Pass the same value at every restart;
+    /// a configuration in `durable` overrides it.
     ///
     /// # Errors
     /// When an option is out of range or the log is one that no server can have.
@@ -45,6 +46,8 @@ impl Server {
         let mut server = Self {
             id,
             options,
+            #[cfg(all(feature = "rule-switches", not(feature = "mutations")))]
+            disabled_rules: crate::RuleSet::default(),
             limits: Unhashed(Limits::PAPER),
             tail: Unhashed::default(),
             current_term,
@@ -65,7 +68,7 @@ impl Server {
             arriving: None,
             forwarded: Vec::new(),
             contexts_used: 0,
-            #[cfg(feature = "mutations")]
+            #[cfg(feature = "rule-switches")]
             remembered: Vec::new(),
         };
         server.find_configuration_in_force();
@@ -79,10 +82,24 @@ impl Server {
         self
     }
 
+    /// Disables exactly these rules on this server, for teaching and tests. Call it directly after [`start`](Self::start).
+    #[cfg(feature = "rule-switches")]
+    #[must_use]
+    pub fn with_disabled_rules(mut self, rules: crate::RuleSet) -> Self {
+        #[cfg(feature = "mutations")]
+        let disabled = &mut self.options.broken;
+        #[cfg(not(feature = "mutations"))]
+        let disabled = &mut self.disabled_rules;
+        *disabled = rules;
+        self.find_configuration_in_force();
+        self
+    }
+
     /// Hands the server an input at this moment of its own clock, and appends to `effects` what it wants done.
     ///
     /// For proposals and changes of members the answer is where the first entry stands in the log that was appended for
     /// it, if one was; it is committed only when it comes back in an [`Effect::Apply`] with the same index and term.
+    /// A membership change can need further entries: see [`Input::Reconfigure`].
     ///
     /// # Errors
     /// When the input is refused. Nothing has changed then, and nothing was added to `effects`.
@@ -293,7 +310,7 @@ impl Server {
         if let Some(leading) = led {
             effects.push(Effect::LeadershipLost { uncertain_from: self.commit_index.next(), last: self.log.last() });
             self.fail_reads(leading.reads, effects);
-            #[cfg(feature = "mutations")]
+            #[cfg(feature = "rule-switches")]
             if !self.follows(Rule::MatchStartsAtZero) {
                 self.remembered = leading.followers;
             }

@@ -1,4 +1,4 @@
-//! What the feature `mutations` adds is not there without it.
+//! Without the feature `rule-switches`, the rule checks leave no machine code.
 
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -37,7 +37,7 @@ fn always_followed(source: String) -> String {
     let mut answered = String::new();
     let mut rest = source.as_str();
     while let Some(at) = rest.find("follows(Rule::") {
-        let before = rest[..at].trim_end_matches("options.").trim_end_matches("self.");
+        let before = rest[..at].trim_end_matches("self.");
         let end = at + rest[at..].find(')').expect("the question ends") + 1;
         answered += before;
         answered += &format!("{:1$}", "true", end - before.len());
@@ -54,5 +54,5 @@ fn without_mutations_the_machine_code_is_that_of_a_server_that_never_asks_for_a_
     let code = machine_code(&as_it_is, &[]);
     // Not assert_eq: nobody wants to read them.
     assert!(code == machine_code(&asks_nothing, &[]), "something of the rules is left");
-    assert!(code != machine_code(&as_it_is, &["--cfg=feature=\"mutations\""]), "with the feature they are there");
+    assert!(code != machine_code(&as_it_is, &["--cfg=feature=\"rule-switches\""]), "with the feature they are there");
 }

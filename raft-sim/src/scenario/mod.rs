@@ -413,8 +413,11 @@ impl WorldOptions {
             lease_reads: self.lease_reads,
             clock_drift_ppm_max: self.clock_drift_ppm_max.into(),
             seed,
-            broken: self.rules_off.iter().copied().collect::<RuleSet>(),
             ..Options::default()
         }
+    }
+
+    pub(crate) fn disabled_rules(&self) -> RuleSet {
+        self.rules_off.iter().copied().collect()
     }
 }
