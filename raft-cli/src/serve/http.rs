@@ -5,12 +5,12 @@ use std::path::{Path, PathBuf};
 
 /// The page's own headers, as a host should send them. lit names its Trusted Types policy `lit-html`; workers, and the classic
 /// script in frames without an origin, are started by two of the page's own; wasm needs
-/// `'wasm-unsafe-eval'`; anyone may frame the page, since teachers put it into their notes.
+/// `'wasm-unsafe-eval'`. There is no `frame-ancestors`: even `*` blocks notes opened from disk and frames without an origin.
 const SECURITY_HEADERS: [(&str, &str); 4] = [
     (
         "Content-Security-Policy",
         "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data: blob:; \
-         connect-src 'self'; font-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors *; \
+         connect-src 'self'; font-src 'self'; base-uri 'none'; form-action 'none'; \
          require-trusted-types-for 'script'; trusted-types lit-html raft-playground-worker raft-playground-classic",
     ),
     ("X-Content-Type-Options", "nosniff"),
@@ -295,7 +295,7 @@ mod tests {
             assert!(head.contains("\r\nCache-Control: no-cache\r\n"), "{head}");
             let expected = "\r\nContent-Security-Policy: default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
                 style-src 'self'; img-src 'self' data: blob:; connect-src 'self'; font-src 'self'; base-uri 'none'; \
-                form-action 'none'; frame-ancestors *; require-trusted-types-for 'script'; \
+                form-action 'none'; require-trusted-types-for 'script'; \
                 trusted-types lit-html raft-playground-worker raft-playground-classic\r\n";
             assert!(head.contains(expected), "{head}");
         }
