@@ -36,6 +36,9 @@ pub(crate) const WRONG_LEADER: u64 = 35;
 pub(crate) const WALL: u64 = 36;
 /// What a search does next, with its epoch, run and step.
 pub(crate) const EXPLORE: u64 = 37;
+/// The time at which the leader crashes in the timeout laboratory.
+#[cfg(feature = "lesson")]
+pub(crate) const LABORATORY_CRASH: u64 = 38;
 
 /// Added to the purpose for the copy of a doubled message.
 pub(crate) const OF_A_COPY: u64 = 1 << 32;
