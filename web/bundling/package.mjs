@@ -6,6 +6,7 @@ import { web } from './settings.mjs';
 
 /** All pieces of the classic script, for tools that put one behind the other. */
 const WHOLE = 'raft-playground.pieces.js';
+const TYPES = 'raft-playground.d.ts';
 
 /** What the package is, beside what web/package.json says of its name, version and license. */
 const manifest = (wasm) => ({
@@ -42,7 +43,8 @@ import 'raft-playground'; // an ES module; its WebAssembly is fetched when the e
 <raft-playground scenario="figure-8" style="height: 40rem"></raft-playground>
 \`\`\`
 
-Bundlers that support \`new URL('./name', import.meta.url)\`, such as Vite and webpack 5, copy the WebAssembly automatically.
+Bundlers that support \`new URL('./name', import.meta.url)\`, such as Vite, Next.js and webpack 5, copy the WebAssembly automatically.
+Types for React's JSX are included.
 For other bundlers, import the self-contained \`raft-playground/iife\`. Without a bundler, copy this folder next to your page:
 
 \`\`\`html
@@ -56,6 +58,7 @@ For other bundlers, import the self-contained \`raft-playground/iife\`. Without 
 | \`raft-playground/widget\` | module for anywidget |
 | \`embed.html\` | page for frames |
 | \`raft-playground.html\` | the whole page as one file |
+| \`raft-playground.lessons.iife.js\`, \`raft-playground.lessons.html\`, \`raft-playground.lessons.widget.js\` | lessons for the classic script; the single file and the widget with lessons |
 
 \`raft-playground.d.ts\` documents attributes, methods and events. Their names change only with a major version. This is version ${version}.
 
@@ -63,12 +66,13 @@ MIT or Apache 2.0, at your option.
 `;
 
 /** A name in a script, of a file that the script fetches, becomes an address that tools understand. */
-function addressed(script, fetched, counts) {
-  return script.replace(/"\.\/([\w.-]+)"/g, (text, name) => {
+function addressed(script, fetched, named) {
+  const rewritten = script.replace(/"\.\/([\w.-]+)"/g, (text, name) => {
     if (!fetched.has(name)) return text;
-    counts.set(name, (counts.get(name) ?? 0) + 1);
-    return `new URL(${text},import.meta.url)`;
+    named.add(name);
+    return ` assetUrl(new URL(${text},import.meta.url))`;
   });
+  return rewritten === script ? script : `import{assetUrl}from"./asset-url.js";${rewritten}`;
 }
 
 /** Makes the folder that `npm pack` packs; returns the package's name and version. */
@@ -76,11 +80,11 @@ export async function makePackage(dist, folder) {
   const { name, version, license } = JSON.parse(await readFile(join(web, 'package.json'), 'utf8'));
   // Go's compiler is many times the size of the rest.
   const names = (await readdir(dist)).filter((file) => file !== 'go' && !file.endsWith('.map')).sort();
-  const fetched = new Set(names.filter((file) => /\.(wasm|json)$|^worker-/.test(file)));
+  const fetched = new Set(names.filter((file) => /\.(wasm|json)$|^worker-|^raft-playground\.html$/.test(file)));
   const wasm = names.find((file) => /^raft_wasm_bg-.*\.wasm$/.test(file));
   if (!wasm) throw new Error(`${dist} holds no raft_wasm_bg-*.wasm. \`cargo xtask build\` makes it.`);
   await mkdir(folder, { recursive: true });
-  const counts = new Map();
+  const named = new Set();
   for (const file of names) {
     const [from, to] = [join(dist, file), join(folder, file)];
     if (!file.endsWith('.js')) {
@@ -89,13 +93,15 @@ export async function makePackage(dist, folder) {
     }
     // Maps of the sources are for those who work on them: they weigh more than all else.
     const script = (await readFile(from, 'utf8')).replace(/\n\/\/# sourceMappingURL=.*\s*$/, '\n');
-    const isModule = !/^(embed|service-worker|raft-playground\.((.+\.)?iife|widget)|worker-.*)\.js$/.test(file);
-    await writeFile(to, isModule ? addressed(script, fetched, counts) : script);
+    const isModule = !/^(embed|service-worker|raft-playground\.(.+\.)?(iife|widget)|worker-.*)\.js$/.test(file);
+    await writeFile(to, isModule ? addressed(script, fetched, named) : script);
   }
-  const wrong = [...fetched].filter((file) => counts.get(file) !== 1);
-  if (wrong.length > 0) throw new Error(`Expected each to be named once in the scripts of ${dist}, for bundlers to find: ${wrong.join(', ')}`);
+  const wrong = [...fetched].filter((file) => !named.has(file));
+  if (wrong.length > 0) throw new Error(`Expected each to be named in the scripts of ${dist}, for bundlers to find: ${wrong.join(', ')}`);
   const root = join(web, '..');
   for (const file of ['LICENSE-APACHE', 'LICENSE-MIT']) await copyFile(join(root, file), join(folder, file));
+  for (const file of ['asset-url.js', 'react.d.ts']) await copyFile(join(web, 'bundling/package', file), join(folder, file));
+  await writeFile(join(folder, TYPES), `/// <reference path="./react.d.ts" />\n${await readFile(join(dist, TYPES), 'utf8')}`);
   // The first one first: it is what shows an element.
   const pieces = names.filter((file) => /^raft-playground\.(.+\.)?iife\.js$/.test(file)).sort((a, b) => a.length - b.length);
   await writeFile(join(folder, WHOLE), pieces.map((file) => `import './${file}';\n`).join(''));

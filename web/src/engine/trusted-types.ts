@@ -8,9 +8,10 @@ interface Policy {
 
 let policy: Policy | undefined;
 
-/** Whatever does not lie beside this script is none of its own. */
+/** Accepts files beside this script, and those that a bundler has moved (bundling/package/asset-url.js). */
 function own(address: string): string {
-  if (address.startsWith(beside('./').href)) return address;
+  const bundled = Reflect.get(globalThis, Symbol.for('raft-playground.assets')) as ReadonlySet<string> | undefined;
+  if (bundled?.has(address) || address.startsWith(beside('./').href)) return address;
   throw new TypeError(address);
 }
 
