@@ -18,6 +18,7 @@ import { WORDS } from '../i18n/format';
 import { adopt } from '../ui/adopt-styles';
 import { Lazy } from '../ui/lazy';
 import type { UiController } from '../controller/ui-controller';
+import { ShareHtml } from './share-html';
 
 const storage = (): Storage => localStorage;
 
@@ -26,12 +27,14 @@ export class Share {
   private runs: Kept[] | null = null;
   private hash = '';
   private readonly exports: Lazy<Exports>;
+  private readonly notesHtml: ShareHtml;
 
   constructor(
     private readonly ui: UiController,
     diagram: () => Sight | undefined,
   ) {
     adopt(ui.renderRoot, styles);
+    this.notesHtml = new ShareHtml(ui);
     this.exports = new Lazy(
       async () => new (await import('../export/exports')).Exports(ui, diagram),
       () => ui.invalidate(),
@@ -59,6 +62,7 @@ export class Share {
       <p id="about-link" class=${fits ? 'quiet' : 'too-long'}>
         ${hasAddress ? (fits ? SHARE.linkTells(this.hash.length) : SHARE.tooLong(this.hash.length, LINK_CHARACTERS_MAX)) : SHARE.notHere}
       </p>
+      ${this.notesHtml.render()}
       <button type="button" data-part="save" aria-describedby="about-save" @click=${(event: Event) => (ui.attempt(() => this.save()), close(event))}>${SHARE.save}</button>
       <p id="about-save" class="quiet">${SHARE.saveTells}</p>
       <button type="button" data-part="save-page" aria-describedby="about-page" @click=${(event: Event) => (ui.attempt(() => this.savePage()), close(event))}>${SHARE.page}</button>
@@ -210,6 +214,7 @@ export class Share {
   /** The sheet is no longer to be seen: the next time it shows what is so then. */
   forget(): void {
     this.runs = null;
+    this.notesHtml.reset();
   }
 
   private closed(): void {

@@ -6,6 +6,8 @@ import { type Link, toText } from './format-link';
 
 /** A longer link is cut off somewhere on its way. */
 export const LINK_CHARACTERS_MAX = 8_000;
+/** The limit in the attribute `scenario`, which no mail program or chat cuts short. */
+export const ATTRIBUTE_CHARACTERS_MAX = 400_000;
 
 /** Why an address holds no run. */
 export class BadLink extends Error {
