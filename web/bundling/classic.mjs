@@ -12,6 +12,7 @@ import { packed, packedQuickly, smaller } from './minify.mjs';
 export const inside = (pkg) => ({
   name: 'inside',
   setup(plugin) {
+    plugin.onLoad({ filter: /[\\/]print[\\/]assets\.ts$/ }, () => ({ contents: "export * from './inline-assets';", loader: 'ts' }));
     // Running Go needs the site's folder go/.
     plugin.onLoad({ filter: /[\\/]own-raft[\\/]open\.ts$/ }, () => ({ contents: "export * from './unavailable';", loader: 'ts' }));
     plugin.onLoad({ filter: /[\\/]src[\\/]engine[\\/]wasm-url\.ts$/ }, async ({ path }) => ({

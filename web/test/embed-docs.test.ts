@@ -44,8 +44,8 @@ test('a range has a first and a last moment, of which one may be open', () => {
   assert.deepEqual(readRange('100 2500.5'), { firstUs: 100_000, lastUs: 2_500_500 });
   assert.deepEqual(readRange(' *  7 '), { firstUs: 0, lastUs: 7_000 });
   assert.deepEqual(readRange('7 *'), { firstUs: 7_000, lastUs: Infinity });
-  assert.deepEqual(readRange(null), { firstUs: 0, lastUs: Infinity });
-  for (const bad of ['', '5', '5 6 7', '7 5', '-1 5', 'a b', '0 1e9']) assert.throws(() => readRange(bad), /range is /, bad);
+  for (const none of [null, '', ' ']) assert.deepEqual(readRange(none), { firstUs: 0, lastUs: Infinity });
+  for (const bad of ['5', '5 6 7', '7 5', '-1 5', 'a b', '0 1e9']) assert.throws(() => readRange(bad), /range is /, bad);
 });
 
 test('what stops time is named', () => {

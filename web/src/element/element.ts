@@ -35,6 +35,7 @@ export class RaftPlaygroundElement extends PublicApi {
   /** Whether the run has begun as its attributes say: from then on a change of one is a change of the run. */
   private begins = false;
   private settings: Promise<PlaybackAttributes> | undefined;
+  private loadedSettings: PlaybackAttributes | undefined;
   private unsubscribeLanguage: (() => void) | undefined;
   private readonly shell = new Shell(this.ui);
   private readonly language = new ElementLanguage(this.ui, this.shell);
@@ -42,10 +43,11 @@ export class RaftPlaygroundElement extends PublicApi {
     this.requestUpdate();
     this.performUpdate();
   });
-  /** A reader who never comes near pays for nothing. */
+  /** The engine is loaded only for a reader who scrolls near, or prints. */
   private readonly near = new IntersectionObserver(
     (entries) => {
       if (entries.some((entry) => entry.isIntersecting)) this.start();
+      else void import('./print-unstarted').then((part) => part.preparePrint(this.ui, this.shell.paper)).catch(this.shell.parts.reportIfBug);
     },
     { rootMargin: '100%' },
   );
@@ -125,10 +127,11 @@ export class RaftPlaygroundElement extends PublicApi {
     } else if (name === 'loading') {
       if (value === 'eager' && this.isConnected) this.start();
     } else if (name === 'speed') {
-      if (this.ui.live && value !== null) this.ui.attempt(() => (this.speed = Number(value)));
+      if (this.ui.live && value) this.ui.attempt(() => (this.speed = Number(value)));
     } else if (name === 'controls' || name === 'captions' || name === 'poster') this.ui.invalidate();
     else if (this.begins) {
       this.ui.failed = '';
+      this.loadedSettings?.applyBounds();
       void this.playbackAttributes().then((settings) => settings.changed(name), (error: unknown) => this.ui.fail(error));
     }
   }
@@ -179,18 +182,20 @@ export class RaftPlaygroundElement extends PublicApi {
 
   /** What attributes say beside servers and seed is read by a part of its own: most elements have none. */
   protected playbackAttributes(): Promise<PlaybackAttributes> {
-    return (this.settings ??= import('./playback-attributes').then(({ PlaybackAttributes }) => new PlaybackAttributes(this.ui)));
+    return (this.settings ??= import('./playback-attributes').then(({ PlaybackAttributes }) => (this.loadedSettings = new PlaybackAttributes(this.ui))));
   }
 
   private async load(): Promise<void> {
     this.asked = true;
     try {
-      const set = this.readonly || SETTINGS.some((name) => this.getAttribute(name)) ? this.playbackAttributes() : undefined;
+      const settings = (): Promise<PlaybackAttributes> | undefined => (this.readonly || SETTINGS.some((name) => this.getAttribute(name)) ? this.playbackAttributes() : undefined);
+      // Fetched in parallel with the engine, and checked again afterwards: frameworks set attributes in the meantime.
+      void settings();
       const open = await loadEngine();
       await this.updateComplete;
       if (this.ui.disposed) return;
       this.begin(open);
-      await (await set)?.begin();
+      await (await settings())?.begin();
       this.begins = true;
       this.resolveReady();
       this.ui.emitDomEvent('ready', { time_ms: this.time });
@@ -212,8 +217,7 @@ export class RaftPlaygroundElement extends PublicApi {
     const session = new Session(open, start, new SessionListener(this.ui, this.shell));
     this.ui.recordStart(start);
     tellOptions(this, this.ui.options);
-    const speed = this.getAttribute('speed');
-    session.player.speed = speed === null ? this.speed : Number(speed);
+    session.player.speed = Number(this.getAttribute('speed') || this.speed);
     session.look();
     this.ui.live = session;
   }

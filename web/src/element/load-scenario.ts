@@ -4,14 +4,14 @@ import type { Scenario } from '../engine/types';
 import { isExpected, messageOf } from '../ui/errors';
 import { arrive, scenarioOf } from '../storage/open-link';
 import { isScenario, readScenario } from '../storage/file';
-import { readFragment } from '../storage/parse-link';
+import { ATTRIBUTE_CHARACTERS_MAX, readFragment } from '../storage/parse-link';
 import { fetchScenes } from '../storage/scenes';
 import { EMBED } from '../i18n/en/embed';
 import { refuse } from '../engine/refusal';
 import type { UiController } from '../controller/ui-controller';
 
-/** A file with one run in it holds a run of any length that the door reads; an address could not. */
-const CHARACTERS_MAX = 400_000;
+/** Whether a value of `scenario` is a link fragment rather than the name of a scene. */
+export const isLink = (scenario: string): boolean => /^#?[rtn]=/.test(scenario);
 
 /** Adds context to an expected error. A bug passes through with its stack. */
 const explained = (error: unknown, text: (why: string) => string): unknown => (isExpected(error) ? refuse(Error, text(messageOf(error))) : error);
@@ -21,8 +21,8 @@ export async function start(ui: UiController): Promise<void> {
   const [src, scenario] = ['src', 'scenario'].map((name) => ui.element.getAttribute(name) ?? null);
   if (src && scenario) throw refuse(TypeError, EMBED.twoBeginnings);
   if (src) await openFile(ui, src);
-  else if (scenario && /^#?[rtn]=/.test(scenario)) await openLink(ui, scenario);
-  else if (scenario) ui.open(await scene(scenario));
+  else if (scenario && isLink(scenario)) await openLink(ui, scenario);
+  else if (scenario) ui.open(sceneOf(await fetchScenes(), scenario));
 }
 
 async function openFile(ui: UiController, src: string): Promise<void> {
@@ -42,7 +42,7 @@ export async function openLink(ui: UiController, text: string): Promise<void> {
   const { live } = ui;
   if (!live) return;
   try {
-    const link = readFragment(text.startsWith('#') ? text : `#${text}`, CHARACTERS_MAX);
+    const link = readFragment(text.startsWith('#') ? text : `#${text}`, ATTRIBUTE_CHARACTERS_MAX);
     if (!link) return;
     ui.open(scenarioOf(live, link));
     await arrive(live, link, { tell: () => undefined, invalidate: () => ui.invalidate() });
@@ -51,8 +51,7 @@ export async function openLink(ui: UiController, text: string): Promise<void> {
   }
 }
 
-async function scene(name: string): Promise<Scenario> {
-  const scenes = await fetchScenes();
+export function sceneOf(scenes: Readonly<Record<string, Scenario>>, name: string): Scenario {
   const found = Object.hasOwn(scenes, name) ? scenes[name] : undefined;
   if (!found) throw refuse(RangeError, EMBED.noScene(JSON.stringify(name.slice(0, 64)), Object.keys(scenes).join(', ')));
   // As from the list of scenes: what a scene does not say is as it is for all of them.

@@ -7,6 +7,7 @@ import { refuse } from '../engine/refusal';
 import type { Session } from '../engine/session';
 import { SPEED } from '../engine/player';
 import type { PlaygroundState } from '../raft-playground';
+import { isExpected } from '../ui/errors';
 import { openLink, start } from './load-scenario';
 import { scenarioFromAttributes } from './scenario-from-attributes';
 import type { UiController } from '../controller/ui-controller';
@@ -15,14 +16,14 @@ const MS_MAX = 3_600_000;
 const PAUSES: Readonly<Record<string, number>> = { election: FLAG.leader, commit: FLAG.commit, violation: FLAG.violation };
 
 function milliseconds(name: string, text: string): number {
-  const ms = text.trim() === '' ? NaN : Number(text);
+  const ms = Number(text);
   if (!(ms >= 0 && ms <= MS_MAX)) throw refuse(RangeError, EMBED.milliseconds(name, JSON.stringify(text.slice(0, 24)), MS_MAX));
   return Math.round(ms * 1_000);
 }
 
 /** `"0 5000"`: the first and the last moment, of which either may be left open as `*`. In microseconds. */
 export function readRange(text: string | null): { readonly firstUs: number; readonly lastUs: number } {
-  if (text === null) return { firstUs: 0, lastUs: Infinity };
+  if (!text?.trim()) return { firstUs: 0, lastUs: Infinity };
   const [first = '', last = '', ...more] = text.trim().split(/\s+/);
   if (last === '' || more.length > 0) throw refuse(RangeError, EMBED.range(JSON.stringify(text.slice(0, 48))));
   const firstUs = first === '*' ? 0 : milliseconds('range', first);
@@ -30,6 +31,9 @@ export function readRange(text: string | null): { readonly firstUs: number; read
   if (firstUs > lastUs) throw refuse(RangeError, EMBED.range(JSON.stringify(text.slice(0, 48))));
   return { firstUs, lastUs };
 }
+
+/** The moment of `start-at` in microseconds, if it is set. */
+export const readStart = (text: string | null): number | undefined => (text?.trim() ? milliseconds('start-at', text) : undefined);
 
 /** `"election commit"`: what stops time, as FLAG bits. */
 export function readPauses(text: string | null): number {
@@ -45,6 +49,8 @@ export function readPauses(text: string | null): number {
 export class PlaybackAttributes {
   /** What has been asked for so far: of several changes the last one counts, however long each takes. */
   private turn: Promise<void> = Promise.resolve();
+  /** The number of unfinished changes. `readonly` waits for them, because it would refuse the run that they open. */
+  private pending = 0;
 
   constructor(private readonly ui: UiController) {}
 
@@ -55,16 +61,25 @@ export class PlaybackAttributes {
     await start(ui);
     const live = ui.running();
     Object.assign(live.bounds, { readonly: false }, bounds);
-    const at = ui.element.getAttribute('start-at');
     // A link stands at a moment already.
-    const us = at === null ? live.cluster.timeUs : milliseconds('start-at', at);
+    const us = readStart(ui.element.getAttribute('start-at')) ?? live.cluster.timeUs;
     this.goTo(live.within(us));
     ui.invalidate();
   }
 
+  /** Applies `range`, `pause-on` and `readonly` at once, for methods called in the same tick. `changed` reports invalid values. */
+  applyBounds(): void {
+    try {
+      if (this.pending === 0 || !this.ui.element.hasAttribute('readonly')) Object.assign(this.ui.running().bounds, this.bounds());
+    } catch (error) {
+      if (!isExpected(error)) throw error;
+    }
+  }
+
   /** An attribute has changed. */
   changed(name: string): Promise<void> {
-    return (this.turn = this.turn.then(() => this.change(name)));
+    this.pending += 1;
+    return (this.turn = this.turn.then(() => this.change(name)).finally(() => (this.pending -= 1)));
   }
 
   private async change(name: string): Promise<void> {

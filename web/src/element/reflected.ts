@@ -3,8 +3,7 @@
 /** What a run begins with and what may become of it, beside servers and seed: most elements have none of them. */
 export const SETTINGS = ['src', 'scenario', 'start-at', 'range', 'pause-on', 'readonly'] as const;
 
-// `scenario()` is a method of old, so that the attribute of this name is no property.
-const TEXTS = ['src', 'start-at', 'range', 'pause-on', 'loading', 'controls', 'captions', 'theme', 'poster', 'full-page'] as const;
+const TEXTS = ['src', 'scenario', 'start-at', 'range', 'pause-on', 'loading', 'controls', 'captions', 'theme', 'poster', 'full-page'] as const;
 const SWITCHES = ['autoplay', 'readonly'] as const;
 
 const propertyOf = (attribute: string): string => attribute.replace(/-./g, (sign) => sign.slice(1).toUpperCase());
@@ -15,12 +14,15 @@ export const SETTABLE: readonly string[] = [...TEXTS, ...SWITCHES, 'servers', 's
 /** Gives a class of elements these properties; one that is not there is an empty text, or false. */
 export function reflect(prototype: HTMLElement): void {
   for (const name of TEXTS) {
+    // Reading `scenario` returns the method. Writing it sets the attribute, because React and Vue assign to any existing property.
+    const method: unknown = Reflect.get(prototype, name);
     Object.defineProperty(prototype, propertyOf(name), {
       get: function (this: HTMLElement) {
-        return this.getAttribute(name) ?? '';
+        return method ?? this.getAttribute(name) ?? '';
       },
       set: function (this: HTMLElement, value: unknown) {
-        this.setAttribute(name, String(value));
+        if ((value ?? '') === '') this.removeAttribute(name);
+        else this.setAttribute(name, String(value));
       },
     });
   }

@@ -31,7 +31,7 @@ import type { UiController } from '../controller/ui-controller';
 /** Everything around the stage: fetches what it shows, at its own pace, and lays it out. */
 export class Shell {
   private readonly places: Places = {};
-  private readonly parts: LazyRegistry;
+  readonly parts: LazyRegistry;
   private readonly scenes: Scenes;
   private readonly sheets: Dialogs;
   private readonly timeline: TimelineSection;
@@ -42,7 +42,7 @@ export class Shell {
   private readonly past: Lazy<typeof import('../views/timeline/timeline-views')>;
   private readonly pair: Lazy<BranchComparison>;
   private readonly menus: Lazy<Menus>;
-  private readonly paper: Lazy<Print>;
+  readonly paper: Lazy<Print>;
   private readonly bars: Lazy<typeof import('./compact-controls')>;
   private presented = false;
   private generation = 0;

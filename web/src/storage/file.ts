@@ -39,7 +39,11 @@ function decode(bytes: Uint8Array): string {
 /** What stands in a file, for the door to look at. Throws an error that says what is wrong with it. */
 export async function readScenario(file: Pick<File, 'size' | 'arrayBuffer'>): Promise<Scenario> {
   if (file.size > FILE_BYTES_MAX) throw refuse(RangeError, FILES.tooLarge(file.size, FILE_BYTES_MAX));
-  const text = decode(new Uint8Array(await file.arrayBuffer()));
+  return parseScenario(new Uint8Array(await file.arrayBuffer()));
+}
+
+export function parseScenario(bytes: Uint8Array): Scenario {
+  const text = decode(bytes);
   let value: unknown;
   try {
     value = JSON.parse(text);

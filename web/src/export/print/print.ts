@@ -13,6 +13,7 @@ import { roleText } from '../../views/logs/cells';
 import { LogSource } from '../../views/logs/log-data';
 import { adopt } from '../../ui/adopt-styles';
 import type { Session } from '../../engine/session';
+import type { Simulation } from '../../engine/simulation';
 import { EntryValues } from '../../stage/entry-values';
 import { layoutFor } from '../../stage/geometry';
 import { Scene } from '../../stage/scene';
@@ -32,7 +33,11 @@ const DENSITY = 3;
 /** Lanes of the diagram are as high as there is room. */
 const DIAGRAM_HEIGHT = { min: 190, max: 420, lane: 36 } as const;
 
+/** The run to print, and the facts for its heading. */
+type Printed = Pick<Session, 'cluster' | 'generation'> & Pick<UiController, 'sceneTitle' | 'seed' | 'violation'>;
+
 export class Print {
+  private unstarted: (() => Simulation | undefined) | undefined;
   private readonly media = matchMedia('print');
 
   constructor(
@@ -54,6 +59,12 @@ export class Print {
     this.media.removeEventListener('change', this.changed);
   }
 
+  /** Sets the source of the moment that is printed until the element has started. */
+  setUnstarted(simulate: () => Simulation | undefined): void {
+    this.unstarted = simulate;
+    this.changed();
+  }
+
   private get place(): Element | null {
     return this.ui.renderRoot.querySelector('.print');
   }
@@ -64,32 +75,37 @@ export class Print {
 
   /** At once: a browser that is about to print waits for nothing. */
   private readonly fill = (): void => {
-    const { live } = this.ui;
+    const { live, sceneTitle, seed, violation } = this.ui;
     const { place } = this;
     // What somebody has put between the element's tags for those who print stands in place of the moment.
-    if (!live || !place || [...(place.getRootNode() as ShadowRoot).host.children].some((child) => !child.matches('[slot], noscript, script, style, template'))) return;
-    live.guarded(() => {
-      const scene = new Scene();
-      const frame = live.cluster.look();
-      const layout = layoutFor(WIDTH, STAGE_HEIGHT, frame.serverCount);
-      scene.build(frame, layout, 0);
-      new EntryValues().fill(scene, live.cluster);
-      const marks = { ...NOTHING_MARKED(), evidence: new Set(this.ui.violation?.servers) };
-      const stage: Picture = { width: WIDTH, height: layout.floor, paint: (ctx, colours) => this.ui.stage?.painter(ctx, scene, layout, colours, marks) };
-      place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, picture(stage)), figure('logs', PRINT.logs, ...this.logs(live)), figure('diagram', PRINT.diagram, picture(this.diagram(live, scene))));
-    });
+    if (!place?.isConnected || [...(place.getRootNode() as ShadowRoot).host.children].some((child) => !child.matches('[slot], noscript, script, style, template'))) return;
+    if (live) return live.guarded(() => this.draw(place, { cluster: live.cluster, generation: live.generation, sceneTitle, seed, violation }));
+    const cluster = this.unstarted?.();
+    if (!cluster) return place.replaceChildren(text('p', this.ui.failed || PRINT.notLoaded));
+    const scenario = cluster.scenario();
+    this.draw(place, { cluster, generation: 0, sceneTitle: scenario.title, seed: scenario.seed ?? 0, violation: cluster.state().violation });
+    cluster.dispose();
   };
 
-  private head(live: Session, servers: number): HTMLElement[] {
-    const { sceneTitle, seed, violation } = this.ui;
-    const { cluster } = live;
+  private draw(place: Element, live: Printed): void {
+    const scene = new Scene();
+    const frame = live.cluster.look();
+    const layout = layoutFor(WIDTH, STAGE_HEIGHT, frame.serverCount);
+    scene.build(frame, layout, 0);
+    new EntryValues().fill(scene, live.cluster);
+    const marks = { ...NOTHING_MARKED(), evidence: new Set(live.violation?.servers) };
+    const stage: Picture = { width: WIDTH, height: layout.floor, paint: (ctx, colours) => this.ui.stage?.painter(ctx, scene, layout, colours, marks) };
+    place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, picture(stage)), figure('logs', PRINT.logs, ...this.logs(live)), figure('diagram', PRINT.diagram, picture(this.diagram(live, scene))));
+  }
+
+  private head({ cluster, sceneTitle, seed, violation }: Printed, servers: number): HTMLElement[] {
     const branches = cluster.branches();
     const branch = branches.length > 1 ? branchText(branches[cluster.branch]?.name ?? '') : '';
     const head = [text('h1', this.ui.recording?.title ?? sceneTitle ?? WORDS.title), text('p', this.ui.recording ? timeText(cluster.timeUs) : PRINT.moment(timeText(cluster.timeUs), seed, servers, branch))];
     return violation ? [...head, text('p', PRINT.broken(PROPERTIES.list[violation.property as Property]?.[0] ?? violation.property))] : head;
   }
 
-  private logs({ cluster }: Session): HTMLElement[] {
+  private logs({ cluster }: Printed): HTMLElement[] {
     const source = new LogSource();
     source.look(() => cluster.look());
     const { servers, last } = source;
@@ -116,7 +132,7 @@ export class Print {
     return [table, text('p', `${first > 1 ? PRINT.latest(indexes.length, last) : ''} ${LOGS.solid} · ${LOGS.dashed} · ${LOGS.colour}`)];
   }
 
-  private diagram({ cluster, generation }: Session, scene: Scene): Picture {
+  private diagram({ cluster, generation }: Printed, scene: Scene): Picture {
     const source = new EventFeed((after) => new Model(after));
     const run = { count: cluster.eventCount, timeUs: cluster.timeUs, livedUs: cluster.livedUs, branch: cluster.branch, generation, playing: false };
     do source.catchUp(run, (after, max) => cluster.events(after, max));
