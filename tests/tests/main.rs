@@ -7,6 +7,7 @@ mod checks_table;
 mod commitment;
 mod determinism;
 mod elections;
+mod features;
 mod layout;
 mod leadership;
 mod limits;
