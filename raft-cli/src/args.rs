@@ -1,5 +1,6 @@
 //! The command line.
 
+mod shards;
 mod traces;
 
 use std::num::NonZeroUsize;
@@ -15,6 +16,7 @@ use raft_sim::soak::profiles::Plan;
 
 pub(crate) use traces::{Check, Open, TraceInput};
 
+use crate::load::Source;
 use crate::output::escape;
 
 /// The exit code when a property is violated, or progress that was owed was not made.
@@ -56,7 +58,7 @@ pub(crate) enum Task {
     /// Run the tests of a Go lab in virtual time, with repeatable seeds.
     Lab(crate::lab::Lab),
     /// Run many randomly generated scenarios and report the result of each.
-    #[command(after_help = SOAK_HELP)]
+    #[command(after_help = soak_help())]
     Soak(Soak),
     /// Merge the result files of several soak runs.
     Merge(Merge),
@@ -64,7 +66,7 @@ pub(crate) enum Task {
     #[command(after_help = RULES_HELP)]
     Rules(Rules),
     /// Search random event orders for a violation and print the shortest counterexample found.
-    #[command(after_help = EXPLORE_HELP)]
+    #[command(after_help = explore_help())]
     Explore(Explore),
     /// Measure how quickly `explore` detects each disabled rule.
     #[command(after_help = EXPLORE_RULES_HELP)]
@@ -80,6 +82,16 @@ pub(crate) enum Task {
     Schema,
 }
 
+fn soak_help() -> String {
+    let examples = shards::examples("soak", "--seeds 0..1000000 --faults swarm", "merge --seeds 0..1000000");
+    format!("{SOAK_HELP}\n\n{examples}")
+}
+
+fn explore_help() -> String {
+    let options = "--on all --all --epochs 0..1000000";
+    format!("{EXPLORE_HELP}\n\n{}", shards::examples("explore", options, &format!("explore {options} --merge")))
+}
+
 const EXPLORE_HELP: &str = "\
 The search runs in epochs of 64 runs. An epoch depends only on the arguments and its number, so the result is the same
 for any number of threads or shards. The search stops after the first epoch with a finding, unless --all is given, and
@@ -87,16 +99,7 @@ prints the shortest counterexample of that epoch. The default for --on is `rule`
 
 A --goal may be a state instead of a violation: two_leaders, split_vote_thrice, overwritten_entry, leader_without_contact,
 figure_8_c, or an expression such as 'any(L: L.leads and L.term < term) and committed > 1' (docs/goals.md).
-The exit code is then 0 if the state was reached, and 1 otherwise.
-
-One shard per task of a Slurm array:
-  #SBATCH --array=0-99
-  raft-sim explore --on all --all --epochs 0..1000000 --shard $SLURM_ARRAY_TASK_ID/100 --jobs $SLURM_CPUS_PER_TASK \\
-    --out explore-$SLURM_ARRAY_TASK_ID.jsonl
-One shard per pod of a Kubernetes Indexed Job (completions: 100):
-  raft-sim explore --on all --all --epochs 0..1000000 --shard $JOB_COMPLETION_INDEX/100 --out /data/$JOB_COMPLETION_INDEX.jsonl
-Then merge the results and check for missing epochs:
-  raft-sim explore --on all --all --epochs 0..1000000 --merge explore-*.jsonl";
+The exit code is then 0 if the state was reached, and 1 otherwise.";
 
 const EXHAUST_HELP: &str = "\
 The search is breadth-first, so a counterexample has the fewest possible steps. The summary states the bounds reached
@@ -113,16 +116,7 @@ violated property, the number of steps after shrinking, and the time spent shrin
 counterexample, encoded as in a page link after #r=. The exit code is 1 if a search reached its limit.";
 
 const SOAK_HELP: &str = "\
-Prints one line of JSON per run, with its verdict. With --out, an interrupted soak resumes where it stopped.
-
-One shard per task of a Slurm array:
-  #SBATCH --array=0-99
-  raft-sim soak --seeds 0..1000000 --faults swarm --shard $SLURM_ARRAY_TASK_ID/100 --jobs $SLURM_CPUS_PER_TASK \\
-    --out soak-$SLURM_ARRAY_TASK_ID.jsonl
-One shard per pod of a Kubernetes Indexed Job (completions: 100):
-  raft-sim soak --seeds 0..1000000 --faults swarm --shard $JOB_COMPLETION_INDEX/100 --out /data/$JOB_COMPLETION_INDEX.jsonl
-Then merge the results and check for missing seeds:
-  raft-sim merge --seeds 0..1000000 soak-*.jsonl";
+Prints one line of JSON per run, with its verdict. With --out, an interrupted soak resumes where it stopped.";
 
 /// Run many randomly generated scenarios and report the result of each.
 #[derive(clap::Args, Debug)]
@@ -343,11 +337,11 @@ pub(crate) const fn shares_of([swarm, weighted, macros, priorities, coverage]: [
 /// Remove inputs from a scenario while it still violates the same property.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Shrink {
-    /// Scenario file in JSON, or `-` for standard input.
-    pub(crate) scenario: PathBuf,
-    /// Virtual time within which the violation must occur.
-    #[arg(long, default_value = "60s", value_parser = duration_us)]
-    pub(crate) until: u64,
+    #[command(flatten)]
+    pub(crate) source: Source,
+    /// Virtual time within which the violation must occur. Default: 60s, or a link's moment if that is later.
+    #[arg(long, value_parser = duration_us)]
+    pub(crate) until: Option<u64>,
     /// Write the reduced scenario to this file instead of standard output.
     #[arg(long)]
     pub(crate) out: Option<PathBuf>,
@@ -421,14 +415,14 @@ fn rule(name: &str) -> Result<Rule, String> {
 /// Run a scenario and print the result.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Run {
-    /// Scenario file in JSON, or `-` for standard input.
-    pub(crate) scenario: PathBuf,
+    #[command(flatten)]
+    pub(crate) source: Source,
     /// Override the seed of the scenario.
     #[arg(long, value_parser = clap::value_parser!(u64).range(..1 << 53))]
     pub(crate) seed: Option<u64>,
-    /// Duration in virtual time, such as `90s`, `250ms` or `10min`.
-    #[arg(long, default_value = "60s", value_parser = duration_us)]
-    pub(crate) until: u64,
+    /// Duration in virtual time, such as `90s`, `250ms` or `10min`. Default: 60s, or a link's moment if that is later.
+    #[arg(long, value_parser = duration_us)]
+    pub(crate) until: Option<u64>,
     /// Write a trace (docs/trace.md) to this file. With `-`, the trace goes to standard output and the result to
     /// standard error.
     #[arg(long, value_name = "FILE")]
@@ -444,17 +438,17 @@ pub(crate) struct Run {
 /// Draw the messages and decisions of a run as a sequence diagram.
 #[derive(clap::Args, Debug)]
 pub(crate) struct Show {
-    /// Scenario file in JSON, or `-` for standard input.
-    pub(crate) scenario: PathBuf,
+    #[command(flatten)]
+    pub(crate) source: Source,
     /// Override the seed of the scenario.
     #[arg(long, value_parser = clap::value_parser!(u64).range(..1 << 53))]
     pub(crate) seed: Option<u64>,
-    /// Start of the interval to draw.
-    #[arg(long, default_value = "0s", value_parser = duration_us)]
-    pub(crate) from: u64,
-    /// End of the interval to draw.
-    #[arg(long, default_value = "2s", value_parser = duration_us)]
-    pub(crate) until: u64,
+    /// Start of the interval to draw. Default: 0s, or without --until, 2s before a link's moment.
+    #[arg(long, value_parser = duration_us)]
+    pub(crate) from: Option<u64>,
+    /// End of the interval to draw. Default: 2s, or a link's moment if that is later.
+    #[arg(long, value_parser = duration_us)]
+    pub(crate) until: Option<u64>,
     /// Output format.
     #[arg(long, value_enum, default_value_t = As::Text)]
     pub(crate) r#as: As,

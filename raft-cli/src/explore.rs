@@ -239,11 +239,13 @@ impl Sum {
 
 /// `raft-sim shrink`: the inputs that a scenario's violation needs.
 pub(crate) fn shrink(args: &Shrink, out: &mut impl Write) -> Result<Verdict, Error> {
-    let scenario = load::scenario(&args.scenario, None)?;
+    let loaded = args.source.load(None)?;
+    let until_us = loaded.until_us(args.until, load::MINUTE_US)?;
+    let scenario = loaded.file.scenario;
     let before = scenario.inputs.len();
-    let shortened = shorten(&scenario, args.until).map_err(|why| Error::Scenario(why.to_string()))?;
+    let shortened = shorten(&scenario, until_us).map_err(|why| Error::Scenario(why.to_string()))?;
     let Some(property) = shortened.property else {
-        note!("nothing is violated within {} ms: nothing to shrink", args.until / 1_000);
+        note!("nothing is violated within {} ms: nothing to shrink", until_us / 1_000);
         return Ok(Verdict::Holds);
     };
     let after = shortened.scenario.inputs.len();

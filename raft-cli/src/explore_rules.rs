@@ -3,6 +3,8 @@
 use std::io::Write;
 use std::mem;
 
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use raft_core::Rule;
 use raft_sim::ScenarioError;
 use raft_sim::explore::{Counterexample, Found, Search, SearchRequest};
@@ -13,7 +15,7 @@ use crate::cpu_time::CpuTime;
 use crate::error::Error;
 use crate::explore::shortest_story;
 use crate::parallel::in_parallel;
-use crate::{Verdict, base64, write_line};
+use crate::{Verdict, write_line};
 
 /// What the searches for one rule's absence came to.
 #[derive(Serialize, Debug)]
@@ -107,7 +109,7 @@ fn tell(search: &Search, found: &[Found]) -> Result<Option<Told>, ScenarioError>
     let Some(Counterexample { scenario, property, steps, .. }) = shortest_story(search, found)? else {
         return Ok(None);
     };
-    let story = scenario.to_bytes().map(|bytes| base64::of(&bytes)).unwrap_or_default();
+    let story = scenario.to_bytes().map(|bytes| BASE64_URL_SAFE_NO_PAD.encode(bytes)).unwrap_or_default();
     let (steps, shrink_ms) = (steps.len(), begun.passed().as_millis() as u64);
     Ok(property.map(|property| Told { property: property.name(), steps, shrink_ms, story }))
 }

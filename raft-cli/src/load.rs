@@ -1,15 +1,16 @@
 //! What is read from files: scenarios, and what soaks have written.
 
 mod decode;
+mod link;
 mod results;
+mod source;
 
 use std::fs::File;
 use std::io::{self, Read};
 use std::path::Path;
 
-use raft_sim::{Scenario, ScenarioFile, World};
-
 pub(crate) use results::{append_to, json_lines, require_results};
+pub(crate) use source::{Loaded, MINUTE_US, Source};
 
 use crate::error::Error;
 use crate::outcome::Outcome;
@@ -34,9 +35,8 @@ fn text(path: &Path) -> Result<String, Error> {
     decode::text(&bytes).map_err(named)
 }
 
-/// A scenario in JSON, with another seed if one is given.
-pub(crate) fn scenario(path: &Path, seed: Option<u64>) -> Result<Scenario, Error> {
-    scenario_file(path, seed).map(|file| file.scenario)
+fn scene_names() -> String {
+    raft_sim::scenes::names().collect::<Vec<_>>().join(", ")
 }
 
 /// Adds what was found to a JSON syntax error, which names only a position.
@@ -51,22 +51,6 @@ fn describe(text: &str, error: &serde_json::Error) -> String {
         }
         _ => error.to_string(),
     }
-}
-
-/// A validated scenario with its expectations, with another seed if one is given.
-pub(crate) fn scenario_file(path: &Path, seed: Option<u64>) -> Result<ScenarioFile, Error> {
-    let text = text(path)?;
-    let mut file: ScenarioFile =
-        serde_json::from_str(&text).map_err(|why| Error::unreadable(path, describe(&text, &why)))?;
-    file.scenario.seed = seed.unwrap_or(file.scenario.seed);
-    file.check().map_err(|why| Error::unreadable(path, why))?;
-    Ok(file)
-}
-
-/// A world at the beginning of a scenario in JSON, with another seed if one is given; and the seed that it has.
-pub(crate) fn world(path: &Path, seed: Option<u64>) -> Result<(u64, World), Error> {
-    let scenario = scenario(path, seed)?;
-    Ok((scenario.seed, World::new(scenario).map_err(|why| Error::unreadable(path, why))?))
 }
 
 /// The results of a soak.

@@ -10,14 +10,13 @@
 //! - [`soak`] lives many, drawn from seeds; [`outcome`] is what each and all of them came to, [`parallel`] how threads share them, [`progress`] how far they are.
 //! - [`rules`] switches off rules of Raft and searches for runs that show it; [`cpu_time`] measures how long that takes.
 //! - [`explore`] searches step by step, and makes what was found short; [`explore_rules`] measures how soon it finds out that a rule is
-//!   switched off, and writes stories as links have them ([`base64`]); [`exhaust`] tries everything in a small world.
+//!   switched off, and writes stories as links have them; [`exhaust`] tries everything in a small world.
 //! - [`show`] draws a run: [`show::text`] as lanes, [`show::mermaid`] as a sequence diagram, of what [`show::diagram`] chose.
 #![forbid(unsafe_code)]
 #![warn(clippy::print_stdout, clippy::print_stderr)]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod args;
-mod base64;
 mod check;
 mod convert;
 mod cpu_time;

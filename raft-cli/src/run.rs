@@ -5,13 +5,14 @@ use std::io::{self, Write};
 use std::path::Path;
 
 use raft_core::{ServerId, Term};
-use raft_sim::{ExpectationResult, Scenario, Violation, World};
+use raft_sim::{ExpectationResult, Violation, World};
 use serde::Serialize;
 
 use crate::args::Run;
 use crate::diagnosis::Diagnosis;
 use crate::error::Error;
-use crate::{Verdict, expect, load, output, write_line};
+use crate::load::{Loaded, MINUTE_US};
+use crate::{Verdict, expect, output, write_line};
 
 /// How a run ended.
 #[derive(Serialize, Debug)]
@@ -29,15 +30,15 @@ struct Ending<'a> {
 }
 
 pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
-    let scenario_file = load::scenario_file(&args.scenario, args.seed)?;
-    let scenario = scenario_file.scenario.clone();
+    let loaded = args.source.load(args.seed)?;
+    let until_us = loaded.until_us(args.until, MINUTE_US)?;
     let world = match &args.trace {
-        None => simulate(args, scenario, &mut io::sink())?,
-        Some(path) if path == Path::new("-") => simulate(args, scenario, out)?,
+        None => simulate(args, &loaded, until_us, &mut io::sink())?,
+        Some(path) if path == Path::new("-") => simulate(args, &loaded, until_us, out)?,
         Some(path) => {
             let named = |error| Error::File { path: path.clone(), error };
             let mut file = io::BufWriter::new(File::create(path).map_err(named)?);
-            let simulated = simulate(args, scenario, &mut file)?;
+            let simulated = simulate(args, &loaded, until_us, &mut file)?;
             file.flush().map_err(named)?;
             simulated
         }
@@ -45,9 +46,9 @@ pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
     let mut errors = output::stderr();
     let out: &mut dyn Write = if args.trace.as_deref() == Some(Path::new("-")) { &mut errors } else { out };
 
-    let expectations = scenario_file.judge(&world).map_err(|why| Error::unreadable(&args.scenario, why))?;
+    let expectations = loaded.file.judge(&world).map_err(|why| Error::unreadable(&loaded.name, why))?;
     let ending = Ending {
-        seed: scenario_file.scenario.seed,
+        seed: loaded.file.scenario.seed,
         time_us: world.now().0,
         events: world.events(),
         committed: world.committed().0,
@@ -74,8 +75,9 @@ fn verdict(world: &World) -> Verdict {
 const STEPS: u64 = 10_000;
 
 /// Runs the scenario and writes its trace, if one is requested. Returns the final world.
-fn simulate(args: &Run, scenario: Scenario, trace: &mut impl Write) -> Result<World, Error> {
-    let invalid = |why| Error::unreadable(&args.scenario, why);
+fn simulate(args: &Run, loaded: &Loaded, until_us: u64, trace: &mut impl Write) -> Result<World, Error> {
+    let scenario = loaded.file.scenario.clone();
+    let invalid = |why| Error::unreadable(&loaded.name, why);
     let mut world = if args.trace.is_some() {
         let (world, header) = World::traced(scenario).map_err(invalid)?;
         writeln!(trace, "{}", header.to_json())?;
@@ -88,7 +90,7 @@ fn simulate(args: &Run, scenario: Scenario, trace: &mut impl Write) -> Result<Wo
         world.continue_after_violation();
     }
     loop {
-        let advanced = world.advance(args.until - world.now().0, STEPS);
+        let advanced = world.advance(until_us - world.now().0, STEPS);
         for line in world.take_trace() {
             writeln!(trace, "{}", line.to_json())?;
         }
