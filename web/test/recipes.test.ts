@@ -1,4 +1,4 @@
-/** What docs/recipes.md shows is what lies in examples/recipes and is tested from there. */
+/** The recipes in the documents are the files in examples/ that the browser tests run. */
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -6,7 +6,6 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 
 const root = join(process.cwd(), '..');
-const folder = 'examples/recipes';
 
 function* files(below: string): Generator<string> {
   for (const entry of readdirSync(join(root, below), { withFileTypes: true })) {
@@ -15,10 +14,12 @@ function* files(below: string): Generator<string> {
   }
 }
 
-test('each recipe is shown as it lies there, and none is left out', () => {
-  const text = readFileSync(join(root, 'docs/recipes.md'), 'utf8');
-  const shown = new Map([...text.matchAll(/^\[`([^`]+)`\]\(\.\.\/\1\)\n\n(`{3,})\w+\n(.*?\n)\2$/gms)].map(([, file = '', , block]) => [file, block]));
-  const all = [...files(folder)].sort();
-  assert.deepEqual([...shown.keys()].sort(), all);
-  for (const file of all) assert.equal(shown.get(file), readFileSync(join(root, file), 'utf8'), file);
-});
+for (const name of ['recipes', 'frameworks', 'hosting']) {
+  test(`docs/${name}.md shows every file of examples/${name} unchanged`, () => {
+    const text = readFileSync(join(root, `docs/${name}.md`), 'utf8');
+    const shown = new Map([...text.matchAll(/^\[`([^`]+)`\]\(\.\.\/\1\)\n\n(`{3,})\w+\n(.*?\n)\2$/gms)].map(([, file = '', , block]) => [file, block]));
+    const all = [...files(`examples/${name}`)].sort();
+    assert.deepEqual([...shown.keys()].sort(), all);
+    for (const file of all) assert.equal(shown.get(file), readFileSync(join(root, file), 'utf8'), file);
+  });
+}

@@ -97,6 +97,16 @@ test('types resolve, for bundlers and for Node.js, and are no mere any', async (
   for (const line of [3, 4, 5]) expect(refused).toContain(`src/wrong.ts(${line},`);
 });
 
+test('the JSX types are harmless without React, and with React but without its types', async ({ project }) => {
+  expect(await tsc(project, 'src/main.ts', 'bundler')).toBe('');
+  const react = join(project, 'node_modules/react');
+  await mkdir(react);
+  await writeFile(join(react, 'index.js'), '');
+  const errors = await tsc(project, 'src/main.ts', 'bundler');
+  await rm(react, { recursive: true });
+  expect(errors).toBe('');
+});
+
 test('what the package exports is there, by names that stay', async ({ project }) => {
   const { resolve: find } = createRequire(join(project, 'index.js'));
   const names = ['.', './iife', './widget', './raft_wasm.wasm', './embed.html', './scenes.json', './raft-playground.html', './package.json'];

@@ -83,7 +83,7 @@ export class Print {
     const cluster = this.unstarted?.();
     if (!cluster) return place.replaceChildren(text('p', this.ui.failed || PRINT.notLoaded));
     const scenario = cluster.scenario();
-    this.draw(place, { cluster, generation: 0, sceneTitle: scenario.title, seed: scenario.seed ?? 0, violation: cluster.state().violation });
+    this.draw(place, { cluster, generation: 0, sceneTitle: scenario.title, seed: scenario.seed ?? 0, violation: cluster.standing().violation });
     cluster.dispose();
   };
 

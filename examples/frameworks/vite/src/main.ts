@@ -1,0 +1,9 @@
+import 'raft-playground';
+
+document.querySelector('#app')!.innerHTML = `
+  <raft-playground scenario="figure-7" speed="0.05" style="height: 40rem"></raft-playground>
+  <p>Last elected: <output>none</output></p>`;
+
+document.querySelector('raft-playground')!.addEventListener('leaderchange', (event) => {
+  document.querySelector('output')!.value = `S${event.detail.leader}`;
+});
