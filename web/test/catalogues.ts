@@ -3,6 +3,8 @@
 import type { Catalogue } from '../src/i18n/catalogue';
 import { ACTION_TEXTS, REFUSALS } from '../src/i18n/en/actions';
 import { CAPTIONS } from '../src/i18n/en/captions';
+import { POINTING } from '../src/i18n/en/pointing';
+import { LABORATORY } from '../src/i18n/en/laboratory';
 import { SPLIT_VOTE } from '../src/i18n/en/split-vote';
 import { CHECKS } from '../src/i18n/en/checks';
 import { CLIENTS } from '../src/i18n/en/clients';
@@ -72,6 +74,8 @@ export const english: Catalogue = {
   diagram: DIAGRAM,
   captions: CAPTIONS,
   splitVote: SPLIT_VOTE,
+  pointing: POINTING,
+  laboratory: LABORATORY,
   checks: CHECKS,
   clients: CLIENTS,
   faults: FAULTS,

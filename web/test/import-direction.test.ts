@@ -6,7 +6,7 @@ import { test } from 'node:test';
 /** The folders and top-level files of src/. Each may import only from those listed after it. */
 const LAYERS = ['build', 'main', 'element', 'shell', 'export', 'views', 'commands', 'controller', 'storage', 'stage', 'ui', 'engine', 'i18n', 'styles', 'raft-playground'];
 /** The folders of src/views/, under the same rule. */
-const VIEWS = ['violation-search', 'own-raft', 'recording', 'compare', 'clients', 'diagram', 'checks', 'faults', 'server', 'timeline', 'captions', 'events', 'logs', 'tab-view'];
+const VIEWS = ['lessons', 'pointing', 'violation-search', 'own-raft', 'recording', 'compare', 'clients', 'diagram', 'checks', 'faults', 'server', 'timeline', 'captions', 'events', 'logs', 'tab-view'];
 
 const RELATIVE_IMPORT = /\b(?:from|import)\s*\(?\s*['"`](\.[^'"`]*)/g;
 

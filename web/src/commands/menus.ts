@@ -177,7 +177,7 @@ export class Menus {
     const from = (this.place.getRootNode() as ShadowRoot).activeElement as HTMLElement | null;
     const played = ui.playing;
     if (played) ui.pause();
-    if (spot.kind === 'server' && !ui.chosen.has(spot.id)) ui.choose(spot.id, false);
+    if (spot.kind === 'server' && !ui.chosen.has(spot.id)) ui.choose(spot.id, false, true);
     else if (spot.kind === 'wall') ui.chooseWall(spot.id);
     else if (spot.kind === 'stage') ui.chooseNothing();
     this.message = spot.kind === 'message' ? spot.id : NO_MESSAGE;

@@ -1,4 +1,5 @@
 import type { LitElement } from 'lit';
+import type { Point } from '../engine/lessons/types';
 import type { Refusal } from '../engine/refusal';
 import type { Bookmark, Moment } from '../engine/bookmarks';
 import type { Branch, Input, JumpKind, Reason } from '../engine/types';
@@ -56,6 +57,8 @@ export class UiController extends RunController implements StageHost {
   declare narration: (() => { text: string; detail?: string; us?: number } | undefined) | undefined;
   /** Set while a lesson is open. Its strip replaces the scene bar and the caption. */
   declare lesson: { render(): unknown; frame(): void } | undefined;
+  /** A lesson's points and picks; see views/pointing/. */
+  declare pointing: { readonly marked: readonly Point[]; reveal: { row: number; index: number } | undefined; take(server: number, index: number): boolean } | undefined;
   /** What lies open over the page. */
   sheet: SheetName | null = null;
   /** What was typed for the search box before it was there. */
@@ -325,7 +328,9 @@ export class UiController extends RunController implements StageHost {
     this.invalidate();
   }
 
-  choose(server: number, add: boolean): void {
+  /** Selects a server. While a lesson asks for servers, it picks it instead, unless `forMenu` is set. */
+  choose(server: number, add: boolean, forMenu?: boolean): void {
+    if (!forMenu && this.pointing?.take(server, 0)) return;
     if (add && this.chosen.delete(server)) return this.changed();
     if (!add) this.chosen.clear();
     this.chosen.add(server);

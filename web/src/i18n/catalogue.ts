@@ -3,6 +3,8 @@
 import type { ACTION_TEXTS, REFUSALS } from './en/actions';
 import type { CAPTIONS } from './en/captions';
 import type { SPLIT_VOTE } from './en/split-vote';
+import type { POINTING } from './en/pointing';
+import type { LABORATORY } from './en/laboratory';
 import type { CHECKS } from './en/checks';
 import type { CLIENTS } from './en/clients';
 import type { DECISIONS } from './en/decisions';
@@ -72,6 +74,8 @@ export interface Catalogue {
   readonly diagram: typeof DIAGRAM;
   readonly captions: typeof CAPTIONS;
   readonly splitVote: typeof SPLIT_VOTE;
+  readonly pointing: typeof POINTING;
+  readonly laboratory: typeof LABORATORY;
   readonly checks: typeof CHECKS;
   readonly clients: typeof CLIENTS;
   readonly faults: typeof FAULTS;

@@ -7,6 +7,8 @@
 import type { Catalogue } from './catalogue';
 import { actions, refusals } from './zh-Hans/actions';
 import { captions } from './zh-Hans/captions';
+import { pointing } from './zh-Hans/pointing';
+import { laboratory } from './zh-Hans/laboratory';
 import { splitVote } from './zh-Hans/split-vote';
 import { checks } from './zh-Hans/checks';
 import { clients } from './zh-Hans/clients';
@@ -181,6 +183,8 @@ export const catalogue: Catalogue = {
   diagram,
   captions,
   splitVote,
+  laboratory,
+  pointing,
   checks,
   clients,
   faults,

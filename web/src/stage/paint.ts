@@ -180,8 +180,8 @@ function paintHalo(ctx: CanvasRenderingContext2D, server: ServerItem, layout: La
 const crownBase = (r: number): number => r + Math.max(5, r * 0.16);
 const crownHalf = (r: number): number => Math.max(9, r * 0.34);
 /** Where the timer's ring runs, and the halo of what is chosen. */
-const haloOf = (layout: Layout): number => ringOf(layout.radius, layout) + 4.5 * layout.unit;
-const ringOf = (r: number, layout: Layout): number => r + (layout.roomy ? Math.max(5, r * 0.24) : 3);
+export const haloOf = (layout: Layout): number => ringOf(layout.radius, layout) + 4.5 * layout.unit;
+export const ringOf = (r: number, layout: Layout): number => r + (layout.roomy ? Math.max(5, r * 0.24) : 3);
 
 /** The election timer drains clockwise from the top. */
 function paintTimer(ctx: CanvasRenderingContext2D, server: ServerItem, r: number, layout: Layout, colours: Colours): void {
@@ -329,7 +329,8 @@ function paintStrip(ctx: CanvasRenderingContext2D, server: ServerItem, layout: L
     width = wider;
   }
   let x = Math.max(lead, Math.min(layout.width - width, server.x - (width - lead) / 2));
-  const top = server.y + layout.radius + Math.max(14, layout.radius * 0.45);
+  const top = stripTop(server, layout);
+  server.entryEdges[0] = x;
   if (elided) {
     ctx.fillStyle = colours.soft;
     ctx.textAlign = 'right';
@@ -373,8 +374,11 @@ function paintStrip(ctx: CanvasRenderingContext2D, server: ServerItem, layout: L
       ctx.fill();
     }
     x += size + extra;
+    server.entryEdges[slot + 1] = x;
   }
 }
+
+export const stripTop = (server: ServerItem, layout: Layout): number => server.y + layout.radius + Math.max(14, layout.radius * 0.45);
 
 const valueWidth = (ctx: CanvasRenderingContext2D, value: string | undefined, fontSize: number): number => (value ? textWidth(ctx, value, fontSize) + fontSize * 0.6 : 0);
 

@@ -79,6 +79,8 @@ export class ServerItem {
   entryMembers = new Uint8Array(12);
   /** Their labels, set by `EntryValues`. */
   readonly entryValues: string[] = [];
+  /** The left edge of each entry, then the right edge of the last one, as last painted. */
+  readonly entryEdges: number[] = [];
   /** Entries before the strip. */
   elided = 0;
 }

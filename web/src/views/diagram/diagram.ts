@@ -141,9 +141,10 @@ export class Diagram implements DiagramPointerTarget, TabView {
     const spot = this.spot;
     const subject = spot?.kind === 'message' ? `m${spot.message.id}` : spot ? `${spot.kind} ${this.pointer.x} ${this.pointer.y} ${this.walked}` : '';
     const look = [this.explained.here, this.explained.steps[0]?.number, timeUs, this.source.model.version, this.view.startUs, this.view.usPerPx, this.plan.width, this.plan.height, this.density, servers.count, hovered, subject, [...this.ui.chosen].join(' '), colours.panel, colours.ink].join('|');
-    if (look !== this.painted) {
+    const points = this.ui.pointing?.marked;
+    if (look !== this.painted || points !== this.now?.points) {
       this.painted = look;
-      const now: Now = (this.now = { nowUs: timeUs, present: this.present, shareOf: this.shareOf, chosen: this.ui.chosen, hovered, spot, explained: this.explained });
+      const now: Now = (this.now = { nowUs: timeUs, present: this.present, shareOf: this.shareOf, chosen: this.ui.chosen, hovered, spot, explained: this.explained, points });
       this.ctx.setTransform(this.density, 0, 0, this.density, 0, 0);
       paint(this.ctx, this.plan, this.view, this.source.model, colours, now);
       this.tell(timeUs);

@@ -7,6 +7,8 @@ import { inSight, type Line, lineOf, type Plan, spanUs, tickText, ticks, type Vi
 import type { Commit, MessageLine, Model, Span } from './model';
 import { isHead, paintLabel, setFont } from './paint-labels';
 import { type Explained, paintExplanation } from './paint-explanation';
+import { paintPoints } from './paint-points';
+import type { Point } from '../../engine/lessons/types';
 import { eachSpan, endOf, type Present } from './role-spans';
 import type { Spot } from './hit-test';
 
@@ -21,6 +23,8 @@ export interface Now {
   readonly hovered: number;
   readonly spot: Spot | null;
   readonly explained: Explained;
+  /** What a lesson points at. */
+  readonly points?: readonly Point[] | undefined;
 }
 
 const TURN = Math.PI * 2;
@@ -72,6 +76,7 @@ export function paint(ctx: CanvasRenderingContext2D, plan: Plan, view: View, mod
   paintSpot(ctx, plan, view, colours, now);
   paintPresent(ctx, plan, view, colours, nowUs);
   paintNames(ctx, plan, colours, now);
+  paintPoints(ctx, plan, view, seen.messages, model.commits, colours, now);
   paintExplanation(ctx, plan, view, colours, explained);
   // Over the ways of an explanation, too; its marks are made room for.
   both(() => {

@@ -297,7 +297,11 @@ export class LogGrid {
 
   /** An entry that was pointed out elsewhere comes into sight. */
   private reveal(live: Session, sizes: Sizes): void {
-    const { entry } = this.ui;
+    const { entry, pointing } = this.ui;
+    if (pointing?.reveal) {
+      this.goTo(sizes, pointing.reveal);
+      pointing.reveal = undefined;
+    }
     if (entry === this.shownEntry) return;
     this.shownEntry = entry;
     if (!entry) return;
@@ -378,7 +382,7 @@ export class LogGrid {
   private choose(add: boolean): void {
     const { place, ui, source } = this;
     const server = place && source.servers[place.row]?.id;
-    if (!place || !server) return;
+    if (!place || !server || ui.pointing?.take(server, place.index)) return;
     const lane = source.cell(place.row, place.index);
     const within = place.index > 0 && place.index <= (source.servers[place.row]?.snapshot_index ?? 0);
     ui.choose(server, add);

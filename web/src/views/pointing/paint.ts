@@ -1,0 +1,157 @@
+/** Draws a lesson's points and the learner's picks over the stage. Points have an arrowhead or a label, picks a tick. */
+
+import type { Point } from '../../engine/lessons/types';
+import { POINTING } from '../../i18n/en/pointing';
+import { clamp, type Layout } from '../../stage/geometry';
+import { haloOf, paint, ringOf, stripTop } from '../../stage/paint';
+import type { Scene, ServerItem } from '../../stage/scene';
+import { type Colours, FONT } from '../../ui/theme';
+import { indexOf, pointsAt } from './points';
+
+const TURN = Math.PI * 2;
+
+interface Brush {
+  readonly ctx: CanvasRenderingContext2D;
+  readonly layout: Layout;
+  readonly colours: Colours;
+  readonly picked: boolean;
+}
+
+/** A replacement for `Stage.painter`. */
+export const pointingPainter =
+  (points: readonly Point[], picks: readonly Point[] = []): typeof paint =>
+  (ctx, scene, layout, colours, marks) => {
+    paint(ctx, scene, layout, colours, marks);
+    ctx.save();
+    for (const [list, picked] of [[points, false], [picks, true]] as const) {
+      const brush = { ctx, layout, colours, picked };
+      ctx.strokeStyle = ctx.fillStyle = picked ? colours.ink : colours.accent;
+      ctx.lineWidth = 3 * layout.unit;
+      for (const point of list) if (point.kind === 'link') paintLink(brush, scene, point.from, point.to);
+      for (let id = 1; id <= scene.servers.count; id += 1) paintServer(brush, scene.servers.at(id - 1), pointsAt(list, id));
+    }
+    ctx.restore();
+  };
+
+/** The entry below a server that is nearest to a pixel, if one is within `reach` pixels. */
+export function entryAt(servers: readonly ServerItem[], layout: Layout, x: number, y: number, reach: number): { server: number; index: number } | undefined {
+  let found;
+  let nearest = reach;
+  for (const server of servers) {
+    const top = stripTop(server, layout);
+    for (let slot = 0; slot < server.shown; slot += 1) {
+      const distance = Math.hypot(x - clamp(x, edge(server, slot), edge(server, slot + 1)), y - clamp(y, top, top + layout.slot));
+      if (distance > nearest) continue;
+      nearest = distance;
+      found = { server: server.id, index: server.shownFirst + slot };
+    }
+  }
+  return found;
+}
+
+const edge = (server: ServerItem, slot: number): number => server.entryEdges[slot] ?? 0;
+
+function paintServer(brush: Brush, server: ServerItem, points: readonly Point[]): void {
+  const { ctx, layout } = brush;
+  const has = (kind: Point['kind']): boolean => points.some((point) => point.kind === kind);
+  const labels: string[] = [];
+  if (has('term')) labels.push(POINTING.term(server.term));
+  if (has('vote')) labels.push(server.votedFor ? POINTING.voted(server.votedFor) : POINTING.notVoted);
+  if (has('commit')) labels.push(POINTING.commit(server.commitIndex));
+  if (has('timer') && server.timer >= 0) {
+    ring(ctx, server.x, server.y, ringOf(layout.radius, layout), server.timer);
+    labels.push(server.timerLeftUs < 10e6 ? POINTING.msLeft(Math.ceil(server.timerLeftUs / 1e3)) : POINTING.timer);
+  }
+  const indexes = [...new Set(points.map(indexOf))].filter((index) => index > 0 && index <= server.lastIndex).sort((a, b) => a - b);
+  const elided = indexes.filter((index) => index < server.shownFirst);
+  if (elided.length > 0) labels.push(POINTING.index(elided.join(', ')));
+  for (const index of indexes.slice(elided.length)) paintEntry(brush, server, index - server.shownFirst);
+  if (has('server')) {
+    const radius = haloOf(layout);
+    ring(ctx, server.x, server.y, radius);
+    if (brush.picked) tick(brush, server.x + radius * 0.75, server.y - radius * 0.7, 11 * layout.unit);
+    else {
+      const side = server.x < radius + 20 * layout.unit ? -1 : 1;
+      arrowhead(ctx, server.x - side * (radius + 3), server.y, side, 0, 15 * layout.unit);
+    }
+  }
+  if (labels.length > 0) paintLabel(brush, server, labels.join(' · '));
+}
+
+function paintEntry(brush: Brush, server: ServerItem, slot: number): void {
+  const { ctx, layout } = brush;
+  const [left, right, top] = [edge(server, slot), edge(server, slot + 1), stripTop(server, layout)];
+  ctx.beginPath();
+  // The entry's own outline stays visible, because it shows whether the entry is committed.
+  ctx.roundRect(left - 1, top - 3, right - left + 2, layout.slot + 6, 5 * layout.unit);
+  ctx.stroke();
+  if (brush.picked) tick(brush, (left + right) / 2, top + layout.slot + 11 * layout.unit, 8 * layout.unit);
+  else arrowhead(ctx, (left + right) / 2, top + layout.slot + 6, 0, -1, 11 * layout.unit);
+}
+
+/** Rings the link's messages. The arrow runs beside them, so that it covers none. */
+function paintLink({ ctx, layout }: Brush, scene: Scene, fromId: number, toId: number): void {
+  const [from, to] = [scene.server(fromId), scene.server(toId)];
+  if (!from || !to) return;
+  const margin = haloOf(layout);
+  for (const message of scene.messages.items.slice(0, scene.messages.count)) {
+    const visible = [from, to].every(({ x, y }) => Math.hypot(x - message.x, y - message.y) > layout.radius);
+    if (message.from === fromId && message.to === toId && visible) ring(ctx, message.x, message.y, 15 * layout.unit);
+  }
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const head = 13 * layout.unit;
+  if (length < 2 * margin + head) return;
+  const [dx, dy, aside] = [(to.x - from.x) / length, (to.y - from.y) / length, 20 * layout.unit];
+  const at = (along: number): [number, number] => [from.x + dx * along - dy * aside, from.y + dy * along + dx * aside];
+  ctx.beginPath();
+  ctx.moveTo(...at(margin));
+  ctx.lineTo(...at(length - margin - head));
+  ctx.stroke();
+  arrowhead(ctx, ...at(length - margin), dx, dy, head);
+}
+
+/** A label stands above its server, or beside it where the stage ends. */
+function paintLabel({ ctx, layout, colours }: Brush, server: ServerItem, text: string): void {
+  const size = Math.round(13 * layout.unit);
+  ctx.save();
+  ctx.font = `600 ${size}px ${FONT}`;
+  const [half, halo] = [ctx.measureText(text).width / 2 + size / 2, haloOf(layout)];
+  const above = server.y - halo - size * (server.role === 'leader' ? 1.5 : 0.9);
+  const [wanted, y] = above < size ? [server.x + halo + half + 2, server.y] : [server.x, above];
+  const x = clamp(wanted, half + 2, layout.width - half - 2);
+  ctx.beginPath();
+  ctx.roundRect(x - half, y - size * 0.8, 2 * half, size * 1.6, size * 0.8);
+  ctx.fill();
+  ctx.fillStyle = colours.onAccent;
+  ctx.fillText(text, x, y + 0.5);
+  ctx.restore();
+}
+
+function ring(ctx: CanvasRenderingContext2D, x: number, y: number, radius: number, share = 1): void {
+  ctx.beginPath();
+  ctx.arc(x, y, radius, -TURN / 4, TURN * (share - 0.25));
+  ctx.stroke();
+}
+
+/** A triangle with its tip at (x, y), pointing along the unit vector (dx, dy). */
+function arrowhead(ctx: CanvasRenderingContext2D, x: number, y: number, dx: number, dy: number, size: number): void {
+  ctx.beginPath();
+  ctx.moveTo(x, y);
+  for (const side of [-0.6, 0.6]) ctx.lineTo(x - (dx + dy * side) * size, y - (dy - dx * side) * size);
+  ctx.fill();
+}
+
+function tick({ ctx, colours }: Brush, x: number, y: number, radius: number): void {
+  ctx.save();
+  ctx.beginPath();
+  ctx.arc(x, y, radius, 0, TURN);
+  ctx.fill();
+  ctx.beginPath();
+  ctx.moveTo(x - radius * 0.5, y);
+  ctx.lineTo(x - radius * 0.12, y + radius * 0.4);
+  ctx.lineTo(x + radius * 0.5, y - radius * 0.36);
+  ctx.strokeStyle = colours.stage;
+  ctx.lineWidth = radius / 4;
+  ctx.stroke();
+  ctx.restore();
+}
