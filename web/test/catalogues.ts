@@ -28,6 +28,7 @@ import { HUNT } from '../src/i18n/en/violation-search';
 import { TWIN } from '../src/i18n/en/compare';
 import { SEARCH, SHARE } from '../src/i18n/en/share';
 import { FILES, LINKS } from '../src/i18n/en/links';
+import { LESSONS } from '../src/i18n/en/lessons';
 import { LOGS } from '../src/i18n/en/logs';
 import { WORDS } from '../src/i18n/en/common';
 import { PAST } from '../src/i18n/en/timeline';
@@ -67,6 +68,7 @@ export const english: Catalogue = {
   violation: VIOLATION,
   features: FEATURES,
   eventList: EVENT_LIST,
+  lessons: LESSONS,
   logs: LOGS,
   state: STATE,
   edit: EDIT,

@@ -27,6 +27,8 @@ export abstract class RunController {
   stage: Stage | undefined;
   /** Set while a recording is shown in place of the simulation. */
   declare recording: ShownRecording | undefined;
+  /** Set while a lesson is open. Its strip replaces the scene bar and the caption, and inputs pass through it. */
+  declare lesson: { readonly name: string; render(): unknown; frame(): void; dispatch(inputs: readonly Input[]): void } | undefined;
   violation: Violation | null = null;
   wantsToPlay = false;
   disposed = false;
@@ -86,7 +88,8 @@ export abstract class RunController {
 
   /** Applies inputs at the current moment, as one undo step. Every input of the page and of the public API goes through here. */
   dispatch(...inputs: readonly Input[]): void {
-    this.running().input(...inputs);
+    if (this.lesson) this.lesson.dispatch(inputs);
+    else this.running().input(...inputs);
     const announce = (id: number, text: (id: number) => string): void => this.liveRegion.tell(`up ${id}`, text(id));
     for (const input of inputs) {
       if (input.kind === 'crash') announce(input.server, WORDS.said.crashed);
@@ -304,7 +307,7 @@ export abstract class RunController {
   /** The run as it is kept when it is left: where something was done to it. */
   recentRun(): Kept | null {
     const session = this.live;
-    if (!session || !this.ownsPage || this.recording) return null;
+    if (!session || !this.ownsPage || this.recording || this.lesson) return null;
     try {
       return session.guarded(() => {
         const cluster = session.simulation;

@@ -55,8 +55,6 @@ export class UiController extends RunController implements StageHost {
   presentsLogs = false;
   /** The current step of a scene's story, and its time. It replaces the generated caption. */
   declare narration: (() => { text: string; detail?: string; us?: number } | undefined) | undefined;
-  /** Set while a lesson is open. Its strip replaces the scene bar and the caption. */
-  declare lesson: { render(): unknown; frame(): void } | undefined;
   /** A lesson's points and picks; see views/pointing/. */
   declare pointing: { readonly marked: readonly Point[]; reveal: { row: number; index: number } | undefined; take(server: number, index: number): boolean } | undefined;
   /** What lies open over the page. */

@@ -14,12 +14,12 @@ export interface UiEvents {
   pageHidden: [];
   /** Open a built-in scene and play it. */
   openScene: [name: string];
-  /** Open a built-in lesson, such as `figure-8` or `questions/two-of-three-died`. */
+  /** Open a built-in lesson or question. */
   openLesson: [name: string];
   showFirstScreen: [];
   closeFirstScreen: [];
   chooseLanguage: [language: Language];
-  showTab: [tab: 'events'];
+  showTab: [tab: 'events' | 'server' | 'diagram' | 'checks' | 'clients' | 'faults'];
   focusTab: [tab: 'events' | 'diagram' | 'checks' | 'file'];
   /** Open the menu of the selection. */
   openMenu: [];

@@ -26,6 +26,7 @@ import type { STORIES } from './en/stories';
 import type { HUNT } from './en/violation-search';
 import type { SEARCH, SHARE } from './en/share';
 import type { FILES, LINKS } from './en/links';
+import type { LESSONS } from './en/lessons';
 import type { LOGS } from './en/logs';
 import type { WORDS } from './en/common';
 import type { PAST } from './en/timeline';
@@ -67,6 +68,7 @@ export interface Catalogue {
   readonly violation: typeof VIOLATION;
   readonly features: typeof FEATURES;
   readonly eventList: typeof EVENT_LIST;
+  readonly lessons: typeof LESSONS;
   readonly logs: typeof LOGS;
   readonly state: typeof STATE;
   readonly edit: typeof EDIT;

@@ -32,6 +32,7 @@ import { engine } from './zh-Hans/engine';
 import { hunt } from './zh-Hans/violation-search';
 import { search, share } from './zh-Hans/share';
 import { files, links } from './zh-Hans/links';
+import { lessons } from './zh-Hans/lessons';
 import { logs } from './zh-Hans/logs';
 import { page } from './zh-Hans/common';
 import { past } from './zh-Hans/timeline';
@@ -176,6 +177,7 @@ export const catalogue: Catalogue = {
   violation,
   features,
   eventList,
+  lessons,
   logs,
   state,
   edit,

@@ -129,6 +129,7 @@ export class Shell {
   /** With each frame: what is drawn as smoothly as the stage. */
   frame(timestamp: number, colours: Colours): void {
     this.scenes.frame();
+    this.ui.lesson?.frame();
     this.side.frame(timestamp, colours);
     this.pair.part?.follow(colours);
     this.setup.part?.comparison.follow(colours);
@@ -164,11 +165,12 @@ export class Shell {
         <div class="bar-place">${ui.recording?.bar() ?? this.places.bar?.()}</div>
         <div class="cover-place">${this.places.cover?.()}</div>
         <div class="caption-place">${this.places.caption?.()}</div>
+        ${ui.lesson?.render()}
         <div class="stage" part="stage">
           ${legend(ui.recording?.hint ?? (this.coarse.matches ? WORDS.hintTouch : WORDS.hint), ui.notice, ui.news, joint, { preVote: ui.options.pre_vote ?? false, ...seen }, Math.max(1, ...ui.everyServer.map(({ term }) => term)))} ${live || ui.failed ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
           ${ui.failed ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined) : nothing}
         </div>
-        ${this.broken() ?? (full && !ui.recording?.refusal('propose') ? selectionBar(ui) : nothing)}
+        ${this.broken() ?? ((full || ui.lesson) && !ui.recording?.refusal('propose') ? selectionBar(ui) : nothing)}
         ${full || (ui.presenting && ui.presentsLogs) ? this.side.render(this.timeline.number, this.places.story?.()) : nothing}
         ${look === 'none' ? nothing : html`<div class="line-place" part="line">${this.timeline.line()}</div>`}
         ${full ? controlBar(ui) : this.bar(look, live?.cluster.timeUs ?? 0)}

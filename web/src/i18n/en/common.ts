@@ -125,10 +125,11 @@ export const WORDS = spoken('page', {
   },
   scenes: {
     head: 'Scenes',
-    about: 'short stories and the figures of the paper',
+    lessons: 'Lessons',
+    about: 'learn Raft step by step',
     again: 'Start again',
     leave: 'Leave',
-    loading: 'Loading the scenes …',
+    loading: 'Loading …',
     /** What is played and offered, by the title that its file has. */
     title: (title: string) => title,
     text: (_title: string, text: string) => text,

@@ -116,10 +116,11 @@ export const page: Catalogue['page'] = {
   },
   scenes: {
     head: '场景',
-    about: '论文中的图示和其他情形，各自从头开始',
+    lessons: '课程',
+    about: '一步步学习 Raft',
     again: '重新开始',
     leave: '离开',
-    loading: '正在加载场景……',
+    loading: '正在加载……',
     title: (title) => sceneTitle(title),
     text: (title, text) => sceneText(title, text),
   },

@@ -1,7 +1,10 @@
 import { html, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
+import { HAS_LESSONS } from '../../engine/has-lessons';
 import { loadEngine } from '../../engine/load';
+import { loadErrorText } from '../../engine/load-error';
 import { SPEED } from '../../engine/player';
+import { Refusal } from '../../engine/refusal';
 import type { Scenario } from '../../engine/types';
 import { FIRST_SCREEN } from '../../i18n/en/first-screen';
 import { SCENE_CONTROLS } from '../../i18n/en/scene-controls';
@@ -11,7 +14,11 @@ import { leaveAddress } from '../../storage/parse-link';
 import { fetchScenes } from '../../storage/scenes';
 import styles from '../../styles/scenes.css';
 import { adopt } from '../../ui/adopt-styles';
+import { isExpected } from '../../ui/errors';
+import { Lazy } from '../../ui/lazy';
 import type { Places } from '../../ui/places';
+import type { CourseList } from '../lessons/course-list';
+import type { Lessons } from '../lessons/lessons';
 import { focusPlay } from './focus-play';
 import { Story } from './story';
 import { type BuiltInScene, builtInScene } from './story-steps';
@@ -23,9 +30,12 @@ export async function loadLibrary(ui: UiController, places: Places): Promise<Sce
   return new SceneLibrary(ui, places, scenes);
 }
 
-/** Lists the built-in scenes, and opens, restarts and leaves them. */
+/** Lists the built-in scenes, and opens, restarts and leaves them. It also loads the course list and the lesson player. */
 export class SceneLibrary {
   readonly story: Story;
+  readonly course: Lazy<CourseList>;
+  /** False in a build without lessons, and after the list has failed to load. */
+  private expectsCourse = HAS_LESSONS;
 
   constructor(
     private readonly ui: UiController,
@@ -35,9 +45,30 @@ export class SceneLibrary {
     adopt(ui.renderRoot, styles);
     this.story = new Story(ui, scenes);
     places.story = () => this.story.steps();
+    const loadCourse = async (): Promise<CourseList> => (await import('../lessons/course-list')).loadCourseList(ui, (use) => this.withLessons(use));
+    this.course = new Lazy(loadCourse, () => ui.invalidate(), (error) => {
+      this.expectsCourse = false;
+      this.lessonFailed(error);
+    });
   }
 
-  list(): TemplateResult {
+  /** If lessons cannot be fetched, as when offline, a scene of the same name plays instead. */
+  openLesson(name: string): void {
+    const hasScene = this.scenes.some((scene) => scene.name === name);
+    this.withLessons((lessons) => lessons.openShipped(name), (error) => (hasScene && isExpected(error) ? this.play(name) : this.lessonFailed(error)));
+  }
+
+  private withLessons(use: (lessons: Lessons) => Promise<void>, failed = this.lessonFailed): void {
+    const { ui } = this;
+    if (!ui.live) return ui.element.addEventListener('ready', () => this.withLessons(use, failed), { once: true });
+    ui.element.setAttribute('aria-busy', 'true');
+    void import('../lessons/lessons').then(({ lessonsOf }) => use(lessonsOf(ui))).catch(failed).finally(() => ui.element.removeAttribute('aria-busy'));
+  }
+
+  private readonly lessonFailed = (error: unknown): void => this.ui.showError(error, (message) => (error instanceof Refusal ? message : loadErrorText(WORDS.scenes.lessons, error)));
+
+  list(): TemplateResult | undefined {
+    if (this.expectsCourse && !this.course.part) return undefined;
     const { ui } = this;
     const closing = (act: () => void) => (): void => {
       ui.renderRoot.querySelector<HTMLElement>('#scenes')?.hidePopover();
@@ -48,10 +79,11 @@ export class SceneLibrary {
       return html`<button type="button" data-scene=${scene.name} aria-current=${title === ui.sceneTitle ? 'true' : 'false'} @click=${closing(() => this.openScene(scene))}>${WORDS.scenes.title(title)}</button>`;
     };
     const isBasic = ({ name }: BuiltInScene): boolean => name === 'introduction' || name in FIRST_SCREEN.questions;
-    return html`<p class="quiet">${SCENE_CONTROLS.pick}</p>
+    const scenes = html`<p class="quiet">${SCENE_CONTROLS.pick}</p>
       ${this.scenes.filter(isBasic).map(line)}
       <p class="quiet">${SCENE_CONTROLS.paper}</p>
-      ${this.scenes.filter((scene) => !isBasic(scene)).map(line)}
+      ${this.scenes.filter((scene) => !isBasic(scene)).map(line)}`;
+    return html`${this.course.part?.render(scenes) ?? scenes}
       <button type="button" data-part="first-screen" @click=${closing(() => ui.emit('showFirstScreen'))}>${SCENE_CONTROLS.firstScreen}</button>`;
   }
 

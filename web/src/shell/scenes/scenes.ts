@@ -1,5 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
+import { HAS_LESSONS } from '../../engine/has-lessons';
 import { loadErrorText } from '../../engine/load-error';
 import { WORDS } from '../../i18n/format';
 import { lastVisit, storeVisit } from '../../storage/last-visit';
@@ -33,8 +34,9 @@ export class Scenes {
     places.bar = () => this.bar();
     ui.subscribe({
       openScene: (name) => this.library.want().then((library) => library?.play(name)),
+      openLesson: (name) => this.library.want().then((library) => library?.openLesson(name)),
       showFirstScreen: () => this.firstScreen.want().then((screen) => screen?.show(true)),
-      pageHidden: () => this.storesVisit && !ui.recording && storeVisit(() => localStorage, () => (this.firstScreen.part?.shown ? '' : ui.speed + ui.linkFragment())),
+      pageHidden: () => this.storesVisit && !ui.recording && !ui.lesson && storeVisit(() => localStorage, () => (this.firstScreen.part?.shown ? '' : ui.speed + ui.linkFragment())),
     });
   }
 
@@ -57,11 +59,11 @@ export class Scenes {
   }
 
   button(): TemplateResult {
-    return html`<button type="button" data-part="scenes" popovertarget="scenes" title=${WORDS.scenes.about}>${WORDS.scenes.head}</button>`;
+    return html`<button type="button" data-part="scenes" popovertarget="scenes" title=${WORDS.scenes.about}>${HAS_LESSONS ? WORDS.scenes.lessons : WORDS.scenes.head}</button>`;
   }
 
   sheet(): TemplateResult {
-    return html`<div id="scenes" class="more" popover role="group" aria-label=${WORDS.scenes.head} @beforetoggle=${(event: ToggleEvent) => this.toggled(event)}>${this.library.part?.list() ?? WORDS.scenes.loading}</div>`;
+    return html`<div id="scenes" class="more" popover role="group" aria-label=${HAS_LESSONS ? WORDS.scenes.lessons : WORDS.scenes.head} @beforetoggle=${(event: ToggleEvent) => this.toggled(event)}>${this.library.part?.list() ?? WORDS.scenes.loading}</div>`;
   }
 
   private bar(): unknown {
@@ -80,7 +82,7 @@ export class Scenes {
     if (!button) return;
     if (event.newState === 'open') {
       hang(sheet, button, LIST_WIDTH_PX);
-      void this.library.want().then((library) => library ?? sheet.hidePopover());
+      void this.library.want().then((library) => void (library ? HAS_LESSONS && library.course.want() : sheet.hidePopover()));
     } else if (sheet.matches(':focus-within')) button.focus();
   }
 }

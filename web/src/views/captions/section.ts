@@ -21,7 +21,7 @@ export class CaptionSection {
   private get size(): 'small' | 'large' | undefined {
     const { element, recording, presenting, ownsPage } = this.ui;
     const wanted = element.getAttribute('captions');
-    if (recording || wanted === 'off') return undefined;
+    if (recording || this.ui.lesson || wanted === 'off') return undefined;
     if (presenting || wanted === 'large') return 'large';
     return ownsPage || wanted !== null ? 'small' : undefined;
   }

@@ -1,0 +1,121 @@
+import type { UiController } from '../../controller/ui-controller';
+import type { Moment, Scenario } from '../../engine/types';
+
+/** At this speed a message of 20 ms takes half a second. */
+const SPEED_MIN = 0.04;
+/** Half of the engine's limit. With more, going back reloads the run, so that the learner can always act. */
+const BRANCHES_MAX = 32;
+
+export type Playback = Pick<UiController, 'running' | 'open' | 'play' | 'pause' | 'beforeScene' | 'started'>;
+
+/** Loads the runs of a lesson into the page, and plays them to exact moments within a limited real time. */
+export class ClipPlayer {
+  /** True while a run is replaced by the lesson and not by the user. */
+  loading = false;
+  private target: { readonly moment: Moment; readonly pace: number; readonly arrived: () => void } | undefined;
+  private loaded: { readonly scenario: Scenario; readonly run: number } | undefined;
+
+  constructor(
+    private readonly ui: Playback,
+    private readonly reducedMotion: () => boolean,
+  ) {}
+
+  get now(): Moment {
+    const { cluster } = this.ui.running();
+    return { time_us: cluster.timeUs, events: cluster.eventsOfNow };
+  }
+
+  get hasTarget(): boolean {
+    return this.target !== undefined;
+  }
+
+  /** Omits the scene's title, text, bookmarks and expectations, which may give the outcome away. */
+  load(scenario: Scenario, at: Moment): void {
+    const { ui } = this;
+    const { beforeScene } = ui;
+    const plain = { ...scenario };
+    for (const field of ['title', 'text', 'page', 'expect'] as const) delete plain[field];
+    this.cancel();
+    this.loading = true;
+    try {
+      ui.open(plain);
+    } finally {
+      this.loading = false;
+    }
+    ui.beforeScene = beforeScene;
+    this.loaded = { scenario, run: ui.running().runs };
+    this.goTo(at);
+  }
+
+  /** Goes to a moment on the first branch of `scenario`. The learner's branches are kept if it is still loaded. */
+  returnTo(scenario: Scenario, at: Moment): void {
+    const live = this.ui.running();
+    this.cancel();
+    const intact = this.loaded?.scenario === scenario && this.loaded.run === live.runs && live.cluster.branches().length < BRANCHES_MAX;
+    if (intact) live.switchBranch(0);
+    if (intact && live.marks.all.every(({ number }) => number === undefined)) this.goTo(at);
+    else this.load(scenario, at);
+  }
+
+  /** Simulates one microsecond ahead, so that the next input lies in the past and starts a branch. */
+  protectBranch(): void {
+    const { cluster, ended } = this.ui.running();
+    if (ended || cluster.branch !== 0 || cluster.livedUs > cluster.timeUs) return;
+    const { time_us, events } = this.now;
+    cluster.pass(1);
+    cluster.seek(time_us, events);
+  }
+
+  /** Stops time at `moment` once it gets there. Playing there takes at most `seconds`. */
+  stopAt(moment: Moment, seconds: number, arrived: () => void): void {
+    const { player, cluster } = this.ui.running();
+    const speed = Math.max(SPEED_MIN, (moment.time_us - cluster.timeUs) / seconds / 1e6);
+    this.target = { moment, arrived, pace: Math.max(1, speed / player.speed) };
+    this.steer();
+  }
+
+  /** Plays to the target, if there is one. */
+  play(): void {
+    if (!this.target) return;
+    if (this.reducedMotion() || this.target.moment.time_us <= this.now.time_us) this.skip();
+    else this.ui.play();
+  }
+
+  playTo(moment: Moment, seconds: number, arrived: () => void): void {
+    this.stopAt(moment, seconds, arrived);
+    this.play();
+  }
+
+  skip(): void {
+    const { target } = this;
+    if (!target) return;
+    this.cancel();
+    this.goTo(target.moment);
+    target.arrived();
+  }
+
+  cancel(): void {
+    this.target = undefined;
+    this.steer();
+  }
+
+  frame(): void {
+    if (this.target && (this.now.time_us >= this.target.moment.time_us || this.ui.running().ended)) this.skip();
+    this.steer();
+  }
+
+  /** Repeated in every frame, because the session discards its halt at each seek. */
+  private steer(): void {
+    const live = this.ui.running();
+    live.haltUs = this.target?.moment.time_us ?? Infinity;
+    live.player.pace = this.target?.pace ?? 1;
+  }
+
+  private goTo({ time_us, events }: Moment): void {
+    const live = this.ui.running();
+    const { cluster } = live;
+    this.ui.pause();
+    if (time_us >= cluster.timeUs && !live.ended) live.pass(time_us - cluster.timeUs);
+    if (time_us < cluster.timeUs || (time_us === cluster.timeUs && events < cluster.eventsOfNow)) live.seek(time_us, events);
+  }
+}

@@ -1,0 +1,229 @@
+import type { Ending, Lesson, Plan, Point, Step, Verdict, Work } from '../../engine/lessons/types';
+import type { Input, TimedInput } from '../../raft-playground';
+import type { ClipPlayer, Playback } from './clip-player';
+
+/** The phases of a step: see docs/internals/lessons.md. */
+export type Phase = 'arriving' | 'question' | 'task' | 'playing' | 'missed' | 'done';
+
+export interface StepListener {
+  answered(answer: number, correct: boolean, attempt: number): void;
+  finished(work: Work): void;
+  changed(): void;
+}
+
+/** The longest real time of each kind of animation, in seconds. */
+const SECONDS = { arrival: 1.2, wait: 2, goal: 4, ending: 3, script: 6 } as const;
+/** The engine looks three virtual seconds ahead, so a verdict is renewed well before that. */
+const VERDICT_US = 1_000_000;
+const REFUSED_MAX = 100;
+
+/** One step of a lesson as a state machine. The engine makes every judgement; this class has no DOM. */
+export class StepPlayer {
+  readonly plan: Plan;
+  phase: Phase = 'arriving';
+  /** The answers given so far, in order. */
+  readonly answers: number[] = [];
+  /** Whether the true answer is on display. */
+  revealed = false;
+  ownWay = false;
+  hintShown = false;
+  verdict: Verdict | undefined;
+  picked: ReturnType<Lesson['pick']> | undefined;
+  /** Set once the task is solved. */
+  solution: { readonly work: Work; readonly ending: Ending } | undefined;
+  private refused: TimedInput[] = [];
+  private acted = false;
+  private judgedRun = '';
+
+  constructor(
+    private readonly ui: Playback,
+    private readonly clips: ClipPlayer,
+    private readonly lesson: Lesson,
+    readonly index: number,
+    private readonly listener: StepListener,
+    /** In a review, the scene performs the task. */
+    private readonly review = false,
+  ) {
+    this.plan = lesson.plan(index);
+  }
+
+  get correct(): boolean {
+    return this.answers.at(-1) === this.plan.answer;
+  }
+
+  /** The things to highlight now. */
+  points(step: Step): readonly Point[] {
+    if (this.ownWay || this.phase === 'arriving' || this.phase === 'playing') return [];
+    if (this.phase === 'question' || this.phase === 'task' || !this.solution) return step.points;
+    const { marks } = this.solution.ending;
+    return marks.length > 0 ? marks : this.plan.mode === 'read' ? step.points : this.plan.picks;
+  }
+
+  /** `continuing`: the previous step has just ended, so the time between the two is played. */
+  begin(continuing: boolean): void {
+    const { scenario, start, continues } = this.plan;
+    this.clips.load(scenario, (continuing && continues) || start);
+    this.clips.playTo(start, SECONDS.arrival, () => this.atStart());
+  }
+
+  answer(answer: number): void {
+    if (this.phase !== 'question') return;
+    this.answers.push(answer);
+    this.listener.answered(answer, this.correct, this.answers.length);
+    this.rewind();
+    if (!this.plan.reveal_later) this.reveal();
+    else if (this.solution) this.replay();
+    else this.setTask();
+  }
+
+  /** Shows the true answer and continues. */
+  accept(): void {
+    this.revealed = true;
+    if (this.solution) this.finish();
+    else this.startOver();
+  }
+
+  /** Asks the question again, from the same moment. */
+  retry(): void {
+    this.rewind();
+    this.enter('question');
+  }
+
+  /** Sets the task again. The prediction is kept. */
+  startOver(): void {
+    this.solution = undefined;
+    this.rewind();
+    this.setTask();
+  }
+
+  /** Ends a detour. */
+  back(): void {
+    const { solution, phase } = this;
+    if (solution && phase !== 'question') {
+      this.ownWay = false;
+      this.clips.returnTo(solution.ending.clip.scenario, solution.ending.clip.to);
+      return this.atEnd();
+    }
+    this.rewind();
+    if (phase === 'arriving') this.atStart();
+    else this.enter(phase);
+  }
+
+  /** Completes the task with the scene's own run: for "Show me", watching, picks and measurements. */
+  perform(work: Omit<Work, 'step'>): void {
+    const marks = this.lesson.outline().steps[this.index]?.marks ?? [];
+    this.solution = { work: { step: this.index, ...work }, ending: { clip: this.plan.script, source: 'script', marks, like_script: true } };
+    this.replay();
+  }
+
+  /** Plays the solved task from the start of the step. */
+  replay(): void {
+    if (!this.solution) return;
+    const { scenario, to } = this.solution.ending.clip;
+    this.ownWay = false;
+    this.clips.load(scenario, this.plan.start);
+    this.enter('playing');
+    this.clips.playTo(to, SECONDS.script, () => this.atEnd());
+  }
+
+  pick(picks: readonly Point[]): void {
+    this.picked = picks.length > 0 ? this.lesson.pick(this.index, picks) : undefined;
+    if (this.picked?.done) this.perform({ picks });
+    else this.listener.changed();
+  }
+
+  /** The user has made these inputs. Moving a server is not a detour. */
+  dispatched(inputs: readonly Input[], applied: boolean): void {
+    const [input] = inputs;
+    if (this.judges) {
+      const { time_us, events } = this.clips.now;
+      if (!applied && input && this.refused.length < REFUSED_MAX) this.refused.push({ at_us: time_us, after_events: events, input });
+      this.acted = true;
+      this.clips.cancel();
+    } else if (applied && inputs.some(({ kind }) => kind !== 'move')) this.leaveWay();
+  }
+
+  leaveWay(): void {
+    this.clips.cancel();
+    this.ownWay = true;
+    this.listener.changed();
+  }
+
+  /** `dragging`: the user's input is not complete yet. */
+  frame(dragging: boolean): void {
+    const watches = this.phase === 'task' && this.plan.mode === 'watch' && !this.ownWay;
+    if (this.judges && !dragging) this.judge();
+    else if (watches && this.clips.now.time_us > this.plan.start.time_us) this.perform({});
+    this.clips.frame();
+  }
+
+  private get judges(): boolean {
+    return this.phase === 'task' && (this.plan.mode === 'act' || this.plan.mode === 'run');
+  }
+
+  private judge(): void {
+    const { clips, acted } = this;
+    const { simulation, generation, ended } = this.ui.running();
+    const run = [generation, simulation.inputCount, ended, Math.floor(simulation.timeUs / VERDICT_US)].join();
+    if (!acted && run === this.judgedRun) return;
+    this.judgedRun = run;
+    this.acted = false;
+    const before = this.verdict;
+    const verdict = (this.verdict = this.lesson.judge(this.index, simulation.scenario(), this.refused, simulation.timeUs));
+    const { goal, pause, ending, inputs } = verdict;
+    this.ownWay = verdict.way !== 'on_way' || (verdict.stuck && ended);
+    this.listener.changed();
+    if (!acted && JSON.stringify([before?.goal, before?.pause]) === JSON.stringify([goal, pause])) return;
+    if (goal && ending) clips.stopAt(goal, SECONDS.goal, () => this.solved({ step: this.index, inputs, until_us: goal.time_us }, ending));
+    else if (pause && acted) clips.stopAt(pause, SECONDS.wait, () => this.listener.changed());
+    else clips.cancel();
+    if (acted) clips.play();
+  }
+
+  private solved(work: Work, ending: Ending): void {
+    const { scenario, from, to } = ending.clip;
+    this.solution = { work, ending };
+    if (ending.source !== 'same') this.clips.load(scenario, from);
+    this.enter('playing');
+    this.clips.playTo(to, ending.source === 'script' ? SECONDS.script : SECONDS.ending, () => this.atEnd());
+  }
+
+  private rewind(): void {
+    this.ownWay = this.acted = false;
+    this.verdict = this.picked = undefined;
+    this.refused = [];
+    this.judgedRun = '';
+    this.clips.returnTo(this.plan.scenario, this.plan.start);
+  }
+
+  private atStart(): void {
+    if (this.plan.answer === null) this.setTask();
+    else this.enter('question');
+  }
+
+  private setTask(): void {
+    const { mode, reveal_later } = this.plan;
+    if (mode === 'read' || this.review || (mode === 'watch' && reveal_later)) this.perform({});
+    else this.enter('task');
+  }
+
+  private atEnd(): void {
+    if (this.plan.answer === null || this.revealed) this.finish();
+    else this.reveal();
+  }
+
+  private reveal(): void {
+    if (this.correct) this.accept();
+    else this.enter('missed');
+  }
+
+  private finish(): void {
+    this.enter('done');
+    if (this.solution) this.listener.finished(this.solution.work);
+  }
+
+  private enter(phase: Phase): void {
+    this.phase = phase;
+    this.listener.changed();
+  }
+}
