@@ -5,6 +5,7 @@ test('a scene is chosen from the list, lived to its end, and left by another num
   const button = playground.host.locator('[data-part=scenes]');
   const sheet = playground.host.locator('#scenes');
   await button.click();
+  await playground.host.locator('#list-tab-scenes').click();
   const scenes = sheet.locator('[data-scene]');
   await expect(scenes).toHaveCount(14);
   await expect(sheet).not.toContainText('is violated');
@@ -36,6 +37,7 @@ test('a scene starts clean, tells its steps, yields to the user, survives Reset 
   const press = (name: string): Promise<void> => bar.getByRole('button', { name }).click();
   const open = async (): Promise<void> => {
     await host.locator('[data-part=scenes]').click();
+    await host.locator('#list-tab-scenes').click();
     await host.locator('[data-scene="figure-8"]').click();
     await expect(current).toContainText('(a) S1 leads term 2');
   };

@@ -80,7 +80,8 @@ test('a link copied in the past of a run, between two events of a moment, stands
 });
 
 test('a scene can be shared, and a change of the address is obeyed', async ({ playground, page, context }) => {
-  await playground.host.getByRole('button', { name: 'Scenes' }).click();
+  await playground.host.getByRole('button', { name: 'Lessons' }).click();
+  await playground.host.locator('#list-tab-scenes').click();
   await playground.host.locator('[data-scene="figure-6"]').click();
   await playground.advance(40);
   await page.keyboard.press('y');

@@ -104,7 +104,7 @@ const VIEWS: Readonly<Record<string, (playground: Playground) => Promise<void>>>
     await expect(playground.help).toBeVisible();
   },
   'the rules': (playground) => sheet(playground, 'rules', '.rules summary'),
-  'the scenes': (playground) => sheet(playground, 'scenes', '[data-scene]'),
+  'the lessons': (playground) => sheet(playground, 'scenes', '[data-lesson]'),
   'sharing': async (playground) => {
     await lively(playground);
     await playground.press('o');

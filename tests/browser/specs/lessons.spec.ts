@@ -1,0 +1,117 @@
+import { readFileSync } from 'node:fs';
+import { axeViolations } from '../axe';
+import { LessonStrip } from '../lesson';
+import { expect, test } from '../page';
+
+const read = <T>(file: string): T => JSON.parse(readFileSync(new URL(`../../../lessons/${file}`, import.meta.url), 'utf8')) as T;
+const { chapters } = read<{ chapters: { title: { en: string }; lessons: string[] }[] }>('course.json');
+const { questions } = read<{ questions: string[] }>('questions.json');
+
+// With reduced motion, a lesson jumps to each moment instead of playing there.
+test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1280, height: 720 } });
+
+for (const [title, names] of [...chapters.map(({ title, lessons }) => [title.en, lessons] as const), ['Questions', questions] as const]) {
+  test(`"Show me" reaches the end, and the strip keeps its height: ${title}`, async ({ playground }) => {
+    test.slow();
+    const strip = new LessonStrip(playground);
+    const list = playground.host.locator('[data-part="scenes"]');
+    await list.click();
+    for (const name of names) {
+      await playground.host.locator(`[data-lesson="${name}"]`).dispatchEvent('click');
+      await playground.host.locator('.lesson[data-step="1"]').waitFor();
+      expect.soft(await strip.showAll(), name).toHaveLength(1);
+      await expect(playground.notice, name).toHaveCount(0);
+    }
+    await list.click();
+    await expect(playground.host.locator('[data-lesson][data-state="done"]')).toHaveCount(names.length);
+  });
+}
+
+test('a detour is a branch with a way back, a prediction can be retried, and a reload keeps the step', async ({ page, playground }) => {
+  const strip = new LessonStrip(playground);
+  await strip.open('split-vote');
+  const start = await playground.fingerprint();
+  await expect(playground.host.locator('.caption, .scene-bar')).toHaveCount(0);
+  expect(await playground.call((element) => element.scenario().page)).toBeUndefined();
+
+  await playground.server(4).click();
+  await playground.action('crash').click();
+  await strip.expectAt(1, 'detour');
+  await playground.advance(500);
+  await strip.root.getByRole('button', { name: 'Back to step 1' }).click();
+  await strip.expectAt(1, 'task');
+  expect(await playground.fingerprint()).toBe(start);
+  expect(await playground.call((element) => element.branches().length)).toBe(2);
+  await playground.press('f');
+  await strip.expectAt(1, 'detour');
+  await strip.button('return').click();
+  await playground.press('R');
+  await strip.expectAt(1, 'task');
+  expect(await playground.fingerprint()).toBe(start);
+
+  await strip.button('hint').click();
+  await expect(strip.note).toContainText('Play');
+  await strip.button('show').click();
+  await expect(strip.button('next')).toBeFocused();
+  await playground.press('Enter');
+  await strip.expectAt(2, 'question');
+  expect(await axeViolations(page)).toEqual([]);
+  const asked = await playground.fingerprint();
+  await strip.answer('Both').click();
+  await expect(strip.card).toContainText('You said: Both');
+  expect(await playground.fingerprint()).not.toBe(asked);
+  await strip.button('retry').click();
+  expect(await playground.fingerprint()).toBe(asked);
+  await strip.answer('Neither').click();
+  await expect(strip.card).toContainText('You are right');
+
+  await page.reload();
+  await strip.expectAt(2, 'question');
+  await playground.host.evaluate((element) => element.setAttribute('lang', 'zh-Hans'));
+  await expect(strip.card).toContainText('任期');
+  await strip.button('back').click();
+  await strip.expectAt(1, 'task');
+  await strip.button('leave').click();
+  await expect(strip.root).toHaveCount(0);
+  expect(new URL(page.url()).search).toBe('');
+  // The lesson's stopped timers are gone.
+  await playground.elect();
+});
+
+test('missed questions return at the end of the chapter, also when storage is full', async ({ page, playground }) => {
+  await page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+  });
+  const strip = new LessonStrip(playground);
+  await strip.open('partition');
+  for (const name of ['show', 'next']) await strip.button(name).click();
+  await strip.answer('Only S1').click();
+  await strip.open(chapters.find(({ lessons }) => lessons.includes('partition'))?.lessons.at(-1) ?? '');
+  await strip.showAll();
+  await strip.button('code').click();
+  await expect(strip.root.getByRole('textbox', { name: 'Completion code' })).toHaveValue(/^raft1-/);
+  await playground.press('Escape');
+  const missed = Number(/\d+/.exec(await strip.button('review').innerText()));
+  await strip.button('review').click();
+  await strip.answer('Both S1').click();
+  await strip.expectAt(1, 'done');
+  await strip.showAll();
+  await strip.expectAt(missed + 1, 'end');
+  await playground.host.locator('[data-part="scenes"]').click();
+  await expect(playground.host.locator('.course-review')).toHaveText(missed > 1 ? [`Review missed questions (${missed - 1})`] : []);
+  expect(await axeViolations(page)).toEqual([]);
+});
+
+test('the tour leads from lesson to lesson, and a scene ends it', async ({ page, playground }) => {
+  const { host } = playground;
+  const strip = new LessonStrip(playground);
+  for (const part of ['scenes', 'tour']) await host.locator(`[data-part="${part}"]`).click();
+  await strip.showAll();
+  await strip.button('following').click();
+  await expect(page).toHaveURL(/\?lesson=split-vote$/);
+  for (const selector of ['[data-part="scenes"]', '#list-tab-scenes', '[data-scene="figure-6"]']) await host.locator(selector).click();
+  await expect(host.locator('.scene-bar')).toBeVisible();
+  await expect(strip.root).toHaveCount(0);
+});
