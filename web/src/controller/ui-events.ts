@@ -16,6 +16,8 @@ export interface UiEvents {
   openScene: [name: string];
   /** Open a built-in lesson or question. */
   openLesson: [name: string];
+  /** Open the timeout laboratory. The scene library has to be loaded. */
+  openLaboratory: [];
   showFirstScreen: [];
   closeFirstScreen: [];
   chooseLanguage: [language: Language];

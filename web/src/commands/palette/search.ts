@@ -83,6 +83,7 @@ export class Search {
       ...this.doings(),
       ...placesOf(placesIn(this.ui.renderRoot)),
       ...scenesOf(this.scenes.part?.scenes ?? [], (name) => ui.emit('openScene', name)),
+      command('laboratory', SCENE_CONTROLS.laboratory, () => void this.scenes.want().then(() => ui.emit('openLaboratory'))),
       command('first-screen', SCENE_CONTROLS.firstScreen, () => ui.emit('showFirstScreen')),
     ];
     return matching(this.query, withQuestions(items));

@@ -3,7 +3,6 @@
 import { spoken } from '../registry';
 
 export const LABORATORY = spoken('laboratory', {
-  head: 'Timeout laboratory',
   about: 'The leader of five servers crashes. How long until another one is elected?',
   close: 'Close',
   min: 'Timeout from (ms)',
@@ -12,6 +11,7 @@ export const LABORATORY = spoken('laboratory', {
   measure: 'Measure',
   cancel: 'Cancel',
   invalid: (range: string) => `The range is ${range}; expected whole numbers from 5 to 2000, the shorter timeout first.`,
+  notAccepted: (range: string) => `${range} does not meet the task. Try another range.`,
   count: (runs: number) => `${runs} runs`,
   progress: (done: number, runs: number) => `${done} of ${runs} runs`,
   cancelled: (done: number, runs: number) => `cancelled after ${done} of ${runs} runs`,

@@ -3,7 +3,6 @@
 import type { Catalogue } from '../catalogue';
 
 export const laboratory: Catalogue['laboratory'] = {
-  head: '超时实验室',
   about: '五台服务器的领导者崩溃了。多久才能选出新的领导者？',
   close: '关闭',
   min: '超时下限（ms）',
@@ -12,6 +11,7 @@ export const laboratory: Catalogue['laboratory'] = {
   measure: '测量',
   cancel: '取消',
   invalid: (range) => `范围是 ${range}；应为 5 到 2000 的整数，且下限不大于上限。`,
+  notAccepted: (range) => `${range} 还不符合要求，请换一个范围。`,
   count: (runs) => `${runs} 次运行`,
   progress: (done, runs) => `已运行 ${done} 次，共 ${runs} 次`,
   cancelled: (done, runs) => `已取消，完成 ${runs} 次中的 ${done} 次`,

@@ -16,6 +16,7 @@ export const searchWords: Catalogue['searchWords'] = {
     'scene:figure-6': '日志复制，追赶',
     'scene:figure-7': '日志冲突，修复，截断',
     'scene:figure-10': '成员变更',
+    'action:laboratory': '直方图，图 16，测量选举耗时，实验',
     'action:part': '网络分区，分裂，切断网络',
     'action:add-server': '节点，新增节点，扩容',
     'action:heal': '重新连接，结束分区',

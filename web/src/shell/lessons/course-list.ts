@@ -2,6 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { UiController } from '../../controller/ui-controller';
 import { LESSONS } from '../../i18n/en/lessons';
+import { SCENE_CONTROLS } from '../../i18n/en/scene-controls';
 import { spokenVersion } from '../../i18n/registry';
 import { type Chapter, type LessonIndex, lessonIndex, type LessonSummary } from '../../storage/lessons/library';
 import styles from '../../styles/course-list.css';
@@ -72,7 +73,13 @@ export class CourseList {
         <span><b>${translated(tour.title)}</b>${(begun ? LESSONS.continueWith : LESSONS.startWith)(titleOf(this.index, next) ?? '')}</span>
         <small>${LESSONS.doneOf(tour.lessons.length - open.length, tour.lessons.length)}</small>
       </button>
-      ${chapters.map((chapter, at) => this.chapter(chapter, at + 1))}`;
+      ${chapters.map((chapter, at) => this.chapter(chapter, at + 1))}
+      <button type="button" data-part="laboratory" @click=${() => this.openLaboratory()}>${SCENE_CONTROLS.laboratory}</button>`;
+  }
+
+  private openLaboratory(): void {
+    this.sheet?.hidePopover();
+    this.ui.emit('openLaboratory');
   }
 
   private chapter(chapter: Chapter, number: number): TemplateResult {

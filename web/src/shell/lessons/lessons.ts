@@ -8,6 +8,7 @@ import { focusPlay } from '../scenes/focus-play';
 import { type Actions, actionsOf, button, type Card, cardOf, possibleCards } from './cards';
 import { ClipPlayer } from './clip-player';
 import { lessonAfter, type MissedQuestion, reviewAfter, titleOf, unfinishedAfter } from './course';
+import { LaboratoryStep } from './laboratory-step';
 import { OpenLesson } from './open-lesson';
 import { progress } from './progress';
 import { type StepListener, StepPlayer } from './step-player';
@@ -31,6 +32,7 @@ interface Item {
 export class Lessons {
   private readonly clips: ClipPlayer;
   private readonly strip: Strip;
+  private readonly laboratory: LaboratoryStep;
   private index!: LessonIndex;
   private items: readonly Item[] = [];
   /** An index into `items`, or their number at the end. */
@@ -52,6 +54,7 @@ export class Lessons {
   constructor(private readonly ui: UiController) {
     this.clips = new ClipPlayer(ui, () => matchMedia('(prefers-reduced-motion: reduce)').matches);
     this.strip = new Strip(ui);
+    this.laboratory = new LaboratoryStep(ui);
     ui.subscribe({ runReplaced: () => this.runReplaced(), openAddress: (hash) => /^#([rtn]|go)=/.test(hash) && this.detach() });
     const stage = ui.renderRoot.querySelector('.stage');
     for (const type of ['pointerdown', 'pointerup', 'pointercancel', 'pointerleave', 'contextmenu']) {
@@ -128,7 +131,7 @@ export class Lessons {
       focusPlay(ui);
     };
     const asks = player?.phase === 'question' && !player.ownWay;
-    return this.strip.render({
+    const strip = this.strip.render({
       title: reviewing ? LESSONS.review : lesson.outline.title,
       heading: player ? (reviewing ? lesson.outline.title : step.heading) : '',
       phase: player ? (player.ownWay ? 'detour' : player.phase) : 'end',
@@ -144,6 +147,7 @@ export class Lessons {
       forward: player !== undefined && lesson.finishedSteps.has(item.step) && (() => this.goTo(position + 1)),
       leave: this.browsing && leave,
     });
+    return [strip, this.laboratory.render()];
   }
 
   private async loadShipped(name: string): Promise<OpenLesson> {
@@ -276,6 +280,7 @@ export class Lessons {
     if (pick && !this.picking) pointing.pick(pick.kind, (picks) => ui.attempt(() => player.pick(picks)), !pick.all);
     else if (!pick && this.picking) pointing.stopPicking();
     this.picking = Boolean(pick);
+    this.laboratory.follow(player, this.items[this.position]?.lesson);
     pointing.point(step ? player.points(step) : []);
     ui.invalidate();
   }

@@ -45,6 +45,7 @@ export class SceneLibrary {
     adopt(ui.renderRoot, styles);
     this.story = new Story(ui, scenes);
     places.story = () => this.story.steps();
+    ui.subscribe({ openLaboratory: () => import('../../views/lessons/laboratory/dialog').then((part) => part.openLaboratory(ui)).catch(this.lessonFailed) });
     const loadCourse = async (): Promise<CourseList> => (await import('../lessons/course-list')).loadCourseList(ui, (use) => this.withLessons(use));
     this.course = new Lazy(loadCourse, () => ui.invalidate(), (error) => {
       this.expectsCourse = false;

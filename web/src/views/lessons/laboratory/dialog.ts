@@ -3,6 +3,7 @@
 import { html, render } from 'lit';
 import type { UiController } from '../../../controller/ui-controller';
 import { LABORATORY } from '../../../i18n/en/laboratory';
+import { SCENE_CONTROLS } from '../../../i18n/en/scene-controls';
 import { timeText } from '../../../i18n/format';
 import { Laboratory } from './laboratory';
 import type { Replay } from './replay';
@@ -17,7 +18,7 @@ export async function openLaboratory(ui: UiController): Promise<void> {
   if (dialogOf(ui) || !ui.element.isConnected) return;
   if (!laboratories.has(ui)) laboratory.show(FIRST_RANGES);
   laboratories.set(ui, laboratory);
-  const dialog = Object.assign(document.createElement('dialog'), { className: 'laboratory-dialog', ariaLabel: LABORATORY.head });
+  const dialog = Object.assign(document.createElement('dialog'), { className: 'laboratory-dialog', ariaLabel: SCENE_CONTROLS.laboratory });
   dialog.addEventListener('close', () => {
     laboratory.stop();
     dialog.remove();
@@ -25,7 +26,7 @@ export async function openLaboratory(ui: UiController): Promise<void> {
   // Search and help would open below this dialog.
   dialog.addEventListener('keydown', (event) => event.stopPropagation());
   const head = html`<div class="laboratory-head">
-    <div><h2>${LABORATORY.head}</h2><p class="quiet">${LABORATORY.about}</p></div>
+    <div><h2>${SCENE_CONTROLS.laboratory}</h2><p class="quiet">${LABORATORY.about}</p></div>
     <button type="button" @click=${() => dialog.close()}>${LABORATORY.close}</button>
   </div>`;
   render([head, laboratory.root], dialog);

@@ -31,8 +31,8 @@ const SERIES_MAX = 8;
 export interface LaboratoryOptions {
   /** Fixes the number of runs. */
   readonly runs?: number;
-  /** Called when a range that the user asked for is complete. */
-  readonly measured?: (range: Range) => void;
+  /** Judges a range that the user has measured. */
+  readonly accepts?: (range: Range) => boolean;
   /** Moves a run to the main stage. */
   readonly open?: (replay: Replay) => void;
 }
@@ -41,14 +41,14 @@ let instances = 0;
 
 export class Laboratory {
   readonly root = Object.assign(document.createElement('div'), { className: 'laboratory' });
-  /** Hides the form and the paper's results while a learner predicts. */
-  predicting = false;
+  /** Hides the form and the paper's results, which would give a prediction away. */
+  resultsOnly = false;
   private readonly id = `laboratory-${(instances += 1)}`;
   /** The newest comes first, next to the form. */
   private all: Series[] = [];
   private readonly requested = new WeakSet<Series>();
   private readonly fields = { min: '150', max: '160', runs: String(DEFAULT_RUNS) };
-  private invalid: Range | undefined;
+  private problem: { readonly kind: 'invalid' | 'notAccepted'; readonly range: Range } | undefined;
   private running: AbortController | undefined;
   private replay: Replay | undefined;
   private announcement = '';
@@ -74,7 +74,7 @@ export class Laboratory {
   /** Shows exactly these ranges, from the top down, and measures those that are missing. */
   show(ranges: readonly Range[]): void {
     this.stop();
-    this.invalid = undefined;
+    this.problem = undefined;
     this.all = ranges.map((range) => this.all.find((series) => series.state === 'done' && sameRange(series.range, range)) ?? this.newSeries(range));
     void this.work();
   }
@@ -82,13 +82,13 @@ export class Laboratory {
   /** Enters a range into the form and measures it. */
   request(range: Range): void {
     Object.assign(this.fields, { min: String(range.min_ms), max: String(range.max_ms) });
-    this.invalid = undefined;
+    this.problem = undefined;
     try {
       const series = this.newSeries(range);
       this.requested.add(series);
       this.all = [series, ...this.all.filter((other) => !sameRange(other.range, range))].slice(0, SERIES_MAX);
     } catch (error) {
-      if (error instanceof Refusal) this.invalid = range;
+      if (error instanceof Refusal) this.problem = { kind: 'invalid', range };
       else this.ui.reportBug(error);
     }
     void this.work();
@@ -154,7 +154,7 @@ export class Laboratory {
     series.state = 'done';
     this.summarise(series);
     this.announcement = `${rangeText(series.range)} · ${LABORATORY.figures.median_us} ${series.figureText('median_us')}`;
-    if (this.requested.has(series)) this.options.measured?.(series.range);
+    if (this.requested.has(series) && this.options.accepts?.(series.range) === false) this.problem = { kind: 'notAccepted', range: series.range };
   }
 
   private summarise(series: Series): void {
@@ -181,7 +181,7 @@ export class Laboratory {
   }
 
   private draw(): void {
-    const { ui, replay, all, predicting } = this;
+    const { ui, replay, all, resultsOnly } = this;
     const { open } = this.options;
     for (const series of all) this.summarise(series);
     replay?.draw(worn(coloursFor(ui.themeName, (query) => matchMedia(query).matches), getComputedStyle(ui.element)));
@@ -195,20 +195,20 @@ export class Laboratory {
         update: this.update,
       });
     const content = html`<div>
-        ${predicting ? nothing : this.form()} ${repeat(all, (series) => series, row)}
+        ${resultsOnly ? nothing : this.form()} ${repeat(all, (series) => series, row)}
         <p class="quiet">${LABORATORY.axis}</p>
         <p class="unseen" aria-live="polite">${this.announcement}</p>
       </div>
       <div>
         ${replay?.render(open && (() => open(replay))) ?? html`<p class="laboratory-hint">${LABORATORY.choose}</p>`}
-        ${predicting ? nothing : paperTable(all, (range) => this.request(range))}
+        ${resultsOnly ? nothing : paperTable(all, (range) => this.request(range))}
       </div>`;
     render(content, this.root);
     if (replay?.playing) this.update();
   }
 
   private form(): TemplateResult {
-    const { fields, invalid } = this;
+    const { fields, problem } = this;
     const edit = (name: keyof typeof fields) => (event: Event) => {
       fields[name] = (event.target as HTMLInputElement).value;
       this.update();
@@ -223,7 +223,7 @@ export class Laboratory {
       ${this.options.runs ? nothing : html`<label>${LABORATORY.runs}<select @change=${edit('runs')}>${RUN_COUNTS.map((runs) => html`<option ?selected=${runs === DEFAULT_RUNS}>${runs}</option>`)}</select></label>`}
       <button type="submit" class="primary">${LABORATORY.measure}</button>
       <button type="button" aria-disabled=${!this.running} @click=${() => this.cancel()}>${LABORATORY.cancel}</button>
-      ${invalid ? html`<p role="alert">${LABORATORY.invalid(rangeText(invalid))}</p>` : nothing}
+      ${problem ? html`<p role="alert">${LABORATORY[problem.kind](rangeText(problem.range))}</p>` : nothing}
     </form>`;
   }
 }
