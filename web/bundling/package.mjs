@@ -80,7 +80,7 @@ export async function makePackage(dist, folder) {
   const { name, version, license } = JSON.parse(await readFile(join(web, 'package.json'), 'utf8'));
   // Go's compiler is many times the size of the rest.
   const names = (await readdir(dist)).filter((file) => file !== 'go' && !file.endsWith('.map')).sort();
-  const fetched = new Set(names.filter((file) => /\.(wasm|json)$|^worker-|^raft-playground\.html$/.test(file)));
+  const fetched = new Set(names.filter((file) => /\.(wasm|json)$|^worker-|^raft-playground\.(lessons\.)?html$/.test(file)));
   const wasm = names.find((file) => /^raft_wasm_bg-.*\.wasm$/.test(file));
   if (!wasm) throw new Error(`${dist} holds no raft_wasm_bg-*.wasm. \`cargo xtask build\` makes it.`);
   await mkdir(folder, { recursive: true });

@@ -11,6 +11,7 @@
  *
  * Attributes (see docs/embed/attributes.md):
  * - run: `scenario` or `src`, otherwise `servers` and `seed`;
+ * - lesson: `lesson`, `lesson-src` or `question`, and `steps`;
  * - playback: `speed`, `start-at`, `autoplay`, `range`, `pause-on`;
  * - interaction: `readonly`, `controls`, `first-screen`, `story`, `captions`;
  * - appearance: `loading`, `poster`, `theme`, `lang`. All elements of a page use the language that was set last;
@@ -163,6 +164,10 @@ export interface RaftPlayground extends Reflected {}
 /** Attributes reflected as properties; empty or false if unset. See docs/embed/attributes.md. */
 export interface Reflected {
   src: string;
+  lesson: string;
+  lessonSrc: string;
+  question: string;
+  steps: string;
   startAt: string;
   range: string;
   pauseOn: string;
@@ -229,6 +234,12 @@ export interface RaftPlaygroundEventMap extends Omit<HTMLElementEventMap, 'error
   commit: CustomEvent<{ time_ms: number; index: number; server: number }>;
   /** A property is violated, and playback has stopped. */
   violation: CustomEvent<Violation>;
+  /** The learner chose an answer. `step` and `answer` count from 1 in the lesson's file, and `attempt` from 1 in each visit of the step. */
+  answer: CustomEvent<{ lesson: string; step: number; answer: number; correct: boolean; attempt: number }>;
+  /** A step is finished; `shown` means by "Show me". */
+  stepdone: CustomEvent<{ lesson: string; step: number; shown: boolean }>;
+  /** The lesson has reached its end. `code` is the completion code for `raft-sim lesson grade`. */
+  lessondone: CustomEvent<{ lesson: string; code: string }>;
   /**
    * Loading failed, the page hit a bug, or wasm panicked. `report` is the text that the page offers to copy. After a panic,
    * all branches are rebuilt and the moment is restored. If that fails too, a new run starts.

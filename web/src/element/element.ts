@@ -1,4 +1,5 @@
 import { html, noChange, nothing, type TemplateResult } from 'lit';
+import { hasLessonParameter } from '../controller/wanted-lesson';
 import { loadEngine } from '../engine/load';
 import type { Instance } from '../engine/types';
 import { keep } from '../storage/recent-runs';
@@ -188,7 +189,7 @@ export class RaftPlaygroundElement extends PublicApi {
   private async load(): Promise<void> {
     this.asked = true;
     try {
-      const settings = (): Promise<PlaybackAttributes> | undefined => (this.readonly || SETTINGS.some((name) => this.getAttribute(name)) ? this.playbackAttributes() : undefined);
+      const settings = (): Promise<PlaybackAttributes> | undefined => (this.readonly || hasLessonParameter(this.ui) || SETTINGS.some((name) => this.getAttribute(name)) ? this.playbackAttributes() : undefined);
       // Fetched in parallel with the engine, and checked again afterwards: frameworks set attributes in the meantime.
       void settings();
       const open = await loadEngine();

@@ -3,6 +3,7 @@
  * and the page around the frame may drive it by messages.
  */
 
+import { LESSON_NAMES } from '../controller/wanted-lesson';
 import { type Driven, Messages, VERSION } from './messages';
 import { isParameter } from './url-parameters';
 import './reveal-js';
@@ -21,7 +22,7 @@ if (element) for (const [name, value] of parameters) if (isParameter(name)) elem
 /** A link's fragment stands for the run and a moment of it, whatever the rest of the address says. */
 function readFragment(): void {
   if (!element || !/^#[rtn]=/.test(location.hash)) return;
-  element.removeAttribute('src');
+  for (const name of ['src', ...LESSON_NAMES]) element.removeAttribute(name);
   element.setAttribute('scenario', location.hash);
 }
 readFragment();

@@ -11,6 +11,9 @@ import { isExpected } from '../ui/errors';
 import { openLink, start } from './load-scenario';
 import { scenarioFromAttributes } from './scenario-from-attributes';
 import type { UiController } from '../controller/ui-controller';
+import { hasLessonAttribute, hasLessonParameter } from '../controller/wanted-lesson';
+
+const lessonRequests = (): Promise<typeof import('../shell/lessons/requests')> => import('../shell/lessons/requests');
 
 const MS_MAX = 3_600_000;
 const PAUSES: Readonly<Record<string, number>> = { election: FLAG.leader, commit: FLAG.commit, violation: FLAG.violation };
@@ -57,6 +60,15 @@ export class PlaybackAttributes {
   /** The run is as its attributes say from here on. */
   async begin(): Promise<void> {
     const { ui } = this;
+    // On the standalone page, a link to a run comes before a lesson, and the URL before the attributes.
+    if (ui.ownsPage && /^#([rtn]|go)=/.test(location.hash)) await this.beginRun();
+    else if (hasLessonParameter(ui)) await lessonRequests().then((requests) => requests.openFromAddress(ui), (error: unknown) => ui.showError(error));
+    else if (hasLessonAttribute(ui)) await (await lessonRequests()).openFromAttributes(ui);
+    else await this.beginRun();
+  }
+
+  private async beginRun(): Promise<void> {
+    const { ui } = this;
     const bounds = this.bounds();
     await start(ui);
     const live = ui.running();
@@ -85,13 +97,15 @@ export class PlaybackAttributes {
   private async change(name: string): Promise<void> {
     const { ui } = this;
     try {
-      if (name === 'range' || name === 'pause-on' || name === 'readonly') {
+      if (hasLessonAttribute(ui)) await (await lessonRequests()).openFromAttributes(ui);
+      else if (name === 'range' || name === 'pause-on' || name === 'readonly') {
         Object.assign(ui.running().bounds, this.bounds());
         this.goTo(ui.running().within(ui.running().cluster.timeUs));
       } else {
         ui.running().bounds.readonly = false;
+        ui.lesson?.close();
         ui.open(scenarioFromAttributes(ui.element));
-        await this.begin();
+        await this.beginRun();
       }
     } catch (error) {
       ui.fail(error);

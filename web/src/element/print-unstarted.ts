@@ -1,6 +1,7 @@
 /** Prints an element that has not started, because the reader never scrolled to it. A temporary simulation provides the moment. */
 
 import type { UiController } from '../controller/ui-controller';
+import { LESSON_NAMES } from '../controller/wanted-lesson';
 import { Simulation } from '../engine/simulation';
 import type { Scenario } from '../engine/types';
 import { type Assets, prepareAssets } from '../export/print/assets';
@@ -34,7 +35,7 @@ function replay(run: Simulation, untilUs: number): boolean {
 function firstMoment(element: HTMLElement, assets: Assets): Simulation | undefined {
   const [src, name] = [element.getAttribute('src'), element.getAttribute('scenario')];
   // A lesson needs a further module.
-  if (element.getAttribute('lesson') || (src && name)) return undefined;
+  if (LESSON_NAMES.some((name) => element.getAttribute(name)) || (src && name)) return undefined;
   const run = Simulation.start(assets.open, scenarioFromAttributes(element));
   const link = name && isLink(name) ? readFragment(name.replace(/^#?/, '#'), ATTRIBUTE_CHARACTERS_MAX) : null;
   let scenario: Scenario | undefined;

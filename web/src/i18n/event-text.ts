@@ -36,7 +36,7 @@ export function sentence(record: EventRecord): Sentence {
 }
 
 /** What somebody did. */
-const doneText = (input: Input): string => (INPUTS[input.kind] as (input: Input) => string)(input);
+export const doneText = (input: Input): string => (INPUTS[input.kind] as (input: Input) => string)(input);
 
 /** The servers that these fields name, each once, behind those that were found before. */
 function named(of: Fields, fields: readonly string[], servers: number[] = []): number[] {

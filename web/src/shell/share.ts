@@ -18,6 +18,7 @@ import { WORDS } from '../i18n/format';
 import { adopt } from '../ui/adopt-styles';
 import { Lazy } from '../ui/lazy';
 import type { UiController } from '../controller/ui-controller';
+import { printAbout, teacherTools } from './lessons/teacher-tools';
 import { ShareHtml } from './share-html';
 
 const storage = (): Storage => localStorage;
@@ -66,12 +67,13 @@ export class Share {
       <button type="button" data-part="save" aria-describedby="about-save" @click=${(event: Event) => (ui.attempt(() => this.save()), close(event))}>${SHARE.save}</button>
       <p id="about-save" class="quiet">${SHARE.saveTells}</p>
       <button type="button" data-part="save-page" aria-describedby="about-page" @click=${(event: Event) => (ui.attempt(() => this.savePage()), close(event))}>${SHARE.page}</button>
-      <p id="about-page" class="quiet">${SHARE.pageTells}</p>`}
+      <p id="about-page" class="quiet">${SHARE.pageTells}</p>
+      ${teacherTools(ui)}`}
       <button type="button" data-part="open" aria-describedby="about-open" @click=${(event: Event) => picker(event)?.click()}>${SHARE.openFile}</button>
       <p id="about-open" class="quiet">${SHARE.openTells}</p>
       <input type="file" hidden aria-label=${SHARE.openFile} multiple @change=${(event: Event) => this.picked(event)} />
       <button type="button" data-part="print" aria-describedby="about-print" @click=${() => ui.run(action('print'))}>${action('print').label(ui)}</button>
-      <p id="about-print" class="quiet">${SHARE.printTells}</p>
+      <p id="about-print" class="quiet">${printAbout(ui) ?? SHARE.printTells}</p>
       ${this.exports.part?.section() ?? nothing} ${ownsPage ? this.recent(this.runs) : nothing}
     </dialog>`;
   }

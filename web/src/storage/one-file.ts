@@ -6,13 +6,14 @@ import { SHARE } from '../i18n/en/share';
 import { WRONG } from '../i18n/en/argument-errors';
 import { type Link, writeFragment } from './format-link';
 
-const TAG = /<raft-playground scenario="[^"]*"/;
+/** The attributes that say what the page opens with. */
+const TAG = /<raft-playground scenario="[^"]*"( (lesson|lesson-src|question|steps)="[^"]*")*/;
 
 /** The page that is one file: itself where it is open, or else as it lies beside the script. */
-async function page(): Promise<string> {
+export async function singleFilePage(locate: () => URL): Promise<string> {
   const { raftPlaygroundFile } = globalThis as { raftPlaygroundFile?: string };
   if (raftPlaygroundFile !== undefined) return raftPlaygroundFile;
-  const address = beside('./raft-playground.html');
+  const address = locate();
   const response = await fetch(address);
   if (!response.ok) throw new LoadError(WRONG.notLoaded(address.pathname, response.status));
   return response.text();
@@ -20,9 +21,14 @@ async function page(): Promise<string> {
 
 /** The file with this run as an attribute of its element: letters, digits and few signs, none of which means anything to HTML. */
 export function withRun(html: string, link: Link): string {
-  const run = writeFragment(link).replace(/[^#\w=&-]/g, '').replaceAll('&', '&amp;');
-  if (!TAG.test(html)) throw new LoadError(SHARE.noPlace);
-  return html.replace(TAG, () => `<raft-playground scenario="${run}"`);
+  return withAttributes(html, { scenario: writeFragment(link).replace(/[^#\w=&-]/g, '') });
 }
 
-export const oneFile = async (link: Link): Promise<Blob> => new Blob([withRun(await page(), link)], { type: 'text/html' });
+/** Replaces the run or lesson of the file. `scenario` must come first. */
+export function withAttributes(html: string, attributes: Readonly<Record<string, string>>): string {
+  if (!TAG.test(html)) throw new LoadError(SHARE.noPlace);
+  const written = Object.entries(attributes).map(([name, value]) => ` ${name}="${value.replaceAll('&', '&amp;').replaceAll('"', '&quot;')}"`);
+  return html.replace(TAG, () => `<raft-playground${written.join('')}`);
+}
+
+export const oneFile = async (link: Link): Promise<Blob> => new Blob([withRun(await singleFilePage(() => beside('./raft-playground.html')), link)], { type: 'text/html' });

@@ -124,7 +124,6 @@ export interface LessonGlue extends AnyGlue {
   readonly Lesson: {
     /** `scenes` has the texts of `scene_files`, with null for a missing one. */
     new (text: string, scenes: readonly (string | null)[]): Lesson;
-    decode(bytes: Uint8Array): string;
     scene_files(text: string): string[];
     draft(scenario: Scenario, endUs: number): string;
   };

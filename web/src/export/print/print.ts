@@ -5,31 +5,21 @@ import { planFor, spanUs, US_PER_PX, type View } from '../../views/diagram/layou
 import { Model } from '../../views/diagram/model';
 import { paint as paintDiagram } from '../../views/diagram/paint';
 import { EventFeed } from '../../engine/event-feed';
-import { painted, type Picture } from '../../ui/images';
+import type { Picture } from '../../ui/images';
 import { LOGS } from '../../i18n/en/logs';
 import { PRINT } from '../../i18n/en/print';
 import { PROPERTIES, type Property } from '../../i18n/en/properties';
-import { roleText } from '../../views/logs/cells';
-import { LogSource } from '../../views/logs/log-data';
 import { adopt } from '../../ui/adopt-styles';
 import type { Session } from '../../engine/session';
 import type { Simulation } from '../../engine/simulation';
-import { EntryValues } from '../../stage/entry-values';
-import { layoutFor } from '../../stage/geometry';
-import { Scene } from '../../stage/scene';
-import { NOTHING_MARKED } from '../../stage/stage';
+import type { Scene } from '../../stage/scene';
 import styles from '../../styles/print.css';
 import terms from '../../styles/terms.css';
-import { type Colours, LIGHT } from '../../ui/theme';
-import { cellsOf, indexesOf } from './logs';
+import { logTable, picture, stageCanvas, text } from './figures';
 import type { UiController } from '../../controller/ui-controller';
 
-/** Black on white. */
-const ON_PAPER: Colours = { ...LIGHT, paper: '#FFFFFF', panel: '#FFFFFF', stage: '#FFFFFF', ink: '#000000', soft: '#3A424C' };
 const WIDTH = 720;
 const STAGE_HEIGHT = 400;
-/** Dots for each of the page's pixels: about 300 to the inch. */
-const DENSITY = 3;
 /** Lanes of the diagram are as high as there is room. */
 const DIAGRAM_HEIGHT = { min: 190, max: 420, lane: 36 } as const;
 
@@ -79,6 +69,8 @@ export class Print {
     const { place } = this;
     // What somebody has put between the element's tags for those who print stands in place of the moment.
     if (!place?.isConnected || [...(place.getRootNode() as ShadowRoot).host.children].some((child) => !child.matches('[slot], noscript, script, style, template'))) return;
+    const worksheet = this.ui.lesson?.worksheet();
+    if (worksheet) return place.replaceChildren(worksheet);
     if (live) return live.guarded(() => this.draw(place, { cluster: live.cluster, generation: live.generation, sceneTitle, seed, violation }));
     const cluster = this.unstarted?.();
     if (!cluster) return place.replaceChildren(text('p', this.ui.failed || PRINT.notLoaded));
@@ -88,14 +80,8 @@ export class Print {
   };
 
   private draw(place: Element, live: Printed): void {
-    const scene = new Scene();
-    const frame = live.cluster.look();
-    const layout = layoutFor(WIDTH, STAGE_HEIGHT, frame.serverCount);
-    scene.build(frame, layout, 0);
-    new EntryValues().fill(scene, live.cluster);
-    const marks = { ...NOTHING_MARKED(), evidence: new Set(live.violation?.servers) };
-    const stage: Picture = { width: WIDTH, height: layout.floor, paint: (ctx, colours) => this.ui.stage?.painter(ctx, scene, layout, colours, marks) };
-    place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, picture(stage)), figure('logs', PRINT.logs, ...this.logs(live)), figure('diagram', PRINT.diagram, picture(this.diagram(live, scene))));
+    const { scene, canvas } = stageCanvas(live.cluster, { width: WIDTH, height: STAGE_HEIGHT }, this.ui.stage?.painter, live.violation?.servers);
+    place.replaceChildren(...this.head(live, scene.servers.count), figure('stage', PRINT.stage, canvas), figure('logs', PRINT.logs, ...this.logs(live)), figure('diagram', PRINT.diagram, picture(this.diagram(live, scene))));
   }
 
   private head({ cluster, sceneTitle, seed, violation }: Printed, servers: number): HTMLElement[] {
@@ -106,30 +92,10 @@ export class Print {
   }
 
   private logs({ cluster }: Printed): HTMLElement[] {
-    const source = new LogSource();
-    source.look(() => cluster.look());
-    const { servers, last } = source;
-    const indexes = indexesOf(last);
-    if (indexes.length === 0) return [text('p', this.ui.recording?.refusal('logs') ?? LOGS.empty)];
-    const first = indexes[0] as number;
-    source.read({ from: first, to: last + 1 }, { from: 0, to: servers.length }, (...window) => cluster.cells(...window));
-    const table = document.createElement('table');
-    const head = table.createTHead().insertRow();
-    head.append(text('th', ''), ...indexes.map((index) => text('th', String(index))));
-    const body = table.createTBody();
-    for (const [at, server] of servers.entries()) {
-      const row = body.insertRow();
-      row.append(text('th', `S${server.id} ${server.up ? roleText(server.role) : WORDS.crashed}`));
-      for (const { term, committed, within } of cellsOf(server, indexes, (index) => source.cell(at, index))) {
-        const cell = row.insertCell();
-        if (term > 0) {
-          const entry = text('b', String(term));
-          entry.className = `t${((term - 1) % 6) + 1} ${committed ? 'solid' : 'dashed'}`;
-          cell.append(entry);
-        } else if (within) cell.append('…');
-      }
-    }
-    return [table, text('p', `${first > 1 ? PRINT.latest(indexes.length, last) : ''} ${LOGS.solid} · ${LOGS.dashed} · ${LOGS.colour}`)];
+    const logs = logTable(cluster);
+    if (!logs) return [text('p', this.ui.recording?.refusal('logs') ?? LOGS.empty)];
+    const { table, first, last } = logs;
+    return [table, text('p', `${first > 1 ? PRINT.latest(last - first + 1, last) : ''} ${LOGS.solid} · ${LOGS.dashed} · ${LOGS.colour}`)];
   }
 
   private diagram({ cluster, generation }: Printed, scene: Scene): Picture {
@@ -162,17 +128,9 @@ export class Print {
   }
 }
 
-const picture = (of: Picture): HTMLCanvasElement => painted(of, ON_PAPER, DENSITY);
-
 function figure(what: string, caption: string, ...content: readonly Element[]): HTMLElement {
   const made = document.createElement('figure');
   made.className = `print-${what}`;
   made.append(text('figcaption', caption), ...content);
-  return made;
-}
-
-function text(name: string, content: string): HTMLElement {
-  const made = document.createElement(name);
-  made.textContent = content;
   return made;
 }

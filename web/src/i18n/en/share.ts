@@ -32,7 +32,7 @@ export const SHARE = spoken('share', {
   noPlace: 'the single-file page beside the script has an unexpected format',
   pageNotSaved: (why: string) => `The page could not be saved: ${why}.`,
   openFile: 'Open a file …',
-  openTells: 'Opens a saved run, or the trace or logs of your own Raft. You can also drop it on the page.',
+  openTells: 'Opens a saved run, a lesson, or the trace or logs of your own Raft. You can also drop it on the page.',
   noExports: 'The export module could not be loaded. Reload the page to try again.',
   runs: 'Recent runs',
   runsTell: 'Runs that you changed, stored only in this browser.',

@@ -1,8 +1,11 @@
 import type { UiController } from '../../controller/ui-controller';
-import type { Input, Scenario } from '../../engine/types';
+import type { Input, Instance, Scenario } from '../../engine/types';
+import { loadEngine } from '../../engine/load';
+import { worksheet } from '../../export/lessons/worksheet';
 import { LESSONS } from '../../i18n/en/lessons';
 import { spokenLanguage } from '../../i18n/languages';
 import { type LessonIndex, lessonIndex, type LessonSource, shippedLesson } from '../../storage/lessons/library';
+import { keepLessons } from '../../storage/offline/register';
 import { pointingOf } from '../../views/pointing/pointing';
 import { focusPlay } from '../scenes/focus-play';
 import { type Actions, actionsOf, button, type Card, cardOf, possibleCards } from './cards';
@@ -33,6 +36,7 @@ export class Lessons {
   private readonly clips: ClipPlayer;
   private readonly strip: Strip;
   private readonly laboratory: LaboratoryStep;
+  private openEngine!: () => Instance;
   private index!: LessonIndex;
   private items: readonly Item[] = [];
   /** An index into `items`, or their number at the end. */
@@ -112,6 +116,10 @@ export class Lessons {
     }
   }
 
+  worksheet(): HTMLElement | undefined {
+    return this.current && worksheet(this.ui.renderRoot, this.current, this.openEngine);
+  }
+
   frame(): void {
     const { ui } = this;
     if (ui.recording) return this.detach();
@@ -159,7 +167,9 @@ export class Lessons {
     const request = ++this.requests;
     const language = spokenLanguage().tag;
     this.index = await lessonIndex();
+    this.openEngine = await loadEngine();
     const items = await load();
+    if (ui.ownsPage) void keepLessons();
     const [first] = items;
     if (request !== this.requests || ui.disposed || !first) return;
     // A read-only element refuses this, before anything has changed. It also stores the user's run among the recent ones.

@@ -2,7 +2,7 @@ import { lessonInstance } from '../../engine/lessons/instance';
 import type { Lesson, LessonGlue, Outline, Step, Work } from '../../engine/lessons/types';
 import { Refusal } from '../../engine/refusal';
 import { spokenLanguage } from '../../i18n/languages';
-import { type LessonSource, translationOf } from '../../storage/lessons/library';
+import type { LessonSource } from '../../storage/lessons/library';
 import { type LessonProgress, NO_PROGRESS, progress } from './progress';
 
 /** A checked lesson, with its sentences in the page's language and the learner's progress in it. */
@@ -15,7 +15,7 @@ export class OpenLesson {
   outline: Outline;
 
   static async load(source: LessonSource, selection: string): Promise<OpenLesson> {
-    const [{ glue }, translation] = await Promise.all([lessonInstance<LessonGlue>(), translationOf(source, spokenLanguage().tag)]);
+    const [{ glue }, translation] = await Promise.all([lessonInstance<LessonGlue>(), source.translation(spokenLanguage().tag)]);
     const scenes = glue.Lesson.scene_files(source.text).map((name) => source.scenes[name] ?? null);
     return new OpenLesson(source, selection, new glue.Lesson(source.text, scenes), translation);
   }
@@ -58,7 +58,7 @@ export class OpenLesson {
 
   async translate(): Promise<void> {
     const { tag } = spokenLanguage();
-    const translation = await translationOf(this.source, tag);
+    const translation = await this.source.translation(tag);
     if (tag === spokenLanguage().tag) this.outline = this.engine.outline(translation);
   }
 

@@ -1,6 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
 import { HAS_LESSONS } from '../../engine/has-lessons';
+import { hasLessonAttribute, hasLessonParameter } from '../../controller/wanted-lesson';
 import { loadErrorText } from '../../engine/load-error';
 import { WORDS } from '../../i18n/format';
 import { lastVisit, storeVisit } from '../../storage/last-visit';
@@ -46,7 +47,7 @@ export class Scenes {
     if (!element.hasAttribute('first-screen') || element.getAttribute('scenario') || element.matches('[src],[readonly],[autoplay]')) return undefined;
     if (ownsPage && (top !== self || /[?&]trace\b/.test(location.search))) return undefined;
     this.storesVisit = ownsPage;
-    if (ownsPage && location.hash) return undefined;
+    if ((ownsPage && location.hash) || hasLessonAttribute(this.ui) || hasLessonParameter(this.ui)) return undefined;
     const visit = ownsPage && lastVisit(() => localStorage);
     if (!visit) return this.firstScreen.want().then((screen) => screen?.show(false));
     return visit.includes('#') ? import('./restore-visit').then(({ restoreVisit }) => restoreVisit(this.ui, visit), this.parts.reportIfBug) : undefined;

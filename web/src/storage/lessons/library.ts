@@ -35,8 +35,8 @@ export interface LessonSource {
   readonly text: string;
   /** JSON texts by file name. */
   readonly scenes: Readonly<Record<string, string>>;
-  /** The translations of a user's file, by language tag. */
-  readonly translations: Readonly<Record<string, string>>;
+  /** Loads the translation for a language tag, if there is one. */
+  readonly translation: (tag: string) => Promise<string | undefined>;
 }
 
 const TRANSLATIONS: Readonly<Record<string, () => Promise<{ default: Shipped<string> }>>> = { 'zh-Hans': () => import('./shipped-zh-Hans') };
@@ -47,9 +47,5 @@ export async function shippedLesson(kind: ShippedKind, name: string): Promise<Le
   const names = Object.keys(summaries[`${kind}s`]);
   const files = names.includes(name) && (await import('./shipped-en')).default[kind][name];
   if (!files) throw refuse(RangeError, TEACHING.unknown(kind, JSON.stringify(name.slice(0, 64)), names.join(', ')));
-  return { kind, name, ...files, translations: {} };
-}
-
-export async function translationOf({ kind, name, translations }: LessonSource, tag: string): Promise<string | undefined> {
-  return kind === 'file' ? translations[tag] : (await TRANSLATIONS[tag]?.())?.default[kind][name];
+  return { kind, name, ...files, translation: async (tag) => (await TRANSLATIONS[tag]?.())?.default[kind][name] };
 }

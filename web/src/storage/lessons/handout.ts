@@ -1,0 +1,24 @@
+/** The single-file page with a lesson in its element's attributes. */
+
+import { beside } from '../../engine/compile';
+import { LANGUAGES } from '../../i18n/languages';
+import { singleFilePage, withAttributes } from '../one-file';
+import type { LessonSource } from './library';
+
+/** A value of `lesson-src` that contains the files themselves, because a page on a disk cannot fetch any. */
+async function packFiles({ name, text, scenes, translation }: LessonSource): Promise<string> {
+  const files = new URLSearchParams({ [`${name}.lesson.md`]: text, ...scenes });
+  for (const { tag } of LANGUAGES) {
+    const translated = await translation(tag);
+    if (translated !== undefined) files.set(`${name}.${tag}.lesson.md`, translated);
+  }
+  return `#${files}`;
+}
+
+export const unpackFiles = (packed: string): File[] => [...new URLSearchParams(packed.slice(1))].map(([name, text]) => new File([text], name));
+
+export async function handout(source: LessonSource, steps: string): Promise<Blob> {
+  const lesson = source.kind === 'file' ? { 'lesson-src': await packFiles(source) } : { [source.kind]: source.name };
+  const page = await singleFilePage(() => beside('./raft-playground.lessons.html'));
+  return new Blob([withAttributes(page, { scenario: '', ...lesson, steps })], { type: 'text/html' });
+}
