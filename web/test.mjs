@@ -16,7 +16,7 @@ try {
     outExtension: { '.js': '.mjs' },
     bundle: true,
     // Imported lazily, and needs a browser.
-    external: ['*/recording/opener'],
+    external: ['*/recording/opener', '*/lessons/requests'],
     format: 'esm',
     platform: 'node',
     target: 'node20',

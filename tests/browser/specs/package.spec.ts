@@ -131,6 +131,8 @@ test('Vite builds a page with it, the late parts included, which works below a f
   expect(asked.filter((path) => path.endsWith('.wasm'))).toHaveLength(2);
   const assets = (await readdir(join(project, 'dist/assets'))).map((name) => name.split('-')[0]);
   expect(assets).toEqual(expect.arrayContaining(['raft_wasm_explore_bg', 'worker']));
+  await element.evaluate((it: RaftPlayground) => void Object.assign(it, { scenario: '', lesson: 'figure-8' }));
+  await expect(element.locator('.lesson-now')).toBeVisible();
 });
 
 test('Vite serves it while a page is being written', async ({ page, project }) => {

@@ -21,7 +21,7 @@ const HOST = `<div id="out"></div><script type="module">
     get heardBy() { return [...this.listeners.values()].flat().length; }
   }
   window.show = async (state, bare) => {
-    const text = await (await fetch('raft-playground.widget.js')).text();
+    const text = await (await fetch(state.lesson ? 'raft-playground.lessons.widget.js' : 'raft-playground.widget.js')).text();
     const address = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
     const { default: widget } = await import(address);
     URL.revokeObjectURL(address);
@@ -122,4 +122,9 @@ test('a trait that no attribute can be is refused by name', async ({ page }) => 
   const refused = await page.evaluate(() => window.show({ scenario: { seed: 7 } }).then(() => 'shown', String));
   expect(refused).toContain('scenario is {"seed":7}; expected a text, a number');
   await expect(page.locator('raft-playground')).toHaveCount(0);
+});
+
+test('the widget with lessons opens one from its own text', async ({ page }) => {
+  await page.evaluate(() => window.show({ lesson: 'figure-8', steps: [3, 5], height: 700 }));
+  await expect(page.locator('.lesson-dots i')).toHaveCount(2);
 });

@@ -7,6 +7,7 @@ import { WORDS } from '../i18n/format';
 import { type NotesForm, notesHtml } from '../storage/notes-html';
 import { ATTRIBUTE_CHARACTERS_MAX } from '../storage/parse-link';
 import { copyText } from '../ui/clipboard';
+import { lessonForNotes } from './lessons/teacher-tools';
 
 const FORMS: readonly NotesForm[] = ['iframe', 'element'];
 const LOCAL_HOST = /^https?:\/\/(localhost|127\.[\d.]+|\[::1\])[:/]/;
@@ -34,7 +35,7 @@ export class ShareHtml {
         <button type="button" data-part="copy-html" aria-describedby="about-html" @click=${() => this.ui.attempt(() => this.copy(form, folder))}>${SHARE.html}</button>
         ${folder ? html`<span role="radiogroup" aria-label=${SHARE.htmlForm}>${FORMS.map(choice)}</span>` : nothing}
       </div>
-      <p id="about-html" class="quiet">${folder ? SHARE.htmlTells[form] : SHARE.htmlNoSite} ${LOCAL_HOST.test(folder) ? SHARE.htmlLocal : nothing}</p>
+      <p id="about-html" class="quiet">${folder ? (lessonForNotes(this.ui)?.about ?? SHARE.htmlTells[form]) : SHARE.htmlNoSite} ${LOCAL_HOST.test(folder) ? SHARE.htmlLocal : nothing}</p>
       ${this.uncopied
         ? html`<p id="copy-manually" role="alert">${SHARE.htmlNotCopied}</p>
             <textarea readonly rows="4" aria-labelledby="copy-manually" .value=${this.uncopied} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>`
@@ -60,9 +61,10 @@ export class ShareHtml {
       ui.tell(notice, copied);
     };
     if (fragment.length > ATTRIBUTE_CHARACTERS_MAX) return finish(SHARE.tooLong(fragment.length, ATTRIBUTE_CHARACTERS_MAX), false);
-    const text = notesHtml(form, folder, fragment, ui.sceneTitle ? WORDS.scenes.title(ui.sceneTitle) : WORDS.title);
+    const lesson = lessonForNotes(ui);
+    const text = notesHtml(form, folder, lesson?.attributes ?? fragment, ui.sceneTitle ? WORDS.scenes.title(ui.sceneTitle) : WORDS.title);
     void copyText(text).then(
-      () => finish(SHARE.htmlCopied(us), true),
+      () => finish(lesson?.copied ?? SHARE.htmlCopied(us), true),
       () => {
         this.uncopied = text;
         ui.invalidate();

@@ -24,6 +24,8 @@ export const TEACHING = spoken('teaching', {
     drafted: (file: string) => `${file} is saved. Write its sentences, then drop it on this page.`,
     handout: 'Save this lesson as one file',
     handoutAbout: 'A page to hand out. It opens from disk and contains none of your answers.',
+    htmlAbout: 'Puts this lesson into your own page.',
+    htmlCopied: 'The HTML of this lesson is copied.',
     printAbout: 'A worksheet with a picture of each step, and the answers on the last page.',
   },
   sheet: {

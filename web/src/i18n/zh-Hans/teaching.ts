@@ -24,6 +24,8 @@ export const teaching: Catalogue['teaching'] = {
     drafted: (file) => `已保存 ${file}。写好文字后，把它拖到本页即可。`,
     handout: '把本课保存为单个文件',
     handoutAbout: '可分发给学生的页面，双击即可打开，不含你的回答。',
+    htmlAbout: '把本课嵌入你自己的网页。',
+    htmlCopied: '已复制本课的 HTML。',
     printAbout: '一份练习纸：每一步配一张图，答案在最后一页。',
   },
   sheet: {

@@ -11,9 +11,11 @@ import { handout } from '../../storage/lessons/handout';
 import type { Lessons } from './lessons';
 import type { OpenLesson } from './open-lesson';
 
+const openLesson = (ui: UiController): OpenLesson | undefined => (ui.lesson as Lessons | undefined)?.current;
+
 export function teacherTools(ui: UiController): TemplateResult {
   const texts = TEACHING.share;
-  const lesson = (ui.lesson as Lessons | undefined)?.current;
+  const lesson = openLesson(ui);
   const tool = (name: 'draft' | 'handout', about: string, save?: () => Promise<void>): TemplateResult => {
     const press = ({ currentTarget }: Event): void => {
       if (!save) return;
@@ -28,7 +30,14 @@ export function teacherTools(ui: UiController): TemplateResult {
 }
 
 /** The description of the print button while it prints a worksheet. */
-export const printAbout = (ui: UiController): string | undefined => (ui.lesson as Lessons | undefined)?.current && TEACHING.share.printAbout;
+export const printAbout = (ui: UiController): string | undefined => openLesson(ui) && TEACHING.share.printAbout;
+
+/** What "Copy HTML for my notes" embeds while a shipped lesson is open. A user's file has no known URL. */
+export function lessonForNotes(ui: UiController): { attributes: Record<string, string>; about: string; copied: string } | undefined {
+  const { source, selection } = openLesson(ui) ?? {};
+  if (!source || source.kind === 'file') return undefined;
+  return { attributes: { [source.kind]: source.name, ...(selection && { steps: selection }) }, about: TEACHING.share.htmlAbout, copied: TEACHING.share.htmlCopied };
+}
 
 async function saveDraft(ui: UiController): Promise<void> {
   const [scenario, endUs, name] = [ui.scenario(), ui.running().cluster.livedUs, fileName(ui.sceneTitle, ui.seed, 'lesson.md')];
