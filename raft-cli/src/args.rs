@@ -57,6 +57,9 @@ pub(crate) enum Task {
     Open(Open),
     /// Run the tests of a Go lab in virtual time, with repeatable seeds.
     Lab(crate::lab::Lab),
+    /// Check lesson files, or grade completion codes.
+    #[command(subcommand)]
+    Lesson(crate::lesson::Task),
     /// Run many randomly generated scenarios and report the result of each.
     #[command(after_help = soak_help())]
     Soak(Soak),

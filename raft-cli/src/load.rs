@@ -24,7 +24,7 @@ pub(crate) fn open(path: &Path) -> io::Result<Box<dyn Read>> {
 }
 
 /// The text of a file, or of the standard input for `-`.
-fn text(path: &Path) -> Result<String, Error> {
+pub(crate) fn text(path: &Path) -> Result<String, Error> {
     let named = |error| Error::File { path: path.into(), error };
     let mut bytes = Vec::new();
     // One byte more than may be there shows that there are too many.

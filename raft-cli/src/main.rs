@@ -5,7 +5,7 @@
 //! - [`trace_input`] reads traces, [`convert`] rewrites them, and [`open`] shows them in the page with [`serve`].
 //! - [`diagnosis`] reports what a run did not do, and why. [`output`] escapes all output and handles closed pipes.
 //! - [`expect`] reports the results of a scenario's expectations.
-//! - [`lab`] runs the tests of a Go lab in virtual time.
+//! - [`lab`] runs the tests of a Go lab in virtual time. [`lesson`] checks lessons and grades completion codes.
 //! - `schema` prints [`raft_sim::Scenario::schema`].
 //! - [`soak`] lives many, drawn from seeds; [`outcome`] is what each and all of them came to, [`parallel`] how threads share them, [`progress`] how far they are.
 //! - [`rules`] switches off rules of Raft and searches for runs that show it; [`cpu_time`] measures how long that takes.
@@ -27,6 +27,7 @@ mod expect;
 mod explore;
 mod explore_rules;
 mod lab;
+mod lesson;
 mod load;
 mod open;
 mod outcome;
@@ -82,6 +83,7 @@ fn main() -> ExitCode {
         Task::Convert(args) => convert::convert(&args, &mut out).map(|()| Verdict::Holds),
         Task::Open(args) => open::open(&args, &mut out).map(|()| Verdict::Holds),
         Task::Lab(args) => lab::lab(&args, &mut out),
+        Task::Lesson(task) => lesson::lesson(&task, &mut out),
         Task::Soak(args) => soak::soak(&args, &mut out),
         Task::Merge(args) => soak::merge(&args, &mut out),
         Task::Rules(args) => rules::rules(&args, &mut out),

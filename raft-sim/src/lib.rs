@@ -44,6 +44,8 @@ mod deprecated;
 pub mod explore;
 pub mod format;
 mod history;
+#[cfg(feature = "lesson")]
+pub mod lesson;
 #[cfg(feature = "trace")]
 pub mod recording;
 mod scenario;

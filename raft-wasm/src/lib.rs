@@ -9,6 +9,10 @@ mod evaluate;
 #[cfg(feature = "explore")]
 mod explore;
 mod frame;
+#[cfg(feature = "lesson")]
+mod laboratory;
+#[cfg(feature = "lesson")]
+mod lesson;
 mod read;
 #[cfg(feature = "trace")]
 mod recording;

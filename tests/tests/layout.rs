@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 
 /// The folders of raft-sim. Each imports only from itself and the folders after it.
 const SIM_LAYERS: &[&str] =
-    &["recording", "trace", "explore", "history", "soak", "world", "checkers", "scenario", "format", "util"];
+    &["lesson", "recording", "trace", "explore", "history", "soak", "world", "checkers", "scenario", "format", "util"];
 
 /// The modules of raft-core, in the same order.
 const CORE_LAYERS: &[&str] = &[

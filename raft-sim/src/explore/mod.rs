@@ -25,7 +25,7 @@ mod coverage;
 mod description;
 mod exhaustive;
 pub(crate) mod expectations;
-mod goal;
+pub(crate) mod goal;
 mod hash_set;
 mod incremental;
 #[cfg(test)]

@@ -164,6 +164,8 @@ impl World {
         self.reads_answered += 1;
         let Node { id: server, applied: index, ref store, .. } = self.nodes[node];
         let value = store.value(&key).map(str::to_owned);
+        #[cfg(feature = "lesson")]
+        self.last_read.clone_from(&value);
         let answer = Answer::Done { index, value: value.clone() };
         self.journal.note(self.now, || EventKind::ReadAnswered { server, read, key, value, index });
         answer

@@ -89,6 +89,9 @@ pub struct World {
     /// The numbers of reads that servers answered and refused. Only expressions use them; they are not in the fingerprint.
     pub(crate) reads_answered: u64,
     pub(crate) reads_refused: u64,
+    /// The value of the latest answered read. It is not in the fingerprint.
+    #[cfg(feature = "lesson")]
+    pub(crate) last_read: Option<String>,
     /// The furthest index that any client was answered about.
     pub(crate) answered: Index,
     pub(crate) checkers: Checkers,
@@ -151,6 +154,8 @@ impl World {
             reads_asked: 0,
             reads_answered: 0,
             reads_refused: 0,
+            #[cfg(feature = "lesson")]
+            last_read: None,
             answered: Index::ZERO,
             clients: Clients::new(servers, options.clients, options.client_retries),
             checkers,

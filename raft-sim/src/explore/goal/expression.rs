@@ -4,6 +4,8 @@ use raft_core::{EntryId, Index, Log, Role, Server, ServerId};
 use serde::Serialize;
 
 use super::counters::Counters;
+#[cfg(feature = "lesson")]
+use super::lesson_values::{RunValue, Scope, ServerValue};
 use super::lookup::{NumberLookup, log_of, value_at};
 use super::parse::{self, Parsed};
 use crate::checkers::Property;
@@ -49,6 +51,8 @@ pub(super) enum Text {
     ValueAt(Which, Box<Part>),
     /// The value of a key in the state machine.
     Value(Which, String),
+    #[cfg(feature = "lesson")]
+    LastRead,
 }
 
 /// A part of an expression, made to be evaluated: all that could be wrong with it was found when it was read. True is 1,
@@ -60,6 +64,10 @@ pub(super) enum Part {
     Server(Which),
     OfServer(Which, Field),
     Lookup(Which, NumberLookup, Box<Self>),
+    #[cfg(feature = "lesson")]
+    LessonRun(RunValue, Box<Self>),
+    #[cfg(feature = "lesson")]
+    LessonServer(Which, ServerValue, Box<Self>),
     SameText(Text, Text),
     /// Whether this property is violated; without one, whether any is.
     Violated(Option<Property>),
@@ -205,7 +213,19 @@ impl Expression {
     /// # Errors
     /// Says at which character something stands that cannot be there, and what is expected there.
     pub fn parse(text: &str) -> Result<Self, Box<FieldError>> {
-        let Parsed { text, condition, operands, servers_named } = parse::parse(text)?;
+        Self::parse_in(
+            text,
+            #[cfg(feature = "lesson")]
+            Scope::Search,
+        )
+    }
+
+    pub(crate) fn parse_in(text: &str, #[cfg(feature = "lesson")] scope: Scope) -> Result<Self, Box<FieldError>> {
+        let Parsed { text, condition, operands, servers_named } = parse::parse(
+            text,
+            #[cfg(feature = "lesson")]
+            scope,
+        )?;
         Ok(Self { text, condition: condition.into(), operands: operands.into(), servers_named })
     }
 
@@ -227,7 +247,18 @@ impl Expression {
     }
 
     pub(super) fn holds(&self, world: &World, seen: &Counters) -> bool {
-        self.condition.value(&Scene { world, seen }, [ServerId(0); EACH_MAX]) != 0
+        self.holds_for(world, seen, ServerId(0))
+    }
+
+    /// `server` is the value of a variable that was declared outside the expression.
+    pub(super) fn holds_for(&self, world: &World, seen: &Counters, server: ServerId) -> bool {
+        self.condition.value(&Scene { world, seen }, [server; EACH_MAX]) != 0
+    }
+
+    /// An estimate of the number of operations in one evaluation.
+    #[cfg(feature = "lesson")]
+    pub(crate) fn cost(&self, world: &World) -> u64 {
+        self.condition.cost(world)
     }
 
     pub(super) fn operands(&self, world: &World, seen: &Counters) -> Vec<Operand> {
@@ -261,6 +292,8 @@ impl Text {
     fn value(&self, scene: &Scene<'_>, each: [ServerId; EACH_MAX]) -> Option<String> {
         match self {
             Self::Literal(text) => text.clone(),
+            #[cfg(feature = "lesson")]
+            Self::LastRead => scene.world.last_read.clone(),
             Self::ValueAt(which, index) => value_at(scene.node(which.server(each))?, index.value(scene, each)),
             Self::Value(which, key) => scene.node(which.server(each))?.store().value(key).map(str::to_owned),
         }
@@ -268,6 +301,21 @@ impl Text {
 }
 
 impl Part {
+    #[cfg(feature = "lesson")]
+    fn cost(&self, world: &World) -> u64 {
+        let servers = world.nodes.len() as u64;
+        let of_text = |text: &Text| if let Text::ValueAt(_, index) = text { index.cost(world) } else { 1 };
+        1 + match self {
+            Self::Each(_, _, part) => servers * part.cost(world),
+            Self::Both(_, left, right) => left.cost(world) + right.cost(world),
+            Self::SameText(left, right) => of_text(left) + of_text(right),
+            Self::LessonRun(_, part) => world.applied().len() as u64 + part.cost(world),
+            Self::Not(part) | Self::Lookup(_, _, part) | Self::LessonServer(_, _, part) => part.cost(world),
+            Self::Of(_) | Self::OfServer(_, Field::Held | Field::HeldTerm | Field::Followers) => servers,
+            _ => 0,
+        }
+    }
+
     fn value(&self, scene: &Scene<'_>, each: [ServerId; EACH_MAX]) -> i64 {
         let server = |which: Which| which.server(each);
         match self {
@@ -278,6 +326,14 @@ impl Part {
             &Self::Lookup(which, lookup, ref argument) => {
                 let argument = argument.value(scene, each);
                 scene.node(server(which)).and_then(|node| lookup.of(node, argument)).map_or(0, number)
+            }
+            #[cfg(feature = "lesson")]
+            Self::LessonRun(value, argument) => {
+                number(value.of(scene.world, &scene.seen.step, argument.value(scene, each)))
+            }
+            #[cfg(feature = "lesson")]
+            Self::LessonServer(which, value, argument) => {
+                value.of(scene.world, server(*which), argument.value(scene, each)).map_or(0, number)
             }
             Self::SameText(left, right) => i64::from(left.value(scene, each) == right.value(scene, each)),
             Self::Violated(property) => {

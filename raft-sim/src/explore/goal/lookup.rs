@@ -42,7 +42,7 @@ impl NumberLookup {
 }
 
 /// The log of a running server, or the log on the disk of a crashed one.
-pub(super) fn log_of(node: &Node) -> &Log {
+pub(crate) fn log_of(node: &Node) -> &Log {
     node.server().map_or(&node.durable().log, Server::log)
 }
 

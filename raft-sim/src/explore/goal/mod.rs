@@ -2,7 +2,9 @@
 
 mod counters;
 mod expression;
-mod lookup;
+#[cfg(feature = "lesson")]
+pub(crate) mod lesson_values;
+pub(crate) mod lookup;
 mod parse;
 mod replay;
 

@@ -1,8 +1,13 @@
 //! Reading an expression: strictly, each error with its place.
 
+#[cfg(feature = "lesson")]
+mod lesson;
+
 use raft_core::ServerId;
 
 use super::expression::{EACH_MAX, Expression, FIELDS, FOLDS, Fold, Operator, Part, QUANTITIES, Text, Typed, Which};
+#[cfg(feature = "lesson")]
+use super::lesson_values::Scope;
 use super::lookup::{LOOKUPS, Lookup};
 use crate::checkers::Property;
 use crate::format::value::{EXACT, FieldError, one_of, quoted};
@@ -16,14 +21,24 @@ pub(super) struct Parsed {
     pub(super) servers_named: u32,
 }
 
-pub(super) fn parse(text: &str) -> Result<Parsed, Box<FieldError>> {
+pub(super) fn parse(text: &str, #[cfg(feature = "lesson")] scope: Scope) -> Result<Parsed, Box<FieldError>> {
     let length = text.chars().count();
     if length > Expression::CHARS_MAX {
         let expected = format!("at most {}", Expression::CHARS_MAX);
         return Err(FieldError::new("goal", format!("{length} characters"), expected));
     }
-    let mut parser =
-        Parser { tokens: tokens(text), next: 0, depth: 0, each: Vec::new(), operands: Vec::new(), servers_named: 0 };
+    let mut parser = Parser {
+        tokens: tokens(text),
+        next: 0,
+        depth: 0,
+        each: Vec::new(),
+        operands: Vec::new(),
+        servers_named: 0,
+        #[cfg(feature = "lesson")]
+        scope,
+    };
+    #[cfg(feature = "lesson")]
+    parser.each.extend(matches!(scope, Scope::Lesson { server: true, .. }).then_some("S"));
     let condition = parser.either()?.truth()?;
     if parser.here().what != What::End {
         return Err(parser.wrong("an operator such as and, or the end"));
@@ -166,6 +181,8 @@ struct Parser<'a> {
     each: Vec<&'a str>,
     operands: Vec<(String, Typed)>,
     servers_named: u32,
+    #[cfg(feature = "lesson")]
+    scope: Scope,
 }
 
 impl<'a> Parser<'a> {
@@ -351,6 +368,8 @@ impl<'a> Parser<'a> {
 
     fn what_may_begin(&self) -> Box<FieldError> {
         let (quantities, folds) = (names(QUANTITIES), names(FOLDS));
+        #[cfg(feature = "lesson")]
+        let quantities = quantities + &self.lesson_names(false);
         self.wrong(&format!("a number, a server such as S1, one of {quantities}, {folds}, not, violated, a text in quotes, none, or a parenthesis"))
     }
 
@@ -358,6 +377,10 @@ impl<'a> Parser<'a> {
         if let Some(&(_, quantity)) = QUANTITIES.iter().find(|(name, _)| *name == text) {
             self.next += 1;
             return Ok(Typed::Number(Part::Of(quantity)));
+        }
+        #[cfg(feature = "lesson")]
+        if let Some(value) = self.lesson_run_value()? {
+            return Ok(value);
         }
         if self.takes("violated") {
             let property = if self.here().text == "(" { Some(self.parenthesized(Self::property)?) } else { None };
@@ -382,9 +405,16 @@ impl<'a> Parser<'a> {
         if let Some(&(_, lookup)) = LOOKUPS.iter().find(|(name, _)| self.takes(name)) {
             return self.parenthesized(|parser| parser.lookup(which, lookup));
         }
+        #[cfg(feature = "lesson")]
+        if let Some(value) = self.lesson_server_value(which)? {
+            return Ok(value);
+        }
         let field = FIELDS.iter().find(|(name, _)| *name == self.here().text);
         let Some(&(_, field)) = field else {
-            return Err(self.wrong(&format!("one of {}, {}", names(FIELDS), names(LOOKUPS))));
+            let expected = format!("one of {}, {}", names(FIELDS), names(LOOKUPS));
+            #[cfg(feature = "lesson")]
+            let expected = expected + &self.lesson_names(true);
+            return Err(self.wrong(&expected));
         };
         self.next += 1;
         let part = Part::OfServer(which, field);

@@ -4,6 +4,8 @@ use raft_core::Time;
 
 use super::counters::Counters;
 use super::expression::{Expression, Operand};
+#[cfg(feature = "lesson")]
+use super::lesson_values::StepContext;
 use crate::history::Moment;
 use crate::scenario::input::TimedInput;
 use crate::scenario::{Scenario, ScenarioError};
@@ -77,7 +79,7 @@ impl Replay {
     }
 
     /// Takes the next input or event. Returns false if none is left up to `to`.
-    fn step(&mut self, to: Moment) -> bool {
+    pub(crate) fn step(&mut self, to: Moment) -> bool {
         let world = &mut self.world;
         if world.is_stopped() {
             return false;
@@ -92,12 +94,46 @@ impl Replay {
         if let Some(timed) = self.inputs.pop_if(is_due) {
             world.pass_to(Time(timed.at_us));
             // As in any run of a scenario, a refused input changes nothing.
-            let _ = world.act(&timed.input);
+            let _result = world.act(&timed.input);
+            #[cfg(feature = "lesson")]
+            if let Err(crate::scenario::input_error::InputError::Refused { .. }) = _result {
+                self.seen.step.refused += 1;
+            }
         } else if before_event.is_none() || !world.step_event() {
             world.pass_to(Time(to.time_us));
             return false;
         }
         self.seen.look(world);
         true
+    }
+}
+
+#[cfg(feature = "lesson")]
+impl Replay {
+    /// Replaces the remaining inputs with these sorted ones.
+    pub(crate) fn set_inputs(&mut self, inputs: &[TimedInput]) {
+        self.inputs = inputs.iter().rev().cloned().collect();
+    }
+
+    pub(crate) fn take_inputs(&mut self) -> Vec<TimedInput> {
+        self.inputs.drain(..).rev().collect()
+    }
+
+    pub(crate) const fn inputs_left(&self) -> usize {
+        self.inputs.len()
+    }
+
+    pub(crate) fn begin_step(&mut self, step: StepContext) {
+        self.seen.step = step;
+    }
+
+    pub(crate) const fn step_context(&self) -> &StepContext {
+        &self.seen.step
+    }
+
+    /// Evaluates the condition of a pick with these values of `S` and `I`.
+    pub(crate) fn holds_for(&mut self, condition: &Expression, server: raft_core::ServerId, index: u64) -> bool {
+        self.seen.step.index = index;
+        condition.holds_for(&self.world, &self.seen, server)
     }
 }

@@ -1,0 +1,14 @@
+//! The shipped lessons and questions without their sentences, so that grading needs no checkout.
+
+use raft_sim::lesson::Definition;
+
+/// Generated from `lessons/` by `RAFT_BLESS=1 cargo test -p raft-cli --test lessons`. Each title is a lesson's name.
+const SHIPPED: &str = include_str!("shipped.txt");
+
+/// All of them with their names. A question's name starts with `questions/`.
+pub(super) fn all() -> impl Iterator<Item = (String, Definition)> {
+    SHIPPED.split("\n# ").skip(1).filter_map(|text| {
+        let definition = Definition::parse(&format!("# {text}"), &mut |_| Err(String::new())).ok()?;
+        Some((definition.outline().title, definition))
+    })
+}

@@ -1,0 +1,104 @@
+//! Bindings for [`raft_sim::lesson`], which documents the methods. Part of the lesson module, which is fetched on demand.
+
+use js_sys::TypeError;
+use raft_sim::Scenario;
+use raft_sim::format::value::ValueTree;
+use raft_sim::lesson::laboratory::TimeoutRange;
+use raft_sim::lesson::{self, Definition, LessonError, Point, Work};
+use wasm_bindgen::prelude::*;
+
+use crate::read::tree;
+use crate::{range_error, refusal, small_number, to_js, type_error, whole_number};
+
+/// A checked lesson. Its faults throw a `TypeError` whose `refusal` is `{kind: "lesson", line, found, expected}`.
+#[wasm_bindgen]
+pub struct Lesson(lesson::Lesson);
+
+#[wasm_bindgen]
+impl Lesson {
+    /// The names of the files to fetch from the lesson's folder.
+    pub fn scene_files(text: &str) -> Result<JsValue, JsValue> {
+        to_js(&lesson::scene_files(text).map_err(refuse)?)
+    }
+
+    /// The text of a new lesson, from a run with bookmarks that ends at `end_us`.
+    pub fn draft(scenario: &JsValue, end_us: f64) -> Result<String, JsValue> {
+        lesson::draft(&read_scenario(scenario)?, whole_number(end_us, "end_us")?).map_err(refuse)
+    }
+
+    /// Parses a lesson and checks it under one seed. `scenes` has the text of each of its `scene_files`, or null.
+    #[wasm_bindgen(constructor)]
+    pub fn new(text: &str, scenes: &js_sys::Array) -> Result<Self, JsValue> {
+        let names = lesson::scene_files(text).map_err(refuse)?;
+        let mut read = |name: &str| {
+            let at = names.iter().position(|known| known == name);
+            at.and_then(|at| scenes.get(at as u32).as_string()).ok_or_else(|| "it could not be loaded".to_owned())
+        };
+        Definition::parse(text, &mut read).and_then(lesson::Lesson::new).map(Self).map_err(refuse)
+    }
+
+    /// The sentences, from a translation if its text is given.
+    pub fn outline(&self, translation: Option<String>) -> Result<JsValue, JsValue> {
+        let definition = self.0.definition();
+        let outline = translation.map_or_else(|| Ok(definition.outline()), |text| definition.translated(&text));
+        to_js(&outline.map_err(|mut errors| refuse(errors.swap_remove(0)))?)
+    }
+
+    /// The indexes of the steps that a text such as `3 5` selects.
+    pub fn select(&self, steps: &str) -> Result<JsValue, JsValue> {
+        to_js(&self.0.select(steps).map_err(refuse)?)
+    }
+
+    /// Eight hexadecimal digits that depend on everything that is judged.
+    #[must_use]
+    pub fn id(&self) -> String {
+        format!("{:08x}", self.0.definition().id())
+    }
+
+    /// The runs and solutions of a step.
+    pub fn plan(&self, step: f64) -> Result<JsValue, JsValue> {
+        to_js(self.0.plan(index(step)?).map_err(refuse)?)
+    }
+
+    /// The whole scene of a step.
+    pub fn scene(&self, step: f64) -> Result<JsValue, JsValue> {
+        to_js(self.0.scene(index(step)?).map_err(refuse)?)
+    }
+
+    /// Judges the learner's run, with the timed inputs that were refused in it.
+    pub fn judge(&self, step: f64, scenario: &JsValue, refused: &JsValue, now_us: f64) -> Result<JsValue, JsValue> {
+        let refused = tree(refused).map(|inputs| ValueTree::Fields(vec![("inputs".into(), inputs)]));
+        let refused = refused.and_then(Scenario::read_from).map_err(type_error)?.inputs;
+        let verdict = self.0.judge(index(step)?, &read_scenario(scenario)?, &refused, whole_number(now_us, "now_us")?);
+        to_js(&verdict.map_err(refuse)?)
+    }
+
+    /// Judges the learner's picks.
+    pub fn pick(&self, step: f64, picks: &JsValue) -> Result<JsValue, JsValue> {
+        let picks = tree(picks).and_then(Point::read_picks).map_err(type_error)?;
+        to_js(&self.0.pick(index(step)?, &picks).map_err(refuse)?)
+    }
+
+    /// Whether a range of timeouts meets the goal of a laboratory step.
+    pub fn measure(&self, step: f64, min_ms: f64, max_ms: f64) -> Result<bool, JsValue> {
+        let range = TimeoutRange::new(small_number(min_ms, "min_ms")?, small_number(max_ms, "max_ms")?);
+        self.0.measure(index(step)?, range.map_err(range_error)?).map_err(refuse)
+    }
+
+    /// The completion code for a list of finished steps.
+    pub fn code(&self, work: &JsValue) -> Result<String, JsValue> {
+        self.0.code(&tree(work).and_then(Work::read_list).map_err(type_error)?).map_err(refuse)
+    }
+}
+
+fn index(step: f64) -> Result<usize, JsValue> {
+    small_number(step, "step").map(|step| step as usize)
+}
+
+fn read_scenario(scenario: &JsValue) -> Result<Scenario, JsValue> {
+    tree(scenario).and_then(Scenario::read_from).map_err(type_error)
+}
+
+fn refuse(error: LessonError) -> JsValue {
+    refusal(TypeError::new(&error.to_string()).into(), to_js(&error))
+}
