@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { createProject, ENVIRONMENT, FRAMEWORKS, installedVersions, shell } from '../frameworks';
+import { LessonStrip } from '../lesson';
 import { expect as expectSoon, Playground, test } from '../page';
 import { freePort, withServer } from '../server-process';
 import { Panel } from '../violation-search';
@@ -11,14 +12,15 @@ import { Panel } from '../violation-search';
 /** A development server compiles each part when it is first requested. */
 const expect = expectSoon.configure({ timeout: 60_000 });
 
-/** The element's JSX types must reject both. */
-const INVALID_JSX = `// @ts-expect-error
+/** The element's JSX types must accept the first line and reject the others. */
+const JSX_CASES = `export const lesson = <raft-playground lesson="figure-8" start-at={5} autoplay ref={(element) => element?.pause()} />;
+// @ts-expect-error
 export const speed = <raft-playground speed="fast" />;
 // @ts-expect-error
 export const event = <raft-playground oncommit={(event) => event.detail.leader} />;
 `;
 
-/** Uses each kind of file in the package: modules, scenes, lazy scripts, workers and the single file. */
+/** Uses each kind of file in the package: modules, scenes, lessons, lazy scripts, workers and the single file. */
 async function useEverything(page: Page, url: string): Promise<void> {
   await page.goto(url);
   const playground = new Playground(page);
@@ -28,6 +30,12 @@ async function useEverything(page: Page, url: string): Promise<void> {
   expect(await playground.call((element) => [element.speed, element.scenario().servers])).toEqual([0.05, 7]);
   await playground.call((element) => element.reset({ servers: 3, seed: 4 }));
   await expect(page.getByText(`Last elected: S${(await playground.elect()).id}`)).toBeVisible();
+
+  await playground.call((element) => element.setAttribute('lesson', 'figure-8'));
+  await expect(new LessonStrip(playground).root).toContainText('Figure 8');
+  await playground.call((element) => element.removeAttribute('lesson'));
+  await expect(playground.server(7)).toBeVisible();
+  await playground.call((element) => element.reset({ servers: 3 }));
 
   await playground.server(1).focus();
   await playground.press('o');
@@ -59,7 +67,7 @@ for (const framework of FRAMEWORKS.filter(({ pinned }) => pinned || process.env[
     try {
       const project = await createProject(framework, folder);
       console.log(`${framework.name}: ${await installedVersions(framework, project)}`);
-      if (framework.recipe === 'react') await writeFile(join(project, 'src/invalid.tsx'), INVALID_JSX);
+      if (framework.recipe === 'react') await writeFile(join(project, 'src/cases.tsx'), JSX_CASES);
       const visit = async (script: string): Promise<void> => {
         const port = await freePort();
         await withServer(`npm run ${script} --port ${port}`, { cwd: project, env: ENVIRONMENT }, port, (url) => useEverything(page, url));

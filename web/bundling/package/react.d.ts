@@ -6,8 +6,9 @@ import type { DetailedHTMLProps, HTMLAttributes } from 'react';
 import type { RaftPlayground, RaftPlaygroundEventMap as Events, Reflected } from './raft-playground.js';
 
 /** Only attribute names: server rendering writes each name into the HTML unchanged. */
-interface Attributes extends Omit<Reflected, 'startAt' | 'pauseOn' | 'fullPage'> {
+interface PlaygroundAttributes extends Omit<Reflected, 'startAt' | 'pauseOn' | 'fullPage' | 'lessonSrc'> {
   scenario: string;
+  'lesson-src': string;
   servers: number | `${number}`;
   seed: number | `${number}`;
   speed: number;
@@ -33,7 +34,7 @@ type Optional<T> = { [Name in keyof T]?: T[Name] | undefined };
 declare module 'react' {
   namespace JSX {
     interface IntrinsicElements {
-      'raft-playground': DetailedHTMLProps<HTMLAttributes<RaftPlayground>, RaftPlayground> & Optional<Attributes & Listeners>;
+      'raft-playground': DetailedHTMLProps<HTMLAttributes<RaftPlayground>, RaftPlayground> & Optional<PlaygroundAttributes & Listeners>;
     }
   }
 }

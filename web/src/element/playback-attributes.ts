@@ -81,6 +81,7 @@ export class PlaybackAttributes {
 
   /** Applies `range`, `pause-on` and `readonly` at once, for methods called in the same tick. `changed` reports invalid values. */
   applyBounds(): void {
+    if (hasLessonAttribute(this.ui)) return;
     try {
       if (this.pending === 0 || !this.ui.element.hasAttribute('readonly')) Object.assign(this.ui.running().bounds, this.bounds());
     } catch (error) {

@@ -46,7 +46,7 @@ async function fresh(request: Request, name: string): Promise<Response> {
     return await fetch(request);
   } catch (error) {
     const kept = await (await caches.open(CACHE)).match(new URL(name, scope.registration.scope));
-    // Some hosts redirect `index.html` to `./`. Browsers refuse a redirected response for a navigation, but accept its copy.
+    // Some hosts redirect index.html to its folder. Browsers refuse a redirected response for a navigation, but accept its copy.
     if (kept) return kept.redirected ? new Response(kept.body, kept) : kept;
     throw error;
   }
@@ -72,6 +72,6 @@ scope.addEventListener('fetch', (event) => {
   const name = request.url.slice(scope.registration.scope.length).replace(/[?#].*$/, '') || 'index.html';
   if (isFixed(name)) event.respondWith(fixed(request));
   else if (known.has(name)) event.respondWith(fresh(request, name));
-  // Such hosts also redirect `embed.html` to `embed`.
-  else if (known.has(`${name}.html`)) event.respondWith(fresh(request, `${name}.html`));
+  // Such hosts also redirect embed.html to embed.
+  else if (known.has(name + '.html')) event.respondWith(fresh(request, name + '.html'));
 });
