@@ -119,7 +119,12 @@ impl TimeoutRange {
             log: vec![InitialRun { term: 1, entries: vec![InitialEntry::Nothing(length)] }],
             ..InitialServer::default()
         });
-        let timed = |at_us, input| TimedInput { at_us, after_events: 0, input };
+        let timed = |at_us, after_events, input| TimedInput { at_us, after_events, input };
+        // Without their replies, the leader cannot repair the short logs before it crashes.
+        let cuts = [4, 5].map(|from| timed(0, 0, Input::Cut { from: ServerId(from), to: LEADER }));
+        // The paper's "synchronized broadcast": the heartbeats of the first event arrive together.
+        let heartbeats = (1..=4).map(|message| timed(0, 1, Input::SetDelay { message, us: 1_000 }));
+        let crash = timed(self.crash_us(seed), 0, Input::Crash { server: LEADER, written: 0 });
         Scenario {
             seed: seed.into(),
             servers: 5,
@@ -129,16 +134,13 @@ impl TimeoutRange {
                 election_timeout_us_max: u64::from(self.max_ms) * 1_000,
                 heartbeat_us: self.heartbeat_us(),
                 // With one save, the slowest of four round trips takes about 15 ms: the paper's broadcast time.
-                delay_us_min: 1_000,
-                delay_us_max: 9_000,
+                delay_us_min: 200,
+                delay_us_max: 10_000,
+                disk_us_min: 200,
+                disk_us_max: 600,
                 ..WorldOptions::default()
             },
-            inputs: vec![
-                // Without their replies, the leader cannot repair the short logs before it crashes.
-                timed(0, Input::Cut { from: ServerId(4), to: LEADER }),
-                timed(0, Input::Cut { from: ServerId(5), to: LEADER }),
-                timed(self.crash_us(seed), Input::Crash { server: LEADER, written: 0 }),
-            ],
+            inputs: cuts.into_iter().chain(heartbeats).chain([crash]).collect(),
             ..Scenario::default()
         }
     }
@@ -149,6 +151,7 @@ impl TimeoutRange {
     pub fn downtime_us(self, seed: u32) -> Option<u32> {
         let mut world = World::new(self.scenario(seed)).expect("the laboratory's scenario is valid");
         world.observe(false);
+        world.without_checkers();
         let crash_us = self.crash_us(seed);
         world.advance(crash_us, u64::MAX);
         while world.step_event() {

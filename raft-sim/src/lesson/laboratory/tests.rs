@@ -22,10 +22,15 @@ fn a_replay_elects_a_server_with_a_full_log_at_the_measured_microsecond() {
 }
 
 #[test]
-fn without_randomness_most_runs_are_stopped_without_a_leader() {
+fn without_randomness_all_runs_are_stopped_without_a_leader() {
     for text in ["5-5", "150-150", "2000-2000"] {
-        assert_eq!(range(text).measure(20).median_us, None, "{text}");
+        assert_eq!(range(text).measure(20).without_leader, 20, "{text}");
     }
+}
+
+#[test]
+fn the_median_is_the_one_that_the_page_shows() {
+    assert_eq!(range("150-300").measure(1_000).median_us, Some(172_733));
 }
 
 #[test]
