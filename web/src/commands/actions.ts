@@ -93,8 +93,9 @@ function changeRefusal(ui: UiController): string | null {
 
 /** Who would be in the cluster if the chosen servers were this to it. */
 function membersWith(ui: UiController, membership: Membership): { voters: number[]; learners: number[] } {
+  const { targets } = ui;
   const all = (kind: Membership): number[] =>
-    ui.everyServer.filter((server) => (ui.targets.includes(server) ? membership : server.membership) === kind).map((server) => server.id);
+    ui.everyServer.filter((server) => (targets.includes(server) ? membership : server.membership) === kind).map((server) => server.id);
   return { voters: all('voter'), learners: all('learner') };
 }
 

@@ -4,10 +4,11 @@ import { messageOf } from '../ui/errors';
 import type { Shell } from '../shell/shell';
 import { type Colours, coloursFor, worn } from '../ui/theme';
 
-/** While time runs, each panel is drawn about this often. */
-const PANELS_MS = 100;
-/** With more servers than this, the table of logs is drawn less often. */
-const MANY_SERVERS = 16;
+/** During playback the panels are updated in steps, at most one per frame, so that no frame pays for all of them. */
+const STEPS = ['events', 'captions', 'page', 'logs'] as const;
+const STEP_MS = 20;
+/** If frames are this far apart, each takes a step, so that the panels keep up with the stage. */
+const SLOW_FRAME_MS = 50;
 
 /** Advances the run and draws it in animation frames. It is idle while nothing changes or the element is not visible. */
 export class RenderLoop {
@@ -17,6 +18,8 @@ export class RenderLoop {
   private paintOnly = false;
   private panelsAt = -Infinity;
   private turn = 0;
+  /** Whether this frame takes a step. The frames in between draw the open tab's view. */
+  private stepped = false;
   private inSight = true;
   private colours: Colours | undefined;
   private readonly sight = new IntersectionObserver((entries) => {
@@ -94,6 +97,9 @@ export class RenderLoop {
   private drawFrame(timestamp: number): void {
     const from = this.ui.element.hasAttribute('measure') ? performance.now() : -1;
     const { live: session, stage } = this.ui;
+    const waitedMs = timestamp - this.panelsAt;
+    const tabIsDue = this.stepped || waitedMs === Infinity;
+    this.stepped = waitedMs >= (this.stepped ? SLOW_FRAME_MS : STEP_MS);
     if (session && stage) {
       try {
         stage.hands.flush();
@@ -106,26 +112,25 @@ export class RenderLoop {
       session.frame(timestamp);
       session.guarded(() => stage.readValues(session));
       this.colours ??= worn(coloursFor(this.ui.element.getAttribute('theme'), (query) => matchMedia(query).matches), getComputedStyle(this.ui.element));
-      stage.paint(this.colours);
+      stage.paint(this.colours, this.ui.playing);
       const { colours } = this;
-      this.drawSafely(() => this.shell.frame(timestamp, colours));
+      this.drawSafely(() => this.shell.frame(timestamp, colours, tabIsDue || !this.stepped || !this.ui.playing));
       this.ui.clock.frame(timestamp);
     }
     // The first time they are drawn once all is there that they wait for.
-    if (this.ui.element.hasUpdated && (!this.paintOnly || this.ui.playing)) this.drawPanels(timestamp);
+    if (this.ui.element.hasUpdated) {
+      if (this.ui.playing ? this.panelsAt === -Infinity : !this.paintOnly) this.drawPanels(timestamp, undefined);
+      else if (this.ui.playing && this.stepped) this.drawPanels(timestamp, STEPS[(this.turn += 1) % STEPS.length]);
+    }
     this.paintOnly = false;
     if (from >= 0) performance.measure('raft-frame', { start: from, end: performance.now() });
   }
 
-  /** While time runs, logs and events take turns, so that no frame pays for both; else all are drawn at once. */
-  private drawPanels(timestamp: number): void {
-    const all = this.panelsAt === -Infinity || !this.ui.playing;
-    if (!all && timestamp - this.panelsAt < PANELS_MS / 2) return;
+  private drawPanels(timestamp: number, step: (typeof STEPS)[number] | undefined): void {
     this.panelsAt = timestamp;
-    this.turn = (this.turn + 1) % (this.ui.serverCount > MANY_SERVERS ? 10 : 2);
-    const logs = this.turn === 0;
-    this.drawSafely(() => this.shell.refresh(all ? 'all' : logs ? 'logs' : 'events'));
-    if (all || !logs) this.ui.stage?.describe();
+    this.drawSafely(() => this.shell.refresh(step));
+    if (step && step !== 'page') return;
+    this.ui.stage?.describe();
     this.renderNow();
   }
 }

@@ -85,20 +85,20 @@ export class Shell {
     for (const part of [this.menus.part, this.side, this.sheets]) part?.onLanguageChange();
   }
 
-  /** Reads from the run what the panels show: everything, or only the logs or the events. */
-  refresh(what: 'all' | 'logs' | 'events'): void {
+  /** Reads from the run what the panels show: everything, or one part. */
+  refresh(only?: 'events' | 'captions' | 'page' | 'logs'): void {
     const { live } = this.ui;
     if (!live) return;
     try {
       live.guarded(() => {
         if (this.generation !== live.generation) this.forget();
-        if (what !== 'logs') {
+        if (!only || only === 'events') {
           this.side.refreshEvents(live);
-          this.captions.refresh(live);
-          this.timeline.read(live);
           this.compare(live);
         }
-        if (what !== 'events') this.side.refreshLogs(live);
+        if (!only || only === 'captions') this.captions.refresh(live);
+        if (!only || only === 'page') this.timeline.read(live);
+        if (!only || only === 'logs') this.side.refreshLogs(live);
       });
     } catch (error) {
       // The session has told the panic already; what was read before it stays.
@@ -127,10 +127,10 @@ export class Shell {
   }
 
   /** With each frame: what is drawn as smoothly as the stage. */
-  frame(timestamp: number, colours: Colours): void {
+  frame(timestamp: number, colours: Colours, withTab: boolean): void {
     this.scenes.frame();
     this.ui.lesson?.frame();
-    this.side.frame(timestamp, colours);
+    if (withTab) this.side.frame(timestamp, colours);
     this.pair.part?.follow(colours);
     this.setup.part?.comparison.follow(colours);
     (this.ui.chosen.size > 0 ? this.parts.unasked(this.menus) : this.menus.part)?.follow();

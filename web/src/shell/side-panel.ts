@@ -100,6 +100,7 @@ export class SidePanel {
 
   refreshLogs(live: Session): void {
     this.logs.part?.outdate();
+    if (this.ui.playing) this.logs.part?.draw();
     this.held = this.read(live);
   }
 

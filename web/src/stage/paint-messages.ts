@@ -10,14 +10,12 @@ const TURN = Math.PI * 2;
  * Appends show their last value or the number of their entries. Heartbeats are small discs, votes diamonds, pre-votes smaller and dotted
  * ones, parts of a snapshot stacks of sheets; what is left is a pill with its name. Replies are hollow.
  */
-export function paintMessages(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layout, colours: Colours, names: { timeoutNowWord: string; readWord: string; litMessage: number }): void {
+export function paintMessages(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layout, colours: Colours, names: { timeoutNowWord: string; readWord: string; litMessage: number; crowded?: boolean }): void {
   const unit = sizeOf(layout);
-  for (let i = 0; i < scene.messages.count; i += 1) {
-    const message = scene.messages.at(i);
-    if (message.state === 0) paintTail(ctx, message, unit, colours);
-  }
-  for (let i = 0; i < scene.messages.count; i += 1) {
-    const message = scene.messages.at(i);
+  let messages = scene.messages.items.slice(0, scene.messages.count);
+  if (names.crowded) messages = paintDots(ctx, messages, unit, colours, names.litMessage);
+  for (const message of messages) if (message.state === 0) paintTail(ctx, message, unit, colours);
+  for (const message of messages) {
     if (message.id === names.litMessage) paintLit(ctx, message, unit, colours);
     if (message.state === 1) paintBurst(ctx, message, unit, colours);
     else {
@@ -32,6 +30,21 @@ export function paintMessages(ctx: CanvasRenderingContext2D, scene: Scene, layou
       if (message.state === 2) paintCross(ctx, message, unit, colours);
     }
   }
+}
+
+/** Draws appends and their replies as small squares, larger if they carry entries. Returns the other messages, which then stand out. */
+function paintDots(ctx: CanvasRenderingContext2D, messages: readonly MessageItem[], unit: number, colours: Colours, lit: number): MessageItem[] {
+  const others: MessageItem[] = [];
+  for (const reply of [true, false]) {
+    ctx.fillStyle = mixed(colours.accent, reply ? 0.45 : 1);
+    for (const message of messages) {
+      if (message.reply !== reply) continue;
+      const size = (reply || message.entries === 0 ? 5 : 9) * unit;
+      if (message.kind !== 'append' || message.state !== 0 || message.held || message.id === lit) others.push(message);
+      else ctx.fillRect(message.x - size / 2, message.y - size / 2, size, size);
+    }
+  }
+  return others;
 }
 
 /** Messages grow with the discs, but not as much. */

@@ -4,11 +4,16 @@ import { type FaultBadgeTexts, paintFaultBadges, paintLinks, paintPause, paintPl
 import { paintMessages } from './paint-messages';
 import { paintWall, paintWallStroke } from './paint-walls';
 import { asksForVotes, type Membership, type Scene, type ServerItem, VOTE, Way } from './scene';
+import type { ServerImages } from './server-images';
 import { textWidth } from './text-width';
 
 /** What the hand is doing and has chosen; drawn with the scene but no part of the run. */
 export interface Marks {
   readonly selected: ReadonlySet<number>;
+  /** Whether too many messages move to draw each in detail. */
+  readonly crowded?: boolean;
+  /** Present during playback. */
+  readonly images?: ServerImages | undefined;
   readonly selectedWall: number;
   readonly hovered: number;
   readonly hoveredWall: number;
@@ -57,7 +62,16 @@ export function paint(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layou
     ctx.globalAlpha = 1;
   }
   paintMessages(ctx, scene, layout, colours, marks);
-  for (let i = 0; i < scene.servers.count; i += 1) paintServer(ctx, scene, scene.servers.at(i), layout, colours, marks);
+  for (let i = 0; i < scene.servers.count; i += 1) {
+    const server = scene.servers.at(i);
+    paintHalo(ctx, server, layout, colours, marks);
+    paintTimer(ctx, server, radiusOf(server, layout), layout, colours);
+    const paintOn = (target: CanvasRenderingContext2D): void => paintServer(target, scene, server, layout, colours, marks);
+    const plain = server.membership === 'voter' && !server.ails && !server.paused && !asksForVotes(server);
+    if (marks.images && plain) marks.images.draw(ctx, server, layout, paintOn);
+    else paintOn(ctx);
+    paintPlaces(ctx, server, layout, colours, marks.explained.get(server.id));
+  }
 }
 
 function paintWays(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layout, colours: Colours, marks: Marks): void {
@@ -103,16 +117,15 @@ function paintPassing(ctx: CanvasRenderingContext2D, from: ServerItem, to: Serve
   ctx.lineTo(x - dx * size + dy * size * 0.6, y - dy * size - dx * size * 0.6);
 }
 
+const radiusOf = (server: ServerItem, layout: Layout): number => layout.radius * (server.membership === 'learner' ? LEARNER_SIZE : 1);
+
 function paintServer(ctx: CanvasRenderingContext2D, scene: Scene, server: ServerItem, layout: Layout, colours: Colours, marks: Marks): void {
   const { x, y, membership } = server;
   const learns = membership === 'learner';
-  const r = layout.radius * (learns ? LEARNER_SIZE : 1);
+  const r = radiusOf(server, layout);
   const asks = asksForVotes(server);
   const first = asks && server.role === 'pre_candidate';
   const leader = server.up && server.role === 'leader';
-  paintHalo(ctx, server, layout, colours, marks);
-  paintTimer(ctx, server, r, layout, colours);
-
   body(ctx, x, y, r, asks);
   // An opaque base keeps links and messages from showing through a tint.
   ctx.fillStyle = colours.stage;
@@ -145,7 +158,6 @@ function paintServer(ctx: CanvasRenderingContext2D, scene: Scene, server: Server
   if (asks) paintVotes(ctx, scene, server, layout, colours);
   paintFaultBadges(ctx, server, r, layout, colours, marks.ailing);
   paintStrip(ctx, server, layout, colours);
-  paintPlaces(ctx, server, layout, colours, marks.explained.get(server.id));
 }
 
 /** A disc, or a candidate's and a pre-candidate's rounded square of about the same area. */
@@ -319,7 +331,7 @@ function paintStrip(ctx: CanvasRenderingContext2D, server: ServerItem, layout: L
   const elided = server.elided === 0 ? '' : server.elided === server.snapshotIndex ? `…${server.elided}` : `+${server.elided}`;
   const fontSize = Math.max(11, Math.round(size * 0.58));
   ctx.font = `600 ${fontSize}px ${FONT}`;
-  const lead = elided ? ctx.measureText(elided).width + 5 : 0;
+  const lead = elided ? textWidth(ctx, elided, fontSize) + 5 : 0;
   let width = server.shown * size;
   // The newest entries get the room that is left for values.
   let firstLabelled = server.shown;
@@ -344,13 +356,11 @@ function paintStrip(ctx: CanvasRenderingContext2D, server: ServerItem, layout: L
     const extra = valueWidth(ctx, value, fontSize);
     ctx.beginPath();
     ctx.roundRect(x + 1, top + 1, size + extra - 2, size - 2, Math.min(4 * layout.unit, size / 4));
-    ctx.fillStyle = colours.stage;
+    ctx.fillStyle = committed && !colours.forced ? termColour(term) : colours.stage;
     ctx.fill();
-    if (!colours.forced) {
-      ctx.globalAlpha = committed ? 1 : colours.dark ? 0.34 : 0.45;
-      ctx.fillStyle = termColour(term);
+    if (!committed && !colours.forced) {
+      ctx.fillStyle = mixed(termColour(term), colours.dark ? 0.34 : 0.45);
       ctx.fill();
-      ctx.globalAlpha = 1;
     }
     ctx.lineWidth = (committed ? 1.5 : 1.25) * layout.unit;
     ctx.strokeStyle = committed ? colours.ink : colours.soft;

@@ -329,7 +329,9 @@ export class Scene {
     item.id = lane(MESSAGE.id);
     item.from = lane(MESSAGE.from);
     item.to = lane(MESSAGE.to);
-    [item.kind, item.reply] = KINDS[lane(MESSAGE.kind)] ?? ['append', false];
+    const kind = KINDS[lane(MESSAGE.kind)];
+    item.kind = kind?.[0] ?? 'append';
+    item.reply = kind?.[1] ?? false;
     if (item.kind === 'snapshot' || item.kind === 'read') this.seen[item.kind] = true;
     item.term = lane(MESSAGE.term);
     item.entries = lane(MESSAGE.entries);
@@ -349,7 +351,7 @@ export class Scene {
     if (!from || !to) return;
     const dx = to.x - from.x;
     const dy = to.y - from.y;
-    const length = Math.hypot(dx, dy) || 1;
+    const length = Math.sqrt(dx * dx + dy * dy) || 1;
     item.dx = dx / length;
     item.dy = dy / length;
     item.share = t;

@@ -10,6 +10,7 @@ import { PointerInput, type Target, targetAt } from './pointer-input';
 import { Overlay } from './overlay';
 import { type Marks, paint } from './paint';
 import { Scene } from './scene';
+import { ServerImages } from './server-images';
 
 /** The part of `UiController` that the stage calls. The controller owns the stage, so the stage cannot import it. */
 export interface StageHost {
@@ -42,6 +43,8 @@ export const NOTHING_MARKED = (): Marks => ({
 
 /** A moving message stops at so many places on its way when motion is to be reduced. */
 const REDUCED_STEPS = 5;
+/** More moving messages than this cannot be read. Their details return at half the number, so that they do not flicker. */
+const DETAILED_MAX = 100;
 
 /** The stage: a canvas that is painted, buttons over it, and the hands that act on it. */
 export class Stage {
@@ -67,6 +70,8 @@ export class Stage {
   private readonly sizes: ResizeObserver;
   private readonly motion = matchMedia('(prefers-reduced-motion: reduce)');
   private readonly values = new EntryValues();
+  private readonly images = new ServerImages();
+  private crowded = false;
   private width = 800;
   private height = 600;
   private density = 1;
@@ -82,7 +87,8 @@ export class Stage {
     buttons.className = 'overlay';
     buttons.setAttribute('role', 'group');
     root.prepend(this.canvas, buttons);
-    this.ctx = this.canvas.getContext('2d', { alpha: false });
+    // An opaque canvas would smooth its texts differently from the servers' images.
+    this.ctx = this.canvas.getContext('2d');
     this.hands = new PointerInput(root, this);
     this.overlay = new Overlay(buttons, this);
     this.name = () => buttons.setAttribute('aria-label', WORDS.stage);
@@ -117,19 +123,22 @@ export class Stage {
     if (!player.playing || player.speed <= READABLE.speedMax) this.values.fill(this.scene, cluster, version);
   }
 
-  paint(colours: Colours): void {
+  paint(colours: Colours, playing: boolean): void {
     const { ctx } = this;
     if (!ctx) return;
+    this.crowded = playing && this.scene.messages.count > DETAILED_MAX / (this.crowded ? 2 : 1);
     ctx.setTransform(this.density, 0, 0, this.density, 0, 0);
-    this.paintOn(ctx, colours);
+    this.paintOn(ctx, colours, playing ? this.images.begin([this.layout, colours, spokenVersion(), this.evidence, [...this.chosen].join()]) : undefined);
   }
 
   /** As it is seen, on any ground. */
-  paintOn(ctx: CanvasRenderingContext2D, colours: Colours): void {
+  paintOn(ctx: CanvasRenderingContext2D, colours: Colours, images?: ServerImages): void {
     const { hands } = this;
     const over = hands.hovered;
     const marks: Marks = {
       ...NOTHING_MARKED(),
+      images,
+      crowded: this.crowded && images !== undefined,
       selected: this.chosen,
       selectedWall: this.chosenWall,
       hovered: over.kind === 'server' ? over.id : this.lit.server,

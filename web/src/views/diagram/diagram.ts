@@ -140,13 +140,13 @@ export class Diagram implements DiagramPointerTarget, TabView {
     const hovered = stage.hands.hovered.kind === 'server' ? stage.hands.hovered.id : this.spot?.kind === 'span' ? this.spot.server : 0;
     const spot = this.spot;
     const subject = spot?.kind === 'message' ? `m${spot.message.id}` : spot ? `${spot.kind} ${this.pointer.x} ${this.pointer.y} ${this.walked}` : '';
-    const look = [this.explained.here, this.explained.steps[0]?.number, timeUs, this.source.model.version, this.view.startUs, this.view.usPerPx, this.plan.width, this.plan.height, this.density, servers.count, hovered, subject, [...this.ui.chosen].join(' '), colours.panel, colours.ink].join('|');
+    const look = [this.explained.here, this.explained.steps[0]?.number, timeUs, this.source.model.version, this.view.startUs, this.view.usPerPx, this.plan.width, this.plan.height, this.density, servers.count, hovered, subject, [...this.ui.chosen].join(' '), colours.panel, colours.ink, this.played].join('|');
     const points = this.ui.pointing?.marked;
     if (look !== this.painted || points !== this.now?.points) {
       this.painted = look;
       const now: Now = (this.now = { nowUs: timeUs, present: this.present, shareOf: this.shareOf, chosen: this.ui.chosen, hovered, spot, explained: this.explained, points });
       this.ctx.setTransform(this.density, 0, 0, this.density, 0, 0);
-      paint(this.ctx, this.plan, this.view, this.source.model, colours, now);
+      paint(this.ctx, this.plan, this.view, this.source.model, colours, { ...now, playing: this.played });
       this.tell(timeUs);
     }
     if (!this.ui.playing || timestamp - this.describedAt > DESCRIBE_MS) this.describe(timestamp, live);

@@ -152,6 +152,8 @@ export function distance({ x1, y1, x2, y2 }: Line, x: number, y: number): number
 
 /** More lines than this in sight cannot be told apart: of those that arrive, only each so-manieth is drawn. */
 const LINES_MAX = 1_800;
+/** During playback the limit is lower, and includes messages in flight. */
+const MOVING_LINES_MAX = 300;
 
 /** The messages that are in sight. */
 export interface InSight {
@@ -160,7 +162,8 @@ export interface InSight {
   readonly every: number;
 }
 
-export function inSight(plan: Plan, view: View, model: Model, nowUs: number): InSight {
+export function inSight(plan: Plan, view: View, model: Model, nowUs: number, playing = false): InSight {
+  const isOrdinary = ({ fate, vote }: MessageLine): boolean => !vote && (fate === 'delivered' || (playing && fate === 'open'));
   const from = view.startUs - 4 * view.usPerPx;
   const to = timeAt(plan, view, plan.right);
   const there: MessageLine[] = [];
@@ -175,8 +178,7 @@ export function inSight(plan: Plan, view: View, model: Model, nowUs: number): In
     there.push(message);
     if (isOrdinary(message)) ordinary += 1;
   }
-  const every = Math.ceil(ordinary / LINES_MAX) || 1;
+  // An odd stride keeps both requests and replies where their numbers alternate.
+  const every = (playing ? Math.ceil(ordinary / MOVING_LINES_MAX) | 1 : Math.ceil(ordinary / LINES_MAX)) || 1;
   return { every, messages: every === 1 ? there : there.filter((message) => !isOrdinary(message) || message.id % every === 0) };
 }
-
-const isOrdinary = (message: MessageLine): boolean => message.fate === 'delivered' && !message.vote;

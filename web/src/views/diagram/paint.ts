@@ -15,6 +15,7 @@ import type { Spot } from './hit-test';
 /** What is seen besides the run itself. */
 export interface Now {
   readonly nowUs: number;
+  readonly playing?: boolean;
   /** Servers as they are at the present, for those of whom no record has told anything. */
   readonly present: Present;
   /** How far a message that is on its way has come, from 0 to 1. */
@@ -34,6 +35,7 @@ const PATH_MAX = 160;
 const FUTURE_ALPHA = 0.36;
 /** Beyond so many lines there is no dot where each ends. */
 const DOTS_MAX = 900;
+const MOVING_DOTS_MAX = 80;
 
 export function paint(ctx: CanvasRenderingContext2D, plan: Plan, view: View, model: Model, colours: Colours, now: Now): void {
   ctx.fillStyle = colours.panel;
@@ -43,7 +45,7 @@ export function paint(ctx: CanvasRenderingContext2D, plan: Plan, view: View, mod
   ctx.lineCap = 'butt';
   paintTimes(ctx, plan, view, colours);
   const nowX = Math.min(plan.right, Math.max(plan.left, xOf(plan, view, now.nowUs)));
-  const seen = inSight(plan, view, model, now.nowUs);
+  const seen = inSight(plan, view, model, now.nowUs, now.playing);
   const { nowUs, present, explained } = now;
   const labels = labelsOf(plan, view, model, { nowUs, present, steps: explained.steps, every: seen.every }, (text, kind) => {
     setFont(ctx, kind);
@@ -259,7 +261,7 @@ class Strokes {
 }
 
 function paintMessages(ctx: CanvasRenderingContext2D, plan: Plan, view: View, messages: readonly MessageLine[], colours: Colours, now: Now): void {
-  const dots = plan.lane >= 12 && messages.length <= DOTS_MAX;
+  const dots = plan.lane >= 12 && messages.length <= (now.playing ? MOVING_DOTS_MAX : DOTS_MAX);
   const thin = messages.length > DOTS_MAX || plan.lane < 12;
   const chosen = now.chosen;
   const apart = chosen.size > 0;

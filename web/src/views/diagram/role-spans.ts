@@ -18,6 +18,8 @@ export function eachSpan(plan: Plan, view: View, model: Model, nowUs: number, pr
     for (let at = Math.max(0, lastBegun(spans, first)); at < spans.length; at += 1) {
       const span = spans[at] as Span;
       if (span.fromUs > last) break;
+      // Each gap starts a span of unknown role. Those that look the same are drawn as one.
+      while (span.role === null && spans[at + 1]?.role === null && spans[at + 1]?.paused === span.paused) at += 1;
       const from = xOf(plan, view, Math.max(first, span.fromUs));
       const to = xOf(plan, view, Math.min(last, spans[at + 1]?.fromUs ?? last));
       const told = span.role === null ? { ...span, ...present(server) } : span;

@@ -105,7 +105,6 @@ export class CellRow {
 
   constructor(
     private readonly root: HTMLElement,
-    private readonly first: HTMLElement,
     private readonly role: string,
     private readonly spare: Spare,
   ) {}
@@ -134,10 +133,11 @@ export class CellRow {
   order(): void {
     if (this.inOrder) return;
     this.inOrder = true;
-    let before: Element = this.first;
-    for (const { root } of this.cells) {
-      if (before.nextElementSibling !== root) before.after(root);
-      before = root;
+    // From the end, because a growing log then moves one cell instead of all the others.
+    let next: Element | null = null;
+    for (const { root } of [...this.cells].reverse()) {
+      if (root.nextElementSibling !== next) this.root.insertBefore(root, next);
+      next = root;
     }
   }
 }

@@ -77,7 +77,7 @@ export class LogGrid {
     server.textContent = LOGS.server;
     corner.append(server);
     this.head.append(corner);
-    this.indexes = new CellRow(this.head, corner, 'columnheader', this.spareHeads);
+    this.indexes = new CellRow(this.head, 'columnheader', this.spareHeads);
     this.plane.append(this.head);
     scroller.append(this.plane);
     this.latest.title = LOGS.latestAbout;
@@ -125,7 +125,7 @@ export class LogGrid {
   /** Draws what is in sight, and of that only what is not drawn yet. */
   draw(): void {
     const { live } = this.ui;
-    if (!live || !this.sizes) return;
+    if (!live || !this.sizes || !this.root.isConnected) return;
     try {
       live.guarded(() => {
         this.chooseCellSize(live);
@@ -229,9 +229,10 @@ export class LogGrid {
     try {
       live.guarded(() => {
         const leader = this.leader();
+        const version = `${live.generation} ${leader?.id} ${ui.playing && !ui.recording ? live.simulation.inputCount : -source.moment}`;
         for (let at = shown.from; at < shown.to; at += 1) {
           const server = source.servers[at];
-          if (server) this.rows[at]?.settle(server, knownOf(leader, server.id), source.last, this.showsValues, (first, count) => live.cluster.entries(server.id, first, count));
+          if (server) this.rows[at]?.settle(server, knownOf(leader, server.id), source.last, this.showsValues, version, (first, count) => live.cluster.entries(server.id, first, count));
         }
       });
     } catch (error) {
@@ -331,7 +332,8 @@ export class LogGrid {
     const [left, top] = [scroller.scrollLeft, scroller.scrollTop];
     if (left === this.room.left && top === this.room.top) return;
     this.room = { ...this.room, left, top };
-    this.follows = atEnd(sizes, this.room, this.source.last);
+    // A panel that widens scrolls back by itself, before its new size is reported.
+    if (scroller.clientWidth === this.room.width) this.follows = atEnd(sizes, this.room, this.source.last);
     this.scrolledMs = performance.now();
     this.draw();
   };

@@ -32,6 +32,8 @@ export class RowView {
   private readonly band = new CellView('gridcell');
   private looks = '';
   private called = '';
+  /** What the cells' labels were made from. */
+  private labelled = '';
 
   constructor(
     readonly server: number,
@@ -50,7 +52,7 @@ export class RowView {
     this.name.append(`S${server} `, this.role, this.told);
     this.band.root.hidden = true;
     this.root.append(this.name, this.behind, this.band.root);
-    this.line = new CellRow(this.root, this.band.root, 'gridcell', spare);
+    this.line = new CellRow(this.root, 'gridcell', spare);
   }
 
   /** The name alone changes also while the row is out of sight. */
@@ -72,6 +74,7 @@ export class RowView {
 
   /** Out of sight a row has no cells. */
   clear(): void {
+    this.labelled = '';
     if (this.line.cells.length > 0) this.line.show({ from: 0, to: 0 });
     this.band.root.hidden = true;
   }
@@ -88,9 +91,11 @@ export class RowView {
     for (const cell of this.line.cells) {
       const lane = laneAt(index);
       const marks = marksOf(server, lane, index, known, chosen, evidence);
+      if (cell.index !== index) this.labelled = '';
       cell.place(index, columnLeft(sizes, index, origin), index - origin + 1);
       index += 1;
       if (cell.shows(marks, lane)) continue;
+      this.labelled = '';
       const term = termOf(lane);
       cell.setClasses(classesOf(marks, lane > 0 ? termClasses(term) : ''));
       cell.write(lane > 0 ? String(term) : '');
@@ -98,12 +103,15 @@ export class RowView {
     }
   }
 
-  /** What its cells are called, and their order, once they rest. */
-  settle(server: LogServer, known: Known | undefined, last: number, values: boolean, entriesOf: (first: number, count: number) => readonly EntryState[]): void {
+  /** What its cells are called, and their order, once they rest. `version` changes whenever an index and term may have another value. */
+  settle(server: LogServer, known: Known | undefined, last: number, values: boolean, version: string, entriesOf: (first: number, count: number) => readonly EntryState[]): void {
     const { cells } = this.line;
     const [first] = cells;
     if (!first) return;
     this.line.order();
+    const labelled = [version, cells.length, server.up, known?.match, known?.next, values, Math.min(last, first.index + cells.length)].join();
+    if (labelled === this.labelled) return;
+    this.labelled = labelled;
     const entries = new Map(entriesOf(first.index, cells.length).map((entry) => [entry.index, entry]));
     for (const cell of cells) {
       const entry = entries.get(cell.index);
