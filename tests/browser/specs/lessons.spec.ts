@@ -41,7 +41,7 @@ test('a detour is a branch with a way back, a prediction can be retried, and a r
   await strip.root.getByRole('button', { name: 'Back to step 1' }).click();
   await strip.expectAt(1, 'task');
   expect(await playground.fingerprint()).toBe(start);
-  expect(await playground.call((element) => element.branches().length)).toBe(2);
+  expect(await playground.call((element) => element.branches().all.length)).toBe(2);
   await playground.press('f');
   await strip.expectAt(1, 'detour');
   await strip.button('return').click();
