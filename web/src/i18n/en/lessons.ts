@@ -46,7 +46,7 @@ export const LESSONS = spoken('lessons', {
   pickMore: (count: number) => `${count} more to find.`,
   ownWay: 'You are going your own way. Explore as long as you like.',
   backTo: (step: number) => `Back to step ${step}`,
-  ownRun: 'Your way worked too. The lesson continues with its own run.',
+  ownRun: 'Your way works too. The next step uses the lesson’s run.',
   scriptRun: 'Your way worked too. This is the run that the question is about.',
   complete: 'Lesson complete.',
   challenge: (text: string) => `Challenge: ${text}`,

@@ -25,6 +25,9 @@ export interface Button {
 export interface Actions {
   readonly primary?: Button | undefined;
   readonly note?: string | null | undefined;
+  readonly isHint?: boolean;
+  /** Whether the task is to run time. */
+  readonly runs?: boolean;
   readonly others?: readonly (Button | false | undefined)[];
 }
 
@@ -90,6 +93,8 @@ function taskActions(player: StepPlayer, step: Step, { clips, advanced }: StepCo
   const acted = (verdict?.inputs.length ?? 0) > 0;
   const idleNote = prediction(player, step) ?? (advanced && !acted && !step.question ? LESSONS.previousDone : undefined);
   return {
+    isHint: hintShown,
+    runs: plan.mode === 'run',
     note: hintShown ? step.hint : ((clips.hasTarget ? undefined : progressNote(player)) ?? idleNote),
     others: [
       acted && button('restart', LESSONS.startOver, () => player.startOver()),

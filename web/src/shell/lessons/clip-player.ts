@@ -1,4 +1,5 @@
 import type { UiController } from '../../controller/ui-controller';
+import { Refusal } from '../../engine/refusal';
 import type { Moment, Scenario } from '../../engine/types';
 
 /** At this speed a message of 20 ms takes half a second. */
@@ -55,6 +56,27 @@ export class ClipPlayer {
     if (intact) live.switchBranch(0);
     if (intact && live.marks.all.every(({ number }) => number === undefined)) this.goTo(at);
     else this.load(scenario, at);
+  }
+
+  /** Repeats the run with its inputs as manual ones. Unlike a scene's inputs, these can be undone, and a new branch drops them. */
+  makeInputsManual(): void {
+    const live = this.ui.running();
+    const { now } = this;
+    const { inputs = [], ...scenario } = live.simulation.scenario();
+    const manual = inputs.filter(({ at_us }) => at_us > 0 && at_us <= now.time_us);
+    // An input between two events of one microsecond starts a branch.
+    if (manual.length > BRANCHES_MAX) return;
+    this.load({ ...scenario, inputs: inputs.filter(({ at_us }) => at_us === 0) }, { time_us: 0, events: Infinity });
+    for (const { at_us, after_events = 0, input } of manual) {
+      if (at_us > this.now.time_us || after_events > this.now.events) this.goTo({ time_us: at_us, events: after_events });
+      try {
+        live.input(input);
+      } catch (error) {
+        // The original run has refused it too.
+        if (!(error instanceof Refusal)) throw error;
+      }
+    }
+    this.goTo(now);
   }
 
   /** Simulates one microsecond ahead, so that the next input lies in the past and starts a branch. */

@@ -1,4 +1,5 @@
 import type { UiController } from '../../controller/ui-controller';
+import type { UiEvents } from '../../controller/ui-events';
 import type { Input, Instance, Scenario } from '../../engine/types';
 import { loadEngine } from '../../engine/load';
 import { worksheet } from '../../export/lessons/worksheet';
@@ -76,6 +77,13 @@ export class Lessons {
 
   get name(): string {
     return this.current?.source.name ?? '';
+  }
+
+  /** The tab of the side panel that the step names. Small layouts show the panel only then. */
+  get tab(): UiEvents['showTab'][0] | undefined {
+    const item = this.items[this.position];
+    const view = item?.lesson.step(item.step).view;
+    return view && view !== 'stage' && view !== 'logs' ? view : undefined;
   }
 
   /** `steps` selects steps, as in "3 5". If the lesson is refused, this throws and the page stays as it is. */
@@ -199,8 +207,7 @@ export class Lessons {
     if (this.current) progress.update(this.current.key, { step: item?.step ?? 0 });
     if (!item) return this.reachEnd(previous);
     const { lesson, step } = item;
-    const { view } = lesson.step(step);
-    if (view && view !== 'stage' && view !== 'logs') ui.emit('showTab', view);
+    if (this.tab) ui.emit('showTab', this.tab);
     const about = { lesson: lesson.source.name, step: step + 1 };
     let reported: unknown;
     const listener: StepListener = {
@@ -242,6 +249,7 @@ export class Lessons {
       return;
     }
     const { name, kind } = current.source;
+    if (current.outline.challenge) this.clips.makeInputsManual();
     const code = current.code();
     progress.update(current.key, { done: true });
     this.end = { code: kind === 'question' ? undefined : code, missed: kind === 'lesson' ? reviewAfter(this.index, name, progress) : [], tour: current.progress.tour };

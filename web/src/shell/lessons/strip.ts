@@ -48,13 +48,14 @@ export class Strip {
 
   /** Screen readers do not announce the first content of a live region, so a new lesson takes the focus. */
   focus(): void {
-    this.afterRender(() => this.find('.lesson-now')?.focus({ preventScroll: true }));
+    this.ui.element.requestUpdate();
+    void this.ui.element.updateComplete.then(() => this.find('.lesson-now')?.focus({ preventScroll: true }));
   }
 
   render(view: StripView): TemplateResult {
     const { card, reserve, position, count } = view;
     this.followFocus(view);
-    return html`<section class="lesson" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1}>
+    return html`<section class="lesson" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1} ?data-runs=${view.actions.runs}>
       <div class="lesson-top" part="lesson">
         <div class="lesson-bar">
           <p class="lesson-title"><b>${view.title}</b> <span>${view.heading}</span></p>
@@ -84,7 +85,7 @@ export class Strip {
     return html`<div class="lesson-answers">${question.answers.map(({ text }, at) => answer(text, at, question.tried.includes(at)))}</div>`;
   }
 
-  private actions({ actions: { primary, note, others = [] }, picker, code }: StripView): TemplateResult {
+  private actions({ actions: { primary, note, isHint, others = [] }, picker, code }: StripView): TemplateResult {
     // Keyed, so that a focused button never turns into another one.
     const buttons = (list: NonNullable<Actions['others']>, look: string): unknown =>
       repeat(
@@ -94,7 +95,7 @@ export class Strip {
       );
     return html`<div class="lesson-row">
       ${buttons([primary], 'primary')}
-      <div class="lesson-aside">${picker}<p class="lesson-note" aria-live="polite">${note || nothing}</p></div>
+      <div class="lesson-aside">${picker}<p class="lesson-note ${isHint ? 'hint' : ''}" aria-live="polite">${note || nothing}</p></div>
       ${buttons(others, '')} ${code ? html`<button type="button" data-part="lesson-code" popovertarget="lesson-code">${LESSONS.code}</button>` : nothing}
     </div>`;
   }
@@ -142,11 +143,6 @@ export class Strip {
       (this.find('.lesson-row > .primary') ?? this.find('.lesson-actions'))?.focus({ preventScroll: true });
       this.find('.lesson-top')?.scrollIntoView({ block: 'nearest' });
     });
-  }
-
-  private afterRender(act: () => void): void {
-    this.ui.element.requestUpdate();
-    void this.ui.element.updateComplete.then(act);
   }
 
   private find(selector: string): HTMLElement | null {
