@@ -23,6 +23,8 @@ mod fuzz;
 mod history;
 mod initial;
 mod initial_checks;
+#[cfg(feature = "lesson")]
+mod lesson;
 mod linearizability;
 mod link_encoding;
 mod marks;

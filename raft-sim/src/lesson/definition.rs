@@ -16,6 +16,8 @@ use crate::scenario::input_parser::KINDS;
 const SEEDS_MAX: u32 = 5;
 const MINUTES_MAX: u32 = 600;
 const RANGES_MAX: usize = 6;
+/// Each range costs hundreds of runs when the lesson is opened.
+const RANGES_PER_LESSON_MAX: usize = 12;
 const VIEWS: &[&str] = &["stage", "logs", "diagram", "events", "server", "checks", "clients", "faults"];
 
 /// A parsed lesson file with its scenes.
@@ -80,6 +82,7 @@ impl Definition {
             }
             steps.push(Step::parse(section.clone(), scene, &scenes[scene])?);
         }
+        check_range_count(&steps)?;
         let skeleton = skeleton(&steps, &scenes)?;
         Ok(Self { head: document.head, steps, scenes, minutes, seeds: seeds.unwrap_or(SEEDS_MAX), skeleton })
     }
@@ -107,6 +110,23 @@ fn number(section: &Section, key: &str, max: u32) -> Result<Option<u32>> {
     let Some(field) = section.get(key) else { return Ok(None) };
     let number = field.value.parse().ok().filter(|number| (1..=max).contains(number));
     number.map(Some).ok_or_else(|| field.unexpected(&format!("a whole number from 1 to {max}")))
+}
+
+fn check_range_count(steps: &[Step]) -> Result<()> {
+    let mut ranges = Vec::new();
+    for step in steps {
+        let claims = step.claims.iter().filter_map(|(_, claim)| match claim {
+            Claim::Laboratory(condition) => Some(condition),
+            _ => None,
+        });
+        for range in claims.chain(&step.laboratory_goal).flat_map(Condition::ranges).chain(step.ranges.clone()) {
+            if !ranges.contains(&range) {
+                ranges.push(range);
+            }
+        }
+        at_most(step.line("laboratory"), ranges.len(), RANGES_PER_LESSON_MAX, "different ranges in the lesson")?;
+    }
+    Ok(())
 }
 
 fn skeleton(steps: &[Step], scenes: &[Scene]) -> Result<String> {

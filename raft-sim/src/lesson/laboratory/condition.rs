@@ -56,6 +56,14 @@ impl Condition {
         comparisons.collect::<Result<_, _>>().map(Self)
     }
 
+    /// The ranges that it names.
+    pub(crate) fn ranges(&self) -> impl Iterator<Item = TimeoutRange> {
+        self.0.iter().flat_map(|&(left, _, right)| [left, right]).filter_map(|operand| match operand {
+            Operand::Figure { range, .. } => range,
+            Operand::Milliseconds(_) => None,
+        })
+    }
+
     /// Judges the condition on [`LESSON_RUNS`] runs of each range. `measured` is the learner's range; without it,
     /// comparisons that refer to it are false.
     #[must_use]
