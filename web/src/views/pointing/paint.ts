@@ -10,9 +10,13 @@ import { indexOf, pointsAt } from './points';
 
 const TURN = Math.PI * 2;
 
+type Box = readonly [x: number, y: number, width: number, height: number];
+
 interface Brush {
   readonly ctx: CanvasRenderingContext2D;
   readonly layout: Layout;
+  /** The rows of entries below the servers. Arrows and labels leave them readable. */
+  readonly strips: readonly Box[];
   readonly colours: Colours;
   readonly picked: boolean;
 }
@@ -22,13 +26,15 @@ export const pointingPainter =
   (points: readonly Point[], picks: readonly Point[] = []): typeof paint =>
   (ctx, scene, layout, colours, marks) => {
     paint(ctx, scene, layout, colours, marks);
+    const servers = scene.servers.items.slice(0, scene.servers.count);
+    const strips = servers.filter(({ shown }) => shown > 0).map((server): Box => [edge(server, 0), stripTop(server, layout), edge(server, server.shown) - edge(server, 0), layout.slot]);
     ctx.save();
     for (const [list, picked] of [[points, false], [picks, true]] as const) {
-      const brush = { ctx, layout, colours, picked };
+      const brush = { ctx, layout, strips, colours, picked };
       ctx.strokeStyle = ctx.fillStyle = picked ? colours.ink : colours.accent;
       ctx.lineWidth = 3 * layout.unit;
       for (const point of list) if (point.kind === 'link') paintLink(brush, scene, point.from, point.to);
-      for (let id = 1; id <= scene.servers.count; id += 1) paintServer(brush, scene.servers.at(id - 1), pointsAt(list, id));
+      for (const server of servers) paintServer(brush, server, pointsAt(list, server.id));
     }
     ctx.restore();
   };
@@ -49,6 +55,7 @@ export function entryAt(servers: readonly ServerItem[], layout: Layout, x: numbe
   return found;
 }
 
+const overlap = (a: Box, b: Box): boolean => a[0] < b[0] + b[2] && b[0] < a[0] + a[2] && a[1] < b[1] + b[3] && b[1] < a[1] + a[3];
 const edge = (server: ServerItem, slot: number): number => server.entryEdges[slot] ?? 0;
 
 function paintServer(brush: Brush, server: ServerItem, points: readonly Point[]): void {
@@ -82,15 +89,17 @@ function paintEntry(brush: Brush, server: ServerItem, slot: number): void {
   const { ctx, layout } = brush;
   const [left, right, top] = [edge(server, slot), edge(server, slot + 1), stripTop(server, layout)];
   ctx.beginPath();
-  // The entry's own outline stays visible, because it shows whether the entry is committed.
-  ctx.roundRect(left - 1, top - 3, right - left + 2, layout.slot + 6, 5 * layout.unit);
+  // A solid outline means committed, so the mark of any other entry is dashed.
+  if (server.shownFirst + slot > server.commitIndex) ctx.setLineDash([4 * layout.unit, 4 * layout.unit]);
+  ctx.roundRect(left, top - 1, right - left, layout.slot + 2, 4 * layout.unit);
   ctx.stroke();
+  ctx.setLineDash([]);
   if (brush.picked) tick(brush, (left + right) / 2, top + layout.slot + 11 * layout.unit, 8 * layout.unit);
   else arrowhead(ctx, (left + right) / 2, top + layout.slot + 6, 0, -1, 11 * layout.unit);
 }
 
 /** Rings the link's messages. The arrow runs beside them, so that it covers none. */
-function paintLink({ ctx, layout }: Brush, scene: Scene, fromId: number, toId: number): void {
+function paintLink({ ctx, layout, strips }: Brush, scene: Scene, fromId: number, toId: number): void {
   const [from, to] = [scene.server(fromId), scene.server(toId)];
   if (!from || !to) return;
   const margin = haloOf(layout);
@@ -103,27 +112,34 @@ function paintLink({ ctx, layout }: Brush, scene: Scene, fromId: number, toId: n
   if (length < 2 * margin + head) return;
   const [dx, dy, aside] = [(to.x - from.x) / length, (to.y - from.y) / length, 20 * layout.unit];
   const at = (along: number): [number, number] => [from.x + dx * along - dy * aside, from.y + dy * along + dx * aside];
+  const covers = (along: number): boolean => strips.some((strip) => overlap(strip, [at(along)[0] - head / 2, at(along)[1] - head / 2, head, head]));
+  let [start, end] = [margin, length - margin];
+  while (end - start > 2 * head && (covers(end) || covers(end - head))) end -= 2;
+  while (end - start > 2 * head && (covers(start) || covers(start + head))) start += 2;
   ctx.beginPath();
-  ctx.moveTo(...at(margin));
-  ctx.lineTo(...at(length - margin - head));
+  ctx.moveTo(...at(start));
+  ctx.lineTo(...at(end - head));
   ctx.stroke();
-  arrowhead(ctx, ...at(length - margin), dx, dy, head);
+  arrowhead(ctx, ...at(end), dx, dy, head);
 }
 
-/** A label stands above its server, or beside it where the stage ends. */
-function paintLabel({ ctx, layout, colours }: Brush, server: ServerItem, text: string): void {
+/** A label stands in the first free place: above its server, beside it, or below its entries. */
+function paintLabel({ ctx, layout, strips, colours }: Brush, server: ServerItem, text: string): void {
   const size = Math.round(13 * layout.unit);
   ctx.save();
   ctx.font = `600 ${size}px ${FONT}`;
   const [half, halo] = [ctx.measureText(text).width / 2 + size / 2, haloOf(layout)];
   const above = server.y - halo - size * (server.role === 'leader' ? 1.5 : 0.9);
-  const [wanted, y] = above < size ? [server.x + halo + half + 2, server.y] : [server.x, above];
-  const x = clamp(wanted, half + 2, layout.width - half - 2);
+  const boxAt = (x: number, y: number): Box => [x - half, y - size * 0.8, 2 * half, size * 1.6];
+  const middle = clamp(server.x, half + 2, layout.width - half - 2);
+  const outward = server.x + (server.x < layout.width * 0.45 ? -1 : 1) * (halo + half + 2);
+  const isFree = (box: Box): boolean => box[0] >= 0 && box[1] >= 0 && box[0] + box[2] <= layout.width && !strips.some((strip) => overlap(strip, box));
+  const box = [boxAt(middle, above), boxAt(outward, server.y)].find(isFree) ?? boxAt(middle, stripTop(server, layout) + layout.slot + size);
   ctx.beginPath();
-  ctx.roundRect(x - half, y - size * 0.8, 2 * half, size * 1.6, size * 0.8);
+  ctx.roundRect(...box, size * 0.8);
   ctx.fill();
   ctx.fillStyle = colours.onAccent;
-  ctx.fillText(text, x, y + 0.5);
+  ctx.fillText(text, box[0] + half, box[1] + size * 0.8 + 0.5);
   ctx.restore();
 }
 

@@ -98,7 +98,7 @@ export class Pointing {
     return html`<div class="picker" role="group" aria-label=${POINTING.picker}>
       ${kind === 'entry' ? html`<select aria-label=${POINTING.server} @change=${this.list}>${ids.map((id) => html`<option value=${id} .selected=${id === this.listed}>S${id}</option>`)}</select>` : nothing}
       ${kind === 'server' ? nothing : html`<span>${POINTING.index('')}</span>`} ${picks.map(button)}
-      <p class="quiet">${POINTING.how}</p>
+      ${this.picked.length > 0 ? nothing : html`<p class="quiet">${POINTING.how}</p>`}
     </div>`;
   }
 

@@ -33,7 +33,7 @@ export function histogram(series: Series, context: HistogramContext): TemplateRe
     const [count, from = 0, to = 0] = [counts[bin] ?? 0, ...EDGES_US.slice(bin)];
     const label = bin === STOPPED_BIN ? stopped : LABORATORY.bar(durationText(from), durationText(to), count, done);
     return html`<div role="option" id=${`${id}-${bin}`} data-bin=${bin} ?data-stopped=${bin === STOPPED_BIN} ?data-cursor=${bin === cursor} aria-selected=${bin === watched} aria-label=${label} title=${label} ${properties({ at: bin - firstBin, height: count / tallest })}>
-      <i>${[STOPPED_BIN, counts.indexOf(tallest), watched].includes(bin) ? html`<small>${count}</small>` : nothing}</i>
+      <i>${[STOPPED_BIN, counts.indexOf(tallest)].includes(bin) ? html`<small>${count}</small>` : nothing}</i>
     </div>`;
   };
   const at = (us: number): unknown => properties({ at: positionOf(us) - firstBin });
