@@ -142,7 +142,7 @@ export class LogGrid {
   private chooseCellSize({ cluster }: Session): void {
     const { source } = this;
     source.look(() => cluster.look());
-    const showsValues = source.servers.length <= READABLE.serversMax && source.last <= WIDE_ENTRIES_MAX[this.ui.sceneTitle ? 'scene' : 'run'];
+    const showsValues = source.servers.length <= READABLE.serversMax && source.last <= WIDE_ENTRIES_MAX[this.ui.sceneTitle || this.ui.lesson ? 'scene' : 'run'];
     if (showsValues === this.showsValues) return;
     this.showsValues = showsValues;
     this.scroller.classList.toggle('values', showsValues);
