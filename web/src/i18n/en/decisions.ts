@@ -104,6 +104,8 @@ export const DECISIONS = spoken('decisions', {
       : `${me} copies ${entries(n(event['match_index']) - n(event['appended']) + 1, n(event['match_index']))} from ${s(event['leader'])}.`,
   entries_removed: (me: string, event: Fields) => {
     const first = event['first'] as EntryId;
+    // Term 0 occurs only with the rule `truncate_only_on_conflict` disabled.
+    if (event['leaders_term'] === 0) return `${me} deletes its ${entries(first.index, n(event['last']))} without a conflict.`;
     return `${me} deletes its ${entries(first.index, n(event['last']))} to match the leader, whose entry ${first.index} is from term ${n(event['leaders_term'])}, not ${first.term}.`;
   },
   append_refused: (me: string, event: Fields) => {

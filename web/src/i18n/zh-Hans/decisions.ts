@@ -98,6 +98,7 @@ export const decisions: Catalogue['decisions'] = {
       : `${me} 从 ${s(event['leader'])} 复制${range(n(event['match_index']) - n(event['appended']) + 1, n(event['match_index']))} 的条目。`,
   entries_removed: (me, event) => {
     const first = event['first'] as EntryId;
+    if (event['leaders_term'] === 0) return `${me} 在没有冲突时移除了${range(first.index, n(event['last']))} 的条目。`;
     return `${me} 移除${range(first.index, n(event['last']))} 的条目：它在那里的条目属于任期 ${first.term}，领导者的属于任期 ${n(event['leaders_term'])}。`;
   },
   append_refused: (me, event) => {
