@@ -47,7 +47,7 @@ class Learner {
   /** Presses Play, and saves the wait. */
   async play(): Promise<void> {
     await this.hands.act('play');
-    await this.playground.call((element) => element.playing && element.advance(900));
+    await this.playground.call((element) => (element.speed = 1));
   }
 
   /** The step is done, and its result is in sight. */

@@ -47,6 +47,7 @@ export class Lessons {
   /** Whether the user can choose lessons. A lesson that a host page has set offers no way out. */
   private browsing = false;
   private advanced = false;
+  private explored = false;
   private picking = false;
   private dragging = false;
   private reserve: Reserve | undefined;
@@ -153,6 +154,7 @@ export class Lessons {
       phase: player ? (player.ownWay ? 'detour' : player.phase) : 'end',
       position,
       count: items.length,
+      explored: (this.explored ||= player?.ownWay ?? true),
       card: player ? cardOf(player, step) : this.endCard(),
       actions: player ? actionsOf(player, step, { clips: this.clips, number: position + 1, advanced: this.advanced, next }) : this.endActions(lesson),
       reserve: (this.reserve ??= this.measure()),
@@ -199,7 +201,7 @@ export class Lessons {
     const item = this.items[position];
     const previous = this.player;
     this.position = position;
-    this.advanced = false;
+    this.advanced = this.explored = false;
     this.player = this.end = undefined;
     this.clips.cancel();
     this.changed();
@@ -249,7 +251,7 @@ export class Lessons {
       return;
     }
     const { name, kind } = current.source;
-    if (current.outline.challenge) this.clips.makeInputsManual();
+    if (current.challenge) this.clips.makeInputsManual();
     const code = current.code();
     progress.update(current.key, { done: true });
     this.end = { code: kind === 'question' ? undefined : code, missed: kind === 'lesson' ? reviewAfter(this.index, name, progress) : [], tour: current.progress.tour };
@@ -259,8 +261,8 @@ export class Lessons {
   private endCard(): Card {
     const left = this.end?.missed.length;
     if (!this.current) return { prompt: LESSONS.reviewed, after: left ? LESSONS.stillMissed(left) : null };
-    const { closing, challenge } = this.current.outline;
-    return { prompt: closing ?? LESSONS.complete, after: challenge && LESSONS.challenge(challenge) };
+    const { outline, challenge } = this.current;
+    return { prompt: outline.closing ?? LESSONS.complete, after: challenge && LESSONS.challenge(challenge) };
   }
 
   private endActions({ source: { kind, name }, outline }: OpenLesson): Actions {

@@ -38,6 +38,11 @@ export class OpenLesson {
     return progress.get(this.key);
   }
 
+  /** The challenge refers to the run of the last step, which a selection may lack. */
+  get challenge(): string | null {
+    return this.steps.includes(this.outline.steps.length - 1) ? this.outline.challenge : null;
+  }
+
   step(index: number): Step {
     return this.outline.steps[index] as Step;
   }

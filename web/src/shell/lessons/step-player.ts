@@ -127,6 +127,7 @@ export class StepPlayer {
   }
 
   pick(picks: readonly Point[]): void {
+    this.hintShown = false;
     this.picked = picks.length > 0 ? this.lesson.pick(this.index, picks) : undefined;
     if (this.picked?.done) this.perform({ picks });
     else this.listener.changed();
@@ -175,7 +176,7 @@ export class StepPlayer {
     this.listener.changed();
     if (!acted && JSON.stringify([before?.goal, before?.pause]) === JSON.stringify([goal, pause])) return;
     if (goal && ending) clips.stopAt(goal, SECONDS.goal, () => this.solved({ step: this.index, inputs, until_us: goal.time_us }, ending));
-    else if (pause && acted) clips.stopAt(pause, SECONDS.wait, () => this.listener.changed());
+    else if (pause && acted && pause.time_us >= simulation.timeUs) clips.stopAt(pause, SECONDS.wait, () => this.listener.changed());
     else clips.cancel();
     if (acted) clips.play();
   }

@@ -26,6 +26,8 @@ export interface StripView {
   /** From 0; equal to `count` at the end. */
   readonly position: number;
   readonly count: number;
+  /** Whether the learner has made a detour in this step, or is free to explore. */
+  readonly explored: boolean;
   readonly card: Card;
   readonly actions: Actions;
   readonly reserve: Reserve;
@@ -55,7 +57,7 @@ export class Strip {
   render(view: StripView): TemplateResult {
     const { card, reserve, position, count } = view;
     this.followFocus(view);
-    return html`<section class="lesson" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1} ?data-runs=${view.actions.runs}>
+    return html`<section class="lesson" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1} ?data-explored=${view.explored} ?data-runs=${view.actions.runs}>
       <div class="lesson-top" part="lesson">
         <div class="lesson-bar">
           <p class="lesson-title"><b>${view.title}</b> <span>${view.heading}</span></p>
