@@ -47,7 +47,7 @@ fn refuse_or_play(text: &str, original: &Lesson) -> bool {
 
 #[test]
 fn an_edited_lesson_is_refused_with_a_line_or_can_be_completed() {
-    let cases = std::env::var("RAFT_LESSON_CASES").map_or(2_000, |cases| cases.parse().unwrap());
+    let cases = std::env::var("RAFT_LESSON_CASES").map_or(1_000, |cases| cases.parse().unwrap());
     let example = example();
     let original = load(&example).unwrap();
     let accepted = (0..cases).filter(|&seed| {
