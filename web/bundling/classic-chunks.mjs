@@ -3,13 +3,14 @@
 // modules and no classic scripts, so it splits modules, and each becomes a function that is handed what it imports of the first.
 import { build, transform } from 'esbuild';
 import { createHash } from 'node:crypto';
-import { readFile, readdir } from 'node:fs/promises';
+import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { inside } from './classic.mjs';
 import { enginePlugin } from './engine-plugin.mjs';
-import { IMPORT, pathOf, withLessons } from './lessons.mjs';
+import { IMPORT, lateModules, pathOf } from './lazy-imports.mjs';
+import { withLessons } from './lessons.mjs';
 import { shared, styleTexts, web, workers } from './settings.mjs';
-import { smaller } from './minify.mjs';
+import { packed, smaller } from './minify.mjs';
 
 const src = join(web, 'src');
 
@@ -22,16 +23,6 @@ const LANGUAGE = /^i18n\/[a-z]{2,3}(-[A-Z]\w+)*$/;
 /** A mark that is bare of what it stands for until all pieces are made: the hash of the build, and the integrity of a piece. */
 const BUILD = '<build>';
 const integrityMark = (piece) => `<integrity of ${piece}>`;
-
-/** All modules that are imported late, by their paths. */
-async function lateModules() {
-  const paths = new Set();
-  for (const name of await readdir(src, { recursive: true })) {
-    if (!name.endsWith('.ts')) continue;
-    for (const [, imported] of (await readFile(join(src, name), 'utf8')).matchAll(IMPORT)) paths.add(pathOf(join(src, name), imported));
-  }
-  return [...paths].sort();
-}
 
 /** The beginning of each piece: modules by their paths, which imports that come late ask for. */
 const gathered = (paths, whole) =>
@@ -63,6 +54,7 @@ const inPieces = (texts) => ({
     plugin.onResolve({ filter: /^piece:/ }, ({ path }) => ({ path: path.slice('piece:'.length), namespace: 'piece' }));
     plugin.onLoad({ filter: /.*/, namespace: 'piece' }, ({ path }) => ({ contents: texts[path], loader: 'ts', resolveDir: src }));
     plugin.onLoad({ filter: /[\\/]engine[\\/]prefetch\.ts$/ }, () => ({ contents: "export * from '../build/iife/prefetch';", loader: 'ts', resolveDir: join(src, 'engine') }));
+    plugin.onLoad({ filter: /[\\/]engine[\\/]wasm-url\.ts$/ }, () => ({ contents: "import { unpack } from './unpack'; export const engine = () => unpack(packedEngine);" }));
     plugin.onLoad({ filter: /[\\/]src[\\/].*\.ts$/ }, async ({ path }) => {
       const source = await readFile(path, 'utf8');
       const asked = source.replace(IMPORT, (_, name) => `askedPart('${pathOf(path, name)}')`);
@@ -122,5 +114,7 @@ export async function classicScripts(pkg, out) {
   }
   let text = await finished(await wrapped(made.get(first), '(() => { const module = {}, firstPiece = () => module.exports;', '})();'));
   for (const name of later) text = text.replaceAll(integrityMark(name), integrity[name]);
+  // The engine goes last: in the middle of the code, it makes the gzipped script 4 kB larger. The byte-order mark stays first.
+  text = `\ufeff((packedEngine)=>{${text.slice(1)}\n})("${await packed(await readFile(join(pkg, 'raft_wasm_bg.wasm')))}");\n`;
   return { 'raft-playground.iife.js': text, ...scripts };
 }

@@ -1,16 +1,12 @@
 // Puts the folder lessons/ into a build, or leaves all lesson code out of it.
 import { readFile, readdir } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
-import { basename, dirname, join, relative } from 'node:path';
-import { web } from './settings.mjs';
+import { basename, join } from 'node:path';
+import { IMPORT, pathOf } from './lazy-imports.mjs';
+import { main, web } from './settings.mjs';
 
 const LESSONS = join(web, '../lessons');
 const src = join(web, 'src');
-
-/** Matches a dynamic import of a relative path. */
-export const IMPORT = /(?<!typeof )\bimport\('(\.[^']+)'\)/g;
-/** The path within src/ of the module that the file `from` imports as `name`. */
-export const pathOf = (from, name) => relative(src, join(dirname(from), name)).replaceAll('\\', '/');
 
 const readJson = async (path) => JSON.parse(await readFile(path, 'utf8'));
 const mapValues = (object, map) => Object.fromEntries(Object.entries(object).map(([key, value]) => [key, map(value, key)]));
@@ -57,7 +53,8 @@ export const withLessons = {
   name: 'with-lessons',
   setup(plugin) {
     plugin.onLoad({ filter: /[\\/]storage[\\/]lessons[\\/](summaries|shipped-[\w-]+)\.ts$/ }, async ({ path }) => ({
-      contents: `export default ${JSON.stringify(await contentOf(basename(path, '.ts')))};`,
+      // Like every lazy module, it imports the first chunk, which therefore stays one file.
+      contents: `import ${JSON.stringify(main)}; export default ${JSON.stringify(await contentOf(basename(path, '.ts')))};`,
     }));
   },
 };

@@ -3,6 +3,7 @@ import { build } from 'esbuild';
 import { readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { enginePlugin } from './engine-plugin.mjs';
+import { lateModules } from './lazy-imports.mjs';
 import { withLessons } from './lessons.mjs';
 import { main, shared, styleTexts, web, workers } from './settings.mjs';
 import { smaller } from './minify.mjs';
@@ -13,14 +14,9 @@ import { smaller } from './minify.mjs';
  */
 const oneFirstPart = {
   name: 'one-first-part',
-  setup(plugin) {
-    const late = new Set();
-    plugin.onResolve({ filter: /^\.{1,2}\// }, async ({ path, resolveDir, importer, kind, pluginData }) => {
-      if (kind !== 'dynamic-import' || pluginData === plugin) return undefined;
-      const found = await plugin.resolve(path, { resolveDir, importer, kind, pluginData: plugin });
-      late.add(found.path);
-      return found;
-    });
+  async setup(plugin) {
+    // Found in advance, because a static import may load such a module before its dynamic import is seen.
+    const late = new Set((await lateModules()).map((path) => join(web, 'src', `${path}.ts`)));
     plugin.onLoad({ filter: /\.ts$/ }, async ({ path }) =>
       late.has(path) ? { contents: `${await readFile(path, 'utf8')}\nimport ${JSON.stringify(main)};\n`, loader: 'ts' } : undefined,
     );

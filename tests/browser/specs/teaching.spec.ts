@@ -187,7 +187,7 @@ test('"Save as a lesson" turns a run with bookmarks into a file that passes the 
   raftSim('lesson', 'check', path);
   await drop(playground, { 'renamed.md': await readFile(path, 'utf8') });
   const strip = new LessonStrip(playground);
-  await strip.expectAt(1, 'task');
+  await strip.expectAt(1, 'question');
   await expect(page.locator('.lesson-dots i')).toHaveCount(2);
   await strip.showAll();
 });

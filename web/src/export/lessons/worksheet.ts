@@ -33,7 +33,7 @@ interface PrintedStep extends Step {
 
 const paragraph = (text: string | null | undefined): unknown => (text ? html`<p>${text}</p>` : nothing);
 const letter = (answer: number): string => String.fromCharCode(65 + answer);
-const room = (prompt: string): TemplateResult => html`<div class="worksheet-room"><p>${prompt}</p><p></p></div>`;
+const room = (prompt: string): TemplateResult => html`<div class="worksheet-room"><p>${prompt}</p><p></p><p></p></div>`;
 
 /** The pictures come from a simulation of their own, so printing leaves the learner's run unchanged. */
 export function worksheet(root: ParentNode, { engine, outline, steps }: PrintedLesson, open: () => Instance): HTMLElement {
