@@ -54,7 +54,8 @@ async function openNamed(ui: UiController, valueOf: (name: string) => string, co
 function showRefusal(ui: UiController, error: unknown): void {
   if (!isExpected(error)) return ui.reportBug(error);
   ui.renderRoot.querySelector('.lesson-refusal')?.remove();
-  const dialog = Object.assign(document.createElement('dialog'), { className: 'panic lesson-refusal', ariaLabel: TEACHING.errors.head, onclose: () => dialog.remove() });
+  const dialog = Object.assign(document.createElement('dialog'), { ariaLabel: TEACHING.errors.head, onclose: () => dialog.remove() });
+  dialog.classList.add('panic', 'lesson-refusal');
   render(
     html`<h2>${TEACHING.errors.head}</h2>
       <pre tabindex="0">${messageOf(error)}</pre>
