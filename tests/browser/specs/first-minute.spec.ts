@@ -75,16 +75,46 @@ for (const screen of SCREENS) {
   }
 }
 
-test('each of the six questions is answered on the stage after 20 to 60 seconds', async ({ playground }) => {
+/** Each question, the true prediction of its lesson, and its answer. */
+const QUESTIONS = [
+  ['What if the leader dies?', 'A new leader, with x=1', 'the others elect a new one'],
+  ['Can there be two leaders?', 'One on each side', 'Yes, but never in the same term'],
+  ['What if the vote is split?', 'By a new election', 'Nobody wins a split vote'],
+  ['What if 3 of 5 servers die?', 'When S2 is back', 'Raft stops until a majority is back'],
+  ['What happens to a value written to a cut-off leader?', 'On no server', 'x=1 is lost: it was never committed'],
+  ['What if a client asks a follower?', 'It refuses the write', 'A follower redirects the client to the leader'],
+] as const;
+/** Half a minute at a calm pace. The other half is for the prediction and the playback. */
+const WORDS_MAX = 75;
+
+test('each of the six questions is a lesson that gives its answer after one prediction and little reading', async ({ playground, page }) => {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  const { host } = playground;
+  const read = async (phase: string): Promise<string> => host.locator(`.lesson[data-phase="${phase}"] .lesson-now`).innerText();
+  for (const [question, prediction, answer] of QUESTIONS) {
+    await host.locator('.first-screen').getByRole('button', { name: question }).click();
+    const texts = [await read('question'), ...(await host.locator('[data-answer]').allInnerTexts())];
+    await host.getByRole('button', { name: prediction }).click();
+    if (question === QUESTIONS[0][0]) {
+      await playground.server(1).click();
+      await host.locator('.deck [data-action="crash"]').click();
+    }
+    texts.push(await read('done'));
+    await part(playground, 'lesson-next').click();
+    texts.push(await read('end'));
+    await expect(host.locator('.lesson-now').getByText(answer)).toBeInViewport({ ratio: 1 });
+    expect(texts.join(' ').split(/\s+/).length, question).toBeLessThanOrEqual(WORDS_MAX);
+    await part(playground, 'scenes').click();
+    await part(playground, 'first-screen').click();
+  }
+});
+
+test('without lessons, each of the six questions is answered on the stage after 20 to 60 seconds', async ({ page }) => {
   test.slow();
-  for (const [question, answer] of [
-    ['What if the leader dies?', 'the others elect a new one'],
-    ['Can there be two leaders?', 'Yes, but never in the same term'],
-    ['What if the vote is split?', 'Nobody wins a split vote'],
-    ['What if 3 of 5 servers die?', 'Raft stops until a majority is back'],
-    ['What happens to a value written to a cut-off leader?', 'x=1 is lost: it was never committed'],
-    ['What if a client asks a follower?', 'A follower redirects the client to the leader'],
-  ] as const) {
+  const playground = new Playground(page);
+  await page.goto('raft-playground.html');
+  await playground.ready();
+  for (const [question, , answer] of QUESTIONS) {
     const last = (await watch(playground, playground.host.getByRole('button', { name: question }))).at(-1);
     expect(last).toMatchObject({ text: expect.stringContaining(answer), readable: true });
     expect(last?.seconds).toBeGreaterThanOrEqual(20);
@@ -97,12 +127,12 @@ test('a returning visitor finds the page as it was left, and can call the first 
   await page.reload();
   await expect(start, 'a mere reload keeps it').toBeVisible();
   expect(await axeViolations(page)).toEqual([]);
-  await playground.host.locator('[data-question="two-leaders"]').click();
-  await playground.host.getByRole('button', { name: 'Two leaders: S1' }).click();
+  await start.click();
+  await playground.host.getByRole('button', { name: 'S1 is elected leader' }).click();
   await playground.call((element) => element.pause());
   const fingerprint = await playground.fingerprint();
   await page.reload();
-  await expect(playground.host.locator('.caption-text')).toContainText('Two leaders: S1 in term 1');
+  await expect(playground.host.locator('.caption-text')).toContainText('S1 is elected leader: 3 of 5');
   expect(await playground.fingerprint()).toBe(fingerprint);
   await expect(start).toHaveCount(0);
 

@@ -1,5 +1,4 @@
 import { ACTIONS } from '../../../web/src/commands/actions';
-import { SEARCH_WORDS } from '../../../web/src/i18n/en/search-words';
 import { expect, type Playground, test } from '../page';
 
 const box = (playground: Playground) => playground.host.getByRole('combobox', { name: 'Search' });
@@ -83,7 +82,7 @@ test('arrows go through what is found, and Enter does it', async ({ playground, 
 });
 
 test('panels, scenes and settings are found and gone to', async ({ playground }) => {
-  await search(playground, 'figure 7');
+  await search(playground, 'figure 7 scene');
   await expect(found(playground).first()).toContainText('scene');
   await playground.press('Enter');
   await expect.poll(async () => (await playground.call((element) => element.scenario())).title).toContain('Figure 7');
@@ -109,14 +108,17 @@ test('panels, scenes and settings are found and gone to', async ({ playground })
   await expect(playground.host.locator('#rules input[name="one_vote_per_term"]')).toBeFocused();
 });
 
-test('a question is answered in the list and leads to its setting, and everyday words act', async ({ playground }) => {
-  await search(playground, 'question');
-  await expect(found(playground).locator('.kind', { hasText: 'question' }), 'each has a target on the page').toHaveCount(Object.keys(SEARCH_WORDS.questions).length);
-  await box(playground).fill('can a node vote twice?');
-  await expect(found(playground).first()).toContainText('two candidates could win');
-  await playground.press('Enter');
-  await expect(playground.host.locator('#rules input[name="one_vote_per_term"]')).toBeFocused();
-  await playground.press('Escape');
+test('questions and lessons are found and opened, and everyday words act', async ({ playground, page }) => {
+  for (const [query, title, address] of [
+    ['can a node vote twice?', 'May a server vote twice', /question=vote-twice/],
+    ['exactly once', 'Asked twice, done once', /lesson=asked-twice/],
+  ] as const) {
+    await search(playground, query);
+    await expect(found(playground).first()).toContainText(title);
+    await playground.press('Enter');
+    await expect(playground.host.locator('.lesson')).toContainText(title);
+    await expect(page).toHaveURL(address);
+  }
   await search(playground, 'kill s2');
   await playground.press('Enter');
   expect((await playground.serverState(2)).up).toBe(false);

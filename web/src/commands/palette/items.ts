@@ -10,7 +10,7 @@ import type { Findable } from './match';
 import type { UiController } from '../../controller/ui-controller';
 
 export interface PaletteItem extends Findable {
-  /** `kind:name`, for items that keywords or questions refer to. */
+  /** `kind:name`, for items that keywords refer to. */
   readonly id?: string | undefined;
   readonly kind: keyof typeof SEARCH.kinds;
   readonly keys: readonly string[];
@@ -40,7 +40,6 @@ export function serversOf(ui: UiController, choose: (id: number) => void): Palet
 
 /** A place on the page with the name that it has for those who hear it. */
 export interface Place {
-  readonly id?: string;
   readonly kind: 'view' | 'setting';
   readonly name: string;
   readonly about: string;
@@ -48,7 +47,7 @@ export interface Place {
 }
 
 export const placesOf = (places: readonly Place[]): PaletteItem[] =>
-  places.map(({ id, kind, name, about, go }) => ({ id, kind, name, about: about || SEARCH.view, keys: [], refusal: null, run: go }));
+  places.map(({ kind, name, about, go }) => ({ kind, name, about: about || SEARCH.view, keys: [], refusal: null, run: go }));
 
 const textOf = (thing: Element | null | undefined): string => (thing?.textContent ?? '').replace(/\s+/gu, ' ').trim();
 
@@ -59,7 +58,7 @@ export function placesIn(root: ParentNode): Place[] {
     if (!panel.querySelector('[role="tab"]')) places.push({ kind: 'view', name: panel.getAttribute('aria-label') ?? '', about: '', go: () => show(panel) });
   }
   for (const tab of root.querySelectorAll<HTMLElement>('[role="tab"]')) {
-    places.push({ id: `view:${tab.id}`, kind: 'view', name: textOf(tab), about: '', go: () => (tab.click(), show(tab)) });
+    places.push({ kind: 'view', name: textOf(tab), about: '', go: () => (tab.click(), show(tab)) });
   }
   for (const button of root.querySelectorAll<HTMLElement>('.twin-caption button')) {
     places.push({ kind: 'view', name: button.getAttribute('aria-label') ?? textOf(button), about: button.title, go: () => button.click() });
@@ -72,7 +71,7 @@ export function placesIn(root: ParentNode): Place[] {
     for (const language of sheet.querySelectorAll<HTMLElement>('[data-language]')) places.push({ kind: 'setting', name: textOf(language), about: name, go: () => language.click() });
     for (const field of sheet.querySelectorAll<HTMLInputElement>('input[name], select[name]')) {
       const about = textOf(sheet.querySelector(`#${CSS.escape(field.getAttribute('aria-describedby') ?? '-')}`));
-      places.push({ id: `setting:${field.name}`, kind: 'setting', name: textOf(field.closest('label')), about: `${name}${WORDS.sign.colon}${about}`, go: () => showField(button, field) });
+      places.push({ kind: 'setting', name: textOf(field.closest('label')), about: `${name}${WORDS.sign.colon}${about}`, go: () => showField(button, field) });
     }
   }
   return places.filter(({ name }) => name !== '');

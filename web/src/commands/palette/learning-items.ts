@@ -1,10 +1,12 @@
-/** Search results for those who want to understand something: scenes and frequent questions. */
+/** Search results for those who want to understand something: lessons, frequent questions and scenes. */
 
 import type { Scenario } from '../../engine/types';
 import { SEARCH_WORDS } from '../../i18n/en/search-words';
 import { type SceneName, STORIES } from '../../i18n/en/stories';
 import { WORDS } from '../../i18n/format';
+import { spokenLanguage } from '../../i18n/languages';
 import { inEnglish } from '../../i18n/registry';
+import type { LessonIndex } from '../../storage/lessons/library';
 import type { PaletteItem } from './items';
 
 export interface NamedScene {
@@ -12,47 +14,33 @@ export interface NamedScene {
   readonly scenario: Scenario;
 }
 
-type QuestionName = keyof typeof SEARCH_WORDS.questions;
-
-/** The id of the result that each question leads to. */
-const TARGETS: Readonly<Record<QuestionName, string>> = {
-  odd: 'scene:majority-dies',
-  alone: 'scene:majority-dies',
-  noSuccessor: 'scene:majority-dies',
-  oldTerm: 'scene:figure-8',
-  committedSurvives: 'scene:leader-dies',
-  inherited: 'scene:figure-8-e',
-  hugeTerm: 'setting:pre_vote',
-  preVote: 'setting:check_quorum',
-  noLeader: 'scene:leader-dies',
-  retry: 'setting:sessions',
-  stale: 'setting:read_needs_fresh_confirmation',
-  noOp: 'setting:noop_on_election',
-  indexes: 'view:tab-server',
-  lateReply: 'setting:append_reply_term_checked',
-  whoWins: 'setting:vote_only_for_up_to_date_log',
-  voteTwice: 'setting:one_vote_per_term',
-  candidate: 'setting:candidate_yields_to_leader',
-  timeouts: 'setting:election_timeout_us_min',
-  splitForever: 'scene:split-vote',
-  removed: 'setting:check_quorum',
-  wiped: 'setting:entries_persisted_before_ack',
-  persisted: 'setting:term_persisted',
-  lab: 'action:open-trace',
-};
-
 /** A scene is described by its first step, which does not give the end away. */
-export const scenesOf = (scenes: readonly NamedScene[], play: (name: string) => void): PaletteItem[] =>
+const scenesOf = (scenes: readonly NamedScene[], play: (name: string) => void): PaletteItem[] =>
   scenes.map(({ name, scenario: { title = '' } }) => ({ id: `scene:${name}`, kind: 'scene', name: WORDS.scenes.title(title), about: STORIES[name].a[0], english: title, keys: [], refusal: null, run: () => play(name) }));
 
-/** Gives the items their keywords, and adds the questions that lead to one of them. */
-export function withQuestions(items: readonly PaletteItem[]): PaletteItem[] {
-  const english = inEnglish(SEARCH_WORDS);
-  const questions = (Object.keys(TARGETS) as QuestionName[]).flatMap((question): PaletteItem[] => {
-    const target = items.find(({ id }) => id === TARGETS[question]);
-    const [name, about] = SEARCH_WORDS.questions[question];
-    return target ? [{ ...target, kind: 'question', name, about, english: english.questions[question][0], keys: [] }] : [];
-  });
-  const lists: readonly Readonly<Record<string, string>>[] = [SEARCH_WORDS.keywords, english.keywords];
-  return [...items.map((item) => ({ ...item, keywords: lists.flatMap((list) => list[item.id ?? '']?.split(/, |，/) ?? []) })), ...questions];
+const lessonsOf = (kind: 'lesson' | 'question', index: LessonIndex | undefined, open: (name: string) => void): PaletteItem[] =>
+  Object.entries(index?.[`${kind}s`] ?? {}).map(([name, { title, minutes }]) => ({
+    id: `${kind}:${name}`,
+    kind,
+    name: title[spokenLanguage().tag] ?? title.en,
+    about: SEARCH_WORDS.minutes(minutes),
+    english: title.en,
+    keywords: [name.replaceAll('-', ' ')],
+    keys: [],
+    refusal: null,
+    run: () => open(name),
+  }));
+
+/** A question replaces the scene with the same title, and takes over its id and so its keywords. A build without lessons has no `index`. */
+export function learningItems(scenes: readonly NamedScene[], index: LessonIndex | undefined, open: (event: 'openScene' | 'openLesson', name: string) => void): PaletteItem[] {
+  const openLesson = (name: string): void => open('openLesson', name);
+  const byTitle = new Map(scenesOf(scenes, (name) => open('openScene', name)).map((scene) => [scene.english, scene]));
+  for (const question of lessonsOf('question', index, openLesson)) byTitle.set(question.english, { ...question, id: (byTitle.get(question.english) ?? question).id });
+  return [...lessonsOf('lesson', index, openLesson), ...byTitle.values()];
+}
+
+/** Adds the keywords of the spoken language and of English. */
+export function withKeywords(items: readonly PaletteItem[]): PaletteItem[] {
+  const lists: readonly Readonly<Record<string, string>>[] = [SEARCH_WORDS.keywords, inEnglish(SEARCH_WORDS).keywords];
+  return items.map((item) => ({ ...item, keywords: [...(item.keywords ?? []), ...lists.flatMap((list) => list[item.id ?? '']?.split(/, |，/) ?? [])] }));
 }

@@ -4,8 +4,8 @@ import { glossary, spokenVersion } from '../../i18n/registry';
 import { type Findable, wordScore } from './match';
 import { Vocabulary } from './terms';
 
-/** Scenes and actions come before other results that fit equally well. */
-const KIND_WEIGHTS: Readonly<Record<string, number>> = { scene: 1.15, action: 1.15, question: 0.95 };
+/** Lessons, questions, scenes and actions come before other results that fit equally well. */
+const KIND_WEIGHTS: Readonly<Record<string, number>> = { lesson: 1.15, question: 1.15, scene: 1.15, action: 1.15 };
 /** On the scale of `wordScore`: a phrase with exactly the query's terms, and one that only contains them. */
 const SAME_TERMS_SCORE = 210;
 const ALL_TERMS_SCORE = 130;
@@ -15,7 +15,7 @@ const QUERY_CHARACTERS_MAX = 200;
 
 let cached: { readonly version: number; readonly vocabulary: Vocabulary } | undefined;
 
-const phrasesOf = ({ kind, name, english = '', keywords = [] }: Findable): readonly string[] => (kind === 'scene' || kind === 'question' || keywords.length > 0 ? [name, english, ...keywords] : []);
+const phrasesOf = ({ kind, name, english = '', keywords = [] }: Findable): readonly string[] => (kind === 'scene' || keywords.length > 0 ? [name, english, ...keywords] : []);
 
 /** Scores each thing by the terms that it shares with the query. Rare terms count more; terms that nothing has count least. */
 function termScores(query: string, things: readonly Findable[], vocabulary: Vocabulary): number[] {

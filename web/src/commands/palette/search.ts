@@ -2,12 +2,13 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { action, keyText } from '../actions';
 import { actionsOf, doingsOf, type PaletteItem, placesIn, placesOf, serversOf } from './items';
 import type { Menus } from '../menus';
-import { type NamedScene, scenesOf, withQuestions } from './learning-items';
+import { learningItems, type NamedScene, withKeywords } from './learning-items';
 import { matching } from './rank';
 import styles from '../../styles/search.css';
 import { MENU } from '../../i18n/en/faults';
 import { SCENE_CONTROLS } from '../../i18n/en/scene-controls';
-import type { Lazy } from '../../ui/lazy';
+import { HAS_LESSONS } from '../../engine/has-lessons';
+import { Lazy } from '../../ui/lazy';
 import { SEARCH } from '../../i18n/en/share';
 import { adopt } from '../../ui/adopt-styles';
 import type { UiController } from '../../controller/ui-controller';
@@ -22,6 +23,11 @@ export class Search {
   private opened = false;
   private moment = '';
   private found: PaletteItem[] = [];
+  private readonly lessons = new Lazy(
+    async () => (await import('../../storage/lessons/library')).lessonIndex(),
+    () => this.ui.invalidate(),
+    (error) => this.ui.showError(error),
+  );
 
   constructor(
     private readonly ui: UiController,
@@ -41,6 +47,7 @@ export class Search {
       // They are found on the page, where they stand with the next frame.
       void this.prepare().then(() => requestAnimationFrame(() => this.ui.invalidate()));
       void this.scenes.want();
+      if (HAS_LESSONS) void this.lessons.want();
     }
     const all = this.matching();
     const shown = all.slice(0, SHOWN_MAX);
@@ -82,11 +89,11 @@ export class Search {
       ...serversOf(ui, choose),
       ...this.doings(),
       ...placesOf(placesIn(this.ui.renderRoot)),
-      ...scenesOf(this.scenes.part?.scenes ?? [], (name) => ui.emit('openScene', name)),
+      ...learningItems(this.scenes.part?.scenes ?? [], this.lessons.part, (event, name) => ui.emit(event, name)),
       command('laboratory', SCENE_CONTROLS.laboratory, () => void this.scenes.want().then(() => ui.emit('openLaboratory'))),
       command('first-screen', SCENE_CONTROLS.firstScreen, () => ui.emit('showFirstScreen')),
     ];
-    return matching(this.query, withQuestions(items));
+    return matching(this.query, withKeywords(items));
   }
 
   /** Only for who has typed something: there are hundreds. They are of the moment at which the run stands. */

@@ -57,7 +57,7 @@ export const SEARCH = spoken('search', {
   none: 'No results.',
   found: (count: number) => plural(count, 'result', 'results'),
   more: (count: number) => `and ${count} more: keep typing to narrow it down`,
-  kinds: { action: 'action', doing: 'menu', server: 'server', view: 'view', scene: 'scene', question: 'question', setting: 'setting' },
+  kinds: { action: 'action', doing: 'menu', server: 'server', view: 'view', scene: 'scene', lesson: 'lesson', question: 'question', setting: 'setting' },
   view: 'show it',
   server: 'select it',
 });

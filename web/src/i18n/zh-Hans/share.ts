@@ -55,7 +55,7 @@ export const search: Catalogue['search'] = {
   none: '本页上没有叫这个名字的东西。',
   found: (count) => `找到 ${count} 项`,
   more: (count) => `还有 ${count} 项：继续输入以缩小范围`,
-  kinds: { action: '操作', doing: '菜单', server: '服务器', view: '视图', scene: '场景', question: '问题', setting: '设置' },
+  kinds: { action: '操作', doing: '菜单', server: '服务器', view: '视图', scene: '场景', lesson: '课程', question: '问题', setting: '设置' },
   view: '显示它',
   server: '选择它',
 };

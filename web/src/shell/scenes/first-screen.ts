@@ -1,10 +1,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
+import { HAS_LESSONS } from '../../engine/has-lessons';
 import { FIRST_SCREEN } from '../../i18n/en/first-screen';
 import styles from '../../styles/first-screen.css';
 import { adopt } from '../../ui/adopt-styles';
 import type { Places } from '../../ui/places';
 import { focusPlay } from './focus-play';
+
+/** A question has the name of its scene, unless a lesson of the course has that name. */
+const QUESTION_OF_SCENE: Readonly<Record<string, string>> = { 'split-vote': 'vote-is-split' };
 
 /** Says what Raft does, and offers the introduction and six questions. It is not modal: using the page in another way closes it. */
 export class FirstScreen {
@@ -49,6 +53,12 @@ export class FirstScreen {
     focusPlay(this.ui);
   }
 
+  /** Opens the short lesson on a scene. A build without lessons plays the scene's story. */
+  private ask(scene: string): void {
+    if (HAS_LESSONS) this.ui.emit('openLesson', QUESTION_OF_SCENE[scene] ?? scene);
+    else this.ui.emit('openScene', scene);
+  }
+
   private render(): TemplateResult {
     const { ui } = this;
     return html`<section class="first-screen" part="first-screen" tabindex="-1" aria-labelledby="first-head" @keydown=${({ key }: KeyboardEvent) => key === 'Escape' && this.dismiss()}>
@@ -57,7 +67,7 @@ export class FirstScreen {
       <button type="button" class="primary" data-part="start" @click=${() => ui.emit('openScene', 'introduction')}><span aria-hidden="true">▶</span> ${FIRST_SCREEN.start}</button>
       <h3>${FIRST_SCREEN.or}</h3>
       <div class="first-questions">
-        ${Object.entries(FIRST_SCREEN.questions).map(([name, question]) => html`<button type="button" data-question=${name} @click=${() => ui.emit('openScene', name)}>${question}</button>`)}
+        ${Object.entries(FIRST_SCREEN.questions).map(([name, question]) => html`<button type="button" data-question=${name} @click=${() => this.ask(name)}>${question}</button>`)}
       </div>
       <button type="button" class="plain" data-part="explore" @click=${() => this.dismiss()}>${FIRST_SCREEN.explore}</button>
     </section>`;
