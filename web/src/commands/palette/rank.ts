@@ -15,7 +15,7 @@ const QUERY_CHARACTERS_MAX = 200;
 
 let cached: { readonly version: number; readonly vocabulary: Vocabulary } | undefined;
 
-const phrasesOf = ({ kind, name, english = '', keywords = [] }: Findable): readonly string[] => (kind === 'scene' || keywords.length > 0 ? [name, english, ...keywords] : []);
+const phrasesOf = ({ kind, name, english = '', keywords = [] }: Findable): readonly string[] => (kind === 'scene' || kind === 'question' || keywords.length > 0 ? [name, english, ...keywords] : []);
 
 /** Scores each thing by the terms that it shares with the query. Rare terms count more; terms that nothing has count least. */
 function termScores(query: string, things: readonly Findable[], vocabulary: Vocabulary): number[] {

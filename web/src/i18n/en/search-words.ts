@@ -26,7 +26,7 @@ export const SEARCH_WORDS = spoken('searchWords', {
     'scene:figure-7': 'log conflict, repair, truncate',
     'scene:figure-10': 'membership change, reconfiguration',
     'action:laboratory': 'histogram, figure 16, measure election times, experiment, downtime',
-    'action:part': 'network partition, split, cut the network',
+    'action:part': 'partition, network partition, split, cut the network',
     'action:add-server': 'node, new node, grow, scale out',
     'action:heal': 'reconnect, end the partition',
     'action:crash': 'stop a server, shut down',
