@@ -56,9 +56,12 @@ export function wordScore(words: readonly (readonly string[])[], thing: Findable
   const [name, about] = [thing.name.toLowerCase(), `${thing.about} ${thing.kind}`.toLowerCase()];
   const english = `${thing.english ?? ''} ${paperWords(name, glossary)}`.trim().toLowerCase();
   const paper = paperWords(about, glossary);
+  // Almost any letters are scattered over a whole sentence, so these titles have to contain the word.
+  const fitMin = thing.kind === 'lesson' || thing.kind === 'question' ? 50 : 0;
   const fitOf = (word: string): number => {
     const inAbout = Math.max(fit(word, about), fit(word, paper));
-    return Math.max(2 * fit(word, name), 2 * fit(word, english), inAbout >= 80 ? inAbout / 2 : 0);
+    const inName = Math.max(fit(word, name), fit(word, english));
+    return Math.max(inName >= fitMin ? 2 * inName : 0, inAbout >= 80 ? inAbout / 2 : 0);
   };
   let sum = 0;
   for (const synonyms of words) {
