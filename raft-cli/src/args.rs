@@ -96,26 +96,26 @@ fn explore_help() -> String {
 }
 
 const EXPLORE_HELP: &str = "\
-The search runs in epochs of 64 runs. An epoch depends only on the arguments and its number, so the result is the same
-for any number of threads or shards. The search stops after the first epoch with a finding, unless --all is given, and
+The search runs in epochs of 64 runs. An epoch depends only on the arguments and its number, so the result is the same \
+for any number of threads or shards. The search stops after the first epoch with a finding, unless --all is given, and \
 prints the shortest counterexample of that epoch. The default for --on is `rule`.
 
-A --goal may be a state instead of a violation: two_leaders, split_vote_thrice, overwritten_entry, leader_without_contact,
+A --goal may be a state instead of a violation: two_leaders, split_vote_thrice, overwritten_entry, leader_without_contact, \
 figure_8_c, or an expression such as 'any(L: L.leads and L.term < term) and committed > 1' (docs/goals.md).
 The exit code is then 0 if the state was reached, and 1 otherwise.";
 
 const EXHAUST_HELP: &str = "\
-The search is breadth-first, so a counterexample has the fewest possible steps. The summary states the bounds reached
+The search is breadth-first, so a counterexample has the fewest possible steps. The summary states the bounds reached \
 and the features not covered. A lost message is one that is never delivered, so a loss takes no step.
 The exit code is 0 if no violation was found, even if the time or memory limit stopped the search.";
 
 const RULES_HELP: &str = "\
-Prints one line of JSON per rule. For each search it has the first seed, the number of runs, the CPU time, and the check
+Prints one line of JSON per rule. For each search it has the first seed, the number of runs, the CPU time, and the check \
 that failed in the last run. The exit code is 1 if a search reached its limit.";
 
 const EXPLORE_RULES_HELP: &str = "\
-Prints one line of JSON per rule. For each search it has the seed, the numbers of runs and steps, the CPU time, the
-violated property, the number of steps after shrinking, and the time spent shrinking. The field `story` is the shortest
+Prints one line of JSON per rule. For each search it has the seed, the numbers of runs and steps, the CPU time, the \
+violated property, the number of steps after shrinking, and the time spent shrinking. The field `story` is the shortest \
 counterexample, encoded as in a page link after #r=. The exit code is 1 if a search reached its limit.";
 
 const SOAK_HELP: &str = "\
