@@ -175,7 +175,7 @@ impl Server {
     }
 
     /// Sends a message that may leave only when everything this server has changed so far is durable.
-    #[inline]
+    #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn send_when_saved(&mut self, to: ServerId, body: Body, effects: &mut Effects) {
         let number = self.save_number(effects);
         let after = (number > self.saves.done && !effects.are_saved_at_once()).then_some(number);

@@ -513,6 +513,7 @@ impl Log {
 
     /// Entries from `from` on to be sent together, and their weight: of one term, at least one if there is one, and no more
     /// than the limits allow.
+    #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub(crate) fn batch(&mut self, from: Index, count: usize, bytes: usize) -> (Entries, usize) {
         let to = from.previous().plus(count as u64).min(self.last.index);
         self.share(from, to).fitting(bytes)
