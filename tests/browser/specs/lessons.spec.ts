@@ -115,3 +115,12 @@ test('the tour leads from lesson to lesson, and a scene ends it', async ({ page,
   await expect(host.locator('.scene-bar')).toBeVisible();
   await expect(strip.root).toHaveCount(0);
 });
+
+test('the answer to a read stays in the selection bar when its step ends', async ({ playground }) => {
+  const strip = new LessonStrip(playground);
+  await strip.open('reads');
+  await strip.answer('heartbeats').click();
+  await playground.call((element) => element.read('x', 3));
+  await strip.expectAt(1, 'done');
+  await expect(playground.host.locator('.deck .answer')).toContainText('3');
+});

@@ -28,7 +28,7 @@ export abstract class RunController {
   /** Set while a recording is shown in place of the simulation. */
   declare recording: ShownRecording | undefined;
   /** Set while a lesson is open. Its strip replaces the scene bar and the caption, and inputs pass through it. */
-  declare lesson: { readonly name: string; readonly tab: string | undefined; render(): unknown; frame(): void; close(): void; worksheet(): HTMLElement | undefined; dispatch(inputs: readonly Input[]): void } | undefined;
+  declare lesson: { readonly name: string; readonly view: string | undefined; render(): unknown; frame(): void; close(): void; worksheet(): HTMLElement | undefined; dispatch(inputs: readonly Input[]): void } | undefined;
   violation: Violation | null = null;
   wantsToPlay = false;
   disposed = false;

@@ -171,7 +171,7 @@ export class Shell {
           ${ui.failed ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined) : nothing}
         </div>
         ${this.broken() ?? ((full || ui.lesson) && !ui.recording?.refusal('propose') ? selectionBar(ui) : nothing)}
-        ${full || (ui.presenting ? ui.presentsLogs : ui.lesson?.tab) ? this.side.render(this.timeline.number, this.places.story?.()) : nothing}
+        ${full || (ui.presenting ? ui.presentsLogs : ui.lesson?.view) ? this.side.render(this.timeline.number, this.places.story?.()) : nothing}
         ${look === 'none' ? nothing : html`<div class="line-place" part="line">${this.timeline.line()}</div>`}
         ${full ? controlBar(ui) : this.bar(look, live?.cluster.timeUs ?? 0)}
       </div>

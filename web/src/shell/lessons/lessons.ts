@@ -15,6 +15,7 @@ import { lessonAfter, type MissedQuestion, reviewAfter, titleOf, unfinishedAfter
 import { LaboratoryStep } from './laboratory-step';
 import { OpenLesson } from './open-lesson';
 import { progress } from './progress';
+import { ReadAnswer } from './read-answer';
 import { type StepListener, StepPlayer } from './step-player';
 import { type Reserve, Strip } from './strip';
 
@@ -36,6 +37,7 @@ interface Item {
 export class Lessons {
   private readonly clips: ClipPlayer;
   private readonly strip: Strip;
+  private readonly readAnswer: ReadAnswer;
   private readonly laboratory: LaboratoryStep;
   private openEngine!: () => Instance;
   private index!: LessonIndex;
@@ -60,6 +62,7 @@ export class Lessons {
   constructor(private readonly ui: UiController) {
     this.clips = new ClipPlayer(ui, () => matchMedia('(prefers-reduced-motion: reduce)').matches);
     this.strip = new Strip(ui);
+    this.readAnswer = new ReadAnswer(ui);
     this.laboratory = new LaboratoryStep(ui);
     ui.subscribe({ runReplaced: () => this.runReplaced(), openAddress: (hash) => /^#([rtn]|go)=/.test(hash) && this.detach() });
     const stage = ui.renderRoot.querySelector('.stage');
@@ -80,11 +83,11 @@ export class Lessons {
     return this.current?.source.name ?? '';
   }
 
-  /** The tab of the side panel that the step names. Small layouts show the panel only then. */
-  get tab(): UiEvents['showTab'][0] | undefined {
+  /** The part of the side panel that the step names. Small layouts show the panel only then. */
+  get view(): UiEvents['showTab'][0] | 'logs' | undefined {
     const item = this.items[this.position];
     const view = item?.lesson.step(item.step).view;
-    return view && view !== 'stage' && view !== 'logs' ? view : undefined;
+    return view && view !== 'stage' ? view : undefined;
   }
 
   /** `steps` selects steps, as in "3 5". If the lesson is refused, this throws and the page stays as it is. */
@@ -147,6 +150,7 @@ export class Lessons {
       this.close();
       focusPlay(ui);
     };
+    if (player) this.readAnswer.restore(player.plan.start.time_us);
     const asks = player?.phase === 'question' && !player.ownWay;
     const strip = this.strip.render({
       title: reviewing ? LESSONS.review : lesson.outline.title,
@@ -154,6 +158,7 @@ export class Lessons {
       phase: player ? (player.ownWay ? 'detour' : player.phase) : 'end',
       position,
       count: items.length,
+      needsLogs: this.view === 'logs',
       explored: (this.explored ||= player?.ownWay ?? true),
       card: player ? cardOf(player, step) : this.endCard(),
       actions: player ? actionsOf(player, step, { clips: this.clips, number: position + 1, advanced: this.advanced, next }) : this.endActions(lesson),
@@ -209,7 +214,7 @@ export class Lessons {
     if (this.current) progress.update(this.current.key, { step: item?.step ?? 0 });
     if (!item) return this.reachEnd(previous);
     const { lesson, step } = item;
-    if (this.tab) ui.emit('showTab', this.tab);
+    if (this.view && this.view !== 'logs') ui.emit('showTab', this.view);
     const about = { lesson: lesson.source.name, step: step + 1 };
     let reported: unknown;
     const listener: StepListener = {

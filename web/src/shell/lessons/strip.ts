@@ -28,6 +28,7 @@ export interface StripView {
   readonly count: number;
   /** Whether the learner has made a detour in this step, or is free to explore. */
   readonly explored: boolean;
+  readonly needsLogs: boolean;
   readonly card: Card;
   readonly actions: Actions;
   readonly reserve: Reserve;
@@ -57,7 +58,7 @@ export class Strip {
   render(view: StripView): TemplateResult {
     const { card, reserve, position, count } = view;
     this.followFocus(view);
-    return html`<section class="lesson" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1} ?data-explored=${view.explored} ?data-runs=${view.actions.runs}>
+    return html`<section class="lesson" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1} ?data-explored=${view.explored} ?data-logs=${view.needsLogs} ?data-runs=${view.actions.runs}>
       <div class="lesson-top" part="lesson">
         <div class="lesson-bar">
           <p class="lesson-title"><b>${view.title}</b> <span>${view.heading}</span></p>
