@@ -1,7 +1,7 @@
 /** The shortcuts that playback takes must not change what the page shows. */
 import { expect, type Playground, test } from '../page';
 
-/** The number of stage pixels that differ clearly between playback and a pause at the same moment. */
+/** The number of colour values on the stage that differ clearly between playback and a pause at the same moment. */
 function differingPixels(playground: Playground): Promise<number> {
   return playground.call(async (element) => {
     const canvas = element.shadowRoot?.querySelector('.stage canvas') as HTMLCanvasElement;
@@ -20,7 +20,7 @@ function differingPixels(playground: Playground): Promise<number> {
     const playing = await pixelsAfter(element.state().servers.length + 3);
     element.pause();
     window.requestAnimationFrame = request;
-    return paused.filter((value, at) => at % 4 === 1 && Math.abs(value - (playing[at] ?? 0)) > 80).length;
+    return paused.filter((value, at) => Math.abs(value - (playing[at] ?? 0)) > 64).length;
   });
 }
 

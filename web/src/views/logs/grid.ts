@@ -332,8 +332,8 @@ export class LogGrid {
     const [left, top] = [scroller.scrollLeft, scroller.scrollTop];
     if (left === this.room.left && top === this.room.top) return;
     this.room = { ...this.room, left, top };
-    // A panel that widens scrolls back by itself, before its new size is reported.
-    if (scroller.clientWidth === this.room.width) this.follows = atEnd(sizes, this.room, this.source.last);
+    // A panel that widens scrolls back by itself, to the end of the plane as it was last drawn.
+    this.follows = left >= this.drawnWidth - scroller.clientWidth - 1 || atEnd(sizes, this.room, this.source.last);
     this.scrolledMs = performance.now();
     this.draw();
   };
