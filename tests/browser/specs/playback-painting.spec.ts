@@ -29,7 +29,7 @@ test('servers look the same playing and paused, after each kind of change', asyn
     await playground.call((element, servers) => element.reset({ seed: 1, servers }), servers);
     const changes: Record<string, () => Promise<unknown>> = {
       election: () => playground.advance(2_000),
-      entry: () => playground.call((element) => element.propose('x=1')),
+      entry: () => playground.call((element) => element.propose('x=1', element.state().servers.find(({ role }) => role === 'leader')?.id)),
       commit: () => playground.advance(500),
       crash: () => playground.call((element) => element.crash(2)),
       theme: () => playground.call((element, theme) => element.setAttribute('theme', theme), servers === 5 ? 'dark' : 'light'),
