@@ -13,7 +13,7 @@ import { Panel } from '../violation-search';
 const expect = expectSoon.configure({ timeout: 60_000 });
 
 /** The element's JSX types must accept the first line and reject the others. */
-const JSX_CASES = `export const lesson = <raft-playground lesson="figure-8" start-at={5} autoplay ref={(element) => element?.pause()} />;
+const JSX_CASES = `export const valid = <raft-playground start-at={5} autoplay ref={(element) => element?.pause()} />;
 // @ts-expect-error
 export const speed = <raft-playground speed="fast" />;
 // @ts-expect-error
@@ -23,19 +23,13 @@ export const event = <raft-playground oncommit={(event) => event.detail.leader} 
 /** Uses each kind of file in the package: modules, scenes, lessons, lazy scripts, workers and the single file. */
 async function useEverything(page: Page, url: string): Promise<void> {
   await page.goto(url);
-  const playground = new Playground(page);
+  const playground = new Playground(page, 'raft-playground[scenario]');
   const { host } = playground;
   await expect(playground.server(7), 'the scene has seven servers').toBeVisible();
   await playground.ready();
   expect(await playground.call((element) => [element.speed, element.scenario().servers])).toEqual([0.05, 7]);
   await playground.call((element) => element.reset({ servers: 3, seed: 4 }));
   await expect(page.getByText(`Last elected: S${(await playground.elect()).id}`)).toBeVisible();
-
-  await playground.call((element) => element.setAttribute('lesson', 'figure-8'));
-  await expect(new LessonStrip(playground).root).toContainText('Figure 8');
-  await playground.call((element) => element.removeAttribute('lesson'));
-  await expect(playground.server(7)).toBeVisible();
-  await playground.call((element) => element.reset({ servers: 3 }));
 
   await playground.server(1).focus();
   await playground.press('o');
@@ -55,6 +49,10 @@ async function useEverything(page: Page, url: string): Promise<void> {
   await host.locator('.recording-opening').getByRole('textbox').fill('(?<server>\\w+) says (?<text>.*)');
   await host.getByRole('button', { name: 'Open', exact: true }).click();
   await expect(host.locator('.bar-place')).toContainText('a.log');
+
+  const lesson = new Playground(page, 'raft-playground[lesson="figure-8"]');
+  await lesson.host.scrollIntoViewIfNeeded();
+  await expect(new LessonStrip(lesson).card).toContainText('Figure 8');
   await page.goto('about:blank');
 }
 

@@ -8,3 +8,4 @@
 
 <raft-playground scenario="figure-7" speed={0.05} style="height: 40rem" {onleaderchange}></raft-playground>
 <p>Last elected: {leader}</p>
+<raft-playground lesson="figure-8" style="height: 44rem"></raft-playground>

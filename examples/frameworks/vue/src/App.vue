@@ -9,4 +9,5 @@ const leader = ref('none');
   <raft-playground scenario="figure-7" :speed="0.05" style="height: 40rem"
     @leaderchange="leader = `S${$event.detail.leader}`" />
   <p>Last elected: {{ leader }}</p>
+  <raft-playground lesson="figure-8" style="height: 44rem" />
 </template>
