@@ -65,12 +65,15 @@ For other bundlers, import the self-contained \`raft-playground/iife\`. Without 
 MIT or Apache 2.0, at your option.
 `;
 
+/** Development servers treat HTML files as pages: Vite rewrites them and Astro answers 404. Scripts therefore fetch a copy. */
+const assetName = (file) => file.replace(/\.html$/, '.html.txt');
+
 /** A name in a script, of a file that the script fetches, becomes an address that tools understand. */
 function addressed(script, fetched, named) {
   const rewritten = script.replace(/"\.\/([\w.-]+)"/g, (text, name) => {
     if (!fetched.has(name)) return text;
     named.add(name);
-    return ` assetUrl(new URL(${text},import.meta.url))`;
+    return ` assetUrl(new URL("./${assetName(name)}",import.meta.url))`;
   });
   return rewritten === script ? script : `import{assetUrl}from"./asset-url.js";${rewritten}`;
 }
@@ -89,6 +92,7 @@ export async function makePackage(dist, folder) {
     const [from, to] = [join(dist, file), join(folder, file)];
     if (!file.endsWith('.js')) {
       await copyFile(from, to);
+      if (fetched.has(file) && assetName(file) !== file) await copyFile(from, join(folder, assetName(file)));
       continue;
     }
     // Maps of the sources are for those who work on them: they weigh more than all else.
