@@ -9,6 +9,7 @@ import { type SearchableCommand, searchableCommands } from './searchable-command
 import type { Item, Moment, Page } from './items';
 import { pageOf } from './menu-pages';
 import { messageAt, type Spot, spotAt } from './hit-test';
+import { handlePosition } from './handle-position';
 import type { UiController } from '../controller/ui-controller';
 
 /** For how long a finger rests before it means the menu. */
@@ -100,11 +101,9 @@ export class Menus {
     if (!message) this.message = NO_MESSAGE;
     const [id] = ui.chosen;
     const server = id === undefined ? undefined : stage.scene.server(id);
-    const { width, radius } = stage.layout;
-    const away = message ? 16 : radius + 17;
     const at = ui.recording?.refusal('menu') ? undefined : (message ?? server);
-    const x = at ? (at.x + away < width - 22 ? at.x + away : at.x - away) : 0;
-    const y = at ? Math.max(22, at.y - away) : 0;
+    const besideMessage = message && { x: message.x + (message.x < stage.layout.width - 38 ? 16 : -16), y: Math.max(22, message.y - 16) };
+    const { x, y } = besideMessage ?? (server ? handlePosition(server, ui.everyServer, stage.layout) : { x: 0, y: 0 });
     const name = message ? MENU.more(this.nameOf(message.id)) : MENU.more(serverNames(ui.chosen));
     const placed = at ? `${x.toFixed(1)} ${y.toFixed(1)} ${message?.id ?? ''} ${ui.choice}` : '';
     if (placed === this.placed) return;
