@@ -141,6 +141,8 @@ test('a stage that is far down or failed to start has the colour of a running on
   await expect(page.locator('#far .loading')).toBeVisible();
   const running = await corner('running');
   for (const id of ['failed', 'far', 'eager']) expect(await corner(id), id).toBe(running);
+  await page.locator('#failed').evaluate((failed: RaftPlayground) => (failed.controls = 'full'));
+  await expect(page.locator('#failed .logs-empty'), 'without rows, it would overlap the legend').toHaveCSS('visibility', 'hidden');
 });
 
 for (const [build, script] of Object.entries({ module: MODULE, 'classic script': CLASSIC })) {
