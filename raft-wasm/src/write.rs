@@ -22,7 +22,12 @@ extern "C" {
 /// A text of the program: where it begins, how long it is, and the same in JavaScript.
 type Known = (usize, usize, JsValue);
 
+/// Limits of the cache of other texts. Message names and section numbers recur in most records.
+const RECENT_MAX: usize = 32;
+const RECENT_BYTES_MAX: usize = 24;
+
 thread_local! {
+    static RECENT: RefCell<Vec<(String, JsValue)>> = const { RefCell::new(Vec::new()) };
     /// In the order of their addresses.
     static KNOWN: RefCell<Vec<Known>> = const { RefCell::new(Vec::new()) };
 }
@@ -64,9 +69,25 @@ pub(crate) fn value(tree: &ValueTree) -> Result<JsValue, JsValue> {
     })
 }
 
+fn recent_text(text: &str) -> JsValue {
+    RECENT.with_borrow_mut(|recent| {
+        if let Some((_, made)) = recent.iter().find(|(known, _)| known == text) {
+            return made.clone();
+        }
+        let made = JsValue::from_str(text);
+        if recent.len() == RECENT_MAX {
+            recent.clear();
+        }
+        if text.len() <= RECENT_BYTES_MAX {
+            recent.push((text.into(), made.clone()));
+        }
+        made
+    })
+}
+
 /// Does something with a text as JavaScript has it.
 fn with_text<T>(text: &Text, act: impl FnOnce(&JsValue) -> T) -> T {
-    let Cow::Borrowed(text) = text else { return act(&JsValue::from_str(text)) };
+    let Cow::Borrowed(text) = text else { return act(&recent_text(text)) };
     KNOWN.with_borrow_mut(|known| {
         let place = (text.as_ptr().addr(), text.len());
         let at = known.binary_search_by_key(&place, |&(begins, length, _)| (begins, length)).unwrap_or_else(|at| {

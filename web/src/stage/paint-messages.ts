@@ -5,6 +5,8 @@ import type { MessageItem, Scene } from './scene';
 import { textWidth } from './text-width';
 
 const TURN = Math.PI * 2;
+/** About this many squares fill the links. Beyond that, an even sample is drawn, chosen by message number so that it is stable. */
+const DOTS_MAX = 700;
 
 /**
  * Appends show their last value or the number of their entries. Heartbeats are small discs, votes diamonds, pre-votes smaller and dotted
@@ -39,9 +41,9 @@ function paintDots(ctx: CanvasRenderingContext2D, messages: readonly MessageItem
     ctx.fillStyle = mixed(colours.accent, reply ? 0.45 : 1);
     for (const message of messages) {
       if (message.reply !== reply) continue;
-      const size = (reply || message.entries === 0 ? 5 : 9) * unit;
+      const size = Math.round((reply || message.entries === 0 ? 5 : 9) * unit);
       if (message.kind !== 'append' || message.state !== 0 || message.held || message.id === lit) others.push(message);
-      else ctx.fillRect(message.x - size / 2, message.y - size / 2, size, size);
+      else if (((message.id * 633) & 1023) * messages.length < DOTS_MAX * 1024) ctx.fillRect((message.x - size / 2) | 0, (message.y - size / 2) | 0, size, size);
     }
   }
   return others;

@@ -78,7 +78,6 @@ function paintWays(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layout, 
   const n = scene.servers.count;
   const all = n <= ALL_WAYS_MAX;
   const draw = (wanted: (way: Way, own: boolean) => boolean): void => {
-    ctx.beginPath();
     let pair = 0;
     for (let low = 0; low < n; low += 1) {
       const a = scene.servers.at(low);
@@ -86,12 +85,14 @@ function paintWays(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layout, 
         const way = scene.ways[pair] as Way;
         const b = scene.servers.at(high);
         if (!wanted(way, scene.own[pair] === 1) || !(all || marks.selected.has(a.id) || marks.selected.has(b.id) || marks.hovered === a.id || marks.hovered === b.id)) continue;
+        // Separate lines are much faster to rasterise than one path that crosses itself.
+        ctx.beginPath();
         ctx.moveTo(a.x, a.y);
         ctx.lineTo(b.x, b.y);
         if (way > Way.cut) paintPassing(ctx, way === Way.upOnly ? a : b, way === Way.upOnly ? b : a, layout.radius);
+        ctx.stroke();
       }
     }
-    ctx.stroke();
   };
   ctx.strokeStyle = colours.forced ? colours.hairline : mixed(colours.soft, 0.34);
   ctx.lineWidth = 1 * layout.unit;
@@ -201,7 +202,7 @@ function paintTimer(ctx: CanvasRenderingContext2D, server: ServerItem, r: number
   const ring = ringOf(r, layout);
   ctx.lineWidth = layout.roomy ? 3.5 * layout.unit : 2;
   ctx.beginPath();
-  ctx.arc(server.x, server.y, ring, 0, TURN);
+  ctx.arc(server.x, server.y, ring, -TURN / 4 + TURN * server.timer, TURN * 0.75);
   ctx.strokeStyle = colours.hairline;
   ctx.stroke();
   ctx.beginPath();

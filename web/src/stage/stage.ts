@@ -54,6 +54,8 @@ export class Stage {
   layout: Layout = layoutFor(800, 600, 5);
   chosen: ReadonlySet<number> = new Set();
   chosenWall = 0;
+  /** Whether more messages move than anybody can follow. */
+  crowded = false;
   /** A recording replaces it, to draw what is unknown. */
   painter = paint;
   evidence: ReadonlySet<number> = new Set();
@@ -71,7 +73,6 @@ export class Stage {
   private readonly motion = matchMedia('(prefers-reduced-motion: reduce)');
   private readonly values = new EntryValues();
   private readonly images = new ServerImages();
-  private crowded = false;
   private width = 800;
   private height = 600;
   private density = 1;

@@ -312,6 +312,8 @@ export class Diagram implements DiagramPointerTarget, TabView {
   /** Looks once at each message of the stage: thousands on their way are asked for one by one. */
   private lookAtShares({ messages }: Scene): void {
     this.shares.clear();
+    // In a moving crowd, the estimate from the time is good enough.
+    if (this.ui.stage?.crowded) return;
     for (let at = 0; at < messages.count; at += 1) this.shares.set(messages.at(at).id, messages.at(at).share);
   }
 

@@ -12,6 +12,8 @@ const FETCH_MAX = 100;
 /** When time stops, a gap is filled with as many. */
 const FETCH_PAUSED_MAX = 600;
 const SHOWN_FIRST = 50;
+/** While events arrive faster than they are fetched, lines pass too quickly to read, and fewer are made. */
+const SHOWN_RUSHING = 12;
 /** When time stops and so few that are kept would be listed, earlier ones are fetched as well: what led here may be long ago. */
 const LISTED_MIN = 20;
 
@@ -49,6 +51,7 @@ export class EventsPanel {
   /** Whether something before the oldest event listed, or between two, is missing. */
   private gap = false;
   private skipped = false;
+  private rushing = false;
   private shown = SHOWN_FIRST;
   private readonly unfolded = new Set<number>();
   private all = false;
@@ -83,6 +86,7 @@ export class EventsPanel {
     }
     if (count === this.upTo && !(paused && this.lacks())) return;
     this.version += 1;
+    this.rushing = !paused && count - this.upTo > (this.rushing && this.skipped ? max / 4 : max);
     if (count - this.upTo > max) {
       this.gap = true;
       this.skipped = !paused;
@@ -127,13 +131,14 @@ export class EventsPanel {
 
   render(chosen: ReadonlySet<number>, renderLines: (rows: readonly Row[]) => unknown): TemplateResult {
     const list: Told[] = [];
-    for (let i = this.told.length - 1; i >= 0 && list.length <= this.shown; i -= 1) {
+    const shown = this.rushing && this.shown === SHOWN_FIRST ? SHOWN_RUSHING : this.shown;
+    for (let i = this.told.length - 1; i >= 0 && list.length <= shown; i -= 1) {
       const told = this.told[i] as Told;
       if (!this.wanted(told)) continue;
       if (this.onlyChosen && chosen.size > 0 && !told.servers.some((server) => chosen.has(server))) continue;
       list.push(told);
     }
-    const more = list.length > this.shown;
+    const more = list.length > shown;
     if (more) list.pop();
     return html`
       <div class="filters">
