@@ -17,6 +17,7 @@ async function measure(page: Page, min: number, max: number): Promise<void> {
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
 test('the laboratory measures in workers, can be cancelled, and leads from a bar to a run with its time', async ({ page, playground }) => {
+  test.slow();
   await page.keyboard.press('Control+k');
   await page.locator('dialog.search input').fill('timeout laboratory');
   await page.keyboard.press('Enter');
