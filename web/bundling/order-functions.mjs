@@ -29,33 +29,38 @@ function functionBodies(bytes) {
 
 /** Repeatedly takes the function with the largest share of recently seen byte sequences. @param {Buffer[]} bodies @returns {number[]} */
 function orderBySimilarity(bodies) {
-  /** @type {Map<string, {seenAt: number, users: number}>} */
+  /** @type {Map<string, {id: number, users: number}>} */
   const grams = new Map();
-  const left = bodies.map((body, index) => {
-    const texts = new Set(Array.from(body, (_, at) => body.toString('latin1', at, at + GRAM_BYTES)));
-    const own = [...texts].map((text) => {
-      const gram = grams.get(text) ?? { seenAt: -Infinity, users: 0 };
+  const gramsOf = bodies.map((body) =>
+    [...new Set(Array.from(body, (_, at) => body.toString('latin1', at, at + GRAM_BYTES)))].map((text) => {
+      const gram = grams.get(text) ?? { id: -1, users: 0 };
       gram.users += 1;
       grams.set(text, gram);
       return gram;
-    });
-    return { index, size: body.length, own };
+    }),
+  );
+  const shared = [...grams.values()].filter(({ users }) => users > 1);
+  shared.forEach((gram, id) => (gram.id = id));
+  // The loops below run hundreds of millions of times, and are several times faster on typed arrays than on objects.
+  // Rare sequences count more: frequent ones are near in any order.
+  const weights = Float64Array.from(shared, ({ users }) => 1 / users);
+  const seenAt = new Float64Array(shared.length).fill(-Infinity);
+  const nearness = new Float64Array(shared.length);
+  const left = gramsOf.map((all, index) => {
+    const own = Int32Array.from(all, ({ id }) => id).filter((id) => id >= 0);
+    return { index, own, weight: own.reduce((sum, id) => sum + weights[id], 1) };
   });
-  for (const item of left) item.own = item.own.filter(({ users }) => users > 1);
   let position = 0;
   return bodies.map(() => {
-    const scores = left.map(({ own }) => {
-      let [near, all] = [0, 1];
-      // Rare sequences count more: frequent ones are near in any order.
-      for (const { seenAt, users } of own) {
-        near += 1 / users / (1 + (position - seenAt) / HALF_VALUE_BYTES);
-        all += 1 / users;
-      }
-      return near / all;
+    for (let id = 0; id < nearness.length; id += 1) nearness[id] = weights[id] / (1 + (position - seenAt[id]) / HALF_VALUE_BYTES);
+    const scores = left.map(({ own, weight }) => {
+      let near = 0;
+      for (let at = 0; at < own.length; at += 1) near += nearness[own[at]];
+      return near / weight;
     });
     const [next] = left.splice(scores.indexOf(Math.max(...scores)), 1);
-    position += next.size;
-    for (const gram of next.own) gram.seenAt = position;
+    position += bodies[next.index].length;
+    for (const id of next.own) seenAt[id] = position;
     return next.index;
   });
 }
