@@ -29,9 +29,11 @@ mod trace;
 mod write;
 
 use js_sys::{Object, RangeError, Reflect, TypeError};
-use raft_core::{Index, ServerId};
+use raft_core::{Event, Index, ServerId};
 use raft_sim::format::value::{FieldError, Unwritable, ValueTree};
-use raft_sim::{BranchView, History, HistoryError, Input, InputError, Mark, Moment, Page, Record, Scenario, Subject};
+use raft_sim::{
+    BranchView, EventKind, History, HistoryError, Input, InputError, Mark, Moment, Page, Record, Scenario, Subject,
+};
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
@@ -240,9 +242,23 @@ impl Playground {
     /// # Errors
     /// `RangeError` unless both are whole numbers from 0 to 2^53 - 1.
     pub fn events(&mut self, after: f64, max: f64) -> Result<JsValue, JsValue> {
+        self.events_where(after, max, |_| true)
+    }
+
+    /// What `events` returns, without the routine of messages and heartbeats. That is most records of a run, and
+    /// converting them takes longer than simulating them.
+    ///
+    /// # Errors
+    /// As for `events`.
+    pub fn notable_events(&mut self, after: f64, max: f64) -> Result<JsValue, JsValue> {
+        self.events_where(after, max, |record| !is_routine(&record.happening))
+    }
+
+    fn events_where(&mut self, after: f64, max: f64, wanted: fn(&&Record) -> bool) -> Result<JsValue, JsValue> {
         let (after, max) = (whole_number(after, "after")?, whole_number(max, "max")?);
         let max = usize::try_from(max).unwrap_or(usize::MAX);
-        let records = self.history.events_since(after).take(max).map(Record::to_tree).collect::<Result<Vec<_>, _>>();
+        let records = self.history.events_since(after).take(max).filter(wanted);
+        let records = records.map(Record::to_tree).collect::<Result<Vec<_>, _>>();
         self.records_to_js(records.map(ValueTree::List), &[self.history.branch()])
     }
 
@@ -457,6 +473,20 @@ impl Playground {
         set(self.history.world().commits() != commits, flag::COMMIT);
         set(happened, flag::ANY);
         flags
+    }
+}
+
+/// The page lists these only on request: see `isQuiet` in its `event-text.ts`.
+const fn is_routine(kind: &EventKind) -> bool {
+    match kind {
+        EventKind::Sent { .. } | EventKind::Delivered { .. } | EventKind::Lost { .. } | EventKind::Blocked { .. } => {
+            true
+        }
+        EventKind::Decision { event, .. } => matches!(
+            event,
+            Event::TimerReset { .. } | Event::FollowerMatches { .. } | Event::AppendAccepted { appended: 0, .. }
+        ),
+        _ => false,
     }
 }
 

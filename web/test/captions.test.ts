@@ -163,3 +163,13 @@ test('the event list folds what four followers do alike, and stresses the electi
   const notable = groups.filter(([first]) => first.decisive || first.echo).map((group) => `${group.length} ${group[0].echo?.kind ?? group[0].text.slice(0, 10)}`);
   assert.deepEqual(notable, ['4 learn', '1 S4 commits', '4 copy', '1 S4 becomes', '4 vote']);
 });
+
+test('the notable events leave out most records, but none that the event list shows by default', () => {
+  const { simulation } = new Watched({ options: { clients: 1, client_pause_us: 300_000, loss_ppm: 50_000 } });
+  simulation.pass(1_000_000);
+  simulation.apply({ kind: 'partition', groups: [[4, 5], [1, 2, 3]] });
+  simulation.pass(2_000_000);
+  const [all, notable] = [simulation.events(10, 1_000), simulation.notableEvents(10, 1_000)];
+  assert.deepEqual(notable.filter((record) => !sentence(record).quiet), all.filter((record) => !sentence(record).quiet));
+  assert.ok(notable.length > 20 && notable.length < all.length / 4, `${notable.length} of ${all.length}`);
+});

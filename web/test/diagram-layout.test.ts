@@ -109,6 +109,15 @@ test('only what is in sight is drawn, and of too many ordinary messages every so
   assert.deepEqual(moved.messages, many.messages);
 });
 
+test('during playback fewer lines are drawn, and only those can be pointed at', () => {
+  const [model, view] = [beats(1_000), { startUs: 10_000, usPerPx: 100 }];
+  const drawn = inSight(plan, view, model, 1e9, true).messages;
+  assert.ok(drawn.length <= 300 && inSight(plan, view, model, 1e9).messages.length === 1_000);
+  const spots = Array.from({ length: 200 }, (_, x) => spotAt(plan, view, model, 1e9, () => 1, plan.left + x * 1.13, yOf(plan, 2) + 3, true));
+  const found = spots.flatMap((spot) => (spot?.kind === 'message' ? [spot.message] : []));
+  assert.ok(found.length > 0 && found.every((message) => drawn.includes(message)));
+});
+
 test('what is pointed at is found, told in words, and has a moment', () => {
   const model = beats(1);
   const [message] = model.messages;

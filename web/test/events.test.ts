@@ -20,8 +20,9 @@ function look(count: number, loud: ReadonlySet<number>, paused: boolean): { fetc
     fetched.push([after, max]);
     return Array.from({ length: Math.min(max, count - after) }, (_, at) => record(after + at + 1));
   };
-  panel.catchUp(count, paused, fetch, told(loud));
-  panel.catchUp(count, paused, fetch, told(loud));
+  const run = { eventCount: count, events: fetch, notableEvents: (after: number, max: number) => fetch(after, max).filter(({ number }) => loud.has(number)) };
+  panel.catchUp(run, paused, told(loud));
+  panel.catchUp(run, paused, told(loud));
   return { fetched, kept: panel.upTo };
 }
 
@@ -38,4 +39,13 @@ test('a run that is quiet for long is not fetched without end, nor while time ru
   assert.equal(fetched.length, 5);
   assert.equal(kept, 100_000);
   assert.deepEqual(look(2_000, numbers(300, 320), false).fetched, [[1_900, 100]]);
+});
+
+test('going back into a stretch that was passed over lists its events', () => {
+  const panel = new EventsPanel(() => undefined, () => undefined);
+  const events = (after: number, max: number): EventRecord[] => [...numbers(after + 1, after + max + 1)].map(record);
+  for (const eventCount of [100, 5_000, 2_000]) panel.catchUp({ eventCount, events, notableEvents: events }, true, told(numbers(1, 5_001)));
+  let newest: number | undefined;
+  panel.render(new Set(), ([row]) => (newest = row?.told.number));
+  assert.equal(newest, 2_000);
 });

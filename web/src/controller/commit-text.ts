@@ -14,7 +14,7 @@ const TOLD_MAX = 3;
 /** Empty where no leader has committed anything with the last events. */
 export function committedText(cluster: Run): string {
   const count = cluster.eventCount;
-  const record = cluster.events(Math.max(0, count - BEHIND_MAX), BEHIND_MAX).reverse().find(isCommit);
+  const record = cluster.notableEvents(Math.max(0, count - BEHIND_MAX), BEHIND_MAX).reverse().find(isCommit);
   if (!record) return '';
   const event = record['event'] as Fields;
   const [server, first, last] = [n(record['server']), n(event['from']) + 1, n(event['to'])];

@@ -106,6 +106,11 @@ export abstract class Run {
     return this.call('events', after, max);
   }
 
+  /** Like `events`, but much faster where the run can leave out messages and heartbeats. */
+  notableEvents(after: number, max: number): EventRecord[] {
+    return this.events(after, max);
+  }
+
   why(event: number, entry?: number): Reason[] | null {
     return this.call('why', event, entry);
   }

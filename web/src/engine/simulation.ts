@@ -2,7 +2,7 @@ import { Refusal } from './refusal';
 import type { Frame } from './frame';
 import { FLAG } from './frame-layout';
 import { EVENTS_A_CALL, Run } from './run';
-import type { Branch, ConnectedVoters, Difference, Input, Instance, JumpKind, Playground, Scenario, WorldOptions } from './types';
+import type { Branch, ConnectedVoters, Difference, EventRecord, Input, Instance, JumpKind, Playground, Scenario, WorldOptions } from './types';
 
 /**
  * Where in a run something was done: at `settledUs` everything due had happened, and `eventsAfter` single events after
@@ -98,6 +98,10 @@ export class Simulation extends Run {
       this.eventsAfter += maxEvents;
     }
     return flags;
+  }
+
+  override notableEvents(after: number, max: number): EventRecord[] {
+    return this.call('notable_events', after, max);
   }
 
   /** Processes the very next event. Returns FLAG bits. */

@@ -94,6 +94,7 @@ export interface Playground {
   cells(first: number, count: number, server: number, servers: number): Uint32Array;
   entries(server: number, first: number, count: number): EntryState[];
   events(after: number, max: number): EventRecord[];
+  notable_events(after: number, max: number): EventRecord[];
   scenario(): Scenario;
   /** The run so far as few bytes, for a link, with what is kept beside it: left out, what came with the scenario. */
   encode(page?: NonNullable<Scenario['page']>): Uint8Array;

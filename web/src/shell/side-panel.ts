@@ -1,16 +1,13 @@
 import { html, nothing, type TemplateResult } from 'lit';
-import { guard } from 'lit/directives/guard.js';
 import type { Diagram } from '../views/diagram/diagram';
-import type { EventRecord } from '../engine/types';
 import type { ViolationSearchPanel } from '../views/violation-search/panel';
 import { ACTION_TEXTS } from '../i18n/en/actions';
-import { spokenVersion } from '../i18n/registry';
 import type { LogGrid } from '../views/logs/grid';
 import type { Session } from '../engine/session';
 import type { StateView } from '../views/server/server-state';
 import type { Colours } from '../ui/theme';
 import { WORDS } from '../i18n/format';
-import type { EventsPanel } from '../views/events/events';
+import type { EventList } from '../views/events/event-lines';
 import type { Faults } from '../views/faults/fault-drawer';
 import type { Lazy } from '../ui/lazy';
 import { LazyRegistry } from '../ui/lazy-registry';
@@ -24,7 +21,7 @@ export class SidePanel {
   readonly tabs: Tabs;
   private explanation: Explanation | undefined;
   private readonly logs: Lazy<LogGrid>;
-  private events: EventsPanel | undefined;
+  private events: EventList | undefined;
   private readonly eventLines: Lazy<typeof import('../views/events/event-lines')>;
   private readonly state: Lazy<typeof import('../views/server/panel')>;
   private held: StateView | undefined;
@@ -89,13 +86,13 @@ export class SidePanel {
     const lines = cluster.eventCount > 0 ? this.parts.unasked(this.eventLines) : this.eventLines.part;
     if (!lines) return;
     lines.adoptStyles(this.ui.renderRoot);
-    this.events ??= new lines.EventsPanel(() => this.ui.invalidate(), (record) => this.ui.lastRead.hear(record));
+    this.events ??= new lines.EventList(() => this.ui.invalidate(), (record) => this.ui.lastRead.hear(record));
     // Before it was asked, nobody waits for an answer.
     if (cluster.eventCount < this.events.upTo) this.ui.lastRead.forget();
-    const fetch = (after: number, max: number): EventRecord[] => cluster.events(after, max);
     // While time runs, a list that nobody sees waits, unless an answer is to be heard.
     const seen = this.tabs.open === 'events' || !this.ui.playing || this.ui.lastRead.waits;
-    if (seen) this.events.catchUp(cluster.eventCount, !this.ui.playing, fetch, lines.sentence);
+    if (seen) this.events.catchUp(cluster, !this.ui.playing, lines.sentence);
+    if (this.events.root.isConnected) this.events.draw(this.ui.chosen);
   }
 
   refreshLogs(live: Session): void {
@@ -164,9 +161,8 @@ export class SidePanel {
 
   private eventList(): unknown {
     const { ui, events } = this;
-    const lines = this.eventLines.part;
-    if (!lines || !events?.upTo) return html`<p class="quiet">${ui.playing ? WORDS.events.waiting : WORDS.events.none}</p>`;
-    return guard([spokenVersion(), events.version, ui.choice], () => events.render(ui.chosen, lines.renderLines));
+    if (!events?.upTo) return html`<p class="quiet">${ui.playing ? WORDS.events.waiting : WORDS.events.none}</p>`;
+    return events.draw(ui.chosen);
   }
 
   private server(): TemplateResult | typeof nothing {

@@ -125,7 +125,7 @@ export class Overlay {
 
   /** Moves a button so that its middle is at a place; 0 leaves the size to the style sheet. */
   private put(button: HTMLElement, x: number, y: number, size: number): void {
-    const where = `${x.toFixed(1)} ${y.toFixed(1)} ${size.toFixed(0)}`;
+    const where = `${(x * 10) | 0} ${(y * 10) | 0} ${size | 0}`;
     if (this.placed.get(button) === where) return;
     this.placed.set(button, where);
     if (size > 0) {

@@ -1,5 +1,5 @@
 import { FONT, ON_TERM, type Colours, mixed, termColour, termHatch, TEXT_PX_MIN } from '../ui/theme';
-import { type Layout } from './geometry';
+import type { Layout, Point } from './geometry';
 import { type FaultBadgeTexts, paintFaultBadges, paintLinks, paintPause, paintPlate } from './paint-fault-badges';
 import { paintMessages } from './paint-messages';
 import { paintWall, paintWallStroke } from './paint-walls';
@@ -76,15 +76,15 @@ export function paint(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layou
 
 function paintWays(ctx: CanvasRenderingContext2D, scene: Scene, layout: Layout, colours: Colours, marks: Marks): void {
   const n = scene.servers.count;
-  const all = n <= ALL_WAYS_MAX;
+  const shown = scene.servers.items.map(({ id }) => n <= ALL_WAYS_MAX || marks.selected.has(id) || marks.hovered === id);
   const draw = (wanted: (way: Way, own: boolean) => boolean): void => {
     let pair = 0;
     for (let low = 0; low < n; low += 1) {
       const a = scene.servers.at(low);
       for (let high = low + 1; high < n; high += 1, pair += 1) {
         const way = scene.ways[pair] as Way;
+        if (!(shown[low] || shown[high]) || !wanted(way, scene.own[pair] === 1)) continue;
         const b = scene.servers.at(high);
-        if (!wanted(way, scene.own[pair] === 1) || !(all || marks.selected.has(a.id) || marks.selected.has(b.id) || marks.hovered === a.id || marks.hovered === b.id)) continue;
         // Separate lines are much faster to rasterise than one path that crosses itself.
         ctx.beginPath();
         ctx.moveTo(a.x, a.y);
@@ -389,7 +389,7 @@ function paintStrip(ctx: CanvasRenderingContext2D, server: ServerItem, layout: L
   }
 }
 
-export const stripTop = (server: ServerItem, layout: Layout): number => server.y + layout.radius + Math.max(14, layout.radius * 0.45);
+export const stripTop = (server: Point, layout: Layout): number => server.y + layout.radius + Math.max(14, layout.radius * 0.45);
 
 const valueWidth = (ctx: CanvasRenderingContext2D, value: string | undefined, fontSize: number): number => (value ? textWidth(ctx, value, fontSize) + fontSize * 0.6 : 0);
 

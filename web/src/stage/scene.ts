@@ -69,7 +69,7 @@ export class ServerItem {
   timer = -1;
   timerLeftUs = 0;
   timerTotalUs = 0;
-  /** A VOTE for each server, in the order of their numbers; only those of one that asks for votes are drawn. */
+  /** A VOTE for each server, in the order of their numbers; up to date only while it asks for votes. */
   votes = new Uint8Array(0);
   /** The entries that the strip shows: terms, and which of them are no-ops or configurations. */
   shown = 0;
@@ -265,7 +265,7 @@ export class Scene {
     item.timerTotalUs = total;
     item.timer = left === NO_TIMER || total === 0 || !item.up ? -1 : inSteps(Math.min(1, left / total), steps * 2);
     if (item.votes.length !== frame.serverCount) item.votes = new Uint8Array(frame.serverCount);
-    for (let peer = 0; peer < frame.serverCount; peer += 1) {
+    for (let peer = 0; asksForVotes(item) && peer < frame.serverCount; peer += 1) {
       const has = (low: number): boolean => holds(frame, which, low, peer);
       item.votes[peer] = has(SERVER.countedLo)
         ? VOTE.counted

@@ -18,7 +18,7 @@ export const DIAGRAM = spoken('diagram', {
   legend: { append: 'append', reply: 'reply', vote: 'vote', lost: 'lost', blocked: 'blocked', commit: 'commit' },
   shown: (from: number, to: number) => `From ${timeText(from)} to ${timeText(to)}.`,
   nothing: 'Nothing has happened yet. Press Play, or step to the first event.',
-  every: (every: number) => `1 of ${every} delivered messages`,
+  every: (every: number) => `1 of ${every} routine messages`,
   gap: 'ran too fast to draw; pause to see it',
   elected: (server: number, term: number) => `S${server} elected, term ${term}`,
   electionOpen: (term: number) => `election, term ${term}`,

@@ -8,7 +8,7 @@ export const LOGS = spoken('logs', {
   server: 'server',
   latest: 'Latest',
   latestAbout: 'show the end of the logs, and follow it',
-  empty: 'The logs are empty. Once there is a leader, the values you write appear here.',
+  empty: 'The logs are empty. Values that you write to a leader appear here.',
   whyCommitted: 'Why is it committed?',
   cell: {
     entry: (index: number, term: number, what: string) => `index ${index}, term ${term}: ${what}`,

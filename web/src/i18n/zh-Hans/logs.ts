@@ -8,7 +8,7 @@ export const logs: Catalogue['logs'] = {
   server: '服务器',
   latest: '最新',
   latestAbout: '显示日志的末尾，并跟随它',
-  empty: '日志还是空的。选出领导者之后，你写入的值会显示在这里。',
+  empty: '日志还是空的。你向领导者写入的值会显示在这里。',
   whyCommitted: '它为什么已提交？',
   cell: {
     entry: (index, term, what) => `索引 ${index}，任期 ${term}：${what}`,

@@ -33,7 +33,7 @@ export class RecentEvents {
   private upTo = 0;
 
   /** Reads at most `recordsMax` records. */
-  update(run: Pick<Run, 'eventCount' | 'events'>, recordsMax: number): void {
+  update(run: Pick<Run, 'eventCount' | 'notableEvents'>, recordsMax: number): void {
     const count = run.eventCount;
     const tooShort = this.from > 0 && count - this.from < recordsMax / 2;
     if (tooShort || count - this.upTo > recordsMax) {
@@ -41,7 +41,7 @@ export class RecentEvents {
       this.from = this.upTo = Math.max(0, count - recordsMax);
     }
     if (count < this.upTo) this.list = this.list.filter(({ number }) => number <= count);
-    for (const record of count > this.upTo ? run.events(this.upTo, count - this.upTo) : []) {
+    for (const record of count > this.upTo ? run.notableEvents(this.upTo, count - this.upTo) : []) {
       const event = keyEvent(record);
       if (event) this.list.push(event);
     }

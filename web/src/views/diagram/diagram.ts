@@ -259,7 +259,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
   /** What lies under a point: the steps of an explanation lie over everything else. */
   private pointedAt(x: number, y: number): Spot | null {
     const mark = markAt(this.plan, this.view, this.explained.steps, x, y);
-    return mark ? { kind: 'step', mark } : spotAt(this.plan, this.view, this.source.model, this.nowUs, this.shareOf, x, y);
+    return mark ? { kind: 'step', mark } : spotAt(this.plan, this.view, this.source.model, this.nowUs, this.shareOf, x, y, this.played);
   }
 
   /** What is explained, as of now. An explanation that is new here comes into sight as a whole. */
@@ -371,7 +371,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
     this.describedAt = timestamp;
     let latest: EventRecord[] = [];
     try {
-      latest = live.guarded(() => live.cluster.events(Math.max(0, live.cluster.eventCount - 60), 60));
+      latest = live.guarded(() => live.cluster.notableEvents(Math.max(0, live.cluster.eventCount - 60), 60));
     } catch (error) {
       if (!(error instanceof Panicked)) throw error;
     }

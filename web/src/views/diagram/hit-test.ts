@@ -20,7 +20,7 @@ export type Spot =
 const REACH_PX = 7;
 
 /** Marks go before lines, lines before what fills an area. */
-export function spotAt(plan: Plan, view: View, model: Model, nowUs: number, shareOf: (message: MessageLine) => number, x: number, y: number): Spot | null {
+export function spotAt(plan: Plan, view: View, model: Model, nowUs: number, shareOf: (message: MessageLine) => number, x: number, y: number, playing = false): Spot | null {
   if (x < plan.left || x > plan.right + REACH_PX || y > plan.bottom) return null;
   const us = timeAt(plan, view, x);
   if (y < plan.top) {
@@ -39,7 +39,7 @@ export function spotAt(plan: Plan, view: View, model: Model, nowUs: number, shar
   const line: Line = { x1: 0, y1: 0, x2: 0, y2: 0 };
   let best = reach;
   let message: MessageLine | undefined;
-  for (const candidate of inSight(plan, view, model, nowUs).messages) {
+  for (const candidate of inSight(plan, view, model, nowUs, playing).messages) {
     const far = distance(lineOf(plan, view, candidate, nowUs, shareOf(candidate), line), x, y);
     if (far < best) [best, message] = [far, candidate];
   }

@@ -1,14 +1,16 @@
 /** The lines of an event list. Loaded with the sentences, once there is an event to list. */
 
+import { render } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { EVENT_LIST } from '../../i18n/en/event-list';
 import { timeText } from '../../i18n/format';
+import { spokenVersion } from '../../i18n/registry';
 import styles from '../../styles/events.css';
 import { adopt } from '../../ui/adopt-styles';
-import type { Placed, Row } from './events';
+import { EventsPanel, type Placed, type Row } from './events';
 
 export { sentence } from '../../i18n/event-text';
-export { EventsPanel, rove } from './events';
+export { rove } from './events';
 
 export const adoptStyles = (root: ParentNode): void => adopt(root, styles);
 
@@ -79,9 +81,22 @@ function rowLine({ told, count, open, toggle }: Row): HTMLLIElement {
 }
 
 /** Renders the lines of a list, reusing those that exist. */
-export const renderLines = (rows: readonly Row[]): unknown =>
+const renderLines = (rows: readonly Row[]): unknown =>
   repeat(
     rows,
     ({ told }) => told.number,
     (row, at) => stop(rowLine(row), at === 0),
   );
+
+/** The event list in an element of its own, so that playback can update it in another frame than the page around it. */
+export class EventList extends EventsPanel {
+  readonly root = document.createElement('div');
+  private drawn = '';
+
+  draw(chosen: ReadonlySet<number>): HTMLElement {
+    const state = [spokenVersion(), this.version, ...chosen].join();
+    if (state !== this.drawn) render(this.render(chosen, renderLines), this.root);
+    this.drawn = state;
+    return this.root;
+  }
+}

@@ -1,4 +1,5 @@
 import { html, nothing, type TemplateResult } from 'lit';
+import type { Run } from '../../engine/run';
 import type { EventRecord } from '../../engine/types';
 import { type Sentence, type Subject, SUBJECTS } from '../../i18n/event-category';
 import { EVENT_LIST } from '../../i18n/en/event-list';
@@ -45,11 +46,15 @@ export interface Row {
 export class EventsPanel {
   /** Rises whenever the list may look different. */
   version = 0;
-  private readonly told: Told[] = [];
+  private told: Told[] = [];
   /** The number of the latest event that was fetched. */
   upTo = 0;
-  /** Whether something before the oldest event listed, or between two, is missing. */
-  private gap = false;
+  /** The number of the event before the oldest that was fetched. */
+  private from = 0;
+  /** Whether events between `from` and `upTo` were passed over. */
+  private hole = false;
+  /** Whether messages and heartbeats were fetched too. They are only while they are listed. */
+  private hasAll = false;
   private skipped = false;
   private rushing = false;
   private shown = SHOWN_FIRST;
@@ -67,53 +72,61 @@ export class EventsPanel {
   clear(): void {
     this.version += 1;
     this.told.length = 0;
-    this.upTo = 0;
-    this.gap = false;
+    this.from = this.upTo = 0;
+    this.hole = false;
     this.skipped = false;
     this.shown = SHOWN_FIRST;
     this.unfolded.clear();
   }
 
   /** Fetches what has happened since, the newest if there is too much of it. */
-  catchUp(count: number, paused: boolean, fetch: (after: number, max: number) => EventRecord[], tell: Tell): void {
+  catchUp(run: Pick<Run, 'eventCount' | 'events' | 'notableEvents'>, paused: boolean, tell: Tell): void {
+    const count = run.eventCount;
+    const fetch = (after: number, upTo: number): EventRecord[] => (this.all ? run.events(after, upTo - after) : run.notableEvents(after, upTo - after));
+    const place = (record: EventRecord): Told => placed(record, tell);
     if (count < this.upTo) this.goBack(count);
     const max = paused ? FETCH_PAUSED_MAX : FETCH_MAX;
     if (paused && this.skipped) {
-      this.told.length = 0;
-      this.upTo = Math.max(0, count - max);
-      this.skipped = false;
-      this.gap = this.upTo > 0;
+      this.told = [];
+      this.from = this.upTo = Math.max(0, count - max);
+      this.skipped = this.hole = false;
+      this.version += 1;
     }
+    if (this.all && !this.hasAll) {
+      this.from = Math.max(this.from, this.upTo - KEPT_MAX);
+      this.told = fetch(this.from, this.upTo).map(place);
+      this.version += 1;
+    }
+    this.hasAll = this.all;
     if (count === this.upTo && !(paused && this.lacks())) return;
-    this.version += 1;
     this.rushing = !paused && count - this.upTo > (this.rushing && this.skipped ? max / 4 : max);
     if (count - this.upTo > max) {
-      this.gap = true;
       this.skipped = !paused;
       this.upTo = count - max;
+      if (this.told.length === 0) this.from = this.upTo;
+      else this.hole = true;
     }
-    for (const record of fetch(this.upTo, max)) {
-      this.told.push(placed(record, tell));
-      this.upTo = record.number;
-      this.heard(record);
-    }
-    if (this.told.length > KEPT_MAX) {
-      this.gap = true;
-      this.told.splice(0, this.told.length - KEPT_MAX);
-    }
+    const records = fetch(this.upTo, count);
+    if (paused || records.length > 0) this.version += 1;
+    this.upTo = count;
+    this.told.push(...records.map(place));
+    for (const record of records) this.heard(record);
+    this.from = this.told.splice(0, this.told.length - KEPT_MAX).pop()?.number ?? this.from;
     while (paused && this.lacks()) {
-      const before = (this.told[0]?.number ?? count + 1) - 1;
-      const after = Math.max(0, before - max);
-      const earlier = fetch(after, before - after);
-      if (earlier.length === 0) break;
-      this.told.unshift(...earlier.map((record) => placed(record, tell)));
-      this.gap = after > 0;
+      const before = this.from;
+      this.from = Math.max(0, before - max);
+      this.told.unshift(...fetch(this.from, before).map(place));
     }
   }
 
   /** Whether more should be listed, and more can be. */
   private lacks(): boolean {
-    return this.gap && this.told.length < KEPT_MAX && this.told.filter((told) => this.wanted(told)).length < LISTED_MIN;
+    return this.from > 0 && this.upTo - this.from < KEPT_MAX && this.told.filter((told) => this.wanted(told)).length < LISTED_MIN;
+  }
+
+  /** Whether something before the oldest event listed, or between two, is missing. */
+  private get gap(): boolean {
+    return this.from > 0 || this.hole;
   }
 
   private wanted({ quiet, subject }: Told): boolean {
@@ -122,8 +135,7 @@ export class EventsPanel {
 
   /** An earlier moment of the same branch: what comes after it has not happened yet. */
   private goBack(count: number): void {
-    const oldest = this.told[0]?.number ?? 0;
-    if (this.gap && count < oldest + SHOWN_FIRST) return this.clear();
+    if (this.hole || (this.from > 0 && count <= this.from + SHOWN_FIRST)) return this.clear();
     while ((this.told[this.told.length - 1]?.number ?? 0) > count) this.told.pop();
     this.upTo = count;
     this.version += 1;

@@ -9,6 +9,8 @@ export class CellView {
   private value: HTMLElement | undefined;
   index = 0;
   marks = -1;
+  /** Whether its label and value are those of what it shows. */
+  labelled = false;
   private left = -1;
   private lane = 0;
   private shown = '';
@@ -29,6 +31,7 @@ export class CellView {
     }
     if (this.index === index) return;
     this.index = index;
+    this.labelled = false;
     this.root.dataset['index'] = String(index);
     this.root.setAttribute('aria-colindex', String(column));
     this.showValue('');
@@ -41,6 +44,7 @@ export class CellView {
     const same = this.marks === marks && this.lane === lane;
     this.marks = marks;
     this.lane = lane;
+    this.labelled &&= same;
     return same;
   }
 
@@ -124,6 +128,7 @@ export class CellRow {
       const cell = spare.take(this.role);
       // It may still stand in the row that it was taken from.
       this.root.append(cell.root);
+      cell.labelled = false;
       cells.push(cell);
       this.inOrder = false;
     }

@@ -65,7 +65,7 @@ export class RowView {
     const called = `${role}${told}${chosen}`;
     if (called === this.called) return;
     this.called = called;
-    this.role.textContent = role;
+    if (this.role.textContent !== role) this.role.textContent = role;
     this.told.textContent = told;
     this.name.title = label;
     if (chosen) this.name.setAttribute('aria-selected', 'true');
@@ -91,11 +91,9 @@ export class RowView {
     for (const cell of this.line.cells) {
       const lane = laneAt(index);
       const marks = marksOf(server, lane, index, known, chosen, evidence);
-      if (cell.index !== index) this.labelled = '';
       cell.place(index, columnLeft(sizes, index, origin), index - origin + 1);
       index += 1;
       if (cell.shows(marks, lane)) continue;
-      this.labelled = '';
       const term = termOf(lane);
       cell.setClasses(classesOf(marks, lane > 0 ? termClasses(term) : ''));
       cell.write(lane > 0 ? String(term) : '');
@@ -109,14 +107,18 @@ export class RowView {
     const [first] = cells;
     if (!first) return;
     this.line.order();
-    const labelled = [version, cells.length, server.up, known?.match, known?.next, values, Math.min(last, first.index + cells.length)].join();
-    if (labelled === this.labelled) return;
+    const labelled = [version, server.up, values].join();
+    const stale = labelled === this.labelled ? cells.filter((cell) => !cell.labelled) : cells;
     this.labelled = labelled;
-    const entries = new Map(entriesOf(first.index, cells.length).map((entry) => [entry.index, entry]));
-    for (const cell of cells) {
+    const from = stale[0]?.index ?? 0;
+    const entries = new Map((from ? entriesOf(from, first.index + cells.length - from) : []).map((entry) => [entry.index, entry]));
+    for (const cell of stale) {
       const entry = entries.get(cell.index);
       cell.say(cellLabel(cell.marks, cell.index, entry, server.up, known));
       cell.showValue(values ? entryLabel(entry) : '');
+      cell.labelled = true;
+    }
+    for (const cell of cells) {
       // Columns beyond the longest log only fill the panel. The row's label has nextIndex.
       const hidden = cell.index > Math.max(last, 1) ? 'true' : null;
       if (cell.root.ariaHidden !== hidden) cell.root.ariaHidden = hidden;

@@ -1,6 +1,4 @@
-import { html, nothing, type TemplateResult } from 'lit';
-import { guard } from 'lit/directives/guard.js';
-import { spokenVersion } from '../../i18n/registry';
+import { nothing, type TemplateResult } from 'lit';
 import type { Session } from '../../engine/session';
 import type { Lazy } from '../../ui/lazy';
 import type { LazyRegistry } from '../../ui/lazy-registry';
@@ -33,19 +31,17 @@ export class TimelineSection {
   /** The time line, once something was lived: until then there is nothing to go to. */
   line(): TemplateResult | typeof nothing {
     const { view } = this;
-    const { ui } = this;
     const past = view && view.livedUs > 0 ? this.parts.unasked(this.past) : undefined;
     if (!view || !past) return nothing;
     this.timeLine ??= new past.TimeLine(this.ui);
-    const { timeLine } = this;
-    return html`${guard([spokenVersion(), view, ui.choice], () => timeLine.render(view))}`;
+    return this.timeLine.render(view);
   }
 
   branches(): TemplateResult | typeof nothing {
     const { view, ui } = this;
     // The time line comes first.
     if (!view || !this.timeLine || view.branches.length < 2) return nothing;
-    return html`${guard([spokenVersion(), view], () => this.past.part?.branchesSheet(view, ui) ?? nothing)}`;
+    return this.past.part?.branchesSheet(view, ui) ?? nothing;
   }
 
   /** After rendering. */
