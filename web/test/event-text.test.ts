@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { sentence } from '../src/i18n/event-text';
+import type { Scenario } from '../src/engine/types';
+import { doneText, sentence } from '../src/i18n/event-text';
 import { DECIDED, REFUSED_FOR } from './samples';
 import { entryText, membersText, sectionText, serverLabel, serverNames, speedText, timeText, WORDS } from '../src/i18n/format';
 
@@ -157,8 +158,8 @@ test('what the world does is told too, and unknown kinds are named', () => {
   assert.equal(told({ kind: 'lost', from: 1, to: 2, why: 'receiver_down' }), 'A message from S1 to S2 is lost: its receiver is down.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'partition', groups: [[1, 2], [3]] } }), 'The network splits: S1 and S2 | S3.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'transfer', server: 1, to: 3 } }), 'You ask S1 to transfer leadership to S3.');
-  assert.equal(told({ kind: 'input_applied', input: { kind: 'set_members', voters: [3, 1], learners: [2] } }), 'You ask the leader to change the members: S1 and S3 to vote, S2 to learn.');
-  assert.equal(told({ kind: 'input_applied', input: { kind: 'set_members', voters: [1], server: 4 } }), 'You ask S4 to change the members: S1 to vote.');
+  assert.equal(told({ kind: 'input_applied', input: { kind: 'set_members', voters: [3, 1], learners: [2] } }), 'The leader is asked to change the members: S1 and S3 to vote, S2 to learn.');
+  assert.equal(told({ kind: 'input_applied', input: { kind: 'set_members', voters: [1], server: 4 } }), 'S4 is asked to change the members: S1 to vote.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'leave_joint' } }), 'You ask the leader to leave joint consensus.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'compact', server: 2 } }), 'You let S2 take a snapshot.');
   assert.equal(told({ kind: 'input_applied', input: { kind: 'read', key: 'colour' } }), 'You ask the cluster for “colour”.');
@@ -214,4 +215,10 @@ test('in joint consensus the two majorities are told', () => {
 
 test('roles have a letter each', () => {
   assert.equal(new Set(Object.values(WORDS.roleLetters)).size, 4);
+});
+
+test('the inputs of built-in scenes are not put down to the reader', () => {
+  const inputs = readdirSync('../scenarios').flatMap((name) => (JSON.parse(readFileSync(`../scenarios/${name}`, 'utf8')) as Scenario).inputs ?? []);
+  assert.ok(inputs.length > 50);
+  for (const { input } of inputs) assert.doesNotMatch(doneText(input), /\bYou\b/);
 });

@@ -58,7 +58,7 @@ test('moments and marks are put into words', () => {
   assert.match(momentText(marks, 500_000, 1_000_000), /^500\.0 ms of 1\s000\.0 ms simulated; S2 was the last to be elected, in term 1$/);
   assert.match(momentText(marks, 1_000, 1_000_000), /^1\.0 ms of 1\s000\.0 ms simulated$/);
   assert.equal(markText(marks[1] as Mark), '900.0 ms: S3 is elected in term 4');
-  assert.equal(markText(at('input', 5_000, { input: { kind: 'crash', server: 4 } })), '5.0 ms: You crash S4.');
+  assert.equal(markText(at('input', 5_000, { input: { kind: 'crash', server: 4 } })), '5.0 ms: S4 is made to crash.');
 });
 
 test('the reasons follow the main line, each with what else it needed', () => {

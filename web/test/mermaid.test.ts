@@ -43,7 +43,7 @@ test('values cannot act as directives, formulas, styles or entities', () => {
     ['&lt; ﬂ°lt¶ß', '#38;lt#59; #64258;°lt#182;ß'],
     ['```\u2028', '#96;#96;#96;#8232;'],
   ]) {
-    assert.deepEqual(rowsOf({ kind: 'input_applied', time_us: 0, input: { kind: 'propose', value } }), [`Note over S1,S3: You propose “${written}” to the cluster. (0 ms)`]);
+    assert.deepEqual(rowsOf({ kind: 'input_applied', time_us: 0, input: { kind: 'propose', value } }), [`Note over S1,S3: “${written}” is proposed to the cluster. (0 ms)`]);
   }
 });
 

@@ -20,7 +20,7 @@ test('two branches stand side by side, each under its name with the first event 
   await pair(playground);
   await expect(head(playground, 0)).toContainText('branch 1');
   await expect(head(playground, 1)).toContainText('run');
-  await expect(first(playground, 0)).toContainText('You crash S1.');
+  await expect(first(playground, 0)).toContainText('S1 is made to crash.');
   await expect(first(playground, 0)).toContainText('First difference:');
   await expect(first(playground, 1)).toContainText('Not done here. Instead:');
   await expect(playground.notice).toContainText('Your actions apply to “branch 1”; “run” stays in sync.');
@@ -72,7 +72,7 @@ test('they change places, what is done on the left begins a third, and another r
   await expect.poll(() => present(playground)).toBe(0);
   await expect(head(playground, 0)).toContainText('run');
   await expect(head(playground, 1)).toContainText('branch 1');
-  await expect(first(playground, 1)).toContainText('You crash S1.');
+  await expect(first(playground, 1)).toContainText('S1 is made to crash.');
   await playground.call((element) => {
     element.seek(1_200);
     element.crash(2);
@@ -129,6 +129,6 @@ test.describe('on a phone', () => {
     const [one, other] = [await playground.stage.boundingBox(), await twin(playground).boundingBox()];
     expect(other?.y).toBeGreaterThan((one?.y ?? 0) + (one?.height ?? 0));
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);
-    await expect(first(playground, 0)).toContainText('You crash S1.');
+    await expect(first(playground, 0)).toContainText('S1 is made to crash.');
   });
 });

@@ -37,7 +37,7 @@ test('two branches are told apart: the first event that differs, and what is not
   await compared(playground).getByRole('button', { name: 'Compare', exact: true }).click();
   await expect(compared(playground)).toContainText(/The branches diverge at 1\s000\.0 ms/);
   const [run, branch] = [compared(playground).locator('[data-first="0"]'), compared(playground).locator('[data-first="1"]')];
-  await expect(branch).toContainText('You crash S1.');
+  await expect(branch).toContainText('S1 is made to crash.');
   await expect(run).not.toContainText('crash');
   await expect(compared(playground).locator('.differs li', { hasText: /^S1: runs in one only/ })).toBeVisible();
   await expect(compared(playground)).toContainText(/At 1\s600\.0 ms, the latest moment that both have reached/);

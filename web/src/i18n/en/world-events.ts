@@ -79,10 +79,10 @@ export const HAPPENINGS = spoken('happenings', {
   violated: (r: Fields) => `${PROPERTIES.list[r['property'] as Property]?.[0] ?? String(r['property'])} is violated.`,
 });
 
-/** What somebody did to the run. */
+/** The inputs of a run. Those that built-in scenes make do not say "You", because the reader may only be watching. */
 export const INPUTS = spoken('inputs', {
-  crash: (input: InputOf<'crash'>) => `You ${input.kind} S${input.server}.`,
-  restart: (input: InputOf<'restart'>) => `You ${input.kind} S${input.server}.`,
+  crash: (input: InputOf<'crash'>) => `S${input.server} is made to crash.`,
+  restart: (input: InputOf<'restart'>) => `S${input.server} is restarted.`,
   pause: (input: InputOf<'pause'>) => `You pause S${input.server}: its events are queued.`,
   resume: (input: InputOf<'resume'>) => `You resume S${input.server}: it handles its queued events.`,
   slow: (input: InputOf<'slow'>) => input.step_us > 0 ? `You slow S${input.server} down: it needs ${milliseconds(input.step_us)} per event.` : `You let S${input.server} work at its normal speed.`,
@@ -98,21 +98,19 @@ export const INPUTS = spoken('inputs', {
       return `You edit S${input.server}'s disk: ${changes.filter(Boolean).join(', ')}.`;
   },
   set_clock: (input: InputOf<'set_clock'>) => `You set S${input.server}'s clock: it runs at ${input.rate_ppm / 10_000} % of true time${input.ahead_us ? `, and is advanced by ${milliseconds(input.ahead_us)}` : ''}.`,
-  time_out: (input: InputOf<'time_out'>) => `You let S${input.server} time out.`,
+  time_out: (input: InputOf<'time_out'>) => `S${input.server} is made to time out.`,
   heartbeat: (input: InputOf<'heartbeat'>) => `You let S${input.server} send its heartbeats.`,
   compact: (input: InputOf<'compact'>) => `You let S${input.server} take a snapshot.`,
   new_server: () => 'You start a new server.',
-  set_members: (input: InputOf<'set_members'>) => `You ask ${input.server ? s(input.server) : 'the leader'} to change the members: ${serverNames(input.voters)} to vote${input.learners?.length ? `, ${serverNames(input.learners)} to learn` : ''}.`,
+  set_members: (input: InputOf<'set_members'>) => `${input.server ? s(input.server) : 'The leader'} is asked to change the members: ${serverNames(input.voters)} to vote${input.learners?.length ? `, ${serverNames(input.learners)} to learn` : ''}.`,
   leave_joint: (input: InputOf<'leave_joint'>) => `You ask ${input.server ? s(input.server) : 'the leader'} to leave joint consensus.`,
   read: (input: InputOf<'read'>) => `You ask ${input.server ? s(input.server) : 'the cluster'} for ${quoted(input.key ?? 'x')}.`,
   transfer: (input: InputOf<'transfer'>) => `You ask S${input.server} to transfer leadership to S${input.to}.`,
-  propose: (input: InputOf<'propose'>) => input.server
-        ? `You propose ${quoted(input.value)} to S${input.server}.`
-        : `You propose ${quoted(input.value)} to the cluster.`,
+  propose: (input: InputOf<'propose'>) => `${quoted(input.value)} is proposed to ${input.server ? s(input.server) : 'the cluster'}.`,
   cut: (input: InputOf<'cut'>) => `You cut the link from S${input.from} to S${input.to}.`,
   uncut: (input: InputOf<'uncut'>) => `You repair the link from S${input.from} to S${input.to}.`,
   partition: (input: InputOf<'partition'>) => `The network splits: ${input.groups.map((group) => serverNames(group)).join(' | ')}${input.groups.length === 1 ? ' cannot reach the rest' : ''}.`,
-  heal: () => 'You remove all walls and repair all links.',
+  heal: () => 'The network heals: all walls are removed and all links repaired.',
   flap: (input: InputOf<'flap'>) => `You make the link from S${input.from} to S${input.to} flap.`,
   hold: (input: InputOf<'hold'>) => `You ${input.kind} message ${input.message}.`,
   release: (input: InputOf<'release'>) => `You ${input.kind} message ${input.message}.`,
@@ -124,7 +122,7 @@ export const INPUTS = spoken('inputs', {
   release_all: () => 'You release all held messages.',
   set_link: (input: InputOf<'set_link'>) => `You change the link from S${input.from} to S${input.to}.`,
   move: (input: InputOf<'move'>) => `You move S${input.server}.`,
-  wall: (input: InputOf<'wall'>) => `You draw or move wall ${input.wall}.`,
+  wall: (input: InputOf<'wall'>) => `Wall ${input.wall} is placed: it cuts the links that cross it.`,
   set_wall: (input: InputOf<'set_wall'>) => {
       const share = (input.loss_ppm ?? 1_000_000) / 10_000;
       return `You set wall ${input.wall}: it stops ${share === 100 ? 'every message' : `${share} % of the messages`}${(input.stops ?? 'both') === 'both' ? '' : ' that come from one side'}.`;

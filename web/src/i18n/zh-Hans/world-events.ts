@@ -71,8 +71,8 @@ const leader = (server: number | undefined): string => (server ? ` ${s(server)} 
 const direction = ({ from, to }: { from: number; to: number }): string => `从 S${from} 到 S${to} `;
 
 export const inputs: Catalogue['inputs'] = {
-  crash: ({ server }) => `你让 S${server} 崩溃。`,
-  restart: ({ server }) => `你重启 S${server}。`,
+  crash: ({ server }) => `S${server} 被强制崩溃。`,
+  restart: ({ server }) => `S${server} 被重启。`,
   pause: ({ server }) => `你暂停 S${server}：发给它的一切都要等待。`,
   resume: ({ server }) => `你让 S${server} 继续；等待中的内容现在得到处理。`,
   slow: ({ server, step_us }) => (step_us > 0 ? `你让 S${server} 变慢：每件事要用 ${ms(step_us)}。` : `你让 S${server} 以正常速度工作。`),
@@ -87,19 +87,19 @@ export const inputs: Catalogue['inputs'] = {
     return `你手动改写 S${server} 的磁盘：${changes.filter(Boolean).join('，')}。`;
   },
   set_clock: ({ server, rate_ppm, ahead_us }) => `你设定 S${server} 的时钟：以真实时间的 ${rate_ppm / 10_000}% 运行${ahead_us ? `，并拨快 ${ms(ahead_us)}` : ''}。`,
-  time_out: ({ server }) => `你让 S${server} 超时。`,
+  time_out: ({ server }) => `S${server} 被强制超时。`,
   heartbeat: ({ server }) => `你让 S${server} 发送心跳。`,
   compact: ({ server }) => `你让 S${server} 创建快照。`,
   new_server: () => '你启动一台新服务器。',
-  set_members: ({ server, voters, learners }) => `你请${leader(server)}变更成员：投票成员为 ${servers(voters)}${learners?.length ? `，学习者为 ${servers(learners)}` : ''}。`,
+  set_members: ({ server, voters, learners }) => `请求${leader(server)}变更成员：投票成员为 ${servers(voters)}${learners?.length ? `，学习者为 ${servers(learners)}` : ''}。`,
   leave_joint: ({ server }) => `你请${leader(server)}退出联合共识。`,
   read: ({ server, key }) => `你向${server ? ` ${s(server)} ` : '集群'}读取${quoted(key ?? 'x')}。`,
   transfer: ({ server, to }) => `你请 S${server} 把领导权移交给 S${to}。`,
-  propose: ({ server, value }) => `你向${server ? ` ${s(server)} ` : '集群'}提议${quoted(value)}。`,
+  propose: ({ server, value }) => `向${server ? ` ${s(server)} ` : '集群'}提议${quoted(value)}。`,
   cut: (link) => `你切断${direction(link)}的链路。`,
   uncut: (link) => `你修复${direction(link)}的链路。`,
   partition: ({ groups }) => `网络分区：${groups.map((group) => servers(group)).join(' | ')}${groups.length === 1 ? ' 与其余服务器断开' : ''}。`,
-  heal: () => '你移除所有的墙，并修复所有的链路。',
+  heal: () => '网络恢复：所有的墙被移除，所有的链路被修复。',
   flap: (link) => `你让${direction(link)}的链路反复断开又恢复。`,
   hold: ({ message }) => `你扣住消息 ${message}。`,
   release: ({ message }) => `你放行消息 ${message}。`,
@@ -111,7 +111,7 @@ export const inputs: Catalogue['inputs'] = {
   release_all: () => '你放行所有被扣住的消息。',
   set_link: (link) => `你改变${direction(link)}的链路。`,
   move: ({ server }) => `你移动 S${server}。`,
-  wall: ({ wall }) => `你画出或移动墙 ${wall}。`,
+  wall: ({ wall }) => `墙 ${wall} 已放置：它切断穿过它的链路。`,
   set_wall: ({ wall, loss_ppm = 1_000_000, stops = 'both' }) => {
     const what = stops === 'both' ? '消息' : '来自一侧的消息';
     return `你设定墙 ${wall}：它挡住${loss_ppm === 1_000_000 ? `所有${what}` : `${spaced(`${loss_ppm / 10_000}%`)} 的${what}`}。`;
