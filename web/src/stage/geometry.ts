@@ -40,6 +40,8 @@ const RADIUS_MIN = 13;
 /** Where that would hide the neighbours. */
 const CROWDED_RADIUS_MIN = 8;
 const RADIUS_MAX = 150;
+const ROOMY_RADIUS_MIN = 24;
+const LOG_GAP = 46;
 /** Servers first stand on an ellipse of this half-axis, as a share of the stage. */
 const RING = 0.34;
 
@@ -55,11 +57,13 @@ export function layoutFor(width: number, height: number, servers: number): Layou
   const wanted = Math.max(Math.sqrt(width * floor) * 0.054, Math.min(34, floor * 0.105));
   // At the ends of the longer axis neighbours stand closest.
   const closest = ((2 * Math.PI) / Math.max(servers, 3)) * Math.min(a, b);
-  const radius = clamp(Math.min(wanted, closest * 0.31), clamp(closest / 2, CROWDED_RADIUS_MIN, RADIUS_MIN), RADIUS_MAX);
-  const roomy = radius >= 24;
+  // A log fits between two discs, as long as the discs keep their words.
+  const withLog = Math.max(ROOMY_RADIUS_MIN, (closest - LOG_GAP) / 2);
+  const radius = clamp(Math.min(wanted, closest * 0.31, withLog), clamp(closest / 2, CROWDED_RADIUS_MIN, RADIUS_MIN), RADIUS_MAX);
+  const roomy = radius >= ROOMY_RADIUS_MIN;
   const unit = Math.max(1, radius / 38);
   const slot = Math.round((radius < 30 ? 18 : 20) * unit);
-  const fit = Math.floor((Math.min(spacing * 0.8, width * 0.34) - 8) / slot);
+  const fit = Math.floor((Math.min(spacing * 0.85, width * 0.34) - 8) / slot);
   return {
     width,
     height,

@@ -39,6 +39,8 @@ export interface Marks {
 
 const TURN = Math.PI * 2;
 const NAMED_RADIUS_MIN = 12;
+/** The room for a role's word, in radii. A longer word is condensed. */
+const ROLE_WIDTH = 1.62;
 /** A learner's disc, beside a voter's. */
 const LEARNER_SIZE = 0.84;
 /** With more servers than this, only cut ways and those of the chosen servers are drawn. */
@@ -250,7 +252,7 @@ function paintCrown(ctx: CanvasRenderingContext2D, x: number, base: number, half
   ctx.fill();
 }
 
-/** Writes name, role and term in the current fill colour. Returns the role's word if it does not fit into the disc. */
+/** Writes name, role and term in the current fill colour. Returns the role's word if the pause sign takes its place. */
 function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number, layout: Layout, colours: Colours, marks: Marks): string {
   const { x, y } = server;
   const share = r / layout.radius;
@@ -272,9 +274,11 @@ function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number,
   ctx.font = `400 ${termSize}px ${FONT}`;
   if (server.up) ctx.fillText(`${marks.termWord} ${server.term}`, x, y + r * 0.47);
   const role = server.up ? marks.roles[server.role] : marks.crashedWord;
-  if (server.paused) paintPause(ctx, x, y + r * 0.04, r * 0.15);
-  if (server.paused || textWidth(ctx, role, termSize) > r * 1.86) return role;
-  ctx.fillText(role, x, y + r * 0.04);
+  if (server.paused) {
+    paintPause(ctx, x, y + r * 0.04, r * 0.15);
+    return role;
+  }
+  ctx.fillText(role, x, y + r * 0.04, r * ROLE_WIDTH);
   return '';
 }
 

@@ -37,7 +37,8 @@ export const NOTHING_MARKED = (): Marks => ({
   timeoutNowWord: WORDS.timeoutNow,
   readWord: WORDS.legend.read,
   memberMarks: WORDS.marks,
-  roles: WORDS.roles,
+  // As in the log grid: "pre-candidate" is too long.
+  roles: { ...WORDS.roles, pre_candidate: WORDS.legend.preVote },
   ailing: WORDS,
 });
 

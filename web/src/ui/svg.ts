@@ -102,8 +102,8 @@ export function recording(measure: Measure): Recording {
     fillRect: (x, y, width, height) => put('path', { d: box(x, y, width, height), ...filled() }),
     strokeRect: (x, y, width, height) => put('path', { d: box(x, y, width, height), fill: 'none', ...stroked() }),
     fillText(text, x, y, most?: number) {
-      if (most !== undefined) refuse('a text of a greatest width');
-      words(text, x, y, filled());
+      const condensed = most !== undefined && measure(text, api.font) > most;
+      words(text, x, y, { ...filled(), ...(condensed ? { textLength: most, lengthAdjust: 'spacingAndGlyphs' } : {}) });
     },
     strokeText(text, x, y, most?: number) {
       if (most !== undefined) refuse('a text of a greatest width');

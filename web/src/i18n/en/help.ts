@@ -41,11 +41,11 @@ export const HELP = spoken('help', {
   paperName: 'In Search of an Understandable Consensus Algorithm',
   reading: [
     ['Fill', 'the colour and number of a server’s term'],
-    ['Outline', 'thin: follower (F); dotted square: pre-candidate (P); dashed square: candidate (C); thick with a crown: leader (L); hollow: crashed'],
+    ['Outline', 'thin: follower; dotted square with “pre-vote”: pre-candidate; dashed square: candidate; thick with a crown: leader; hollow: crashed'],
     ['Members', 'smaller, with a dashed outline: a learner, which receives the log but does not vote; pale: not a member'],
     ['Ring', 'the election timer, running out'],
     ['Dots', 'the votes of a candidate or pre-candidate, in the direction of each voter: white not given, grey in flight, dark counted'],
-    ['Disc', 'AppendEntries with its number of entries; small: a heartbeat'],
+    ['Disc', 'AppendEntries with its last value or its number of entries; small: a heartbeat'],
     ['Diamond', 'RequestVote with its term; small and dotted with ?: PreVote'],
     ['Stack', 'InstallSnapshot: a state that replaces the entries it covers'],
     ['Pill', 'TimeoutNow: the leader transfers leadership, and the receiver starts an election at once; read: ReadIndex, the index that a read must see'],

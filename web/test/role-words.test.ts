@@ -1,0 +1,39 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Role } from '../src/engine/types';
+import { layoutFor } from '../src/stage/geometry';
+import { paint, ringOf, stripTop } from '../src/stage/paint';
+import { Scene } from '../src/stage/scene';
+import { NOTHING_MARKED } from '../src/stage/stage';
+import { recording } from '../src/ui/svg';
+import { LIGHT } from '../src/ui/theme';
+import { frameOf } from './frames';
+
+/** About the widest of the system fonts. */
+const measure = (text: string, font: string): number => text.length * 0.56 * Number(/([\d.]+)px/.exec(font)?.[1]);
+
+/** The role's word as it is painted, and whether it lies within the server's outline. */
+function roleWord(role: Role, width: number, height: number): { word: string | undefined; inside: boolean } {
+  const layout = layoutFor(width, height, 5);
+  const scene = new Scene();
+  scene.build(frameOf({ servers: [{ x: 5_000, y: 5_000 }] }), layout, 0);
+  const server = Object.assign(scene.servers.at(0), { role, membership: 'voter' });
+  const picture = recording(measure);
+  paint(picture.ctx, scene, layout, LIGHT, NOTHING_MARKED());
+  const [, y, size, rest = '', word] = /<text x="[\d.]+" y="([\d.]+)" font-size="(\d+)"([^>]*)>([\w-]*(?:candidate|vote))</.exec(picture.svg(width, height, '')) ?? [];
+  const length = Number(/textLength="([\d.]+)"/.exec(rest)?.[1] ?? measure(word ?? '', `${size}px`));
+  return { word, inside: Math.abs(Number(y) - server.y) < layout.radius / 2 && length < layout.radius * 1.7 };
+}
+
+test('a role is written inside its server, on small stages too', () => {
+  assert.deepEqual(roleWord('candidate', 390, 300), { word: 'candidate', inside: true });
+  assert.deepEqual(roleWord('candidate', 1_920, 800), { word: 'candidate', inside: true });
+  assert.deepEqual(roleWord('pre_candidate', 390, 300), { word: 'pre-vote', inside: true });
+});
+
+test('with nine servers on a laptop, a log ends above the ring of the server below', () => {
+  const layout = layoutFor(858, 440, 9);
+  const yOf = (place: number): number => -Math.cos((place / 9) * 2 * Math.PI) * 0.34 * layout.floor;
+  assert.ok(layout.roomy && layout.slots > 0);
+  assert.ok(stripTop({ x: 0, y: yOf(2) }, layout) + layout.slot <= yOf(3) - ringOf(layout.radius, layout));
+});
