@@ -18,7 +18,7 @@ export function shorten(text: string, lengthMax: number): string {
 }
 
 /** The short label of an entry. Configurations have a symbol instead. */
-export const entryLabel = (entry: EntryState | undefined): string => (!entry || entry.configuration ? '' : shorten(entry.command ?? WORDS.entry.noOp, LABEL_LENGTH_MAX));
+export const entryLabel = (entry: EntryState | undefined): string => (!entry || entry.configuration ? '' : shorten(entry.command ?? WORDS.entry.noOpShort, LABEL_LENGTH_MAX));
 
 /** Adds the values of entries to a scene. Frames hold only numbers, so each value is read from the engine once and cached. */
 export class EntryValues {

@@ -27,7 +27,7 @@ const BROKEN: Readonly<Record<string, string>> = {
 /** 发现了什么：引擎用英文说明；这里说的是同样的事，以及同样的服务器、任期和索引。 */
 function found({ property, servers, indexes, terms }: Violation): string {
   const facts = [
-    servers.length > 0 ? listed(servers.map((id) => `S${id}`)) : '',
+    servers.length > 0 ? listed([...new Set(servers)].map((id) => `S${id}`)) : '',
     terms.length > 0 ? `任期 ${terms.join('、')}` : '',
     indexes.length > 0 ? `索引 ${indexes.join('、')}` : '',
   ].filter(Boolean);
