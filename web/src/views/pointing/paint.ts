@@ -9,6 +9,8 @@ import { type Colours, FONT } from '../../ui/theme';
 import { indexOf, pointsAt } from './points';
 
 const TURN = Math.PI * 2;
+/** A leader's ring is open for this share of a turn on either side of its crown. */
+const CROWN_GAP = 0.06;
 
 type Box = readonly [x: number, y: number, width: number, height: number];
 
@@ -75,7 +77,8 @@ function paintServer(brush: Brush, server: ServerItem, points: readonly Point[])
   for (const index of indexes.slice(elided.length)) paintEntry(brush, server, index - server.shownFirst);
   if (has('server')) {
     const radius = haloOf(layout);
-    ring(ctx, server.x, server.y, radius);
+    const gap = server.up && server.role === 'leader' ? CROWN_GAP : 0;
+    ring(ctx, server.x, server.y, radius, 1 - gap, gap);
     if (brush.picked) tick(brush, server.x + radius * 0.75, server.y - radius * 0.7, 11 * layout.unit);
     else {
       const side = server.x < radius + 20 * layout.unit ? -1 : 1;
@@ -143,9 +146,10 @@ function paintLabel({ ctx, layout, strips, colours }: Brush, server: ServerItem,
   ctx.restore();
 }
 
-function ring(ctx: CanvasRenderingContext2D, x: number, y: number, radius: number, share = 1): void {
+/** An arc between two shares of a turn, clockwise from the top. */
+function ring(ctx: CanvasRenderingContext2D, x: number, y: number, radius: number, to = 1, from = 0): void {
   ctx.beginPath();
-  ctx.arc(x, y, radius, -TURN / 4, TURN * (share - 0.25));
+  ctx.arc(x, y, radius, TURN * (from - 0.25), TURN * (to - 0.25));
   ctx.stroke();
 }
 
