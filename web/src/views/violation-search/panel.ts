@@ -308,6 +308,7 @@ export class ViolationSearchPanel implements TabView {
       if (scenario) ui.open(manner === 'whole' ? withRaftWhole(scenario, story.property) : scenario);
     });
     if (!begun || !live || !scenario) return;
+    ui.chooseNothing();
     leaveAddress(ui.ownsPage);
     // Nobody has done anything to it yet, so that it would not be kept when it is left.
     if (ui.ownsPage && manner !== 'whole') keep(() => localStorage, { bytes: story.bytes, time_us: 0, when: Date.now(), title: scenario.title ?? '', seed: scenario.seed ?? 0, servers: ui.serverCount });
