@@ -11,6 +11,8 @@ interface Sentence {
   readonly seconds: number;
   /** Whether it is whole and inside the window. */
   readonly readable: boolean;
+  /** Whether "Why?" stood beside it when it appeared, and when it left. */
+  readonly why: { readonly first: boolean; last: boolean };
 }
 
 /**
@@ -36,10 +38,13 @@ async function watch(playground: Playground, button: Locator): Promise<Sentence[
       if (ms % 2_000 === 0) await new Promise((done) => setTimeout(done));
       const caption = element.shadowRoot?.querySelector('.caption-text');
       const text = caption?.textContent.trim();
-      if (!caption || !text || text === seen.at(-1)?.text) continue;
+      const why = Boolean(element.shadowRoot?.querySelector('.caption-why'));
+      const last = seen.at(-1);
+      if (last && last.text === text) last.why.last = why;
+      if (!caption || !text || text === last?.text) continue;
       const { top, bottom, right } = caption.getBoundingClientRect();
       const whole = caption.scrollHeight <= caption.clientHeight + 4 && caption.scrollWidth <= caption.clientWidth;
-      seen.push({ text, seconds: ms / 1_000, readable: whole && caption.checkVisibility({ visibilityProperty: true }) && top >= 0 && bottom <= innerHeight && right <= innerWidth });
+      seen.push({ text, seconds: ms / 1_000, why: { first: why, last: why }, readable: whole && caption.checkVisibility({ visibilityProperty: true }) && top >= 0 && bottom <= innerHeight && right <= innerWidth });
     }
     window.requestAnimationFrame = request;
     waiting.forEach((callback) => request(callback));
@@ -66,10 +71,18 @@ for (const screen of SCREENS) {
           const at = seen.findIndex(({ text }) => text.includes(sentence));
           expect(seen[at]?.seconds, sentence).toBeLessThan(45);
           expect((seen[at + 1]?.seconds ?? 0) - (seen[at]?.seconds ?? 0), `time to read "${sentence}"`).toBeGreaterThan(5);
+          expect(seen[at]?.why.first, `"Why?" beside "${sentence}"`).toBe(true);
         }
         expect(seen.filter(({ readable }) => !readable)).toEqual([]);
+        expect(seen.filter(({ why }) => why.first && !why.last)).toEqual([]);
         for (const id of [1, 2, 3, 4, 5]) await expect(playground.server(id)).toBeInViewport({ ratio: 1 });
         expect((await playground.state()).servers.map(({ store }) => store)).toEqual(Array(5).fill({ x: '1', y: '2' }));
+
+        // The last sentence asks to crash the leader. That needs no scrolling.
+        await playground.server(1).click();
+        const crash = await playground.host.locator('.deck [data-action="crash"]').boundingBox();
+        const play = await playground.host.locator('.transport').boundingBox();
+        expect((crash?.y ?? Infinity) + (crash?.height ?? 0)).toBeLessThanOrEqual(play?.y ?? 0);
       });
     });
   }
@@ -115,9 +128,11 @@ test('without lessons, each of the six questions is answered on the stage after 
   await page.goto('raft-playground.html');
   await playground.ready();
   for (const [question, , answer] of QUESTIONS) {
-    const last = (await watch(playground, playground.host.getByRole('button', { name: question }))).at(-1);
+    const seen = await watch(playground, playground.host.getByRole('button', { name: question }));
+    const last = seen.at(-1);
     expect(last).toMatchObject({ text: expect.stringContaining(answer), readable: true });
     expect(last?.seconds).toBeGreaterThanOrEqual(20);
+    expect(seen.filter(({ why }) => why.first && !why.last), question).toEqual([]);
     await playground.host.getByRole('button', { name: 'More questions' }).click();
   }
 });

@@ -103,6 +103,6 @@ export class Story {
   private scrollToStep(): void {
     const list = this.ui.renderRoot.querySelector('.scene-steps');
     const current = list?.querySelector<HTMLElement>('[aria-current="step"]');
-    if (list) list.scrollTop = current?.offsetTop ?? 0;
+    if (list && current) list.scrollTop = current.offsetTop;
   }
 }

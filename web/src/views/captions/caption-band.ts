@@ -32,8 +32,10 @@ export class CaptionBand {
     this.showsReason = false;
     const generated = this.picker.pick(ui.scene, ui.playing ? ui.speed : 0, performance.now());
     const step = ui.narration?.();
-    const sameEvent = step?.text === generated.text || (generated.event && step?.us === generated.event.timeUs);
-    const caption = step ? { ...(sameEvent ? generated : {}), ...step } : generated;
+    // A step keeps its reason after its event is out of date, so that "Why?" does not vanish under the pointer.
+    const sameStep = step?.text === this.caption?.text && (this.caption?.event?.number ?? 0) <= simulation.eventCount;
+    const reason = step && (step.text === generated.text ? generated : (this.picker.at(ui.scene, step.us) ?? (sameStep ? this.caption : undefined)));
+    const caption = step ? { ...reason, ...step } : generated;
     if (this.caption && caption.text !== this.caption.text) this.announce(caption);
     this.caption = caption;
   }

@@ -45,6 +45,14 @@ export class CaptionPicker {
     return next;
   }
 
+  /** The caption for a story's step at that time, out of turn. It uses the events that `pick` has read. */
+  at(scene: Scene, timeUs: number): Caption | undefined {
+    const now = new Situation(this.simulation, scene, this.recent.list, this.allRulesOn);
+    // Scenes use `partition` only to arrange their figure. A story about the network draws a wall.
+    const events = now.events.filter((event) => event.timeUs === timeUs && event.fields['kind'] !== 'partition');
+    return blockingCaption(now) ?? events.flatMap((event) => eventCaption(event, now) ?? []).pop();
+  }
+
   private nextInTurn(now: Situation, nowMs: number): Caption | undefined {
     const { shown } = this;
     const fault = now.events.filter((event) => event.number > this.passed && isFault(event)).pop();
