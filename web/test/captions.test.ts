@@ -103,7 +103,7 @@ test('a candidate in a minority is said to be unable to win', () => {
 test('Figure 8 names the entry that a majority does not commit, and no guarantee is given without the rule', () => {
   assert.match(new Watched(sceneFile('figure-8')).play(3_500), /Entry 2 is on a majority, but is not committed/);
   const broken = new Watched(sceneFile('figure-8-without-rule')).play(3_500);
-  assert.match(broken, /Raft is broken.*$/);
+  assert.match(broken, /Raft is broken: Leader Completeness is violated\. S\d leads term \d without .*$/);
   assert.doesNotMatch(broken, /no longer be lost|never committed/);
 });
 
@@ -162,6 +162,14 @@ test('the event list folds what four followers do alike, and stresses the electi
   const groups = foldEchoes(events.filter(({ quiet }) => !quiet).reverse());
   const notable = groups.filter(([first]) => first.decisive || first.echo).map((group) => `${group.length} ${group[0].echo?.kind ?? group[0].text.slice(0, 10)}`);
   assert.deepEqual(notable, ['4 learn', '1 S4 commits', '4 copy', '1 S4 becomes', '4 vote']);
+});
+
+test('the refusals that an old leader gets for one reason are folded', () => {
+  const { simulation } = new Watched(sceneFile('cut-off-leader'));
+  simulation.pass(600_000);
+  const events = simulation.events(0, 1_000).map((record) => ({ ...sentence(record), ...weightOf(record), timeUs: record.time_us }));
+  const refusals = foldEchoes(events.reverse()).filter(([first]) => first.text.includes('refuses entries from S1: term 1 is older'));
+  assert.deepEqual(refusals.map((group) => group.length), [4]);
 });
 
 test('the notable events leave out most records, but none that the event list shows by default', () => {

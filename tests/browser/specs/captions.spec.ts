@@ -39,8 +39,21 @@ test('captions, logs and events name an election, a value and a partition, and t
   expect(await playground.stage.boundingBox()).toEqual(stage);
   await host.evaluate((element: RaftPlayground) => (element.lang = 'zh-Hans'));
   await expect(caption).toContainText('S4 成为新的领导者');
+  await expect(host.locator('.cell [data-value]').first()).toHaveAttribute('data-value', '空操作');
   await host.evaluate((element: RaftPlayground) => (element.captions = 'off'));
   await expect(host.locator('.caption')).toHaveCount(0);
+});
+
+test('a wall is one decisive event, however far it is dragged', async ({ playground }) => {
+  const { host } = playground;
+  await playground.elect();
+  await host.evaluate((element: RaftPlayground) => {
+    for (const y of [3_000, 3_100, 3_200]) element.wall({ ax: 500, ay: y, bx: 9_500, by: y }, 1);
+  });
+  const walls = host.locator('.events .decisive', { hasText: 'Wall 1 is placed' });
+  await expect(walls).toHaveCount(1);
+  await host.getByLabel('Show every message and timer').check();
+  await expect(walls).toHaveCount(3);
 });
 
 test('an embedded element has captions only on request, and keeps its size', async ({ page }) => {

@@ -5,11 +5,13 @@ import { because, type Fields, n } from '../../i18n/event-fields';
 
 export interface Weight {
   readonly decisive?: boolean;
+  /** Each movement of a dragged wall is an event. Of a row of events with the same number here, only the last is listed. */
+  readonly dragged?: number;
   /** Events with the same kind and key are echoes of each other. */
-  readonly echo?: { readonly kind: 'learn' | 'copy' | 'vote'; readonly key: string };
+  readonly echo?: { readonly kind: 'learn' | 'copy' | 'refuse' | 'vote'; readonly key: string };
 }
 
-const DECISIVE = new Set(['became_leader', 'entries_removed', 'commit_withheld', 'crashed', 'restarted', 'violated', 'partition', 'heal']);
+const DECISIVE = new Set(['became_leader', 'entries_removed', 'commit_withheld', 'crashed', 'restarted', 'violated', 'partition', 'heal', 'remove_wall']);
 
 export function weightOf(record: EventRecord): Weight {
   const event = (record.kind === 'input_applied' ? record['input'] : (record['event'] ?? record)) as Fields;
@@ -19,8 +21,12 @@ export function weightOf(record: EventRecord): Weight {
       return because(event).because === 'quorum_holds' ? { decisive: true } : { echo: { kind: 'learn', key: key('from', 'to') } };
     case 'append_accepted':
       return { echo: { kind: 'copy', key: key('leader', 'appended', 'match_index') } };
+    case 'append_refused':
+      return { echo: { kind: 'refuse', key: `${key('leader')} ${JSON.stringify(because(event))}` } };
     case 'vote_granted':
       return { echo: { kind: 'vote', key: key('candidate') } };
+    case 'wall':
+      return { decisive: true, dragged: n(event['wall']) };
     default:
       return { decisive: DECISIVE.has(String(event['kind'])) };
   }

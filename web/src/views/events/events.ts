@@ -129,8 +129,8 @@ export class EventsPanel {
     return this.from > 0 || this.hole;
   }
 
-  private wanted({ quiet, subject }: Told): boolean {
-    return (this.all || !quiet) && (this.subject === '' || this.subject === subject);
+  private wanted({ quiet, decisive, subject }: Told): boolean {
+    return (this.all || !quiet || decisive === true) && (this.subject === '' || this.subject === subject);
   }
 
   /** An earlier moment of the same branch: what comes after it has not happened yet. */
@@ -143,11 +143,13 @@ export class EventsPanel {
 
   render(chosen: ReadonlySet<number>, renderLines: (rows: readonly Row[]) => unknown): TemplateResult {
     const list: Told[] = [];
+    const onlyChosen = this.onlyChosen && chosen.size > 0;
     const shown = this.rushing && this.shown === SHOWN_FIRST ? SHOWN_RUSHING : this.shown;
     for (let i = this.told.length - 1; i >= 0 && list.length <= shown; i -= 1) {
       const told = this.told[i] as Told;
       if (!this.wanted(told)) continue;
-      if (this.onlyChosen && chosen.size > 0 && !told.servers.some((server) => chosen.has(server))) continue;
+      if (onlyChosen && !told.servers.some((server) => chosen.has(server))) continue;
+      if (!this.all && told.dragged && told.dragged === list.at(-1)?.dragged) continue;
       list.push(told);
     }
     const more = list.length > shown;
@@ -155,15 +157,15 @@ export class EventsPanel {
     return html`
       <div class="filters">
         <label><input type="checkbox" .checked=${this.all} @change=${(event: Event) => this.filter(() => (this.all = isChecked(event)))} />${EVENT_LIST.all}</label>
-        ${chosen.size > 0
-          ? html`<label><input type="checkbox" .checked=${this.onlyChosen} @change=${(event: Event) => this.filter(() => (this.onlyChosen = isChecked(event)))} />${EVENT_LIST.only(serverNames(chosen))}</label>`
-          : nothing}
         <select aria-label=${EVENT_LIST.subject} @change=${(event: Event) => this.filter(() => (this.subject = (event.target as HTMLSelectElement).value as Subject | ''))}>
           <option value="">${EVENT_LIST.anySubject}</option>
           ${SUBJECTS.map((subject) => html`<option value=${subject} ?selected=${subject === this.subject}>${EVENT_LIST.subjects[subject]}</option>`)}
         </select>
+        ${chosen.size > 0
+          ? html`<label><input type="checkbox" .checked=${this.onlyChosen} @change=${(event: Event) => this.filter(() => (this.onlyChosen = isChecked(event)))} />${EVENT_LIST.only(serverNames(chosen))}</label>`
+          : nothing}
       </div>
-      ${list.length === 0 ? html`<p class="quiet">${EVENT_LIST.noneSuch}</p>` : nothing}
+      ${list.length === 0 ? html`<p class="quiet">${onlyChosen || this.subject ? EVENT_LIST.noneSuch : EVENT_LIST.onlyRoutine}</p>` : nothing}
       <ol class="events" reversed>
         ${renderLines(this.rows(list))}
       </ol>
