@@ -103,7 +103,7 @@ test('a candidate in a minority is said to be unable to win', () => {
 test('Figure 8 names the entry that a majority does not commit, and no guarantee is given without the rule', () => {
   assert.match(new Watched(sceneFile('figure-8')).play(3_500), /Entry 2 is on a majority, but is not committed/);
   const broken = new Watched(sceneFile('figure-8-without-rule')).play(3_500);
-  assert.match(broken, /Raft is broken: Leader Completeness is violated\. S\d leads term \d without .*$/);
+  assert.match(broken, /Raft is broken: Leader Completeness is violated.*$/);
   assert.doesNotMatch(broken, /no longer be lost|never committed/);
 });
 

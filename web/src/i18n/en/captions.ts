@@ -110,5 +110,5 @@ export const CAPTIONS = spoken('captions', {
     detail: 'No new leader and no new value can get a majority.',
     why: 'Any two majorities share a server, so they cannot decide different things.',
   },
-  violated: (property: string) => `Raft is broken: ${property} is violated.`,
+  violated: { text: (property: string) => `Raft is broken: ${property} is violated.`, detail: 'Time has stopped at the event that broke it.' },
 });

@@ -109,5 +109,5 @@ export const captions: Catalogue['captions'] = {
     detail: '选不出新的领导者，也无法提交新的值。',
     why: '任意两个多数派必有交集，所以不会作出互相矛盾的决定。',
   },
-  violated: (property) => `Raft 出错了：“${property}”被破坏。`,
+  violated: { text: (property) => `Raft 出错了：“${property}”被破坏。`, detail: '时间停在了破坏它的那个事件上。' },
 };

@@ -2,7 +2,6 @@
 
 import { propertyName } from '../../engine/properties';
 import { CAPTIONS } from '../../i18n/en/captions';
-import { PROPERTIES } from '../../i18n/en/properties';
 import { because, type EntryId, type Fields, n, rounded, tally } from '../../i18n/event-fields';
 import { serverNames, WORDS } from '../../i18n/format';
 import { shorten } from '../../stage/entry-values';
@@ -29,7 +28,7 @@ const guarantee = (now: Situation, text: string): string => (now.sound ? text : 
 /** A state that matters more than any event: a violation, or the lack of a majority. */
 export function blockingCaption(now: Situation): Caption | undefined {
   const violation = now.simulation.look().violated && now.simulation.standing().violation;
-  if (violation) return { text: CAPTIONS.violated(propertyName(violation.property)), detail: PROPERTIES.found(violation) };
+  if (violation) return { ...CAPTIONS.violated, text: CAPTIONS.violated.text(propertyName(violation.property)) };
   const { voters, old } = now.simulation.connectedVoters() ?? { voters: { have: 0, needed: 1 } };
   if (voters.have >= voters.needed && (!old || old.have >= old.needed)) return undefined;
   const words = CAPTIONS.noMajority;
