@@ -42,6 +42,15 @@ test.describe('on a phone', () => {
       await page.waitForTimeout(300);
       expect(await shifted()).toBeLessThan(0.01);
     });
+
+    test('the first screen needs one script besides those that the page preloads', async ({ page }) => {
+      const response = page.waitForResponse(/first-screen-\w+\.js$/);
+      await page.goto('./');
+      const imported = [...(await (await response).text()).matchAll(/(?:from|import)"\.\/([^"]+)"/g)].map(([, name]) => name);
+      const preloaded = await page.locator('link[rel="modulepreload"]').evaluateAll((links) => links.map((link) => link.getAttribute('href')));
+      expect(imported).not.toEqual([]);
+      expect(preloaded).toEqual(expect.arrayContaining(imported));
+    });
   });
 
   test('a frame with little room has its own look from the beginning', async ({ page }) => {

@@ -57,7 +57,6 @@ export const WORDS = spoken('page', {
     snapshot: 'snapshot',
     read: 'read',
     blocked: 'blocked',
-    lost: 'lost',
   },
   roleLetters: { follower: 'F', pre_candidate: 'P', candidate: 'C', leader: 'L' },
   roles: { follower: 'follower', pre_candidate: 'pre-candidate', candidate: 'candidate', leader: 'leader' },

@@ -51,7 +51,6 @@ export const page: Catalogue['page'] = {
     snapshot: '快照',
     read: '读取',
     blocked: '被阻断',
-    lost: '丢失',
   },
   roleLetters: { follower: 'F', pre_candidate: 'P', candidate: 'C', leader: 'L' },
   roles: { follower: '跟随者', pre_candidate: '预候选人', candidate: '候选人', leader: '领导者' },

@@ -6,7 +6,6 @@ import { loadErrorText } from '../../engine/load-error';
 import { SPEED } from '../../engine/player';
 import { Refusal } from '../../engine/refusal';
 import type { Scenario } from '../../engine/types';
-import { FIRST_SCREEN } from '../../i18n/en/first-screen';
 import { SCENE_CONTROLS } from '../../i18n/en/scene-controls';
 import { type SceneName, STORIES } from '../../i18n/en/stories';
 import { WORDS } from '../../i18n/format';
@@ -79,7 +78,7 @@ export class SceneLibrary {
       const { title = '' } = scene.scenario;
       return html`<button type="button" data-scene=${scene.name} aria-current=${title === ui.sceneTitle ? 'true' : 'false'} @click=${closing(() => this.openScene(scene))}>${WORDS.scenes.title(title)}</button>`;
     };
-    const isBasic = ({ name }: BuiltInScene): boolean => name === 'introduction' || name in FIRST_SCREEN.questions;
+    const isBasic = ({ name }: BuiltInScene): boolean => !name.startsWith('figure-') && name !== 'single-server-change';
     const scenes = html`<p class="quiet">${SCENE_CONTROLS.pick}</p>
       ${this.scenes.filter(isBasic).map(line)}
       <p class="quiet">${SCENE_CONTROLS.paper}</p>

@@ -9,6 +9,9 @@ import { Lazy } from '../../ui/lazy';
 import type { LazyRegistry } from '../../ui/lazy-registry';
 import type { Places } from '../../ui/places';
 import { hang } from '../../ui/popover';
+// The first screen shares these two with other lazy parts. In files of their own, they would delay it by a round trip.
+import '../../ui/adopt-styles';
+import './focus-play';
 import type { FirstScreen } from './first-screen';
 import type { SceneLibrary } from './scene-library';
 
