@@ -168,3 +168,14 @@ test('what is typed before the box is there is searched for, and done to nothing
   await page.keyboard.press('/');
   await expect(playground.host.getByRole('combobox', { name: 'Search' }), 'it opens empty').toHaveValue('');
 });
+
+test('Enter runs the result of what was typed, even before the next frame', async ({ page, playground }) => {
+  await page.keyboard.press('Control+k');
+  await expect(page.locator('dialog.search input')).toBeFocused();
+  await playground.settled();
+  await page.evaluate(() => void (window.requestAnimationFrame = (): number => -1));
+  await page.keyboard.insertText('next election');
+  await page.keyboard.press('Enter');
+  await expect.poll(async () => (await playground.state()).servers.some(({ role }) => role === 'leader')).toBe(true);
+  expect(await playground.call((element) => element.playing)).toBe(false);
+});

@@ -132,7 +132,8 @@ export class Search {
   /** The list follows what is selected. */
   private move(to: number): void {
     this.at = Math.max(0, to);
-    this.ui.invalidate();
+    // The next key may come before the next frame, and must act on the new list.
+    this.ui.element.requestUpdate();
     requestAnimationFrame(() => this.ui.renderRoot.querySelector(`#found-${this.at}`)?.scrollIntoView({ block: 'nearest' }));
   }
 
