@@ -4,6 +4,7 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { Page } from '@playwright/test';
+import { atRest } from '../at-rest';
 import { expect, openHostPage, Playground, type RaftPlayground, test } from '../page';
 import { withTabs } from '../tabs';
 
@@ -49,23 +50,20 @@ test('out of sight time rests, and goes on when somebody looks again', async ({ 
   const playground = new Playground(page);
   await expect.poll(() => playground.time()).toBeGreaterThan(20);
   await page.evaluate(() => scrollTo(0, 3_000));
-  await page.waitForTimeout(150);
-  const rested = await playground.time();
-  await page.waitForTimeout(400);
-  expect(await playground.time()).toBe(rested);
+  const rested = await atRest(() => playground.time());
   expect(await playground.call((element) => element.playing)).toBe(true);
   await page.evaluate(() => scrollTo(0, 0));
   await expect.poll(() => playground.time()).toBeGreaterThan(rested);
 });
 
-/** How long scripts of a page's process ran within a second, in milliseconds. */
-async function scriptTime(page: Page): Promise<number> {
+/** A hidden tab's timers fire once a second. Twice that long without any script shows that none of them repeats. */
+const HIDDEN_QUIET_MS = 2_000;
+
+/** Returns a function that reads how long the page's scripts have run in total. */
+async function scriptClock(page: Page): Promise<() => Promise<number>> {
   const session = await page.context().newCDPSession(page);
   await session.send('Performance.enable');
-  const ran = async (): Promise<number> => ((await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ScriptDuration')?.value ?? NaN) * 1_000;
-  const before = await ran();
-  await new Promise((done) => setTimeout(done, 1_000));
-  return (await ran()) - before;
+  return async () => (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'ScriptDuration')?.value ?? NaN;
 }
 
 for (const [name, path] of [
@@ -86,12 +84,14 @@ for (const [name, path] of [
         it.play();
       });
       await expect.poll(time).toBeGreaterThan(1);
-      expect(await scriptTime(page), 'seen').toBeGreaterThan(2);
+      const scriptTime = await scriptClock(page);
+      await expect.poll(scriptTime, 'scripts run while it is seen').toBeGreaterThan(await scriptTime());
       const other = await context.newPage();
       await other.bringToFront();
       await expect.poll(isHidden).toBe(true);
       const rested = await time();
-      expect(await scriptTime(page), 'hidden').toBeLessThan(0.5);
+      // A pending announcement for screen readers may still be made.
+      await atRest(scriptTime, HIDDEN_QUIET_MS);
       expect(await time()).toBe(rested);
       expect(await element.evaluate((it: RaftPlayground) => it.playing), 'it rests, but is not paused').toBe(true);
       const back = Date.now();
