@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { STAGE_EXTENT } from '../src/engine/frame-layout';
-import { distanceToLine, layoutFor, type Line, partingWall, type Point, standable, toPixelX, toPixelY, toStage } from '../src/stage/geometry';
+import { crownOf, distanceToLine, layoutFor, type Line, partingWall, type Point, standable, toPixelX, toPixelY, toStage } from '../src/stage/geometry';
 import { RING } from './frames';
 
 const SIZES = [[390, 400], [860, 660], [1290, 940], [3270, 1970]] as const;
@@ -36,6 +36,16 @@ test('discs of up to twelve servers in their first places do not touch', () => {
         for (const b of places.slice(i + 1)) assert.ok(Math.hypot(a.x - b.x, a.y - b.y) > 2 * layout.radius, `${servers} on ${width}`);
       }
     }
+  }
+});
+
+test('the top edge does not cut the crown of the uppermost server, also on a low stage', () => {
+  // The first two sizes are those of compared runs on a phone.
+  for (const [width, height] of [[390, 270], [390, 295], ...SIZES]) {
+    const layout = layoutFor(width, height, 5);
+    const crown = crownOf(layout);
+    assert.ok(crown.base + crown.height <= toPixelY(layout, 5000 - 3400), `${width}x${height}`);
+    assert.ok(crown.base >= layout.radius, `${width}x${height}: above the disc`);
   }
 });
 

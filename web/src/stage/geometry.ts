@@ -78,6 +78,20 @@ export function layoutFor(width: number, height: number, servers: number): Layou
   };
 }
 
+/** A leader's crown: how far its base is above the disc's centre, half its width, and its height. */
+export interface Crown {
+  readonly base: number;
+  readonly half: number;
+  readonly height: number;
+}
+
+/** On a low stage the crown moves down towards the disc, so that the top edge does not cut it. */
+export function crownOf({ radius, floor }: Layout): Crown {
+  const half = Math.max(9, radius * 0.34);
+  const height = half * 1.05;
+  return { base: clamp(floor * (0.5 - RING) - height - 2, radius, radius + Math.max(5, radius * 0.16)), half, height };
+}
+
 export const toPixelX = (layout: Layout, x: number): number => (x / STAGE_EXTENT) * layout.width;
 export const toPixelY = (layout: Layout, y: number): number => (y / STAGE_EXTENT) * layout.floor;
 

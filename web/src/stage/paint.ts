@@ -1,5 +1,5 @@
 import { FONT, ON_TERM, type Colours, mixed, termColour, termHatch, TEXT_PX_MIN } from '../ui/theme';
-import type { Layout, Point } from './geometry';
+import { type Crown, crownOf, type Layout, type Point } from './geometry';
 import { type FaultBadgeTexts, paintFaultBadges, paintLinks, paintPause, paintPlate } from './paint-fault-badges';
 import { paintMessages } from './paint-messages';
 import { paintWall, paintWallStroke } from './paint-walls';
@@ -149,12 +149,13 @@ function paintServer(ctx: CanvasRenderingContext2D, scene: Scene, server: Server
   ctx.stroke();
   ctx.setLineDash([]);
   ctx.lineCap = 'butt';
-  if (leader) paintCrown(ctx, x, y - crownBase(r), crownHalf(r), colours);
+  const crown = crownOf(layout);
+  if (leader) paintCrown(ctx, x, y - crown.base, crown, colours);
   ctx.fillStyle = ink;
   const overflow = paintName(ctx, server, r, layout, colours, marks);
   const mark = marks.memberMarks[membership] || overflow;
   if (mark && layout.roomy) {
-    const top = leader ? crownBase(r) + crownHalf(r) * 1.05 : ringOf(r, layout) + 2 * layout.unit;
+    const top = leader ? crown.base + crown.height : ringOf(r, layout) + 2 * layout.unit;
     const above = Math.max(top, marks.selected.has(server.id) || marks.evidence.has(server.id) ? haloOf(layout) : 0);
     paintPlate(ctx, mark, x, Math.max(layout.termSize, y - above - layout.termSize * 0.85), layout, colours);
   }
@@ -191,9 +192,6 @@ function paintHalo(ctx: CanvasRenderingContext2D, server: ServerItem, layout: La
   }
 }
 
-/** How far above a disc's middle its crown stands, and how wide half of that is. */
-const crownBase = (r: number): number => r + Math.max(5, r * 0.16);
-const crownHalf = (r: number): number => Math.max(9, r * 0.34);
 /** Where the timer's ring runs, and the halo of what is chosen. */
 export const haloOf = (layout: Layout): number => ringOf(layout.radius, layout) + 4.5 * layout.unit;
 export const ringOf = (r: number, layout: Layout): number => r + (layout.roomy ? Math.max(5, r * 0.24) : 3);
@@ -237,8 +235,7 @@ function paintHatch(ctx: CanvasRenderingContext2D, server: ServerItem, r: number
   ctx.restore();
 }
 
-function paintCrown(ctx: CanvasRenderingContext2D, x: number, base: number, half: number, colours: Colours): void {
-  const h = half * 1.05;
+function paintCrown(ctx: CanvasRenderingContext2D, x: number, base: number, { half, height: h }: Crown, colours: Colours): void {
   ctx.beginPath();
   ctx.moveTo(x - half, base);
   ctx.lineTo(x - half, base - h);
