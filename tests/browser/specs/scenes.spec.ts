@@ -9,6 +9,9 @@ test('a scene is chosen from the list, lived to its end, and left by another num
   const scenes = sheet.locator('[data-scene]');
   await expect(scenes).toHaveCount(14);
   await expect(sheet).not.toContainText('is violated');
+  const fromPaper = sheet.locator('p:text-is("From the paper and after") ~ [data-scene]');
+  await expect(fromPaper).toContainText(['Figure 6', 'Figure 7', 'Figure 8', 'Figure 8', 'Figure 8', 'Figure 10', 'The bug of 2015']);
+  await expect(fromPaper).toHaveCount(7);
   await scenes.filter({ hasText: 'The bug of 2015' }).click();
   await expect(sheet).toBeHidden();
   await expect(playground.host.locator('.scene-bar')).toContainText('The bug of 2015');
