@@ -111,6 +111,13 @@ fn a_property_that_is_looked_for_is_found_and_no_other() {
     assert!(story.scenario.text.unwrap().contains("Leader Completeness is violated"));
 }
 
+#[test]
+fn a_title_does_not_repeat_a_property_that_is_named_like_its_rule() {
+    let shrunk = shortest(&search_for("One Vote per Term", &[Rule::OneVotePerTerm]), 40);
+    let story = shrunk.counterexample().unwrap().unwrap();
+    assert_eq!(story.scenario.title.as_deref(), Some("Without “one vote per term”"));
+}
+
 /// Three servers: S2 has been elected in term 1 and written two values, which all hold; S3 has crashed since, and S1 is cut off
 /// and has stood for election in vain.
 fn by_hand(mut look: impl FnMut(&World)) -> World {

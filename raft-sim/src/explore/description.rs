@@ -74,9 +74,13 @@ impl fmt::Display for EntryRange {
 
 /// The title of a counterexample: its goal, and the disabled rule if there is exactly one.
 pub(super) fn title(goal: &str, rules_off: &[Rule]) -> String {
-    let title = match rules_off {
-        [rule] => format!("{goal}, without “{}”", rule.name().replace('_', " ")),
-        _ => goal.to_owned(),
+    let [rule] = rules_off else { return goal.to_owned() };
+    let rule = rule.name().replace('_', " ");
+    // A rule can have the name of the property that it protects.
+    let title = if goal.eq_ignore_ascii_case(&rule) {
+        format!("Without “{rule}”")
+    } else {
+        format!("{goal}, without “{rule}”")
     };
     if title.chars().count() <= TITLE_CHARS_MAX { title } else { goal.to_owned() }
 }

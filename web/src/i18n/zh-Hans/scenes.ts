@@ -68,8 +68,10 @@ const goalTitle = (goal: string): string => listed(properties.list, goal) ?? GOA
 /** 反例的标题：性质或目标，以及关闭的规则。链接和文件只保存英文标题，所以按标题查找。 */
 function storyTitle(title: string): string {
   for (const [rule, [name]] of Object.entries(rules.list)) {
-    const suffix = `, without “${rule.replaceAll('_', ' ')}”`;
-    if (title.endsWith(suffix)) return `${goalTitle(title.slice(0, -suffix.length))}，缺少“${name.replace('。', '')}”`;
+    const quoted = `“${rule.replaceAll('_', ' ')}”`;
+    const [suffix, without] = [`, without ${quoted}`, `缺少“${name.replace('。', '')}”`];
+    if (title === `Without ${quoted}`) return without;
+    if (title.endsWith(suffix)) return `${goalTitle(title.slice(0, -suffix.length))}，${without}`;
   }
   return goalTitle(title);
 }
