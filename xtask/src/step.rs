@@ -149,8 +149,10 @@ impl Finished {
     }
 }
 
+/// Leaves out Rust tests that passed: hundreds of them can follow a failure.
 fn last_lines(text: &str, count: usize) -> String {
-    let lines: Vec<&str> = text.trim_end().lines().collect();
+    let passed = |line: &str| line.starts_with("test ") && line.ends_with(" ... ok");
+    let lines: Vec<&str> = text.trim_end().lines().filter(|line| !passed(line)).collect();
     lines[lines.len().saturating_sub(count)..].join("\n")
 }
 
@@ -304,6 +306,12 @@ mod tests {
         assert_eq!(last_lines("a\nb\nc\n\n", 2), "b\nc");
         assert_eq!(last_lines("a", 2), "a");
         assert_eq!(last_lines("", 2), "");
+    }
+
+    #[test]
+    fn passed_tests_do_not_push_a_failure_out_of_an_error() {
+        let text = "test a ... FAILED\ntest b ... ok\ntest c ... ok\nerror: 1 target failed";
+        assert_eq!(last_lines(text, 2), "test a ... FAILED\nerror: 1 target failed");
     }
 
     /// A step that draws no line: what it printed could end up inside the test harness' own lines.
