@@ -81,8 +81,12 @@ fn a_rule_that_is_switched_off_is_found_out_and_its_story_can_be_played() {
         };
         assert_eq!((property, words.len()), (shrunk.property, steps), "{rule}");
         assert_eq!(violated(&scenario, ends_us), property, "{rule}");
-        let title = scenario.title.as_ref().unwrap().to_lowercase();
-        assert!(title.contains(&property.unwrap().name().to_lowercase()), "{title}");
+        let title = scenario.title.as_deref().unwrap();
+        if rule == Rule::OneVotePerTerm {
+            assert_eq!(title, "Without “one vote per term”");
+        } else {
+            assert!(title.contains(property.unwrap().name()), "{title}");
+        }
         assert!(scenario.text.as_ref().unwrap().contains(" is violated: "), "{:?}", scenario.text);
         // The rule alone makes the difference: followed again, the same story ends well.
         let mut kept = scenario.clone();
