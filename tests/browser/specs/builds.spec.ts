@@ -4,7 +4,6 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { atRest } from '../at-rest';
 import { expect, openHostPage, Playground, type RaftPlayground, test } from '../page';
 
 const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');
@@ -174,7 +173,10 @@ test('a frame of another host waits until somebody comes near, and stops when th
     await expect.poll(time).toBeGreaterThan(10);
     expect(asked).toHaveLength(1);
     await page.evaluate(() => scrollTo(0, 0));
-    await atRest(time);
+    await page.waitForTimeout(200);
+    const rested = await time();
+    await page.waitForTimeout(400);
+    expect(await time()).toBe(rested);
   } finally {
     notes.close();
   }

@@ -4,7 +4,6 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { Page } from '@playwright/test';
-import { atRest } from '../at-rest';
 import { expect, openHostPage, Playground, type RaftPlayground, test } from '../page';
 import { withTabs } from '../tabs';
 
@@ -50,13 +49,16 @@ test('out of sight time rests, and goes on when somebody looks again', async ({ 
   const playground = new Playground(page);
   await expect.poll(() => playground.time()).toBeGreaterThan(20);
   await page.evaluate(() => scrollTo(0, 3_000));
-  const rested = await atRest(() => playground.time());
+  await page.waitForTimeout(150);
+  const rested = await playground.time();
+  await page.waitForTimeout(400);
+  expect(await playground.time()).toBe(rested);
   expect(await playground.call((element) => element.playing)).toBe(true);
   await page.evaluate(() => scrollTo(0, 0));
   await expect.poll(() => playground.time()).toBeGreaterThan(rested);
 });
 
-/** A hidden tab's timers fire once a second. Twice that long without any script shows that none of them repeats. */
+/** A hidden tab's timers fire at most once a second. Twice that long catches any timer that repeats every second or faster. */
 const HIDDEN_QUIET_MS = 2_000;
 
 /** Returns a function that reads how long the page's scripts have run in total. */
@@ -90,8 +92,12 @@ for (const [name, path] of [
       await other.bringToFront();
       await expect.poll(isHidden).toBe(true);
       const rested = await time();
-      // A pending announcement for screen readers may still be made.
-      await atRest(scriptTime, HIDDEN_QUIET_MS);
+      // A pending announcement for screen readers may still be made, so the first period need not be quiet.
+      await expect(async () => {
+        const before = await scriptTime();
+        await new Promise((done) => setTimeout(done, HIDDEN_QUIET_MS));
+        expect((await scriptTime()) - before, 'script time while hidden').toBe(0);
+      }).toPass({ intervals: [0], timeout: 4 * HIDDEN_QUIET_MS });
       expect(await time()).toBe(rested);
       expect(await element.evaluate((it: RaftPlayground) => it.playing), 'it rests, but is not paused').toBe(true);
       const back = Date.now();

@@ -1,6 +1,5 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { atRest } from '../at-rest';
 import { expect, openHostPage, Playground, type Scenario, test } from '../page';
 
 interface NativeRun {
@@ -287,7 +286,10 @@ test('time rests while the element is out of sight, and goes on when it is back'
   await playground.call((element) => element.play());
   await expect.poll(() => playground.time()).toBeGreaterThan(1);
   await page.evaluate(() => scrollTo(0, 3_000));
-  const away = await atRest(() => playground.time());
+  await page.waitForTimeout(150);
+  const away = await playground.time();
+  await page.waitForTimeout(300);
+  expect(await playground.time()).toBe(away);
   await page.evaluate(() => scrollTo(0, 0));
   await expect.poll(() => playground.time()).toBeGreaterThan(away);
 });

@@ -1,5 +1,4 @@
 import type { Page } from '@playwright/test';
-import { atRest } from '../at-rest';
 import { axeViolations } from '../axe';
 import { Panel } from '../violation-search';
 import { expect, test } from '../page';
@@ -183,7 +182,10 @@ test('a search can be paused, goes on, and is cancelled; meanwhile the page live
 
   await panel.part('pause').click();
   await expect(panel.status).toHaveText('Paused.');
-  const paused = await atRest(runs, 700);
+  await page.waitForTimeout(500);
+  const paused = await runs();
+  await page.waitForTimeout(700);
+  expect(await runs()).toBe(paused);
   await panel.part('pause').click();
   await expect.poll(runs).toBeGreaterThan(paused);
   await panel.part('cancel').click();
