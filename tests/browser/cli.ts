@@ -11,7 +11,8 @@ function command(args: string[]): [string, string[]] {
 }
 
 /** Returns the standard output. */
-export const raftSim = (...args: string[]): string => execFileSync(...command(args), { cwd, encoding: 'utf8', stdio: 'pipe', maxBuffer: 64 << 20 });
+export const raftSim = (...args: string[]): string =>
+  execFileSync(...command(args), { cwd, encoding: 'utf8', stdio: 'pipe', maxBuffer: 64 << 20 });
 
 /** Starts a command that runs until it is killed. */
 export const startRaftSim = (...args: string[]): ChildProcessWithoutNullStreams => spawn(...command(args), { cwd });

@@ -24,28 +24,54 @@ export interface Framework {
 }
 
 const VITE = { dev: 'dev -- --host 127.0.0.1', build: ['build'], serve: 'preview -- --host 127.0.0.1' };
-const createVite = (template: string, generator = 'create-vite'): string => `${generator} app --template ${template} --no-interactive`;
+const createVite = (template: string, generator = 'create-vite'): string =>
+  `${generator} app --template ${template} --no-interactive`;
 const NEXT = {
   recipe: 'next',
   // The default template downloads fonts from Google in every build.
-  template: 'npx --yes create-next-app@16 app --empty --ts --app --no-tailwind --no-eslint --no-src-dir --no-agent-feedback --use-npm --skip-install --disable-git --yes',
+  template:
+    'npx --yes create-next-app@16 app --empty --ts --app --no-tailwind --no-eslint --no-src-dir --no-agent-feedback --use-npm --skip-install --disable-git --yes',
   packages: ['next', 'react', 'typescript'],
   serve: 'start -- --hostname 127.0.0.1',
 };
 
 export const FRAMEWORKS: readonly Framework[] = [
-  { ...VITE, name: 'React 19', recipe: 'react', template: createVite('react-ts'), packages: ['react', 'vite', 'typescript'], pinned: true },
+  {
+    ...VITE,
+    name: 'React 19',
+    recipe: 'react',
+    template: createVite('react-ts'),
+    packages: ['react', 'vite', 'typescript'],
+    pinned: true,
+  },
   { ...NEXT, name: 'Next.js 16', dev: 'dev -- --hostname 127.0.0.1', build: ['build'] },
-  { ...VITE, name: 'Vite 7', recipe: 'vite', template: createVite('vanilla-ts', 'npx --yes create-vite@8'), packages: ['vite', 'typescript'] },
+  {
+    ...VITE,
+    name: 'Vite 7',
+    recipe: 'vite',
+    template: createVite('vanilla-ts', 'npx --yes create-vite@8'),
+    packages: ['vite', 'typescript'],
+  },
   { ...VITE, name: 'Vite 8', recipe: 'vite', template: createVite('vanilla-ts'), packages: ['vite', 'typescript'] },
   { ...VITE, name: 'Vue 3', recipe: 'vue', template: createVite('vue-ts'), packages: ['vue', 'vite', 'typescript'] },
-  { ...VITE, name: 'Svelte 5', recipe: 'svelte', template: createVite('svelte-ts'), packages: ['svelte', 'vite', 'typescript'], build: ['check', 'build'] },
+  {
+    ...VITE,
+    name: 'Svelte 5',
+    recipe: 'svelte',
+    template: createVite('svelte-ts'),
+    packages: ['svelte', 'vite', 'typescript'],
+    build: ['check', 'build'],
+  },
   {
     ...VITE,
     name: 'Astro 5',
     recipe: 'astro',
     // create-astro downloads its templates from GitHub. This is the manual set-up of Astro's documentation.
-    template: { type: 'module', scripts: { dev: 'astro dev', build: 'astro build', preview: 'astro preview' }, dependencies: { astro: '^5' } },
+    template: {
+      type: 'module',
+      scripts: { dev: 'astro dev', build: 'astro build', preview: 'astro preview' },
+      dependencies: { astro: '^5' },
+    },
     packages: ['astro', 'vite'],
   },
 ];
@@ -63,7 +89,8 @@ export const ENVIRONMENT = {
 export const shell = (command: string, cwd: string): string => run(command, [], { cwd, env: ENVIRONMENT, shell: true });
 
 type Manifest = { version: string; dependencies?: object; devDependencies?: object };
-const manifestOf = async (folder: string): Promise<Manifest> => JSON.parse(await readFile(join(folder, 'package.json'), 'utf8'));
+const manifestOf = async (folder: string): Promise<Manifest> =>
+  JSON.parse(await readFile(join(folder, 'package.json'), 'utf8'));
 
 /** Installs only the archive, and links the template's dependencies to those of these tests. */
 async function installPinned(project: string, archive: string): Promise<void> {
@@ -90,5 +117,9 @@ export async function createProject({ template, recipe, pinned }: Framework, fol
 }
 
 export async function installedVersions({ packages }: Framework, project: string): Promise<string> {
-  return (await Promise.all(packages.map(async (name) => `${name} ${(await manifestOf(join(project, 'node_modules', name))).version}`))).join(', ');
+  return (
+    await Promise.all(
+      packages.map(async (name) => `${name} ${(await manifestOf(join(project, 'node_modules', name))).version}`),
+    )
+  ).join(', ');
 }

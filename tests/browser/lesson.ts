@@ -30,16 +30,22 @@ export class LessonStrip {
   }
 
   async expectAt(step: number, phase: string): Promise<void> {
-    await expect.poll(() => this.root.evaluate(({ dataset }) => `${dataset['step']} ${dataset['phase']}`), { intervals: [20] }).toBe(`${step} ${phase}`);
+    await expect
+      .poll(() => this.root.evaluate(({ dataset }) => `${dataset['step']} ${dataset['phase']}`), { intervals: [20] })
+      .toBe(`${step} ${phase}`);
   }
 
   /** Plays to the end by the first answer and "Show me", within the page. Returns the distinct heights of the strip. */
   showAll(): Promise<number[]> {
     return this.root.evaluate(async (strip: HTMLElement) => {
-      const selector = ['[data-answer]', ...['show', 'watch', 'skip', 'accept', 'next'].map((name) => `[data-part="lesson-${name}"]`)].join();
+      const selector = [
+        '[data-answer]',
+        ...['show', 'watch', 'skip', 'accept', 'next'].map((name) => `[data-part="lesson-${name}"]`),
+      ].join();
       const heights = new Set<number>();
-      for (let pressed: HTMLElement | null = null; strip.dataset['phase'] !== 'end'; ) {
-        if (strip.dataset['phase'] === 'detour') throw new Error(`${strip.ariaLabel}: step ${strip.dataset['step']} reports a detour`);
+      for (let pressed: HTMLElement | null = null; strip.dataset['phase'] !== 'end';) {
+        if (strip.dataset['phase'] === 'detour')
+          throw new Error(`${strip.ariaLabel}: step ${strip.dataset['step']} reports a detour`);
         const button = strip.querySelector<HTMLElement>(selector);
         // The laboratory needs several frames for "Show me".
         if (button !== pressed || button?.dataset['part'] !== 'lesson-show') button?.click();

@@ -13,7 +13,12 @@ export async function freePort(): Promise<number> {
 }
 
 /** Starts `command`, calls `work` once it answers on `port`, and then ends it with its child processes. */
-export async function withServer(command: string, options: SpawnOptions, port: number, work: (url: string) => Promise<void>): Promise<void> {
+export async function withServer(
+  command: string,
+  options: SpawnOptions,
+  port: number,
+  work: (url: string) => Promise<void>,
+): Promise<void> {
   const windows = process.platform === 'win32';
   const child = spawn(command, { ...options, shell: true, detached: !windows });
   const closed = once(child, 'close');
@@ -21,7 +26,16 @@ export async function withServer(command: string, options: SpawnOptions, port: n
   for (const stream of [child.stdout, child.stderr]) stream?.on('data', (data) => (output += data));
   const url = `http://127.0.0.1:${port}/`;
   try {
-    await expect.poll(() => fetch(url, { method: 'HEAD' }).then(() => true, () => child.exitCode !== null), { timeout: 240_000, intervals: [200] }).toBe(true);
+    await expect
+      .poll(
+        () =>
+          fetch(url, { method: 'HEAD' }).then(
+            () => true,
+            () => child.exitCode !== null,
+          ),
+        { timeout: 240_000, intervals: [200] },
+      )
+      .toBe(true);
     expect(child.exitCode, 'the server is running').toBeNull();
     await work(url);
   } catch (error) {

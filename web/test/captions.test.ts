@@ -23,7 +23,12 @@ class Watched {
   private clockMs = 0;
 
   constructor(scenario: Scenario = {}) {
-    this.simulation = Simulation.start(() => ({ glue, memory, said: [] }), { version: 1, seed: 1, servers: 5, ...scenario });
+    this.simulation = Simulation.start(() => ({ glue, memory, said: [] }), {
+      version: 1,
+      seed: 1,
+      servers: 5,
+      ...scenario,
+    });
     this.picker = new CaptionPicker(this.simulation, !scenario.options?.rules_off?.length);
   }
 
@@ -48,7 +53,10 @@ class Watched {
       const text = this.caption(0.02);
       if (text !== this.shown[this.shown.length - 1]?.text) this.shown.push({ text, atMs: this.clockMs });
     }
-    return this.shown.slice(from).map(({ text }) => text).join('\n');
+    return this.shown
+      .slice(from)
+      .map(({ text }) => text)
+      .join('\n');
   }
 }
 
@@ -61,9 +69,17 @@ const sceneFile = (name: string): Scenario => JSON.parse(readFileSync(`../scenar
 
 test('an election, a redirect and a commit are named in order, each long enough to read', () => {
   const run = new Watched();
-  assert.match(run.play(400), /^There is no leader.*\nS4 starts an election.*\nS4 is the new leader: 3 of 5 voted for it\..* took \d\d ms\.$/);
-  assert.match(run.play(300, { kind: 'propose', value: 'x=1' }), /is a follower: it sends the client to the leader, S4[^]*x=1 is committed: 3 of 5 servers have it/);
-  run.shown.slice(1).forEach(({ text, atMs }, before) => assert.ok(atMs - (run.shown[before]?.atMs ?? 0) >= READING_MS.opening, text));
+  assert.match(
+    run.play(400),
+    /^There is no leader.*\nS4 starts an election.*\nS4 is the new leader: 3 of 5 voted for it\..* took \d\d ms\.$/,
+  );
+  assert.match(
+    run.play(300, { kind: 'propose', value: 'x=1' }),
+    /is a follower: it sends the client to the leader, S4[^]*x=1 is committed: 3 of 5 servers have it/,
+  );
+  run.shown
+    .slice(1)
+    .forEach(({ text, atMs }, before) => assert.ok(atMs - (run.shown[before]?.atMs ?? 0) >= READING_MS.opening, text));
 });
 
 test('a scripted write to a follower names the leader', () => {
@@ -72,19 +88,28 @@ test('a scripted write to a follower names the leader', () => {
 });
 
 test('a crash of the leader is named, and then the time until the next one is elected', () => {
-  assert.match(withLeader().play(500, { kind: 'crash', server: 4 }), /^The leader, S4, has crashed[^]*is the new leader.* ended \d{3} ms after S4 crashed/);
+  assert.match(
+    withLeader().play(500, { kind: 'crash', server: 4 }),
+    /^The leader, S4, has crashed[^]*is the new leader.* ended \d{3} ms after S4 crashed/,
+  );
 });
 
 test('the lack of a majority is named for exactly as long as it lasts', () => {
   const run = withLeader();
-  assert.match(run.play(800, ...[3, 4, 5].map((server): Input => ({ kind: 'crash', server }))), /^No majority: only 2 servers can reach each other, 3 are needed\..*$/);
+  assert.match(
+    run.play(800, ...[3, 4, 5].map((server): Input => ({ kind: 'crash', server }))),
+    /^No majority: only 2 servers can reach each other, 3 are needed\..*$/,
+  );
   assert.match(run.play(800, { kind: 'restart', server: 3 }), /^S3 has restarted[^]*is the new leader/);
 });
 
 test('a cut-off leader cannot commit, and its value is lost by name, also after seeking', () => {
   const run = withLeader();
   assert.match(run.play(70, { kind: 'partition', groups: [[4, 5]] }), /^The network is split: S4 and S5 are cut off/);
-  assert.match(run.play(500, { kind: 'propose', value: 'x=1', server: 4 }), /S4 accepts x=1, but cannot commit it[^]*Two leaders.*The old leader, S4, cannot commit/);
+  assert.match(
+    run.play(500, { kind: 'propose', value: 'x=1', server: 4 }),
+    /S4 accepts x=1, but cannot commit it[^]*Two leaders.*The old leader, S4, cannot commit/,
+  );
   assert.match(run.play(400, { kind: 'heal' }), /^The network is whole again[^]*x=1 is lost: it was never committed/);
   const jumped = new Watched(run.simulation.scenario());
   const forwards = Array.from({ length: 130 }, () => (jumped.simulation.pass(10_000), jumped.caption()));
@@ -121,7 +146,9 @@ test('under random faults, what a caption says about leaders, votes and values h
       const text = run.caption();
       const { servers } = simulation.state();
       const leaders = servers.filter(({ role }) => role === 'leader').map(({ id }) => `S${id}`);
-      const committed = servers.flatMap(({ log, commit_index }) => log.slice(0, commit_index).map(({ command }) => command ?? ''));
+      const committed = servers.flatMap(({ log, commit_index }) =>
+        log.slice(0, commit_index).map(({ command }) => command ?? ''),
+      );
       const [subject = ''] = text.split(' ');
       const context = `seed ${seed}, step ${step}: ${text}`;
       if (text.includes('is the new leader')) assert.deepEqual(leaders, [subject], context);
@@ -135,7 +162,11 @@ test('under random faults, what a caption says about leaders, votes and values h
 
 test('"Split vote" leaves a term without a leader, for any seed and size, with a leader or Pre-Vote', () => {
   for (let seed = 0; seed < 60; seed += 1) {
-    const run = new Watched({ seed, servers: 2 + (seed % 5), options: { pre_vote: seed % 2 === 1, check_quorum: seed % 4 > 1 } });
+    const run = new Watched({
+      seed,
+      servers: 2 + (seed % 5),
+      options: { pre_vote: seed % 2 === 1, check_quorum: seed % 4 > 1 },
+    });
     run.simulation.pass((seed % 3) * 700_000);
     splitVote(run.simulation, false, (input) => run.simulation.apply(input));
     assert.match(run.caption(), /^Split vote: none of the \d candidates/, `seed ${seed}`);
@@ -158,26 +189,46 @@ test('entries and appends carry their values, which are read from the engine onl
 });
 
 test('the event list folds what four followers do alike, and stresses the election and the commit', () => {
-  const events = withLeader().simulation.events(0, 1_000).map((record) => ({ ...sentence(record), ...weightOf(record), timeUs: record.time_us }));
+  const events = withLeader()
+    .simulation.events(0, 1_000)
+    .map((record) => ({ ...sentence(record), ...weightOf(record), timeUs: record.time_us }));
   const groups = foldEchoes(events.filter(({ quiet }) => !quiet).reverse());
-  const notable = groups.filter(([first]) => first.decisive || first.echo).map((group) => `${group.length} ${group[0].echo?.kind ?? group[0].text.slice(0, 10)}`);
+  const notable = groups
+    .filter(([first]) => first.decisive || first.echo)
+    .map((group) => `${group.length} ${group[0].echo?.kind ?? group[0].text.slice(0, 10)}`);
   assert.deepEqual(notable, ['4 learn', '1 S4 commits', '4 copy', '1 S4 becomes', '4 vote']);
 });
 
 test('the refusals that an old leader gets for one reason are folded', () => {
   const { simulation } = new Watched(sceneFile('cut-off-leader'));
   simulation.pass(600_000);
-  const events = simulation.events(0, 1_000).map((record) => ({ ...sentence(record), ...weightOf(record), timeUs: record.time_us }));
-  const refusals = foldEchoes(events.reverse()).filter(([first]) => first.text.includes('refuses entries from S1: term 1 is older'));
-  assert.deepEqual(refusals.map((group) => group.length), [4]);
+  const events = simulation
+    .events(0, 1_000)
+    .map((record) => ({ ...sentence(record), ...weightOf(record), timeUs: record.time_us }));
+  const refusals = foldEchoes(events.reverse()).filter(([first]) =>
+    first.text.includes('refuses entries from S1: term 1 is older'),
+  );
+  assert.deepEqual(
+    refusals.map((group) => group.length),
+    [4],
+  );
 });
 
 test('the notable events leave out most records, but none that the event list shows by default', () => {
   const { simulation } = new Watched({ options: { clients: 1, client_pause_us: 300_000, loss_ppm: 50_000 } });
   simulation.pass(1_000_000);
-  simulation.apply({ kind: 'partition', groups: [[4, 5], [1, 2, 3]] });
+  simulation.apply({
+    kind: 'partition',
+    groups: [
+      [4, 5],
+      [1, 2, 3],
+    ],
+  });
   simulation.pass(2_000_000);
   const [all, notable] = [simulation.events(10, 1_000), simulation.notableEvents(10, 1_000)];
-  assert.deepEqual(notable.filter((record) => !sentence(record).quiet), all.filter((record) => !sentence(record).quiet));
+  assert.deepEqual(
+    notable.filter((record) => !sentence(record).quiet),
+    all.filter((record) => !sentence(record).quiet),
+  );
   assert.ok(notable.length > 20 && notable.length < all.length / 4, `${notable.length} of ${all.length}`);
 });

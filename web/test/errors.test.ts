@@ -20,17 +20,31 @@ test('a refusal keeps its built-in type, and the type alone makes no refusal', (
 
 test('a search worker reports a TypeError as a failure unless it is a refusal', () => {
   const kinds: string[] = [];
-  for (const error of [new TypeError('bug'), refuse(TypeError, 'no')]) attempt(({ kind }) => kinds.push(kind), throwing(error));
+  for (const error of [new TypeError('bug'), refuse(TypeError, 'no')])
+    attempt(({ kind }) => kinds.push(kind), throwing(error));
   assert.deepEqual(kinds, ['failed', 'refused']);
 });
 
 test('a lazily loaded part reports its bugs, but not a failed download', async () => {
   const reported: unknown[] = [];
-  const parts = new LazyRegistry(() => undefined, () => undefined, (error) => reported.push(error));
+  const parts = new LazyRegistry(
+    () => undefined,
+    () => undefined,
+    (error) => reported.push(error),
+  );
   const bug = new TypeError('x is not a function');
-  const downloads = ['Failed to fetch dynamically imported module: a.js', 'error loading dynamically imported module: a.js', 'Importing a module script failed.'];
+  const downloads = [
+    'Failed to fetch dynamically imported module: a.js',
+    'error loading dynamically imported module: a.js',
+    'Importing a module script failed.',
+  ];
   for (const error of [bug, ...downloads.map((message) => new TypeError(message))]) {
-    await parts.late(() => Promise.reject(error), () => 'Help').want();
+    await parts
+      .late(
+        () => Promise.reject(error),
+        () => 'Help',
+      )
+      .want();
     await parts.quiet(() => Promise.reject(error)).want();
   }
   assert.deepEqual(reported, [bug, bug]);

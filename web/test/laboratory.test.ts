@@ -11,13 +11,25 @@ const slow: Runner = (batch) => new Promise((resolve) => setImmediate(() => reso
 
 test('results arrive in the order of their seeds, whichever worker finishes first', async () => {
   const results: number[] = [];
-  await measure([slow, fast, slow], RANGE, 95, () => true, (batch) => results.push(...batch));
+  await measure(
+    [slow, fast, slow],
+    RANGE,
+    95,
+    () => true,
+    (batch) => results.push(...batch),
+  );
   assert.deepEqual(results, seeds(1, 95));
 });
 
 test('a cancelled measurement keeps its first seeds, not its fastest runs', async () => {
   const results: number[] = [];
-  await measure([slow, fast], RANGE, 1_000, () => results.length < 20, (batch) => results.push(...batch));
+  await measure(
+    [slow, fast],
+    RANGE,
+    1_000,
+    () => results.length < 20,
+    (batch) => results.push(...batch),
+  );
   assert.deepEqual(results, seeds(1, 20));
 });
 
@@ -30,7 +42,10 @@ test('each run is in the bar that covers its time, and runs without a leader hav
   const series = new Series(RANGE, 4, 10e6);
   series.append([170_000, NO_LEADER]);
   series.append([20_000, 180_000]);
-  assert.deepEqual(series.filledBins.map((bin) => series.bins[bin]), [[3], [1, 4], [2]]);
+  assert.deepEqual(
+    series.filledBins.map((bin) => series.bins[bin]),
+    [[3], [1, 4], [2]],
+  );
   assert.equal(series.filledBins.at(-1), STOPPED_BIN);
   assert.equal(firstBin([series]), binOf(20_000));
 });

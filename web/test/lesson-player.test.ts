@@ -13,7 +13,11 @@ import { StepPlayer } from '../src/shell/lessons/step-player';
 
 async function instantiate<T extends AnyGlue>(name: string): Promise<Omit<Instance, 'glue'> & { glue: T }> {
   const glue = (await import(pathToFileURL(`pkg/${name}.js`).href)) as T;
-  return { glue, memory: glue.initSync({ module: new WebAssembly.Module(readFileSync(`pkg/${name}_bg.wasm`)) }).memory, said: [] };
+  return {
+    glue,
+    memory: glue.initSync({ module: new WebAssembly.Module(readFileSync(`pkg/${name}_bg.wasm`)) }).memory,
+    said: [],
+  };
 }
 
 const simulator = await instantiate<Glue>('raft_wasm');
@@ -23,12 +27,19 @@ const fileOf = (folder: string): string => `../lessons/${folder}/${basename(fold
 
 function load(folder: string): Lesson {
   const text = readFileSync(fileOf(folder), 'utf8');
-  return new glue.Lesson(text, glue.Lesson.scene_files(text).map((name) => readFileSync(`../lessons/${folder}/${name}`, 'utf8')));
+  return new glue.Lesson(
+    text,
+    glue.Lesson.scene_files(text).map((name) => readFileSync(`../lessons/${folder}/${name}`, 'utf8')),
+  );
 }
 
 /** A step on a page without DOM, with animations and a simulated clock. */
 class Page {
-  readonly live = new Session(() => simulator, { version: 1 }, new Proxy({} as Listener, { get: () => () => ({ servers: { count: 0 } }) }));
+  readonly live = new Session(
+    () => simulator,
+    { version: 1 },
+    new Proxy({} as Listener, { get: () => () => ({ servers: { count: 0 } }) }),
+  );
   readonly clips: ClipPlayer;
   readonly player: StepPlayer;
   work: Work | undefined;
@@ -36,9 +47,20 @@ class Page {
 
   constructor(lesson: Lesson, step: number) {
     const { live } = this;
-    const ui: Playback = { running: () => live, open: (scenario) => live.restart(scenario), play: () => live.player.play(), pause: () => live.player.pause(), beforeScene: {}, started: {} };
+    const ui: Playback = {
+      running: () => live,
+      open: (scenario) => live.restart(scenario),
+      play: () => live.player.play(),
+      pause: () => live.player.pause(),
+      beforeScene: {},
+      started: {},
+    };
     this.clips = new ClipPlayer(ui, () => false);
-    this.player = new StepPlayer(ui, this.clips, lesson, step, { answered: () => undefined, changed: () => undefined, finished: (work) => (this.work = work) });
+    this.player = new StepPlayer(ui, this.clips, lesson, step, {
+      answered: () => undefined,
+      changed: () => undefined,
+      finished: (work) => (this.work = work),
+    });
     this.player.begin(true);
     this.wait();
   }
@@ -67,7 +89,9 @@ class Page {
 }
 
 test('every shipped task ends when the learner makes its inputs wherever the page pauses', () => {
-  const folders = readdirSync('../lessons', { recursive: true, encoding: 'utf8' }).filter((folder) => existsSync(fileOf(folder)));
+  const folders = readdirSync('../lessons', { recursive: true, encoding: 'utf8' }).filter((folder) =>
+    existsSync(fileOf(folder)),
+  );
   const unfinished: string[] = [];
   assert.ok(folders.includes('figure-8'));
   for (const folder of folders) {
@@ -93,7 +117,13 @@ test('every shipped task ends when the learner makes its inputs wherever the pag
 
 test('a drag is judged only when it ends', () => {
   const page = new Page(load('partition'), 0);
-  page.act({ kind: 'partition', groups: [[1, 2], [3, 4, 5]] });
+  page.act({
+    kind: 'partition',
+    groups: [
+      [1, 2],
+      [3, 4, 5],
+    ],
+  });
   page.player.frame(true);
   assert.equal(page.player.phase, 'task');
   page.wait();
@@ -106,7 +136,10 @@ test('an input before the prediction is a detour, and the way back restores the 
   page.act({ kind: 'crash', server: 1 });
   assert.ok(page.player.ownWay);
   page.player.back();
-  assert.deepEqual([page.player.phase, page.live.cluster.state().fingerprint, page.live.cluster.branches().length], ['question', fingerprint, 2]);
+  assert.deepEqual(
+    [page.player.phase, page.live.cluster.state().fingerprint, page.live.cluster.branches().length],
+    ['question', fingerprint, 2],
+  );
 });
 
 test('a second prediction replays the learner’s run and keeps their work', () => {
@@ -120,7 +153,10 @@ test('a second prediction replays the learner’s run and keeps their work', () 
   page.player.retry();
   page.player.answer(answer);
   page.wait();
-  assert.deepEqual(page.work?.inputs?.map(({ input }) => input), [{ kind: 'time_out', server: 5 }]);
+  assert.deepEqual(
+    page.work?.inputs?.map(({ input }) => input),
+    [{ kind: 'time_out', server: 5 }],
+  );
   assert.equal(page.live.cluster.server(5)?.role, 'leader');
 });
 

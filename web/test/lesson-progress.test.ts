@@ -4,14 +4,24 @@ import { lessonAfter, reviewAfter } from '../src/shell/lessons/course';
 import { NO_PROGRESS, Progress } from '../src/shell/lessons/progress';
 import type { Chapter, LessonIndex } from '../src/storage/lessons/library';
 
-const over = (items: Map<string, string>): Progress => new Progress(() => ({ getItem: (key) => items.get(key) ?? null, setItem: (key, value) => void items.set(key, value) }));
+const over = (items: Map<string, string>): Progress =>
+  new Progress(() => ({
+    getItem: (key) => items.get(key) ?? null,
+    setItem: (key, value) => void items.set(key, value),
+  }));
 
 test('the first answer and the learner’s own work survive a reload and a later "Show me"', () => {
   const items = new Map<string, string>();
   over(items).answered('a', 1, 2, false);
   over(items).answered('a', 1, 0, true);
-  for (const work of [{ shown: true }, { until_us: 5 }, { shown: true }]) over(items).finished('a', { step: 1, ...work });
-  assert.deepEqual(over(items).get('a'), { ...NO_PROGRESS, answers: { 1: 2 }, missed: [1], work: [{ step: 1, until_us: 5, answer: 2 }] });
+  for (const work of [{ shown: true }, { until_us: 5 }, { shown: true }])
+    over(items).finished('a', { step: 1, ...work });
+  assert.deepEqual(over(items).get('a'), {
+    ...NO_PROGRESS,
+    answers: { 1: 2 },
+    missed: [1],
+    work: [{ step: 1, until_us: 5, answer: 2 }],
+  });
 });
 
 test('damaged progress counts as none', () => {
@@ -31,7 +41,12 @@ test('without storage, progress lasts as long as the page', () => {
 
 test('missed questions are due at the end of their chapter and of the tour', () => {
   const chapter = (...lessons: string[]): Chapter => ({ title: { en: '' }, lessons });
-  const index: LessonIndex = { course: { tour: chapter('a', 'c'), chapters: [chapter('a', 'b'), chapter('c')] }, questionList: { questions: [] }, lessons: {}, questions: {} };
+  const index: LessonIndex = {
+    course: { tour: chapter('a', 'c'), chapters: [chapter('a', 'b'), chapter('c')] },
+    questionList: { questions: [] },
+    lessons: {},
+    questions: {},
+  };
   const progress = over(new Map());
   const due = (): number[] => ['a', 'b', 'c'].map((name) => reviewAfter(index, name, progress).length);
   progress.answered('a', 2, 0, false);
@@ -40,5 +55,8 @@ test('missed questions are due at the end of their chapter and of the tour', () 
   assert.deepEqual(due(), [0, 1, 1]);
   progress.reviewed('a', 2);
   assert.deepEqual(due(), [0, 0, 0]);
-  assert.deepEqual([lessonAfter(index, 'a', false), lessonAfter(index, 'a', true), lessonAfter(index, 'c', false)], ['b', 'c', undefined]);
+  assert.deepEqual(
+    [lessonAfter(index, 'a', false), lessonAfter(index, 'a', true), lessonAfter(index, 'c', false)],
+    ['b', 'c', undefined],
+  );
 });

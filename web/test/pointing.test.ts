@@ -13,13 +13,22 @@ test('a second click removes a pick, and a single pick replaces the previous one
 });
 
 test('a point without a server concerns every server, and a link none', () => {
-  const points: Point[] = [{ kind: 'timer', server: null }, { kind: 'index', index: 2 }, { kind: 'vote', server: 3 }, { kind: 'link', from: 1, to: 3 }];
+  const points: Point[] = [
+    { kind: 'timer', server: null },
+    { kind: 'index', index: 2 },
+    { kind: 'vote', server: 3 },
+    { kind: 'link', from: 1, to: 3 },
+  ];
   assert.deepEqual(pointsAt(points, 1), points.slice(0, 2));
   assert.deepEqual(pointsAt(points, 3), points.slice(0, 3));
 });
 
 test('the diagram marks one direction of a link, and the replies of a voter', () => {
-  const messages = [{ from: 1, to: 3, vote: true, reply: false }, { from: 3, to: 1, vote: true, reply: true }, { from: 3, to: 1, vote: false, reply: true }];
+  const messages = [
+    { from: 1, to: 3, vote: true, reply: false },
+    { from: 3, to: 1, vote: true, reply: true },
+    { from: 3, to: 1, vote: false, reply: true },
+  ];
   const marked = (point: Point): boolean[] => messages.map((message) => meansMessage(point, message));
   assert.deepEqual(marked({ kind: 'link', from: 1, to: 3 }), [true, false, false]);
   assert.deepEqual(marked({ kind: 'vote', server: 3 }), [false, true, false]);

@@ -12,7 +12,8 @@ import { Model } from '../src/views/diagram/model';
 function read(bytes: Uint8Array, chunk: number): SourceText {
   const text = new SourceText();
   text.startFile('a.log');
-  for (let at = 0; at < bytes.length; at += chunk) text.push(bytes.subarray(at, at + chunk), at + chunk >= bytes.length);
+  for (let at = 0; at < bytes.length; at += chunk)
+    text.push(bytes.subarray(at, at + chunk), at + chunk >= bytes.length);
   return text;
 }
 
@@ -23,8 +24,14 @@ test('lines keep their numbers in every encoding, line ending and chunk size', (
       for (const bytes of [Buffer.from(whole), Buffer.from(whole, 'utf16le'), Buffer.from(whole, 'utf16le').swap16()]) {
         for (const chunk of [2, 3, 7, 1_000]) {
           const text = read(bytes, chunk);
-          assert.deepEqual([1, 2, 3, 4, 5].map((line) => text.line({ file: 0, line })), [...lines, undefined]);
-          assert.deepEqual([...text.search('VOTE')].flat().map(({ line }) => line), [3, 4]);
+          assert.deepEqual(
+            [1, 2, 3, 4, 5].map((line) => text.line({ file: 0, line })),
+            [...lines, undefined],
+          );
+          assert.deepEqual(
+            [...text.search('VOTE')].flat().map(({ line }) => line),
+            [3, 4],
+          );
           assert.deepEqual([...text.search('.*')].flat(), [{ file: 0, line: 3 }]);
         }
       }
@@ -33,10 +40,26 @@ test('lines keep their numbers in every encoding, line ending and chunk size', (
 });
 
 test('scenarios, broken ones included, are told from traces and logs by content', async () => {
-  for (const text of ['{"version":1}\n', '{\n  "options": {}\n}\n', '{"version":1', '[]', '{"version":1,"options":{}\n}', '{"options":{}\n,"version":1}', '{"inputs":[\n{"at_us":1}\n]}']) {
+  for (const text of [
+    '{"version":1}\n',
+    '{\n  "options": {}\n}\n',
+    '{"version":1',
+    '[]',
+    '{"version":1,"options":{}\n}',
+    '{"options":{}\n,"version":1}',
+    '{"inputs":[\n{"at_us":1}\n]}',
+  ]) {
     assert.equal(await isScenario(new Blob([text])), true, text);
   }
-  for (const text of ['{"raft_trace":1}', '{"us":1}\r\n{"us":2}', '{"us":1}\nPASS', '=== RUN\n{"raft_trace":1}', '[INFO] raft', '[1] up', '{S1} up']) {
+  for (const text of [
+    '{"raft_trace":1}',
+    '{"us":1}\r\n{"us":2}',
+    '{"us":1}\nPASS',
+    '=== RUN\n{"raft_trace":1}',
+    '[INFO] raft',
+    '[1] up',
+    '{S1} up',
+  ]) {
     assert.equal(await isScenario(new Blob([text])), false, text);
   }
 });
@@ -53,7 +76,9 @@ test('every format and every reason for an unchecked property has a text', () =>
   const source = files.map((name) => readFileSync(`${folder}/${name}`, 'utf8')).join('');
   const variants = (name: string): string[] => {
     const body = new RegExp(`pub enum ${name} .*?\n}`, 's').exec(source)?.[0] ?? '';
-    return (body.match(/(?<=^ {4})[A-Z]\w+/gm) ?? []).map((variant) => variant.replace(/\B[A-Z]/g, '_$&').toLowerCase()).sort();
+    return (body.match(/(?<=^ {4})[A-Z]\w+/gm) ?? [])
+      .map((variant) => variant.replace(/\B[A-Z]/g, '_$&').toLowerCase())
+      .sort();
   };
   assert.deepEqual(Object.keys(RECORDING.gaps).sort(), variants('Gap'));
   assert.deepEqual([...FORMATS].sort(), variants('Format'));

@@ -20,7 +20,10 @@ function roleWord(role: Role, width: number, height: number): { word: string | u
   const server = Object.assign(scene.servers.at(0), { role, membership: 'voter' });
   const picture = recording(measure);
   paint(picture.ctx, scene, layout, LIGHT, NOTHING_MARKED());
-  const [, y, size, rest = '', word] = /<text x="[\d.]+" y="([\d.]+)" font-size="(\d+)"([^>]*)>([\w-]*(?:candidate|vote))</.exec(picture.svg(width, height, '')) ?? [];
+  const [, y, size, rest = '', word] =
+    /<text x="[\d.]+" y="([\d.]+)" font-size="(\d+)"([^>]*)>([\w-]*(?:candidate|vote))</.exec(
+      picture.svg(width, height, ''),
+    ) ?? [];
   const length = Number(/textLength="([\d.]+)"/.exec(rest)?.[1] ?? measure(word ?? '', `${size}px`));
   return { word, inside: Math.abs(Number(y) - server.y) < layout.radius / 2 && length < layout.radius * 1.7 };
 }

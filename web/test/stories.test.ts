@@ -7,7 +7,14 @@ import type { Glue, Input, Scenario, ServerState } from '../src/engine/types';
 import { FIRST_SCREEN } from '../src/i18n/en/first-screen';
 import { type SceneName, STORIES } from '../src/i18n/en/stories';
 import { catalogue as chinese } from '../src/i18n/zh-Hans';
-import { type BuiltInScene, builtInScene, divergesAtUs, paceAt, stepIndexAt, stepText } from '../src/shell/scenes/story-steps';
+import {
+  type BuiltInScene,
+  builtInScene,
+  divergesAtUs,
+  paceAt,
+  stepIndexAt,
+  stepText,
+} from '../src/shell/scenes/story-steps';
 
 const glue = (await import(pathToFileURL('pkg/raft_wasm.js').href)) as Glue;
 glue.initSync({ module: new WebAssembly.Module(readFileSync('pkg/raft_wasm_bg.wasm')) });
@@ -20,15 +27,23 @@ const EVENTS_MAX = 1_000_000;
 test('every scene has a story with one step per bookmark, short enough for a caption', () => {
   assert.deepEqual(scenes.map(({ name }) => `${name}.json`).sort(), readdirSync('../scenarios').sort());
   for (const scene of scenes) {
-    assert.deepEqual(scene.steps.map(({ name }) => name), Object.keys(STORIES[scene.name]));
+    assert.deepEqual(
+      scene.steps.map(({ name }) => name),
+      Object.keys(STORIES[scene.name]),
+    );
     assert.equal(scene.steps[0]?.at_us, 0);
-    for (const { text, detail } of scene.steps.map((step) => stepText(scene, step))) assert.ok(text.length <= 70 && detail.length <= 95, text);
+    for (const { text, detail } of scene.steps.map((step) => stepText(scene, step)))
+      assert.ok(text.length <= 70 && detail.length <= 95, text);
   }
 });
 
 test('the questions of the first screen are the titles of their scenes, in both languages', () => {
-  for (const [name, question] of Object.entries(FIRST_SCREEN.questions)) assert.equal(load(name).scenario.title, question);
-  assert.deepEqual(Object.values(FIRST_SCREEN.questions).map(chinese.page.scenes.title), Object.values(chinese.firstScreen.questions));
+  for (const [name, question] of Object.entries(FIRST_SCREEN.questions))
+    assert.equal(load(name).scenario.title, question);
+  assert.deepEqual(
+    Object.values(FIRST_SCREEN.questions).map(chinese.page.scenes.title),
+    Object.values(chinese.firstScreen.questions),
+  );
 });
 
 test('each step has time to be read, and a story takes at most a minute', () => {
@@ -47,8 +62,11 @@ test('each step has time to be read, and a story takes at most a minute', () => 
 });
 
 test('each sentence is shown in the state that stories.txt records beside it', () => {
-  const summary = ({ id, up, role, current_term, log, commit_index }: ServerState): string => `S${id} ${up ? `${role} ${current_term} [${log.map(({ term }) => term).join('')}] ${commit_index}` : 'down'}`;
-  const lines = ['Role, term, [terms of the log] and commit index at each step. RAFT_BLESS=1 rewrites this file; then check the sentences.'];
+  const summary = ({ id, up, role, current_term, log, commit_index }: ServerState): string =>
+    `S${id} ${up ? `${role} ${current_term} [${log.map(({ term }) => term).join('')}] ${commit_index}` : 'down'}`;
+  const lines = [
+    'Role, term, [terms of the log] and commit index at each step. RAFT_BLESS=1 rewrites this file; then check the sentences.',
+  ];
   for (const scene of scenes) {
     const run = new glue.Playground(scene.scenario);
     lines.push('', scene.name);
@@ -56,7 +74,10 @@ test('each sentence is shown in the state that stories.txt records beside it', (
       run.advance(step.at_us - run.time_us(), EVENTS_MAX);
       assert.equal(run.time_us(), step.at_us);
       const { servers, violation } = run.state();
-      lines.push(`  ${step.name}: ${stepText(scene, step).text}`, `    ${servers.map(summary).join(', ')}${violation ? `; violates ${violation.property}` : ''}`);
+      lines.push(
+        `  ${step.name}: ${stepText(scene, step).text}`,
+        `    ${servers.map(summary).join(', ')}${violation ? `; violates ${violation.property}` : ''}`,
+      );
     }
   }
   const text = `${lines.join('\n')}\n`;

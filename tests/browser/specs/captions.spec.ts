@@ -1,7 +1,10 @@
 import { axeViolations } from '../axe';
 import { expect, type RaftPlayground, test } from '../page';
 
-test('captions, logs and events name an election, a value and a partition, and the stage stays in place', async ({ playground, page }) => {
+test('captions, logs and events name an election, a value and a partition, and the stage stays in place', async ({
+  playground,
+  page,
+}) => {
   const { host } = playground;
   const caption = host.locator('.caption-text');
   await expect(caption).toHaveText('There is no leader.');
@@ -23,7 +26,8 @@ test('captions, logs and events name an election, a value and a partition, and t
   await playground.advance(300);
   await expect(caption).toHaveText('x=1 is committed: 3 of 5 servers have it.');
   await expect(host.locator('[aria-live=polite]')).toContainText('x=1 is committed');
-  for (const value of ['no-op', 'x=1']) await expect(host.locator(`.cell [data-value="${value}"]:visible`)).toHaveCount(5);
+  for (const value of ['no-op', 'x=1'])
+    await expect(host.locator(`.cell [data-value="${value}"]:visible`)).toHaveCount(5);
   await expect(host.getByRole('gridcell')).toHaveCount(10);
   await expect(host.locator('.events .decisive').first()).toContainText('S4 commits entry 2');
   const echoes = host.locator('.events li', { hasText: 'learns that entry 2' });
@@ -76,8 +80,15 @@ test('a presenter splits the vote and opens the logs, in type for the last row',
   await playground.press('P');
   await host.getByRole('button', { name: 'Split vote' }).click();
   await expect(host.locator('.caption-text')).toHaveText('Split vote: none of the 5 candidates gets 3 votes.');
-  for (const [selector, px] of [['.caption-text', 32], ['.caption-detail', 32], ['.legend ul', 24]] as const) {
-    expect(await host.locator(selector).evaluate((text) => parseFloat(getComputedStyle(text).fontSize)), selector).toBeGreaterThanOrEqual(px);
+  for (const [selector, px] of [
+    ['.caption-text', 32],
+    ['.caption-detail', 32],
+    ['.legend ul', 24],
+  ] as const) {
+    expect(
+      await host.locator(selector).evaluate((text) => parseFloat(getComputedStyle(text).fontSize)),
+      selector,
+    ).toBeGreaterThanOrEqual(px);
   }
   await expect(host.getByRole('grid')).toHaveCount(0);
   await host.getByRole('button', { name: 'Logs', exact: true }).click();

@@ -23,7 +23,10 @@ const fingerprintOf = async (host: Locator): Promise<string> => {
   });
 };
 
-test('copied HTML shows the same moment when it is pasted into notes on another host', async ({ playground, page }, info) => {
+test('copied HTML shows the same moment when it is pasted into notes on another host', async ({
+  playground,
+  page,
+}, info) => {
   const title = '"><b>Week 3</b> &amp;';
   await playground.call((element, title) => {
     element.reset({ title, seed: 9 });
@@ -42,11 +45,18 @@ test('copied HTML shows the same moment when it is pasted into notes on another 
     return page.evaluate(() => navigator.clipboard.readText());
   };
   const [frame, element] = [await copy('Frame'), await copy('Element')];
-  await writeFile(info.outputPath('index.html'), `<!doctype html>${frame}${element}${new MarkdownIt({ html: true }).render(`# Notes\n\n${element}`)}`);
+  await writeFile(
+    info.outputPath('index.html'),
+    `<!doctype html>${frame}${element}${new MarkdownIt({ html: true }).render(`# Notes\n\n${element}`)}`,
+  );
   await withHost(info.outputDir, async (url) => {
     await page.goto(url);
     await expect(page.locator('iframe')).toHaveAttribute('title', title);
-    const hosts = [page.frameLocator('iframe').locator('raft-playground'), page.locator('raft-playground').nth(0), page.locator('raft-playground').nth(1)];
+    const hosts = [
+      page.frameLocator('iframe').locator('raft-playground'),
+      page.locator('raft-playground').nth(0),
+      page.locator('raft-playground').nth(1),
+    ];
     for (const host of hosts) expect(await fingerprintOf(host)).toBe(fingerprint);
     await page.locator('[data-action="help"]').first().click();
     await expect(page.locator('dialog.help'), 'lazy parts load although the script is there twice').toBeVisible();
@@ -63,7 +73,10 @@ test('without a host or a clipboard, the HTML is shown and works beside the clas
   await playground.press('o');
   await expect(page.locator('#about-html')).toContainText('*.iife.js');
   await page.getByRole('button', { name: 'Copy HTML for my notes' }).click();
-  await writeFile(info.outputPath('notes.html'), `<!doctype html>${await page.getByRole('textbox', { name: 'Copy this text manually' }).inputValue()}`);
+  await writeFile(
+    info.outputPath('notes.html'),
+    `<!doctype html>${await page.getByRole('textbox', { name: 'Copy this text manually' }).inputValue()}`,
+  );
   await copyFile(resolve(DIST, 'raft-playground.iife.js'), info.outputPath('raft-playground.iife.js'));
   await page.goto(pathToFileURL(info.outputPath('notes.html')).href);
   expect(await fingerprintOf(playground.host)).toBe(fingerprint);
@@ -87,7 +100,10 @@ test('removing range or readonly takes effect in the same tick', async ({ page }
 });
 
 test('an empty or undefined value is the same as no attribute', async ({ page }) => {
-  await openHostPage(page, `${MODULE}<raft-playground range="0 300" start-at="" speed="" pause-on="commit"></raft-playground>`);
+  await openHostPage(
+    page,
+    `${MODULE}<raft-playground range="0 300" start-at="" speed="" pause-on="commit"></raft-playground>`,
+  );
   const playground = new Playground(page);
   await playground.ready();
   await playground.call((element) => {
@@ -119,9 +135,13 @@ test('text styles around the element change nothing, and styles on the element a
   await expect(playground.logCell(1, 5)).toBeVisible();
   // Both layouts are measured in one task, so nothing can load between them.
   const [before, after] = await playground.call((element) => {
-    const boxes = (): string[] => [...(element.shadowRoot?.querySelectorAll('*') ?? [])].map((part) => JSON.stringify(part.getBoundingClientRect()));
+    const boxes = (): string[] =>
+      [...(element.shadowRoot?.querySelectorAll('*') ?? [])].map((part) =>
+        JSON.stringify(part.getBoundingClientRect()),
+      );
     const plain = boxes();
-    document.body.style.cssText = 'text-align: center; line-height: 3; letter-spacing: 3px; word-spacing: 9px; text-transform: uppercase; text-indent: 2em; white-space: pre; word-break: break-all; font-style: italic; direction: rtl';
+    document.body.style.cssText =
+      'text-align: center; line-height: 3; letter-spacing: 3px; word-spacing: 9px; text-transform: uppercase; text-indent: 2em; white-space: pre; word-break: break-all; font-style: italic; direction: rtl';
     return [plain, boxes()] as const;
   });
   expect(after.filter((box, at) => box !== before[at]).length, 'parts that moved').toBe(0);
@@ -130,19 +150,33 @@ test('text styles around the element change nothing, and styles on the element a
 });
 
 test('a stage that is far down or failed to start has the colour of a running one', async ({ page }) => {
-  const element = (attributes: string): string => `<raft-playground ${attributes} controls="none" style="height: 480px"></raft-playground>`;
-  await openHostPage(page, MODULE + element('id="running"') + element('id="failed" servers="0"') + LONG_TEXT + element('id="far"') + element('id="eager" loading="eager"'));
+  const element = (attributes: string): string =>
+    `<raft-playground ${attributes} controls="none" style="height: 480px"></raft-playground>`;
+  await openHostPage(
+    page,
+    MODULE +
+      element('id="running"') +
+      element('id="failed" servers="0"') +
+      LONG_TEXT +
+      element('id="far"') +
+      element('id="eager" loading="eager"'),
+  );
   await new Playground(page, '#running').ready();
   await expect(page.locator('#failed .stage')).toContainText('could not start');
   const corner = async (id: string): Promise<string> => {
     const { x = 0, y = 0 } = (await page.locator(`#${id} .stage`).boundingBox()) ?? {};
-    return (await page.screenshot({ fullPage: true, clip: { x: x + 3, y: y + 3, width: 2, height: 2 } })).toString('base64');
+    return (await page.screenshot({ fullPage: true, clip: { x: x + 3, y: y + 3, width: 2, height: 2 } })).toString(
+      'base64',
+    );
   };
   await expect(page.locator('#far .loading')).toBeVisible();
   const running = await corner('running');
   for (const id of ['failed', 'far', 'eager']) expect(await corner(id), id).toBe(running);
   await page.locator('#failed').evaluate((failed: RaftPlayground) => (failed.controls = 'full'));
-  await expect(page.locator('#failed .logs-empty'), 'without rows, it would overlap the legend').toHaveCSS('visibility', 'hidden');
+  await expect(page.locator('#failed .logs-empty'), 'without rows, it would overlap the legend').toHaveCSS(
+    'visibility',
+    'hidden',
+  );
 });
 
 for (const [build, script] of Object.entries({ module: MODULE, 'classic script': CLASSIC })) {
@@ -150,15 +184,32 @@ for (const [build, script] of Object.entries({ module: MODULE, 'classic script':
     await playground.elect();
     const { link } = await playground.call((element) => element.getState());
     await page.route('**/run.json', (route) => route.fulfill({ json: { title: '三台 servers', servers: 3 } }));
-    const settings = ['seed="7"', 'scenario="figure-8" start-at="200"', `scenario="${link}"`, 'src="run.json" range="400 *"', 'scenario="figure-8-without-rule" start-at="9000"'];
-    await openHostPage(page, script + LONG_TEXT + [...settings, 'scenario="unknown"'].map((each) => `<raft-playground ${each}></raft-playground>`).join(''));
+    const settings = [
+      'seed="7"',
+      'scenario="figure-8" start-at="200"',
+      `scenario="${link}"`,
+      'src="run.json" range="400 *"',
+      'scenario="figure-8-without-rule" start-at="9000"',
+    ];
+    await openHostPage(
+      page,
+      script +
+        LONG_TEXT +
+        [...settings, 'scenario="unknown"'].map((each) => `<raft-playground ${each}></raft-playground>`).join(''),
+    );
     const print = async (): Promise<string[]> => {
       // The print style sheet has arrived.
-      for (const paper of await page.locator('raft-playground').all()) await expect(paper.locator('.print')).toHaveCSS('display', 'none');
+      for (const paper of await page.locator('raft-playground').all())
+        await expect(paper.locator('.print')).toHaveCSS('display', 'none');
       const printed = await page.evaluateHandle(() => {
         const texts: string[] = [];
-        const read = ({ shadowRoot }: Element): string => `${shadowRoot?.querySelectorAll('.print canvas').length} pictures, ${shadowRoot?.querySelector('.print')?.textContent}`;
-        addEventListener('beforeprint', () => texts.push(...[...document.querySelectorAll('raft-playground')].map(read)), { once: true });
+        const read = ({ shadowRoot }: Element): string =>
+          `${shadowRoot?.querySelectorAll('.print canvas').length} pictures, ${shadowRoot?.querySelector('.print')?.textContent}`;
+        addEventListener(
+          'beforeprint',
+          () => texts.push(...[...document.querySelectorAll('raft-playground')].map(read)),
+          { once: true },
+        );
         return texts;
       });
       await page.pdf({ pageRanges: '1' });
@@ -167,7 +218,13 @@ for (const [build, script] of Object.entries({ module: MODULE, 'classic script':
     const unstarted = await print();
     expect(unstarted.pop()).toContain('Scroll to it');
     for (const text of unstarted) expect(text).toMatch(/^2 pictures/);
-    await page.evaluate(() => Promise.allSettled([...document.querySelectorAll('raft-playground')].map((element) => Object.assign(element, { loading: 'eager' }).ready)));
+    await page.evaluate(() =>
+      Promise.allSettled(
+        [...document.querySelectorAll('raft-playground')].map(
+          (element) => Object.assign(element, { loading: 'eager' }).ready,
+        ),
+      ),
+    );
     expect((await print()).slice(0, -1), 'the same as after the start').toEqual(unstarted);
   });
 }

@@ -16,7 +16,10 @@ const plantBug = (playground: Playground, path: string): Promise<void> =>
   }, path);
 
 async function embedded(page: Playground['page']): Promise<Playground> {
-  await openHostPage(page, '<script type="module" src="raft-playground.js"></script><raft-playground controls="full" style="height: 700px"></raft-playground>');
+  await openHostPage(
+    page,
+    '<script type="module" src="raft-playground.js"></script><raft-playground controls="full" style="height: 700px"></raft-playground>',
+  );
   const playground = new Playground(page);
   await playground.ready();
   return playground;
@@ -33,7 +36,9 @@ for (const [where, path] of [
     const playground = await embedded(page);
     const reports = await playground.host.evaluateHandle((element) => {
       const reports: string[] = [];
-      element.addEventListener('error', (event) => reports.push((event as CustomEvent<{ report: string }>).detail.report));
+      element.addEventListener('error', (event) =>
+        reports.push((event as CustomEvent<{ report: string }>).detail.report),
+      );
       return reports;
     });
     if (path.includes('.events.')) {
@@ -81,7 +86,9 @@ test('a bug while an attribute is applied offers a report, and a wrong attribute
   expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('TypeError: planted bug');
 });
 
-test('refusals of the engine reach callers as plain TypeError and RangeError, without a report', async ({ playground }) => {
+test('refusals of the engine reach callers as plain TypeError and RangeError, without a report', async ({
+  playground,
+}) => {
   const types = await playground.call((element) =>
     [() => element.restart(1), () => element.reset({ unknown: 1 } as never)].map((call) => {
       try {

@@ -44,7 +44,17 @@ async function watch(playground: Playground, button: Locator): Promise<Sentence[
       if (!caption || !text || text === last?.text) continue;
       const { top, bottom, right } = caption.getBoundingClientRect();
       const whole = caption.scrollHeight <= caption.clientHeight + 4 && caption.scrollWidth <= caption.clientWidth;
-      seen.push({ text, seconds: ms / 1_000, why: { first: why, last: why }, readable: whole && caption.checkVisibility({ visibilityProperty: true }) && top >= 0 && bottom <= innerHeight && right <= innerWidth });
+      seen.push({
+        text,
+        seconds: ms / 1_000,
+        why: { first: why, last: why },
+        readable:
+          whole &&
+          caption.checkVisibility({ visibilityProperty: true }) &&
+          top >= 0 &&
+          bottom <= innerHeight &&
+          right <= innerWidth,
+      });
     }
     window.requestAnimationFrame = request;
     waiting.forEach((callback) => request(callback));
@@ -58,7 +68,10 @@ const NAMED = {
   'en-GB': ['S1 is elected leader', 'x=1 is committed', 'A partition splits the network'],
   'zh-CN': ['S1 当选领导者', 'x=1 已提交', '发生网络分区'],
 };
-const SCREENS = [{ viewport: { width: 1280, height: 720 } }, { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true }];
+const SCREENS = [
+  { viewport: { width: 1280, height: 720 } },
+  { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true },
+];
 
 for (const screen of SCREENS) {
   for (const [locale, sentences] of Object.entries(NAMED)) {
@@ -70,7 +83,9 @@ for (const screen of SCREENS) {
         for (const sentence of sentences) {
           const at = seen.findIndex(({ text }) => text.includes(sentence));
           expect(seen[at]?.seconds, sentence).toBeLessThan(45);
-          expect((seen[at + 1]?.seconds ?? 0) - (seen[at]?.seconds ?? 0), `time to read "${sentence}"`).toBeGreaterThan(5);
+          expect((seen[at + 1]?.seconds ?? 0) - (seen[at]?.seconds ?? 0), `time to read "${sentence}"`).toBeGreaterThan(
+            5,
+          );
           expect(seen[at]?.why.first, `"Why?" beside "${sentence}"`).toBe(true);
         }
         expect(seen.filter(({ readable }) => !readable)).toEqual([]);
@@ -100,10 +115,14 @@ const QUESTIONS = [
 /** Half a minute at a calm pace. The other half is for the prediction and the playback. */
 const WORDS_MAX = 75;
 
-test('each of the six questions is a lesson that gives its answer after one prediction and little reading', async ({ playground, page }) => {
+test('each of the six questions is a lesson that gives its answer after one prediction and little reading', async ({
+  playground,
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const { host } = playground;
-  const read = async (phase: string): Promise<string> => host.locator(`.lesson[data-phase="${phase}"] .lesson-now`).innerText();
+  const read = async (phase: string): Promise<string> =>
+    host.locator(`.lesson[data-phase="${phase}"] .lesson-now`).innerText();
   for (const [question, prediction, answer] of QUESTIONS) {
     await host.locator('.first-screen').getByRole('button', { name: question }).click();
     const texts = [await read('question'), ...(await host.locator('[data-answer]').allInnerTexts())];
@@ -132,12 +151,18 @@ test('without lessons, each of the six questions is answered on the stage after 
     const last = seen.at(-1);
     expect(last).toMatchObject({ text: expect.stringContaining(answer), readable: true });
     expect(last?.seconds).toBeGreaterThanOrEqual(20);
-    expect(seen.filter(({ why }) => why.first && !why.last), question).toEqual([]);
+    expect(
+      seen.filter(({ why }) => why.first && !why.last),
+      question,
+    ).toEqual([]);
     await playground.host.getByRole('button', { name: 'More questions' }).click();
   }
 });
 
-test('a returning visitor finds the page as it was left, and can call the first screen back', async ({ playground, page }) => {
+test('a returning visitor finds the page as it was left, and can call the first screen back', async ({
+  playground,
+  page,
+}) => {
   const start = part(playground, 'start');
   await page.reload();
   await expect(start, 'a mere reload keeps it').toBeVisible();

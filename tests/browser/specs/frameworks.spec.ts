@@ -33,7 +33,10 @@ async function useEverything(page: Page, url: string): Promise<void> {
 
   await playground.server(1).focus();
   await playground.press('o');
-  const [download] = await Promise.all([page.waitForEvent('download'), host.locator('[data-part="save-page"]').click()]);
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    host.locator('[data-part="save-page"]').click(),
+  ]);
   expect(await readFile(await download.path(), 'utf8')).toContain('<raft-playground scenario="#r=');
 
   const panel = new Panel(playground);
@@ -68,7 +71,9 @@ for (const framework of FRAMEWORKS.filter(({ pinned }) => pinned || process.env[
       if (framework.recipe === 'react') await writeFile(join(project, 'src/cases.tsx'), JSX_CASES);
       const visit = async (script: string): Promise<void> => {
         const port = await freePort();
-        await withServer(`npm run ${script} --port ${port}`, { cwd: project, env: ENVIRONMENT }, port, (url) => useEverything(page, url));
+        await withServer(`npm run ${script} --port ${port}`, { cwd: project, env: ENVIRONMENT }, port, (url) =>
+          useEverything(page, url),
+        );
       };
       await test.step('development', () => visit(framework.dev));
       for (const script of framework.build) shell(`npm run ${script}`, project);

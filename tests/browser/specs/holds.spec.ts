@@ -2,8 +2,15 @@
 import type { Page } from '@playwright/test';
 import { expect, openHostPage, Playground, test } from '../page';
 
-async function open(page: Page, attributes = 'servers="3" seed="1"', script = 'type="module" src="raft-playground.js"'): Promise<Playground> {
-  await openHostPage(page, `<script ${script}></script><raft-playground style="height: 560px" ${attributes}></raft-playground>`);
+async function open(
+  page: Page,
+  attributes = 'servers="3" seed="1"',
+  script = 'type="module" src="raft-playground.js"',
+): Promise<Playground> {
+  await openHostPage(
+    page,
+    `<script ${script}></script><raft-playground style="height: 560px" ${attributes}></raft-playground>`,
+  );
   const playground = new Playground(page);
   await playground.ready();
   return playground;
@@ -43,8 +50,14 @@ test('holds() sees a violation, also from the classic script', async ({ page }) 
 
 test('holds() rejects an invalid expression, and later calls work', async ({ page }) => {
   const playground = await open(page);
-  const results = await playground.call((element) => Promise.all(['leaders >', 7, 'S1.up'].map((text) => element.holds(text as string).catch(String))));
-  expect(results).toEqual([expect.stringContaining('TypeError: expression is cut off at character 10'), expect.stringContaining('TypeError: expression has the type number'), true]);
+  const results = await playground.call((element) =>
+    Promise.all(['leaders >', 7, 'S1.up'].map((text) => element.holds(text as string).catch(String))),
+  );
+  expect(results).toEqual([
+    expect.stringContaining('TypeError: expression is cut off at character 10'),
+    expect.stringContaining('TypeError: expression has the type number'),
+    true,
+  ]);
 });
 
 test('holds() reports a module that cannot be loaded, and tries again', async ({ page }) => {

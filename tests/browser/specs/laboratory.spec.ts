@@ -5,7 +5,8 @@ import { expect, leaderOf, test } from '../page';
 /** `the_median_is_the_one_that_the_page_shows` in raft-sim has the same figure. */
 const MEDIAN = 'median 173 ms';
 
-const series = (page: Page, range: string): Locator => page.locator('.series', { has: page.getByRole('heading', { name: range }) });
+const series = (page: Page, range: string): Locator =>
+  page.locator('.series', { has: page.getByRole('heading', { name: range }) });
 const caption = (page: Page): Locator => page.locator('.laboratory-replay p');
 
 async function measure(page: Page, min: number, max: number): Promise<void> {
@@ -16,7 +17,10 @@ async function measure(page: Page, min: number, max: number): Promise<void> {
 
 test.beforeEach(({ page }) => page.emulateMedia({ reducedMotion: 'reduce' }));
 
-test('the laboratory measures in workers, can be cancelled, and leads from a bar to a run with its time', async ({ page, playground }) => {
+test('the laboratory measures in workers, can be cancelled, and leads from a bar to a run with its time', async ({
+  page,
+  playground,
+}) => {
   test.slow();
   await page.keyboard.press('Control+k');
   await page.locator('dialog.search input').fill('timeout laboratory');

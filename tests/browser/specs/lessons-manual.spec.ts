@@ -25,14 +25,18 @@ class Learner {
   async press(button: Locator): Promise<void> {
     const { playground, device } = this;
     if (device !== 'keyboard') return button[device === 'touch' ? 'tap' : 'click']().then(() => playground.settled());
-    for (let tabs = 0; tabs < TABS_MAX && !(await button.evaluate((it) => it.matches(':focus'))); tabs += 1) await playground.page.keyboard.press('Tab');
+    for (let tabs = 0; tabs < TABS_MAX && !(await button.evaluate((it) => it.matches(':focus'))); tabs += 1)
+      await playground.page.keyboard.press('Tab');
     await expect(button).toBeFocused();
     await playground.press('Enter');
   }
 
   async act(server: number, ...actions: (keyof typeof KEYS)[]): Promise<void> {
     await this.hands.chooseServer(server);
-    for (const action of actions) await (this.device === 'keyboard' ? this.playground.press(KEYS[action]) : this.press(this.playground.action(action)));
+    for (const action of actions)
+      await (this.device === 'keyboard'
+        ? this.playground.press(KEYS[action])
+        : this.press(this.playground.action(action)));
   }
 
   async propose(server: number, value: string): Promise<void> {
@@ -117,7 +121,10 @@ const LESSONS: Readonly<Record<string, (learner: Learner) => Promise<void>>> = {
 
 for (const device of ['mouse', 'keyboard', 'touch'] as const) {
   test.describe(`by ${device}`, () => {
-    test.use({ contextOptions: { reducedMotion: 'reduce' }, ...(device === 'touch' ? { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } : {}) });
+    test.use({
+      contextOptions: { reducedMotion: 'reduce' },
+      ...(device === 'touch' ? { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true } : {}),
+    });
     for (const [name, play] of Object.entries(LESSONS)) {
       test(`a learner completes ${name}`, async ({ page }) => {
         test.slow();

@@ -3,14 +3,18 @@ import { axeViolations } from '../axe';
 import { LessonStrip } from '../lesson';
 import { expect, test } from '../page';
 
-const read = <T>(file: string): T => JSON.parse(readFileSync(new URL(`../../../lessons/${file}`, import.meta.url), 'utf8')) as T;
+const read = <T>(file: string): T =>
+  JSON.parse(readFileSync(new URL(`../../../lessons/${file}`, import.meta.url), 'utf8')) as T;
 const { chapters } = read<{ chapters: { title: { en: string }; lessons: string[] }[] }>('course.json');
 const { questions } = read<{ questions: string[] }>('questions.json');
 
 // With reduced motion, a lesson jumps to each moment instead of playing there.
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: { width: 1280, height: 720 } });
 
-for (const [title, names] of [...chapters.map(({ title, lessons }) => [title.en, lessons] as const), ['Questions', questions] as const]) {
+for (const [title, names] of [
+  ...chapters.map(({ title, lessons }) => [title.en, lessons] as const),
+  ['Questions', questions] as const,
+]) {
   test(`"Show me" reaches the end, and the strip keeps its height: ${title}`, async ({ playground }) => {
     test.slow();
     const strip = new LessonStrip(playground);
@@ -27,7 +31,10 @@ for (const [title, names] of [...chapters.map(({ title, lessons }) => [title.en,
   });
 }
 
-test('a detour is a branch with a way back, a prediction can be retried, and a reload keeps the step', async ({ page, playground }) => {
+test('a detour is a branch with a way back, a prediction can be retried, and a reload keeps the step', async ({
+  page,
+  playground,
+}) => {
   const strip = new LessonStrip(playground);
   await strip.open('split-vote');
   const start = await playground.fingerprint();
@@ -100,7 +107,9 @@ test('missed questions return at the end of the chapter, also when storage is fu
   await strip.showAll();
   await strip.expectAt(missed + 1, 'end');
   await playground.host.locator('[data-part="scenes"]').click();
-  await expect(playground.host.locator('.course-review')).toHaveText(missed > 1 ? [`Review missed questions (${missed - 1})`] : []);
+  await expect(playground.host.locator('.course-review')).toHaveText(
+    missed > 1 ? [`Review missed questions (${missed - 1})`] : [],
+  );
   expect(await axeViolations(page)).toEqual([]);
 });
 
@@ -111,7 +120,8 @@ test('the tour leads from lesson to lesson, and a scene ends it', async ({ page,
   await strip.showAll();
   await strip.button('following').click();
   await expect(page).toHaveURL(/\?lesson=split-vote$/);
-  for (const selector of ['[data-part="scenes"]', '#list-tab-scenes', '[data-scene="figure-6"]']) await host.locator(selector).click();
+  for (const selector of ['[data-part="scenes"]', '#list-tab-scenes', '[data-scene="figure-6"]'])
+    await host.locator(selector).click();
   await expect(host.locator('.scene-bar')).toBeVisible();
   await expect(strip.root).toHaveCount(0);
 });

@@ -27,7 +27,12 @@ async function start(playground: Playground, files: Record<string, string>): Pro
 
 /** The servers run in a worker, so the page must get turns between the steps. */
 async function runUntil(playground: Playground, wanted: (state: ClusterState) => unknown): Promise<ClusterState> {
-  await expect.poll(async () => Boolean(wanted(await playground.advance(100).then(() => playground.state()))), { intervals: [10], timeout: 30_000 }).toBe(true);
+  await expect
+    .poll(async () => Boolean(wanted(await playground.advance(100).then(() => playground.state()))), {
+      intervals: [10],
+      timeout: 30_000,
+    })
+    .toBe(true);
   return playground.state();
 }
 
@@ -36,7 +41,9 @@ async function download(playground: Playground, name: string): Promise<string> {
   return file.path();
 }
 
-test('dropped Go servers survive a wall and a crash, go back in time, and give the trace that Node gives', async ({ playground }) => {
+test('dropped Go servers survive a wall and a crash, go back in time, and give the trace that Node gives', async ({
+  playground,
+}) => {
   const { host } = playground;
   await start(playground, raftFiles());
   const first = leaderOf(await runUntil(playground, leaderOf))?.id ?? 0;
@@ -52,7 +59,9 @@ test('dropped Go servers survive a wall and a crash, go back in time, and give t
   await playground.action('crash').click();
   await runUntil(playground, ({ servers }) => !servers[first - 1]?.up);
   await playground.action('restart').click();
-  const { time_ms } = await runUntil(playground, ({ servers }) => servers.every(({ up, last_applied }) => up && last_applied === 1));
+  const { time_ms } = await runUntil(playground, ({ servers }) =>
+    servers.every(({ up, last_applied }) => up && last_applied === 1),
+  );
   await playground.action('step-back').click();
   expect(await playground.time()).toBeLessThan(time_ms);
 
@@ -75,7 +84,10 @@ test('dropped Go servers survive a wall and a crash, go back in time, and give t
   }
 });
 
-test('"Find a bug" names the property and its link shows it again; a compile error and an endless loop are explained', async ({ playground, page }) => {
+test('"Find a bug" names the property and its link shows it again; a compile error and an endless loop are explained', async ({
+  playground,
+  page,
+}) => {
   const { host } = playground;
   const files = raftFiles({ layout: 'raft1', bug: 'no-up-to-date-check' });
   await start(playground, files);
@@ -96,7 +108,10 @@ test('"Find a bug" names the property and its link shows it again; a compile err
   await drop(playground, { ...files, 'util.go': 'package raft\n\nfunc f() { unused := 1 }\n' });
   await expect(host.locator('.own-problem')).toContainText(/util.go:3:12: .*not used/, BUILD);
 
-  await start(playground, { ...files, 'raft.go': String(files['raft.go']).replace('\trf.log = append(rf.log, ', '\tfor command == "loop" {}\n$&') });
+  await start(playground, {
+    ...files,
+    'raft.go': String(files['raft.go']).replace('\trf.log = append(rf.log, ', '\tfor command == "loop" {}\n$&'),
+  });
   const leader = leaderOf(await runUntil(playground, leaderOf));
   await playground.call((element) => element.propose('loop'));
   await expect(host.locator('.own-problem')).toContainText(`S${leader?.id} entered a loop that never waits`, BUILD);

@@ -8,7 +8,9 @@ function differingPixels(playground: Playground): Promise<number> {
     const request = window.requestAnimationFrame.bind(window);
     const pixelsAfter = async (frames: number): Promise<Uint8ClampedArray> => {
       for (let frame = 0; frame < frames; frame += 1) await new Promise(request);
-      const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext('2d') as OffscreenCanvasRenderingContext2D;
+      const copy = new OffscreenCanvas(canvas.width, canvas.height).getContext(
+        '2d',
+      ) as OffscreenCanvasRenderingContext2D;
       copy.drawImage(canvas, 0, 0);
       return copy.getImageData(0, 0, canvas.width, canvas.height).data;
     };
@@ -29,10 +31,14 @@ test('servers look the same playing and paused, after each kind of change', asyn
     await playground.call((element, servers) => element.reset({ seed: 1, servers }), servers);
     const changes: Record<string, () => Promise<unknown>> = {
       election: () => playground.advance(2_000),
-      entry: () => playground.call((element) => element.propose('x=1', element.state().servers.find(({ role }) => role === 'leader')?.id)),
+      entry: () =>
+        playground.call((element) =>
+          element.propose('x=1', element.state().servers.find(({ role }) => role === 'leader')?.id),
+        ),
       commit: () => playground.advance(500),
       crash: () => playground.call((element) => element.crash(2)),
-      theme: () => playground.call((element, theme) => element.setAttribute('theme', theme), servers === 5 ? 'dark' : 'light'),
+      theme: () =>
+        playground.call((element, theme) => element.setAttribute('theme', theme), servers === 5 ? 'dark' : 'light'),
     };
     for (const [name, change] of Object.entries(changes)) {
       await change();
@@ -43,8 +49,11 @@ test('servers look the same playing and paused, after each kind of change', asyn
 });
 
 test('the logs keep following their end when the diagram widens the panel', async ({ playground }) => {
-  await playground.call((element) => element.reset({ seed: 1, servers: 3, initial: { servers: [{ server: 1, log: [[1, 20]] }] } }));
-  const scrolled = (): Promise<number> => playground.host.locator('.logs-scroll').evaluate(({ scrollLeft }) => scrollLeft);
+  await playground.call((element) =>
+    element.reset({ seed: 1, servers: 3, initial: { servers: [{ server: 1, log: [[1, 20]] }] } }),
+  );
+  const scrolled = (): Promise<number> =>
+    playground.host.locator('.logs-scroll').evaluate(({ scrollLeft }) => scrollLeft);
   await expect.poll(scrolled).toBeGreaterThan(400);
   const before = await scrolled();
   await playground.host.locator('#tab-diagram').click();

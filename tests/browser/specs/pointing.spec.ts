@@ -4,10 +4,19 @@ import { expect, Playground, test } from '../page';
 
 const SCENE = {
   servers: 3,
-  initial: { servers: [{ server: 1, role: 'leader', log: [[1, 'x=1', 29]] }, { server: 2, log: [[1, 'x=1', 2]] }, { server: 3, log: [[1, 'x=1']] }] },
+  initial: {
+    servers: [
+      { server: 1, role: 'leader', log: [[1, 'x=1', 29]] },
+      { server: 2, log: [[1, 'x=1', 2]] },
+      { server: 3, log: [[1, 'x=1']] },
+    ],
+  },
 };
-const lessonText = (steps: readonly string[]): string => `# Pointing\n${steps.map((step) => `## Step\nLook.\n${step}\n`).join('')}\`\`\`json\n${JSON.stringify(SCENE)}\n\`\`\`\n`;
-const PICKS = ['servers where S.last < 4', 'entries where I = S.last and I < 4', 'index where I = 2'].map((pick) => `point: S1.1\ndo: Select.\npick: ${pick}\nthen: Selected.`);
+const lessonText = (steps: readonly string[]): string =>
+  `# Pointing\n${steps.map((step) => `## Step\nLook.\n${step}\n`).join('')}\`\`\`json\n${JSON.stringify(SCENE)}\n\`\`\`\n`;
+const PICKS = ['servers where S.last < 4', 'entries where I = S.last and I < 4', 'index where I = 2'].map(
+  (pick) => `point: S1.1\ndo: Select.\npick: ${pick}\nthen: Selected.`,
+);
 
 async function open(page: Page, steps: readonly string[]): Promise<Playground> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -19,17 +28,22 @@ async function open(page: Page, steps: readonly string[]): Promise<Playground> {
   return playground;
 }
 
-const cell = (page: Page, server: number, index: number): Locator => page.locator(`.logs-row[data-server="${server}"] .cell[data-index="${index}"]`);
+const cell = (page: Page, server: number, index: number): Locator =>
+  page.locator(`.logs-row[data-server="${server}"] .cell[data-index="${index}"]`);
 const next = (page: Page): Locator => page.locator('[data-part="lesson-next"]');
 const picked = (page: Page): Locator => page.locator('.picker [aria-pressed="true"]');
 
-test('each kind of point marks the stage and the diagram, and entries are scrolled into view in the logs', async ({ page }) => {
+test('each kind of point marks the stage and the diagram, and entries are scrolled into view in the logs', async ({
+  page,
+}) => {
   const points = ['S2.2', 'S3', 'S1>S3', 'S2.vote', 'timer', 'S3.term', 'S1.commit'];
   const playground = await open(page, ['at: 10 ms\nview: diagram', ...points.map((point) => `point: ${point}`), '']);
   await expect(page.locator('.diagram canvas')).toBeVisible();
   const pictures = async (): Promise<string[]> => {
     await playground.settled();
-    return page.locator('.stage canvas, .diagram canvas').evaluateAll((all) => all.map((canvas) => (canvas as HTMLCanvasElement).toDataURL()));
+    return page
+      .locator('.stage canvas, .diagram canvas')
+      .evaluateAll((all) => all.map((canvas) => (canvas as HTMLCanvasElement).toDataURL()));
   };
   const plain = await pictures();
   const changed = async (): Promise<boolean[]> => (await pictures()).map((picture, at) => picture !== plain[at]);
@@ -62,7 +76,9 @@ for (const press of ['click', 'tap'] as const) {
       await playground.settled();
       const [server, stage] = [await playground.server(3).boundingBox(), await playground.stage.boundingBox()];
       if (!server || !stage) throw new Error('the stage is hidden');
-      await playground.stage[press]({ position: { x: server.x + server.width / 2 - stage.x, y: server.y + server.height + 16 - stage.y } });
+      await playground.stage[press]({
+        position: { x: server.x + server.width / 2 - stage.x, y: server.y + server.height + 16 - stage.y },
+      });
       await expect(picked(page)).toHaveAccessibleName('S3, index 1');
       await cell(page, 2, 3)[press]();
       await next(page)[press]();

@@ -12,7 +12,8 @@ const read = (path: string): string => readFileSync(pathOf(path), 'utf8');
 const fixture = (name: string): string => read(`raft-sim/tests/fixtures/traces/${name}`);
 const bar = ({ host }: Playground): Locator => host.locator('.recording-bar');
 const opening = ({ host }: Playground): Locator => host.locator('.recording-opening');
-const click = ({ host }: Playground, name: string): Promise<void> => host.getByRole('button', { name, exact: true }).click();
+const click = ({ host }: Playground, name: string): Promise<void> =>
+  host.getByRole('button', { name, exact: true }).click();
 
 async function tab({ host }: Playground, name: string): Promise<Locator> {
   await host.locator(`#tab-${name}`).click();
@@ -23,7 +24,8 @@ async function tab({ host }: Playground, name: string): Promise<Locator> {
 function drop(playground: Playground, files: Record<string, string | number>): Promise<void> {
   return playground.call((element, files) => {
     const dataTransfer = new DataTransfer();
-    for (const [name, content] of Object.entries(files)) dataTransfer.items.add(new File([typeof content === 'number' ? new Uint8Array(content) : content], name));
+    for (const [name, content] of Object.entries(files))
+      dataTransfer.items.add(new File([typeof content === 'number' ? new Uint8Array(content) : content], name));
     element.dispatchEvent(new DragEvent('drop', { dataTransfer }));
   }, files);
 }
@@ -42,7 +44,10 @@ const SECOND_VOTE = [
 ];
 const FALLING_TERM = { time_us: 9_000_000, server: 1, event: 'term', term: 1 };
 
-test('the page opens its own trace, every view works or says why not, and the simulation comes back', async ({ playground, page }) => {
+test('the page opens its own trace, every view works or says why not, and the simulation comes back', async ({
+  playground,
+  page,
+}) => {
   await playground.elect();
   await playground.call((element) => element.propose('x=1'));
   await playground.advance(200);
@@ -58,7 +63,8 @@ test('the page opens its own trace, every view works or says why not, and the si
   await expect(playground.notice).toHaveText('The recording has no later election.');
   await playground.press('m');
   await playground.call((element) => element.seek(element.livedMs));
-  const essentials = ({ servers }: typeof simulated): unknown => servers.map(({ role, commit_index, log }) => [role, commit_index, log.map(({ command }) => command)]);
+  const essentials = ({ servers }: typeof simulated): unknown =>
+    servers.map(({ role, commit_index, log }) => [role, commit_index, log.map(({ command }) => command)]);
   expect(essentials(await playground.state())).toEqual(essentials(simulated));
 
   await playground.press('1');
@@ -66,11 +72,15 @@ test('the page opens its own trace, every view works or says why not, and the si
   await expect(playground.notice).toContainText('A recording cannot be changed');
   await expect(await tab(playground, 'server')).toContainText('currentTerm');
   await expect(await tab(playground, 'faults')).toContainText('A recording cannot be changed');
-  for (const name of ['clients', 'diagram']) await expect((await tab(playground, name)).locator('canvas').first()).toBeVisible();
+  for (const name of ['clients', 'diagram'])
+    await expect((await tab(playground, name)).locator('canvas').first()).toBeVisible();
   for (const picture of [/Stage.*SVG/i, /Diagram.*PNG/i, /GIF/]) {
     if (picture.test('GIF')) await playground.call((element) => element.seek(10));
     await playground.press('o');
-    const [download] = await Promise.all([page.waitForEvent('download'), playground.host.getByRole('button', { name: picture }).click()]);
+    const [download] = await Promise.all([
+      page.waitForEvent('download'),
+      playground.host.getByRole('button', { name: picture }).click(),
+    ]);
     expect(download.suggestedFilename()).toMatch(/^raft-own-jsonl-at-/);
   }
   expect(await playground.time()).toBe(10);
@@ -115,17 +125,25 @@ test('traces of the command, of real clusters and of planted bugs get their verd
   }
 });
 
-test('a pasted trace opens at its first violation, continues to the next, and its lines can be searched', async ({ playground, page }) => {
+test('a pasted trace opens at its first violation, continues to the next, and its lines can be searched', async ({
+  playground,
+  page,
+}) => {
   const markup = '<img src=x onerror=alert(1)>';
-  await page.evaluate((text) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData('text/plain', text);
-    document.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
-  }, `=== RUN Test\n${jsonLines({ ...HEADER, about: markup }, ...SECOND_VOTE)}debug ${markup}\n${jsonLines(FALLING_TERM)}{"time_us":90`);
+  await page.evaluate(
+    (text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', text);
+      document.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+    },
+    `=== RUN Test\n${jsonLines({ ...HEADER, about: markup }, ...SECOND_VOTE)}debug ${markup}\n${jsonLines(FALLING_TERM)}{"time_us":90`,
+  );
   await expect(bar(playground)).toContainText(/One Vote per Term is violated.*line 5 · violation 1 of 2/s);
   expect((await playground.state()).violation?.servers).toContain(1);
   await click(playground, 'All checks');
-  await expect(playground.host.locator('[data-property="committed_is_durable"]')).toContainText(/not checked.*no “save” events/s);
+  await expect(playground.host.locator('[data-property="committed_is_durable"]')).toContainText(
+    /not checked.*no “save” events/s,
+  );
   expect(await axeViolations(page)).toEqual([]);
   await click(playground, 'Continue to the next violation');
   await expect(bar(playground)).toContainText(/Terms Never Fall is violated.*line 7/s);
@@ -146,19 +164,28 @@ test('a pasted trace opens at its first violation, continues to the next, and it
   expect(await playground.call((element) => element.playing)).toBe(false);
 });
 
-test('bad files leave the run unchanged, and any text opens by a regular expression that can be cancelled', async ({ playground }) => {
+test('bad files leave the run unchanged, and any text opens by a regular expression that can be cancelled', async ({
+  playground,
+}) => {
   await drop(playground, { 'huge.log': 100_000_001 });
   await expect(opening(playground)).toContainText('at most 100 MB');
   await drop(playground, { 'header.jsonl': jsonLines({ ...HEADER, servers: 500 }, ...SECOND_VOTE) });
   await expect(opening(playground)).toContainText(/line 1.*servers/s);
 
-  await drop(playground, { 'a.log': `alpha says <b>hello</b> at 1\n${'a'.repeat(60)}!\n`, 'b.log': 'gamma says bye at 2\n' });
+  await drop(playground, {
+    'a.log': `alpha says <b>hello</b> at 1\n${'a'.repeat(60)}!\n`,
+    'b.log': 'gamma says bye at 2\n',
+  });
   await expect(opening(playground)).toContainText('not recognised');
   const tryPattern = async (pattern: string): Promise<void> => {
     await opening(playground).getByRole('textbox').fill(pattern);
     await click(playground, 'Open');
   };
-  for (const [pattern, says] of Object.entries({ '(': 'Correct the regular', says: 'needs a group', '(?<server>nobody)': 'No line matches' })) {
+  for (const [pattern, says] of Object.entries({
+    '(': 'Correct the regular',
+    says: 'needs a group',
+    '(?<server>nobody)': 'No line matches',
+  })) {
     await tryPattern(pattern);
     await expect(opening(playground)).toContainText(says);
   }
@@ -193,15 +220,32 @@ test.describe('on a first visit', () => {
 
 test('a trace opens from the address and from src', async ({ page }) => {
   const body = jsonLines(HEADER, ...SECOND_VOTE);
-  await page.route(({ pathname }) => pathname.endsWith('/run.jsonl'), (route) => route.fulfill({ body }));
+  await page.route(
+    ({ pathname }) => pathname.endsWith('/run.jsonl'),
+    (route) => route.fulfill({ body }),
+  );
   await page.goto('./?trace=trace/0/run.jsonl');
   await expect(bar(new Playground(page))).toContainText(/run\.jsonl.*One Vote per Term/s);
-  await openHostPage(page, '<script src="raft-playground.iife.js"></script><raft-playground src="run.jsonl"></raft-playground>');
+  await openHostPage(
+    page,
+    '<script src="raft-playground.iife.js"></script><raft-playground src="run.jsonl"></raft-playground>',
+  );
   await expect(bar(new Playground(page))).toContainText('One Vote per Term');
 });
 
-test('raft-sim open serves a trace that can be exported and printed, and its page can send one to another origin', async ({ page, baseURL }) => {
-  const server = startRaftSim('open', 'raft-sim/tests/fixtures/traces/own-term-commit.jsonl', '--page', 'dist', '--port', '0', '--no-open');
+test('raft-sim open serves a trace that can be exported and printed, and its page can send one to another origin', async ({
+  page,
+  baseURL,
+}) => {
+  const server = startRaftSim(
+    'open',
+    'raft-sim/tests/fixtures/traces/own-term-commit.jsonl',
+    '--page',
+    'dist',
+    '--port',
+    '0',
+    '--no-open',
+  );
   try {
     const [address = ''] = /http:\S+/.exec(String(await once(server.stdout, 'data'))) ?? [];
     await page.goto(address);
@@ -214,7 +258,12 @@ test('raft-sim open serves a trace that can be exported and printed, and its pag
     await expect(playground.host.locator('.print figcaption')).toHaveText(['Stage', 'Logs', 'Space-time diagram']);
 
     const [, recipe] = /```js\n(.*?)```/s.exec(read('docs/recordings.md')) ?? [];
-    const [popup] = await Promise.all([page.waitForEvent('popup'), page.evaluate(`(${recipe})('${baseURL}', new TextEncoder().encode(${JSON.stringify(jsonLines(HEADER, ...SECOND_VOTE))}).buffer, 'Test 3B')`)]);
+    const [popup] = await Promise.all([
+      page.waitForEvent('popup'),
+      page.evaluate(
+        `(${recipe})('${baseURL}', new TextEncoder().encode(${JSON.stringify(jsonLines(HEADER, ...SECOND_VOTE))}).buffer, 'Test 3B')`,
+      ),
+    ]);
     await expect(bar(new Playground(popup))).toContainText(/Test 3B.*One Vote per Term/s);
   } finally {
     server.kill();
@@ -222,10 +271,23 @@ test('raft-sim open serves a trace that can be exported and printed, and its pag
 });
 
 test('a commit before its saves is a violation only if the servers share a clock', async ({ playground }) => {
-  const store = (server: number): object[] => [{ server, event: 'append', from: 1, entries: [[1]] }, { server, event: 'save', last: [1, 1] }];
+  const store = (server: number): object[] => [
+    { server, event: 'append', from: 1, entries: [[1]] },
+    { server, event: 'save', last: [1, 1] },
+  ];
   const terms = [1, 2].map((server) => ({ server, event: 'term', term: 1 }));
-  const events = [...terms, { server: 1, event: 'leader', term: 1 }, ...store(1), { server: 1, event: 'commit', index: 1 }, ...store(2)];
-  await open(playground, 'early.jsonl', jsonLines({ ...HEADER, observed: ['save'] }, ...events.map((event, time_us) => ({ time_us, ...event }))));
+  const events = [
+    ...terms,
+    { server: 1, event: 'leader', term: 1 },
+    ...store(1),
+    { server: 1, event: 'commit', index: 1 },
+    ...store(2),
+  ];
+  await open(
+    playground,
+    'early.jsonl',
+    jsonLines({ ...HEADER, observed: ['save'] }, ...events.map((event, time_us) => ({ time_us, ...event }))),
+  );
   await expect(bar(playground)).toContainText('No violation found');
   await click(playground, 'All checks');
   await click(playground, 'Check again: all servers share one clock');
@@ -241,7 +303,10 @@ test('the single file says why it cannot open a trace', async ({ page }) => {
 });
 
 test('a trace too long to view shows the stretch around each violation', async ({ playground }) => {
-  const filler = Array.from({ length: 250_000 }, (_, at) => `{"time_us":${at + 10},"server":2,"event":"term","term":${at + 3}}\n`).join('');
+  const filler = Array.from(
+    { length: 250_000 },
+    (_, at) => `{"time_us":${at + 10},"server":2,"event":"term","term":${at + 3}}\n`,
+  ).join('');
   await open(playground, 'long.jsonl', jsonLines(HEADER, ...SECOND_VOTE) + filler + jsonLines(FALLING_TERM));
   await expect(await tab(playground, 'checks')).toContainText(/events 1 to \d+ can be viewed/);
   await click(playground, 'Continue to the next violation');

@@ -30,7 +30,10 @@ for (const { name: release } of readdirSync(RELEASES, { withFileTypes: true }).f
     const results: CheckResult[] = [];
     await page.exposeFunction('reportResult', (result: CheckResult) => results.push(result));
     await page.setViewportSize({ width: 1280, height: 1400 });
-    await serveFolders(page, new URL(baseURL as string).origin, { '/': join(RELEASES, release, 'page'), '/dist/': DIST });
+    await serveFolders(page, new URL(baseURL as string).origin, {
+      '/': join(RELEASES, release, 'page'),
+      '/dist/': DIST,
+    });
     await page.goto('./');
     await expect.poll(() => results.at(-1), { timeout: 140_000 }).toEqual({ done: true });
     expect(results.filter(({ why }) => why)).toEqual([]);

@@ -28,7 +28,8 @@ do: Let S2 time out.
 until: leaders = 1
 then: Two of three are a majority.
 `;
-const CHINESE = '# 三台中的两台\n\n## 崩溃\nS1 是领导者。\ndo: 让 S1 崩溃。\n\n## 选举\n? S2 能当选吗？\n- 不能。\n- 能。\ndo: 让 S2 超时。\nthen: 两台就是多数派。\n';
+const CHINESE =
+  '# 三台中的两台\n\n## 崩溃\nS1 是领导者。\ndo: 让 S1 崩溃。\n\n## 选举\n? S2 能当选吗？\n- 不能。\n- 能。\ndo: 让 S2 超时。\nthen: 两台就是多数派。\n';
 const SCENE = JSON.stringify({
   servers: 3,
   options: { election_timeout_us_min: 60_000_000, election_timeout_us_max: 120_000_000 },
@@ -38,7 +39,11 @@ const SCENE = JSON.stringify({
     { at_us: 1_000_000, input: { kind: 'time_out', server: 2 } },
   ],
 });
-const FILES: Readonly<Record<string, string>> = { 'mine.zh-Hans.lesson.md': CHINESE, 'three.json': SCENE, 'mine.lesson.md': LESSON };
+const FILES: Readonly<Record<string, string>> = {
+  'mine.zh-Hans.lesson.md': CHINESE,
+  'three.json': SCENE,
+  'mine.lesson.md': LESSON,
+};
 
 interface Heard {
   event: string;
@@ -71,24 +76,30 @@ async function save(page: Page, part: string): Promise<string> {
 }
 
 test('a frame plays a teacher’s lesson and reports the work, and the command grades its code', async ({ page }) => {
-  for (const [name, body] of Object.entries(FILES)) await page.route(`**/week-3/${name}`, (route) => route.fulfill({ body, contentType: 'text/plain' }));
+  for (const [name, body] of Object.entries(FILES))
+    await page.route(`**/week-3/${name}`, (route) => route.fulfill({ body, contentType: 'text/plain' }));
   const listen = `window.heard = [];
     addEventListener('message', ({ data, source }) => {
       if (data.event === 'ready') source.postMessage({ raftPlayground: 1, command: 'listen', arguments: ['answer', 'stepdone', 'lessondone'] }, '*');
       if (data.detail?.lesson) heard.push({ event: data.event, detail: data.detail });
     });`;
-  await openHostPage(page, `<script>${listen}</script><iframe src="embed.html?lesson-src=week-3/mine.lesson.md&steps=2&lang=zh-Hans" width="900" height="700"></iframe>`);
+  await openHostPage(
+    page,
+    `<script>${listen}</script><iframe src="embed.html?lesson-src=week-3/mine.lesson.md&steps=2&lang=zh-Hans" width="900" height="700"></iframe>`,
+  );
   const frame = page.frameLocator('iframe');
   await expect(frame.locator('.lesson-title')).toContainText('三台中的两台');
   await frame.locator('[data-answer="2"]').click();
   await frame.locator('.hit-server[data-server="2"]').click();
   await page.keyboard.press('t');
   await frame.locator('[data-part="lesson-next"]').click();
-  await expect.poll(() => page.evaluate(() => window.heard)).toEqual([
-    { event: 'answer', detail: { lesson: 'mine', step: 2, answer: 2, correct: true, attempt: 1 } },
-    { event: 'stepdone', detail: { lesson: 'mine', step: 2, shown: false } },
-    { event: 'lessondone', detail: { lesson: 'mine', code: expect.stringMatching(/^raft1-/) } },
-  ]);
+  await expect
+    .poll(() => page.evaluate(() => window.heard))
+    .toEqual([
+      { event: 'answer', detail: { lesson: 'mine', step: 2, answer: 2, correct: true, attempt: 1 } },
+      { event: 'stepdone', detail: { lesson: 'mine', step: 2, shown: false } },
+      { event: 'lessondone', detail: { lesson: 'mine', code: expect.stringMatching(/^raft1-/) } },
+    ]);
   await write('three.json', SCENE);
   const codes = await write('codes.txt', `Ada ${await page.evaluate(() => String(window.heard[2]?.detail['code']))}\n`);
   const grade = ['lesson', 'grade', codes, '--lesson', await write('mine.lesson.md', LESSON)];
@@ -98,11 +109,17 @@ test('a frame plays a teacher’s lesson and reports the work, and the command g
 
 test('attributes fetch, change and close a lesson, and an invalid one changes nothing', async ({ page }) => {
   const fetched: string[] = [];
-  page.on('request', (request) => fetched.push(...(/shipped-(en|zh-Hans)(?=-)|lesson_bg/.exec(request.url())?.slice(0, 1) ?? [])));
-  await openHostPage(page, '<script type="module" src="raft-playground.js"></script><raft-playground servers="4" style="height: 700px"></raft-playground>');
+  page.on('request', (request) =>
+    fetched.push(...(/shipped-(en|zh-Hans)(?=-)|lesson_bg/.exec(request.url())?.slice(0, 1) ?? [])),
+  );
+  await openHostPage(
+    page,
+    '<script type="module" src="raft-playground.js"></script><raft-playground servers="4" style="height: 700px"></raft-playground>',
+  );
   const playground = new Playground(page);
   const strip = new LessonStrip(playground);
-  const set = (values: Record<string, unknown>): Promise<void> => playground.call((element, all) => void Object.assign(element, all), values);
+  const set = (values: Record<string, unknown>): Promise<void> =>
+    playground.call((element, all) => void Object.assign(element, all), values);
   await playground.ready();
   expect(fetched).toEqual([]);
   await set({ lesson: 'figure-8', steps: '3 5' });
@@ -129,15 +146,25 @@ test('a faulty lesson file is reported with its line, and the open lesson contin
   await page.goto('./?question=two-of-three-died');
   const playground = new Playground(page);
   await playground.ready();
-  const shown = async (): Promise<unknown[]> => [await playground.fingerprint(), await page.locator('.lesson-now').textContent(), page.url()];
+  const shown = async (): Promise<unknown[]> => [
+    await playground.fingerprint(),
+    await page.locator('.lesson-now').textContent(),
+    page.url(),
+  ];
   const before = await shown();
-  const changed = (from: string, to: string): typeof FILES => ({ ...FILES, 'mine.lesson.md': LESSON.replace(from, to) });
+  const changed = (from: string, to: string): typeof FILES => ({
+    ...FILES,
+    'mine.lesson.md': LESSON.replace(from, to),
+  });
   for (const [files, message] of [
     [changed('until: not', 'untill: not'), /mine\.lesson\.md, line 8: found .*untill.*; expected .*until/],
     [{ 'mine.lesson.md': LESSON }, /line 2: .*expected.*together with three\.json/],
     [changed('leaders = 1', 'leaders = 3'), /line 17: .*expected/],
     [changed('scene:', 'version: 2\nscene:'), /line 2: .*2.*expected .*1/],
-    [{ ...FILES, 'mine.zh-Hans.lesson.md': CHINESE.replace('- 能。\n', '') }, /mine\.zh-Hans\.lesson\.md, line \d+: .*expected/],
+    [
+      { ...FILES, 'mine.zh-Hans.lesson.md': CHINESE.replace('- 能。\n', '') },
+      /mine\.zh-Hans\.lesson\.md, line \d+: .*expected/,
+    ],
     [{ ...FILES, 'three.json': ' '.repeat(300_000) }, /three\.json: .*at most 256 KiB/],
     [{ ...FILES, 'other.lesson.md': LESSON }, /found 2 lessons; expected one/],
   ] as const) {
@@ -149,7 +176,10 @@ test('a faulty lesson file is reported with its line, and the open lesson contin
   }
 });
 
-test('a dropped lesson becomes one file that plays from disk and prints, and its texts stay text', async ({ page, playground }) => {
+test('a dropped lesson becomes one file that plays from disk and prints, and its texts stay text', async ({
+  page,
+  playground,
+}) => {
   const strip = new LessonStrip(playground);
   await drop(playground, FILES);
   await expect(strip.card).toContainText(MARKUP);
@@ -176,7 +206,10 @@ test('a dropped lesson becomes one file that plays from disk and prints, and its
   await expect(page.locator('.lesson-title')).toContainText('三台中的两台');
 });
 
-test('"Save as a lesson" turns a run with bookmarks into a file that passes the check and plays', async ({ page, playground }) => {
+test('"Save as a lesson" turns a run with bookmarks into a file that passes the check and plays', async ({
+  page,
+  playground,
+}) => {
   const { id } = await playground.elect();
   for (const action of ['crash', 'restart'] as const) {
     await page.keyboard.press('b');
@@ -198,7 +231,9 @@ test('the classic script plays a shipped lesson from disk, and the command grade
     <script>addEventListener('lessondone', ({ detail }) => (document.title = detail.code))</script>`;
   await page.goto(pathToFileURL(await write('notes.html', notes)).href);
   await new LessonStrip(new Playground(page)).showAll();
-  expect(raftSim('lesson', 'grade', await write('codes.txt', `Bo,${await page.title()}\n`))).toMatch(/Bo +split-vote +0\/(\d+) +\1 .* complete/);
+  expect(raftSim('lesson', 'grade', await write('codes.txt', `Bo,${await page.title()}\n`))).toMatch(
+    /Bo +split-vote +0\/(\d+) +\1 .* complete/,
+  );
 });
 
 test.describe('at a first visit', () => {

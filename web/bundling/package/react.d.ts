@@ -26,7 +26,9 @@ interface PlaygroundAttributes extends Omit<Reflected, 'startAt' | 'pauseOn' | '
 }
 
 /** React 19 listens for the event `name` if a property is called `onname`. */
-type Listeners = { [Name in keyof Events as Events[Name] extends CustomEvent ? `on${Name}` : never]: (event: Events[Name]) => void };
+type Listeners = {
+  [Name in keyof Events as Events[Name] extends CustomEvent ? `on${Name}` : never]: (event: Events[Name]) => void;
+};
 
 type Optional<T> = { [Name in keyof T]?: T[Name] | undefined };
 
@@ -34,7 +36,8 @@ type Optional<T> = { [Name in keyof T]?: T[Name] | undefined };
 declare module 'react' {
   namespace JSX {
     interface IntrinsicElements {
-      'raft-playground': DetailedHTMLProps<HTMLAttributes<RaftPlayground>, RaftPlayground> & Optional<PlaygroundAttributes & Listeners>;
+      'raft-playground': DetailedHTMLProps<HTMLAttributes<RaftPlayground>, RaftPlayground> &
+        Optional<PlaygroundAttributes & Listeners>;
     }
   }
 }

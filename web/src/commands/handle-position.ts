@@ -13,11 +13,17 @@ export function handlePosition(server: Point, servers: readonly Point[], layout:
     if (x < HALF_PX || x > width - HALF_PX) return Number.MAX_VALUE;
     return servers.reduce((sum, other) => {
       const disc = other === server ? 0 : overlap(x - other.x, radius) * overlap(y - other.y, radius);
-      const log = slots && overlap(x - other.x, (slots * slot) / 2) * overlap(y - stripTop(other, layout) - slot / 2, slot / 2);
+      const log =
+        slots && overlap(x - other.x, (slots * slot) / 2) * overlap(y - stripTop(other, layout) - slot / 2, slot / 2);
       return sum + disc + log;
     }, 0);
   };
-  const offsets = [[diagonal, diagonal], [-diagonal, diagonal], [beside, 0], [-beside, 0]] as const;
+  const offsets = [
+    [diagonal, diagonal],
+    [-diagonal, diagonal],
+    [beside, 0],
+    [-beside, 0],
+  ] as const;
   const places = offsets.map(([right, up]) => ({ x: server.x + right, y: Math.max(HALF_PX, server.y - up) }));
   return places.reduce((best, place) => (cost(place) < cost(best) ? place : best));
 }

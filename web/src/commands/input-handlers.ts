@@ -27,10 +27,12 @@ export function handleKey(ui: UiController, event: KeyboardEvent): void {
     event.preventDefault();
     return;
   }
-  if (target instanceof HTMLInputElement && !/^(range|checkbox|radio)$/.test(target.type) && event.key !== 'Escape') return;
+  if (target instanceof HTMLInputElement && !/^(range|checkbox|radio)$/.test(target.type) && event.key !== 'Escape')
+    return;
   if (target.closest('textarea, select, [contenteditable]')) return;
   if (target.closest('dialog, [popover]') && event.key !== '?') return;
-  const onStage = target instanceof HTMLElement && (target.dataset['server'] !== undefined || target.dataset['wall'] !== undefined);
+  const onStage =
+    target instanceof HTMLElement && (target.dataset['server'] !== undefined || target.dataset['wall'] !== undefined);
   const pressable = target.closest('button, a, input, summary, [role="tab"]') !== null && !onStage;
   if (pressable && (event.key === ' ' || event.key === 'Enter')) return;
   if (!event.ctrlKey && !event.altKey && !event.metaKey && /^[1-9]$/.test(event.key)) {

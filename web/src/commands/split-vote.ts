@@ -11,7 +11,10 @@ const TERMS_BEHIND_MAX = 20;
  * message delays are. Returns the text for a notice.
  */
 export function splitVote(run: Run, leaseReads: boolean, apply: (input: Input) => void): string {
-  const voters = (): ReturnType<Run['standing']>['servers'] => run.standing().servers.filter(({ id, up, paused, configuration }) => up && !paused && configuration?.voters.includes(id));
+  const voters = (): ReturnType<Run['standing']>['servers'] =>
+    run
+      .standing()
+      .servers.filter(({ id, up, paused, configuration }) => up && !paused && configuration?.voters.includes(id));
   const before = voters();
   const term = Math.max(...before.map(({ current_term }) => current_term)) + 1;
   if (before.length < 2) return SPLIT_VOTE.tooFew;
@@ -25,14 +28,22 @@ export function splitVote(run: Run, leaseReads: boolean, apply: (input: Input) =
   }
   // With Pre-Vote, the first to finish its round would win. Delivering all rounds at once keeps the servers level.
   for (const name of ['PreVote', 'PreVote reply']) {
-    for (const { id, from, to } of run.standing().messages_in_flight.filter((message) => message.name === name && !message.held)) {
+    for (const { id, from, to } of run
+      .standing()
+      .messages_in_flight.filter((message) => message.name === name && !message.held)) {
       if (!run.look().isCut(from - 1, to - 1)) apply({ kind: 'deliver', message: id });
     }
   }
-  if (voters().some(({ role, current_term }) => role !== 'candidate' || current_term !== term)) return SPLIT_VOTE.notAll;
+  if (voters().some(({ role, current_term }) => role !== 'candidate' || current_term !== term))
+    return SPLIT_VOTE.notAll;
   return leaders.length > 0 ? SPLIT_VOTE.restarted : SPLIT_VOTE.timedOut;
 }
 
 export function runSplitVote(ui: UiController): void {
-  ui.attempt(() => ui.tell(splitVote(ui.running().cluster, ui.options.lease_reads ?? false, (input) => ui.dispatch(input)), true));
+  ui.attempt(() =>
+    ui.tell(
+      splitVote(ui.running().cluster, ui.options.lease_reads ?? false, (input) => ui.dispatch(input)),
+      true,
+    ),
+  );
 }

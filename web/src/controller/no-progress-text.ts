@@ -16,7 +16,9 @@ export interface Stall {
 export function stallOf(session: Session): Stall {
   return session.guarded(() => {
     const scene = session.look();
-    const everyServerVotes = scene.servers.items.slice(0, scene.servers.count).every(({ membership }) => membership === 'voter');
+    const everyServerVotes = scene.servers.items
+      .slice(0, scene.servers.count)
+      .every(({ membership }) => membership === 'voter');
     return { connected: session.simulation.connectedVoters(), everyServerVotes, leader: scene.leader() };
   });
 }
@@ -25,9 +27,12 @@ export function stalledText(wanted: 'leader' | 'commit', { connected, everyServe
   const noQuorum = PAST.noQuorum[wanted];
   if (!connected) return noQuorum.voters;
   const { voters, old } = connected;
-  if (voters.have < voters.needed) return everyServerVotes && voters.needed > 1 ? noQuorum.servers(voters.needed) : noQuorum.voters;
+  if (voters.have < voters.needed)
+    return everyServerVotes && voters.needed > 1 ? noQuorum.servers(voters.needed) : noQuorum.voters;
   if (old && old.have < old.needed) return noQuorum.oldVoters;
   if (wanted === 'leader') return REFUSALS.noneAhead.leader;
   if (!leader) return PAST.noCommit.noLeader;
-  return leader.lastIndex > leader.commitIndex ? PAST.noCommit.waiting(leader.id, leader.commitIndex + 1) : REFUSALS.noneAhead.commit;
+  return leader.lastIndex > leader.commitIndex
+    ? PAST.noCommit.waiting(leader.id, leader.commitIndex + 1)
+    : REFUSALS.noneAhead.commit;
 }

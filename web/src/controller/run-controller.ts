@@ -28,7 +28,17 @@ export abstract class RunController {
   /** Set while a recording is shown in place of the simulation. */
   declare recording: ShownRecording | undefined;
   /** Set while a lesson is open. Its strip replaces the scene bar and the caption, and inputs pass through it. */
-  declare lesson: { readonly name: string; readonly view: string | undefined; render(): unknown; frame(): void; close(): void; worksheet(): HTMLElement | undefined; dispatch(inputs: readonly Input[]): void } | undefined;
+  declare lesson:
+    | {
+        readonly name: string;
+        readonly view: string | undefined;
+        render(): unknown;
+        frame(): void;
+        close(): void;
+        worksheet(): HTMLElement | undefined;
+        dispatch(inputs: readonly Input[]): void;
+      }
+    | undefined;
   violation: Violation | null = null;
   wantsToPlay = false;
   disposed = false;
@@ -245,7 +255,9 @@ export abstract class RunController {
 
   /** The URL fragment of a link to the current moment. */
   linkFragment(): string {
-    return this.withEngine((run) => writeFragment({ bytes: this.encode(), time_us: run.timeUs, events: run.eventsOfNow }));
+    return this.withEngine((run) =>
+      writeFragment({ bytes: this.encode(), time_us: run.timeUs, events: run.eventsOfNow }),
+    );
   }
 
   // ---- replacing the run ----
@@ -313,7 +325,15 @@ export abstract class RunController {
         const cluster = session.simulation;
         if (!cluster.touched) return null;
         const { title = '' } = this.started;
-        return { bytes: this.encode(), time_us: cluster.timeUs, events: cluster.eventsOfNow, when: this.begunAt, title, seed: this.seed, servers: this.serverCount };
+        return {
+          bytes: this.encode(),
+          time_us: cluster.timeUs,
+          events: cluster.eventsOfNow,
+          when: this.begunAt,
+          title,
+          seed: this.seed,
+          servers: this.serverCount,
+        };
       });
     } catch (error) {
       // A run that the engine refuses to encode is not stored.

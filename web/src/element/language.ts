@@ -19,10 +19,19 @@ export class ElementLanguage {
 
   /** Finds out which language to speak: the attribute's; else the page's, or where it is this element's that of who looks at it. */
   detect(): void {
-    const own = this.ui.fillsPage ? [new URLSearchParams(location.search).get('lang'), this.ui.ownsPage ? remembered(() => localStorage) : null, ...navigator.languages] : [];
+    const own = this.ui.fillsPage
+      ? [
+          new URLSearchParams(location.search).get('lang'),
+          this.ui.ownsPage ? remembered(() => localStorage) : null,
+          ...navigator.languages,
+        ]
+      : [];
     const around = this.ui.fillsPage ? null : this.ui.element.parentElement?.closest('[lang]')?.getAttribute('lang');
     const attribute = this.ui.element.getAttribute('lang');
-    const loading = speakLanguage(attribute === null ? firstOf([...own, around]) : firstOf([attribute]), attribute !== null || this.ui.fillsPage).then((why) => {
+    const loading = speakLanguage(
+      attribute === null ? firstOf([...own, around]) : firstOf([attribute]),
+      attribute !== null || this.ui.fillsPage,
+    ).then((why) => {
       if (this.loading === loading) this.loading = undefined;
       this.onChange();
       if (why) this.ui.showError(why, () => loadErrorText(firstOf([attribute, ...own, around]).name, why));

@@ -26,7 +26,11 @@ export class RenderLoop {
     this.inSight = entries[entries.length - 1]?.isIntersecting ?? true;
     this.wake();
   });
-  private readonly media = ['(prefers-color-scheme: dark)', '(forced-colors: active)', '(prefers-reduced-motion: reduce)'].map((query) => matchMedia(query));
+  private readonly media = [
+    '(prefers-color-scheme: dark)',
+    '(forced-colors: active)',
+    '(prefers-reduced-motion: reduce)',
+  ].map((query) => matchMedia(query));
 
   constructor(
     private readonly ui: UiController,
@@ -85,7 +89,8 @@ export class RenderLoop {
   };
 
   private schedule(): void {
-    if (this.scheduled === 0 && this.ui.element.isConnected && !document.hidden && this.inSight) this.scheduled = requestAnimationFrame(this.frame);
+    if (this.scheduled === 0 && this.ui.element.isConnected && !document.hidden && this.inSight)
+      this.scheduled = requestAnimationFrame(this.frame);
   }
 
   private readonly frame = (timestamp: number): void => {
@@ -111,7 +116,10 @@ export class RenderLoop {
       stage.chosenWall = this.ui.wallChosen;
       session.frame(timestamp);
       session.guarded(() => stage.readValues(session));
-      this.colours ??= worn(coloursFor(this.ui.element.getAttribute('theme'), (query) => matchMedia(query).matches), getComputedStyle(this.ui.element));
+      this.colours ??= worn(
+        coloursFor(this.ui.element.getAttribute('theme'), (query) => matchMedia(query).matches),
+        getComputedStyle(this.ui.element),
+      );
       stage.paint(this.colours, this.ui.playing);
       const { colours } = this;
       this.drawSafely(() => this.shell.frame(timestamp, colours, tabIsDue || !this.stepped || !this.ui.playing));

@@ -14,4 +14,5 @@ export abstract class Refusal extends Error {
 }
 
 /** Creates a refusal that is also an instance of `type`. */
-export const refuse = (type: new (message: string) => Error, message: string): Refusal => Object.defineProperty(new type(message), 'refusal', { value: {} }) as Refusal;
+export const refuse = (type: new (message: string) => Error, message: string): Refusal =>
+  Object.defineProperty(new type(message), 'refusal', { value: {} }) as Refusal;

@@ -1,18 +1,49 @@
 import type { Settings } from './fault-settings';
 import { Frame } from './frame';
 import { FLAG } from './frame-layout';
-import type { Branch, ClusterState, EntryState, EventRecord, Input, JumpKind, Linearizability, Playground, Question, Reason, ServerState, TimelineMark } from './types';
+import type {
+  Branch,
+  ClusterState,
+  EntryState,
+  EventRecord,
+  Input,
+  JumpKind,
+  Linearizability,
+  Playground,
+  Question,
+  Reason,
+  ServerState,
+  TimelineMark,
+} from './types';
 
 /** Events that one call into wasm may process: more are asked for in turns. */
 export const EVENTS_A_CALL = 50_000;
 
 /** A cluster without its logs. */
-export type Standing = Omit<ClusterState, 'servers' | 'fingerprint'> & { readonly servers: readonly Omit<ServerState, 'log'>[] };
+export type Standing = Omit<ClusterState, 'servers' | 'fingerprint'> & {
+  readonly servers: readonly Omit<ServerState, 'log'>[];
+};
 
 /** The reading methods that the wasm classes of simulations and recordings share. */
 export type RunEngine = Pick<
   Playground,
-  'time_us' | 'event_count' | 'events_of_now' | 'lived_us' | 'state' | 'standing' | 'linearizability' | 'server' | 'cells' | 'entries' | 'events' | 'why' | 'why_leader' | 'why_committed' | 'origin' | 'mark' | 'commit_count'
+  | 'time_us'
+  | 'event_count'
+  | 'events_of_now'
+  | 'lived_us'
+  | 'state'
+  | 'standing'
+  | 'linearizability'
+  | 'server'
+  | 'cells'
+  | 'entries'
+  | 'events'
+  | 'why'
+  | 'why_leader'
+  | 'why_committed'
+  | 'origin'
+  | 'mark'
+  | 'commit_count'
 >;
 
 /** A run that the views can show: a simulation, or the recording of any Raft implementation. */
@@ -42,7 +73,10 @@ export abstract class Run {
   /** The current frame. Read it before the next call, which may grow the memory. */
   abstract look(): Frame;
   abstract dispose(): void;
-  protected abstract call<K extends keyof RunEngine>(method: K, ...args: Parameters<Playground[K]>): ReturnType<Playground[K]>;
+  protected abstract call<K extends keyof RunEngine>(
+    method: K,
+    ...args: Parameters<Playground[K]>
+  ): ReturnType<Playground[K]>;
 
   get timeUs(): number {
     return this.call('time_us');

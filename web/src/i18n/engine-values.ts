@@ -91,4 +91,6 @@ export interface Sentences {
   read_no_value: Server & { key: string };
 }
 
-export type CounterexampleSentence = Tagged<Sentences & { violated: Pick<Violation, 'property' | 'text' | 'servers' | 'indexes' | 'terms'> }>;
+export type CounterexampleSentence = Tagged<
+  Sentences & { violated: Pick<Violation, 'property' | 'text' | 'servers' | 'indexes' | 'terms'> }
+>;

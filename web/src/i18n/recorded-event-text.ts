@@ -35,12 +35,19 @@ function textOf(kind: string, record: EventRecord): string {
     case 'vote':
       return n('for') === server ? words.ownVote(server, n('term')) : words.vote(server, n('for'), n('term'));
     case 'send':
-      return (isVote(record) ? words.vote(server, n('vote'), n('term')) : words.send(server, name, n('to'))) + (record['unreceived'] ? WORDS.sign.gap + words.fateUnknown : '');
+      return (
+        (isVote(record) ? words.vote(server, n('vote'), n('term')) : words.send(server, name, n('to'))) +
+        (record['unreceived'] ? WORDS.sign.gap + words.fateUnknown : '')
+      );
     case 'receive':
       return n('from') > 0 ? words.receive(server, name, n('from')) : words.receiveUnknown(server);
     case 'append':
       if (n('count') === 0) return words.truncate(server, n('from'));
-      return (n('count') === 1 ? words.append(server, n('from'), n('term')) : words.appendMany(server, n('from'), n('from') + n('count') - 1)) + removed;
+      return (
+        (n('count') === 1
+          ? words.append(server, n('from'), n('term'))
+          : words.appendMany(server, n('from'), n('from') + n('count') - 1)) + removed
+      );
     case 'truncate':
       return words.truncate(server, n('from'));
     case 'commit':

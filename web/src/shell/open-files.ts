@@ -11,13 +11,19 @@ import { leaveAddress } from '../storage/parse-link';
 const FOLDER_FILES_MAX = 5_000;
 
 /** Without `files`, shows the file picker. `entries` are those of a drop, which may include folders. */
-export async function openFiles(ui: UiController, files?: readonly File[], entries: readonly (FileSystemEntry | null)[] = []): Promise<void> {
+export async function openFiles(
+  ui: UiController,
+  files?: readonly File[],
+  entries: readonly (FileSystemEntry | null)[] = [],
+): Promise<void> {
   if (!files) return pick(ui);
   try {
     if (ui.running().bounds.readonly) throw refuse(Error, WRONG.readonly);
     await open(ui, entries.some((entry) => entry?.isDirectory) ? await filesIn(entries) : files);
   } catch (error) {
-    ui.showError(error instanceof DOMException ? refuse(Error, RECORDING.errors.unreadable) : error, (why) => SHARE.badFile(files[0]?.name || RECORDING.pasted, why.replace(/[.。]$/, '')));
+    ui.showError(error instanceof DOMException ? refuse(Error, RECORDING.errors.unreadable) : error, (why) =>
+      SHARE.badFile(files[0]?.name || RECORDING.pasted, why.replace(/[.。]$/, '')),
+    );
   }
 }
 
@@ -25,7 +31,8 @@ async function open(ui: UiController, files: readonly File[]): Promise<void> {
   const [first] = files;
   if (!first) throw refuse(Error, RECORDING.errors.noFiles);
   if ((await lessonsAmong(files)).length > 0) return (await import('./lessons/requests')).openFromFiles(ui, files);
-  if (files.some(({ name }) => name.endsWith('.go')) || (await headOf(first)).includes('"raft_go_run"')) return (await import('../views/own-raft/open')).openOwnRaft(ui, files);
+  if (files.some(({ name }) => name.endsWith('.go')) || (await headOf(first)).includes('"raft_go_run"'))
+    return (await import('../views/own-raft/open')).openOwnRaft(ui, files);
   if (!(await isScenario(first))) {
     const { openerOf } = await import('../views/recording/opener');
     return openerOf(ui).open([...files].sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true })));
@@ -47,11 +54,13 @@ async function filesIn(entries: readonly (FileSystemEntry | null)[], files: File
     if (!entry || entry.name.startsWith('.')) continue;
     if (entry.isFile) {
       const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
-      if (files.push(new File([file], entry.fullPath.slice(1))) > FOLDER_FILES_MAX) throw refuse(RangeError, RECORDING.errors.tooMany(FOLDER_FILES_MAX));
+      if (files.push(new File([file], entry.fullPath.slice(1))) > FOLDER_FILES_MAX)
+        throw refuse(RangeError, RECORDING.errors.tooMany(FOLDER_FILES_MAX));
       continue;
     }
     const reader = (entry as FileSystemDirectoryEntry).createReader();
-    const nextBatch = (): Promise<FileSystemEntry[]> => new Promise((resolve, reject) => reader.readEntries(resolve, reject));
+    const nextBatch = (): Promise<FileSystemEntry[]> =>
+      new Promise((resolve, reject) => reader.readEntries(resolve, reject));
     for (let batch = await nextBatch(); batch.length > 0; batch = await nextBatch()) await filesIn(batch, files);
   }
   return files;

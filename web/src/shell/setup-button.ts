@@ -16,7 +16,9 @@ export function setupButton(options: Options): TemplateResult {
   const on = OFF_BY_DEFAULT.filter((option) => options[option] === true).map((option) => words.names[option]);
   if (options.snapshot_every) on.push(words.snapshotsOn(options.snapshot_every));
   const off = options.rules_off?.length ?? 0;
-  const summary = [...(off > 0 ? [words.off(off)] : []), ...(on.length > NAMES_MAX ? [words.on(on.length)] : on)].join(WORDS.sign.comma);
+  const summary = [...(off > 0 ? [words.off(off)] : []), ...(on.length > NAMES_MAX ? [words.on(on.length)] : on)].join(
+    WORDS.sign.comma,
+  );
   return html`<button type="button" class=${off > 0 ? 'warned' : on.length > 0 ? 'on' : ''} data-part="rules" popovertarget="rules" title=${summary || words.about}>${words.head}</button>
     <span class="grow"><small>${summary}</small></span>`;
 }

@@ -22,13 +22,21 @@ export class Setup {
     this.comparison = new OptionComparison(ui);
     adopt(ui.renderRoot, styles);
     // The popover opened before its content was loaded, so `autofocus` had no effect.
-    requestAnimationFrame(() => requestAnimationFrame(() => ui.renderRoot.querySelector<HTMLElement>('#rules:popover-open:not(:focus-within) [autofocus]')?.focus()));
+    requestAnimationFrame(() =>
+      requestAnimationFrame(() =>
+        ui.renderRoot.querySelector<HTMLElement>('#rules:popover-open:not(:focus-within) [autofocus]')?.focus(),
+      ),
+    );
   }
 
   render(): unknown {
     const { ui } = this;
     const state = [spokenVersion(), ui.live?.runs, ui.serverCount, ui.themeName, ui.recording, ui.presenting];
-    return guard(state, () => html`${this.headerOverflow()} ${this.appearance()} ${ui.recording ? html`<p class="quiet">${ui.recording.refusal('simulation')}</p>` : this.runSettings()}`);
+    return guard(
+      state,
+      () =>
+        html`${this.headerOverflow()} ${this.appearance()} ${ui.recording ? html`<p class="quiet">${ui.recording.refusal('simulation')}</p>` : this.runSettings()}`,
+    );
   }
 
   /** The buttons that a narrow header has no room for. */
@@ -86,8 +94,12 @@ export class Setup {
 
   private readonly openOwnRaft = (): void => {
     this.close();
-    import('../views/own-raft/open').then((part) => part.openOwnRaft(this.ui), (error: unknown) => this.ui.showError(error));
+    import('../views/own-raft/open').then(
+      (part) => part.openOwnRaft(this.ui),
+      (error: unknown) => this.ui.showError(error),
+    );
   };
 
-  private readonly close = (): void => this.ui.renderRoot.querySelector<HTMLElement>('#rules:popover-open')?.hidePopover();
+  private readonly close = (): void =>
+    this.ui.renderRoot.querySelector<HTMLElement>('#rules:popover-open')?.hidePopover();
 }

@@ -30,16 +30,19 @@ export class ShareHtml {
   render(): TemplateResult {
     const folder = siteFolder(this.ui);
     const form = folder ? this.form : 'element';
-    const choice = (value: NotesForm): TemplateResult => html`<label><input type="radio" name="notes-form" .checked=${value === form} @change=${() => this.choose(value)} />${SHARE.htmlForms[value]}</label>`;
+    const choice = (value: NotesForm): TemplateResult =>
+      html`<label><input type="radio" name="notes-form" .checked=${value === form} @change=${() => this.choose(value)} />${SHARE.htmlForms[value]}</label>`;
     return html`<div class="notes-html">
         <button type="button" data-part="copy-html" aria-describedby="about-html" @click=${() => this.ui.attempt(() => this.copy(form, folder))}>${SHARE.html}</button>
         ${folder ? html`<span role="radiogroup" aria-label=${SHARE.htmlForm}>${FORMS.map(choice)}</span>` : nothing}
       </div>
       <p id="about-html" class="quiet">${folder ? (lessonForNotes(this.ui)?.about ?? SHARE.htmlTells[form]) : SHARE.htmlNoSite} ${LOCAL_HOST.test(folder) ? SHARE.htmlLocal : nothing}</p>
-      ${this.uncopied
-        ? html`<p id="copy-manually" role="alert">${SHARE.htmlNotCopied}</p>
+      ${
+        this.uncopied
+          ? html`<p id="copy-manually" role="alert">${SHARE.htmlNotCopied}</p>
             <textarea readonly rows="4" aria-labelledby="copy-manually" .value=${this.uncopied} @focus=${(event: Event) => (event.target as HTMLTextAreaElement).select()}></textarea>`
-        : nothing}`;
+          : nothing
+      }`;
   }
 
   reset(): void {
@@ -60,9 +63,15 @@ export class ShareHtml {
       ui.renderRoot.querySelector<HTMLDialogElement>('dialog.share')?.close();
       ui.tell(notice, copied);
     };
-    if (fragment.length > ATTRIBUTE_CHARACTERS_MAX) return finish(SHARE.tooLong(fragment.length, ATTRIBUTE_CHARACTERS_MAX), false);
+    if (fragment.length > ATTRIBUTE_CHARACTERS_MAX)
+      return finish(SHARE.tooLong(fragment.length, ATTRIBUTE_CHARACTERS_MAX), false);
     const lesson = lessonForNotes(ui);
-    const text = notesHtml(form, folder, lesson?.attributes ?? fragment, ui.sceneTitle ? WORDS.scenes.title(ui.sceneTitle) : WORDS.title);
+    const text = notesHtml(
+      form,
+      folder,
+      lesson?.attributes ?? fragment,
+      ui.sceneTitle ? WORDS.scenes.title(ui.sceneTitle) : WORDS.title,
+    );
     void copyText(text).then(
       () => finish(lesson?.copied ?? SHARE.htmlCopied(us), true),
       () => {

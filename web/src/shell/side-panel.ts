@@ -27,23 +27,54 @@ export class SidePanel {
   private held: StateView | undefined;
   /** Whether the form that writes a disk is to open with the panel of its server. */
   private editing = false;
-  private readonly views: Readonly<Record<'checks' | 'clients', Lazy<TabView>>> & { readonly faults: Lazy<Faults>; readonly diagram: Lazy<Diagram>; readonly hunt: Lazy<ViolationSearchPanel> };
+  private readonly views: Readonly<Record<'checks' | 'clients', Lazy<TabView>>> & {
+    readonly faults: Lazy<Faults>;
+    readonly diagram: Lazy<Diagram>;
+    readonly hunt: Lazy<ViolationSearchPanel>;
+  };
 
   constructor(
     private readonly ui: UiController,
     private readonly parts: LazyRegistry,
     private readonly past: Lazy<typeof import('../views/timeline/timeline-views')>,
   ) {
-    this.tabs = new Tabs(() => ui.renderRoot, (tab) => this.turn(tab));
-    this.logs = parts.late(async () => new (await import('../views/logs/grid')).LogGrid(ui), () => WORDS.panels.logs);
-    this.eventLines = parts.late(() => import('../views/events/event-lines'), () => WORDS.panels.events);
-    this.state = parts.late(() => import('../views/server/panel'), () => WORDS.panels.server);
+    this.tabs = new Tabs(
+      () => ui.renderRoot,
+      (tab) => this.turn(tab),
+    );
+    this.logs = parts.late(
+      async () => new (await import('../views/logs/grid')).LogGrid(ui),
+      () => WORDS.panels.logs,
+    );
+    this.eventLines = parts.late(
+      () => import('../views/events/event-lines'),
+      () => WORDS.panels.events,
+    );
+    this.state = parts.late(
+      () => import('../views/server/panel'),
+      () => WORDS.panels.server,
+    );
     this.views = {
-      diagram: parts.late(async () => new (await import('../views/diagram/diagram')).Diagram(ui), () => WORDS.panels.diagram),
-      checks: parts.late(async () => new (await import('../views/checks/checks')).Checks(ui), () => WORDS.panels.checks),
-      clients: parts.late(async () => new (await import('../views/clients/clients')).Clients(ui), () => WORDS.panels.clients),
-      faults: parts.late(async () => new (await import('./menus-and-faults')).Faults(ui), () => WORDS.panels.faults),
-      hunt: parts.late(async () => new (await import('../views/violation-search/panel')).ViolationSearchPanel(ui), () => ACTION_TEXTS.hunt[0]),
+      diagram: parts.late(
+        async () => new (await import('../views/diagram/diagram')).Diagram(ui),
+        () => WORDS.panels.diagram,
+      ),
+      checks: parts.late(
+        async () => new (await import('../views/checks/checks')).Checks(ui),
+        () => WORDS.panels.checks,
+      ),
+      clients: parts.late(
+        async () => new (await import('../views/clients/clients')).Clients(ui),
+        () => WORDS.panels.clients,
+      ),
+      faults: parts.late(
+        async () => new (await import('./menus-and-faults')).Faults(ui),
+        () => WORDS.panels.faults,
+      ),
+      hunt: parts.late(
+        async () => new (await import('../views/violation-search/panel')).ViolationSearchPanel(ui),
+        () => ACTION_TEXTS.hunt[0],
+      ),
     };
     ui.subscribe({
       explain: (question) => this.withExplanation((it) => it.askAbout(question)),
@@ -86,7 +117,10 @@ export class SidePanel {
     const lines = cluster.eventCount > 0 ? this.parts.unasked(this.eventLines) : this.eventLines.part;
     if (!lines) return;
     lines.adoptStyles(this.ui.renderRoot);
-    this.events ??= new lines.EventList(() => this.ui.invalidate(), (record) => this.ui.lastRead.hear(record));
+    this.events ??= new lines.EventList(
+      () => this.ui.invalidate(),
+      (record) => this.ui.lastRead.hear(record),
+    );
     // Before it was asked, nobody waits for an answer.
     if (cluster.eventCount < this.events.upTo) this.ui.lastRead.forget();
     // While time runs, a list that nobody sees waits, unless an answer is to be heard.
@@ -105,7 +139,9 @@ export class SidePanel {
     const { ui } = this;
     const { serverCount, options } = ui;
     const [server] = ui.targets;
-    return this.tabs.open === 'server' && server ? this.state.part?.readState(cluster, server, serverCount, options.lease_reads ?? false) : undefined;
+    return this.tabs.open === 'server' && server
+      ? this.state.part?.readState(cluster, server, serverCount, options.lease_reads ?? false)
+      : undefined;
   }
 
   /** Mounts the lazily loaded views after rendering. */
@@ -149,11 +185,13 @@ export class SidePanel {
       <section class="panel" aria-label=${WORDS.panels.events}>
         ${this.tabs.render(server?.id ?? 0, ui.recording?.fileTab)}
         <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${this.tabs.open}`} @click=${this.clicked} @keydown=${this.eventLines.part?.rove}>
-          ${this.tabs.open === 'events'
-            ? (this.explanation?.panel(eventCount) ?? this.eventList())
-            : this.tabs.open === 'server'
-              ? this.server()
-              : (ui.recording?.tab(this.tabs.open) ?? html`<div class="room"></div>`)}
+          ${
+            this.tabs.open === 'events'
+              ? (this.explanation?.panel(eventCount) ?? this.eventList())
+              : this.tabs.open === 'server'
+                ? this.server()
+                : (ui.recording?.tab(this.tabs.open) ?? html`<div class="room"></div>`)
+          }
         </div>
       </section>
     </div>`;

@@ -18,7 +18,8 @@ export function shorten(text: string, lengthMax: number): string {
 }
 
 /** The short label of an entry. Configurations have a symbol instead. */
-export const entryLabel = (entry: EntryState | undefined): string => (!entry || entry.configuration ? '' : shorten(entry.command ?? WORDS.entry.noOpShort, LABEL_LENGTH_MAX));
+export const entryLabel = (entry: EntryState | undefined): string =>
+  !entry || entry.configuration ? '' : shorten(entry.command ?? WORDS.entry.noOpShort, LABEL_LENGTH_MAX);
 
 /** Adds the values of entries to a scene. Frames hold only numbers, so each value is read from the engine once and cached. */
 export class EntryValues {
@@ -32,12 +33,19 @@ export class EntryValues {
     if (scene.servers.count > READABLE.serversMax) return;
     for (let i = 0; i < scene.servers.count; i += 1) {
       const server = scene.servers.at(i);
-      for (let slot = 0; slot < server.shown; slot += 1) server.entryValues[slot] = this.label(logs, server.id, server.shownFirst + slot, server.entryTerms[slot] as number);
+      for (let slot = 0; slot < server.shown; slot += 1)
+        server.entryValues[slot] = this.label(
+          logs,
+          server.id,
+          server.shownFirst + slot,
+          server.entryTerms[slot] as number,
+        );
     }
     for (let i = 0; i < scene.messages.count; i += 1) {
       const message = scene.messages.at(i);
       // In a later term, the sender may have replaced the entries that it sent.
-      if (message.lastIndex > 0 && scene.server(message.from)?.term === message.term) message.value = this.label(logs, message.from, message.lastIndex, -message.term);
+      if (message.lastIndex > 0 && scene.server(message.from)?.term === message.term)
+        message.value = this.label(logs, message.from, message.lastIndex, -message.term);
     }
   }
 
@@ -45,7 +53,8 @@ export class EntryValues {
   private label(logs: Logs, server: number, index: number, term: number): string {
     const key = (index * READABLE.serversMax + server) * Math.sign(term);
     let cached = this.cache.get(key);
-    if (cached?.term !== term) this.cache.set(key, (cached = { term, label: entryLabel(logs.entries(server, index, 1)[0]) }));
+    if (cached?.term !== term)
+      this.cache.set(key, (cached = { term, label: entryLabel(logs.entries(server, index, 1)[0]) }));
     return cached.label;
   }
 }

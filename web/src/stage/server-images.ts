@@ -25,7 +25,12 @@ export class ServerImages {
   }
 
   /** Calls `paint`, or copies its earlier result. The server has no votes or fault badges, which the key leaves out. */
-  draw(ctx: CanvasRenderingContext2D, server: ServerItem, { radius, slot, slots, width: stageWidth, roomy }: Layout, paint: (ctx: CanvasRenderingContext2D) => void): void {
+  draw(
+    ctx: CanvasRenderingContext2D,
+    server: ServerItem,
+    { radius, slot, slots, width: stageWidth, roomy }: Layout,
+    paint: (ctx: CanvasRenderingContext2D) => void,
+  ): void {
     const { x, y } = server;
     let key = [x, y, server.up, server.unknown, server.role, server.term].join();
     for (let at = 0; at < server.shown; at += 1) key += ` ${server.entryTerms[at]} ${server.entryValues[at]}`;

@@ -2,18 +2,27 @@
 
 export type NotesForm = 'iframe' | 'element';
 
-const escaped = (text: string): string => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+const escaped = (text: string): string =>
+  text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
 
 /**
  * `folder` is the site's URL with its final slash, or empty for files beside the notes. The element uses the classic script,
  * which loads from other hosts without CORS and from disk. The `div` makes Markdown treat the whole text as HTML.
  * `shown` is the fragment of a link, or the attributes that name a lesson.
  */
-export function notesHtml(form: NotesForm, folder: string, shown: string | Readonly<Record<string, string>>, title: string): string {
+export function notesHtml(
+  form: NotesForm,
+  folder: string,
+  shown: string | Readonly<Record<string, string>>,
+  title: string,
+): string {
   const isRun = typeof shown === 'string';
   const [site, run] = [escaped(folder), escaped(isRun ? shown : `?${new URLSearchParams(shown)}`)];
-  const attributes = Object.entries(isRun ? { scenario: shown } : shown).map(([name, value]) => `${name}="${escaped(value)}"`);
-  if (form === 'iframe') return `<iframe src="${site}embed.html${run}" title="${escaped(title)}" width="100%" height="${isRun ? 460 : 700}" style="border: 0"></iframe>\n`;
+  const attributes = Object.entries(isRun ? { scenario: shown } : shown).map(
+    ([name, value]) => `${name}="${escaped(value)}"`,
+  );
+  if (form === 'iframe')
+    return `<iframe src="${site}embed.html${run}" title="${escaped(title)}" width="100%" height="${isRun ? 460 : 700}" style="border: 0"></iframe>\n`;
   return `<div>
 <script src="${site}raft-playground.iife.js" defer></script>
 <raft-playground ${attributes.join(' ')}${site && ` full-page="${site}"`} style="height: 40rem"></raft-playground>

@@ -46,7 +46,9 @@ export class SourceText implements SourceLines {
   }
 
   line({ file, line }: Source): string | undefined {
-    const block = this.blocks.find((block) => block.file === file && line >= block.line && line < block.line + block.count);
+    const block = this.blocks.find(
+      (block) => block.file === file && line >= block.line && line < block.line + block.count,
+    );
     if (!block) return undefined;
     if (this.split?.block !== block) this.split = { block, lines: block.text.split('\n') };
     const text = (this.split.lines[line - block.line] ?? '').trimEnd();
@@ -58,7 +60,9 @@ export class SourceText implements SourceLines {
     const wanted = query.toLowerCase();
     for (const { file, line, text } of this.blocks) {
       const lower = text.toLowerCase();
-      yield lower.includes(wanted) ? lower.split('\n').flatMap((one, at) => (one.includes(wanted) ? { file, line: line + at } : [])) : [];
+      yield lower.includes(wanted)
+        ? lower.split('\n').flatMap((one, at) => (one.includes(wanted) ? { file, line: line + at } : []))
+        : [];
     }
   }
 }

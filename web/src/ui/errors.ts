@@ -8,12 +8,14 @@ import { Refusal } from '../engine/refusal';
  * A failed `fetch()` or `import()` rejects with a plain TypeError, so only its message identifies it. These are the messages of
  * Chrome, Firefox, Safari and bundlers. A failure with another message gets a report.
  */
-const LOAD_FAILURE = /^Failed to fetch|^NetworkError|^Load failed|dynamically imported module|module script failed|MIME type|load(ing)? chunk/i;
+const LOAD_FAILURE =
+  /^Failed to fetch|^NetworkError|^Load failed|dynamically imported module|module script failed|MIME type|load(ing)? chunk/i;
 
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 /** True for a refusal and for something that could not be loaded. */
-export const isExpected = (error: unknown): boolean => error instanceof Refusal || error instanceof LoadError || LOAD_FAILURE.test(messageOf(error));
+export const isExpected = (error: unknown): boolean =>
+  error instanceof Refusal || error instanceof LoadError || LOAD_FAILURE.test(messageOf(error));
 
 export type ErrorReport = Pick<Panic, 'message' | 'report'>;
 

@@ -16,9 +16,22 @@ export interface NamedScene {
 
 /** A scene is described by its first step, which does not give the end away. */
 const scenesOf = (scenes: readonly NamedScene[], play: (name: string) => void): PaletteItem[] =>
-  scenes.map(({ name, scenario: { title = '' } }) => ({ id: `scene:${name}`, kind: 'scene', name: WORDS.scenes.title(title), about: STORIES[name].a[0], english: title, keys: [], refusal: null, run: () => play(name) }));
+  scenes.map(({ name, scenario: { title = '' } }) => ({
+    id: `scene:${name}`,
+    kind: 'scene',
+    name: WORDS.scenes.title(title),
+    about: STORIES[name].a[0],
+    english: title,
+    keys: [],
+    refusal: null,
+    run: () => play(name),
+  }));
 
-const lessonsOf = (kind: 'lesson' | 'question', index: LessonIndex | undefined, open: (name: string) => void): PaletteItem[] =>
+const lessonsOf = (
+  kind: 'lesson' | 'question',
+  index: LessonIndex | undefined,
+  open: (name: string) => void,
+): PaletteItem[] =>
   Object.entries(index?.[`${kind}s`] ?? {}).map(([name, { title, minutes }]) => ({
     id: `${kind}:${name}`,
     kind,
@@ -33,15 +46,23 @@ const lessonsOf = (kind: 'lesson' | 'question', index: LessonIndex | undefined, 
   }));
 
 /** A question replaces the scene with the same title, and takes over its id and so its keywords. A build without lessons has no `index`. */
-export function learningItems(scenes: readonly NamedScene[], index: LessonIndex | undefined, open: (event: 'openScene' | 'openLesson', name: string) => void): PaletteItem[] {
+export function learningItems(
+  scenes: readonly NamedScene[],
+  index: LessonIndex | undefined,
+  open: (event: 'openScene' | 'openLesson', name: string) => void,
+): PaletteItem[] {
   const openLesson = (name: string): void => open('openLesson', name);
   const byTitle = new Map(scenesOf(scenes, (name) => open('openScene', name)).map((scene) => [scene.english, scene]));
-  for (const question of lessonsOf('question', index, openLesson)) byTitle.set(question.english, { ...question, id: (byTitle.get(question.english) ?? question).id });
+  for (const question of lessonsOf('question', index, openLesson))
+    byTitle.set(question.english, { ...question, id: (byTitle.get(question.english) ?? question).id });
   return [...lessonsOf('lesson', index, openLesson), ...byTitle.values()];
 }
 
 /** Adds the keywords of the spoken language and of English. */
 export function withKeywords(items: readonly PaletteItem[]): PaletteItem[] {
   const lists: readonly Readonly<Record<string, string>>[] = [SEARCH_WORDS.keywords, inEnglish(SEARCH_WORDS).keywords];
-  return items.map((item) => ({ ...item, keywords: [...(item.keywords ?? []), ...lists.flatMap((list) => list[item.id ?? '']?.split(/, |，/) ?? [])] }));
+  return items.map((item) => ({
+    ...item,
+    keywords: [...(item.keywords ?? []), ...lists.flatMap((list) => list[item.id ?? '']?.split(/, |，/) ?? [])],
+  }));
 }

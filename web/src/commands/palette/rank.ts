@@ -15,23 +15,28 @@ const QUERY_CHARACTERS_MAX = 200;
 
 let cached: { readonly version: number; readonly vocabulary: Vocabulary } | undefined;
 
-const phrasesOf = ({ kind, name, english = '', keywords = [] }: Findable): readonly string[] => (kind === 'scene' || kind === 'question' || keywords.length > 0 ? [name, english, ...keywords] : []);
+const phrasesOf = ({ kind, name, english = '', keywords = [] }: Findable): readonly string[] =>
+  kind === 'scene' || kind === 'question' || keywords.length > 0 ? [name, english, ...keywords] : [];
 
 /** Scores each thing by the terms that it shares with the query. Rare terms count more; terms that nothing has count least. */
 function termScores(query: string, things: readonly Findable[], vocabulary: Vocabulary): number[] {
   const asked = vocabulary.terms(query);
   const phrases = things.map((thing) => phrasesOf(thing).map((phrase) => vocabulary.terms(phrase)));
   const known = phrases.map((terms) => terms.flat());
-  const weights = new Map(asked.map((term) => {
-    const count = known.filter((terms) => terms.includes(term)).length;
-    return [term, count === 0 ? 1 : 1 + 2 / count];
-  }));
+  const weights = new Map(
+    asked.map((term) => {
+      const count = known.filter((terms) => terms.includes(term)).length;
+      return [term, count === 0 ? 1 : 1 + 2 / count];
+    }),
+  );
   const weight = (terms: readonly string[]): number => terms.reduce((sum, term) => sum + (weights.get(term) ?? 0), 0);
   return phrases.map((own, at) => {
     const shared = asked.filter((term) => known[at]?.includes(term));
     const coverage = weight(shared) / weight(asked);
     if (!(coverage > COVERAGE_MIN) || shared.length < Math.min(2, asked.length)) return 0;
-    const similarity = Math.max(...own.map((terms) => terms.filter((term) => weights.has(term)).length / Math.max(terms.length, asked.length)));
+    const similarity = Math.max(
+      ...own.map((terms) => terms.filter((term) => weights.has(term)).length / Math.max(terms.length, asked.length)),
+    );
     return coverage * (ALL_TERMS_SCORE + (SAME_TERMS_SCORE - ALL_TERMS_SCORE) * similarity);
   });
 }

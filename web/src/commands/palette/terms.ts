@@ -5,7 +5,11 @@ import { glossary, inEnglish } from '../../i18n/registry';
 
 const HAN = /\p{Script=Han}/u;
 
-const stem = (word: string): string => word.replace(/ie[sd]$/, 'y').replace(/(?<=.{3})(ing|ed|es|e|s)$/, '').replace(/([a-z])\1$/, '$1');
+const stem = (word: string): string =>
+  word
+    .replace(/ie[sd]$/, 'y')
+    .replace(/(?<=.{3})(ing|ed|es|e|s)$/, '')
+    .replace(/([a-z])\1$/, '$1');
 
 /** Chinese has no spaces. Between the words that are known, each pair of characters counts as a term. */
 const pairs = (text: string): string[] => Array.from({ length: text.length - 1 }, (_, at) => text.slice(at, at + 2));
@@ -18,11 +22,13 @@ export class Vocabulary {
   private readonly cache = new Map<string, readonly string[]>();
 
   constructor() {
-    for (const [word, aliases] of Object.entries(glossary())) for (const alias of aliases.split(' ')) if (HAN.test(alias)) this.words.set(alias, word);
+    for (const [word, aliases] of Object.entries(glossary()))
+      for (const alias of aliases.split(' ')) if (HAN.test(alias)) this.words.set(alias, word);
     for (const word of Object.keys(glossary())) this.words.set(word, word);
     for (const { fillers, synonyms } of [inEnglish(SEARCH_WORDS), SEARCH_WORDS]) {
       for (const filler of fillers.split(' ')) this.words.set(filler, '');
-      for (const group of synonyms.split('/').map((it) => it.split(' '))) for (const word of group) this.words.set(word, group[0] ?? word);
+      for (const group of synonyms.split('/').map((it) => it.split(' ')))
+        for (const word of group) this.words.set(word, group[0] ?? word);
     }
     const chinese = [...this.words.keys()].filter((word) => HAN.test(word)).sort((a, b) => b.length - a.length);
     this.separator = new RegExp(`(${['[a-z0-9]+', ...chinese].join('|')})|[^\\p{L}]`, 'u');
@@ -38,7 +44,14 @@ export class Vocabulary {
     let terms = this.cache.get(text);
     if (!terms) {
       const pieces = text.toLowerCase().split(this.separator).filter(Boolean);
-      terms = [...new Set(pieces.flatMap((piece) => this.words.get(piece) ?? (HAN.test(piece) ? pairs(piece) : piece)).filter(Boolean).map(stem))];
+      terms = [
+        ...new Set(
+          pieces
+            .flatMap((piece) => this.words.get(piece) ?? (HAN.test(piece) ? pairs(piece) : piece))
+            .filter(Boolean)
+            .map(stem),
+        ),
+      ];
       this.cache.set(text, terms);
     }
     return terms;

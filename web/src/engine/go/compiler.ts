@@ -25,9 +25,16 @@ export interface Toolchain {
 const MAIN = `package main\nimport ("6.5840/labrpc"; raft "${RAFT_PACKAGE}")\nfunc main() { labrpc.Run(raft.Make) }\n`;
 
 /** `read` returns the unpacked content of a file that the manifest names. */
-export async function loadToolchain(manifest: Manifest, read: (name: string) => Promise<ArrayBuffer>): Promise<Toolchain> {
+export async function loadToolchain(
+  manifest: Manifest,
+  read: (name: string) => Promise<ArrayBuffer>,
+): Promise<Toolchain> {
   const tool = async (name: string): Promise<WebAssembly.Module> => WebAssembly.compile(await read(name));
-  const [compile, link, pack] = await Promise.all([tool(manifest.compile), tool(manifest.link), read(manifest.packages)]);
+  const [compile, link, pack] = await Promise.all([
+    tool(manifest.compile),
+    tool(manifest.link),
+    read(manifest.packages),
+  ]);
   // The pack holds the length of its index, the index, and the files.
   let offset = 4 + new DataView(pack).getUint32(0, true);
   const packages: Toolchain['packages'] = new Map();
@@ -42,7 +49,14 @@ async function runTool(module: WebAssembly.Module, files: MemoryFiles, argv: rea
   let output = '';
   let nowUs = 0;
   const env = { GOOS: 'js', GOARCH: 'wasm', GOGC: '400' };
-  const tool = new GoProcess(module, { seed: 1, argv, env, files: files.calls, nowUs: () => nowUs, print: (text) => (output += text) });
+  const tool = new GoProcess(module, {
+    seed: 1,
+    argv,
+    env,
+    files: files.calls,
+    nowUs: () => nowUs,
+    print: (text) => (output += text),
+  });
   // The race reports a trap during the start, without waiting for the exit.
   await Promise.race([tool.start(), Promise.resolve()]);
   while (tool.exitCode === undefined && (nowUs = tool.timerUs) < Infinity) tool.fireTimer();
@@ -51,20 +65,54 @@ async function runTool(module: WebAssembly.Module, files: MemoryFiles, argv: rea
 }
 
 /** `code` identifies the sources and the toolchain. Throws a `BuildError` if the sources are at fault. */
-export async function build({ manifest, compile, link, packages }: Toolchain, sources: Sources): Promise<{ wasm: Uint8Array<ArrayBuffer>; code: string }> {
+export async function build(
+  { manifest, compile, link, packages }: Toolchain,
+  sources: Sources,
+): Promise<{ wasm: Uint8Array<ArrayBuffer>; code: string }> {
   const plan = planBuild(sources, packages, new TextDecoder().decode(packages.get('persister.go')));
   const files = new MemoryFiles();
   for (const [name, bytes] of packages) files.put(`/pkg/${name}`, bytes);
-  const locations = [...packages.keys(), ...plan.packages.map(({ path }) => path)].map((name) => `packagefile ${name}=/pkg/${name}\n`).join('');
+  const locations = [...packages.keys(), ...plan.packages.map(({ path }) => path)]
+    .map((name) => `packagefile ${name}=/pkg/${name}\n`)
+    .join('');
   const newest = Number(/1\.(\d+)/.exec(manifest.go)?.[1]);
   const language = `-lang=go1.${Math.min(newest, plan.language ?? newest)}`;
   const main: Package = { path: 'main', files: { 'playground_main.go': MAIN }, imports: {} };
   for (const { path, files: texts, imports } of [...plan.packages, main]) {
     for (const [name, text] of Object.entries(texts)) files.put(`/src/${name}`, text);
-    files.put('/imports', locations + Object.entries(imports).map(([from, to]) => `importmap ${from}=${to}\n`).join(''));
+    files.put(
+      '/imports',
+      locations +
+        Object.entries(imports)
+          .map(([from, to]) => `importmap ${from}=${to}\n`)
+          .join(''),
+    );
     const paths = Object.keys(texts).map((name) => `/src/${name}`);
-    await runTool(compile, files, ['compile', '-o', `/pkg/${path}`, '-p', path, language, '-dwarf=false', '-complete', '-importcfg', '/imports', '-pack', ...paths]);
+    await runTool(compile, files, [
+      'compile',
+      '-o',
+      `/pkg/${path}`,
+      '-p',
+      path,
+      language,
+      '-dwarf=false',
+      '-complete',
+      '-importcfg',
+      '/imports',
+      '-pack',
+      ...paths,
+    ]);
   }
-  await runTool(link, files, ['link', '-o', '/raft.wasm', '-importcfg', '/imports', '-buildmode=exe', '-s', '-w', '/pkg/main']);
+  await runTool(link, files, [
+    'link',
+    '-o',
+    '/raft.wasm',
+    '-importcfg',
+    '/imports',
+    '-buildmode=exe',
+    '-s',
+    '-w',
+    '/pkg/main',
+  ]);
   return { wasm: exportGlobals(files.get('/raft.wasm')), code: hashOf([plan, manifest.packages]) };
 }

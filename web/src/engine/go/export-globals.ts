@@ -15,7 +15,7 @@ function readLeb128(bytes: Uint8Array, from: number): [value: number, end: numbe
 
 export function exportGlobals(wasm: Uint8Array<ArrayBuffer>): Uint8Array<ArrayBuffer> {
   let globals = 0;
-  for (let start = HEADER_BYTES; start < wasm.length; ) {
+  for (let start = HEADER_BYTES; start < wasm.length;) {
     const [size, body] = readLeb128(wasm, start + 1);
     const [count, first] = readLeb128(wasm, body);
     const end = body + size;

@@ -54,7 +54,15 @@ export interface ProcessImage {
   readonly clock: Clock;
 }
 
-export const OPEN_FLAGS = { O_WRONLY: 1, O_RDWR: 2, O_CREAT: 64, O_EXCL: 128, O_TRUNC: 512, O_APPEND: 1024, O_DIRECTORY: 65536 } as const;
+export const OPEN_FLAGS = {
+  O_WRONLY: 1,
+  O_RDWR: 2,
+  O_CREAT: 64,
+  O_EXCL: 128,
+  O_TRUNC: 512,
+  O_APPEND: 1024,
+  O_DIRECTORY: 65536,
+} as const;
 const PAGE_BYTES = 65_536;
 /** Reading the clock takes this long, so that a loop which polls it ends. */
 const CLOCK_READ_NS = 50;
@@ -64,7 +72,12 @@ const GLOBAL_REFERENCE = 5;
 
 export const fileError = (code: string): Error => Object.assign(new Error(code), { code });
 
-const copyReferences = (from: References): References => ({ _values: [...from._values], _ids: new Map(from._ids), _goRefCounts: [...from._goRefCounts], _idPool: [...from._idPool] });
+const copyReferences = (from: References): References => ({
+  _values: [...from._values],
+  _ids: new Map(from._ids),
+  _goRefCounts: [...from._goRefCounts],
+  _idPool: [...from._idPool],
+});
 
 function sameBlock(a: Int32Array, b: Int32Array): boolean {
   for (let i = 0; i < a.length; i += 1) if (a[i] !== b[i]) return false;
@@ -96,7 +109,13 @@ export class GoProcess {
       crypto: { getRandomValues: (bytes: Uint8Array) => this.fillRandom(bytes) },
       process: { pid: 1, ppid: 0, cwd: () => '/', umask: () => 0 },
       path: { resolve: (path: string) => path },
-      fs: new Proxy({}, { get: (_, name: string) => (name === 'constants' ? OPEN_FLAGS : (...args: unknown[]) => this.fileCall(name, args)) }),
+      fs: new Proxy(
+        {},
+        {
+          get: (_, name: string) =>
+            name === 'constants' ? OPEN_FLAGS : (...args: unknown[]) => this.fileCall(name, args),
+        },
+      ),
     };
     const { go } = this;
     go.argv = options.argv ?? go.argv;
@@ -134,19 +153,29 @@ export class GoProcess {
       const [now, before] = [new Int32Array(memory, page * PAGE_BYTES, PAGE_BYTES / 4), this.lastBlocks[page]];
       return before && sameBlock(now, before) ? before : now.slice();
     });
-    return { blocks: this.lastBlocks, globals: this.globals().map(({ value }) => value), references: copyReferences(this.go), clock: structuredClone(this.clock) };
+    return {
+      blocks: this.lastBlocks,
+      globals: this.globals().map(({ value }) => value),
+      references: copyReferences(this.go),
+      clock: structuredClone(this.clock),
+    };
   }
 
   /** Returns to an image of this process, also after it has ended. */
   restore({ blocks, globals, references, clock }: ProcessImage): void {
     const { go } = this;
     // Memory cannot shrink.
-    if (!go._inst || this.memory.byteLength > blocks.length * PAGE_BYTES) go._inst = new WebAssembly.Instance(this.module, go.importObject);
+    if (!go._inst || this.memory.byteLength > blocks.length * PAGE_BYTES)
+      go._inst = new WebAssembly.Instance(this.module, go.importObject);
     (go._inst.exports as unknown as GoExports).mem.grow(blocks.length - this.memory.byteLength / PAGE_BYTES);
     const words = new Int32Array(this.memory);
     blocks.forEach((block, page) => words.set(block, page * block.length));
     this.globals().forEach((global, i) => (global.value = globals[i]));
-    Object.assign(go, copyReferences(references), { mem: new DataView(this.memory), exited: false, _pendingEvent: null });
+    Object.assign(go, copyReferences(references), {
+      mem: new DataView(this.memory),
+      exited: false,
+      _pendingEvent: null,
+    });
     this.clock = structuredClone(clock);
     this.lastBlocks = blocks;
     this.exitCode = undefined;
@@ -173,13 +202,15 @@ export class GoProcess {
       go.mem.setUint32(at + 4, Math.floor(value / 2 ** 32), true);
     };
     // Go requires a clock above zero.
-    const nowNs = (): number => (this.clock.lastNs = Math.max(this.clock.lastNs + CLOCK_READ_NS, options.nowUs() * 1000 + 1e9));
+    const nowNs = (): number =>
+      (this.clock.lastNs = Math.max(this.clock.lastNs + CLOCK_READ_NS, options.nowUs() * 1000 + 1e9));
     return {
       'syscall/js.valueGet': (sp) => {
         go._values[GLOBAL_REFERENCE] = this.global;
         valueGet?.(sp);
       },
-      'runtime.wasmWrite': (sp) => options.print(this.decoder.decode(new Uint8Array(this.memory, read(sp + 16), read(sp + 24)))),
+      'runtime.wasmWrite': (sp) =>
+        options.print(this.decoder.decode(new Uint8Array(this.memory, read(sp + 16), read(sp + 24)))),
       'runtime.nanotime1': (sp) => write(sp + 8, nowNs()),
       'runtime.walltime': (sp) => {
         // The offset differs by seed, because many programs seed their generator with the time.
@@ -189,7 +220,10 @@ export class GoProcess {
       },
       'runtime.scheduleTimeoutEvent': (sp) => {
         const id = (this.clock.lastTimer += 1);
-        this.clock.timersUs.set(id, Math.max(options.nowUs(), Math.ceil((this.clock.lastNs - 1e9) / 1000)) + Math.max(1, read(sp + 8) * 1000));
+        this.clock.timersUs.set(
+          id,
+          Math.max(options.nowUs(), Math.ceil((this.clock.lastNs - 1e9) / 1000)) + Math.max(1, read(sp + 8) * 1000),
+        );
         go.mem.setInt32(sp + 16, id, true);
       },
       'runtime.clearTimeoutEvent': (sp) => void this.clock.timersUs.delete(read(sp + 8)),

@@ -14,7 +14,18 @@ import { refuse } from '../refusal';
 import { EVENTS_A_CALL, type Standing } from '../run';
 import type { Branch, ClusterState, Input, Moment, WorldOptions } from '../types';
 import { changeNetwork, isWalled, type Network, networkLanes, newNetwork } from './network';
-import { type Abilities, endsRun, type Line, type Problem, pushTrace, RUN_LIMITS, type Schedule, type ScheduledInput, traceHeader, traceText } from './protocol';
+import {
+  type Abilities,
+  endsRun,
+  type Line,
+  type Problem,
+  pushTrace,
+  RUN_LIMITS,
+  type Schedule,
+  type ScheduledInput,
+  traceHeader,
+  traceText,
+} from './protocol';
 import type { Stretch } from './replayer';
 import { checkInput, INPUT_FIELDS } from './saved-run';
 import { JobError } from './worker-messages';
@@ -25,7 +36,20 @@ const STRETCH_US = { min: 100_000, max: 1_000_000 };
 const BRANCHES_MAX = 100;
 
 /** Actions and inputs that need more than the lab's interface, more than this network has, or a simulation. */
-const NOT_IN_LAB = new Set(['timeout', 'time_out', 'heartbeat', 'transfer', 'read', 'add-server', 'new_server', 'join', 'learn', 'leave', 'set_members', 'leave_joint']);
+const NOT_IN_LAB = new Set([
+  'timeout',
+  'time_out',
+  'heartbeat',
+  'transfer',
+  'read',
+  'add-server',
+  'new_server',
+  'join',
+  'learn',
+  'leave',
+  'set_members',
+  'leave_joint',
+]);
 const NOT_MODELLED = new Set(['pause', 'resume', 'slow', 'set_disk', 'edit_disk', 'set_clock', 'flap']);
 const NEEDS_SIMULATION = new Set(['simulation', 'pair']);
 const IN_TAB = new Set(['reset', 'fresh-seed', 'hunt', 'copy-link', 'share-run']);
@@ -62,7 +86,8 @@ export class GoRun extends RecordedRun {
   private traced: number[] = [];
   private inputLines: number[] = [];
   private problemLines: number[] = [];
-  private cached: { readonly inputs: GoBranch['inputs']; readonly count: number; readonly network: Network } | undefined;
+  private cached:
+    { readonly inputs: GoBranch['inputs']; readonly count: number; readonly network: Network } | undefined;
   private fetching = false;
   private stopped = false;
 
@@ -75,7 +100,9 @@ export class GoRun extends RecordedRun {
     private readonly host: RunHost,
   ) {
     super(engine, memory);
-    this.all = [{ name: 'run', parent: null, forkedAt: null, inputs: initial.inputs, lines: [], knownUs: -1, shownUs: 0 }];
+    this.all = [
+      { name: 'run', parent: null, forkedAt: null, inputs: initial.inputs, lines: [], knownUs: -1, shownUs: 0 },
+    ];
   }
 
   /** Computes the run up to a time. Call it once, before the run is shown. */
@@ -94,7 +121,9 @@ export class GoRun extends RecordedRun {
   /** The latest problem up to the current moment. */
   get problem(): Problem | undefined {
     const { timeUs, current } = this;
-    return [...this.problemLines.map((index) => current.lines[index]?.problem), current.end].filter((problem) => problem && problem.us <= timeUs).pop();
+    return [...this.problemLines.map((index) => current.lines[index]?.problem), current.end]
+      .filter((problem) => problem && problem.us <= timeUs)
+      .pop();
   }
 
   /** The latest printed lines up to the current moment, newest first. */
@@ -111,7 +140,10 @@ export class GoRun extends RecordedRun {
   /** The run up to the current moment, in the format of docs/trace.md. */
   trace(): string {
     const { timeUs } = this;
-    return traceHeader(this.abilities) + traceText(this.current.lines.filter(({ us, trace }) => us <= timeUs && trace?.startsWith('{"time_us"')));
+    return (
+      traceHeader(this.abilities) +
+      traceText(this.current.lines.filter(({ us, trace }) => us <= timeUs && trace?.startsWith('{"time_us"')))
+    );
   }
 
   override refusal(what: string): string | null {
@@ -121,10 +153,19 @@ export class GoRun extends RecordedRun {
     if (what === 'next-election' || what === 'next-commit') {
       const event = what === 'next-commit' ? 'commit' : 'leader';
       const { lines } = this.current;
-      for (let index = this.position + 1; index < lines.length; index += 1) if (lines[index]?.trace?.includes(`"event":"${event}"`)) return null;
+      for (let index = this.position + 1; index < lines.length; index += 1)
+        if (lines[index]?.trace?.includes(`"event":"${event}"`)) return null;
       return words[event](AHEAD_US / 1e6);
     }
-    return NOT_IN_LAB.has(what) ? words.notInLab : NOT_MODELLED.has(what) ? words.notModelled : NEEDS_SIMULATION.has(what) ? words.simulation : IN_TAB.has(what) ? words.inTab : null;
+    return NOT_IN_LAB.has(what)
+      ? words.notInLab
+      : NOT_MODELLED.has(what)
+        ? words.notModelled
+        : NEEDS_SIMULATION.has(what)
+          ? words.simulation
+          : IN_TAB.has(what)
+            ? words.inTab
+            : null;
   }
 
   /** Time waits for the worker, and stops at a problem. Either counts as having reached the target. */
@@ -132,8 +173,14 @@ export class GoRun extends RecordedRun {
     const { current, timeUs } = this;
     const reachableUs = Math.max(timeUs, Math.min(timeUs + us, current.knownUs));
     const batch = current.lines.slice(this.shown, this.shown + maxEvents);
-    const problem = [...this.problemLines.map((index) => current.lines[index]), ...batch].find((line) => line?.problem && line.us > timeUs)?.problem ?? current.end;
-    const untilUs = Math.max(timeUs, Math.min(reachableUs, problem?.us ?? Infinity, batch[maxEvents - 1]?.us ?? Infinity));
+    const problem =
+      [...this.problemLines.map((index) => current.lines[index]), ...batch].find(
+        (line) => line?.problem && line.us > timeUs,
+      )?.problem ?? current.end;
+    const untilUs = Math.max(
+      timeUs,
+      Math.min(reachableUs, problem?.us ?? Infinity, batch[maxEvents - 1]?.us ?? Infinity),
+    );
     this.show(untilUs);
     const flags = super.advance(untilUs - timeUs, EVENTS_A_CALL);
     void this.fetchAhead();
@@ -159,12 +206,26 @@ export class GoRun extends RecordedRun {
     const kept = Math.min(later < 0 ? current.lines.length : later, this.inputLines[inputCount] ?? Infinity);
     const isPast = kept < this.shown || timeUs < current.shownUs;
     if (isPast && this.all.length >= BRANCHES_MAX) throw refuse(RangeError, OWN.refusals.branches(BRANCHES_MAX));
-    const { name, parent, forkedAt } = isPast ? { name: `branch ${this.all.length}`, parent: this.present, forkedAt: { time_us: timeUs, events: this.eventsOfNow } } : current;
+    const { name, parent, forkedAt } = isPast
+      ? {
+          name: `branch ${this.all.length}`,
+          parent: this.present,
+          forkedAt: { time_us: timeUs, events: this.eventsOfNow },
+        }
+      : current;
     if (isPast) {
       this.present = this.all.length;
       this.cut(kept, timeUs);
     }
-    this.all[this.present] = { name, parent, forkedAt, inputs: [...current.inputs.slice(0, inputCount), { at_us: timeUs, input }], lines: current.lines.slice(0, kept), knownUs: timeUs - 1, shownUs: timeUs };
+    this.all[this.present] = {
+      name,
+      parent,
+      forkedAt,
+      inputs: [...current.inputs.slice(0, inputCount), { at_us: timeUs, input }],
+      lines: current.lines.slice(0, kept),
+      knownUs: timeUs - 1,
+      shownUs: timeUs,
+    };
     this.seek(timeUs);
     queueMicrotask(() => void this.fetchAhead());
   }
@@ -174,7 +235,13 @@ export class GoRun extends RecordedRun {
   }
 
   override branches(): Branch[] {
-    return this.all.map(({ name, parent, forkedAt, shownUs }, branch) => ({ branch, name, parent, forked_at: forkedAt, lived: { time_us: shownUs, events: 0xffff_ffff } }));
+    return this.all.map(({ name, parent, forkedAt, shownUs }, branch) => ({
+      branch,
+      name,
+      parent,
+      forked_at: forkedAt,
+      lived: { time_us: shownUs, events: 0xffff_ffff },
+    }));
   }
 
   override switchBranch(branch: number): void {
@@ -217,7 +284,14 @@ export class GoRun extends RecordedRun {
   override settings(state: Standing): Settings {
     const links = this.network().links.filter(({ from, to }) => from !== to);
     const options = { ...this.initial.link, disk_us_min: 0, disk_us_max: 0 } as WorldOptions;
-    return { ...settingsOf(state, options, links.map(({ from, to, setting }) => ({ ...setting, from, to, flap: null }))), networkOnly: true };
+    return {
+      ...settingsOf(
+        state,
+        options,
+        links.map(({ from, to, setting }) => ({ ...setting, from, to, flap: null })),
+      ),
+      networkOnly: true,
+    };
   }
 
   override dispose(): void {
@@ -255,7 +329,10 @@ export class GoRun extends RecordedRun {
 
   private faults(): Pick<Standing, 'walls' | 'links_cut'> {
     const network = this.network();
-    const cutBy = (by: 'hand' | 'wall'): Standing['links_cut'] => network.links.filter((link) => (by === 'hand' ? link.cut : isWalled(network, link))).map(({ from, to }) => ({ from, to, by }));
+    const cutBy = (by: 'hand' | 'wall'): Standing['links_cut'] =>
+      network.links
+        .filter((link) => (by === 'hand' ? link.cut : isWalled(network, link)))
+        .map(({ from, to }) => ({ from, to, by }));
     return { walls: structuredClone(network.walls), links_cut: [...cutBy('hand'), ...cutBy('wall')] };
   }
 
@@ -272,25 +349,43 @@ export class GoRun extends RecordedRun {
     check(this.inputCount < RUN_LIMITS.inputs, errors.too_many_inputs({ at_most: RUN_LIMITS.inputs }));
     const { servers, messages_in_flight, walls } = this.standing();
     if ('message' in input) {
-      check(messages_in_flight.some(({ id }) => id === input.message), errors.no_such_message(input));
-      const { message } = JSON.parse(this.current.lines[this.lineOf(input.message)]?.trace ?? '') as { message: number };
+      check(
+        messages_in_flight.some(({ id }) => id === input.message),
+        errors.no_such_message(input),
+      );
+      const { message } = JSON.parse(this.current.lines[this.lineOf(input.message)]?.trace ?? '') as {
+        message: number;
+      };
       return { ...input, message };
     }
-    if (input.kind === 'set_wall' || input.kind === 'remove_wall') check(walls.some(({ wall }) => wall === input.wall), errors.no_such_wall(input));
+    if (input.kind === 'set_wall' || input.kind === 'remove_wall')
+      check(
+        walls.some(({ wall }) => wall === input.wall),
+        errors.no_such_wall(input),
+      );
     // The servers' state is out of date while an earlier input is pending.
     if (this.inputCount > this.inputLines.length || input.kind === 'move') return input;
     const target = 'server' in input ? servers.find(({ id }) => id === input.server) : undefined;
-    if (target) check(target.up !== (input.kind === 'restart'), errors[target.up ? 'server_is_up' : 'server_is_down']({ server: target.id }));
+    if (target)
+      check(
+        target.up !== (input.kind === 'restart'),
+        errors[target.up ? 'server_is_up' : 'server_is_down']({ server: target.id }),
+      );
     if (input.kind !== 'propose') return input;
     const leader = servers.find(({ up, role }) => up && role === 'leader')?.id ?? null;
-    if (target) check(target.role === 'leader', errors.refused({ server: target.id, why: { kind: 'not_leader', leader } }));
+    if (target)
+      check(target.role === 'leader', errors.refused({ server: target.id, why: { kind: 'not_leader', leader } }));
     check(leader, errors.nobody_leads({}));
     return input;
   }
 
   private cut(lines: number, timeUs: number): void {
     const before = (indexes: number[]): number[] => indexes.filter((index) => index < lines);
-    [this.traced, this.inputLines, this.problemLines] = [before(this.traced), before(this.inputLines), before(this.problemLines)];
+    [this.traced, this.inputLines, this.problemLines] = [
+      before(this.traced),
+      before(this.inputLines),
+      before(this.problemLines),
+    ];
     this.shown = lines;
     this.changing().cut(this.traced.length + 1, timeUs);
     this.cached = undefined;
@@ -320,14 +415,20 @@ export class GoRun extends RecordedRun {
     const { current: branch } = this;
     const untilUs = Math.min(wantedUs, (branch.upcoming?.us ?? Infinity) - 1);
     try {
-      const lines = untilUs > branch.knownUs ? await this.host.lines({ inputs: branch.inputs, fromLine: branch.lines.length, untilUs }) : [];
+      const lines =
+        untilUs > branch.knownUs
+          ? await this.host.lines({ inputs: branch.inputs, fromLine: branch.lines.length, untilUs })
+          : [];
       if (branch.end) return;
       for (const line of lines) branch.lines.push(line);
-      branch.end = lines.find(({ problem }) => problem && endsRun(problem))?.problem ?? (untilUs < wantedUs ? branch.upcoming : undefined);
+      branch.end =
+        lines.find(({ problem }) => problem && endsRun(problem))?.problem ??
+        (untilUs < wantedUs ? branch.upcoming : undefined);
       branch.knownUs = branch.end?.us ?? untilUs;
     } catch (error) {
       const failure = error instanceof JobError ? error.failure : undefined;
-      if (failure?.kind === 'loop') branch.upcoming = { kind: 'loop', server: failure.server, us: Math.max(failure.us, branch.knownUs + 1) };
+      if (failure?.kind === 'loop')
+        branch.upcoming = { kind: 'loop', server: failure.server, us: Math.max(failure.us, branch.knownUs + 1) };
       else if (failure?.kind === 'memory') branch.upcoming = { kind: 'memory', server: 0, us: branch.knownUs + 1 };
       else throw error;
     }
@@ -337,9 +438,12 @@ export class GoRun extends RecordedRun {
     if (this.fetching) return;
     this.fetching = true;
     try {
-      for (let branch; !this.stopped && !(branch = this.current).end && branch.knownUs < branch.shownUs + AHEAD_US; ) {
+      for (let branch; !this.stopped && !(branch = this.current).end && branch.knownUs < branch.shownUs + AHEAD_US;) {
         const isPending = branch.knownUs < branch.shownUs;
-        await this.fetch(branch.knownUs + Math.max(STRETCH_US.min, Math.min(STRETCH_US.max, branch.knownUs - (branch.inputs.at(-1)?.at_us ?? 0))));
+        await this.fetch(
+          branch.knownUs +
+            Math.max(STRETCH_US.min, Math.min(STRETCH_US.max, branch.knownUs - (branch.inputs.at(-1)?.at_us ?? 0))),
+        );
         if (this.stopped || branch !== this.current) continue;
         const atPosition = isPending && this.timeUs === branch.shownUs && this.nextEventUs === undefined;
         this.show(branch.shownUs);

@@ -21,7 +21,10 @@ export interface Step {
 
 /** The innermost line of the user's code in each goroutine of a stack dump. */
 export function placesIn(goroutines: readonly string[]): string[] {
-  return [...new Set(goroutines.flatMap((stack) => /^\t\/src\/(.+\.go:\d+)/m.exec(stack)?.[1] ?? []))].slice(0, PLACES_MAX);
+  return [...new Set(goroutines.flatMap((stack) => /^\t\/src\/(.+\.go:\d+)/m.exec(stack)?.[1] ?? []))].slice(
+    0,
+    PLACES_MAX,
+  );
 }
 
 export class GoServer {
@@ -31,17 +34,32 @@ export class GoServer {
 
   constructor(module: WebAssembly.Module, seed: number, nowUs: () => number) {
     const playground = {
-      command: (at: number): void => new Int32Array(this.process.memory, at >>> 0).set([this.command.kind, this.command.data.length, ...this.command.numbers]),
+      command: (at: number): void =>
+        new Int32Array(this.process.memory, at >>> 0).set([
+          this.command.kind,
+          this.command.data.length,
+          ...this.command.numbers,
+        ]),
       data: (at: number): void => new Uint8Array(this.process.memory, at >>> 0).set(this.command.data),
       report: (kind: number, numbersAt: number, count: number, dataAt: number, size: number): void => {
         const { memory } = this.process;
-        const report = { kind, numbers: Array.from(new Int32Array(memory, numbersAt >>> 0, count)), data: size > 0 ? new Uint8Array(memory, dataAt >>> 0, size).slice() : NO_DATA };
+        const report = {
+          kind,
+          numbers: Array.from(new Int32Array(memory, numbersAt >>> 0, count)),
+          data: size > 0 ? new Uint8Array(memory, dataAt >>> 0, size).slice() : NO_DATA,
+        };
         if (kind === REPORT.output) this.print(textOf(report));
         else if (this.step.reports.length < REPORTS_MAX) this.step.reports.push(report);
       },
     };
     const env = { GOTRACEBACK: 'single' };
-    this.process = new GoProcess(module, { seed, nowUs, env, imports: { playground }, print: (text) => this.print(text) });
+    this.process = new GoProcess(module, {
+      seed,
+      nowUs,
+      env,
+      imports: { playground },
+      print: (text) => this.print(text),
+    });
   }
 
   start(numbers: readonly number[], disk: Uint8Array): Step {
@@ -74,7 +92,8 @@ export class GoServer {
     } catch (error) {
       step.failure = String(error);
     }
-    if (process.exitCode !== undefined) step.failure = /^(?:panic|fatal error): .*/m.exec(step.output)?.[0] ?? `os.Exit(${process.exitCode})`;
+    if (process.exitCode !== undefined)
+      step.failure = /^(?:panic|fatal error): .*/m.exec(step.output)?.[0] ?? `os.Exit(${process.exitCode})`;
     this.step = { reports: [], output: '', answered: false };
     return step;
   }

@@ -12,14 +12,21 @@ export class GoWorker {
   constructor(readonly site: Site) {}
 
   /** Cancels the current job, if any. Rejects with a `JobError` for all expected failures. */
-  run<Name extends keyof Jobs>(job: Name, args: Parameters<Jobs[Name]>, onProgress?: (progress: Progress) => void): Promise<Awaited<ReturnType<Jobs[Name]>>> {
+  run<Name extends keyof Jobs>(
+    job: Name,
+    args: Parameters<Jobs[Name]>,
+    onProgress?: (progress: Progress) => void,
+  ): Promise<Awaited<ReturnType<Jobs[Name]>>> {
     if (this.cancel) this.end();
     const worker = (this.worker ??= new Worker(trusted(beside(workerAddress)), { type: 'module' }));
     return new Promise((resolve, reject) => {
       let running: Progress['running'];
       let silentSeconds = 0;
       // Counting ticks ignores the time in which the page or the computer was suspended.
-      const watchdog = setInterval(() => running && (silentSeconds += 1) > LOOP_SECONDS && settle({ failure: { kind: 'loop', ...running } }), 1000);
+      const watchdog = setInterval(
+        () => running && (silentSeconds += 1) > LOOP_SECONDS && settle({ failure: { kind: 'loop', ...running } }),
+        1000,
+      );
       const settle = (reply: Exclude<Reply, { progress: Progress }>): void => {
         clearInterval(watchdog);
         this.cancel = undefined;

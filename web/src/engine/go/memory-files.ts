@@ -18,7 +18,22 @@ function resize(file: MemoryFile, size: number): void {
   file.size = size;
 }
 
-const statusOf = ({ size }: MemoryFile): object => ({ dev: 1, ino: 1, mode: 0o100644, nlink: 1, uid: 0, gid: 0, rdev: 0, size, blksize: 4096, blocks: 1, atimeMs: 0, mtimeMs: 0, ctimeMs: 0, isDirectory: () => false });
+const statusOf = ({ size }: MemoryFile): object => ({
+  dev: 1,
+  ino: 1,
+  mode: 0o100644,
+  nlink: 1,
+  uid: 0,
+  gid: 0,
+  rdev: 0,
+  size,
+  blksize: 4096,
+  blocks: 1,
+  atimeMs: 0,
+  mtimeMs: 0,
+  ctimeMs: 0,
+  isDirectory: () => false,
+});
 
 export class MemoryFiles {
   private readonly files = new Map<string, MemoryFile>();

@@ -7,7 +7,14 @@ import type { Input } from '../types';
 import { SERVER_IDS, SERVERS } from './protocol';
 
 export const MILLION = 1_000_000;
-export const DEFAULT_LINK: LinkSetting = { delay_us_min: 15_000, delay_us_max: 25_000, delay_tail_us: 0, loss_ppm: 0, duplicate_ppm: 0, in_order: false };
+export const DEFAULT_LINK: LinkSetting = {
+  delay_us_min: 15_000,
+  delay_us_max: 25_000,
+  delay_tail_us: 0,
+  loss_ppm: 0,
+  duplicate_ppm: 0,
+  in_order: false,
+};
 
 type Point = readonly [x: number, y: number];
 type Wall = WallLine & { wall: number; stops: WallStops; loss_ppm: number };
@@ -37,12 +44,19 @@ export function draw(...address: number[]): number {
 }
 
 export const newNetwork = (setting: LinkSetting): Network => ({
-  positions: [[5000, 1600], [8230, 3945], [6997, 7747], [3003, 7747], [1770, 3945]],
+  positions: [
+    [5000, 1600],
+    [8230, 3945],
+    [6997, 7747],
+    [3003, 7747],
+    [1770, 3945],
+  ],
   links: SERVER_IDS.flatMap((from) => SERVER_IDS.map((to) => ({ from, to, cut: false, setting }))),
   walls: [],
 });
 
-export const linkBetween = ({ links }: Network, { from, to }: { from: number; to: number }): Link => links[(from - 1) * SERVERS + to - 1] as Link;
+export const linkBetween = ({ links }: Network, { from, to }: { from: number; to: number }): Link =>
+  links[(from - 1) * SERVERS + to - 1] as Link;
 
 /** Ignores inputs that do not concern the network. */
 export function changeNetwork(network: Network, input: Input): void {
@@ -84,10 +98,14 @@ export function changeNetwork(network: Network, input: Input): void {
 const cross = (a: Point, b: Point): number => a[0] * b[1] - a[1] * b[0];
 
 /** The walls that block a link's direction, each with the share of the path before it, as in raft-sim's geometry.rs. */
-export function crossings({ positions, walls }: Network, { from, to }: { from: number; to: number }): { wall: Wall; share: number }[] {
+export function crossings(
+  { positions, walls }: Network,
+  { from, to }: { from: number; to: number },
+): { wall: Wall; share: number }[] {
   const [[x, y], [toX, toY]] = [positions[from - 1] as Point, positions[to - 1] as Point];
   const path: Point = [toX - x, toY - y];
-  const along = (px: number, py: number): number => ((px - x) * path[0] + (py - y) * path[1]) / (path[0] ** 2 + path[1] ** 2);
+  const along = (px: number, py: number): number =>
+    ((px - x) * path[0] + (py - y) * path[1]) / (path[0] ** 2 + path[1] ** 2);
   return walls.flatMap((wall) => {
     const line: Point = [wall.bx - wall.ax, wall.by - wall.ay];
     const toWall: Point = [wall.ax - x, wall.ay - y];
@@ -103,16 +121,29 @@ export function crossings({ positions, walls }: Network, { from, to }: { from: n
   });
 }
 
-export const isWalled = (network: Network, link: Link): boolean => crossings(network, link).some(({ wall }) => wall.loss_ppm === MILLION);
+export const isWalled = (network: Network, link: Link): boolean =>
+  crossings(network, link).some(({ wall }) => wall.loss_ppm === MILLION);
 
 /** Walls and links in the layout of a frame. Links that differ from `usual` are labelled. */
 export function networkLanes(network: Network, usual: LinkSetting): [walls: Uint32Array, links: Uint32Array] {
   const passes = { both: 0, rightward: LETS.leftward, leftward: LETS.rightward };
-  const walls = network.walls.flatMap(({ wall, ax, ay, bx, by, stops, loss_ppm }) => [wall, ax, ay, bx, by, passes[stops] | (Math.ceil((MILLION - loss_ppm) / 1000) << LETS.othersShift)]);
+  const walls = network.walls.flatMap(({ wall, ax, ay, bx, by, stops, loss_ppm }) => [
+    wall,
+    ax,
+    ay,
+    bx,
+    by,
+    passes[stops] | (Math.ceil((MILLION - loss_ppm) / 1000) << LETS.othersShift),
+  ]);
   const links = network.links.map((link) => {
     const { cut, setting } = link;
-    const label = LINK.own | (Math.ceil(setting.loss_ppm / 1000) << LINK.lossShift) | (Math.min(0xffff, Math.ceil(setting.delay_us_max / 1000)) << LINK.delayShift);
-    return (cut ? LINK.byHand : 0) | (isWalled(network, link) ? LINK.byWall : 0) | (sameLink(setting, usual) ? 0 : label);
+    const label =
+      LINK.own |
+      (Math.ceil(setting.loss_ppm / 1000) << LINK.lossShift) |
+      (Math.min(0xffff, Math.ceil(setting.delay_us_max / 1000)) << LINK.delayShift);
+    return (
+      (cut ? LINK.byHand : 0) | (isWalled(network, link) ? LINK.byWall : 0) | (sameLink(setting, usual) ? 0 : label)
+    );
   });
   return [Uint32Array.from(walls), Uint32Array.from(links)];
 }

@@ -46,7 +46,20 @@ export interface Outgoing {
   readonly shown: { readonly entries: number; readonly verdict: number };
 }
 
-export const newObserved = (id: number): Observed => ({ id, phase: 'new', term: 0, vote: 0, commit: 0, base: 0, tail: [], leads: false, log: [], savedLog: [], applied: 0, cursor: 0 });
+export const newObserved = (id: number): Observed => ({
+  id,
+  phase: 'new',
+  term: 0,
+  vote: 0,
+  commit: 0,
+  base: 0,
+  tail: [],
+  leads: false,
+  log: [],
+  savedLog: [],
+  applied: 0,
+  cursor: 0,
+});
 export const newShared = (): Shared => ({ guessed: true, commitGuessed: false, committed: [], termsLed: new Set() });
 
 const voteOf = (peer: number): number => (peer >= 0 && peer < SERVERS ? peer + 1 : 0);
@@ -91,7 +104,10 @@ export class Observation {
   /** Several calls of Start can return in one step, after they have waited for the lock. */
   private checkStart(index: number, report: Report): void {
     const { log } = this.server;
-    this.checkGuess(log[index - 1]?.[1] === textOf(report) && (index === log.length || report !== this.last(REPORT.proposed)), { kind: 'start', index });
+    this.checkGuess(
+      log[index - 1]?.[1] === textOf(report) && (index === log.length || report !== this.last(REPORT.proposed)),
+      { kind: 'start', index },
+    );
   }
 
   private last(kind: number): Report | undefined {
@@ -106,10 +122,18 @@ export class Observation {
     const state = this.last(REPORT.state);
     if (!state) return undefined;
     const [term = 0, vote = -1, commit = 0, base = 0, kept = 0] = state.numbers;
-    const added = this.reports.filter(({ kind }) => kind === REPORT.entry).map((report): Entry => [report.numbers[0] ?? 0, textOf(report) || null]);
+    const added = this.reports
+      .filter(({ kind }) => kind === REPORT.entry)
+      .map((report): Entry => [report.numbers[0] ?? 0, textOf(report) || null]);
     if (added.some(([entryTerm]) => entryTerm < 1)) this.doubt ??= { kind: 'field', name: 'log' };
     // Many servers restart with commit index 0 although they have a snapshot.
-    return { term: Math.max(0, term), vote: voteOf(vote), commit: Math.max(commit, base), base, tail: [...this.server.tail.slice(0, kept), ...added] };
+    return {
+      term: Math.max(0, term),
+      vote: voteOf(vote),
+      commit: Math.max(commit, base),
+      base,
+      tail: [...this.server.tail.slice(0, kept), ...added],
+    };
   }
 
   private update(now: Reading, compacted: boolean): void {
@@ -117,10 +141,12 @@ export class Observation {
     const log = [...shared.committed.slice(0, now.base), ...now.tail];
     if (server.phase !== 'up') this.start(now, log);
     const changedByCompaction = compacted && commonLength(server.log, log) < Math.max(log.length, server.log.length);
-    if (now.base > shared.committed.length || now.base < server.base || changedByCompaction) this.doubt ??= { kind: 'snapshot', index: now.base };
+    if (now.base > shared.committed.length || now.base < server.base || changedByCompaction)
+      this.doubt ??= { kind: 'snapshot', index: now.base };
     if (now.term !== server.term) {
       // Only a leader can be the first to commit an entry, so that preceded the new term.
-      if (server.leads && now.commit > shared.committed.length && now.commit <= commonLength(server.log, log)) this.commit(now.commit);
+      if (server.leads && now.commit > shared.committed.length && now.commit <= commonLength(server.log, log))
+        this.commit(now.commit);
       events.push({ event: 'term', term: now.term });
       if (now.vote === server.id && now.term > server.term) events.push({ event: 'candidate' });
       server.leads = false;
@@ -143,12 +169,28 @@ export class Observation {
     // Entries that were never saved follow as an append.
     const restored = log.slice(0, Math.max(base, commonLength(server.savedLog, log)));
     if (server.phase === 'down') {
-      events.push({ event: 'restart', term, vote: vote || undefined, snapshot: base > 0 ? idAt(log, base) : undefined, last: idAt(log, restored.length) });
+      events.push({
+        event: 'restart',
+        term,
+        vote: vote || undefined,
+        snapshot: base > 0 ? idAt(log, base) : undefined,
+        last: idAt(log, restored.length),
+      });
     } else if (term > 0) {
       // The initial term needs no save: an empty disk restores it.
       events.push({ event: 'term', term }, ...(this.abilities.saves ? [{ event: 'save', term }] : []));
     }
-    Object.assign(server, { phase: 'up', term, leads: false, base, commit: base, applied: base, cursor: base, log: restored, savedLog: restored });
+    Object.assign(server, {
+      phase: 'up',
+      term,
+      leads: false,
+      base,
+      commit: base,
+      applied: base,
+      cursor: base,
+      log: restored,
+      savedLog: restored,
+    });
   }
 
   private updateRole(log: readonly Entry[]): void {
@@ -157,7 +199,9 @@ export class Observation {
     const role = this.last(REPORT.role)?.numbers;
     if (role) this.checkGuess(Math.max(0, role[0] ?? 0) === term, { kind: 'field', name: 'currentTerm' });
     // While GetState waits for the lock, the first entry of a term shows its leader.
-    const leads = role ? role[1] === 1 : server.leads || (!shared.termsLed.has(term) && server.vote === server.id && log.at(-1)?.[0] === term);
+    const leads = role
+      ? role[1] === 1
+      : server.leads || (!shared.termsLed.has(term) && server.vote === server.id && log.at(-1)?.[0] === term);
     if (leads === server.leads) return;
     this.events.push(leads ? { event: 'leader', term } : { event: 'step_down' });
     if (leads) shared.termsLed.add(term);
@@ -170,9 +214,15 @@ export class Observation {
     const [, term, vote = -1, lastIndex = 0, lastTerm] = this.last(REPORT.save)?.numbers ?? [];
     if (term === undefined || !abilities.saves) return;
     // During a compaction, the log and its offset may not have matched yet. In doubt, the whole log counts as saved.
-    const isPrefix = server.base === this.baseBefore && (lastIndex === server.base || server.log[lastIndex - 1]?.[0] === lastTerm);
+    const isPrefix =
+      server.base === this.baseBefore && (lastIndex === server.base || server.log[lastIndex - 1]?.[0] === lastTerm);
     server.savedLog = isPrefix ? server.log.slice(0, lastIndex) : server.log;
-    this.events.push({ event: 'save', term: Math.max(0, term), vote: (abilities.restoresVote && voteOf(vote)) || undefined, last: idAt(server.log, server.savedLog.length) });
+    this.events.push({
+      event: 'save',
+      term: Math.max(0, term),
+      vote: (abilities.restoresVote && voteOf(vote)) || undefined,
+      last: idAt(server.log, server.savedLog.length),
+    });
   }
 
   private commit(index: number): void {
@@ -207,7 +257,17 @@ export class Observation {
   /** A message promises a vote or entries only if its fields leave no doubt about that. */
   private send({ numbers, data }: Report): void {
     const { server, shared } = this;
-    const [peer = 0, call = 0, kindNumber = 0, reply, requestTerm = UNKNOWN, index = UNKNOWN, entries = 0, replyTerm = UNKNOWN, accepted] = numbers;
+    const [
+      peer = 0,
+      call = 0,
+      kindNumber = 0,
+      reply,
+      requestTerm = UNKNOWN,
+      index = UNKNOWN,
+      entries = 0,
+      replyTerm = UNKNOWN,
+      accepted,
+    ] = numbers;
     const [kind, isReply] = [MESSAGE_KINDS[kindNumber], reply === 1];
     const term = Math.max(0, Math.min(server.term, isReply && accepted !== 1 ? replyTerm : requestTerm));
     const send: Outgoing['send'] = { to: peer + 1, kind: `${kind}${isReply ? 'Reply' : ''}`, term };
@@ -215,10 +275,22 @@ export class Observation {
       if (!isReply) send.vote = server.id;
       else if (accepted === 1) send.vote = send.to;
       if (!isReply && term === server.term && term > this.termBefore) this.checkCandidate(index);
-    } else if (kind === 'AppendEntries' && accepted === 1 && entries > 0 && requestTerm === server.term && shared.indexOffset === 0) {
+    } else if (
+      kind === 'AppendEntries' &&
+      accepted === 1 &&
+      entries > 0 &&
+      requestTerm === server.term &&
+      shared.indexOffset === 0
+    ) {
       if (index >= 0 && index + entries <= server.log.length) send.match = index + entries;
     }
-    this.messages.push({ call, isReply, data, send, shown: { entries: isReply ? 0 : entries, verdict: accepted === UNKNOWN ? 0 : accepted ? 1 : 2 } });
+    this.messages.push({
+      call,
+      isReply,
+      data,
+      send,
+      shown: { entries: isReply ? 0 : entries, verdict: accepted === UNKNOWN ? 0 : accepted ? 1 : 2 },
+    });
   }
 
   /** A new candidate has voted for itself, and its requests state where its log ends. */
@@ -227,6 +299,9 @@ export class Observation {
     this.checkGuess(server.vote === server.id, { kind: 'field', name: 'votedFor' });
     if (lastLogIndex === UNKNOWN || server.log.length === 0) return;
     shared.indexOffset ??= lastLogIndex - server.log.length;
-    this.checkGuess(Math.abs(shared.indexOffset) <= 1 && lastLogIndex - shared.indexOffset === server.log.length, { kind: 'log_end', index: lastLogIndex });
+    this.checkGuess(Math.abs(shared.indexOffset) <= 1 && lastLogIndex - shared.indexOffset === server.log.length, {
+      kind: 'log_end',
+      index: lastLogIndex,
+    });
   }
 }

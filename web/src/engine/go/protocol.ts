@@ -114,8 +114,10 @@ export interface Line {
   readonly problem?: Problem;
 }
 
-export const traceHeader = ({ saves }: Abilities): string => `${JSON.stringify({ raft_trace: 1, servers: SERVERS, observed: ['send', 'apply', ...(saves ? ['save'] : [])] })}\n`;
-export const traceText = (lines: readonly Line[]): string => lines.map(({ trace }) => (trace ? `${trace}\n` : '')).join('');
+export const traceHeader = ({ saves }: Abilities): string =>
+  `${JSON.stringify({ raft_trace: 1, servers: SERVERS, observed: ['send', 'apply', ...(saves ? ['save'] : [])] })}\n`;
+export const traceText = (lines: readonly Line[]): string =>
+  lines.map(({ trace }) => (trace ? `${trace}\n` : '')).join('');
 
 /** Returns false if the recording rejects a line as impossible for any Raft. */
 export function pushTrace(recording: { push(bytes: Uint8Array): number }, text: string): boolean {

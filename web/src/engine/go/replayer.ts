@@ -15,7 +15,10 @@ export interface Stretch {
   readonly untilUs: number;
 }
 
-function leadsTo({ nowUs, lineCount, inputs: applied }: Checkpoint['state'], { inputs, fromLine, untilUs }: Stretch): boolean {
+function leadsTo(
+  { nowUs, lineCount, inputs: applied }: Checkpoint['state'],
+  { inputs, fromLine, untilUs }: Stretch,
+): boolean {
   const isEarlier = lineCount <= fromLine && nowUs <= Math.min(untilUs, inputs[applied.length]?.at_us ?? Infinity);
   return isEarlier && JSON.stringify(applied) === JSON.stringify(inputs.slice(0, applied.length));
 }
@@ -32,7 +35,9 @@ export class Replayer {
   }
 
   get checkpointBytes(): number {
-    const blocks = new Set([this.first, ...this.later].flatMap(({ servers }) => servers.flatMap(([, , image]) => image.blocks)));
+    const blocks = new Set(
+      [this.first, ...this.later].flatMap(({ servers }) => servers.flatMap(([, , image]) => image.blocks)),
+    );
     return [...blocks].reduce((sum, block) => sum + block.byteLength, 0);
   }
 
@@ -47,7 +52,10 @@ export class Replayer {
     const inputUs = inputs.at(-1)?.at_us ?? 0;
     do {
       const lastUs = (this.later.at(-1) ?? this.first).state.nowUs;
-      const dueUs = Math.min(lastUs + CHECKPOINT_US, inputUs >= Math.max(world.state.nowUs, lastUs + INPUT_CHECKPOINT_US) ? inputUs : Infinity);
+      const dueUs = Math.min(
+        lastUs + CHECKPOINT_US,
+        inputUs >= Math.max(world.state.nowUs, lastUs + INPUT_CHECKPOINT_US) ? inputUs : Infinity,
+      );
       world.follow(inputs, Math.min(dueUs, untilUs));
       if (world.state.nowUs === dueUs) this.keep(world.save());
     } while (world.state.nowUs < untilUs && !world.state.ended);

@@ -16,10 +16,18 @@ const LINKS: readonly LinkSetting[] = [
   { ...DEFAULT_LINK, delay_us_min: 1_000, delay_us_max: 50_000, loss_ppm: 100_000 },
 ];
 
-export const setupOf = (seed: number): Omit<Schedule, 'inputs'> => ({ seed, link: LINKS[seed % LINKS.length] as LinkSetting });
+export const setupOf = (seed: number): Omit<Schedule, 'inputs'> => ({
+  seed,
+  link: LINKS[seed % LINKS.length] as LinkSetting,
+});
 
 /** The inputs of one turn. Faults aim at leaders and at replies in flight, where they matter most. */
-export function* randomInputs(world: World, { saves, snapshots }: Abilities, seed: number, below: (limit: number) => number): Generator<Input> {
+export function* randomInputs(
+  world: World,
+  { saves, snapshots }: Abilities,
+  seed: number,
+  below: (limit: number) => number,
+): Generator<Input> {
   const { network, messages, inputs } = world.state;
   // Each schedule omits some kinds of faults, so that the others can go further.
   const [crashes, holds, compacts] = [1, 2, 3].map((kind) => draw(seed, kind) % 2 === 0);
@@ -35,11 +43,18 @@ export function* randomInputs(world: World, { saves, snapshots }: Abilities, see
   if (snapshots && compacts && chance(8)) yield { kind: 'compact', server: target() };
   if (leaders.length > 0 && chance(4)) {
     const minority = [target(), chance(50) ? pick(up) : 0];
-    yield { kind: 'partition', groups: [true, false].map((inside) => SERVER_IDS.filter((id) => minority.includes(id) === inside)) };
+    yield {
+      kind: 'partition',
+      groups: [true, false].map((inside) => SERVER_IDS.filter((id) => minority.includes(id) === inside)),
+    };
   } else if (network.links.some(({ cut }) => cut) && chance(3)) yield { kind: 'heal' };
   if (!holds) return;
   if ([...messages].some(({ heldUs }) => heldUs !== null) && chance(4)) yield { kind: 'release_all' };
   const flying = [...messages].filter(({ heldUs }) => heldUs === null);
-  const delayed = chance(3) ? flying : chance(50) ? flying.filter(({ content }) => content.isReply && content.send.vote) : [];
+  const delayed = chance(3)
+    ? flying
+    : chance(50)
+      ? flying.filter(({ content }) => content.isReply && content.send.vote)
+      : [];
   for (const { from, to } of delayed) yield { kind: 'hold_latest', from, to };
 }

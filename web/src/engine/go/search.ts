@@ -32,9 +32,18 @@ const SLACK_US = 500_000;
 const SHORTENING_RUNS_MAX = 40;
 
 /** Runs a world in the turns of `advance` until the first failure. */
-function judge({ program, newChecker, entering }: SearchContext, { seed, link }: Omit<Schedule, 'inputs'>, untilUs: number, advance: (world: World) => void): Finding | null {
+function judge(
+  { program, newChecker, entering }: SearchContext,
+  { seed, link }: Omit<Schedule, 'inputs'>,
+  untilUs: number,
+  advance: (world: World) => void,
+): Finding | null {
   const [world, checker] = [new World(program, { seed, link }, entering), newChecker()];
-  const found = (what: string, us: number): Finding => ({ what, us, schedule: { seed, link, inputs: world.state.inputs.filter(({ at_us }) => at_us <= us) } });
+  const found = (what: string, us: number): Finding => ({
+    what,
+    us,
+    schedule: { seed, link, inputs: world.state.inputs.filter(({ at_us }) => at_us <= us) },
+  });
   try {
     pushTrace(checker, traceHeader(program.abilities));
     while (world.state.nowUs < untilUs) {
@@ -54,7 +63,9 @@ function judge({ program, newChecker, entering }: SearchContext, { seed, link }:
 }
 
 export function replay(context: SearchContext, schedule: Schedule, untilUs: number): Finding | null {
-  return judge(context, schedule, untilUs, (world) => world.follow(schedule.inputs, Math.min(untilUs, world.state.nowUs + CHECK_US)));
+  return judge(context, schedule, untilUs, (world) =>
+    world.follow(schedule.inputs, Math.min(untilUs, world.state.nowUs + CHECK_US)),
+  );
 }
 
 export function trySeed(context: SearchContext, seed: number): Finding | null {
@@ -78,9 +89,17 @@ export function shorten(context: SearchContext, finding: Finding, improved?: (fi
     best = result;
     improved?.(best);
   };
-  for (const kinds of [['compact'], ['hold_latest', 'release_all'], ['crash', 'restart'], ['partition', 'heal'], ['propose']]) tryWithout(({ kind }) => kinds.includes(kind));
+  for (const kinds of [
+    ['compact'],
+    ['hold_latest', 'release_all'],
+    ['crash', 'restart'],
+    ['partition', 'heal'],
+    ['propose'],
+  ])
+    tryWithout(({ kind }) => kinds.includes(kind));
   for (let size = Math.ceil(best.schedule.inputs.length / 3); size >= 1; size = Math.floor(size / 2)) {
-    for (let end = best.schedule.inputs.length; end > 0; end -= size) tryWithout((_, index) => index >= end - size && index < end);
+    for (let end = best.schedule.inputs.length; end > 0; end -= size)
+      tryWithout((_, index) => index >= end - size && index < end);
   }
   return best;
 }

@@ -16,16 +16,27 @@ export interface TrialResult {
 }
 
 export function runTrial(module: WebAssembly.Module, entering?: Entering): TrialResult {
-  const world = new World({ module, abilities: { saves: true, restoresVote: true, snapshots: true } }, { seed: 1, link: DEFAULT_LINK }, entering);
+  const world = new World(
+    { module, abilities: { saves: true, restoresVote: true, snapshots: true } },
+    { seed: 1, link: DEFAULT_LINK },
+    entering,
+  );
   const server = (id: number) => world.machine(id).observed;
   const waitFor = (condition: () => boolean): boolean => {
     for (let us = 0; us < WAIT_US_MAX && !condition(); us += POLL_US) world.runUntil(world.state.nowUs + POLL_US);
     return condition();
   };
-  const takeDoubt = (): Problem | undefined => world.takeLines().find(({ problem }) => problem?.kind === 'doubt')?.problem;
+  const takeDoubt = (): Problem | undefined =>
+    world.takeLines().find(({ problem }) => problem?.kind === 'doubt')?.problem;
   const commit = (value: string, at: readonly number[]): boolean => {
     world.apply({ kind: 'propose', value });
-    return waitFor(() => at.every((id) => server(id).log.slice(0, server(id).applied).some(([, command]) => command === value)));
+    return waitFor(() =>
+      at.every((id) =>
+        server(id)
+          .log.slice(0, server(id).applied)
+          .some(([, command]) => command === value),
+      ),
+    );
   };
 
   const elects = waitFor(() => world.leaders.length > 0);

@@ -47,7 +47,11 @@ export type JobFailure =
   | { readonly kind: 'cancelled' }
   | ({ readonly kind: 'loop' } & NonNullable<Progress['running']>);
 
-export type Reply = { readonly progress: Progress } | { readonly result: unknown } | { readonly failure: JobFailure } | { readonly bug: string };
+export type Reply =
+  | { readonly progress: Progress }
+  | { readonly result: unknown }
+  | { readonly failure: JobFailure }
+  | { readonly bug: string };
 
 /** The real time for which one step of a server may run. */
 export const LOOP_SECONDS = 5;

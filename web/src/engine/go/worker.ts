@@ -14,7 +14,10 @@ import { type Entering, World } from './world';
 
 type Glue = AnyGlue & { readonly Recording: new (options: { mode: 'check' }) => Checker };
 
-const scope = globalThis as unknown as { onmessage: (event: MessageEvent<Request>) => void; postMessage(reply: Reply): void };
+const scope = globalThis as unknown as {
+  onmessage: (event: MessageEvent<Request>) => void;
+  postMessage(reply: Reply): void;
+};
 const report = (progress: Progress): void => scope.postMessage({ progress });
 const everyStep: Entering = (server, us) => report({ running: { server, us } });
 
@@ -43,7 +46,8 @@ const jobs: Jobs = {
   trial: (module) => runTrial(module, everyStep),
   lines: (program, setup, stretch) => (replayer ??= new Replayer(new World(program, setup, everyStep))).lines(stretch),
   search: (program, checker, seed) => trySeed(searchContext(program, checker), seed),
-  shorten: (program, checker, finding) => shorten(searchContext(program, checker), finding, (shorter) => report({ shorter })),
+  shorten: (program, checker, finding) =>
+    shorten(searchContext(program, checker), finding, (shorter) => report({ shorter })),
 };
 
 function replyTo(error: unknown): Reply {
@@ -54,7 +58,9 @@ function replyTo(error: unknown): Reply {
 
 scope.onmessage = async ({ data: { site, job, args } }) => {
   try {
-    await import(site.folder + site.manifest.wasm_exec).catch(() => Promise.reject(new JobError({ kind: 'download', name: site.manifest.wasm_exec })));
+    await import(site.folder + site.manifest.wasm_exec).catch(() =>
+      Promise.reject(new JobError({ kind: 'download', name: site.manifest.wasm_exec })),
+    );
     scope.postMessage({ result: await Reflect.apply(jobs[job], undefined, args) });
   } catch (error) {
     scope.postMessage(replyTo(error));

@@ -4,8 +4,31 @@ import type { Input } from '../types';
 import type { ProcessImage } from './go-process';
 import { GoServer, NO_DATA, placesIn, type Step } from './go-server';
 import { changeNetwork, crossings, draw, linkBetween, MILLION, type Network, newNetwork } from './network';
-import { newObserved, newShared, Observation, type Observed, type Outgoing, type Shared, type TraceEvent } from './observer';
-import { COMMAND, type Doubt, endsRun, type Line, type Problem, type Program, REPORT, type Report, RUN_LIMITS, type Schedule, type ScheduledInput, SERVER_IDS, SERVERS, textOf } from './protocol';
+import {
+  newObserved,
+  newShared,
+  Observation,
+  type Observed,
+  type Outgoing,
+  type Shared,
+  type TraceEvent,
+} from './observer';
+import {
+  COMMAND,
+  type Doubt,
+  endsRun,
+  type Line,
+  type Problem,
+  type Program,
+  REPORT,
+  type Report,
+  RUN_LIMITS,
+  type Schedule,
+  type ScheduledInput,
+  SERVER_IDS,
+  SERVERS,
+  textOf,
+} from './protocol';
 
 /** As in the lab, a lost call returns false after a random time. */
 const CALL_FAILS_US_MAX = 100_000;
@@ -83,8 +106,29 @@ export class World {
     private readonly setup: Pick<Schedule, 'seed' | 'link'>,
     private readonly entering?: Entering,
   ) {
-    const machines = SERVER_IDS.map((id): Machine => ({ observed: newObserved(id), starts: 0, disk: NO_DATA, stateBytes: 0, early: [], serving: new Map(), blockedSinceUs: Infinity, stuck: false }));
-    this.state = { nowUs: 0, lineCount: 0, lastMessage: 0, ended: false, layout: [], shared: newShared(), network: newNetwork(setup.link), machines, messages: new Set(), failures: new Set(), inputs: [] };
+    const machines = SERVER_IDS.map((id): Machine => ({
+      observed: newObserved(id),
+      starts: 0,
+      disk: NO_DATA,
+      stateBytes: 0,
+      early: [],
+      serving: new Map(),
+      blockedSinceUs: Infinity,
+      stuck: false,
+    }));
+    this.state = {
+      nowUs: 0,
+      lineCount: 0,
+      lastMessage: 0,
+      ended: false,
+      layout: [],
+      shared: newShared(),
+      network: newNetwork(setup.link),
+      machines,
+      messages: new Set(),
+      failures: new Set(),
+      inputs: [],
+    };
     for (const id of SERVER_IDS) this.start(id);
   }
 
@@ -103,7 +147,9 @@ export class World {
 
   /** The servers that consider themselves leader, highest term first. */
   get leaders(): number[] {
-    const leading = this.state.machines.map(({ observed }) => observed).filter(({ id, leads }) => leads && this.isUp(id));
+    const leading = this.state.machines
+      .map(({ observed }) => observed)
+      .filter(({ id, leads }) => leads && this.isUp(id));
     return leading.sort((a, b) => b.term - a.term).map(({ id }) => id);
   }
 
@@ -112,11 +158,15 @@ export class World {
   }
 
   save(): Checkpoint {
-    return { state: structuredClone(this.state), servers: [...this.servers].map(([id, server]) => [id, server, server.process.save()]) };
+    return {
+      state: structuredClone(this.state),
+      servers: [...this.servers].map(([id, server]) => [id, server, server.process.save()]),
+    };
   }
 
   restore({ state, servers }: Checkpoint): void {
-    for (const running of this.servers.values()) if (!servers.some(([, server]) => server === running)) running.process.release();
+    for (const running of this.servers.values())
+      if (!servers.some(([, server]) => server === running)) running.process.release();
     this.servers.clear();
     for (const [id, server, image] of servers) {
       server.process.restore(image);
@@ -141,12 +191,16 @@ export class World {
     while (!state.ended) {
       let us = untilUs + 1;
       let next: (() => void) | undefined;
-      for (const message of state.messages) if (message.endsUs < us) [us, next] = [message.endsUs, () => this.endFlight(message)];
-      for (const failure of state.failures) if (failure.us < us) [us, next] = [failure.us, () => state.failures.delete(failure) && this.answer(failure.call, NO_DATA)];
+      for (const message of state.messages)
+        if (message.endsUs < us) [us, next] = [message.endsUs, () => this.endFlight(message)];
+      for (const failure of state.failures)
+        if (failure.us < us)
+          [us, next] = [failure.us, () => state.failures.delete(failure) && this.answer(failure.call, NO_DATA)];
       for (const [id, { process }] of this.servers) {
         const { blockedSinceUs, stuck } = this.machine(id);
         if (process.timerUs < us) [us, next] = [process.timerUs, () => this.step(id, (server) => server.fireTimer())];
-        if (!stuck && blockedSinceUs + STUCK_US < us) [us, next] = [blockedSinceUs + STUCK_US, () => this.reportStuck(id)];
+        if (!stuck && blockedSinceUs + STUCK_US < us)
+          [us, next] = [blockedSinceUs + STUCK_US, () => this.reportStuck(id)];
       }
       state.nowUs = Math.min(us, untilUs);
       if (!next) return;
@@ -160,7 +214,11 @@ export class World {
     const { state } = this;
     if (state.ended) return;
     state.inputs.push({ at_us: state.nowUs, input });
-    this.write({ us: state.nowUs, isInput: true, trace: JSON.stringify({ record: { time_us: state.nowUs, kind: 'input_applied', input } }) });
+    this.write({
+      us: state.nowUs,
+      isInput: true,
+      trace: JSON.stringify({ record: { time_us: state.nowUs, kind: 'input_applied', input } }),
+    });
     const messages = [...state.messages];
     switch (input.kind) {
       case 'crash':
@@ -169,20 +227,30 @@ export class World {
         return this.start(input.server);
       case 'propose': {
         const id = input.server ?? this.leaders[0] ?? 0;
-        if (this.isUp(id)) this.step(id, (server) => server.execute(COMMAND.propose, [], new TextEncoder().encode(input.value)));
+        if (this.isUp(id))
+          this.step(id, (server) => server.execute(COMMAND.propose, [], new TextEncoder().encode(input.value)));
         return;
       }
       case 'compact': {
         const { cursor, base } = this.machine(input.server).observed;
-        if (this.isUp(input.server) && cursor > base) this.step(input.server, (server) => server.execute(COMMAND.compact, [cursor]), true);
+        if (this.isUp(input.server) && cursor > base)
+          this.step(input.server, (server) => server.execute(COMMAND.compact, [cursor]), true);
         return;
       }
       case 'hold_latest':
-        return this.actOn(messages.filter(({ from, to, heldUs }) => from === input.from && to === input.to && heldUs === null).pop(), 'hold');
+        return this.actOn(
+          messages.filter(({ from, to, heldUs }) => from === input.from && to === input.to && heldUs === null).pop(),
+          'hold',
+        );
       case 'release_all':
         return messages.forEach((message) => this.actOn(message, 'release'));
       default:
-        if ('message' in input) return this.actOn(messages.find(({ id }) => id === input.message), input.kind, 'us' in input ? input.us : 0);
+        if ('message' in input)
+          return this.actOn(
+            messages.find(({ id }) => id === input.message),
+            input.kind,
+            'us' in input ? input.us : 0,
+          );
         changeNetwork(state.network, input);
         messages.forEach((message) => this.plan(message));
     }
@@ -195,8 +263,17 @@ export class World {
     const machine = this.machine(id);
     const { layout } = this.state;
     machine.starts += 1;
-    this.servers.set(id, new GoServer(this.program.module, draw(this.setup.seed, DRAW.process, id, machine.starts), () => this.state.nowUs));
-    this.step(id, (server) => server.start([id - 1, SERVERS, machine.stateBytes, Number(layout.length > 0), ...layout], machine.disk));
+    this.servers.set(
+      id,
+      new GoServer(
+        this.program.module,
+        draw(this.setup.seed, DRAW.process, id, machine.starts),
+        () => this.state.nowUs,
+      ),
+    );
+    this.step(id, (server) =>
+      server.start([id - 1, SERVERS, machine.stateBytes, Number(layout.length > 0), ...layout], machine.disk),
+    );
   }
 
   private crash(id: number): void {
@@ -215,11 +292,16 @@ export class World {
     const [machine, us] = [this.machine(id), state.nowUs];
     this.entering?.(id, us, state.inputs);
     const step = action(this.servers.get(id) as GoServer);
-    for (const text of step.output.split('\n', OUTPUT_LINES_PER_STEP_MAX)) if (text) this.write({ us, output: { server: id, text: text.slice(0, OUTPUT_LINE_LENGTH_MAX) } });
+    for (const text of step.output.split('\n', OUTPUT_LINES_PER_STEP_MAX))
+      if (text) this.write({ us, output: { server: id, text: text.slice(0, OUTPUT_LINE_LENGTH_MAX) } });
     if (step.failure !== undefined) {
       // Nothing of a failed step reaches the disk or the network.
       this.crash(id);
-      this.report(step.failure.includes('out of memory') ? { kind: 'memory', us, server: id } : { kind: 'panic', us, server: id, text: step.failure, places: placesIn([step.output]) });
+      this.report(
+        step.failure.includes('out of memory')
+          ? { kind: 'memory', us, server: id }
+          : { kind: 'panic', us, server: id, text: step.failure, places: placesIn([step.output]) },
+      );
       return step;
     }
     machine.blockedSinceUs = step.answered ? Infinity : Math.min(us, machine.blockedSinceUs);
@@ -235,13 +317,22 @@ export class World {
       machine.early.push(report);
     }
     if (!this.isUp(id) && !step.reports.some(({ kind }) => kind === REPORT.state)) return step;
-    const { events, messages, doubt } = new Observation(machine.observed, state.shared, this.program.abilities, machine.early.splice(0), compacted);
+    const { events, messages, doubt } = new Observation(
+      machine.observed,
+      state.shared,
+      this.program.abilities,
+      machine.early.splice(0),
+      compacted,
+    );
     if (doubt) this.doubt(id, doubt);
-    else if (state.messages.size + messages.length > RUN_LIMITS.messages) this.report({ kind: 'flood', us, server: id });
+    else if (state.messages.size + messages.length > RUN_LIMITS.messages)
+      this.report({ kind: 'flood', us, server: id });
     else {
       for (const event of events) this.event(id, event);
       for (const content of messages) {
-        const call = content.isReply ? machine.serving.get(content.call) : { caller: id, start: machine.starts, number: content.call };
+        const call = content.isReply
+          ? machine.serving.get(content.call)
+          : { caller: id, start: machine.starts, number: content.call };
         if (content.isReply) machine.serving.delete(content.call);
         if (call) this.send(id, content, call);
       }
@@ -254,8 +345,12 @@ export class World {
     const sinceUs = machine.blockedSinceUs;
     machine.stuck = true;
     const { reports } = this.step(id, (server) => server.execute(COMMAND.stacks));
-    const goroutines = reports.filter(({ kind }) => kind === REPORT.stacks).flatMap((report) => textOf(report).split('\n\n'));
-    const places = placesIn(goroutines.filter((stack) => !stack.includes('labrpc.observe') && !stack.includes('[sync.Cond.Wait')));
+    const goroutines = reports
+      .filter(({ kind }) => kind === REPORT.stacks)
+      .flatMap((report) => textOf(report).split('\n\n'));
+    const places = placesIn(
+      goroutines.filter((stack) => !stack.includes('labrpc.observe') && !stack.includes('[sync.Cond.Wait')),
+    );
     this.report({ kind: 'stuck', us: this.state.nowUs, server: id, sinceUs, places });
   }
 
@@ -266,23 +361,58 @@ export class World {
     const { nowUs } = state;
     const { to } = content.send;
     const { setting } = linkBetween(state.network, { from, to });
-    const earlier = [...state.messages].filter((other) => other.from === from && other.to === to && other.heldUs === null);
-    const random = draw(this.setup.seed, DRAW.message, from, to, nowUs, earlier.filter(({ sentUs }) => sentUs === nowUs).length);
+    const earlier = [...state.messages].filter(
+      (other) => other.from === from && other.to === to && other.heldUs === null,
+    );
+    const random = draw(
+      this.setup.seed,
+      DRAW.message,
+      from,
+      to,
+      nowUs,
+      earlier.filter(({ sentUs }) => sentUs === nowUs).length,
+    );
     // A geometric number of whole units plus a uniform fraction has the mean 1.5, and needs no logarithm.
     const tail = draw(random, DRAW.tail);
     const tailUs = Math.floor((setting.delay_tail_us * (Math.clz32(tail) * 256 + (tail % 256))) / 384);
-    const delayUs = setting.delay_us_min + (draw(random, DRAW.delay) % (setting.delay_us_max - setting.delay_us_min + 1)) + tailUs;
-    const arrivesUs = Math.max(nowUs + Math.max(2, delayUs), ...(setting.in_order ? earlier.map((other) => other.arrivesUs) : []));
-    const message: Message = { id: (state.lastMessage += 1), from, to, content, call, random, sentUs: nowUs, arrivesUs, heldUs: null, endsUs: arrivesUs, fate: null };
+    const delayUs =
+      setting.delay_us_min + (draw(random, DRAW.delay) % (setting.delay_us_max - setting.delay_us_min + 1)) + tailUs;
+    const arrivesUs = Math.max(
+      nowUs + Math.max(2, delayUs),
+      ...(setting.in_order ? earlier.map((other) => other.arrivesUs) : []),
+    );
+    const message: Message = {
+      id: (state.lastMessage += 1),
+      from,
+      to,
+      content,
+      call,
+      random,
+      sentUs: nowUs,
+      arrivesUs,
+      heldUs: null,
+      endsUs: arrivesUs,
+      fate: null,
+    };
     state.messages.add(message);
     // The network makes a copy, so it promises nothing new.
-    this.event(from, { event: 'send', ...content.send, ...(isCopy ? { vote: undefined, match: undefined } : {}), message: message.id });
+    this.event(from, {
+      event: 'send',
+      ...content.send,
+      ...(isCopy ? { vote: undefined, match: undefined } : {}),
+      message: message.id,
+    });
     this.route(message);
     if (!isCopy && draw(random, DRAW.copy) % MILLION < setting.duplicate_ppm) this.send(from, content, call, true);
   }
 
   private route(message: Message): void {
-    this.write({ us: this.state.nowUs, trace: JSON.stringify({ route: { message: message.id, arrives_us: message.arrivesUs, ...message.content.shown } }) });
+    this.write({
+      us: this.state.nowUs,
+      trace: JSON.stringify({
+        route: { message: message.id, arrives_us: message.arrivesUs, ...message.content.shown },
+      }),
+    });
     this.plan(message);
   }
 
@@ -300,7 +430,8 @@ export class World {
     if (draw(random, DRAW.loss) % MILLION < setting.loss_ppm) obstacle(0.5, { kind: 'lost', why: 'chance' });
     if (cut) for (const share of [0.5, 1]) obstacle(share, { kind: 'blocked', wall: null });
     for (const { wall, share } of crossings(network, message)) {
-      if (draw(random, DRAW.wall, wall.wall) % MILLION < wall.loss_ppm) obstacle(share, { kind: 'blocked', wall: wall.wall });
+      if (draw(random, DRAW.wall, wall.wall) % MILLION < wall.loss_ppm)
+        obstacle(share, { kind: 'blocked', wall: wall.wall });
     }
   }
 
@@ -342,11 +473,15 @@ export class World {
 
   private fail(call: Call): void {
     const { failures, nowUs } = this.state;
-    failures.add({ call, us: nowUs + 1 + (draw(this.setup.seed, DRAW.failure, call.caller, nowUs) % CALL_FAILS_US_MAX) });
+    failures.add({
+      call,
+      us: nowUs + 1 + (draw(this.setup.seed, DRAW.failure, call.caller, nowUs) % CALL_FAILS_US_MAX),
+    });
   }
 
   private answer({ caller, start, number }: Call, data: Uint8Array): void {
-    if (this.isUp(caller) && this.machine(caller).starts === start) this.step(caller, (server) => server.execute(COMMAND.reply, [number], data));
+    if (this.isUp(caller) && this.machine(caller).starts === start)
+      this.step(caller, (server) => server.execute(COMMAND.reply, [number], data));
   }
 
   // ---- results ----

@@ -113,7 +113,10 @@ export interface Lesson {
   id(): string;
   plan(step: number): Plan;
   judge(step: number, scenario: Scenario, refused: readonly TimedInput[], nowUs: number): Verdict;
-  pick(step: number, picks: readonly Point[]): { readonly done: boolean; readonly extra: readonly Point[]; readonly missing: number };
+  pick(
+    step: number,
+    picks: readonly Point[],
+  ): { readonly done: boolean; readonly extra: readonly Point[]; readonly missing: number };
   measure(step: number, minMs: number, maxMs: number): boolean;
   code(work: readonly Work[]): string;
   scene(step: number): Scenario;

@@ -4,10 +4,36 @@ import type { Frame } from '../frame';
 import { refuse } from '../refusal';
 import { Run, type RunEngine } from '../run';
 import type { Branch, EventRecord, Input, JumpKind, Playground, Reason } from '../types';
-import type { RecordedServer, RecordedViolation, Recording, RecordingInfo, Source, SourceLines, Verdict } from './types';
+import type {
+  RecordedServer,
+  RecordedViolation,
+  Recording,
+  RecordingInfo,
+  Source,
+  SourceLines,
+  Verdict,
+} from './types';
 
 /** Actions and views that change a run. */
-const CHANGES = new Set(['crash', 'restart', 'timeout', 'transfer', 'propose', 'read', 'snapshot', 'add-server', 'join', 'learn', 'leave', 'part', 'remove-wall', 'heal', 'undo', 'menu', 'faults']);
+const CHANGES = new Set([
+  'crash',
+  'restart',
+  'timeout',
+  'transfer',
+  'propose',
+  'read',
+  'snapshot',
+  'add-server',
+  'join',
+  'learn',
+  'leave',
+  'part',
+  'remove-wall',
+  'heal',
+  'undo',
+  'menu',
+  'faults',
+]);
 /** Actions and views that need a scenario. */
 const NEEDS_SCENARIO = new Set(['simulation', 'reset', 'fresh-seed', 'hunt', 'pair', 'copy-link']);
 
@@ -30,7 +56,11 @@ export class RecordedRun extends Run {
   }
 
   override refusal(what: string): string | null {
-    return CHANGES.has(what) ? RECORDING.refusals.change : NEEDS_SCENARIO.has(what) ? RECORDING.refusals.scenario : null;
+    return CHANGES.has(what)
+      ? RECORDING.refusals.change
+      : NEEDS_SCENARIO.has(what)
+        ? RECORDING.refusals.scenario
+        : null;
   }
 
   advance(us: number, maxEvents: number): number {
@@ -68,7 +98,9 @@ export class RecordedRun extends Run {
   }
 
   branches(): Branch[] {
-    return [{ branch: 0, name: 'run', parent: null, forked_at: null, lived: { time_us: this.livedUs, events: 0xffff_ffff } }];
+    return [
+      { branch: 0, name: 'run', parent: null, forked_at: null, lived: { time_us: this.livedUs, events: 0xffff_ffff } },
+    ];
   }
 
   switchBranch(branch: number): void {
@@ -92,8 +124,15 @@ export class RecordedRun extends Run {
   /** Views expect consecutive numbers, so events before the viewable stretch come as placeholders. */
   override events(after: number, max: number): EventRecord[] {
     const length = Math.max(0, Math.min(max, this.firstEvent - 1 - after));
-    const omitted = Array.from({ length }, (_, at) => ({ number: after + at + 1, time_us: this.startUs, kind: 'recorded', trace: 'omitted' }));
-    return [...omitted, ...(length < max ? super.events(after + length, max - length) : [])].map((record) => this.withSentence(record));
+    const omitted = Array.from({ length }, (_, at) => ({
+      number: after + at + 1,
+      time_us: this.startUs,
+      kind: 'recorded',
+      trace: 'omitted',
+    }));
+    return [...omitted, ...(length < max ? super.events(after + length, max - length) : [])].map((record) =>
+      this.withSentence(record),
+    );
   }
 
   override why(event: number, entry?: number): Reason[] | null {

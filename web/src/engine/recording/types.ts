@@ -4,10 +4,30 @@ import { TERM_UNKNOWN } from '../frame';
 import type { RunEngine } from '../run';
 import type { Moment, Playground, Violation } from '../types';
 
-export const FORMATS = ['raft_trace', 'state_lines', 'etcd_tla', 'etcd_log', 'hashicorp', 'moirae', 'faultline', 'text'] as const;
+export const FORMATS = [
+  'raft_trace',
+  'state_lines',
+  'etcd_tla',
+  'etcd_log',
+  'hashicorp',
+  'moirae',
+  'faultline',
+  'text',
+] as const;
 
 /** Bits of a recorded server's `unknown`. `silent` means that its lines have ended early, or that it has none. */
-export const UNKNOWN = { role: 1, term: TERM_UNKNOWN, vote: 4, log: 8, commit: 16, applied: 32, disk: 64, members: 128, timer: 256, silent: 512 } as const;
+export const UNKNOWN = {
+  role: 1,
+  term: TERM_UNKNOWN,
+  vote: 4,
+  log: 8,
+  commit: 16,
+  applied: 32,
+  disk: 64,
+  members: 128,
+  timer: 256,
+  silent: 512,
+} as const;
 /** Bits that recordings add to a message's flags. */
 export const MESSAGE_FLAG = { inferred: 4, kindUnknown: 8, entriesUnknown: 16 } as const;
 /** The state of a message that was sent and never received. */
@@ -86,7 +106,8 @@ export interface Verdict {
   readonly gaps: readonly Gap[];
 }
 
-export interface Recording extends RunEngine, Pick<Playground, 'advance' | 'step' | 'step_back' | 'seek' | 'jump' | 'frame' | 'free'> {
+export interface Recording
+  extends RunEngine, Pick<Playground, 'advance' | 'step' | 'step_back' | 'seek' | 'jump' | 'frame' | 'free'> {
   /** Returns the number of violations so far. */
   push(bytes: Uint8Array): number;
   push_match(line: number, time: string, server: string, text: string): void;

@@ -36,9 +36,17 @@ const letter = (answer: number): string => String.fromCharCode(65 + answer);
 const room = (prompt: string): TemplateResult => html`<div class="worksheet-room"><p>${prompt}</p><p></p><p></p></div>`;
 
 /** The pictures come from a simulation of their own, so printing leaves the learner's run unchanged. */
-export function worksheet(root: ParentNode, { engine, outline, steps }: PrintedLesson, open: () => Instance): HTMLElement {
+export function worksheet(
+  root: ParentNode,
+  { engine, outline, steps }: PrintedLesson,
+  open: () => Instance,
+): HTMLElement {
   adopt(root, styles);
-  const printed = steps.map((index, at): PrintedStep => ({ ...(outline.steps[index] as Step), number: at + 1, plan: engine.plan(index) }));
+  const printed = steps.map((index, at): PrintedStep => ({
+    ...(outline.steps[index] as Step),
+    number: at + 1,
+    plan: engine.plan(index),
+  }));
   const sheet = Object.assign(document.createElement('div'), { className: 'worksheet' });
   const run = Simulation.start(open, { version: 1 });
   render(
@@ -77,7 +85,10 @@ function startOf({ plan: { scenario, start }, points }: PrintedStep, run: Simula
 
 function solution({ number, heading, answers, after, plan: { answer, inputs, picks } }: PrintedStep): unknown {
   const correct = answer === null ? undefined : answers[answer];
-  const actions = [...inputs.slice(0, INPUTS_MAX).map(({ input }) => doneText(input)), ...(inputs.length > INPUTS_MAX ? ['…'] : [])];
+  const actions = [
+    ...inputs.slice(0, INPUTS_MAX).map(({ input }) => doneText(input)),
+    ...(inputs.length > INPUTS_MAX ? ['…'] : []),
+  ];
   if (!correct && !after && actions.length + picks.length === 0) return nothing;
   return html`<section>
     <h2>${number}. ${heading}</h2>

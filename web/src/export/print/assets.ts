@@ -18,5 +18,9 @@ let scenes: Record<string, Scenario> | undefined;
 /** Nothing is fetched until one of the returned functions is called. */
 export const prepareAssets = async (): Promise<Assets> => ({
   open: () => instanceOf<Glue>(freshGlue, (module ??= new WebAssembly.Module(blockingFetch(beside(wasmAddress))))),
-  scenes: () => (scenes ??= JSON.parse(new TextDecoder().decode(blockingFetch(beside('./scenes.json')))) as Record<string, Scenario>),
+  scenes: () =>
+    (scenes ??= JSON.parse(new TextDecoder().decode(blockingFetch(beside('./scenes.json')))) as Record<
+      string,
+      Scenario
+    >),
 });

@@ -14,21 +14,40 @@ import { LogSource } from '../../views/logs/log-data';
 import { cellsOf, indexesOf } from './logs';
 
 /** Black on white. */
-const ON_PAPER: Colours = { ...LIGHT, paper: '#FFFFFF', panel: '#FFFFFF', stage: '#FFFFFF', ink: '#000000', soft: '#3A424C' };
+const ON_PAPER: Colours = {
+  ...LIGHT,
+  paper: '#FFFFFF',
+  panel: '#FFFFFF',
+  stage: '#FFFFFF',
+  ink: '#000000',
+  soft: '#3A424C',
+};
 /** Dots for each of the page's pixels: about 300 to the inch. */
 const DENSITY = 3;
 
 export const picture = (of: Picture): HTMLCanvasElement => painted(of, ON_PAPER, DENSITY);
 
 /** `evidence` lists the servers of a violation. */
-export function stageCanvas(run: Run, { width, height }: Omit<Picture, 'paint'>, painter: typeof paint | undefined, evidence?: readonly number[]): { canvas: HTMLCanvasElement; scene: Scene } {
+export function stageCanvas(
+  run: Run,
+  { width, height }: Omit<Picture, 'paint'>,
+  painter: typeof paint | undefined,
+  evidence?: readonly number[],
+): { canvas: HTMLCanvasElement; scene: Scene } {
   const scene = new Scene();
   const frame = run.look();
   const layout = layoutFor(width, height, frame.serverCount);
   scene.build(frame, layout, 0);
   new EntryValues().fill(scene, run);
   const marks = { ...NOTHING_MARKED(), evidence: new Set(evidence) };
-  return { scene, canvas: picture({ width, height: layout.floor, paint: (ctx, colours) => painter?.(ctx, scene, layout, colours, marks) }) };
+  return {
+    scene,
+    canvas: picture({
+      width,
+      height: layout.floor,
+      paint: (ctx, colours) => painter?.(ctx, scene, layout, colours, marks),
+    }),
+  };
 }
 
 /** The end of the logs, from index `first` to `last`; undefined if all are empty. */

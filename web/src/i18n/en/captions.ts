@@ -29,22 +29,26 @@ export const CAPTIONS = spoken('captions', {
     detail: (have: number, needed: number) => `It reaches ${have} of the ${needed} voters it needs, counting itself.`,
   },
   splitVote: {
-    text: (candidates: number, needed: number) => `Split vote: none of the ${candidates} candidates gets ${needed} votes.`,
+    text: (candidates: number, needed: number) =>
+      `Split vote: none of the ${candidates} candidates gets ${needed} votes.`,
     detail: 'The next timeout starts a new election.',
     why: 'Each server has one vote per term. Random timeouts make another split unlikely.',
   },
   elected: {
-    text: (id: number, votes: number, voters: number) => `S${id} is the new leader: ${votes} of ${voters} voted for it.`,
+    text: (id: number, votes: number, voters: number) =>
+      `S${id} is the new leader: ${votes} of ${voters} voted for it.`,
     joint: (id: number) => `S${id} is the new leader: a majority voted for it.`,
     term: (id: number, term: number) => `S${id} leads term ${term}.`,
     took: (ms: number) => `The election took ${ms} ms.`,
-    afterCrash: (ms: number, crashed: number, sinceMs: number) => `The election took ${ms} ms and ended ${sinceMs} ms after S${crashed} crashed.`,
+    afterCrash: (ms: number, crashed: number, sinceMs: number) =>
+      `The election took ${ms} ms and ended ${sinceMs} ms after S${crashed} crashed.`,
     why: 'Each server votes once per term, so only one candidate can get a majority.',
   },
   twoLeaders: {
     text: (id: number, old: number) => `Two leaders: S${id} is elected, but S${old} still thinks it leads.`,
     many: (leaders: number, id: number) => `${leaders} servers think they lead. S${id} has the newest term.`,
-    detail: (old: number, term: number) => `The old leader, S${old}, cannot commit new values: a majority has reached term ${term}.`,
+    detail: (old: number, term: number) =>
+      `The old leader, S${old}, cannot commit new values: a majority has reached term ${term}.`,
     why: 'The old leader has not heard of the new term. Each term still has only one leader.',
   },
   steppedDown: {
@@ -62,14 +66,16 @@ export const CAPTIONS = spoken('captions', {
     cutOff: (id: number) => `The leader, S${id}, cannot reach a majority.`,
   },
   committed: {
-    text: (value: string, have: number, voters: number) => `${value} is committed: ${have} of ${voters} ${voters === 1 ? 'server has' : 'servers have'} it.`,
+    text: (value: string, have: number, voters: number) =>
+      `${value} is committed: ${have} of ${voters} ${voters === 1 ? 'server has' : 'servers have'} it.`,
     joint: (value: string) => `${value} is committed: a majority has it.`,
     detail: 'That is a majority, so it can no longer be lost.',
     why: 'Any later leader needs a vote from this majority, and gets it only if it has the entry.',
   },
   withheld: {
     text: (index: number) => `Entry ${index} is on a majority, but is not committed.`,
-    detail: (term: number, current: number) => `It is from term ${term}. The leader first has to commit an entry of term ${current}.`,
+    detail: (term: number, current: number) =>
+      `It is from term ${term}. The leader first has to commit an entry of term ${current}.`,
     why: 'A server with a newer last entry could still be elected and overwrite it.',
   },
   lost: {
@@ -105,10 +111,14 @@ export const CAPTIONS = spoken('captions', {
     healedWhy: 'Each message carries a term, so servers that are behind find out and catch up.',
   },
   noMajority: {
-    text: (have: number, needed: number) => `No majority: only ${have} servers can reach each other, ${needed} are needed.`,
+    text: (have: number, needed: number) =>
+      `No majority: only ${have} servers can reach each other, ${needed} are needed.`,
     voters: 'No majority: too few voters can reach each other.',
     detail: 'No new leader and no new value can get a majority.',
     why: 'Any two majorities share a server, so they cannot decide different things.',
   },
-  violated: { text: (property: string) => `Raft is broken: ${property} is violated.`, detail: 'Time has stopped at the event that broke it.' },
+  violated: {
+    text: (property: string) => `Raft is broken: ${property} is violated.`,
+    detail: 'Time has stopped at the event that broke it.',
+  },
 });

@@ -4,7 +4,8 @@ import type { EntryRange, Sentences, TextTable } from '../engine-values';
 import { spoken } from '../registry';
 
 const servers = (ids: readonly number[]): string => ids.map((id) => `S${id}`).join(', ');
-const range = ({ first, last }: EntryRange): string => (first === last ? `entry ${first}` : `entries ${first} to ${last}`);
+const range = ({ first, last }: EntryRange): string =>
+  first === last ? `entry ${first}` : `entries ${first} to ${last}`;
 
 export const COUNTEREXAMPLE = spoken<TextTable<Sentences>>('counterexample', {
   deliver: ({ to, name, from }) => `S${to} receives ${name} from S${from}`,
@@ -19,7 +20,8 @@ export const COUNTEREXAMPLE = spoken<TextTable<Sentences>>('counterexample', {
   transfer: ({ server, to }) => `S${server} transfers leadership to S${to}`,
   compact: ({ server }) => `S${server} takes a snapshot`,
   set_voters: ({ server, voters }) => `S${server} changes the voters to ${servers(voters)}`,
-  set_members: ({ server, voters, learners }) => `S${server} changes the voters to ${servers(voters)} and the learners to ${servers(learners)}`,
+  set_members: ({ server, voters, learners }) =>
+    `S${server} changes the voters to ${servers(voters)} and the learners to ${servers(learners)}`,
   set_clock: ({ server, percent }) => `S${server} runs its clock at ${percent} %`,
   wait: ({ ms }) => `${ms} ms pass`,
   became_candidate: ({ server, term }) => `S${server} starts an election in term ${term}`,
@@ -33,7 +35,8 @@ export const COUNTEREXAMPLE = spoken<TextTable<Sentences>>('counterexample', {
   configuration_adopted: ({ server, index }) => `S${server} uses the configuration of entry ${index}`,
   configuration_reverted: ({ server }) => `S${server} reverts to the previous configuration`,
   compacted: ({ server, index }) => `S${server} takes a snapshot up to entry ${index}`,
-  snapshot_installed: ({ server, leader, index }) => `S${server} installs a snapshot from S${leader} up to entry ${index}`,
+  snapshot_installed: ({ server, leader, index }) =>
+    `S${server} installs a snapshot from S${leader} up to entry ${index}`,
   transfer_ready: ({ server, to }) => `S${server} asks S${to} to start an election`,
   lease_read: ({ server }) => `S${server} serves a lease read`,
   read_value: ({ server, value, key }) => `S${server} returns ${value} for a read of ${key}`,

@@ -31,9 +31,15 @@ export const EVENT_LIST = spoken('eventList', {
   gap: 'Not all earlier events are listed.',
   ask: {
     message: 'Why was it sent?',
-    role: { follower: 'Why is it a follower?', pre_candidate: 'Why is it a pre-candidate?', candidate: 'Why is it a candidate?', leader: 'Why does it lead?' },
+    role: {
+      follower: 'Why is it a follower?',
+      pre_candidate: 'Why is it a pre-candidate?',
+      candidate: 'Why is it a candidate?',
+      leader: 'Why does it lead?',
+    },
     term: (term: number) => `Why is it in term ${term}?`,
-    vote: (server: number, to: number) => (server === to ? 'Why did it vote for itself?' : `Why did it vote for S${to}?`),
+    vote: (server: number, to: number) =>
+      server === to ? 'Why did it vote for itself?' : `Why did it vote for S${to}?`,
     noVote: 'It has not voted in this term.',
     entry: (server: number) => `Why does S${server} hold it?`,
   },

@@ -10,7 +10,8 @@ export const LABORATORY = spoken('laboratory', {
   runs: 'Runs',
   measure: 'Measure',
   cancel: 'Cancel',
-  invalid: (range: string) => `The range is ${range}; expected whole numbers from 5 to 2000, the shorter timeout first.`,
+  invalid: (range: string) =>
+    `The range is ${range}; expected whole numbers from 5 to 2000, the shorter timeout first.`,
   notAccepted: (range: string) => `${range} does not meet the task. Try another range.`,
   count: (runs: number) => `${runs} runs`,
   progress: (done: number, runs: number) => `${done} of ${runs} runs`,
@@ -44,9 +45,11 @@ export const LABORATORY = spoken('laboratory', {
     measure: (range: string) => `Measure ${range}`,
     always: 'consistently over 10 s',
     share: (count: number, runs: number) => `${count} of ${runs} over 10 s`,
-    source: 'Figures stated in the text of §9.3 (Ongaro and Ousterhout, 2014, extended version). The paper used real servers and 1000 trials per range, or 100 without randomness.',
+    source:
+      'Figures stated in the text of §9.3 (Ongaro and Ousterhout, 2014, extended version). The paper used real servers and 1000 trials per range, or 100 without randomness.',
     setup: 'How the set-ups compare',
     same: 'As in the paper: five servers with logs of different lengths, and a broadcast time of about 15 ms. The heartbeat interval is half the shortest timeout. The last heartbeats are synchronized, and the leader crashes at a random time before the next ones.',
-    assumed: 'Assumed here: a message takes 0.2 to 10 ms, a save about 0.4 ms, and only S2 and S3 can win. Narrow ranges are sensitive to these values, so compare the trend.',
+    assumed:
+      'Assumed here: a message takes 0.2 to 10 ms, a save about 0.4 ms, and only S2 and S3 can win. Narrow ranges are sensitive to these values, so compare the trend.',
   },
 });

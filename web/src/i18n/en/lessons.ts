@@ -55,7 +55,8 @@ export const LESSONS = spoken('lessons', {
   allLessons: 'All lessons',
   again: 'Start again',
   code: 'Completion code',
-  codeAbout: 'If your teacher asks for it, send this code. It contains your first answers and your actions, but not your name.',
+  codeAbout:
+    'If your teacher asks for it, send this code. It contains your first answers and your actions, but not your name.',
   copy: 'Copy',
   copied: 'Copied',
 });

@@ -40,7 +40,8 @@ export const OWN = spoken('own', {
   },
   notes: {
     seed: (seed: number) => `Seed ${seed}. After changing your code, drop it here again.`,
-    found: (seed: number, before: number, after: number) => `Found with seed ${seed}. Actions kept: ${after} of ${before}.`,
+    found: (seed: number, before: number, after: number) =>
+      `Found with seed ${seed}. Actions kept: ${after} of ${before}.`,
     otherCode: 'This schedule was made with other code or another compiler, so the run may differ.',
     noLeader: 'In a trial run without faults, your servers elected no leader within five seconds.',
     noCommit: 'In a trial run without faults, a command was not applied on all servers within five seconds.',
@@ -67,7 +68,8 @@ export const OWN = spoken('own', {
     memory: 'The browser has run out of memory.',
     loop: (server: number, us: number) => `At ${timeText(us)}, S${server} entered a loop that never waits.`,
     flood: (server: number, max: number) => `S${server} sends too many messages: at most ${max} can be in flight.`,
-    limit: (lines: number, seconds: number) => `Limit reached: a run has at most ${lines} events and printed lines, and ${seconds} seconds.`,
+    limit: (lines: number, seconds: number) =>
+      `Limit reached: a run has at most ${lines} events and printed lines, and ${seconds} seconds.`,
     panic: (server: number, us: number) => `S${server} stopped with an error at ${timeText(us)}.`,
     stuck: (server: number, us: number) => `S${server} has not answered since ${timeText(us)}; its lock is held.`,
     doubt: 'The page cannot read your servers’ state reliably, so it gives no verdict.',
@@ -78,19 +80,25 @@ export const OWN = spoken('own', {
     compile: 'Correct it and drop it again. If names are undefined, drop the whole folder.',
     download: 'Check the connection, and drop your code again.',
     memory: 'Close other tabs or use a larger device. Also check your code for data that grows without limit.',
-    loop: (seconds: number) => `It was stopped after ${seconds} seconds. Every long-running loop must sleep, or wait for a channel or a condition.`,
+    loop: (seconds: number) =>
+      `It was stopped after ${seconds} seconds. Every long-running loop must sleep, or wait for a channel or a condition.`,
     flood: 'Look for a loop that sends without waiting.',
     panic: 'It counts as crashed. Its output is in the tab “Code”.',
     stuck: (places: string) => `Its goroutines are waiting at ${places}.`,
-    method: 'Add this method with your own field names, and drop the code again. It must list the entries after the snapshot, without taking the lock.',
+    method:
+      'Add this method with your own field names, and drop the code again. It must list the entries after the snapshot, without taking the lock.',
     ownMethod: 'Check your method PlaygroundState(). If it is right, this is a bug in your Raft.',
   },
   doubts: {
     missing: (name: string) => `No field looks like ${name}.`,
     field: (name: string) => `The value read as ${name} does not match the server’s behaviour.`,
-    start: (server: number, index: number) => `Start() on S${server} returned index ${index}, but its log does not seem to end there.`,
-    apply: (server: number, index: number) => `S${server} applied a command at index ${index} that its log does not seem to have there.`,
-    log_end: (server: number, index: number) => `S${server} requested votes with last index ${index}, but its log does not seem to end there.`,
-    snapshot: (server: number, index: number) => `The snapshot of S${server} at index ${index} does not fit its earlier log.`,
+    start: (server: number, index: number) =>
+      `Start() on S${server} returned index ${index}, but its log does not seem to end there.`,
+    apply: (server: number, index: number) =>
+      `S${server} applied a command at index ${index} that its log does not seem to have there.`,
+    log_end: (server: number, index: number) =>
+      `S${server} requested votes with last index ${index}, but its log does not seem to end there.`,
+    snapshot: (server: number, index: number) =>
+      `The snapshot of S${server} at index ${index} does not fit its earlier log.`,
   },
 });

@@ -49,7 +49,8 @@ export const RECORDING = spoken('recording', {
     after_violation: (name: string) => `The check ended at the violation of ${name}.`,
     search_limit: 'The search for an order of the operations reached its limit.',
     client_clocks: 'The order of client requests depends on clocks that differ.',
-    commit_order: (line: number) => `The commit in line ${line} precedes its saves; this was taken as a clock difference.`,
+    commit_order: (line: number) =>
+      `The commit in line ${line} precedes its saves; this was taken as a clock difference.`,
     missing_lines: 'A server’s lines end early; check that its file is complete.',
     silent_server: (server: number) => `S${server} has no lines; add its file.`,
   },
@@ -72,7 +73,8 @@ export const RECORDING = spoken('recording', {
   },
   file: {
     tab: 'File',
-    summary: (format: string, used: number, lines: number, events: number) => `${format}: ${used} of ${lines} lines used, ${events} events.`,
+    summary: (format: string, used: number, lines: number, events: number) =>
+      `${format}: ${used} of ${lines} lines used, ${events} events.`,
     stretch: (first: number, last: number) => `All events were checked; events ${first} to ${last} can be viewed.`,
     names: (names: string) => `Names in the file: ${names}.`,
     clocks: (shifts: string) => `Clocks were corrected so that causes come first: ${shifts}.`,
@@ -93,13 +95,16 @@ export const RECORDING = spoken('recording', {
     format: 'Format',
     detect: 'Detect by content',
     pattern: 'Regular expression',
-    patternHelp: 'Each matching line becomes an event. The group “server” is required; “time” and “text” are optional. Nothing is checked.',
+    patternHelp:
+      'Each matching line becomes an event. The group “server” is required; “time” and “text” are optional. Nothing is checked.',
     open: 'Open',
     waiting: 'Waiting for the other page to send a trace …',
   },
   errors: {
-    tooLarge: (found: number, most: number) => `It has ${found} MB; the page reads at most ${most} MB. Use raft-sim check for larger files.`,
-    memory: (most: number) => `It needs more than the ${most} MiB of memory that the page has. Use raft-sim check, or record a shorter run.`,
+    tooLarge: (found: number, most: number) =>
+      `It has ${found} MB; the page reads at most ${most} MB. Use raft-sim check for larger files.`,
+    memory: (most: number) =>
+      `It needs more than the ${most} MiB of memory that the page has. Use raft-sim check, or record a shorter run.`,
     tooMany: (most: number) => `Too many files; open at most ${most} at once.`,
     noFiles: 'The folder has no files.',
     unreadable: 'The file has changed or cannot be read. Choose it again.',
@@ -107,7 +112,8 @@ export const RECORDING = spoken('recording', {
     badPattern: (why: string) => `Correct the regular expression. ${why}`,
     noGroup: 'The regular expression needs a group named “server”.',
     noMatch: 'No line matches the regular expression.',
-    slowPattern: (seconds: number) => `The regular expression made no progress for ${seconds} seconds. Avoid nested repetitions.`,
+    slowPattern: (seconds: number) =>
+      `The regular expression made no progress for ${seconds} seconds. Avoid nested repetitions.`,
     noWorker: 'This page may not start the worker that runs regular expressions.',
     otherSite: 'The address belongs to another site. Download the file and drop it here.',
     status: (status: number) => `The server answered with status ${status}.`,
@@ -119,7 +125,8 @@ export const RECORDING = spoken('recording', {
     term: (server: number, from: number, to: number) => `S${server} moves from term ${from} to term ${to}.`,
     candidate: (server: number, term: number) => `S${server} starts an election for term ${term}.`,
     leader: (server: number, term: number) => `S${server} becomes leader of term ${term}.`,
-    elected: (server: number, term: number, voters: string) => `S${server} wins term ${term} with the votes of ${voters}.`,
+    elected: (server: number, term: number, voters: string) =>
+      `S${server} wins term ${term} with the votes of ${voters}.`,
     step_down: (server: number, term: number) => `S${server} steps down in term ${term}.`,
     vote: (server: number, candidate: number, term: number) => `S${server} votes for S${candidate} in term ${term}.`,
     ownVote: (server: number, term: number) => `S${server} votes for itself in term ${term}.`,
@@ -127,7 +134,8 @@ export const RECORDING = spoken('recording', {
     fateUnknown: 'The trace does not show its arrival.',
     receive: (server: number, name: string, from: number) => `S${server} receives ${name} from S${from}.`,
     receiveUnknown: (server: number) => `S${server} receives a message.`,
-    append: (server: number, index: number, term: number) => `S${server} appends an entry of term ${term} at index ${index}.`,
+    append: (server: number, index: number, term: number) =>
+      `S${server} appends an entry of term ${term} at index ${index}.`,
     appendMany: (server: number, from: number, to: number) => `S${server} appends the entries ${from} to ${to}.`,
     replaces: (count: number) => `This replaces ${count} of its entries.`,
     truncate: (server: number, from: number) => `S${server} removes its entries from index ${from} on.`,
@@ -142,7 +150,8 @@ export const RECORDING = spoken('recording', {
     join: (server: number) => `S${server} starts with an empty disk.`,
     save: (server: number) => `S${server} completes a disk write.`,
     configuration: (server: number, members: string) => `S${server} uses a new configuration (${members}).`,
-    progress: (server: number, follower: number, match: number) => `S${server} has matchIndex ${match} for S${follower}.`,
+    progress: (server: number, follower: number, match: number) =>
+      `S${server} has matchIndex ${match} for S${follower}.`,
     askRead: (client: number, key: string) => `Client ${client} asks to read ${key}.`,
     askWrite: (client: number, value: string) => `Client ${client} asks to write ${value}.`,
     answer: (client: number) => `Client ${client} gets its answer.`,

@@ -4,9 +4,11 @@ import { spoken } from '../registry';
 
 export const SEARCH_WORDS = spoken('searchWords', {
   /** Words that carry no meaning in a question. */
-  fillers: 'a an and are as at be but by can could did do does for from get gets happen happens has have how i if in is it its may me my of on or s should that the then there these this to was we what when which while who why will with would you',
+  fillers:
+    'a an and are as at be but by can could did do does for from get gets happen happens has have how i if in is it its may me my of on or s should that the then there these this to was we what when which while who why will with would you',
   /** Groups of words, each led by the one that the page uses. */
-  synonyms: 'server node nodes machine machines peer peers replica replicas/crash kill kills killed die dies died dead death/leader master primary/majority quorum/partition netsplit partitioned isolate isolated disconnect/lost lose loses losing loss/write written wrote/two 2/three 3/five 5/ever forever/odd even/disk persist persisted persistence/huge high higher/disturb disrupt disrupts upset',
+  synonyms:
+    'server node nodes machine machines peer peers replica replicas/crash kill kills killed die dies died dead death/leader master primary/majority quorum/partition netsplit partitioned isolate isolated disconnect/lost lose loses losing loss/write written wrote/two 2/three 3/five 5/ever forever/odd even/disk persist persisted persistence/huge high higher/disturb disrupt disrupts upset',
   /** Other words for lessons, scenes and actions, by the id of their search result. */
   keywords: {
     'lesson:figure-8': 'commit rule',

@@ -9,7 +9,8 @@ export const TEACHING = spoken('teaching', {
     unchanged: 'The page continues with its current run.',
     conflict: (one: string, other: string) => `both ${one} and ${other} are given; expected one of them`,
     inFile: (file: string, why: string) => `${file}: ${why}`,
-    atLine: (file: string, line: number, found: string, expected: string) => `${file}, line ${line}: found ${found}; expected ${expected}`,
+    atLine: (file: string, line: number, found: string, expected: string) =>
+      `${file}, line ${line}: found ${found}; expected ${expected}`,
     lessons: (count: number) => `found ${count} lessons; expected one, with its scenes and translations`,
     together: (why: string, files: string) => `${why}. Select or drop the lesson together with ${files}`,
     tooLarge: (most: number) => `the file is too large; expected at most ${most} KiB`,

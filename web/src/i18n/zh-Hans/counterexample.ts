@@ -19,7 +19,8 @@ export const counterexample: Catalogue['counterexample'] = {
   transfer: ({ server, to }) => `S${server} 把领导权移交给 S${to}`,
   compact: ({ server }) => `S${server} 创建快照`,
   set_voters: ({ server, voters }) => `S${server} 把投票成员改为 ${servers(voters)}`,
-  set_members: ({ server, voters, learners }) => `S${server} 把投票成员改为 ${servers(voters)}，学习者改为 ${servers(learners)}`,
+  set_members: ({ server, voters, learners }) =>
+    `S${server} 把投票成员改为 ${servers(voters)}，学习者改为 ${servers(learners)}`,
   set_clock: ({ server, percent }) => `S${server} 的时钟以 ${percent}% 的速度走`,
   wait: ({ ms }) => `过了 ${ms} 毫秒`,
   became_candidate: ({ server, term }) => `S${server} 在任期 ${term} 竞选`,

@@ -31,7 +31,12 @@ export const eventList: Catalogue['eventList'] = {
   gap: '更早的事件没有全部列出。',
   ask: {
     message: '它为什么被发送？',
-    role: { follower: '它为什么是跟随者？', pre_candidate: '它为什么是预候选人？', candidate: '它为什么是候选人？', leader: '它为什么是领导者？' },
+    role: {
+      follower: '它为什么是跟随者？',
+      pre_candidate: '它为什么是预候选人？',
+      candidate: '它为什么是候选人？',
+      leader: '它为什么是领导者？',
+    },
     term: (term) => `它为什么在任期 ${term}？`,
     vote: (server, to) => (server === to ? '它为什么投票给自己？' : `它为什么投票给 S${to}？`),
     noVote: '它在自己的任期没有投票给任何服务器。',

@@ -3,7 +3,8 @@
 import type { Catalogue } from '../catalogue';
 
 export const searchWords: Catalogue['searchWords'] = {
-  fillers: '为什么 怎么办 怎么样 怎么 怎样 什么 如何 如果 可以 是否 一个 一直 的 了 吗 呢 会 是 有 被 把 在 我 它 要 能 还 就 和 或 后',
+  fillers:
+    '为什么 怎么办 怎么样 怎么 怎样 什么 如何 如果 可以 是否 一个 一直 的 了 吗 呢 会 是 有 被 把 在 我 它 要 能 还 就 和 或 后',
   synonyms: '崩溃 杀死 杀掉 死掉 死机 挂了 死了/服务器 结点/奇数 偶数 单数/接替 接管/丢失 丢了/当选 获胜 赢',
   keywords: {
     'lesson:figure-8': '图 8',

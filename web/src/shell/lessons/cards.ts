@@ -33,14 +33,23 @@ export interface Actions {
 
 export const button = (name: string, label: string, press: () => void): Button => ({ name, label, press });
 
-const missedCard = ({ answers }: Step, answer: number): Card => ({ lead: LESSONS.youSaid(answers[answer]?.text ?? ''), tone: 'missed', prompt: answers[answer]?.reveal ?? LESSONS.lookAgain });
+const missedCard = ({ answers }: Step, answer: number): Card => ({
+  lead: LESSONS.youSaid(answers[answer]?.text ?? ''),
+  tone: 'missed',
+  prompt: answers[answer]?.reveal ?? LESSONS.lookAgain,
+});
 
 function revealCard({ answers }: Step, answer: number, correct: boolean, prompt: string | null): Card {
   const { text = '', reveal } = answers[answer] ?? {};
-  return { lead: (correct ? LESSONS.correct : LESSONS.answerIs)(text), tone: 'good', ...(prompt ? { text: reveal, prompt } : { prompt: reveal }) };
+  return {
+    lead: (correct ? LESSONS.correct : LESSONS.answerIs)(text),
+    tone: 'good',
+    ...(prompt ? { text: reveal, prompt } : { prompt: reveal }),
+  };
 }
 
-const doneCard = ({ task, text, after }: Step): Card => (task ? { lead: task, tone: 'good', prompt: after ?? LESSONS.done } : { text, prompt: after });
+const doneCard = ({ task, text, after }: Step): Card =>
+  task ? { lead: task, tone: 'good', prompt: after ?? LESSONS.done } : { text, prompt: after };
 
 export function cardOf(player: StepPlayer, step: Step): Card {
   const { phase, plan, revealed, correct, answers } = player;
@@ -48,7 +57,10 @@ export function cardOf(player: StepPlayer, step: Step): Card {
   if (phase === 'arriving') return { text };
   if (phase === 'question') return { text, prompt: question };
   if (phase === 'missed') return missedCard(step, answers.at(-1) ?? 0);
-  if (phase !== 'done') return revealed && !plan.reveal_later ? revealCard(step, plan.answer ?? 0, correct, task) : { text, prompt: task ?? question };
+  if (phase !== 'done')
+    return revealed && !plan.reveal_later
+      ? revealCard(step, plan.answer ?? 0, correct, task)
+      : { text, prompt: task ?? question };
   return revealed && (plan.reveal_later || !task) ? revealCard(step, plan.answer ?? 0, correct, after) : doneCard(step);
 }
 
@@ -56,7 +68,13 @@ export function cardOf(player: StepPlayer, step: Step): Card {
 export function possibleCards(step: Step, { answer, reveal_later }: Plan): Card[] {
   const { text, question, task, after, answers } = step;
   const reveals = answer === null ? [] : [revealCard(step, answer, true, reveal_later ? after : (task ?? after))];
-  return [{ text, prompt: question }, { text, prompt: task }, doneCard(step), ...reveals, ...answers.map((_, at) => missedCard(step, at))];
+  return [
+    { text, prompt: question },
+    { text, prompt: task },
+    doneCard(step),
+    ...reveals,
+    ...answers.map((_, at) => missedCard(step, at)),
+  ];
 }
 
 export interface StepContext {
@@ -71,17 +89,35 @@ export interface StepContext {
 export function actionsOf(player: StepPlayer, step: Step, context: StepContext): Actions {
   const { phase, plan, solution } = player;
   const next = button('next', LESSONS.next, context.next);
-  if (player.ownWay) return { primary: button('return', LESSONS.backTo(context.number), () => player.back()), note: LESSONS.ownWay, others: [phase === 'done' && next] };
-  const replay = solution && solution.ending.clip.to.time_us > plan.start.time_us && button('replay', LESSONS.watchAgain, () => player.replay());
+  if (player.ownWay)
+    return {
+      primary: button('return', LESSONS.backTo(context.number), () => player.back()),
+      note: LESSONS.ownWay,
+      others: [phase === 'done' && next],
+    };
+  const replay =
+    solution &&
+    solution.ending.clip.to.time_us > plan.start.time_us &&
+    button('replay', LESSONS.watchAgain, () => player.replay());
   switch (phase) {
     case 'task':
       return taskActions(player, step, context);
     case 'playing':
-      return { note: endingNote(player) ?? prediction(player, step), others: [button('skip', LESSONS.skip, () => context.clips.skip())] };
+      return {
+        note: endingNote(player) ?? prediction(player, step),
+        others: [button('skip', LESSONS.skip, () => context.clips.skip())],
+      };
     case 'missed':
-      return { primary: button('retry', LESSONS.tryAgain, () => player.retry()), others: [button('accept', LESSONS.showAnswer, () => player.accept())] };
+      return {
+        primary: button('retry', LESSONS.tryAgain, () => player.retry()),
+        others: [button('accept', LESSONS.showAnswer, () => player.accept())],
+      };
     case 'done':
-      return { primary: next, note: endingNote(player), others: [solution?.work.shown ? button('restart', LESSONS.tryMyself, () => player.startOver()) : replay] };
+      return {
+        primary: next,
+        note: endingNote(player),
+        others: [solution?.work.shown ? button('restart', LESSONS.tryMyself, () => player.startOver()) : replay],
+      };
     default:
       return {};
   }
@@ -91,7 +127,8 @@ function taskActions(player: StepPlayer, step: Step, { clips, advanced }: StepCo
   const { plan, verdict, hintShown } = player;
   if (plan.mode === 'watch') return { primary: button('watch', LESSONS.watch, () => player.perform({})) };
   const acted = (verdict?.inputs.length ?? 0) > 0;
-  const idleNote = prediction(player, step) ?? (advanced && !acted && !step.question ? LESSONS.previousDone : undefined);
+  const idleNote =
+    prediction(player, step) ?? (advanced && !acted && !step.question ? LESSONS.previousDone : undefined);
   return {
     isHint: hintShown,
     runs: plan.mode === 'run',

@@ -52,7 +52,10 @@ export class ClipPlayer {
   returnTo(scenario: Scenario, at: Moment): void {
     const live = this.ui.running();
     this.cancel();
-    const intact = this.loaded?.scenario === scenario && this.loaded.run === live.runs && live.cluster.branches().length < BRANCHES_MAX;
+    const intact =
+      this.loaded?.scenario === scenario &&
+      this.loaded.run === live.runs &&
+      live.cluster.branches().length < BRANCHES_MAX;
     if (intact) live.switchBranch(0);
     if (intact && live.marks.all.every(({ number }) => number === undefined)) this.goTo(at);
     else this.load(scenario, at);
@@ -68,7 +71,8 @@ export class ClipPlayer {
     if (manual.length > BRANCHES_MAX) return;
     this.load({ ...scenario, inputs: inputs.filter(({ at_us }) => at_us === 0) }, { time_us: 0, events: Infinity });
     for (const { at_us, after_events = 0, input } of manual) {
-      if (at_us > this.now.time_us || after_events > this.now.events) this.goTo({ time_us: at_us, events: after_events });
+      if (at_us > this.now.time_us || after_events > this.now.events)
+        this.goTo({ time_us: at_us, events: after_events });
       try {
         live.input(input);
       } catch (error) {
@@ -138,6 +142,7 @@ export class ClipPlayer {
     const { cluster } = live;
     this.ui.pause();
     if (time_us >= cluster.timeUs && !live.ended) live.pass(time_us - cluster.timeUs);
-    if (time_us < cluster.timeUs || (time_us === cluster.timeUs && events < cluster.eventsOfNow)) live.seek(time_us, events);
+    if (time_us < cluster.timeUs || (time_us === cluster.timeUs && events < cluster.eventsOfNow))
+      live.seek(time_us, events);
   }
 }

@@ -17,7 +17,8 @@ type Tab = (typeof TABS)[number];
 /** Loads the player, passes it to `use`, and reports errors. */
 type WithLessons = (use: (lessons: Lessons) => Promise<void>) => void;
 
-export const loadCourseList = async (ui: UiController, withLessons: WithLessons): Promise<CourseList> => new CourseList(ui, await lessonIndex(), withLessons);
+export const loadCourseList = async (ui: UiController, withLessons: WithLessons): Promise<CourseList> =>
+  new CourseList(ui, await lessonIndex(), withLessons);
 
 /** The sheet under the header's "Lessons": the course, the questions and the scenes. */
 export class CourseList {

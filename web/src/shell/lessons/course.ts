@@ -21,12 +21,14 @@ export function lessonAfter({ course }: LessonIndex, name: string, onTour: boole
   return order.includes(name) ? order[order.indexOf(name) + 1] : undefined;
 }
 
-export const missedIn = ({ lessons }: Chapter, progress: Progress): MissedQuestion[] => lessons.flatMap((name) => progress.get(name).missed.map((step) => ({ name, step })));
+export const missedIn = ({ lessons }: Chapter, progress: Progress): MissedQuestion[] =>
+  lessons.flatMap((name) => progress.get(name).missed.map((step) => ({ name, step })));
 
 /** The missed questions of a chapter or of the tour, if this lesson is its last one or completes it. */
 export function reviewAfter({ course }: LessonIndex, name: string, progress: Progress): MissedQuestion[] {
   const chapter = progress.get(name).tour ? course.tour : course.chapters.find(({ lessons }) => lessons.includes(name));
-  const ends = chapter && (chapter.lessons.at(-1) === name || chapter.lessons.every((lesson) => progress.get(lesson).done));
+  const ends =
+    chapter && (chapter.lessons.at(-1) === name || chapter.lessons.every((lesson) => progress.get(lesson).done));
   return ends ? missedIn(chapter, progress) : [];
 }
 

@@ -15,13 +15,22 @@ const RUNS = 300;
 
 export class LaboratoryStep {
   private readonly laboratory: Lazy<Laboratory>;
-  private step: { readonly player: StepPlayer; readonly lesson: OpenLesson; readonly ranges: readonly Range[] } | undefined;
+  private step:
+    { readonly player: StepPlayer; readonly lesson: OpenLesson; readonly ranges: readonly Range[] } | undefined;
   /** The step whose ranges are on display, and the solution that was last handled. */
   private shown: { readonly player: StepPlayer; solution?: unknown } | undefined;
 
   constructor(private readonly ui: UiController) {
-    const load = async (): Promise<Laboratory> => (await import('../../views/lessons/laboratory/laboratory')).Laboratory.load(ui, { runs: RUNS, accepts: (range) => this.accepts(range) });
-    this.laboratory = new Lazy(load, () => this.show(), (error) => ui.showError(error, () => loadErrorText(SCENE_CONTROLS.laboratory, error)));
+    const load = async (): Promise<Laboratory> =>
+      (await import('../../views/lessons/laboratory/laboratory')).Laboratory.load(ui, {
+        runs: RUNS,
+        accepts: (range) => this.accepts(range),
+      });
+    this.laboratory = new Lazy(
+      load,
+      () => this.show(),
+      (error) => ui.showError(error, () => loadErrorText(SCENE_CONTROLS.laboratory, error)),
+    );
   }
 
   /** Call it after each change of the step or its phase. */

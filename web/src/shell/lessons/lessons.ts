@@ -53,7 +53,9 @@ export class Lessons {
   private picking = false;
   private dragging = false;
   private reserve: Reserve | undefined;
-  private end: { readonly code: string | undefined; readonly missed: readonly MissedQuestion[]; readonly tour: boolean } | undefined;
+  private end:
+    | { readonly code: string | undefined; readonly missed: readonly MissedQuestion[]; readonly tour: boolean }
+    | undefined;
   private language = '';
   /** Counts requests, so that a slow one cannot replace a later one. */
   private requests = 0;
@@ -64,7 +66,10 @@ export class Lessons {
     this.strip = new Strip(ui);
     this.readAnswer = new ReadAnswer(ui);
     this.laboratory = new LaboratoryStep(ui);
-    ui.subscribe({ runReplaced: () => this.runReplaced(), openAddress: (hash) => /^#([rtn]|go)=/.test(hash) && this.detach() });
+    ui.subscribe({
+      runReplaced: () => this.runReplaced(),
+      openAddress: (hash) => /^#([rtn]|go)=/.test(hash) && this.detach(),
+    });
     const stage = ui.renderRoot.querySelector('.stage');
     for (const type of ['pointerdown', 'pointerup', 'pointercancel', 'pointerleave', 'contextmenu']) {
       stage?.addEventListener(type, () => {
@@ -103,7 +108,9 @@ export class Lessons {
   /** Asks missed questions again. */
   review(questions: readonly MissedQuestion[]): Promise<void> {
     const load = async (): Promise<Item[]> => {
-      const lessons = await Promise.all([...new Set(questions.map(({ name }) => name))].map((name) => this.loadShipped(name)));
+      const lessons = await Promise.all(
+        [...new Set(questions.map(({ name }) => name))].map((name) => this.loadShipped(name)),
+      );
       // Loading has discarded the progress of lessons that have changed.
       return lessons.flatMap(itemsOf).filter(({ lesson, step }) => lesson.progress.missed.includes(step));
     };
@@ -161,9 +168,13 @@ export class Lessons {
       needsLogs: this.view === 'logs',
       explored: (this.explored ||= player?.ownWay ?? true),
       card: player ? cardOf(player, step) : this.endCard(),
-      actions: player ? actionsOf(player, step, { clips: this.clips, number: position + 1, advanced: this.advanced, next }) : this.endActions(lesson),
+      actions: player
+        ? actionsOf(player, step, { clips: this.clips, number: position + 1, advanced: this.advanced, next })
+        : this.endActions(lesson),
       reserve: (this.reserve ??= this.measure()),
-      question: asks ? { answers: step.answers, tried: player.answers, choose: (answer) => player.answer(answer) } : undefined,
+      question: asks
+        ? { answers: step.answers, tried: player.answers, choose: (answer) => player.answer(answer) }
+        : undefined,
       picker: this.picking ? pointingOf(ui).renderPicker() : undefined,
       code: this.end?.code,
       back: position > 0 && (() => this.goTo(position - 1)),
@@ -177,7 +188,10 @@ export class Lessons {
     return OpenLesson.load(await shippedLesson(name in this.index.questions ? 'question' : 'lesson', name), '');
   }
 
-  private async start(load: () => Promise<Item[]>, { browsing, tour, reviewing = false }: { browsing: boolean; tour?: boolean; reviewing?: boolean }): Promise<void> {
+  private async start(
+    load: () => Promise<Item[]>,
+    { browsing, tour, reviewing = false }: { browsing: boolean; tour?: boolean; reviewing?: boolean },
+  ): Promise<void> {
     const { ui } = this;
     const request = ++this.requests;
     const language = spokenLanguage().tag;
@@ -251,7 +265,9 @@ export class Lessons {
     const { current, items } = this;
     if (last && last.phase !== 'done') this.clips.load(last.plan.script.scenario, last.plan.script.to);
     if (!current) {
-      const missed = items.filter(({ lesson, step }) => lesson.progress.missed.includes(step)).map(({ lesson, step }) => ({ name: lesson.source.name, step }));
+      const missed = items
+        .filter(({ lesson, step }) => lesson.progress.missed.includes(step))
+        .map(({ lesson, step }) => ({ name: lesson.source.name, step }));
       this.end = { code: undefined, missed, tour: false };
       return;
     }
@@ -259,7 +275,11 @@ export class Lessons {
     if (current.challenge) this.clips.makeInputsManual();
     const code = current.code();
     progress.update(current.key, { done: true });
-    this.end = { code: kind === 'question' ? undefined : code, missed: kind === 'lesson' ? reviewAfter(this.index, name, progress) : [], tour: current.progress.tour };
+    this.end = {
+      code: kind === 'question' ? undefined : code,
+      missed: kind === 'lesson' ? reviewAfter(this.index, name, progress) : [],
+      tour: current.progress.tour,
+    };
     this.ui.emitDomEvent('lessondone', { lesson: name, code });
   }
 
@@ -276,16 +296,25 @@ export class Lessons {
     const again = !reviewing && button('again', LESSONS.again, () => this.goTo(0));
     if (!this.browsing) return { others: [again] };
     const report = (error: unknown): void => ui.showError(error);
-    const following = reviewing ? unfinishedAfter(index, name, progress) : kind === 'lesson' ? lessonAfter(index, name, tour) : outline.next;
+    const following = reviewing
+      ? unfinishedAfter(index, name, progress)
+      : kind === 'lesson'
+        ? lessonAfter(index, name, tour)
+        : outline.next;
     const title = following && titleOf(index, following);
     const list = ui.renderRoot.querySelector<HTMLElement>('header [data-part="scenes"]');
     const [primary, second] = [
-      !reviewing && missed.length > 0 && button('review', LESSONS.reviewMissed(missed.length), () => void this.review(missed).catch(report)),
-      title && button('following', LESSONS.nextLesson(title), () => void this.openShipped(following, tour).catch(report)),
-      list && (kind === 'question' || !title) && button('list', kind === 'question' ? LESSONS.moreQuestions : LESSONS.allLessons, () => {
-        list.focus();
-        list.click();
-      }),
+      !reviewing &&
+        missed.length > 0 &&
+        button('review', LESSONS.reviewMissed(missed.length), () => void this.review(missed).catch(report)),
+      title &&
+        button('following', LESSONS.nextLesson(title), () => void this.openShipped(following, tour).catch(report)),
+      list &&
+        (kind === 'question' || !title) &&
+        button('list', kind === 'question' ? LESSONS.moreQuestions : LESSONS.allLessons, () => {
+          list.focus();
+          list.click();
+        }),
       again,
     ].flatMap((it) => it || []);
     return { primary, others: [second] };
@@ -293,7 +322,10 @@ export class Lessons {
 
   private measure(): Reserve {
     const cards = this.items.flatMap(({ lesson, step }) => possibleCards(lesson.step(step), lesson.engine.plan(step)));
-    return { cards: [...cards, this.endCard()], answers: this.items.map(({ lesson, step }) => lesson.step(step).answers) };
+    return {
+      cards: [...cards, this.endCard()],
+      answers: this.items.map(({ lesson, step }) => lesson.step(step).answers),
+    };
   }
 
   /** Updates what is highlighted and what can be picked. */
@@ -313,10 +345,12 @@ export class Lessons {
   private translate(): void {
     this.language = spokenLanguage().tag;
     const lessons = new Set(this.items.map(({ lesson }) => lesson));
-    void Promise.all([...lessons].map((lesson) => lesson.translate())).catch((error: unknown) => this.ui.showError(error)).finally(() => {
-      this.reserve = undefined;
-      this.ui.invalidate();
-    });
+    void Promise.all([...lessons].map((lesson) => lesson.translate()))
+      .catch((error: unknown) => this.ui.showError(error))
+      .finally(() => {
+        this.reserve = undefined;
+        this.ui.invalidate();
+      });
   }
 
   /** A scene ends the lesson, Reset starts the step again, and any other run is a detour. */
@@ -324,7 +358,8 @@ export class Lessons {
     const { ui, player } = this;
     if (this.clips.loading) this.setup = setupOf(ui.started);
     else if (ui.sceneTitle || ui.recording) this.detach();
-    else if (player && setupOf(ui.started) === this.setup) queueMicrotask(() => this.player === player && ui.attempt(() => this.goTo(this.position)));
+    else if (player && setupOf(ui.started) === this.setup)
+      queueMicrotask(() => this.player === player && ui.attempt(() => this.goTo(this.position)));
     else player?.leaveWay();
   }
 
@@ -345,7 +380,8 @@ export class Lessons {
     if (!this.ui.ownsPage) return;
     const address = new URL(location.href);
     const { searchParams } = address;
-    for (const name of ['lesson', 'question', ...(source?.kind === 'file' ? [] : ['lesson-src', 'steps'])]) searchParams.delete(name);
+    for (const name of ['lesson', 'question', ...(source?.kind === 'file' ? [] : ['lesson-src', 'steps'])])
+      searchParams.delete(name);
     if (source && source.kind !== 'file') searchParams.set(source.kind, source.name);
     if (selection) searchParams.set('steps', selection);
     if (this.items.length > 0) address.hash = '';
@@ -355,4 +391,5 @@ export class Lessons {
 
 const itemsOf = (lesson: OpenLesson): Item[] => lesson.steps.map((step) => ({ lesson, step }));
 
-const setupOf = ({ servers, seed, options, initial }: Scenario): string => JSON.stringify([servers, seed, options, initial]);
+const setupOf = ({ servers, seed, options, initial }: Scenario): string =>
+  JSON.stringify([servers, seed, options, initial]);

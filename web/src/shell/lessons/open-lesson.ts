@@ -15,7 +15,10 @@ export class OpenLesson {
   outline: Outline;
 
   static async load(source: LessonSource, selection: string): Promise<OpenLesson> {
-    const [{ glue }, translation] = await Promise.all([lessonInstance<LessonGlue>(), source.translation(spokenLanguage().tag)]);
+    const [{ glue }, translation] = await Promise.all([
+      lessonInstance<LessonGlue>(),
+      source.translation(spokenLanguage().tag),
+    ]);
     const scenes = glue.Lesson.scene_files(source.text).map((name) => source.scenes[name] ?? null);
     return new OpenLesson(source, selection, new glue.Lesson(source.text, scenes), translation);
   }
@@ -29,7 +32,11 @@ export class OpenLesson {
     const id = engine.id();
     this.outline = engine.outline(translation);
     this.steps = Array.from(engine.select(selection));
-    this.key = [source.name, ...(source.kind === 'file' ? [id] : []), ...(this.steps.length < this.outline.steps.length ? this.steps : [])].join('.');
+    this.key = [
+      source.name,
+      ...(source.kind === 'file' ? [id] : []),
+      ...(this.steps.length < this.outline.steps.length ? this.steps : []),
+    ].join('.');
     if (!this.fitsProgress(id)) progress.update(this.key, { ...NO_PROGRESS, id });
     this.finishedSteps = new Set(this.progress.work.map(({ step }) => step));
   }
@@ -72,7 +79,12 @@ export class OpenLesson {
     const { answers, missed, id: storedId } = this.progress;
     const exists = (step: number, answer = 0): boolean => this.outline.steps[step]?.answers[answer] !== undefined;
     try {
-      return storedId === id && missed.every((step) => exists(step)) && Object.entries(answers).every(([step, answer]) => exists(Number(step), answer)) && this.code() !== '';
+      return (
+        storedId === id &&
+        missed.every((step) => exists(step)) &&
+        Object.entries(answers).every(([step, answer]) => exists(Number(step), answer)) &&
+        this.code() !== ''
+      );
     } catch (error) {
       if (error instanceof Refusal) return false;
       throw error;

@@ -17,7 +17,15 @@ export interface LessonProgress {
   readonly work: readonly Work[];
 }
 
-export const NO_PROGRESS: LessonProgress = { id: '', step: 0, done: false, tour: false, answers: {}, missed: [], work: [] };
+export const NO_PROGRESS: LessonProgress = {
+  id: '',
+  step: 0,
+  done: false,
+  tour: false,
+  answers: {},
+  missed: [],
+  work: [],
+};
 
 const PREFIX = 'raft-playground.lesson.';
 
@@ -25,7 +33,10 @@ const isIndex = (value: unknown): boolean => Number.isInteger(value) && (value a
 
 /** Throws or returns false for damaged data. The engine validates the rest of `work`. */
 const isValid = ({ id, step, done, answers, missed, work }: LessonProgress): boolean =>
-  typeof id === 'string' && typeof done === 'boolean' && missed.every(isIndex) && [step, ...Object.values(answers), ...work.map((it) => it.step)].every(isIndex);
+  typeof id === 'string' &&
+  typeof done === 'boolean' &&
+  missed.every(isIndex) &&
+  [step, ...Object.values(answers), ...work.map((it) => it.step)].every(isIndex);
 
 export class Progress {
   private readonly unsaved = new Map<string, LessonProgress>();
@@ -35,7 +46,8 @@ export class Progress {
   /** Reads storage each time, because another tab may have written it. */
   get(key: string): LessonProgress {
     try {
-      const stored = this.unsaved.get(key) ?? (JSON.parse(this.storage().getItem(PREFIX + key) ?? 'null') as LessonProgress | null);
+      const stored =
+        this.unsaved.get(key) ?? (JSON.parse(this.storage().getItem(PREFIX + key) ?? 'null') as LessonProgress | null);
       return stored && isValid(stored) ? stored : NO_PROGRESS;
     } catch {
       return NO_PROGRESS;
@@ -55,7 +67,8 @@ export class Progress {
   /** Only the first answer to a question counts. */
   answered(key: string, step: number, answer: number, correct: boolean): void {
     const { answers, missed } = this.get(key);
-    if (answers[step] === undefined) this.update(key, { answers: { ...answers, [step]: answer }, missed: correct ? missed : [...missed, step] });
+    if (answers[step] === undefined)
+      this.update(key, { answers: { ...answers, [step]: answer }, missed: correct ? missed : [...missed, step] });
   }
 
   reviewed(key: string, step: number): void {
@@ -67,7 +80,9 @@ export class Progress {
     const { work, answers } = this.get(key);
     const others = work.filter(({ step }) => step !== finished.step);
     if (finished.shown && others.length < work.length) return;
-    this.update(key, { work: [...others, { ...finished, answer: answers[finished.step] ?? null }].sort((a, b) => a.step - b.step) });
+    this.update(key, {
+      work: [...others, { ...finished, answer: answers[finished.step] ?? null }].sort((a, b) => a.step - b.step),
+    });
   }
 }
 

@@ -19,7 +19,10 @@ const CONFLICTING_SWITCHES = ['readonly', 'autoplay'];
 /** Throws if the lesson is refused; the run is then unchanged. */
 export function openFromAttributes(ui: UiController): Promise<void> {
   const { element } = ui;
-  const conflicts = [...CONFLICTING_TEXTS.filter((name) => element.getAttribute(name)), ...CONFLICTING_SWITCHES.filter((name) => element.hasAttribute(name))];
+  const conflicts = [
+    ...CONFLICTING_TEXTS.filter((name) => element.getAttribute(name)),
+    ...CONFLICTING_SWITCHES.filter((name) => element.hasAttribute(name)),
+  ];
   return openNamed(ui, (name) => element.getAttribute(name) ?? '', conflicts);
 }
 
@@ -41,12 +44,19 @@ export async function openFromFiles(ui: UiController, files: readonly File[]): P
   history.replaceState(history.state, '', address);
 }
 
-async function openNamed(ui: UiController, valueOf: (name: string) => string, conflicts: readonly string[]): Promise<void> {
+async function openNamed(
+  ui: UiController,
+  valueOf: (name: string) => string,
+  conflicts: readonly string[],
+): Promise<void> {
   const [name, other = conflicts[0]] = LESSON_NAMES.filter(valueOf);
   if (!name) return;
   if (other) throw refuse(TypeError, TEACHING.errors.conflict(name, other));
   const steps = valueOf('steps');
-  const [source] = await Promise.all([name === 'lesson-src' ? lessonFromUrl(valueOf(name)) : shippedLesson(name, valueOf(name)), lessonModule()]);
+  const [source] = await Promise.all([
+    name === 'lesson-src' ? lessonFromUrl(valueOf(name)) : shippedLesson(name, valueOf(name)),
+    lessonModule(),
+  ]);
   await lessonsOf(ui).open(source, { steps });
 }
 
@@ -54,7 +64,10 @@ async function openNamed(ui: UiController, valueOf: (name: string) => string, co
 function showRefusal(ui: UiController, error: unknown): void {
   if (!isExpected(error)) return ui.reportBug(error);
   ui.renderRoot.querySelector('.lesson-refusal')?.remove();
-  const dialog = Object.assign(document.createElement('dialog'), { ariaLabel: TEACHING.errors.head, onclose: () => dialog.remove() });
+  const dialog = Object.assign(document.createElement('dialog'), {
+    ariaLabel: TEACHING.errors.head,
+    onclose: () => dialog.remove(),
+  });
   dialog.classList.add('panic', 'lesson-refusal');
   render(
     html`<h2>${TEACHING.errors.head}</h2>

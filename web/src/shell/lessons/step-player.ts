@@ -112,7 +112,10 @@ export class StepPlayer {
   /** Completes the task with the scene's own run: for "Show me", watching, picks and measurements. */
   perform(work: Omit<Work, 'step'>): void {
     const marks = this.lesson.outline().steps[this.index]?.marks ?? [];
-    this.solution = { work: { step: this.index, ...work }, ending: { clip: this.plan.script, source: 'script', marks, like_script: true } };
+    this.solution = {
+      work: { step: this.index, ...work },
+      ending: { clip: this.plan.script, source: 'script', marks, like_script: true },
+    };
     this.replay();
   }
 
@@ -138,7 +141,8 @@ export class StepPlayer {
     const [input] = inputs;
     if (this.judges) {
       const { time_us, events } = this.clips.now;
-      if (!applied && input && this.refused.length < REFUSED_MAX) this.refused.push({ at_us: time_us, after_events: events, input });
+      if (!applied && input && this.refused.length < REFUSED_MAX)
+        this.refused.push({ at_us: time_us, after_events: events, input });
       this.acted = true;
       this.clips.cancel();
     } else if (applied && inputs.some(({ kind }) => kind !== 'move')) this.leaveWay();
@@ -170,13 +174,20 @@ export class StepPlayer {
     this.judgedRun = run;
     this.acted = false;
     const before = this.verdict;
-    const verdict = (this.verdict = this.lesson.judge(this.index, simulation.scenario(), this.refused, simulation.timeUs));
+    const verdict = (this.verdict = this.lesson.judge(
+      this.index,
+      simulation.scenario(),
+      this.refused,
+      simulation.timeUs,
+    ));
     const { goal, pause, ending, inputs } = verdict;
     this.ownWay = verdict.way !== 'on_way' || (verdict.stuck && ended);
     this.listener.changed();
     if (!acted && JSON.stringify([before?.goal, before?.pause]) === JSON.stringify([goal, pause])) return;
-    if (goal && ending) clips.stopAt(goal, SECONDS.goal, () => this.solved({ step: this.index, inputs, until_us: goal.time_us }, ending));
-    else if (pause && acted && pause.time_us >= simulation.timeUs) clips.stopAt(pause, SECONDS.wait, () => this.listener.changed());
+    if (goal && ending)
+      clips.stopAt(goal, SECONDS.goal, () => this.solved({ step: this.index, inputs, until_us: goal.time_us }, ending));
+    else if (pause && acted && pause.time_us >= simulation.timeUs)
+      clips.stopAt(pause, SECONDS.wait, () => this.listener.changed());
     else clips.cancel();
     if (acted) clips.play();
   }

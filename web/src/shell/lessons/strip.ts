@@ -32,7 +32,13 @@ export interface StripView {
   readonly card: Card;
   readonly actions: Actions;
   readonly reserve: Reserve;
-  readonly question?: { readonly answers: Step['answers']; readonly tried: readonly number[]; readonly choose: (answer: number) => void } | undefined;
+  readonly question?:
+    | {
+        readonly answers: Step['answers'];
+        readonly tried: readonly number[];
+        readonly choose: (answer: number) => void;
+      }
+    | undefined;
   readonly picker?: unknown;
   readonly code?: string | undefined;
   readonly back: (() => void) | false;
@@ -94,7 +100,8 @@ export class Strip {
       repeat(
         list.filter((it): it is Button => Boolean(it)),
         ({ name }) => name,
-        ({ name, label, press }) => html`<button type="button" class=${look} data-part="lesson-${name}" @click=${this.onClick(press)}>${label}</button>`,
+        ({ name, label, press }) =>
+          html`<button type="button" class=${look} data-part="lesson-${name}" @click=${this.onClick(press)}>${label}</button>`,
       );
     return html`<div class="lesson-row">
       ${buttons([primary], 'primary')}
@@ -121,7 +128,11 @@ export class Strip {
     return html`<div id="lesson-code" class="more" popover role="group" aria-label=${LESSONS.code} @beforetoggle=${place}>
       <p>${LESSONS.codeAbout}</p>
       <input type="text" readonly aria-label=${LESSONS.code} .value=${code} @focus=${(event: Event) => (event.target as HTMLInputElement).select()} />
-      <button type="button" class="primary" @click=${() => copyText(code).then(() => setCopied(true), () => ui.tell(WORDS.notCopied))}>${this.copied ? LESSONS.copied : LESSONS.copy}</button>
+      <button type="button" class="primary" @click=${() =>
+        copyText(code).then(
+          () => setCopied(true),
+          () => ui.tell(WORDS.notCopied),
+        )}>${this.copied ? LESSONS.copied : LESSONS.copy}</button>
     </div>`;
   }
 

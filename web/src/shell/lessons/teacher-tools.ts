@@ -26,21 +26,33 @@ export function teacherTools(ui: UiController): TemplateResult {
       <p id="about-${name}" class="quiet">${about}</p>`;
   };
   if (lesson) return tool('handout', texts.handoutAbout, () => saveHandout(ui, lesson));
-  return ui.bookmarked.length > 0 ? tool('draft', texts.draftAbout, () => saveDraft(ui)) : tool('draft', texts.needsBookmarks);
+  return ui.bookmarked.length > 0
+    ? tool('draft', texts.draftAbout, () => saveDraft(ui))
+    : tool('draft', texts.needsBookmarks);
 }
 
 /** The description of the print button while it prints a worksheet. */
 export const printAbout = (ui: UiController): string | undefined => openLesson(ui) && TEACHING.share.printAbout;
 
 /** What "Copy HTML for my notes" embeds while a shipped lesson is open. A user's file has no known URL. */
-export function lessonForNotes(ui: UiController): { attributes: Record<string, string>; about: string; copied: string } | undefined {
+export function lessonForNotes(
+  ui: UiController,
+): { attributes: Record<string, string>; about: string; copied: string } | undefined {
   const { source, selection } = openLesson(ui) ?? {};
   if (!source || source.kind === 'file') return undefined;
-  return { attributes: { [source.kind]: source.name, ...(selection && { steps: selection }) }, about: TEACHING.share.htmlAbout, copied: TEACHING.share.htmlCopied };
+  return {
+    attributes: { [source.kind]: source.name, ...(selection && { steps: selection }) },
+    about: TEACHING.share.htmlAbout,
+    copied: TEACHING.share.htmlCopied,
+  };
 }
 
 async function saveDraft(ui: UiController): Promise<void> {
-  const [scenario, endUs, name] = [ui.scenario(), ui.running().cluster.livedUs, fileName(ui.sceneTitle, ui.seed, 'lesson.md')];
+  const [scenario, endUs, name] = [
+    ui.scenario(),
+    ui.running().cluster.livedUs,
+    fileName(ui.sceneTitle, ui.seed, 'lesson.md'),
+  ];
   const { glue } = await lessonInstance<LessonGlue>();
   saveAs(new Blob([glue.Lesson.draft(scenario, endUs)], { type: 'text/markdown' }), name);
   ui.tell(TEACHING.share.drafted(name), true);

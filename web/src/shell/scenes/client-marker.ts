@@ -28,7 +28,12 @@ export class ClientMarker {
     const next = scene.steps[scene.steps.indexOf(step) + 1];
     if (!from || !to || !next) return this.message.remove();
     const share = MARGIN + ((1 - 2 * MARGIN) * (us - step.at_us)) / (next.at_us - step.at_us);
-    this.show(this.message, to === centre ? SCENE_CONTROLS.redirect : 'x=1', from.x + (to.x - from.x) * share, from.y + (to.y - from.y) * share);
+    this.show(
+      this.message,
+      to === centre ? SCENE_CONTROLS.redirect : 'x=1',
+      from.x + (to.x - from.x) * share,
+      from.y + (to.y - from.y) * share,
+    );
   }
 
   private show(label: HTMLElement, text: string, x: number, y: number): void {

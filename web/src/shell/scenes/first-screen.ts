@@ -21,12 +21,19 @@ export class FirstScreen {
   ) {
     adopt(ui.renderRoot, styles);
     places.cover = () => {
-      if (ui.playing || ui.presenting || ui.failed || ui.notice || ui.chosen.size > 0 || ui.time !== this.shownAtMs) this.shown = false;
+      if (ui.playing || ui.presenting || ui.failed || ui.notice || ui.chosen.size > 0 || ui.time !== this.shownAtMs)
+        this.shown = false;
       ui.renderRoot.querySelector('.stage')?.toggleAttribute('inert', this.shown);
       return this.shown ? this.render() : nothing;
     };
     const close = (): void => this.close();
-    ui.subscribe({ closeFirstScreen: close, runReplaced: close, openViolationSearch: close, openFaults: close, openMenu: close });
+    ui.subscribe({
+      closeFirstScreen: close,
+      runReplaced: close,
+      openViolationSearch: close,
+      openFaults: close,
+      openMenu: close,
+    });
   }
 
   /** `requested`: the user called it back. Otherwise it takes the focus only in a standalone page. */
@@ -39,7 +46,8 @@ export class FirstScreen {
     this.shown = true;
     this.shownAtMs = ui.time;
     ui.element.requestUpdate();
-    if (requested || ui.ownsPage) void ui.element.updateComplete.then(() => ui.renderRoot.querySelector<HTMLElement>('.first-screen')?.focus());
+    if (requested || ui.ownsPage)
+      void ui.element.updateComplete.then(() => ui.renderRoot.querySelector<HTMLElement>('.first-screen')?.focus());
   }
 
   private close(): void {

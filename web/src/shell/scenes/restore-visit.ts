@@ -13,5 +13,9 @@ export function restoreVisit(ui: UiController, visit: string): void {
     ui.open(scenarioOf(live, link));
     ui.tell((await arrive(live, link, ui)) ?? '');
   };
-  ui.element.addEventListener('ready', () => void restore().catch((error: unknown) => isExpected(error) || ui.reportBug(error)), { once: true });
+  ui.element.addEventListener(
+    'ready',
+    () => void restore().catch((error: unknown) => isExpected(error) || ui.reportBug(error)),
+    { once: true },
+  );
 }

@@ -25,7 +25,9 @@ import { type BuiltInScene, builtInScene } from './story-steps';
 export async function loadLibrary(ui: UiController, places: Places): Promise<SceneLibrary> {
   const [files, open] = await Promise.all([fetchScenes(), loadEngine()]);
   const { glue } = open();
-  const scenes = (Object.keys(STORIES) as SceneName[]).flatMap((name) => (files[name] ? builtInScene(name, files[name], glue) : []));
+  const scenes = (Object.keys(STORIES) as SceneName[]).flatMap((name) =>
+    files[name] ? builtInScene(name, files[name], glue) : [],
+  );
   return new SceneLibrary(ui, places, scenes);
 }
 
@@ -44,28 +46,47 @@ export class SceneLibrary {
     adopt(ui.renderRoot, styles);
     this.story = new Story(ui, scenes);
     places.story = () => this.story.steps();
-    ui.subscribe({ openLaboratory: () => import('../../views/lessons/laboratory/dialog').then((part) => part.openLaboratory(ui)).catch(this.lessonFailed) });
-    const loadCourse = async (): Promise<CourseList> => (await import('../lessons/course-list')).loadCourseList(ui, (use) => this.withLessons(use));
-    this.course = new Lazy(loadCourse, () => ui.invalidate(), (error) => {
-      this.expectsCourse = false;
-      this.lessonFailed(error);
+    ui.subscribe({
+      openLaboratory: () =>
+        import('../../views/lessons/laboratory/dialog')
+          .then((part) => part.openLaboratory(ui))
+          .catch(this.lessonFailed),
     });
+    const loadCourse = async (): Promise<CourseList> =>
+      (await import('../lessons/course-list')).loadCourseList(ui, (use) => this.withLessons(use));
+    this.course = new Lazy(
+      loadCourse,
+      () => ui.invalidate(),
+      (error) => {
+        this.expectsCourse = false;
+        this.lessonFailed(error);
+      },
+    );
   }
 
   /** If lessons cannot be fetched, as when offline, a scene of the same name plays instead. */
   openLesson(name: string): void {
     const hasScene = this.scenes.some((scene) => scene.name === name);
-    this.withLessons((lessons) => lessons.openShipped(name), (error) => (hasScene && isExpected(error) ? this.play(name) : this.lessonFailed(error)));
+    this.withLessons(
+      (lessons) => lessons.openShipped(name),
+      (error) => (hasScene && isExpected(error) ? this.play(name) : this.lessonFailed(error)),
+    );
   }
 
   private withLessons(use: (lessons: Lessons) => Promise<void>, failed = this.lessonFailed): void {
     const { ui } = this;
     if (!ui.live) return ui.element.addEventListener('ready', () => this.withLessons(use, failed), { once: true });
     ui.element.setAttribute('aria-busy', 'true');
-    void import('../lessons/lessons').then(({ lessonsOf }) => use(lessonsOf(ui))).catch(failed).finally(() => ui.element.removeAttribute('aria-busy'));
+    void import('../lessons/lessons')
+      .then(({ lessonsOf }) => use(lessonsOf(ui)))
+      .catch(failed)
+      .finally(() => ui.element.removeAttribute('aria-busy'));
   }
 
-  private readonly lessonFailed = (error: unknown): void => this.ui.showError(error, (message) => (error instanceof Refusal ? message : loadErrorText(WORDS.scenes.lessons, error)));
+  private readonly lessonFailed = (error: unknown): void =>
+    this.ui.showError(error, (message) =>
+      error instanceof Refusal ? message : loadErrorText(WORDS.scenes.lessons, error),
+    );
 
   list(): TemplateResult | undefined {
     if (this.expectsCourse && !this.course.part) return undefined;

@@ -30,35 +30,57 @@ export class Scenes {
     places: Places,
   ) {
     // Unlike other parts, a missing library leaves the search box open.
-    this.library = new Lazy(async () => (await import('./scene-library')).loadLibrary(ui, places), () => ui.invalidate(), (error) => {
-      this.failed = true;
-      ui.showError(error, () => loadErrorText(WORDS.scenes.head, error));
-    });
-    this.firstScreen = parts.late(async () => new (await import('./first-screen')).FirstScreen(ui, places), () => WORDS.scenes.head);
+    this.library = new Lazy(
+      async () => (await import('./scene-library')).loadLibrary(ui, places),
+      () => ui.invalidate(),
+      (error) => {
+        this.failed = true;
+        ui.showError(error, () => loadErrorText(WORDS.scenes.head, error));
+      },
+    );
+    this.firstScreen = parts.late(
+      async () => new (await import('./first-screen')).FirstScreen(ui, places),
+      () => WORDS.scenes.head,
+    );
     places.bar = () => this.bar();
     ui.subscribe({
       openScene: (name) => this.library.want().then((library) => library?.play(name)),
       openLesson: (name) => this.library.want().then((library) => library?.openLesson(name)),
       showFirstScreen: () => this.firstScreen.want().then((screen) => screen?.show(true)),
-      pageHidden: () => this.storesVisit && !ui.recording && !ui.lesson && storeVisit(() => localStorage, () => (this.firstScreen.part?.shown ? '' : ui.speed + ui.linkFragment())),
+      pageHidden: () =>
+        this.storesVisit &&
+        !ui.recording &&
+        !ui.lesson &&
+        storeVisit(
+          () => localStorage,
+          () => (this.firstScreen.part?.shown ? '' : ui.speed + ui.linkFragment()),
+        ),
     });
   }
 
   /** Shows the first screen or restores the last visit, unless a run is named. Returns what the first render has to wait for. */
   first(): Promise<unknown> | undefined {
     const { element, ownsPage } = this.ui;
-    if (!element.hasAttribute('first-screen') || element.getAttribute('scenario') || element.matches('[src],[readonly],[autoplay]')) return undefined;
+    if (
+      !element.hasAttribute('first-screen') ||
+      element.getAttribute('scenario') ||
+      element.matches('[src],[readonly],[autoplay]')
+    )
+      return undefined;
     if (ownsPage && (top !== self || /[?&]trace\b/.test(location.search))) return undefined;
     this.storesVisit = ownsPage;
     if ((ownsPage && location.hash) || hasLessonAttribute(this.ui) || hasLessonParameter(this.ui)) return undefined;
     const visit = ownsPage && lastVisit(() => localStorage);
     if (!visit) return this.firstScreen.want().then((screen) => screen?.show(false));
-    return visit.includes('#') ? import('./restore-visit').then(({ restoreVisit }) => restoreVisit(this.ui, visit), this.parts.reportIfBug) : undefined;
+    return visit.includes('#')
+      ? import('./restore-visit').then(({ restoreVisit }) => restoreVisit(this.ui, visit), this.parts.reportIfBug)
+      : undefined;
   }
 
   frame(): void {
     const { sceneTitle, recording, ownsPage, element } = this.ui;
-    if (sceneTitle && !recording && !this.failed && (ownsPage || element.hasAttribute('story'))) void this.library.want();
+    if (sceneTitle && !recording && !this.failed && (ownsPage || element.hasAttribute('story')))
+      void this.library.want();
     this.library.part?.story.frame();
   }
 
@@ -86,7 +108,9 @@ export class Scenes {
     if (!button) return;
     if (event.newState === 'open') {
       hang(sheet, button, LIST_WIDTH_PX);
-      void this.library.want().then((library) => void (library ? HAS_LESSONS && library.course.want() : sheet.hidePopover()));
+      void this.library
+        .want()
+        .then((library) => void (library ? HAS_LESSONS && library.course.want() : sheet.hidePopover()));
     } else if (sheet.matches(':focus-within')) button.focus();
   }
 }

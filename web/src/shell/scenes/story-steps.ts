@@ -37,7 +37,8 @@ export function stepText({ name }: BuiltInScene, step: Step): { text: string; de
   return { text, detail };
 }
 
-export const stepIndexAt = (steps: readonly Step[], us: number): number => steps.filter((step) => step.at_us <= us).length - 1;
+export const stepIndexAt = (steps: readonly Step[], us: number): number =>
+  steps.filter((step) => step.at_us <= us).length - 1;
 
 /** The factor on the chosen speed that gives each step its reading time. */
 export function paceAt(steps: readonly Step[], us: number): number {

@@ -15,7 +15,8 @@ async function packFiles({ name, text, scenes, translation }: LessonSource): Pro
   return `#${files}`;
 }
 
-export const unpackFiles = (packed: string): File[] => [...new URLSearchParams(packed.slice(1))].map(([name, text]) => new File([text], name));
+export const unpackFiles = (packed: string): File[] =>
+  [...new URLSearchParams(packed.slice(1))].map(([name, text]) => new File([text], name));
 
 export async function handout(source: LessonSource, steps: string): Promise<Blob> {
   const lesson = source.kind === 'file' ? { 'lesson-src': await packFiles(source) } : { [source.kind]: source.name };

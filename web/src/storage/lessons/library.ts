@@ -39,7 +39,9 @@ export interface LessonSource {
   readonly translation: (tag: string) => Promise<string | undefined>;
 }
 
-const TRANSLATIONS: Readonly<Record<string, () => Promise<{ default: Shipped<string> }>>> = { 'zh-Hans': () => import('./shipped-zh-Hans') };
+const TRANSLATIONS: Readonly<Record<string, () => Promise<{ default: Shipped<string> }>>> = {
+  'zh-Hans': () => import('./shipped-zh-Hans'),
+};
 
 export const lessonIndex = (): Promise<LessonIndex> => Promise.resolve(summaries);
 

@@ -28,7 +28,8 @@ export async function lessonFromFiles(files: readonly File[]): Promise<LessonSou
   const [main] = originals;
   if (!main || originals.length > 1) throw refuse(RangeError, TEACHING.errors.lessons(originals.length));
   const mainName = baseName(main.name) || 'pasted.lesson.md';
-  const folder: Folder = (name) => Promise.resolve((name === mainName ? main : files.find((file) => baseName(file.name) === name))?.stream());
+  const folder: Folder = (name) =>
+    Promise.resolve((name === mainName ? main : files.find((file) => baseName(file.name) === name))?.stream());
   const source = await read(mainName, folder, (why, missing) => TEACHING.errors.together(why, missing.join(', ')));
   // The author learns of a faulty translation now, whatever language the page has.
   await Promise.all(LANGUAGES.map(({ tag }) => source.translation(tag)));
@@ -43,18 +44,28 @@ export async function lessonFromUrl(src: string): Promise<LessonSource> {
     let response: Response;
     try {
       // Scene names are plain text, while a translation's name comes from the URL and is encoded already.
-      response = await fetch(name === mainName ? src : new URL(`./${name.endsWith('.json') ? encodeURIComponent(name) : name}`, new URL(src, document.baseURI)));
+      response = await fetch(
+        name === mainName
+          ? src
+          : new URL(`./${name.endsWith('.json') ? encodeURIComponent(name) : name}`, new URL(src, document.baseURI)),
+      );
     } catch {
       if (name !== mainName) return undefined;
       throw refuse(Error, TEACHING.errors.unreachable);
     }
     if (name === mainName && !response.ok) throw refuse(Error, EMBED.status(response.status));
     // Many hosts answer a request for a missing file with their home page.
-    return response.ok && !response.headers.get('content-type')?.startsWith('text/html') ? (response.body ?? undefined) : undefined;
+    return response.ok && !response.headers.get('content-type')?.startsWith('text/html')
+      ? (response.body ?? undefined)
+      : undefined;
   });
 }
 
-async function read(mainName: string, folder: Folder, adviseOnScenes?: (why: string, missing: readonly string[]) => string): Promise<LessonSource> {
+async function read(
+  mainName: string,
+  folder: Folder,
+  adviseOnScenes?: (why: string, missing: readonly string[]) => string,
+): Promise<LessonSource> {
   const { Lesson } = (await lessonInstance<LessonGlue>()).glue;
   const textOf = (name: string): Promise<string | undefined> =>
     inFile(name, async () => {
@@ -67,7 +78,9 @@ async function read(mainName: string, folder: Folder, adviseOnScenes?: (why: str
   const scenes = await Promise.all(names.map(async (name) => (await textOf(name)) ?? null));
   const missing = names.filter((_, at) => scenes[at] === null);
   const lesson = await inFile(mainName, () => new Lesson(text, scenes)).catch((error: unknown) => {
-    throw adviseOnScenes && missing.length > 0 && error instanceof Refusal ? refuse(Error, adviseOnScenes(error.message, missing)) : error;
+    throw adviseOnScenes && missing.length > 0 && error instanceof Refusal
+      ? refuse(Error, adviseOnScenes(error.message, missing))
+      : error;
   });
   const translations = new Map<string, string | undefined>([['en', undefined]]);
   const translation = async (tag: string): Promise<string | undefined> => {
@@ -78,13 +91,19 @@ async function read(mainName: string, folder: Folder, adviseOnScenes?: (why: str
     translations.set(tag, translated);
     return translated;
   };
-  return { kind: 'file', name: stemOf(mainName), text, scenes: Object.fromEntries(names.map((name, at) => [name, scenes[at] ?? ''])), translation };
+  return {
+    kind: 'file',
+    name: stemOf(mainName),
+    text,
+    scenes: Object.fromEntries(names.map((name, at) => [name, scenes[at] ?? ''])),
+    translation,
+  };
 }
 
 async function bytesOf(stream: ReadableStream<Uint8Array>): Promise<Uint8Array> {
   const bytes = new Uint8Array(FILE_KIB_MAX * 1024);
   const reader = stream.getReader();
-  for (let length = 0; ; ) {
+  for (let length = 0; ;) {
     const { value } = await reader.read().catch(() => Promise.reject(refuse(Error, TEACHING.errors.unreadable)));
     if (!value) return bytes.subarray(0, length);
     if (length + value.length > bytes.length) {
@@ -103,6 +122,11 @@ async function inFile<T>(file: string, work: () => T | Promise<T>): Promise<T> {
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
     const { line, found, expected } = error.refusal;
-    throw refuse(TypeError, line ? TEACHING.errors.atLine(file, Number(line), String(found), String(expected)) : TEACHING.errors.inFile(file, error.message));
+    throw refuse(
+      TypeError,
+      line
+        ? TEACHING.errors.atLine(file, Number(line), String(found), String(expected))
+        : TEACHING.errors.inFile(file, error.message),
+    );
   }
 }

@@ -25,7 +25,8 @@ export class CaptionBand {
   refresh({ simulation, generation }: Session): void {
     const { ui } = this;
     const version = `${generation} ${spokenVersion()}`;
-    if (!this.picker || version !== this.version) this.picker = new CaptionPicker(simulation, !ui.options.rules_off?.length);
+    if (!this.picker || version !== this.version)
+      this.picker = new CaptionPicker(simulation, !ui.options.rules_off?.length);
     else if (!ui.playing && this.askedAt === simulation.eventCount) return;
     this.version = version;
     this.askedAt = undefined;
@@ -34,7 +35,11 @@ export class CaptionBand {
     const step = ui.narration?.();
     // A step keeps its reason after its event is out of date, so that "Why?" does not vanish under the pointer.
     const sameStep = step?.text === this.caption?.text && (this.caption?.event?.number ?? 0) <= simulation.eventCount;
-    const reason = step && (step.text === generated.text ? generated : (this.picker.at(ui.scene, step.us) ?? (sameStep ? this.caption : undefined)));
+    const reason =
+      step &&
+      (step.text === generated.text
+        ? generated
+        : (this.picker.at(ui.scene, step.us) ?? (sameStep ? this.caption : undefined)));
     const caption = step ? { ...reason, ...step } : generated;
     if (this.caption && caption.text !== this.caption.text) this.announce(caption);
     this.caption = caption;
@@ -51,7 +56,12 @@ export class CaptionBand {
 
   /** Replaces the short announcement of the same event, if that is still waiting. */
   private announce({ text, detail = '', event }: Caption): void {
-    const subjects: Readonly<Record<string, string>> = { became_leader: 'leader', committed: 'commit', crashed: `up ${event?.server}`, restarted: `up ${event?.server}` };
+    const subjects: Readonly<Record<string, string>> = {
+      became_leader: 'leader',
+      committed: 'commit',
+      crashed: `up ${event?.server}`,
+      restarted: `up ${event?.server}`,
+    };
     this.ui.liveRegion.tell(subjects[event?.kind ?? ''] ?? 'caption', `${text}${WORDS.sign.gap}${detail}`);
   }
 
@@ -61,7 +71,8 @@ export class CaptionBand {
     this.askedAt = ui.paused().cluster.eventCount;
     this.showsReason = !this.showsReason;
     if (!this.showsReason) return ui.emit('closeExplanation');
-    if (caption?.event?.cause && ui.layoutMode === 'full' && !ui.presenting) ui.emit('explainEvent', caption.event.number);
+    if (caption?.event?.cause && ui.layoutMode === 'full' && !ui.presenting)
+      ui.emit('explainEvent', caption.event.number);
     ui.say(caption?.why ?? '');
   };
 }

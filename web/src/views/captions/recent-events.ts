@@ -13,16 +13,37 @@ export interface KeyEvent {
 }
 
 const NETWORK_INPUTS = new Set(['wall', 'remove_wall', 'set_wall', 'move', 'partition', 'cut', 'uncut', 'heal']);
-const KINDS = new Set(['became_candidate', 'became_leader', 'entries_appended', 'entries_removed', 'commit_withheld', 'crashed', 'restarted', 'propose', 'client_requested', 'client_retries', 'input_refused']);
+const KINDS = new Set([
+  'became_candidate',
+  'became_leader',
+  'entries_appended',
+  'entries_removed',
+  'commit_withheld',
+  'crashed',
+  'restarted',
+  'propose',
+  'client_requested',
+  'client_retries',
+  'input_refused',
+]);
 const KEPT_MAX = 300;
 
 function keyEvent(record: EventRecord): KeyEvent | undefined {
   const fields = (record.kind === 'input_applied' ? record['input'] : (record['event'] ?? record)) as Fields;
   const kind = String(fields['kind']);
-  const byLeader = (kind === 'committed' && because(fields).because === 'quorum_holds') || (kind === 'became_follower' && fields['from'] === 'leader');
+  const byLeader =
+    (kind === 'committed' && because(fields).because === 'quorum_holds') ||
+    (kind === 'became_follower' && fields['from'] === 'leader');
   const network = NETWORK_INPUTS.has(kind);
   if (!byLeader && !network && !KINDS.has(kind)) return undefined;
-  return { number: record.number, timeUs: record.time_us, cause: n(record.cause), kind: network ? 'network' : kind, server: n(record['server']), fields };
+  return {
+    number: record.number,
+    timeUs: record.time_us,
+    cause: n(record.cause),
+    kind: network ? 'network' : kind,
+    server: n(record['server']),
+    fields,
+  };
 }
 
 /** The key events that led to the current moment of one branch, oldest first and without gaps. */

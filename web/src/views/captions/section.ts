@@ -14,7 +14,10 @@ export class CaptionSection {
     private readonly ui: UiController,
     private readonly parts: LazyRegistry,
   ) {
-    this.band = parts.late(async () => new (await import('./caption-band')).CaptionBand(ui), () => WORDS.panels.captions);
+    this.band = parts.late(
+      async () => new (await import('./caption-band')).CaptionBand(ui),
+      () => WORDS.panels.captions,
+    );
   }
 
   /** Embedded elements have no captions unless they ask. Recordings lack the reasons that captions state. */
@@ -30,5 +33,6 @@ export class CaptionSection {
     if (this.size) this.parts.unasked(this.band)?.refresh(session);
   }
 
-  readonly render = (): TemplateResult | undefined => this.size && html`<div class="caption ${this.size}" part="caption">${this.band.part?.render()}</div>`;
+  readonly render = (): TemplateResult | undefined =>
+    this.size && html`<div class="caption ${this.size}" part="caption">${this.band.part?.render()}</div>`;
 }

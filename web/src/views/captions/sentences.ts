@@ -49,8 +49,13 @@ export function stateCaption(now: Situation): Caption {
     return { text, detail: guarantee(now, words.detail(old.id, leader.term)), why: words.why };
   }
   if (!leader) return CAPTIONS.noLeader;
-  if (now.isCutOff(leader)) return { text: CAPTIONS.stuck.cutOff(leader.id), detail: CAPTIONS.network.detail, why: CAPTIONS.noMajority.why };
-  return { text: CAPTIONS.leads.text(leader.id, leader.term), detail: leader.paused ? '' : CAPTIONS.leads.detail, why: CAPTIONS.leads.why };
+  if (now.isCutOff(leader))
+    return { text: CAPTIONS.stuck.cutOff(leader.id), detail: CAPTIONS.network.detail, why: CAPTIONS.noMajority.why };
+  return {
+    text: CAPTIONS.leads.text(leader.id, leader.term),
+    detail: leader.paused ? '' : CAPTIONS.leads.detail,
+    why: CAPTIONS.leads.why,
+  };
 }
 
 function candidate({ fields }: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {
@@ -58,17 +63,31 @@ function candidate({ fields }: KeyEvent, now: Situation, server: ServerItem): Ca
   if (!server.up || server.role !== 'candidate' || term !== fields['term']) return undefined;
   const votesInReach = (rival: ServerItem): number => {
     const peers = now.peers(rival);
-    return now.servers.filter((voter) => (voter.term === term && voter.votedFor > 0 ? voter.votedFor === rival.id : voter.term > term || peers.includes(voter))).length;
+    return now.servers.filter((voter) =>
+      voter.term === term && voter.votedFor > 0
+        ? voter.votedFor === rival.id
+        : voter.term > term || peers.includes(voter),
+    ).length;
   };
   if (now.isCutOff(server) && votesInReach(server) < votesNeeded) {
     const voters = now.peers(server).filter(({ membership }) => membership === 'voter').length;
-    return { text: CAPTIONS.cannotWin.text(id), detail: CAPTIONS.cannotWin.detail(voters, votesNeeded), why: CAPTIONS.noMajority.why };
+    return {
+      text: CAPTIONS.cannotWin.text(id),
+      detail: CAPTIONS.cannotWin.detail(voters, votesNeeded),
+      why: CAPTIONS.noMajority.why,
+    };
   }
   if (now.leaders.some((leader) => leader.term >= term)) return undefined;
   const rivals = now.servers.filter((rival) => rival.up && rival.role === 'candidate' && rival.term === term);
-  if (rivals.length > 1 && rivals.every((rival) => votesInReach(rival) < rival.votesNeeded)) return { ...CAPTIONS.splitVote, text: CAPTIONS.splitVote.text(rivals.length, votesNeeded) };
+  if (rivals.length > 1 && rivals.every((rival) => votesInReach(rival) < rival.votesNeeded))
+    return { ...CAPTIONS.splitVote, text: CAPTIONS.splitVote.text(rivals.length, votesNeeded) };
   const words = CAPTIONS.candidate;
-  return { text: words.text(id), detail: server.oldNeeded > 0 ? words.joint : words.detail(votesNeeded, term), why: words.why, opening: true };
+  return {
+    text: words.text(id),
+    detail: server.oldNeeded > 0 ? words.joint : words.detail(votesNeeded, term),
+    why: words.why,
+    opening: true,
+  };
 }
 
 /** The event's count of servers, if it can be stated as a share of the current cluster. */
@@ -85,24 +104,45 @@ function elected(event: KeyEvent, now: Situation, server: ServerItem): Caption |
   const votes = plainCount(event.fields['votes'], now);
   const start = now.before(event, (earlier) => earlier.kind === 'became_candidate' && earlier.server === id);
   const previous = now.before(event, ({ kind }) => kind === 'became_leader');
-  const crash = previous && now.before(event, (earlier) => earlier.kind === 'crashed' && earlier.server === previous.server && earlier.number > previous.number);
+  const crash =
+    previous &&
+    now.before(
+      event,
+      (earlier) => earlier.kind === 'crashed' && earlier.server === previous.server && earlier.number > previous.number,
+    );
   const msSince = ({ timeUs }: KeyEvent): number => rounded(event.timeUs - timeUs);
-  const duration = start ? [crash ? words.afterCrash(msSince(start), crash.server, msSince(crash)) : words.took(msSince(start))] : [];
-  return { text: votes ? words.text(id, votes, now.scene.voters) : words.joint(id), detail: [words.term(id, term), ...duration].join(WORDS.sign.gap), why: guarantee(now, words.why) };
+  const duration = start
+    ? [crash ? words.afterCrash(msSince(start), crash.server, msSince(crash)) : words.took(msSince(start))]
+    : [];
+  return {
+    text: votes ? words.text(id, votes, now.scene.voters) : words.joint(id),
+    detail: [words.term(id, term), ...duration].join(WORDS.sign.gap),
+    why: guarantee(now, words.why),
+  };
 }
 
 function steppedDown({ fields }: KeyEvent, _now: Situation, server: ServerItem): Caption | undefined {
   const words = CAPTIONS.steppedDown;
   if (server.role === 'leader') return undefined;
-  return { text: words.text(server.id), detail: because(fields).because === 'higher_term' ? words.newerTerm(n(fields['term'])) : '', why: words.why };
+  return {
+    text: words.text(server.id),
+    detail: because(fields).because === 'higher_term' ? words.newerTerm(n(fields['term'])) : '',
+    why: words.why,
+  };
 }
 
 function appended({ fields }: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {
   const { index, term } = fields['first'] as EntryId;
-  if (!now.leaders.includes(server) || server.term !== term || server.commitIndex >= index || now.servers.length === 1) return undefined;
+  if (!now.leaders.includes(server) || server.term !== term || server.commitIndex >= index || now.servers.length === 1)
+    return undefined;
   const value = shorten(now.entry(server.id, index)?.command ?? '', VALUE_LENGTH_MAX);
   if (!value) return undefined;
-  if (now.isCutOff(server)) return { text: CAPTIONS.stuck.text(server.id, value), detail: CAPTIONS.stuck.cutOff(server.id), why: CAPTIONS.noMajority.why };
+  if (now.isCutOff(server))
+    return {
+      text: CAPTIONS.stuck.text(server.id, value),
+      detail: CAPTIONS.stuck.cutOff(server.id),
+      why: CAPTIONS.noMajority.why,
+    };
   return { ...CAPTIONS.sent, text: CAPTIONS.sent.text(server.id, value), opening: true };
 }
 
@@ -115,24 +155,37 @@ function committed({ fields }: KeyEvent, now: Situation, server: ServerItem): Ca
   const words = CAPTIONS.committed;
   const value = shorten(command, VALUE_LENGTH_MAX);
   const holders = plainCount(because(fields)['holders'], now);
-  return { text: holders ? words.text(value, holders, now.scene.voters) : words.joint(value), detail: guarantee(now, words.detail), why: guarantee(now, words.why) };
+  return {
+    text: holders ? words.text(value, holders, now.scene.voters) : words.joint(value),
+    detail: guarantee(now, words.detail),
+    why: guarantee(now, words.why),
+  };
 }
 
 function withheld({ fields }: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {
   const { index, term } = fields['entry'] as EntryId;
-  if (now.leaders[0] !== server || server.term !== fields['current_term'] || now.servers.some(({ commitIndex }) => commitIndex >= index)) return undefined;
+  if (
+    now.leaders[0] !== server ||
+    server.term !== fields['current_term'] ||
+    now.servers.some(({ commitIndex }) => commitIndex >= index)
+  )
+    return undefined;
   // An earlier leader may have committed it without telling anyone.
   if (now.events.some((event) => event.kind === 'committed' && n(event.fields['to']) >= index)) return undefined;
   const words = CAPTIONS.withheld;
   return { text: words.text(index), detail: words.detail(term, server.term), why: words.why };
 }
 
-const sameOperation = (a: KeyEvent, b: KeyEvent): boolean => a.fields['client'] === b.fields['client'] && a.fields['sequence'] === b.fields['sequence'];
+const sameOperation = (a: KeyEvent, b: KeyEvent): boolean =>
+  a.fields['client'] === b.fields['client'] && a.fields['sequence'] === b.fields['sequence'];
 
 /** The value of a leader's append, from the request that caused it. The entry itself may be gone from every log. */
 function requestedValue(append: KeyEvent, now: Situation): string | undefined {
   const cause = now.before(append, ({ number }) => number === append.cause);
-  const request = cause?.kind === 'client_retries' ? now.before(cause, (earlier) => earlier.kind === 'client_requested' && sameOperation(earlier, cause)) : cause;
+  const request =
+    cause?.kind === 'client_retries'
+      ? now.before(cause, (earlier) => earlier.kind === 'client_requested' && sameOperation(earlier, cause))
+      : cause;
   return request?.fields['value'] as string | undefined;
 }
 
@@ -142,7 +195,9 @@ function removed(event: KeyEvent, now: Situation, server: ServerItem): Caption |
     if (earlier.kind !== 'entries_appended') return false;
     const { index, term } = earlier.fields['first'] as EntryId;
     // The event has only the first entry's term. Later entries are known if this server appended them itself.
-    const wasRemoved = index === first.index || (earlier.server === server.id && index > first.index && index <= n(event.fields['last']));
+    const wasRemoved =
+      index === first.index ||
+      (earlier.server === server.id && index > first.index && index <= n(event.fields['last']));
     return term === first.term && wasRemoved && requestedValue(earlier, now) !== undefined;
   });
   const { index, term } = (append?.fields['first'] ?? first) as EntryId;
@@ -151,19 +206,27 @@ function removed(event: KeyEvent, now: Situation, server: ServerItem): Caption |
   const value = shorten((append && requestedValue(append, now)) ?? CAPTIONS.entry(index), VALUE_LENGTH_MAX);
   const words = CAPTIONS.lost;
   // While a copy exists, it can still be committed (P Fig. 8), unless another entry is committed in its place.
-  const lost = holders.length === 0 || now.servers.some((other) => other.commitIndex >= index && other.snapshotIndex < index && !holders.includes(other));
-  return { text: lost && now.sound ? words.text(value) : words.deleted(value, server.id), detail: words.detail, why: guarantee(now, words.why) };
+  const lost =
+    holders.length === 0 ||
+    now.servers.some((other) => other.commitIndex >= index && other.snapshotIndex < index && !holders.includes(other));
+  return {
+    text: lost && now.sound ? words.text(value) : words.deleted(value, server.id),
+    detail: words.detail,
+    why: guarantee(now, words.why),
+  };
 }
 
 function redirect(now: Situation, asked: number, next: number): Caption {
   const words = CAPTIONS.redirect;
   const follower = now.scene.server(asked);
-  const namesLeader = follower?.up && follower.role === 'follower' && follower.leader === next && now.leaders[0]?.id === next;
+  const namesLeader =
+    follower?.up && follower.role === 'follower' && follower.leader === next && now.leaders[0]?.id === next;
   return { text: namesLeader ? words.text(asked, next) : words.unknown(asked), detail: words.detail, why: words.why };
 }
 
 function retried(event: KeyEvent, now: Situation): Caption | undefined {
-  if (event.fields['client'] !== USER_CLIENT || event.fields['why'] !== 'not_leader' || now.leaders.length === 0) return undefined;
+  if (event.fields['client'] !== USER_CLIENT || event.fields['why'] !== 'not_leader' || now.leaders.length === 0)
+    return undefined;
   const attempt = now.before(event, (earlier) => sameOperation(earlier, event));
   return attempt && redirect(now, attempt.server, event.server);
 }
@@ -171,19 +234,29 @@ function retried(event: KeyEvent, now: Situation): Caption | undefined {
 function refused({ fields }: KeyEvent, now: Situation): Caption | undefined {
   const input = fields['input'] as Fields;
   const why = (fields['refusal'] as Fields | undefined)?.['why'] as Fields | undefined;
-  return input['kind'] === 'propose' && why?.['kind'] === 'not_leader' ? redirect(now, n(input['server']), n(why['leader'])) : undefined;
+  return input['kind'] === 'propose' && why?.['kind'] === 'not_leader'
+    ? redirect(now, n(input['server']), n(why['leader']))
+    : undefined;
 }
 
 function crashed(event: KeyEvent, now: Situation, { id, up }: ServerItem): Caption | undefined {
   if (up) return undefined;
   const words = CAPTIONS.crashed;
-  const change = now.before(event, ({ kind, server }) => kind === 'became_leader' || (server === id && (kind === 'became_follower' || kind === 'restarted')));
-  const led = change ? change.kind === 'became_leader' && change.server === id : now.servers.some(({ leader }) => leader === id);
-  if (led && now.leaders.length === 0) return { text: words.leader(id), detail: words.noHeartbeats, why: CAPTIONS.noLeader.why };
+  const change = now.before(
+    event,
+    ({ kind, server }) =>
+      kind === 'became_leader' || (server === id && (kind === 'became_follower' || kind === 'restarted')),
+  );
+  const led = change
+    ? change.kind === 'became_leader' && change.server === id
+    : now.servers.some(({ leader }) => leader === id);
+  if (led && now.leaders.length === 0)
+    return { text: words.leader(id), detail: words.noHeartbeats, why: CAPTIONS.noLeader.why };
   return { text: words.text(id), detail: words.detail, why: CAPTIONS.noMajority.why };
 }
 
-const restarted = (_event: KeyEvent, _now: Situation, { id, up }: ServerItem): Caption | undefined => (up ? { ...CAPTIONS.restarted, text: CAPTIONS.restarted.text(id) } : undefined);
+const restarted = (_event: KeyEvent, _now: Situation, { id, up }: ServerItem): Caption | undefined =>
+  up ? { ...CAPTIONS.restarted, text: CAPTIONS.restarted.text(id) } : undefined;
 
 function network(event: KeyEvent, now: Situation): Caption | undefined {
   if (now.events.some(({ kind, number }) => kind === 'network' && number > event.number)) return undefined;
@@ -193,11 +266,16 @@ function network(event: KeyEvent, now: Situation): Caption | undefined {
   const [smallest = []] = parts;
   if (parts.length > 1) {
     const [leader] = now.leaders;
-    const text = parts.length === 2 && smallest.length <= NAMED_SERVERS_MAX ? words.split(serverNames(smallest), smallest.length) : words.parts(parts.length);
+    const text =
+      parts.length === 2 && smallest.length <= NAMED_SERVERS_MAX
+        ? words.split(serverNames(smallest), smallest.length)
+        : words.parts(parts.length);
     return { text, detail: leader && now.isCutOff(leader) ? CAPTIONS.stuck.cutOff(leader.id) : words.detail, why };
   }
-  if (now.scene.ways.some((way: Way) => way !== Way.open)) return { text: words.partial, detail: CAPTIONS.crashed.detail, why };
-  const repaired = ['heal', 'uncut', 'remove_wall'].includes(String(event.fields['kind'])) && now.scene.walls.count === 0;
+  if (now.scene.ways.some((way: Way) => way !== Way.open))
+    return { text: words.partial, detail: CAPTIONS.crashed.detail, why };
+  const repaired =
+    ['heal', 'uncut', 'remove_wall'].includes(String(event.fields['kind'])) && now.scene.walls.count === 0;
   return repaired ? { text: words.healed, detail: words.healedDetail, why: words.healedWhy } : undefined;
 }
 

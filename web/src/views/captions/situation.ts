@@ -40,7 +40,9 @@ export class Situation {
   /** The running servers that can exchange messages with a server, including itself. */
   peers({ id }: ServerItem): ServerItem[] {
     const frame = this.simulation.look();
-    return this.servers.filter((peer) => peer.id === id || (peer.up && !frame.isCut(id - 1, peer.id - 1) && !frame.isCut(peer.id - 1, id - 1)));
+    return this.servers.filter(
+      (peer) => peer.id === id || (peer.up && !frame.isCut(id - 1, peer.id - 1) && !frame.isCut(peer.id - 1, id - 1)),
+    );
   }
 
   isCutOff(server: ServerItem): boolean {

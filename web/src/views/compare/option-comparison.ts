@@ -80,7 +80,11 @@ export class OptionComparison {
       twin.follow(ui.running().cluster.timeUs, colours, (there, violated) => ({
         captions: [
           caption(TWIN.options.now(optionDiff(ui.options, before)), ui.scene, ui.violation?.property),
-          caption(TWIN.options.before(optionDiff(before, ui.options)), there, violated ? twin.cluster.standing().violation?.property : undefined),
+          caption(
+            TWIN.options.before(optionDiff(before, ui.options)),
+            there,
+            violated ? twin.cluster.standing().violation?.property : undefined,
+          ),
         ],
       })),
     );
@@ -104,7 +108,10 @@ export class OptionComparison {
     if (!stage) return;
     const { runs } = ui.running();
     const scenario = this.previousScenario();
-    const twin = await SecondStage.open({ stage, name: () => TWIN.options.name, close: () => this.close(), repaint: () => ui.repaint() }, scenario);
+    const twin = await SecondStage.open(
+      { stage, name: () => TWIN.options.name, close: () => this.close(), repaint: () => ui.repaint() },
+      scenario,
+    );
     if (ui.live?.runs !== runs) return twin.dispose();
     this.twin = twin;
     this.inputs = JSON.stringify(scenario.inputs);
@@ -137,5 +144,9 @@ export class OptionComparison {
 }
 
 function caption(head: string, scene: Scene, violated: string | undefined): Caption {
-  return { head, now: violated === undefined ? leads(scene) : TWIN.broken(propertyName(violated)), broken: violated !== undefined };
+  return {
+    head,
+    now: violated === undefined ? leads(scene) : TWIN.broken(propertyName(violated)),
+    broken: violated !== undefined,
+  };
 }

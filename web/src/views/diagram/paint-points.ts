@@ -12,17 +12,34 @@ interface Pointed {
 }
 
 /** A link means its messages. A server's vote means its replies to vote requests. */
-export const meansMessage = (point: Point, { from, to, vote, reply }: Pick<MessageLine, 'from' | 'to' | 'vote' | 'reply'>): boolean =>
-  point.kind === 'link' ? point.from === from && point.to === to : point.kind === 'vote' && vote && reply && (point.server ?? from) === from;
+export const meansMessage = (
+  point: Point,
+  { from, to, vote, reply }: Pick<MessageLine, 'from' | 'to' | 'vote' | 'reply'>,
+): boolean =>
+  point.kind === 'link'
+    ? point.from === from && point.to === to
+    : point.kind === 'vote' && vote && reply && (point.server ?? from) === from;
 
 /** An entry means the commit that first included it. A commit index means the latest commit. */
 export function commitOf(point: Point, server: number, commits: readonly Commit[], nowUs: number): Commit | undefined {
   if ('server' in point && (point.server ?? server) !== server) return undefined;
   const own = commits.filter((commit) => commit.server === server && commit.atUs <= nowUs);
-  return 'index' in point ? own.find(({ index }) => index >= point.index) : point.kind === 'commit' ? own.at(-1) : undefined;
+  return 'index' in point
+    ? own.find(({ index }) => index >= point.index)
+    : point.kind === 'commit'
+      ? own.at(-1)
+      : undefined;
 }
 
-export function paintPoints(ctx: CanvasRenderingContext2D, plan: Plan, view: View, messages: readonly MessageLine[], commits: readonly Commit[], colours: Colours, { points, nowUs, shareOf }: Pointed): void {
+export function paintPoints(
+  ctx: CanvasRenderingContext2D,
+  plan: Plan,
+  view: View,
+  messages: readonly MessageLine[],
+  commits: readonly Commit[],
+  colours: Colours,
+  { points, nowUs, shareOf }: Pointed,
+): void {
   if (!points?.length) return;
   ctx.save();
   ctx.strokeStyle = colours.accent;
@@ -32,7 +49,8 @@ export function paintPoints(ctx: CanvasRenderingContext2D, plan: Plan, view: Vie
   ctx.beginPath();
   for (let server = 1; server <= plan.servers; server += 1) {
     const y = yOf(plan, server);
-    if (points.some((point) => 'server' in point && (point.server ?? server) === server)) ctx.roundRect(1.5, y - half, plan.left - 5, 2 * half, 5);
+    if (points.some((point) => 'server' in point && (point.server ?? server) === server))
+      ctx.roundRect(1.5, y - half, plan.left - 5, 2 * half, 5);
     for (const point of points) {
       const commit = commitOf(point, server, commits, nowUs);
       const x = commit ? xOf(plan, view, commit.atUs) : 0;

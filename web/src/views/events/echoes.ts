@@ -11,14 +11,26 @@ export interface Weight {
   readonly echo?: { readonly kind: 'learn' | 'copy' | 'refuse' | 'vote'; readonly key: string };
 }
 
-const DECISIVE = new Set(['became_leader', 'entries_removed', 'commit_withheld', 'crashed', 'restarted', 'violated', 'partition', 'heal', 'remove_wall']);
+const DECISIVE = new Set([
+  'became_leader',
+  'entries_removed',
+  'commit_withheld',
+  'crashed',
+  'restarted',
+  'violated',
+  'partition',
+  'heal',
+  'remove_wall',
+]);
 
 export function weightOf(record: EventRecord): Weight {
   const event = (record.kind === 'input_applied' ? record['input'] : (record['event'] ?? record)) as Fields;
   const key = (...names: string[]): string => names.map((name) => `${name} ${n(event[name])}`).join();
   switch (event['kind']) {
     case 'committed':
-      return because(event).because === 'quorum_holds' ? { decisive: true } : { echo: { kind: 'learn', key: key('from', 'to') } };
+      return because(event).because === 'quorum_holds'
+        ? { decisive: true }
+        : { echo: { kind: 'learn', key: key('from', 'to') } };
     case 'append_accepted':
       return { echo: { kind: 'copy', key: key('leader', 'appended', 'match_index') } };
     case 'append_refused':
@@ -36,11 +48,18 @@ export function weightOf(record: EventRecord): Weight {
 const ECHO_US_MAX = 100_000;
 
 /** Groups a list that is sorted newest first. A group starts with its oldest event and takes that event's place. */
-export function foldEchoes<T extends Weight & { readonly timeUs: number; readonly servers: readonly number[] }>(list: readonly T[]): [T, ...T[]][] {
+export function foldEchoes<T extends Weight & { readonly timeUs: number; readonly servers: readonly number[] }>(
+  list: readonly T[],
+): [T, ...T[]][] {
   const groups: [T, ...T[]][] = [];
   for (const event of [...list].reverse()) {
     const group = event.echo && groups.find(([first]) => first.echo?.key === event.echo?.key);
-    if (group && event.timeUs - group[0].timeUs <= ECHO_US_MAX && group.every(({ servers }) => servers[0] !== event.servers[0])) group.push(event);
+    if (
+      group &&
+      event.timeUs - group[0].timeUs <= ECHO_US_MAX &&
+      group.every(({ servers }) => servers[0] !== event.servers[0])
+    )
+      group.push(event);
     else groups.unshift([event]);
   }
   return groups;

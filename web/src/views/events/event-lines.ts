@@ -51,7 +51,10 @@ export function line(told: Placed, asks = told.caused): HTMLLIElement {
     text.append(' ', section);
   }
   const source = told.source?.();
-  if (source) text.append(Object.assign(document.createElement('code'), { className: 'source', textContent: source, title: source }));
+  if (source)
+    text.append(
+      Object.assign(document.createElement('code'), { className: 'source', textContent: source, title: source }),
+    );
   item.append(button('when', timeText(told.timeUs).replace(' ms', ''), EVENT_LIST.goTo), text);
   if (asks) item.append(button('ask', EVENT_LIST.why, EVENT_LIST.whyAbout));
   return item;
@@ -59,7 +62,8 @@ export function line(told: Placed, asks = told.caused): HTMLLIElement {
 
 /** Of a long list, one line takes part in Tab; arrows go on from there (`rove`). */
 export function stop(item: HTMLLIElement, here: boolean): HTMLLIElement {
-  for (const button of item.querySelectorAll('button')) if ((button.tabIndex === 0) !== here) button.tabIndex = here ? 0 : -1;
+  for (const button of item.querySelectorAll('button'))
+    if ((button.tabIndex === 0) !== here) button.tabIndex = here ? 0 : -1;
   return item;
 }
 

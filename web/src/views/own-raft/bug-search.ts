@@ -24,7 +24,10 @@ export class BugSearch {
     private readonly checker: WebAssembly.Module,
     private readonly changed: () => void,
   ) {
-    this.workers = Array.from({ length: Math.min(WORKERS_MAX, navigator.hardwareConcurrency || 1) }, () => new GoWorker(site));
+    this.workers = Array.from(
+      { length: Math.min(WORKERS_MAX, navigator.hardwareConcurrency || 1) },
+      () => new GoWorker(site),
+    );
   }
 
   /** Resolves with the best finding so far when the search ends or is stopped. */
@@ -32,13 +35,18 @@ export class BugSearch {
     let nextSeed = firstSeed;
     let shortest: Finding | undefined;
     const work = async (worker: GoWorker): Promise<void> => {
-      while (!this.original && !this.stopped && nextSeed < firstSeed + SCHEDULES_PER_SEARCH) await this.trySeed(worker, nextSeed++);
+      while (!this.original && !this.stopped && nextSeed < firstSeed + SCHEDULES_PER_SEARCH)
+        await this.trySeed(worker, nextSeed++);
     };
     try {
       await Promise.all(this.workers.map(work));
       if (this.original && this.original.what !== 'loop' && !this.stopped) {
         setTimeout(() => this.stop(), SHORTENING_MS_MAX);
-        await this.workers[0]?.run('shorten', [this.program, this.checker, this.original], ({ shorter }) => (shortest = shorter ?? shortest));
+        await this.workers[0]?.run(
+          'shorten',
+          [this.program, this.checker, this.original],
+          ({ shorter }) => (shortest = shorter ?? shortest),
+        );
       }
     } catch (error) {
       if (!(error instanceof JobError && (this.stopped || this.original))) throw error;
@@ -56,7 +64,11 @@ export class BugSearch {
   private async trySeed(worker: GoWorker, seed: number): Promise<void> {
     const finding = await worker.run('search', [this.program, this.checker, seed]).catch((error: unknown): Finding => {
       if (!(error instanceof JobError) || error.failure.kind !== 'loop') throw error;
-      return { what: 'loop', us: error.failure.us + SEARCH_PROGRESS_US, schedule: { ...setupOf(seed), inputs: error.failure.inputs ?? [] } };
+      return {
+        what: 'loop',
+        us: error.failure.us + SEARCH_PROGRESS_US,
+        schedule: { ...setupOf(seed), inputs: error.failure.inputs ?? [] },
+      };
     });
     if (finding && seed < (this.original?.schedule.seed ?? Infinity)) this.original = finding;
     this.tried += 1;

@@ -32,12 +32,15 @@ export class CodeTab {
 
   render(): TemplateResult {
     const { ui, run } = this;
-    const lines = run.output(LINES_MAX, (server, text) => `s${server} ${text.toLowerCase()}`.includes(this.filter.toLowerCase()));
+    const lines = run.output(LINES_MAX, (server, text) =>
+      `s${server} ${text.toLowerCase()}`.includes(this.filter.toLowerCase()),
+    );
     const setFilter = (event: Event): void => {
       this.filter = (event.target as HTMLInputElement).value;
       ui.invalidate();
     };
-    const save = (text: string, ending: string): void => saveAs(new Blob([text]), fileName(undefined, run.schedule.seed, ending));
+    const save = (text: string, ending: string): void =>
+      saveAs(new Blob([text]), fileName(undefined, run.schedule.seed, ending));
     return html`<div class="recording-file own-code">
       ${this.notes().map((note) => html`<p>${note}</p>`)}
       <div class="recording-row">
@@ -61,6 +64,9 @@ export class CodeTab {
     const fragment = await writeRunLink(this.saved());
     if (fragment.length > LINK_CHARACTERS_MAX) return ui.tell(OWN.linkTooLong);
     history.replaceState(history.state, '', fragment);
-    await copyText(location.href).then(() => ui.tell(OWN.linkCopied, true), () => ui.tell(OWN.linkInAddress, true));
+    await copyText(location.href).then(
+      () => ui.tell(OWN.linkCopied, true),
+      () => ui.tell(OWN.linkInAddress, true),
+    );
   }
 }

@@ -7,10 +7,15 @@ import { RECORDING } from '../../i18n/en/recording';
 import { copyText } from '../../ui/clipboard';
 import { type Explained, STATE_METHOD } from './problem-text';
 
-export const button = (part: string, text: string, click: () => void): TemplateResult => html`<button type="button" data-part=${part} @click=${click}>${text}</button>`;
+export const button = (part: string, text: string, click: () => void): TemplateResult =>
+  html`<button type="button" data-part=${part} @click=${click}>${text}</button>`;
 
 export function problemCard(ui: UiController, { headline, advice, code }: Explained): TemplateResult {
-  const copy = (): void => void copyText(STATE_METHOD).then(() => ui.tell(OWN.copied, true), () => ui.tell(OWN.notCopied));
+  const copy = (): void =>
+    void copyText(STATE_METHOD).then(
+      () => ui.tell(OWN.copied, true),
+      () => ui.tell(OWN.notCopied),
+    );
   return html`<div class="own-problem" role="alert">
     <h2>${headline}</h2>
     <p>${advice}</p>
@@ -40,7 +45,10 @@ export class Panel {
   }
 
   progress(text: string, share?: number): void {
-    this.show(nothing, html`<span role="status">${text}</span><progress class="grow" aria-label=${text} value=${share ?? nothing}></progress>`);
+    this.show(
+      nothing,
+      html`<span role="status">${text}</span><progress class="grow" aria-label=${text} value=${share ?? nothing}></progress>`,
+    );
   }
 
   fail(explained: Explained): void {
@@ -52,7 +60,10 @@ export class Panel {
   }
 
   private show(content: unknown, controls: TemplateResult): void {
-    render(html`<section class="recording-opening own-opening">${content}<div class="recording-row">${controls}${button('cancel', RECORDING.opening.cancel, this.cancel)}</div></section>`, this.root);
+    render(
+      html`<section class="recording-opening own-opening">${content}<div class="recording-row">${controls}${button('cancel', RECORDING.opening.cancel, this.cancel)}</div></section>`,
+      this.root,
+    );
     if (this.root.isConnected) return;
     this.ui.emit('closeFirstScreen');
     this.ui.renderRoot.querySelector('.bar-place')?.prepend(this.root);

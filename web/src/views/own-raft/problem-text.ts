@@ -20,7 +20,8 @@ export interface Explained {
   readonly code?: string;
 }
 
-const doubtText = (server: number, doubt: Doubt): string => ('index' in doubt ? OWN.doubts[doubt.kind](server, doubt.index) : OWN.doubts[doubt.kind](doubt.name));
+const doubtText = (server: number, doubt: Doubt): string =>
+  'index' in doubt ? OWN.doubts[doubt.kind](server, doubt.index) : OWN.doubts[doubt.kind](doubt.name);
 
 export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelled' }>): Explained {
   const { problems: words, advice } = OWN;
@@ -44,12 +45,21 @@ export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelle
     case 'limit':
       return { headline: words.limit(RUN_LIMITS.lines, RUN_LIMITS.us / 1e6), advice: OWN.refusals.ended };
     case 'panic':
-      return { headline: words.panic(problem.server, problem.us), advice: advice.panic, code: [...problem.places, problem.text].join(': ') };
+      return {
+        headline: words.panic(problem.server, problem.us),
+        advice: advice.panic,
+        code: [...problem.places, problem.text].join(': '),
+      };
     case 'stuck':
-      return { headline: words.stuck(problem.server, problem.sinceUs), advice: problem.places.length > 0 ? advice.stuck(WORDS.list([...problem.places])) : '' };
+      return {
+        headline: words.stuck(problem.server, problem.sinceUs),
+        advice: problem.places.length > 0 ? advice.stuck(WORDS.list([...problem.places])) : '',
+      };
     case 'doubt': {
       const reason = doubtText(problem.server, problem.doubt);
-      return problem.guessed ? { headline: words.doubt, advice: reason + WORDS.sign.gap + advice.method, code: STATE_METHOD } : { headline: reason, advice: advice.ownMethod };
+      return problem.guessed
+        ? { headline: words.doubt, advice: reason + WORDS.sign.gap + advice.method, code: STATE_METHOD }
+        : { headline: reason, advice: advice.ownMethod };
     }
   }
 }

@@ -14,6 +14,8 @@ export async function writeRunLink(run: SavedRun): Promise<string> {
 
 export async function readRunLink(hash: string): Promise<SavedRun> {
   if (hash.length > LINK_CHARACTERS_MAX) throw new BadLink(LINKS.tooLong(hash.length, LINK_CHARACTERS_MAX));
-  const text = new Response(toBytes('go', hash.slice(PREFIX.length)).slice()).body?.pipeThrough(new DecompressionStream('deflate'));
+  const text = new Response(toBytes('go', hash.slice(PREFIX.length)).slice()).body?.pipeThrough(
+    new DecompressionStream('deflate'),
+  );
   return checkSavedRun(await new Response(text).json().catch(() => Promise.reject(new BadLink(LINKS.cutShort('go')))));
 }

@@ -79,14 +79,18 @@ export class Workbench {
       if (this.ui.running().bounds.readonly) throw refuse(Error, WRONG.readonly);
       const files = typeof what === 'string' ? [] : what;
       const sources = files.filter(({ name }) => /\.go$|(^|\/)go\.mod$/.test(name));
-      const runFile = sources.length === 0 ? files[0] : files.find((file) => /^[^/]*go-run[^/]*\.json$/.test(pathOf(file)));
-      const saved = typeof what === 'string' ? await readRunLink(what) : runFile && checkSavedRun(await readScenario(runFile));
+      const runFile =
+        sources.length === 0 ? files[0] : files.find((file) => /^[^/]*go-run[^/]*\.json$/.test(pathOf(file)));
+      const saved =
+        typeof what === 'string' ? await readRunLink(what) : runFile && checkSavedRun(await readScenario(runFile));
       if (saved) [this.saved, this.awaitsCode] = [saved, true];
       const compiled = sources.length > 0 ? await this.compile(sources, signal) : saved && this.compiled;
       if (!compiled) return this.panel.ask(saved ? OWN.askForRun : OWN.ask);
       if (compiled.trial.doubt) return this.panel.fail(explain(compiled.trial.doubt));
       this.compiled = compiled;
-      await (this.awaitsCode && this.saved ? this.replay(compiled, this.saved, signal) : this.startAnew(compiled, 1, signal));
+      await (this.awaitsCode && this.saved
+        ? this.replay(compiled, this.saved, signal)
+        : this.startAnew(compiled, 1, signal));
       this.awaitsCode = false;
     });
   }
@@ -102,7 +106,8 @@ export class Workbench {
     this.panel.hide();
     if (error instanceof JobError) {
       if (error.failure.kind !== 'cancelled') this.panel.fail(explain(error.failure));
-    } else if (isExpected(error) || error instanceof DOMException) this.panel.fail({ headline: OWN.notOpened, advice: messageOf(error) });
+    } else if (isExpected(error) || error instanceof DOMException)
+      this.panel.fail({ headline: OWN.notOpened, advice: messageOf(error) });
     else this.ui.reportBug(error);
   }
 
@@ -110,19 +115,33 @@ export class Workbench {
     const { panel } = this;
     panel.progress(OWN.compiling);
     const folder = beside('go/').href;
-    const [sources, manifest] = await Promise.all([readSources(files), this.compiler?.site.manifest ?? fetchManifest(folder)]);
+    const [sources, manifest] = await Promise.all([
+      readSources(files),
+      this.compiler?.site.manifest ?? fetchManifest(folder),
+    ]);
     if (!manifest) throw refuse(Error, OWN.noToolchain);
     signal.throwIfAborted();
     const compiler = (this.compiler ??= new GoWorker({ folder, manifest }));
     const { site } = compiler;
     signal.onabort = () => compiler.end();
     try {
-      const { module, code } = await compiler.run('build', [site, sources], ({ share = 1 }) => (share < 1 ? panel.progress(OWN.loading(Math.round(manifest.bytes / 1e6)), share) : panel.progress(OWN.compiling)));
+      const { module, code } = await compiler.run('build', [site, sources], ({ share = 1 }) =>
+        share < 1
+          ? panel.progress(OWN.loading(Math.round(manifest.bytes / 1e6)), share)
+          : panel.progress(OWN.compiling),
+      );
       panel.progress(OWN.starting);
       const trial = await compiler.run('trial', [module]);
       const paths = Object.keys(sources);
       this.passed = 0;
-      return { site, code, trial, program: { module, abilities: trial.abilities }, name: paths.find((path) => /(^|\/)raft\.go$/.test(path)) ?? paths[0] ?? '', nextSeed: 1 };
+      return {
+        site,
+        code,
+        trial,
+        program: { module, abilities: trial.abilities },
+        name: paths.find((path) => /(^|\/)raft\.go$/.test(path)) ?? paths[0] ?? '',
+        nextSeed: 1,
+      };
     } finally {
       signal.onabort = null;
       if (this.ui.disposed) compiler.end();
@@ -136,13 +155,25 @@ export class Workbench {
   }
 
   private async replay(compiled: Compiled, saved: SavedRun, signal: AbortSignal, note?: () => string): Promise<GoRun> {
-    const run = await this.show(compiled, saved, saved.time_us, signal, note ?? (() => (saved.code === compiled.code ? OWN.notes.seed(saved.seed) : OWN.notes.otherCode)));
+    const run = await this.show(
+      compiled,
+      saved,
+      saved.time_us,
+      signal,
+      note ?? (() => (saved.code === compiled.code ? OWN.notes.seed(saved.seed) : OWN.notes.otherCode)),
+    );
     if (!this.ui.violation) this.ui.running().seek(run.livedUs);
     if (saved.code !== compiled.code) this.ui.tell(OWN.notes.otherCode, true);
     return run;
   }
 
-  private async show(compiled: Compiled, schedule: Schedule, untilUs: number, signal: AbortSignal, note: () => string): Promise<GoRun> {
+  private async show(
+    compiled: Compiled,
+    schedule: Schedule,
+    untilUs: number,
+    signal: AbortSignal,
+    note: () => string,
+  ): Promise<GoRun> {
     const { ui } = this;
     const { site, program, name, code, trial } = compiled;
     this.panel.progress(OWN.starting);
@@ -172,10 +203,17 @@ export class Workbench {
     signal.throwIfAborted();
     signal.onabort = null;
     this.panel.hide();
-    const gap = !trial.elects ? 'noLeader' : !trial.commits ? 'noCommit' : !trial.abilities.saves ? 'noSaves' : undefined;
+    const gap = !trial.elects
+      ? 'noLeader'
+      : !trial.commits
+        ? 'noCommit'
+        : !trial.abilities.saves
+          ? 'noSaves'
+          : undefined;
     const notes = (): string[] => [note(), ...(!gap && !trial.abilities.snapshots ? [OWN.refusals.snapshot] : [])];
     const tab = new CodeTab(ui, run, code, notes, () => this.runButtons(compiled, schedule.seed));
-    const summary = (verdict: () => TemplateResult): TemplateResult => html`${this.verdict(run, verdict)}${gap ? html`<p>${OWN.notes[gap]}</p>` : nothing}${this.searchStatus()}`;
+    const summary = (verdict: () => TemplateResult): TemplateResult =>
+      html`${this.verdict(run, verdict)}${gap ? html`<p>${OWN.notes[gap]}</p>` : nothing}${this.searchStatus()}`;
     showRecording(ui, run, { name, label: () => OWN.label, tab, summary, extra: () => this.searchButton(compiled) });
     ui.speed = SPEED;
     return run;
@@ -200,7 +238,9 @@ export class Workbench {
     if (!finding) return;
     const { schedule } = finding;
     this.saved = { raft_go_run: 1, code: compiled.code, time_us: finding.us, ...schedule };
-    const run = await this.replay(compiled, this.saved, signal, () => OWN.notes.found(schedule.seed, search.original?.schedule.inputs.length ?? 0, schedule.inputs.length));
+    const run = await this.replay(compiled, this.saved, signal, () =>
+      OWN.notes.found(schedule.seed, search.original?.schedule.inputs.length ?? 0, schedule.inputs.length),
+    );
     ui.emit('focusTab', 'file');
     if (matchMedia('(prefers-reduced-motion: reduce)').matches) return;
     ui.running().seek(Math.max(0, run.timeUs - LEAD_IN_US));
@@ -217,12 +257,15 @@ export class Workbench {
 
   private searchButton(compiled: Compiled): TemplateResult {
     const { search } = this;
-    return button('find-bug', search ? OWN.search.stop : OWN.search.start, () => (search ? search.stop() : this.begin((signal) => this.findBug(compiled, signal))));
+    return button('find-bug', search ? OWN.search.stop : OWN.search.start, () =>
+      search ? search.stop() : this.begin((signal) => this.findBug(compiled, signal)),
+    );
   }
 
   private searchStatus(): TemplateResult | undefined {
     const { search, passed } = this;
-    if (!search) return passed > 0 ? html`<p class="own-search" role="status">${OWN.search.passed(passed)}</p>` : undefined;
+    if (!search)
+      return passed > 0 ? html`<p class="own-search" role="status">${OWN.search.passed(passed)}</p>` : undefined;
     const text = search.original ? OWN.search.shortening : OWN.search.tried(search.tried, SCHEDULES_PER_SEARCH);
     return html`<p class="own-search recording-row">${text}<progress class="grow" aria-label=${OWN.search.start} value=${search.original ? nothing : search.tried / SCHEDULES_PER_SEARCH}></progress></p>`;
   }

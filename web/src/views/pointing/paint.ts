@@ -29,9 +29,19 @@ export const pointingPainter =
   (ctx, scene, layout, colours, marks) => {
     paint(ctx, scene, layout, colours, marks);
     const servers = scene.servers.items.slice(0, scene.servers.count);
-    const strips = servers.filter(({ shown }) => shown > 0).map((server): Box => [edge(server, 0), stripTop(server, layout), edge(server, server.shown) - edge(server, 0), layout.slot]);
+    const strips = servers
+      .filter(({ shown }) => shown > 0)
+      .map((server): Box => [
+        edge(server, 0),
+        stripTop(server, layout),
+        edge(server, server.shown) - edge(server, 0),
+        layout.slot,
+      ]);
     ctx.save();
-    for (const [list, picked] of [[points, false], [picks, true]] as const) {
+    for (const [list, picked] of [
+      [points, false],
+      [picks, true],
+    ] as const) {
       const brush = { ctx, layout, strips, colours, picked };
       ctx.strokeStyle = ctx.fillStyle = picked ? colours.ink : colours.accent;
       ctx.lineWidth = 3 * layout.unit;
@@ -42,13 +52,22 @@ export const pointingPainter =
   };
 
 /** The entry below a server that is nearest to a pixel, if one is within `reach` pixels. */
-export function entryAt(servers: readonly ServerItem[], layout: Layout, x: number, y: number, reach: number): { server: number; index: number } | undefined {
+export function entryAt(
+  servers: readonly ServerItem[],
+  layout: Layout,
+  x: number,
+  y: number,
+  reach: number,
+): { server: number; index: number } | undefined {
   let found;
   let nearest = reach;
   for (const server of servers) {
     const top = stripTop(server, layout);
     for (let slot = 0; slot < server.shown; slot += 1) {
-      const distance = Math.hypot(x - clamp(x, edge(server, slot), edge(server, slot + 1)), y - clamp(y, top, top + layout.slot));
+      const distance = Math.hypot(
+        x - clamp(x, edge(server, slot), edge(server, slot + 1)),
+        y - clamp(y, top, top + layout.slot),
+      );
       if (distance > nearest) continue;
       nearest = distance;
       found = { server: server.id, index: server.shownFirst + slot };
@@ -57,7 +76,8 @@ export function entryAt(servers: readonly ServerItem[], layout: Layout, x: numbe
   return found;
 }
 
-const overlap = (a: Box, b: Box): boolean => a[0] < b[0] + b[2] && b[0] < a[0] + a[2] && a[1] < b[1] + b[3] && b[1] < a[1] + a[3];
+const overlap = (a: Box, b: Box): boolean =>
+  a[0] < b[0] + b[2] && b[0] < a[0] + a[2] && a[1] < b[1] + b[3] && b[1] < a[1] + a[3];
 const edge = (server: ServerItem, slot: number): number => server.entryEdges[slot] ?? 0;
 
 function paintServer(brush: Brush, server: ServerItem, points: readonly Point[]): void {
@@ -71,7 +91,9 @@ function paintServer(brush: Brush, server: ServerItem, points: readonly Point[])
     ring(ctx, server.x, server.y, ringOf(layout.radius, layout), server.timer);
     labels.push(server.timerLeftUs < 10e6 ? POINTING.msLeft(Math.ceil(server.timerLeftUs / 1e3)) : POINTING.timer);
   }
-  const indexes = [...new Set(points.map(indexOf))].filter((index) => index > 0 && index <= server.lastIndex).sort((a, b) => a - b);
+  const indexes = [...new Set(points.map(indexOf))]
+    .filter((index) => index > 0 && index <= server.lastIndex)
+    .sort((a, b) => a - b);
   const elided = indexes.filter((index) => index < server.shownFirst);
   if (elided.length > 0) labels.push(POINTING.index(elided.join(', ')));
   for (const index of indexes.slice(elided.length)) paintEntry(brush, server, index - server.shownFirst);
@@ -115,7 +137,8 @@ function paintLink({ ctx, layout, strips }: Brush, scene: Scene, fromId: number,
   if (length < 2 * margin + head) return;
   const [dx, dy, aside] = [(to.x - from.x) / length, (to.y - from.y) / length, 20 * layout.unit];
   const at = (along: number): [number, number] => [from.x + dx * along - dy * aside, from.y + dy * along + dx * aside];
-  const covers = (along: number): boolean => strips.some((strip) => overlap(strip, [at(along)[0] - head / 2, at(along)[1] - head / 2, head, head]));
+  const covers = (along: number): boolean =>
+    strips.some((strip) => overlap(strip, [at(along)[0] - head / 2, at(along)[1] - head / 2, head, head]));
   let [start, end] = [margin, length - margin];
   while (end - start > 2 * head && (covers(end) || covers(end - head))) end -= 2;
   while (end - start > 2 * head && (covers(start) || covers(start + head))) start += 2;
@@ -136,8 +159,11 @@ function paintLabel({ ctx, layout, strips, colours }: Brush, server: ServerItem,
   const boxAt = (x: number, y: number): Box => [x - half, y - size * 0.8, 2 * half, size * 1.6];
   const middle = clamp(server.x, half + 2, layout.width - half - 2);
   const outward = server.x + (server.x < layout.width * 0.45 ? -1 : 1) * (halo + half + 2);
-  const isFree = (box: Box): boolean => box[0] >= 0 && box[1] >= 0 && box[0] + box[2] <= layout.width && !strips.some((strip) => overlap(strip, box));
-  const box = [boxAt(middle, above), boxAt(outward, server.y)].find(isFree) ?? boxAt(middle, stripTop(server, layout) + layout.slot + size);
+  const isFree = (box: Box): boolean =>
+    box[0] >= 0 && box[1] >= 0 && box[0] + box[2] <= layout.width && !strips.some((strip) => overlap(strip, box));
+  const box =
+    [boxAt(middle, above), boxAt(outward, server.y)].find(isFree) ??
+    boxAt(middle, stripTop(server, layout) + layout.slot + size);
   ctx.beginPath();
   ctx.roundRect(...box, size * 0.8);
   ctx.fill();

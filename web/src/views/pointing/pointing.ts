@@ -92,7 +92,10 @@ export class Pointing {
     const { kind } = this.picking;
     const ids = this.ui.everyServer.map(({ id }) => id);
     const indexes = Array.from({ length: this.lastIndex(kind) }, (_, at) => at + 1).slice(-BUTTONS_MAX);
-    const picks = kind === 'server' ? ids.map((id) => pickOf(kind, id, 0)) : indexes.map((index) => pickOf(kind, this.listed, index));
+    const picks =
+      kind === 'server'
+        ? ids.map((id) => pickOf(kind, id, 0))
+        : indexes.map((index) => pickOf(kind, this.listed, index));
     const button = (pick: Pick): TemplateResult =>
       html`<button type="button" aria-label=${nameOf(pick)} aria-pressed=${this.picked.some((other) => isSamePick(other, pick))} @click=${() => this.take(serverOf(pick), indexOf(pick))}>${indexOf(pick) || nameOf(pick)}</button>`;
     return html`<div class="picker" role="group" aria-label=${POINTING.picker}>
@@ -108,13 +111,25 @@ export class Pointing {
   };
 
   private lastIndex(kind: Pick['kind']): number {
-    return Math.max(0, ...this.ui.everyServer.filter(({ id }) => kind === 'index' || id === this.listed).map(({ lastIndex }) => lastIndex));
+    return Math.max(
+      0,
+      ...this.ui.everyServer
+        .filter(({ id }) => kind === 'index' || id === this.listed)
+        .map(({ lastIndex }) => lastIndex),
+    );
   }
 
   /** Handles the targets that cannot be selected otherwise: entries on the stage, and the grid's index numbers. */
   private released({ clientX, clientY, button }: PointerEvent): void {
     const { pressed, picking, ui } = this;
-    if (!picking || !pressed || !ui.stage || button !== 0 || Math.hypot(clientX - pressed.clientX, clientY - pressed.clientY) > REACH_PX) return;
+    if (
+      !picking ||
+      !pressed ||
+      !ui.stage ||
+      button !== 0 ||
+      Math.hypot(clientX - pressed.clientX, clientY - pressed.clientY) > REACH_PX
+    )
+      return;
     const target = (ui.renderRoot as ShadowRoot).elementFromPoint(clientX, clientY);
     const header = target?.closest<HTMLElement>('.logs-index');
     if (header && picking.kind === 'index') this.take(0, Number(header.dataset['index']));
@@ -136,6 +151,12 @@ export class Pointing {
   }
 }
 
-const nameOf = (pick: Pick): string => (pick.kind === 'server' ? `S${pick.server}` : pick.kind === 'index' ? POINTING.index(String(pick.index)) : POINTING.entry(pick.server, pick.index));
+const nameOf = (pick: Pick): string =>
+  pick.kind === 'server'
+    ? `S${pick.server}`
+    : pick.kind === 'index'
+      ? POINTING.index(String(pick.index))
+      : POINTING.entry(pick.server, pick.index);
 
-export const pointingOf = (ui: UiController): Pointing => (ui.pointing instanceof Pointing ? ui.pointing : new Pointing(ui));
+export const pointingOf = (ui: UiController): Pointing =>
+  ui.pointing instanceof Pointing ? ui.pointing : new Pointing(ui);

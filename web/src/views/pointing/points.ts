@@ -6,9 +6,11 @@ export type Pick = Extract<Point, { kind: 'server' | 'entry' | 'index' }>;
 
 export const serverOf = (point: Point): number => ('server' in point ? (point.server ?? 0) : 0);
 export const indexOf = (point: Point): number => ('index' in point ? point.index : 0);
-export const isSamePick = (a: Point, b: Point): boolean => a.kind === b.kind && serverOf(a) === serverOf(b) && indexOf(a) === indexOf(b);
+export const isSamePick = (a: Point, b: Point): boolean =>
+  a.kind === b.kind && serverOf(a) === serverOf(b) && indexOf(a) === indexOf(b);
 
-export const pickOf = (kind: Pick['kind'], server: number, index: number): Pick => (kind === 'server' ? { kind, server } : kind === 'index' ? { kind, index } : { kind, server, index });
+export const pickOf = (kind: Pick['kind'], server: number, index: number): Pick =>
+  kind === 'server' ? { kind, server } : kind === 'index' ? { kind, index } : { kind, server, index };
 
 /** Adds a pick, or removes it if it is there. With `single`, it replaces the others. */
 export function toggled(picked: readonly Point[], pick: Pick, single: boolean): Point[] {
@@ -17,4 +19,5 @@ export function toggled(picked: readonly Point[], pick: Pick, single: boolean): 
 }
 
 /** The points that concern a server: those that name it, and those for all servers. */
-export const pointsAt = (points: readonly Point[], server: number): Point[] => points.filter((point) => point.kind !== 'link' && [0, server].includes(serverOf(point)));
+export const pointsAt = (points: readonly Point[], server: number): Point[] =>
+  points.filter((point) => point.kind !== 'link' && [0, server].includes(serverOf(point)));

@@ -47,7 +47,11 @@ export class FileView {
       ${this.summary()}
       <input type="text" role="searchbox" spellcheck="false" aria-label=${words.search} placeholder=${words.search} .value=${this.query} @input=${(event: Event) => this.search((event.target as HTMLInputElement).value)} />
       <p class="quiet" role="status">${!this.query ? nothing : this.matchCount === undefined ? words.searching : words.found(this.matchCount)}</p>
-      <ol>${repeat(lines.slice(0, this.shown), ({ file, line }) => `${file}:${line}`, (source, at) => this.row(source, here, at === 0))}</ol>
+      <ol>${repeat(
+        lines.slice(0, this.shown),
+        ({ file, line }) => `${file}:${line}`,
+        (source, at) => this.row(source, here, at === 0),
+      )}</ol>
       ${lines.length > this.shown ? html`<button type="button" class="quiet-button" @click=${more}>${words.more}</button>` : nothing}
     </div>`;
   }
@@ -67,14 +71,18 @@ export class FileView {
         ${notes.map((note) => html`<p class="quiet">${note}</p>`)}
         ${this.chooseFormat ? html`<button type="button" @click=${this.chooseFormat}>${words.otherFormat}</button>` : nothing}
       </details>
-      ${info.skipped_count > 0
-        ? html`<details><summary>${words.skipped(info.skipped_count)}</summary>${info.skipped.map((line) => html`<p class="quiet">${this.run.sourceLabel(line)}${WORDS.sign.colon}${line.why}</p>`)}</details>`
-        : nothing}`;
+      ${
+        info.skipped_count > 0
+          ? html`<details><summary>${words.skipped(info.skipped_count)}</summary>${info.skipped.map((line) => html`<p class="quiet">${this.run.sourceLabel(line)}${WORDS.sign.colon}${line.why}</p>`)}</details>`
+          : nothing
+      }`;
   }
 
   private around({ file, line }: Source): Source[] {
     const first = Math.max(1, line - LINES_BEFORE);
-    return Array.from({ length: this.shown + 1 }, (_, at) => ({ file, line: first + at })).filter((source) => this.text.line(source) !== undefined);
+    return Array.from({ length: this.shown + 1 }, (_, at) => ({ file, line: first + at })).filter(
+      (source) => this.text.line(source) !== undefined,
+    );
   }
 
   private row(source: Source, here: Source | null, first: boolean): TemplateResult {

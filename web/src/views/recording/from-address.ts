@@ -22,6 +22,9 @@ export function openFromAddress(ui: UiController): void {
 
 function fileOf(trace: unknown): File | undefined {
   const { buffer, title } = (trace ?? {}) as { buffer?: unknown; title?: unknown };
-  const valid = typeof buffer === 'string' || buffer instanceof ArrayBuffer || buffer instanceof Blob || ArrayBuffer.isView(buffer);
-  return valid ? new File([buffer as BlobPart], typeof title === 'string' ? title.slice(0, 200) : RECORDING.label) : undefined;
+  const valid =
+    typeof buffer === 'string' || buffer instanceof ArrayBuffer || buffer instanceof Blob || ArrayBuffer.isView(buffer);
+  return valid
+    ? new File([buffer as BlobPart], typeof title === 'string' ? title.slice(0, 200) : RECORDING.label)
+    : undefined;
 }

@@ -30,7 +30,10 @@ export class Matcher {
     const worker = (this.worker ??= startWorker());
     let timer: ReturnType<typeof setTimeout> | undefined;
     const matches = await new Promise<Match[]>((resolve, reject) => {
-      timer = setTimeout(() => reject(refuse(RangeError, RECORDING.errors.slowPattern(BLOCK_SECONDS_MAX))), BLOCK_SECONDS_MAX * 1_000);
+      timer = setTimeout(
+        () => reject(refuse(RangeError, RECORDING.errors.slowPattern(BLOCK_SECONDS_MAX))),
+        BLOCK_SECONDS_MAX * 1_000,
+      );
       signal.onabort = () => reject(signal.reason);
       worker.onmessage = ({ data }: MessageEvent<Match[]>) => resolve(data);
       worker.onerror = (event) => {

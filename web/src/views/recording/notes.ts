@@ -14,8 +14,11 @@ export function gapText({ kind, event, property, server, source }: Gap): string 
 
 /** Describes clock corrections and a shortened view; empty if there are none. */
 export function adjustments(info: RecordingInfo): string[] {
-  const shifts = info.clock_shifts_us.flatMap((us, at) => (us === 0 ? [] : `S${at + 1} ${us > 0 ? '+' : '−'}${Math.abs(us) / 1_000} ms`.replaceAll(' ', '\u00a0')));
+  const shifts = info.clock_shifts_us.flatMap((us, at) =>
+    us === 0 ? [] : `S${at + 1} ${us > 0 ? '+' : '−'}${Math.abs(us) / 1_000} ms`.replaceAll(' ', '\u00a0'),
+  );
   const notes = shifts.length > 0 ? [RECORDING.file.clocks(shifts.join(WORDS.sign.list))] : [];
-  if (info.first_event > 1 || info.last_event < info.events) notes.push(RECORDING.file.stretch(info.first_event, info.last_event));
+  if (info.first_event > 1 || info.last_event < info.events)
+    notes.push(RECORDING.file.stretch(info.first_event, info.last_event));
   return notes;
 }

@@ -22,7 +22,8 @@ export function openerOf(ui: UiController): Opener {
   return opener;
 }
 
-const titleOf = ([first = '', ...others]: readonly string[]): string => (others.length > 0 ? RECORDING.files(first, others.length) : first);
+const titleOf = ([first = '', ...others]: readonly string[]): string =>
+  others.length > 0 ? RECORDING.files(first, others.length) : first;
 const namesOf = (files: readonly File[]): string[] => files.map(({ name }) => name || RECORDING.pasted);
 
 class Opener {
@@ -48,7 +49,13 @@ class Opener {
       if (this.ui.disposed) return;
       const { around, ...lasting } = options;
       const readAgain = (changes: ReadOptions): void => void this.open(files, { ...lasting, ...changes });
-      showRecording(this.ui, run, { name, sources, startEvent: around, readAgain, chooseFormat: () => void this.form(files, options) });
+      showRecording(this.ui, run, {
+        name,
+        sources,
+        startEvent: around,
+        readAgain,
+        chooseFormat: () => void this.form(files, options),
+      });
     } catch (error) {
       if (!signal.aborted) throw error;
     } finally {
@@ -61,11 +68,16 @@ class Opener {
     try {
       await this.load(files, options);
     } catch (error) {
-      const { kind, source } = (error instanceof Refusal ? error.refusal : {}) as { kind?: string; source?: Source | null };
+      const { kind, source } = (error instanceof Refusal ? error.refusal : {}) as {
+        kind?: string;
+        source?: Source | null;
+      };
       const file = source && files.length > 1 ? `${files[source.file]?.name}${WORDS.sign.colon}` : '';
       if (!isExpected(error)) this.ui.reportBug(error);
-      else if (kind === 'unknown_format') await this.form(files, { pattern: EXAMPLE_PATTERN }, RECORDING.errors.unknownFormat);
-      else if (options.pattern !== undefined || options.format) await this.form(files, options, file + messageOf(error));
+      else if (kind === 'unknown_format')
+        await this.form(files, { pattern: EXAMPLE_PATTERN }, RECORDING.errors.unknownFormat);
+      else if (options.pattern !== undefined || options.format)
+        await this.form(files, options, file + messageOf(error));
       else this.fail(titleOf(namesOf(files)), file + messageOf(error));
     }
   }
@@ -103,11 +115,15 @@ class Opener {
 
   fail(name: string, why: string): void {
     this.restart();
-    this.show(html`${failure(name, why)}<div class="recording-row"><span class="quiet grow">${RECORDING.opening.unchanged}</span>${this.cancelButton()}</div>`);
+    this.show(
+      html`${failure(name, why)}<div class="recording-row"><span class="quiet grow">${RECORDING.opening.unchanged}</span>${this.cancelButton()}</div>`,
+    );
   }
 
   progress(text: string, share?: number): void {
-    this.show(html`<div class="recording-row"><span role="status">${text}</span><progress class="grow" aria-label=${text} value=${share ?? nothing}></progress>${this.cancelButton()}</div>`);
+    this.show(
+      html`<div class="recording-row"><span role="status">${text}</span><progress class="grow" aria-label=${text} value=${share ?? nothing}></progress>${this.cancelButton()}</div>`,
+    );
   }
 
   private async form(files: readonly File[], options: ReadOptions, why?: string): Promise<void> {
@@ -116,7 +132,11 @@ class Opener {
     const sample = (files[0] ? await headOf(files[0]) : '').split('\n', 4).map((line) => line.slice(0, 300));
     if (signal.aborted) return;
     const chosen = options.pattern === undefined ? (options.format ?? '') : 'pattern';
-    const choices = [['', words.detect], ...FORMATS.map((format) => [format, RECORDING.formats[format]]), ['pattern', words.pattern]];
+    const choices = [
+      ['', words.detect],
+      ...FORMATS.map((format) => [format, RECORDING.formats[format]]),
+      ['pattern', words.pattern],
+    ];
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
       const data = new FormData(event.target as HTMLFormElement);
@@ -145,4 +165,5 @@ class Opener {
   }
 }
 
-const failure = (name: string, why: string): TemplateResult => html`<div role="alert"><h2>${RECORDING.opening.failed(name)}</h2><p>${why}</p></div>`;
+const failure = (name: string, why: string): TemplateResult =>
+  html`<div role="alert"><h2>${RECORDING.opening.failed(name)}</h2><p>${why}</p></div>`;

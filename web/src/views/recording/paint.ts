@@ -17,7 +17,9 @@ const NAME_CHARACTERS_MAX = 20;
 const FATE_LABELS_MAX = 3;
 
 export function recordingPainter(run: RecordedRun): typeof paint {
-  const names = run.info().names.map((name) => (name.length > NAME_CHARACTERS_MAX ? `…${name.slice(1 - NAME_CHARACTERS_MAX)}` : name));
+  const names = run
+    .info()
+    .names.map((name) => (name.length > NAME_CHARACTERS_MAX ? `…${name.slice(1 - NAME_CHARACTERS_MAX)}` : name));
   return (ctx, scene, layout, colours, marks) => {
     const frame = run.look();
     const [known, inferred, unknown]: [MessageItem[], MessageItem[], MessageItem[]] = [[], [], []];
@@ -31,16 +33,30 @@ export function recordingPainter(run: RecordedRun): typeof paint {
     const messages = { items: known, count: known.length, at: (at: number) => known[at] };
     paint(ctx, Object.create(scene, { messages: { value: messages } }) as Scene, layout, colours, marks);
     for (const message of inferred) paintInferred(ctx, scene, message, layout, colours);
-    for (const message of unknown) paintUnknownMessage(ctx, message, unknown.length <= FATE_LABELS_MAX, layout, colours);
+    for (const message of unknown)
+      paintUnknownMessage(ctx, message, unknown.length <= FATE_LABELS_MAX, layout, colours);
     for (let at = 0; at < scene.servers.count; at += 1) {
       const bits = run.look().unknown(at);
-      paintServerNotes(ctx, scene.servers.at(at), bits & UNKNOWN.silent ? run.recordedServer(at + 1) : { unknown: bits, silent_since_ms: null }, names[at], layout, colours);
+      paintServerNotes(
+        ctx,
+        scene.servers.at(at),
+        bits & UNKNOWN.silent ? run.recordedServer(at + 1) : { unknown: bits, silent_since_ms: null },
+        names[at],
+        layout,
+        colours,
+      );
     }
   };
 }
 
 /** A dashed arrow from rim to rim. */
-function paintInferred(ctx: CanvasRenderingContext2D, scene: Scene, message: MessageItem, { radius, unit }: Layout, colours: Colours): void {
+function paintInferred(
+  ctx: CanvasRenderingContext2D,
+  scene: Scene,
+  message: MessageItem,
+  { radius, unit }: Layout,
+  colours: Colours,
+): void {
   const [from, to] = [scene.server(message.from), scene.server(message.to)];
   if (!from || !to) return;
   const { dx, dy } = message;
@@ -61,13 +77,20 @@ function paintInferred(ctx: CanvasRenderingContext2D, scene: Scene, message: Mes
   ctx.stroke();
 }
 
-function paintUnknownMessage(ctx: CanvasRenderingContext2D, { x, y, gone, state }: MessageItem, labelled: boolean, layout: Layout, colours: Colours): void {
+function paintUnknownMessage(
+  ctx: CanvasRenderingContext2D,
+  { x, y, gone, state }: MessageItem,
+  labelled: boolean,
+  layout: Layout,
+  colours: Colours,
+): void {
   ctx.globalAlpha = 1 - gone;
   paintDisc(ctx, x, y, 9, colours);
   ctx.font = `700 ${TEXT_PX_MIN}px ${FONT}`;
   ctx.fillStyle = colours.soft;
   ctx.fillText('?', x, y + 0.5);
-  if (state === FATE_UNKNOWN && labelled && layout.roomy) paintPlate(ctx, RECORDING.stage.fateUnknown, x, y + 22, layout, colours);
+  if (state === FATE_UNKNOWN && labelled && layout.roomy)
+    paintPlate(ctx, RECORDING.stage.fateUnknown, x, y + 22, layout, colours);
   ctx.globalAlpha = 1;
 }
 
@@ -81,7 +104,14 @@ function paintDisc(ctx: CanvasRenderingContext2D, x: number, y: number, radius: 
   ctx.stroke();
 }
 
-function paintServerNotes(ctx: CanvasRenderingContext2D, server: ServerItem, { unknown, silent_since_ms }: RecordedServer, name: string | undefined, layout: Layout, colours: Colours): void {
+function paintServerNotes(
+  ctx: CanvasRenderingContext2D,
+  server: ServerItem,
+  { unknown, silent_since_ms }: RecordedServer,
+  name: string | undefined,
+  layout: Layout,
+  colours: Colours,
+): void {
   const { x, y, id } = server;
   const { radius, termSize } = layout;
   const words = RECORDING.stage;
@@ -103,12 +133,19 @@ function paintServerNotes(ctx: CanvasRenderingContext2D, server: ServerItem, { u
     paintPlate(ctx, text, Math.max(half, Math.min(layout.width - half, left)), middle, layout, colours);
   };
   const since = silent_since_ms === null ? words.silent : words.silentSince(timeText(silent_since_ms * 1_000));
-  const note = [name && name !== `S${id}` && name !== String(id) ? `“${name}”` : '', silent ? since : ''].filter(Boolean).join(' · ');
+  const note = [name && name !== `S${id}` && name !== String(id) ? `“${name}”` : '', silent ? since : '']
+    .filter(Boolean)
+    .join(' · ');
   if (note) plate(note, y - radius * 1.55 - termSize * (server.membership === 'voter' ? 0.85 : 2.3));
   if (unknown & UNKNOWN.log && server.lastIndex === 0) plate(words.logUnknown, y + radius * 1.55 + termSize);
 }
 
-function paintUnknownServer(ctx: CanvasRenderingContext2D, { x, y, id }: ServerItem, layout: Layout, colours: Colours): void {
+function paintUnknownServer(
+  ctx: CanvasRenderingContext2D,
+  { x, y, id }: ServerItem,
+  layout: Layout,
+  colours: Colours,
+): void {
   const r = layout.radius + 1;
   paintDisc(ctx, x, y, r, colours);
   ctx.save();

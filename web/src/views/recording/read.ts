@@ -23,19 +23,29 @@ export interface ReadOptions extends RecordingOptions {
 }
 
 export function checkSize(bytes: number): void {
-  if (bytes > MEGABYTES_MAX * 1e6) throw refuse(RangeError, RECORDING.errors.tooLarge(Math.ceil(bytes / 1e6), MEGABYTES_MAX));
+  if (bytes > MEGABYTES_MAX * 1e6)
+    throw refuse(RangeError, RECORDING.errors.tooLarge(Math.ceil(bytes / 1e6), MEGABYTES_MAX));
 }
 
 async function* slicesOf(file: File): AsyncGenerator<readonly [bytes: Uint8Array, last: boolean]> {
   for (let start = 0; start < file.size; start += READ_BYTES) {
-    const buffer = await file.slice(start, start + READ_BYTES).arrayBuffer().catch(() => Promise.reject(refuse(Error, RECORDING.errors.unreadable)));
+    const buffer = await file
+      .slice(start, start + READ_BYTES)
+      .arrayBuffer()
+      .catch(() => Promise.reject(refuse(Error, RECORDING.errors.unreadable)));
     const bytes = new Uint8Array(buffer);
-    for (let at = 0; at < bytes.length; at += SLICE_BYTES) yield [bytes.subarray(at, at + SLICE_BYTES), start + at + SLICE_BYTES >= file.size];
+    for (let at = 0; at < bytes.length; at += SLICE_BYTES)
+      yield [bytes.subarray(at, at + SLICE_BYTES), start + at + SLICE_BYTES >= file.size];
   }
 }
 
 /** `progress` gets the share of the bytes that has been read. Ordering and checking follow at 1. */
-export async function readRecording(files: readonly File[], { pattern, ...options }: ReadOptions, signal: AbortSignal, progress: (share: number) => void): Promise<{ run: RecordedRun; sources: SourceText }> {
+export async function readRecording(
+  files: readonly File[],
+  { pattern, ...options }: ReadOptions,
+  signal: AbortSignal,
+  progress: (share: number) => void,
+): Promise<{ run: RecordedRun; sources: SourceText }> {
   if (files.length > FILES_MAX) throw refuse(RangeError, RECORDING.errors.tooMany(FILES_MAX));
   const total = files.reduce((sum, { size }) => sum + size, 0);
   checkSize(total);

@@ -79,12 +79,15 @@ class RecordingView implements ShownRecording {
   ) {
     this.title = shown.name;
     this.verdicts = new Verdicts(ui, run, shown.readAgain);
-    this.file = shown.sources instanceof SourceText ? new FileView(ui, run, shown.sources, shown.chooseFormat) : undefined;
+    this.file =
+      shown.sources instanceof SourceText ? new FileView(ui, run, shown.sources, shown.chooseFormat) : undefined;
     const { player } = ui.running();
     const { stage, speed, bookmarked } = ui;
     const { message_us } = run.info();
     player.minSpeed = SPEED_MIN;
-    if (!ui.element.hasAttribute('speed')) player.speed = message_us === null ? SPEED.opening : Math.min(1, Math.max(SPEED_MIN, message_us / MESSAGE_SHOWN_US));
+    if (!ui.element.hasAttribute('speed'))
+      player.speed =
+        message_us === null ? SPEED.opening : Math.min(1, Math.max(SPEED_MIN, message_us / MESSAGE_SHOWN_US));
     ui.bookmarks.all = [];
     if (stage) stage.painter = recordingPainter(run);
     const timer = setInterval(() => this.skipSilence(), SILENCE.checkMs);
@@ -115,14 +118,22 @@ class RecordingView implements ShownRecording {
       if (what === 'step' && run.nextEventUs === undefined) return RECORDING.refusals.end;
       const kind = what === 'next-election' ? 'leader' : what === 'next-commit' ? 'commit' : undefined;
       const { timeUs, eventsOfNow } = run;
-      if (kind && !this.ui.running().marks.all.some((mark) => mark.kind === kind && (mark.us - timeUs || mark.events - eventsOfNow) > 0)) return RECORDING.refusals[kind];
+      if (
+        kind &&
+        !this.ui
+          .running()
+          .marks.all.some((mark) => mark.kind === kind && (mark.us - timeUs || mark.events - eventsOfNow) > 0)
+      )
+        return RECORDING.refusals[kind];
     }
     return run.refusal(what);
   }
 
   bar(): TemplateResult {
     const label = this.shown.label?.() ?? RECORDING.label;
-    const back = this.ui.running().bounds.readonly ? undefined : html`<button type="button" class="plain" data-part="close-recording" @click=${() => this.close()}>${RECORDING.close}</button>`;
+    const back = this.ui.running().bounds.readonly
+      ? undefined
+      : html`<button type="button" class="plain" data-part="close-recording" @click=${() => this.close()}>${RECORDING.close}</button>`;
     return html`<section class="recording-bar" aria-label=${label}>
       <div class="recording-row"><p class="recording-name" title=${this.title}><span class="quiet">${label}</span> <b>${this.title}</b></p>${this.runChoice()}${this.shown.extra?.()}${back}</div>
       ${this.shown.summary?.(() => this.verdicts.summary()) ?? this.verdicts.summary()}
@@ -137,7 +148,9 @@ class RecordingView implements ShownRecording {
     if (name === 'checks') return this.verdicts.list();
     if (name === 'file') return (this.shown.tab ?? this.file)?.render();
     const refusal = this.refusal(name);
-    return refusal === null ? undefined : html`<p class="recording-absent" data-view=${name}><span>${refusal}</span></p>`;
+    return refusal === null
+      ? undefined
+      : html`<p class="recording-absent" data-view=${name}><span>${refusal}</span></p>`;
   }
 
   dispose(): void {
@@ -150,8 +163,10 @@ class RecordingView implements ShownRecording {
   private runChoice(): TemplateResult | undefined {
     const { run, runs, about } = this.verdicts.info;
     if (!(runs > 1)) return undefined;
-    const option = (one: number): TemplateResult => html`<option .selected=${one === run}>${RECORDING.run(one, runs)}${one === run && about ? ` · ${about}` : ''}</option>`;
-    const choose = (event: Event): void => this.shown.readAgain?.({ run: (event.target as HTMLSelectElement).selectedIndex + 1 });
+    const option = (one: number): TemplateResult =>
+      html`<option .selected=${one === run}>${RECORDING.run(one, runs)}${one === run && about ? ` · ${about}` : ''}</option>`;
+    const choose = (event: Event): void =>
+      this.shown.readAgain?.({ run: (event.target as HTMLSelectElement).selectedIndex + 1 });
     return html`<select aria-label=${RECORDING.runs} @change=${choose}>${Array.from({ length: runs }, (_, at) => option(at + 1))}</select>`;
   }
 

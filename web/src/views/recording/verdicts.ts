@@ -50,11 +50,17 @@ export class Verdicts {
     const { ui } = this;
     const words = RECORDING.verdict;
     const { violations, verdicts, info } = this.results;
-    const all = ui.layoutMode === 'full' && !ui.presenting ? html`<button type="button" data-part="evidence" @click=${() => ui.emit('focusTab', 'checks')}>${words.all}</button>` : nothing;
+    const all =
+      ui.layoutMode === 'full' && !ui.presenting
+        ? html`<button type="button" data-part="evidence" @click=${() => ui.emit('focusTab', 'checks')}>${words.all}</button>`
+        : nothing;
     const current = this.current();
     if (!current) {
       const held = verdicts.filter(({ verdict }) => verdict === 'holds').length;
-      const notes = [held > 0 ? words.counts(held, verdicts.length - held) : gapText(verdicts[0]?.gaps[0] ?? { kind: 'text_only' }), ...adjustments(info)];
+      const notes = [
+        held > 0 ? words.counts(held, verdicts.length - held) : gapText(verdicts[0]?.gaps[0] ?? { kind: 'text_only' }),
+        ...adjustments(info),
+      ];
       if (info.skipped_count > 0) notes.push(RECORDING.file.skipped(info.skipped_count));
       return html`<div class="recording-row">
         <div class="recording-verdict" role="status"><h2 class=${held > 0 ? 'good' : ''}>${held > 0 ? words.holds : words.unchecked}</h2><p class="quiet">${notes.join(WORDS.sign.gap)}</p></div>${all}
@@ -78,7 +84,8 @@ export class Verdicts {
   list(): TemplateResult {
     const { ui, results } = this;
     const evidence = this.current() && this.evidence;
-    const content = (): TemplateResult => html`<p class="quiet">${[RECORDING.verdict.about, ...adjustments(results.info)].join(WORDS.sign.gap)}</p>
+    const content =
+      (): TemplateResult => html`<p class="quiet">${[RECORDING.verdict.about, ...adjustments(results.info)].join(WORDS.sign.gap)}</p>
       ${evidence ? evidenceCard(Math.round(evidence.violation.time_ms * 1_000), true, evidence, ui.chosen, ui) : nothing}
       <ul class="properties" aria-label=${CHECKS.properties}>${results.verdicts.map((verdict) => this.row(verdict))}</ul>`;
     return html`<div class="checks recorded">${guard([results, evidence, ui.choice, spokenVersion()], content)}</div>`;

@@ -8,7 +8,10 @@ import { timeText } from '../../../i18n/format';
 import { Laboratory } from './laboratory';
 import type { Replay } from './replay';
 
-const FIRST_RANGES = [{ min_ms: 150, max_ms: 155 }, { min_ms: 150, max_ms: 300 }];
+const FIRST_RANGES = [
+  { min_ms: 150, max_ms: 155 },
+  { min_ms: 150, max_ms: 300 },
+];
 
 const laboratories = new WeakMap<UiController, Laboratory>();
 const dialogOf = (ui: UiController): HTMLDialogElement | null => ui.renderRoot.querySelector('.laboratory-dialog');
@@ -18,7 +21,10 @@ export async function openLaboratory(ui: UiController): Promise<void> {
   if (dialogOf(ui) || !ui.element.isConnected) return;
   if (!laboratories.has(ui)) laboratory.show(FIRST_RANGES);
   laboratories.set(ui, laboratory);
-  const dialog = Object.assign(document.createElement('dialog'), { className: 'laboratory-dialog', ariaLabel: SCENE_CONTROLS.laboratory });
+  const dialog = Object.assign(document.createElement('dialog'), {
+    className: 'laboratory-dialog',
+    ariaLabel: SCENE_CONTROLS.laboratory,
+  });
   dialog.addEventListener('close', () => {
     laboratory.stop();
     dialog.remove();
@@ -42,7 +48,15 @@ function openRun(ui: UiController, { scenario, crashUs, endUs }: Replay): void {
   dialogOf(ui)?.remove();
   const name = LABORATORY.replay.end(timeText(endUs - crashUs));
   ui.attempt(() => {
-    ui.open({ ...scenario, page: { bookmarks: [{ at_us: crashUs, name: LABORATORY.replay.crash }, { at_us: endUs, after_events: 1, name }] } });
+    ui.open({
+      ...scenario,
+      page: {
+        bookmarks: [
+          { at_us: crashUs, name: LABORATORY.replay.crash },
+          { at_us: endUs, after_events: 1, name },
+        ],
+      },
+    });
     ui.emit('closeFirstScreen');
     ui.emit('runTo', { time_us: endUs });
   });

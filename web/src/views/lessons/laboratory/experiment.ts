@@ -40,4 +40,6 @@ export function withExperiment<T>(glue: LaboratoryGlue, range: Range, use: (expe
 }
 
 export const runBatch = (glue: LaboratoryGlue, { range, firstSeed, count }: Batch): number[] =>
-  withExperiment(glue, range, (experiment) => Array.from({ length: count }, (_, at) => experiment.downtime_us(firstSeed + at)));
+  withExperiment(glue, range, (experiment) =>
+    Array.from({ length: count }, (_, at) => experiment.downtime_us(firstSeed + at)),
+  );

@@ -20,7 +20,11 @@ export interface HistogramContext {
 
 /** Sets custom properties. The page's security policy forbids style attributes. */
 const properties = (values: Readonly<Record<string, number>>): unknown =>
-  ref((element) => Object.entries(values).forEach(([name, value]) => (element as HTMLElement | undefined)?.style.setProperty(`--${name}`, String(value))));
+  ref((element) =>
+    Object.entries(values).forEach(([name, value]) =>
+      (element as HTMLElement | undefined)?.style.setProperty(`--${name}`, String(value)),
+    ),
+  );
 
 export function histogram(series: Series, context: HistogramContext): TemplateResult {
   const { summary, state, runs, bins, filledBins, cursor } = series;
@@ -71,7 +75,9 @@ function nearestBin({ target, currentTarget, clientX }: MouseEvent): number {
     const { left, right } = bar.getBoundingClientRect();
     return bar.contains(target as Node) ? -Infinity : Math.max(left - clientX, clientX - right);
   };
-  const [nearest] = [...(currentTarget as Element).querySelectorAll<HTMLElement>('[data-bin]')].sort((a, b) => distance(a) - distance(b));
+  const [nearest] = [...(currentTarget as Element).querySelectorAll<HTMLElement>('[data-bin]')].sort(
+    (a, b) => distance(a) - distance(b),
+  );
   return Number(nearest?.dataset['bin']);
 }
 

@@ -68,14 +68,23 @@ export class Laboratory {
   }
 
   static async load(ui: UiController, options: LaboratoryOptions): Promise<Laboratory> {
-    return new Laboratory(ui, options, await lessonModule(), (await lessonInstance<LaboratoryGlue>()).glue, await loadEngine());
+    return new Laboratory(
+      ui,
+      options,
+      await lessonModule(),
+      (await lessonInstance<LaboratoryGlue>()).glue,
+      await loadEngine(),
+    );
   }
 
   /** Shows exactly these ranges, from the top down, and measures those that are missing. */
   show(ranges: readonly Range[]): void {
     this.stop();
     this.problem = undefined;
-    this.all = ranges.map((range) => this.all.find((series) => series.state === 'done' && sameRange(series.range, range)) ?? this.newSeries(range));
+    this.all = ranges.map(
+      (range) =>
+        this.all.find((series) => series.state === 'done' && sameRange(series.range, range)) ?? this.newSeries(range),
+    );
     void this.work();
   }
 
@@ -115,7 +124,11 @@ export class Laboratory {
   };
 
   private newSeries(range: Range): Series {
-    return new Series(range, this.options.runs ?? Number(this.fields.runs), withExperiment(this.glue, range, (experiment) => experiment.limit_us()));
+    return new Series(
+      range,
+      this.options.runs ?? Number(this.fields.runs),
+      withExperiment(this.glue, range, (experiment) => experiment.limit_us()),
+    );
   }
 
   private cancel(): void {
@@ -154,11 +167,13 @@ export class Laboratory {
     series.state = 'done';
     this.summarise(series);
     this.announcement = `${rangeText(series.range)} · ${LABORATORY.figures.median_us} ${series.figureText('median_us')}`;
-    if (this.requested.has(series) && this.options.accepts?.(series.range) === false) this.problem = { kind: 'notAccepted', range: series.range };
+    if (this.requested.has(series) && this.options.accepts?.(series.range) === false)
+      this.problem = { kind: 'notAccepted', range: series.range };
   }
 
   private summarise(series: Series): void {
-    if (series.downtimesUs.length > (series.summary?.runs ?? 0)) series.summary = this.glue.TimeoutExperiment.summary(Uint32Array.from(series.downtimesUs));
+    if (series.downtimesUs.length > (series.summary?.runs ?? 0))
+      series.summary = this.glue.TimeoutExperiment.summary(Uint32Array.from(series.downtimesUs));
   }
 
   /** Plays the first run of a bin, or its next one if one of them is shown. */
@@ -184,7 +199,12 @@ export class Laboratory {
     const { ui, replay, all, resultsOnly } = this;
     const { open } = this.options;
     for (const series of all) this.summarise(series);
-    replay?.draw(worn(coloursFor(ui.themeName, (query) => matchMedia(query).matches), getComputedStyle(ui.element)));
+    replay?.draw(
+      worn(
+        coloursFor(ui.themeName, (query) => matchMedia(query).matches),
+        getComputedStyle(ui.element),
+      ),
+    );
     const row = (series: Series, at: number): TemplateResult =>
       histogram(series, {
         id: `${this.id}-${at}`,
@@ -217,7 +237,8 @@ export class Laboratory {
       event.preventDefault();
       this.request({ min_ms: Number(fields.min), max_ms: Number(fields.max) });
     };
-    const field = (name: 'min' | 'max'): TemplateResult => html`<label>${LABORATORY[name]}<input type="number" name=${name} min="5" max="2000" .value=${live(fields[name])} @input=${edit(name)} /></label>`;
+    const field = (name: 'min' | 'max'): TemplateResult =>
+      html`<label>${LABORATORY[name]}<input type="number" name=${name} min="5" max="2000" .value=${live(fields[name])} @input=${edit(name)} /></label>`;
     return html`<form novalidate @submit=${submit}>
       ${field('min')} ${field('max')}
       ${this.options.runs ? nothing : html`<label>${LABORATORY.runs}<select @change=${edit('runs')}>${RUN_COUNTS.map((runs) => html`<option ?selected=${runs === DEFAULT_RUNS}>${runs}</option>`)}</select></label>`}

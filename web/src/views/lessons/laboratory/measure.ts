@@ -12,7 +12,13 @@ const BATCH_RUNS = 10;
  * Runs the seeds 1 to `runs` while `wanted` is true, and passes their downtimes to `append` in order. Short runs finish first, so
  * any other order would make a cancelled measurement look too fast.
  */
-export async function measure(runners: readonly Runner[], range: Range, runs: number, wanted: () => boolean, append: (downtimesUs: number[]) => void): Promise<void> {
+export async function measure(
+  runners: readonly Runner[],
+  range: Range,
+  runs: number,
+  wanted: () => boolean,
+  append: (downtimesUs: number[]) => void,
+): Promise<void> {
   const finished = new Map<number, number[]>();
   let [started, appended] = [0, 0];
   const work = async (run: Runner): Promise<void> => {

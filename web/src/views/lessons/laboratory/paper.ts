@@ -19,7 +19,9 @@ export function paperTable(all: readonly Series[], measure: (range: Range) => vo
   const rows = STATED.map(([range, ...figures]) => {
     const series = all.find((one) => one.state === 'done' && sameRange(one.range, range));
     const lines = (text: (figure: Figure, us: number) => string, otherwise: string): unknown =>
-      figures.length > 0 ? figures.map(([figure, us]) => html`<div>${LABORATORY.figures[figure]} ${text(figure, us)}</div>`) : otherwise;
+      figures.length > 0
+        ? figures.map(([figure, us]) => html`<div>${LABORATORY.figures[figure]} ${text(figure, us)}</div>`)
+        : otherwise;
     return html`<tr>
       <th scope="row"><button type="button" aria-label=${words.measure(rangeText(range))} title=${words.measure(rangeText(range))} @click=${() => measure(range)}>${rangeText(range)}</button></th>
       <td>${lines((_, us) => durationText(us), words.always)}</td>

@@ -47,7 +47,11 @@ export class Replay {
   draw(colours: Colours): void {
     const { canvas, simulation, scene, endUs } = this;
     const now = performance.now();
-    if (this.playing) this.share = Math.min(1, this.share + (now - this.drawnAt) / clamp((endUs / 1e3) * PLAYBACK.slowdown, PLAYBACK.msMin, PLAYBACK.msMax));
+    if (this.playing)
+      this.share = Math.min(
+        1,
+        this.share + (now - this.drawnAt) / clamp((endUs / 1e3) * PLAYBACK.slowdown, PLAYBACK.msMin, PLAYBACK.msMax),
+      );
     this.drawnAt = now;
     this.playing &&= this.share < 1;
     const timeUs = Math.round(this.share * endUs);
@@ -87,10 +91,13 @@ export class Replay {
     const words = LABORATORY.replay;
     if (scene.timeUs < crashUs) return words.before;
     const [leader, waited] = [scene.leader(), timeText(scene.timeUs - crashUs)];
-    return leader ? words.elected(leader.id, leader.term, waited) : words.waiting(waited, Math.max(...scene.servers.items.map(({ term }) => term)));
+    return leader
+      ? words.elected(leader.id, leader.term, waited)
+      : words.waiting(waited, Math.max(...scene.servers.items.map(({ term }) => term)));
   }
 
-  private readonly slide = (event: Event): void => this.goTo((event.target as HTMLInputElement).valueAsNumber / SLIDER_STEPS, false);
+  private readonly slide = (event: Event): void =>
+    this.goTo((event.target as HTMLInputElement).valueAsNumber / SLIDER_STEPS, false);
 
   private goTo(share: number, playing: boolean): void {
     this.share = share;

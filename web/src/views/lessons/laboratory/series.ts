@@ -5,13 +5,19 @@ import { LABORATORY } from '../../../i18n/en/laboratory';
 import { type Figure, NO_LEADER, type Summary } from './experiment';
 
 /** Ten bins per decade, from 1 ms to 10 s. A bin includes its upper edge. */
-export const EDGES_US = [...[10, 100, 1_000, 10_000].flatMap((decade) => [100, 125, 160, 200, 250, 320, 400, 500, 630, 800].map((step) => step * decade)), 10e6];
+export const EDGES_US = [
+  ...[10, 100, 1_000, 10_000].flatMap((decade) =>
+    [100, 125, 160, 200, 250, 320, 400, 500, 630, 800].map((step) => step * decade),
+  ),
+  10e6,
+];
 /** The bin after the last edge holds the runs without a leader. */
 export const STOPPED_BIN = EDGES_US.length - 1;
 /** The axis starts here unless a run was faster. */
 const AXIS_START_US = 80_000;
 
-export const binOf = (us: number): number => (us === NO_LEADER ? STOPPED_BIN : Math.max(0, EDGES_US.findIndex((edge) => us <= edge) - 1));
+export const binOf = (us: number): number =>
+  us === NO_LEADER ? STOPPED_BIN : Math.max(0, EDGES_US.findIndex((edge) => us <= edge) - 1);
 
 export class Series {
   state: 'measuring' | 'done' | 'cancelled' = 'measuring';
@@ -39,11 +45,16 @@ export class Series {
 
   figureText(figure: Figure): string {
     const us = this.summary?.[figure];
-    return us ? durationText(us) : figure === 'mean_us' ? LABORATORY.unknown : LABORATORY.over(durationText(this.limitUs));
+    return us
+      ? durationText(us)
+      : figure === 'mean_us'
+        ? LABORATORY.unknown
+        : LABORATORY.over(durationText(this.limitUs));
   }
 }
 
-export const firstBin = (all: readonly Series[]): number => Math.min(binOf(AXIS_START_US), ...all.flatMap(({ filledBins }) => filledBins));
+export const firstBin = (all: readonly Series[]): number =>
+  Math.min(binOf(AXIS_START_US), ...all.flatMap(({ filledBins }) => filledBins));
 
 /** The position of a time, in bins from the start of bin 0. */
 export function positionOf(us: number): number {
@@ -55,4 +66,5 @@ export function positionOf(us: number): number {
 export const sameRange = (a: Range, b: Range): boolean => a.min_ms === b.min_ms && a.max_ms === b.max_ms;
 export const rangeText = ({ min_ms, max_ms }: Range): string => `${min_ms}–${max_ms}\u00a0ms`;
 /** Three significant digits. */
-export const durationText = (us: number): string => (us < 999_500 ? `${Number((us / 1e3).toPrecision(3))}\u00a0ms` : `${Number((us / 1e6).toPrecision(3))}\u00a0s`);
+export const durationText = (us: number): string =>
+  us < 999_500 ? `${Number((us / 1e3).toPrecision(3))}\u00a0ms` : `${Number((us / 1e6).toPrecision(3))}\u00a0s`;

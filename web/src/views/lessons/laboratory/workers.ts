@@ -8,7 +8,8 @@ import { type Batch, type LaboratoryGlue, runBatch } from './experiment';
 import type { Runner } from './measure';
 
 /** Creates one runner per worker. Aborting the signal ends the workers, and their open batches return nothing. */
-export const startRunners = (module: WebAssembly.Module, glue: LaboratoryGlue, signal: AbortSignal): Runner[] => Array.from({ length: workerCount() }, () => runner(module, glue, signal));
+export const startRunners = (module: WebAssembly.Module, glue: LaboratoryGlue, signal: AbortSignal): Runner[] =>
+  Array.from({ length: workerCount() }, () => runner(module, glue, signal));
 
 function runner(module: WebAssembly.Module, glue: LaboratoryGlue, signal: AbortSignal): Runner {
   let worker: Worker | undefined;
