@@ -4,20 +4,22 @@ import { CHROMIUM_ARGS, headlessShellPath } from './browser.mjs';
 
 const port = Number(process.env['RAFT_TEST_PORT'] ?? 4199);
 const dist = resolve(import.meta.dirname, process.env['RAFT_TEST_DIST'] ?? '../../dist');
+// An xtask that is already built starts at once, and does not wait for the lock of a running cargo.
+const xtask = process.env['RAFT_XTASK'] ? `"${process.env['RAFT_XTASK']}"` : 'cargo xtask';
 
 export default defineConfig({
   testDir: 'specs',
   fullyParallel: true,
   forbidOnly: true,
-  // Where nobody can try again by hand, once: what passes only then is listed as flaky, by its name.
-  retries: process.env['CI'] ? 1 : 0,
+  // A retry would hide a flaky test.
+  retries: 0,
   workers: 2,
   timeout: 40_000,
   expect: { timeout: 10_000 },
   reporter: 'list',
   // The project's own server, so that the page is tested under the headers that it is served with.
   webServer: {
-    command: `cargo xtask serve --port ${port} --dir "${dist}"`,
+    command: `${xtask} serve --port ${port} --dir "${dist}"`,
     url: `http://127.0.0.1:${port}/`,
     timeout: 240_000,
     reuseExistingServer: false,
