@@ -1,0 +1,156 @@
+# A tag such as v1.2.3 publishes the site to GitHub Pages and creates a release.
+# Started manually on a branch, the workflow publishes only the site, and keeps the release's files as an artifact.
+# CONTRIBUTING.md lists the repository settings that it needs.
+name: Release
+
+on:
+  push:
+    tags: ["v*"]
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+concurrency:
+  group: release
+
+defaults:
+  run:
+    shell: bash
+
+jobs:
+  test:
+    uses: ./.github/workflows/test.yml
+
+  site:
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    # The tests' image, so that the same versions of Rust and Go build the site.
+    container: rust:1.95-bookworm
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/set-up
+      - name: Compare the tag with the version
+        if: github.ref_type == 'tag'
+        run: |
+          expected="v$(node --print 'require("./web/package.json").version')"
+          if [ "$GITHUB_REF_NAME" != "$expected" ]; then
+            echo "::error::The tag is $GITHUB_REF_NAME; expected $expected, the version in web/package.json."
+            exit 1
+          fi
+      - run: cargo xtask build
+      - run: npm run pack
+        working-directory: web
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: built-site
+          path: |
+            dist/
+            release/npm/*.tgz
+          if-no-files-found: error
+
+  command:
+    strategy:
+      matrix:
+        include:
+          # Built on Debian 12, the command also runs where the C library is older than the runner's.
+          - { target: x86_64-unknown-linux-gnu, runner: ubuntu-latest, container: "rust:1.95-bookworm" }
+          - { target: aarch64-unknown-linux-gnu, runner: ubuntu-24.04-arm, container: "rust:1.95-bookworm" }
+          - { target: aarch64-apple-darwin, runner: macos-latest }
+          - { target: x86_64-apple-darwin, runner: macos-15-intel }
+          - { target: x86_64-pc-windows-msvc, runner: windows-latest }
+    runs-on: ${{ matrix.runner }}
+    container: ${{ matrix.container }}
+    timeout-minutes: 60
+    env:
+      TARGET: ${{ matrix.target }}
+      RUSTUP_TOOLCHAIN: 1.95.0
+      # Without this, the command needs Microsoft's Visual C++ runtime to be installed.
+      CARGO_TARGET_X86_64_PC_WINDOWS_MSVC_RUSTFLAGS: -Ctarget-feature=+crt-static
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
+      - run: cargo install --locked --path raft-cli --target "$TARGET" --root "release/commands/$TARGET" --no-track
+      - name: Run a scene
+        run: '"release/commands/$TARGET/bin/raft-sim" run figure-7'
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: command-${{ matrix.target }}
+          path: release/commands/
+          if-no-files-found: error
+
+  pack:
+    needs: [site, command]
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: built-site
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          pattern: command-*
+          merge-multiple: true
+          path: release/commands
+      - run: bash .github/pack-downloads.sh
+      - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: downloads
+          path: release/downloads/
+          if-no-files-found: error
+      # A page that is already open loads its features by their old names: see docs/hosting.md.
+      - name: Add the previous release's files to the site
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          if gh release download --pattern raft-playground-site.zip --dir "$RUNNER_TEMP"; then
+            unzip -q -n "$RUNNER_TEMP/raft-playground-site.zip"
+          else
+            echo "::notice::No previous site was downloaded. Pages that are open may need a reload."
+          fi
+      - uses: actions/upload-pages-artifact@fc324d3547104276b827a68afc52ff2a11cc49c9 # v5.0.0
+        with:
+          path: dist
+
+  pages:
+    needs: [test, pack]
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      pages: write
+      id-token: write # proves to Pages which workflow deploys
+    environment:
+      name: github-pages
+      url: ${{ steps.deploy.outputs.page_url }}
+    steps:
+      - id: deploy
+        uses: actions/deploy-pages@cd2ce8fcbc39b97be8ca5fce6e763baed58fa128 # v5.0.0
+
+  release:
+    if: github.ref_type == 'tag'
+    needs: [test, pack]
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
+        with:
+          name: downloads
+          path: downloads
+      - name: Create the release
+        env:
+          GH_TOKEN: ${{ github.token }}
+          GH_REPO: ${{ github.repository }}
+        run: |
+          files="$GITHUB_SERVER_URL/$GH_REPO/blob/$GITHUB_REF_NAME"
+          gh release create "$GITHUB_REF_NAME" downloads/* --verify-tag --title "$GITHUB_REF_NAME" \
+            --notes "[Which file to download]($files/docs/install.md) and [what has changed]($files/CHANGELOG.md)."
