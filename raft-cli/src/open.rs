@@ -25,7 +25,7 @@ pub(crate) fn open(args: &Open, out: &mut impl Write) -> Result<(), Error> {
         writeln!(out, "Open this address in a browser.")?;
     }
     out.flush()?;
-    site.serve(&listener);
+    serve::serve(&site, &listener);
     Ok(())
 }
 
@@ -53,23 +53,60 @@ fn target(number: usize, path: &Path) -> String {
 /// The directory of the built page.
 fn page(args: &Open) -> Result<PathBuf, Error> {
     let chosen = args.page.clone().or_else(|| std::env::var_os(PAGE_VARIABLE).map(PathBuf::from));
-    let (candidates, searched) = match chosen {
-        Some(directory) => (vec![directory.clone()], directory.display().to_string()),
-        None => {
-            // Beside the program, or in the checkout whose target/<profile>/ holds it.
-            let program = std::env::current_exe().unwrap_or_default();
-            (
-                program.ancestors().skip(1).take(3).map(|parent| parent.join("dist")).collect(),
-                "`dist` near this program".to_owned(),
-            )
-        }
+    let (found, searched) = match chosen {
+        Some(directory) => (page_in(&directory), directory.display().to_string()),
+        None => (page_near(&std::env::current_exe().unwrap_or_default()), "`dist` near this program".to_owned()),
     };
-    let is_page =
-        |directory: &&PathBuf| ["index.html", "raft-playground.js"].iter().all(|name| directory.join(name).is_file());
-    candidates.iter().filter(is_page).find_map(|directory| directory.canonicalize().ok()).ok_or_else(|| {
+    found.ok_or_else(|| {
         Error::Scenario(format!(
-            "no built page in {searched}. Run `cargo xtask build` and pass its `dist` directory with --page or \
-             {PAGE_VARIABLE}, or drop the trace onto any copy of the page"
+            "no built page in {searched}. Unpack raft-playground-site.zip of a release or run `cargo xtask build` in \
+             a clone, then pass its `dist` directory with --page or {PAGE_VARIABLE}. Or drop the trace onto a hosted \
+             copy of the page"
         ))
     })
+}
+
+/// Finds `dist` beside the program, as in a release's archive, or in the checkout whose `target/<profile>/` holds it.
+fn page_near(program: &Path) -> Option<PathBuf> {
+    // On macOS, the path of a program that was started through a symbolic link is that of the link.
+    let target = program.canonicalize().ok();
+    let mut directories =
+        target.as_deref().into_iter().chain([program]).flat_map(|path| path.ancestors().skip(1).take(3));
+    directories.find_map(|directory| page_in(&directory.join("dist")))
+}
+
+fn page_in(directory: &Path) -> Option<PathBuf> {
+    let is_page = ["index.html", "raft-playground.js"].iter().all(|name| directory.join(name).is_file());
+    directory.canonicalize().ok().filter(|_| is_page)
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_page_is_found_in_an_archive_in_a_checkout_and_through_a_link() -> std::io::Result<()> {
+        let root = std::env::temp_dir().canonicalize()?.join(format!("raft-sim-open-{}", std::process::id()));
+        let files = [
+            "with/dist/index.html",
+            "with/dist/raft-playground.js",
+            "with/raft-sim",
+            "with/target/debug/raft-sim",
+            "without/dist/index.html",
+            "without/cargo/bin/raft-sim",
+        ];
+        for file in files.map(|file| root.join(file)) {
+            std::fs::create_dir_all(file.parent().unwrap_or(&root))?;
+            std::fs::write(file, "")?;
+        }
+        std::os::unix::fs::symlink(root.join("with/raft-sim"), root.join("without/cargo/bin/link"))?;
+
+        let find = |program: &str| page_near(&root.join(program));
+        let found = ["with/raft-sim", "with/target/debug/raft-sim", "without/cargo/bin/link"].map(find);
+        let installed = find("without/cargo/bin/raft-sim");
+        std::fs::remove_dir_all(&root)?;
+        assert_eq!(found.to_vec(), vec![Some(root.join("with/dist")); 3]);
+        assert_eq!(installed, None);
+        Ok(())
+    }
 }
