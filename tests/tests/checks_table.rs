@@ -70,18 +70,19 @@ const fn looked_at(property: Property) -> (&'static str, &'static [&'static str]
     }
 }
 
-const HEAD: &str = include_str!("../fixtures/checks-head.md");
+const TEMPLATE: &str = include_str!("../fixtures/checks-template.md");
 
 #[test]
 fn every_property_has_its_row() {
     let says = says();
-    let mut table = HEAD.to_owned();
+    let mut rows = String::new();
     for &property in Property::ALL {
         let said = says.get(&format!("{property:?}")).unwrap_or_else(|| panic!("{property:?} says nothing"));
         let (when, functions) = looked_at(property);
         let functions = functions.iter().map(|name| format!("`{name}`")).collect::<Vec<_>>().join(", ");
-        table += &format!("| {property} | {} | {said} | {when} | {functions} |\n", property.section());
+        rows += &format!("| {property} | {} | {said} | {when} | {functions} |\n", property.section());
     }
+    let table = TEMPLATE.replace("{rows}", &rows);
     let path = root().join("docs/checks.md");
     if std::env::var_os("RAFT_BLESS").is_some() {
         std::fs::write(&path, &table).unwrap();

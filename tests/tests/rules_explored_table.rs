@@ -1,5 +1,5 @@
 //! The table of docs/rules-explored.md: how soon a search step by step finds out that a rule is switched off, natively and in a
-//! browser, how short the story is, and a link to it.
+//! browser, and how short the counterexample is.
 //!
 //! What the searches came to stands in tests/fixtures/rules-explored.jsonl and rules-explored-chromium.jsonl, as the commands
 //! wrote it that the page names. `RAFT_BLESS=1 cargo test -p raft-tests --test main rules_explored_table::` writes the page anew.
@@ -69,14 +69,17 @@ impl Explored {
         all.into_iter().map(|(_, property)| property).collect::<Vec<_>>().join(", ")
     }
 
-    /// Found how often, the median, and the worst, in seconds.
-    fn cells(&self) -> String {
+    /// The median and the worst time in seconds, and how many searches succeeded unless all did.
+    fn times(&self) -> String {
         let all = self.searches.len();
         let [median, worst] = [&self.searches[all / 2], &self.searches[all - 1]].map(|search| match search.found {
             Some(_) => seconds(search.ms),
             None => format!("over {}", seconds(search.ms)),
         });
-        format!("{} of {all} | {median} | {worst}", self.found())
+        match self.found() {
+            found if found == all => format!("{median} / {worst}"),
+            found => format!("{median} / {worst} ({found} of {all} found)"),
+        }
     }
 }
 
@@ -112,52 +115,37 @@ const fn why_not(rule: Rule) -> Option<&'static str> {
     })
 }
 
-const LINK: &str = "http://127.0.0.1:8080/";
-
 fn page(native: &[Explored], chromium: &[Explored]) -> String {
-    let found = native.iter().filter(|explored| explored.found() == explored.searches.len()).count();
-    let mut page = format!(
-        "# Disabled rules detected by the explorer\n\n\
-         Each rule of [rules.md](rules.md) is disabled on all servers, and the explorer searches until a property is violated\n\
-         ([goals.md](goals.md) lists other goals). All findings of that epoch of 64 runs are shrunk, and the shortest is the\n\
-         counterexample.\n\n\
-         There are 20 searches per rule, with seeds 0 to 19, each limited to ten seconds. The {never} rules that no property can\n\
-         detect have 3 searches each. {found} of {rules} rules are found by every native search.\n\n\
-         Native times are CPU seconds of one thread. Chromium times are wall-clock seconds from the start of the worker to the\n\
-         finding, with one worker, as the page uses on two cores. The machine had two cores and was under other load.\n\n\
-         ```\nraft-sim explore-rules --seeds 0..20 --cpu-max 10s\n\
-         cargo xtask build && cd tests/browser && node bench-hunt.mjs --seeds 20 --seconds 10\n```\n\n\
-         The output is in `tests/fixtures/rules-explored.jsonl` and `rules-explored-chromium.jsonl`;\n\
-         `tests/tests/rules_explored_table.rs` generates this page. The links open on the page that `cargo xtask play` serves.\n\n\
-         | rule | violates | native: found | s, median | worst | runs, median | Chromium: found | s, median | worst | steps, shortest | median | counterexample |\n\
-         | --- | --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | ---: | --- |\n",
-        rules = native.len(),
-        never = native.iter().filter(|explored| explored.found() == 0).count(),
-    );
+    let (mut detected, mut undetectable) = (String::new(), String::new());
     for (explored, in_browser) in native.iter().zip(chromium) {
-        let Explored { rule, searches, story } = explored;
+        let rule = explored.rule;
+        if let Some(why) = why_not(rule) {
+            writeln!(undetectable, "| `{rule}` | {why} |").unwrap();
+            continue;
+        }
         let steps = explored.steps();
-        let story = match (story, why_not(*rule)) {
-            (Some(story), _) => format!("[play]({LINK}#r={story}&t=0)"),
-            (None, Some(why)) => why.to_owned(),
-            (None, None) => panic!("{rule} was not found, and nobody says why"),
-        };
-        let dash = |number: Option<&u64>| number.map_or_else(|| "-".to_owned(), u64::to_string);
-        let mut runs: Vec<u64> = searches.iter().map(|search| search.runs).collect();
+        let mut runs: Vec<u64> = explored.searches.iter().map(|search| search.runs).collect();
         runs.sort_unstable();
         writeln!(
-            page,
-            "| `{rule}` | {} | {} | {} | {} | {} | {} | {story} |",
-            if steps.is_empty() { "-".to_owned() } else { explored.properties() },
-            explored.cells(),
+            detected,
+            "| `{rule}` | {} | {} / {} | {} | {} | {} |",
+            explored.properties(),
+            steps[0],
+            steps[steps.len() / 2],
             runs[runs.len() / 2],
-            in_browser.cells(),
-            dash(steps.first()),
-            dash(steps.get(steps.len() / 2)),
+            explored.times(),
+            in_browser.times(),
         )
         .unwrap();
     }
-    page
+    format!(
+        include_str!("../fixtures/rules-explored-template.md"),
+        rules = native.len(),
+        found = native.iter().filter(|explored| explored.found() == explored.searches.len()).count(),
+        never = native.iter().filter(|explored| explored.found() == 0).count(),
+        detected = detected,
+        undetectable = undetectable,
+    )
 }
 
 #[test]
@@ -205,7 +193,7 @@ fn bytes_of(text: &str) -> Vec<u8> {
     text.as_bytes().chunks(4).flat_map(bytes).collect()
 }
 
-/// The stories that the page links to still break what they say, and end well once the rule is followed.
+/// The stored counterexamples still break what they say, and end well once the rule is followed.
 #[test]
 fn the_linked_stories_are_violations_and_end_well_with_the_rule() {
     let mut played = 0;

@@ -1,5 +1,5 @@
 //! Every kind of input is applied, and everything that can happen happens, in a small number of runs: counted kind by kind, and
-//! written into docs/faults.md.
+//! written into docs/internals/fault-coverage.md.
 //!
 //! `RAFT_BLESS=1 cargo test -p raft-sim --lib occurrences` writes the table anew. Its numbers are of the day on which it was
 //! written; only the kinds are compared.
@@ -284,11 +284,9 @@ fn beyond(seen: &mut Seen) {
 /// has come to.
 const NEVER: &str = "client retries: replaced";
 
-const HEADING: &str = "## Coverage\n";
-
 fn documented(seen: &Seen) -> String {
     format!(
-        "{HEADING}\n\
+        "# Coverage of random faults\n\n\
          `raft-sim/src/soak/kind_coverage_tests.rs` checks that every kind of input and event occurs, and writes these tables.\n\
          The exception is `{NEVER}`: a leader notifies waiting clients when it steps down, before it can apply\n\
          another leader's entry. The columns count:\n\
@@ -330,17 +328,16 @@ fn every_kind_of_input_is_applied_and_everything_that_can_happen_happens() {
     let of_swarm: Vec<&str> = seen.inputs.never(0).into_iter().filter(|kind| !left_out.contains(kind)).collect();
     assert_eq!(of_swarm, stage, "a hunt does what a swarm does not");
 
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/faults.md");
-    let page = std::fs::read_to_string(&path).unwrap();
-    let (before, there) = page.split_at(page.find(HEADING).unwrap_or(page.len()));
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../docs/internals/fault-coverage.md");
     let now = documented(&seen);
     if std::env::var_os("RAFT_BLESS").is_some() {
-        std::fs::write(&path, format!("{}\n\n{now}", before.trim_end())).unwrap();
+        std::fs::write(&path, now).unwrap();
         return;
     }
     let kinds = |text: &str| -> Vec<String> {
         let rows = text.lines().filter_map(|line| line.strip_prefix("| ")?.split(" |").next());
         rows.map(str::to_owned).collect()
     };
-    assert_eq!(kinds(there), kinds(&now), "docs/faults.md is not of these kinds; RAFT_BLESS=1 writes it anew");
+    let there = std::fs::read_to_string(&path).unwrap();
+    assert_eq!(kinds(&there), kinds(&now), "{} is not of these kinds; RAFT_BLESS=1 writes it anew", path.display());
 }
