@@ -1,5 +1,4 @@
 //! The command as its users run it.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use std::fs;
 use std::io::Write;

@@ -1,10 +1,7 @@
 //! What `run` and `show` report besides the verdict.
-#![allow(clippy::unwrap_used)]
 
-mod support;
-
+use crate::support::{VIOLATING, assert_contains, raft_sim};
 use serde_json::{Value, json};
-use support::{VIOLATING, assert_contains, raft_sim};
 
 /// Runs a scenario for 5 s. Returns the result as text and as JSON.
 fn run(scenario: &str) -> (String, Value) {

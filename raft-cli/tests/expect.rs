@@ -1,5 +1,4 @@
 //! Scenario files with expectations, on the command line.
-#![allow(clippy::unwrap_used)]
 
 use std::io::Write;
 use std::process::{Command, Stdio};

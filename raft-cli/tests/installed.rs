@@ -1,13 +1,10 @@
 //! The command works without a checkout: scenes by name, links of the page, and the examples in its help.
-#![allow(clippy::unwrap_used)]
-
-mod support;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 
+use crate::support::{VIOLATING, assert_contains, raft_sim};
 use serde_json::Value;
-use support::{VIOLATING, assert_contains, raft_sim};
 
 /// Links that the page wrote, with their moments and fingerprints.
 const PAGE_RUNS: &str = include_str!("../../tests/releases/ed57bb5/runs.json");

@@ -1,16 +1,12 @@
 //! `raft-sim lesson`, and the shipped lessons and questions.
-#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
-
-#[allow(dead_code)] // Each test program uses a part of it.
-mod support;
 
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+use crate::support::{assert_contains, raft_sim};
 use raft_sim::lesson::{Definition, Lesson, Work};
 use serde_json::Value;
-use support::{assert_contains, raft_sim};
 
 fn root() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons")

@@ -1,14 +1,11 @@
 //! Closed pipes, and texts that a terminal or Mermaid could interpret.
-#![allow(clippy::unwrap_used)]
-
-mod support;
 
 use std::path::Path;
 use std::process::Stdio;
 use std::{fs, io};
 
+use crate::support::{VIOLATING, assert_contains, raft_sim, raft_sim_into};
 use serde_json::Value;
-use support::{VIOLATING, assert_contains, raft_sim, raft_sim_into};
 
 fn closed_pipe() -> Stdio {
     io::pipe().unwrap().1.into()

@@ -1,5 +1,4 @@
 //! Input files as editors, shells and killed processes leave them.
-#![allow(clippy::unwrap_used, clippy::panic)]
 
 use std::fs::{self, File};
 use std::process::Command;

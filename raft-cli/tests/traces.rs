@@ -1,8 +1,4 @@
 //! `check`, `convert` and `open` on logs.
-#![allow(clippy::unwrap_used)]
-
-#[allow(dead_code, reason = "shared with other test programs")]
-mod support;
 
 use std::fs;
 use std::io::{BufRead, BufReader, Read, Write};
@@ -10,7 +6,7 @@ use std::net::TcpStream;
 use std::path::Path;
 use std::process::{Command, Stdio};
 
-use support::{assert_contains, raft_sim};
+use crate::support::{assert_contains, raft_sim};
 
 const DIRECTORY: &str = env!("CARGO_TARGET_TMPDIR");
 

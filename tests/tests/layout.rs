@@ -25,13 +25,14 @@ fn root() -> &'static Path {
 
 #[test]
 fn every_test_file_is_part_of_a_test_program() {
-    for package in ["raft-sim", "tests"].map(|name| root().join(name)) {
+    for package in ["raft-sim", "raft-cli", "tests"].map(|name| root().join(name)) {
         let main = read_to_string(package.join("tests/main.rs")).unwrap();
         let manifest = read_to_string(package.join("Cargo.toml")).unwrap();
         let paths = package.join("tests").read_dir().unwrap().map(|entry| entry.unwrap().path());
         for path in paths.filter(|path| path.extension().is_some_and(|extension| extension == "rs")) {
             let name = path.file_stem().unwrap().to_str().unwrap();
-            let listed = main.contains(&format!("mod {name};")) || manifest.contains(&format!("name = \"{name}\""));
+            let is_program = name == "main" || manifest.contains(&format!("name = \"{name}\""));
+            let listed = is_program || main.contains(&format!("mod {name};"));
             assert!(listed, "{} never runs; add `mod {name};` to main.rs", path.display());
         }
     }

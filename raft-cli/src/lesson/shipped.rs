@@ -2,7 +2,7 @@
 
 use raft_sim::lesson::Definition;
 
-/// Generated from `lessons/` by `RAFT_BLESS=1 cargo test -p raft-cli --test lessons`. Each title is a lesson's name.
+/// Generated from `lessons/` by `RAFT_BLESS=1 cargo test -p raft-cli lessons::`. Each title is a lesson's name.
 const SHIPPED: &str = include_str!("shipped.txt");
 
 /// All of them with their names. A question's name starts with `questions/`.

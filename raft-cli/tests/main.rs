@@ -1,0 +1,13 @@
+//! The tests that run the command. They are one program, so that it is linked once and slow tests run beside each other.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+mod command;
+mod diagnosis;
+mod expect;
+mod installed;
+mod lessons;
+mod output;
+mod releases;
+mod saved_files;
+mod support;
+mod traces;
