@@ -3,6 +3,9 @@
 //! All logic is in raft-sim. Frames are read from linear memory ([`Playground::frame`]), and other data is returned as plain
 //! objects on demand. raft-sim validates all arguments; an invalid one throws a `TypeError` or `RangeError`
 //! that names it. Such a refusal has the property `refusal`; any other exception is a bug.
+//!
+//! `--cfg without_playground` leaves out [`Playground`], for a module that needs only the classes of a feature.
+#![cfg_attr(without_playground, allow(dead_code, unused_imports))]
 
 #[cfg(feature = "trace")]
 mod evaluate;
@@ -74,12 +77,13 @@ pub fn start() {
 }
 
 /// One run of a cluster.
-#[wasm_bindgen]
+#[cfg_attr(not(without_playground), wasm_bindgen)]
 pub struct Playground {
     history: History,
     frame: Frame,
 }
 
+#[cfg(not(without_playground))]
 #[wasm_bindgen]
 impl Playground {
     /// A run from a scenario object; `{}` is five servers with seed 0.
