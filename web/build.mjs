@@ -1,11 +1,11 @@
-// Builds the static site: reads the wasm door from pkg/ (written by wasm-bindgen) and writes ../dist: the page and the element as
+// Builds the static site: reads the engine from pkg/ (written by wasm-bindgen) and writes ../dist: the page and the element as
 // ES modules, a page for frames, the element as one classic script and as a widget, and the page as one file.
 // Relative addresses only, so that the result runs under any path of any static host.
-//   node build.mjs [--pkg DIR] [--out DIR]
+// `--preview` writes only the ES modules and their two pages, without the slow minifier.
+//   node build.mjs [--pkg DIR] [--out DIR] [--preview]
 import { copyFile, mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { gzipSync } from 'node:zlib';
 import { wholeScript, widgetModule } from './bundling/classic.mjs';
 import { MODULES } from './bundling/engine-plugin.mjs';
 import { packedQuickly } from './bundling/minify.mjs';
@@ -21,9 +21,10 @@ const option = (name, otherwise) => {
 };
 const pkg = option('pkg', 'pkg');
 const out = option('out', '../dist');
+const preview = process.argv.includes('--preview');
 
 if (!Object.values(MODULES).every((name) => existsSync(join(pkg, `${name}.js`)))) {
-  console.error(`${pkg} holds no wasm door. \`cargo xtask build\` at the project's root makes it and then calls this.`);
+  console.error(`${pkg} holds no engine bindings. \`cargo xtask build\` at the project's root makes it and then calls this.`);
   process.exit(1);
 }
 
@@ -34,14 +35,22 @@ async function writePage(name, from, to) {
   await writeFile(join(out, name), page.replace(from, to));
 }
 
-await rm(out, { recursive: true, force: true });
+/** The builds that contain their engine: the classic script, the widget and the single file. */
+async function writeSelfContained() {
+  const write = (name, text) => writeFile(join(out, name), text);
+  for (const [name, script] of Object.entries(await classicScripts(pkg, out))) await write(name, script);
+  await write('raft-playground.widget.js', await widgetModule(pkg, out, { lessons: false }));
+  await write('raft-playground.lessons.widget.js', await widgetModule(pkg, out, { lessons: true }));
+  await write('raft-playground.html', await oneFile(await wholeScript(pkg, out, { lessons: false })));
+  const withLessons = await wholeScript(pkg, out, { lessons: true });
+  await write('raft-playground.lessons.html', await oneFile(withLessons, packedQuickly));
+}
+
 await mkdir(out, { recursive: true });
-const { page, frame, wasm } = await buildSite(pkg, out);
-for (const [name, script] of Object.entries(await classicScripts(pkg, out))) await writeFile(join(out, name), script);
-await writeFile(join(out, 'raft-playground.widget.js'), await widgetModule(pkg, out, { lessons: false }));
-await writeFile(join(out, 'raft-playground.lessons.widget.js'), await widgetModule(pkg, out, { lessons: true }));
-await writeFile(join(out, 'raft-playground.html'), await oneFile(await wholeScript(pkg, out, { lessons: false })));
-await writeFile(join(out, 'raft-playground.lessons.html'), await oneFile(await wholeScript(pkg, out, { lessons: true }), packedQuickly));
+// go-toolchain.mjs writes the folder go/, possibly at the same time.
+for (const name of await readdir(out)) if (name !== 'go') await rm(join(out, name), { recursive: true });
+const { page, frame, wasm } = await buildSite(pkg, out, { preview });
+if (!preview) await writeSelfContained();
 for (const types of ['raft-playground.d.ts', 'raft-playground.widget.d.ts']) await copyFile(join(web, 'src', types), join(out, types));
 // One file, fetched when somebody opens the list of scenes or names one.
 await writeFile(join(out, 'scenes.json'), JSON.stringify(await scenes()));
@@ -53,10 +62,3 @@ await writePage('index.html', '  </head>', links.map((link) => `    ${link}\n`).
 await writePage('embed.html', 'src="embed.js"', `src="embed.js" data-ahead="${frame.join(' ')}"`);
 // Last, as it knows all that is there.
 await writeFile(join(out, 'service-worker.js'), await serviceWorker(out));
-
-for (const name of (await readdir(out)).sort()) {
-  if (!/\.(js|json|css|wasm|html)$/.test(name)) continue;
-  const bytes = await readFile(join(out, name));
-  const size = (count) => `${(count / 1000).toFixed(1)} kB`.padStart(10);
-  console.log(`${name.padEnd(36)}${size(bytes.length)}${size(gzipSync(bytes, { level: 9 }).length)} gzipped`);
-}

@@ -44,12 +44,12 @@ async function writeSmaller(files) {
 }
 
 /** Builds the scripts; returns what the pages open with: a browser that is told need not find out one by one. */
-export async function buildSite(pkg, out) {
+export async function buildSite(pkg, out, { preview }) {
   const beside = { ...shared, outdir: out, sourcemap: 'linked', legalComments: 'linked' };
   const { outputFiles, metafile } = await build({
     ...beside,
     metafile: true,
-    write: false,
+    write: preview,
     entryPoints: { 'raft-playground': main, page: join(web, 'src/page.css') },
     // What is not needed at first sight is imported when it is: such parts become files of their own, in the same folder, as
     // addresses are relative to them.
@@ -60,7 +60,7 @@ export async function buildSite(pkg, out) {
     assetNames: '[name]-[hash]',
     plugins: [enginePlugin(pkg), styleTexts, workers(pkg), withLessons, oneFirstPart],
   });
-  await writeSmaller(outputFiles);
+  if (!preview) await writeSmaller(outputFiles);
   const { outputs } = metafile;
   // The page in a frame sets the element up before its script comes, and knows nothing of it but its name.
   await build({ ...beside, inject: [], entryPoints: { embed: join(web, 'src/element/frame-page.ts'), 'embed-page': join(web, 'src/element/frame-page.css') }, format: 'iife' });

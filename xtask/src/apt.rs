@@ -3,6 +3,7 @@
 use crate::error::Error;
 use crate::step::{Finished, Step, step};
 use std::process::{Command, Stdio};
+use std::sync::Mutex;
 
 /// Whether packages can be installed here: a Debian, and the rights to do so.
 pub(crate) fn is_usable() -> bool {
@@ -13,6 +14,9 @@ pub(crate) fn is_usable() -> bool {
 
 /// Installs those of the packages that are missing; `why` completes "Install ..., ".
 pub(crate) fn ensure(packages: &[&str], why: &str) -> Result<(), Error> {
+    // A second apt-get would fail on the first one's lock.
+    static ONE_AT_A_TIME: Mutex<()> = Mutex::new(());
+    let _turn = ONE_AT_A_TIME.lock();
     let missing: Vec<&str> = packages.iter().copied().filter(|package| !is_installed(package)).collect();
     if missing.is_empty() {
         return Ok(());

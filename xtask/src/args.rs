@@ -9,10 +9,10 @@ pub(crate) enum Request {
     Help(String),
     Setup { test: bool },
     Play { port: Option<u16>, open: bool },
-    Build,
+    Build { go: bool },
     Dist { since: Option<String> },
     Serve { port: Option<u16>, dir: Option<PathBuf> },
-    Test { chosen: Vec<&'static str> },
+    Test { chosen: Vec<&'static str>, changed: bool },
 }
 
 const COMMANDS: &str = "Commands:
@@ -33,7 +33,7 @@ pub(crate) fn parse(words: &[String]) -> Result<Request, Error> {
         "help" | "--help" | "-h" => Ok(Request::Help(general_help())),
         "play" => play(&mut options),
         "test" => test(&mut options),
-        "build" => bare(&mut options, Request::Build, BUILD_HELP),
+        "build" => build(&mut options),
         "dist" => dist(&mut options),
         "serve" => serve(&mut options),
         "setup" => setup(&mut options),
@@ -76,12 +76,15 @@ fn dist(options: &mut Options<'_>) -> Result<Request, Error> {
     Ok(Request::Dist { since })
 }
 
-/// A command without options.
-fn bare(options: &mut Options<'_>, request: Request, help: &str) -> Result<Request, Error> {
-    match options.next()? {
-        Some(option) => options.help_or_unknown(&option, help),
-        None => Ok(request),
+fn build(options: &mut Options<'_>) -> Result<Request, Error> {
+    let mut go = true;
+    while let Some(option) = options.next()? {
+        match option.name {
+            "--no-go" => go = options.flag(&option, false)?,
+            _ => return options.help_or_unknown(&option, BUILD_HELP),
+        }
     }
+    Ok(Request::Build { go })
 }
 
 fn setup(options: &mut Options<'_>) -> Result<Request, Error> {
@@ -96,10 +99,11 @@ fn setup(options: &mut Options<'_>) -> Result<Request, Error> {
 }
 
 fn test(options: &mut Options<'_>) -> Result<Request, Error> {
-    let (mut only, mut skip) = (Vec::new(), Vec::new());
+    let (mut only, mut skip, mut changed) = (Vec::new(), Vec::new(), false);
     while let Some(option) = options.next()? {
         match option.name {
             "--only" => only.extend(options.checks(&option)?),
+            "--changed" => changed = options.flag(&option, true)?,
             "--skip" => skip.extend(options.checks(&option)?),
             _ => return options.help_or_unknown(&option, &test_help()),
         }
@@ -109,7 +113,7 @@ fn test(options: &mut Options<'_>) -> Result<Request, Error> {
     if chosen.is_empty() {
         return Err(Error::usage("--only and --skip leave no check to run.", known_checks()));
     }
-    Ok(Request::Test { chosen })
+    Ok(Request::Test { chosen, changed })
 }
 
 /// One option as typed: `--port 80` and `--port=80` are the same.
@@ -217,7 +221,8 @@ Usage: cargo xtask play [--port N] [--no-open]
   --port N    Serve on this port, or fail if it is in use. Default: 8080, or the next free port
   --no-open   Do not open a browser (the default on machines without a desktop)
 
-Steps that are up to date are skipped.";
+A preview of the page is served first. Go's compiler and the complete site in dist/ are built behind it.
+After a change to the sources, reload the page.";
 
 const SERVE_HELP: &str = "Serve a directory of static files on 127.0.0.1, with the page's own security headers.
 
@@ -229,7 +234,9 @@ Usage: cargo xtask serve [--port N] [--dir PATH]
 const BUILD_HELP: &str =
     "Install missing tools and build the static site in dist/, ready for any web server and any path.
 
-Usage: cargo xtask build
+Usage: cargo xtask build [--no-go]
+
+  --no-go   Do not install Go or add its compiler, which only a dropped raft.go needs
 
 Prints the size of every module and script, raw and gzipped, against the project's budgets.";
 
@@ -250,17 +257,18 @@ const SETUP_HELP: &str = "Install the tools needed to build the page.
 
 Usage: cargo xtask setup [--test]
 
-  --test   Also install the tools for `cargo xtask test`: wasm-pack, a browser and its driver, Playwright, Go";
+  --test   Also install the tools for `cargo xtask test`: wasm-pack, three browsers, Playwright, linters";
 
 fn test_help() -> String {
     let mut help = "Install missing tools, then run every check. Ends with a table and a line `N passed, N failed`.
 
-Usage: cargo xtask test [--only NAME,...] [--skip NAME,...]
+Usage: cargo xtask test [--only NAME,...] [--skip NAME,...] [--changed]
 
   --only NAMES   Run only these checks
   --skip NAMES   Skip these checks
+  --changed      Skip the checks whose files are unchanged since they last passed in this checkout
 
-Checks, in the order in which they run:"
+Checks, in the order in which they start:"
         .to_owned();
     for (name, about) in checks::list() {
         help.push_str(&format!("\n  {name:<14} {about}"));
@@ -317,8 +325,9 @@ mod tests {
 
     #[test]
     fn only_and_skip_choose_checks_in_their_own_order() {
-        assert_eq!(parsed("test --only native,fmt").unwrap(), Request::Test { chosen: vec!["fmt", "native"] });
-        let Request::Test { chosen } = parsed("test --skip browser").unwrap() else { unreachable!() };
+        let expected = Request::Test { chosen: vec!["fmt", "native"], changed: true };
+        assert_eq!(parsed("test --only native,fmt --changed").unwrap(), expected);
+        let Request::Test { chosen, changed: false } = parsed("test --skip browser").unwrap() else { unreachable!() };
         assert_eq!(chosen.len(), checks::names().count() - 1);
         assert!(refusal("test --only fmt --skip fmt").contains("leave no check"));
     }

@@ -1,23 +1,26 @@
 //! `cargo xtask`: everything one does with the Raft Playground, as one command each.
 //!
-//! - [`args`] reads the command line, [`error`] is what can go wrong, said with its facts.
-//! - [`workspace`] knows where things are, [`step`] runs a piece of work and says how long it took.
-//! - [`toolchain`], [`programs`], [`apt`] and [`npm`] install what is missing; [`setup`] remembers what was looked at.
-//! - [`site`] builds `dist/`, skipping what [`stamp`] finds unchanged; [`sizes`] weighs it.
+//! - [`args`] reads the command line. [`error`] is what can go wrong, with its facts.
+//! - [`workspace`] has the paths. [`step`] runs a piece of work, and [`progress`] shows it.
+//! - [`toolchain`], [`programs`], [`apt`], [`npm`] and [`bindgen`] install what is missing; [`setup`] does each once.
+//! - [`engine`] and [`site`] build `dist/`, skipping what [`stamp`] finds unchanged. [`sizes`] weighs it.
 //! - [`go`] finds or installs Go, and adds its compiler to the site.
-//! - [`release`] packs crates and site, and puts all that is given to others into `release/`; [`promises`] holds the crates to theirs.
-//! - [`serve`] serves `dist/` on this machine.
-//! - [`checks`] is `cargo xtask test`; [`counts`] reads how many tests ran.
+//! - [`release`] fills `release/`. [`promises`] checks the packed crates.
+//! - [`serve`] serves a built site. [`play`] serves one while it is being built.
+//! - [`checks`] is `cargo xtask test`.
 #![cfg_attr(test, allow(clippy::unwrap_used, reason = "a test that unwraps nothing has failed, which is the point"))]
 
 mod apt;
 mod args;
+mod bindgen;
 mod checks;
-mod counts;
+mod engine;
 mod error;
 mod go;
 mod npm;
+mod play;
 mod programs;
+mod progress;
 mod promises;
 mod release;
 mod serve;
@@ -54,28 +57,19 @@ fn run(request: Request) -> Result<ExitCode, Error> {
                 Some(dir) => dir,
                 None => Workspace::find()?.dist(),
             };
-            serve::serve(&dir, port, false)?;
+            serve::serve(&dir, port)?;
         }
         Request::Setup { test } => {
             let tools = Tools::new(Workspace::find()?);
             setup::everything(&tools, test)?;
             println!("Set-up is complete.");
         }
-        Request::Build => {
-            let tools = Tools::new(Workspace::find()?);
-            site::build(&tools)?;
-            println!("\n{}", sizes::weigh(&tools.workspace.dist())?);
-            println!("The site is in {}.", tools.workspace.dist().display());
-        }
+        Request::Build { go } => site::build_and_report(&Tools::new(Workspace::find()?), go)?,
         Request::Dist { since } => release::make(&Tools::new(Workspace::find()?), since.as_deref())?,
-        Request::Play { port, open } => {
+        Request::Play { port, open } => play::play(Tools::new(Workspace::find()?), port, open)?,
+        Request::Test { chosen, changed } => {
             let tools = Tools::new(Workspace::find()?);
-            site::build(&tools)?;
-            serve::serve(&tools.workspace.dist(), port, open)?;
-        }
-        Request::Test { chosen } => {
-            let tools = Tools::new(Workspace::find()?);
-            if !checks::run(&tools, &chosen) {
+            if !checks::run(&tools, &chosen, changed) {
                 return Ok(ExitCode::FAILURE);
             }
         }

@@ -1,4 +1,4 @@
-//! Programs on this machine, and the two that cargo builds for wasm: wasm-bindgen and wasm-pack.
+//! Programs on this machine, and those that cargo installs for the tests.
 
 use crate::error::Error;
 use crate::step::step;
@@ -6,8 +6,9 @@ use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-/// wasm-pack has no say in what is shipped, so its version stands here alone.
+/// These do not affect what is shipped, so their versions stand here alone.
 pub(crate) const WASM_PACK_VERSION: &str = "0.15.1";
+pub(crate) const GECKODRIVER_VERSION: &str = "0.37.1";
 
 /// Finds or installs a program that cargo builds, in exactly this version; returns the directory it is in.
 pub(crate) fn cargo_program(package: &str, program: &str, version: &str) -> Result<PathBuf, Error> {

@@ -2,13 +2,13 @@
 
 // Included by path, so that xtask does not have to compile the simulator.
 #[path = "../../raft-cli/src/serve/mod.rs"]
-mod server;
+pub(crate) mod server;
 
 use crate::error::Error;
 use std::path::Path;
 
 /// Serves `dir` until the process is stopped.
-pub(crate) fn serve(dir: &Path, port: Option<u16>, open: bool) -> Result<(), Error> {
+pub(crate) fn serve(dir: &Path, port: Option<u16>) -> Result<(), Error> {
     let root = dir.canonicalize().map_err(|cause| Error::file("serve", dir, cause))?;
     if !root.join("index.html").is_file() {
         return Err(Error::missing(
@@ -18,9 +18,6 @@ pub(crate) fn serve(dir: &Path, port: Option<u16>, open: bool) -> Result<(), Err
     }
     let (listener, address) = server::listen(port).map_err(|cause| Error::file("serve", dir, cause))?;
     println!("Serving {} at http://{address}/ (Ctrl+C ends it)", root.display());
-    if open && !server::open_browser(&format!("http://{address}/")) {
-        println!("Open this address in a browser.");
-    }
-    server::Site { root, files: Vec::new() }.serve(&listener);
+    server::serve(&server::Site { root, files: Vec::new() }, &listener);
     Ok(())
 }

@@ -1,35 +1,54 @@
 //! What the project needs on this machine, each looked at once per run and installed when it is missing.
 
+use crate::bindgen::Bindgen;
 use crate::error::Error;
 use crate::go::Go;
-use crate::step::step;
 use crate::toolchain::{self, BareMetal, Toolchain};
 use crate::workspace::Workspace;
 use crate::{apt, npm, programs, site};
-use std::cell::{Cell, OnceCell};
 use std::path::PathBuf;
-use std::process::{Child, Command, Stdio};
+use std::sync::OnceLock;
 
 /// A piece of set-up, or why it could not be had: several checks may fail for the same reason.
-type Memo<T> = OnceCell<Result<T, Error>>;
+/// A second thread that needs it waits for the first.
+type Memo<T> = OnceLock<Result<T, Error>>;
 
 fn recall<T: Clone>(memo: &Memo<T>, find: impl FnOnce() -> Result<T, Error>) -> Result<T, Error> {
     memo.get_or_init(find).clone()
 }
 
+/// Runs two pieces of work at once, and waits for both.
+pub(crate) fn both<A: Send, B>(
+    first: impl FnOnce() -> Result<A, Error> + Send,
+    second: impl FnOnce() -> Result<B, Error>,
+) -> Result<(A, B), Error> {
+    std::thread::scope(|scope| {
+        let first = scope.spawn(first);
+        let second = second();
+        Ok((first.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))?, second?))
+    })
+}
+
 pub(crate) struct Tools {
     pub(crate) workspace: Workspace,
+    memos: Memos,
+}
+
+#[derive(Default)]
+struct Memos {
     wasm: Memo<Toolchain>,
     bare_metal: Memo<BareMetal>,
+    bindgen: Memo<Bindgen>,
     wasm_bindgen: Memo<PathBuf>,
     wasm_pack: Memo<PathBuf>,
     browser: Memo<Browser>,
+    other_browsers: Memo<Option<PathBuf>>,
     go: Memo<Go>,
+    go_compiler: Memo<()>,
     web_packages: Memo<()>,
     browser_test_packages: Memo<()>,
-    engine: Memo<()>,
+    lint_packages: Memo<()>,
     site: Memo<()>,
-    site_build: Cell<Option<Child>>,
 }
 
 /// A Chromium or Chrome, and the program that drives it.
@@ -41,35 +60,26 @@ pub(crate) struct Browser {
 
 impl Tools {
     pub(crate) fn new(workspace: Workspace) -> Self {
-        Self {
-            workspace,
-            wasm: Memo::new(),
-            bare_metal: Memo::new(),
-            wasm_bindgen: Memo::new(),
-            wasm_pack: Memo::new(),
-            browser: Memo::new(),
-            go: Memo::new(),
-            web_packages: Memo::new(),
-            browser_test_packages: Memo::new(),
-            engine: Memo::new(),
-            site: Memo::new(),
-            site_build: Cell::new(None),
-        }
+        Self { workspace, memos: Memos::default() }
     }
 
     /// A toolchain that compiles for wasm32.
     pub(crate) fn wasm(&self) -> Result<Toolchain, Error> {
-        recall(&self.wasm, || toolchain::for_wasm(&self.workspace))
+        recall(&self.memos.wasm, || toolchain::for_wasm(&self.workspace))
     }
 
     /// A toolchain that compiles without `std`.
     pub(crate) fn bare_metal(&self) -> Result<BareMetal, Error> {
-        recall(&self.bare_metal, || toolchain::for_bare_metal(&self.workspace, &self.wasm()?))
+        recall(&self.memos.bare_metal, || toolchain::for_bare_metal(&self.workspace, &self.wasm()?))
     }
 
-    /// The directory of wasm-bindgen, in the very version that the engine is compiled against.
+    pub(crate) fn bindgen(&self) -> Result<Bindgen, Error> {
+        recall(&self.memos.bindgen, || Bindgen::build(&self.workspace))
+    }
+
+    /// The directory of wasm-bindgen's programs, for its test runner, in the version that the engine is compiled against.
     pub(crate) fn wasm_bindgen(&self) -> Result<PathBuf, Error> {
-        recall(&self.wasm_bindgen, || {
+        recall(&self.memos.wasm_bindgen, || {
             let version = self.workspace.locked_version("wasm-bindgen")?;
             programs::cargo_program("wasm-bindgen-cli", "wasm-bindgen", &version)
         })
@@ -77,23 +87,27 @@ impl Tools {
 
     /// The directory of wasm-pack.
     pub(crate) fn wasm_pack(&self) -> Result<PathBuf, Error> {
-        recall(&self.wasm_pack, || programs::cargo_program("wasm-pack", "wasm-pack", programs::WASM_PACK_VERSION))
+        recall(&self.memos.wasm_pack, || programs::cargo_program("wasm-pack", "wasm-pack", programs::WASM_PACK_VERSION))
     }
 
     pub(crate) fn go(&self) -> Result<Go, Error> {
-        recall(&self.go, Go::find_or_install)
+        recall(&self.memos.go, Go::find_or_install)
     }
 
     pub(crate) fn web_packages(&self) -> Result<(), Error> {
-        recall(&self.web_packages, || npm::ensure(&self.workspace.web(), "the page"))
+        recall(&self.memos.web_packages, || npm::ensure(&self.workspace.web(), "the page"))
     }
 
     pub(crate) fn browser_test_packages(&self) -> Result<(), Error> {
-        recall(&self.browser_test_packages, || npm::ensure(&self.workspace.browser_tests(), "the browser tests"))
+        recall(&self.memos.browser_test_packages, || npm::ensure(&self.workspace.browser_tests(), "the browser tests"))
+    }
+
+    pub(crate) fn lint_packages(&self) -> Result<(), Error> {
+        recall(&self.memos.lint_packages, || npm::ensure(&self.workspace.lint(), "the linter"))
     }
 
     pub(crate) fn browser(&self) -> Result<Browser, Error> {
-        recall(&self.browser, || {
+        recall(&self.memos.browser, || {
             if let Some(browser) = find_browser() {
                 return Ok(browser);
             }
@@ -109,42 +123,33 @@ impl Tools {
         })
     }
 
-    /// Starts `cargo xtask build` in the background: most of it uses one core, so other checks can run beside it.
-    /// If it fails, [`Self::engine`] and [`Self::site`] build again and report the error.
-    pub(crate) fn start_site_build(&self) {
-        // Install first, so that two processes never install the same thing.
-        if let Ok(program) = std::env::current_exe()
-            && everything(self, false).is_ok()
-        {
-            self.site_build
-                .set(Command::new(program).arg("build").stdout(Stdio::null()).stderr(Stdio::null()).spawn().ok());
-        }
-    }
-
-    fn await_site_build(&self) -> Result<(), Error> {
-        let Some(mut child) = self.site_build.take() else { return Ok(()) };
-        step("Wait for the site, which is built in the background", |_| {
-            child.wait().map(drop).map_err(|cause| Error::unfit(cause.to_string(), "run `cargo xtask build`"))
+    /// Installs Firefox and WebKitGTK on Linux. Returns Firefox's driver if there is a Firefox.
+    pub(crate) fn other_browsers(&self) -> Result<Option<PathBuf>, Error> {
+        recall(&self.memos.other_browsers, || {
+            let has = |names: &[&str]| programs::find_program(names).is_some();
+            let firefox = ["firefox-esr", "firefox"];
+            if cfg!(target_os = "linux") && !(has(&firefox) && has(&["WebKitWebDriver"]) && has(&["Xvfb"])) {
+                apt::ensure(&["firefox-esr", "webkit2gtk-driver", "xvfb"], "to test the page in Firefox and WebKit")?;
+            }
+            let driver = || programs::cargo_program("geckodriver", "geckodriver", programs::GECKODRIVER_VERSION);
+            has(&firefox).then(|| Ok(driver()?.join(programs::executable("geckodriver")))).transpose()
         })
     }
 
-    /// The engine for the page, in web/pkg.
-    pub(crate) fn engine(&self) -> Result<(), Error> {
-        self.await_site_build()?;
-        recall(&self.engine, || site::engine(self).map(drop))
+    /// The site in dist/ and the engine in web/pkg.
+    pub(crate) fn site(&self) -> Result<(), Error> {
+        recall(&self.memos.site, || site::build(self))
     }
 
-    /// The whole site, in dist/.
-    pub(crate) fn site(&self) -> Result<(), Error> {
-        self.await_site_build()?;
-        recall(&self.site, || site::build(self))
+    /// Go's compiler in dist/go.
+    pub(crate) fn go_compiler(&self) -> Result<(), Error> {
+        recall(&self.memos.go_compiler, || self.go()?.add_to_site(&self.workspace))
     }
 
     /// The site with Go's compiler, which tests and releases require.
     pub(crate) fn site_with_go(&self) -> Result<(), Error> {
-        let go = self.go()?;
-        self.site()?;
-        go.add_to_site(&self.workspace)
+        self.go_compiler()?;
+        self.site()
     }
 }
 
@@ -161,14 +166,19 @@ fn find_browser() -> Option<Browser> {
 /// `cargo xtask setup`: what `play` needs, and what `test` needs besides.
 pub(crate) fn everything(tools: &Tools, test: bool) -> Result<(), Error> {
     tools.wasm()?;
-    tools.wasm_bindgen()?;
+    tools.bindgen()?;
     tools.web_packages()?;
     if test {
+        tools.go()?;
         tools.bare_metal()?;
+        tools.wasm_bindgen()?;
         tools.wasm_pack()?;
         tools.browser()?;
-        tools.go()?;
+        tools.other_browsers()?;
         tools.browser_test_packages()?;
+        tools.lint_packages()?;
+    } else if let Err(error) = tools.go() {
+        println!("The page will not run a dropped raft.go: {error}");
     }
     Ok(())
 }

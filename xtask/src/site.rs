@@ -1,183 +1,77 @@
-//! From the sources to dist/: compile the engine, write its glue, shrink it, bundle the page around it.
+//! Bundles the page around the engine: the complete site in dist/, or a preview that is ready much sooner.
 
 use crate::error::Error;
-use crate::go;
-use crate::npm;
-use crate::setup::Tools;
+use crate::setup::{Tools, both};
 use crate::stamp::Stamp;
 use crate::step::step;
-use crate::toolchain;
 use crate::workspace::Workspace;
+use crate::{engine, npm, sizes};
 use std::path::PathBuf;
-use std::process::Command;
 
-/// What Rust's wasm32 target uses by default: without being told, wasm-opt takes these for mistakes.
-const WASM_FEATURES: [&str; 6] = [
-    "--enable-bulk-memory",
-    "--enable-nontrapping-float-to-int",
-    "--enable-sign-ext",
-    "--enable-mutable-globals",
-    "--enable-reference-types",
-    "--enable-multivalue",
+/// What the bundler reads, apart from the engine.
+const SOURCES: [&str; 9] = [
+    "web/src",
+    "web/bundling",
+    "web/build.mjs",
+    "web/index.html",
+    "web/embed.html",
+    "web/package-lock.json",
+    "web/tsconfig.json",
+    "scenarios",
+    "lessons",
 ];
 
-/// Small, and small again by what the first turn left. What is called once is not put into its caller: that makes the
-/// module smaller, but two functions that look alike are worth more to gzip than one long one.
-/// The two skipped passes also save bytes that gzip would save anyway, and make the rest less regular.
-/// The lowest kilobyte of memory is the far end of the 1 MiB stack, so constants may be folded into offsets.
-const WASM_PASSES: [&str; 11] = [
-    "--low-memory-unused",
-    "--skip-pass=merge-similar-functions",
-    "--skip-pass=local-cse",
-    "--flatten",
-    "--rereloop",
-    "-Oz",
-    "-Oz",
-    "--one-caller-inline-max-function-size=5",
-    "--reorder-functions",
-    "--strip-producers",
-    "--strip-target-features",
-];
-
-const ORDER_FUNCTIONS: &str = "web/bundling/order-functions.mjs";
-
-/// A WebAssembly module of the site, made from raft-wasm.
-struct Module {
-    /// What it is called in the steps.
-    about: &'static str,
-    /// What it and its glue are called in web/pkg.
-    name: &'static str,
-    /// Whether it is optimised for speed instead of size.
-    fast: bool,
-    features: &'static [&'static str],
-}
-
-/// What the page opens with, and what it fetches when somebody saves a trace, opens a lesson or searches for a violation:
-/// few do, and all would pay for it.
-const MODULES: [Module; 4] = [
-    Module { about: "the engine", name: "raft_wasm", fast: false, features: &[] },
-    Module { about: "the trace engine", name: "raft_wasm_trace", fast: false, features: &["--features", "trace"] },
-    Module { about: "the lesson engine", name: "raft_wasm_lesson", fast: false, features: &["--features", "lesson"] },
-    Module { about: "the search engine", name: "raft_wasm_explore", fast: true, features: &["--features", "explore"] },
-];
-
-/// Builds what is not already built from the same sources.
-pub(crate) fn build(tools: &Tools) -> Result<(), Error> {
-    let engine_is_new = engine(tools)?;
-    let page_is_new = page(tools)?;
-    go::add_to_site_if_possible(&tools.workspace);
-    if !engine_is_new && !page_is_new {
-        println!("The site is up to date.");
+/// `cargo xtask build`. The rest of the site works without Go's compiler, so a failure to add it is only reported.
+pub(crate) fn build_and_report(tools: &Tools, with_go: bool) -> Result<(), Error> {
+    let add_go = || Ok(if with_go { tools.go_compiler() } else { Ok(()) });
+    let ((), go) = both(|| build(tools), add_go)?;
+    println!("\n{}", sizes::weigh(&tools.workspace.dist())?);
+    println!("The site is in {}.", tools.workspace.dist().display());
+    if let Err(error) = go {
+        println!("It lacks Go's compiler, so it cannot run a dropped raft.go: {error}");
     }
     Ok(())
 }
 
-/// Brings web/pkg up to date; `false` where it was already.
-pub(crate) fn engine(tools: &Tools) -> Result<bool, Error> {
+/// Brings dist/ up to date, apart from Go's compiler.
+pub(crate) fn build(tools: &Tools) -> Result<(), Error> {
     let workspace = &tools.workspace;
-    let stamp = engine_stamp(workspace);
-    if stamp.is_fresh()? {
-        return Ok(false);
-    }
-    let toolchain = tools.wasm()?;
-    let wasm_bindgen = tools.wasm_bindgen()?;
-    tools.web_packages()?;
-    let size_options = size_options(&toolchain);
-
-    for Module { about, name, fast, features } in &MODULES {
-        // One profile for all modules, so that they share the compiled macros and build scripts.
-        let level: &[&str] = if *fast { &["--config", "profile.wasm.opt-level=3"] } else { size_options };
-        let words = ["rustc", "--profile", "wasm", "--target", toolchain::WASM, "--package", "raft-wasm"];
-        step(&format!("Compile {about} to WebAssembly (cargo rustc)"), |step| {
-            step.run(&mut toolchain.cargo(workspace, &[&words, *features, level].concat()))?.ok().map(drop)
-        })?;
-
-        // The next one is compiled to the same file.
-        let compiled = workspace.target().join(toolchain::WASM).join("wasm").join("raft_wasm.wasm");
-        step("Generate the JavaScript bindings (wasm-bindgen)", |step| {
-            let mut command = Command::new(wasm_bindgen.join("wasm-bindgen"));
-            command.args(["--target", "web", "--out-name", name, "--out-dir"]).arg(workspace.engine()).arg(&compiled);
-            step.run(&mut command)?.ok().map(drop)
-        })?;
-
-        let module = workspace.engine().join(format!("{name}_bg.wasm"));
-        step("Optimize the module (wasm-opt)", |step| {
-            let optimize = |passes: &[&str]| {
-                let mut command = npm::program(&workspace.web(), "wasm-opt");
-                command.args(passes).args(WASM_FEATURES).arg(&module).arg("-o").arg(&module);
-                step.run(&mut command)?.ok().map(drop)
-            };
-            if *fast {
-                return optimize(&["-O3"]);
-            }
-            optimize(&WASM_PASSES)?;
-            step.run(Command::new("node").arg(workspace.root().join(ORDER_FUNCTIONS)).arg(&module))?.ok()?;
-            // The levels apply to writing the module.
-            optimize(&["--reorder-functions-by-name", "--optimize-level=2", "--shrink-level=2"])
-        })?;
-    }
-    stamp.write()?;
-    Ok(true)
+    engine::build(tools)?;
+    stamp(workspace).make(|| {
+        tools.web_packages()?;
+        step("Bundle the site (npm run build)", |step| {
+            step.run(&mut npm::npm(&workspace.web(), &["run", "build"]))?.ok().map(drop)
+        })
+    })
 }
 
-/// Brings dist/ up to date with web/; `false` where it was already.
-fn page(tools: &Tools) -> Result<bool, Error> {
+pub(crate) fn is_fresh(workspace: &Workspace) -> bool {
+    engine::stamp(workspace).is_fresh() && stamp(workspace).is_fresh()
+}
+
+fn stamp(workspace: &Workspace) -> Stamp {
+    Stamp::in_workspace(workspace, "page", &[SOURCES.as_slice(), &["web/pkg"]].concat(), workspace.dist())
+}
+
+/// The page and the frame as ES modules, neither minified by terser nor accompanied by the self-contained builds.
+pub(crate) fn preview_folder(workspace: &Workspace) -> PathBuf {
+    workspace.scratch().join("preview")
+}
+
+pub(crate) fn preview_stamp(workspace: &Workspace) -> Stamp {
+    let sources = [SOURCES.as_slice(), &engine::SOURCES].concat();
+    Stamp::in_workspace(workspace, "preview", &sources, preview_folder(workspace))
+}
+
+pub(crate) fn build_preview(tools: &Tools) -> Result<(), Error> {
     let workspace = &tools.workspace;
-    let stamp = page_stamp(workspace);
-    if stamp.is_fresh()? {
-        return Ok(false);
-    }
-    tools.web_packages()?;
-    step("Bundle the page (npm run build)", |step| {
-        step.run(&mut npm::npm(&workspace.web(), &["run", "build"]))?.ok()?;
-        let index = workspace.dist().join("index.html");
-        if index.is_file() {
-            Ok(())
-        } else {
-            Err(Error::missing(format!("{}", index.display()), "`npm run build` in web/ succeeded without writing it."))
-        }
-    })?;
-    stamp.write()?;
-    Ok(true)
-}
-
-/// Makes LLVM copy a struct with one `memory.copy` instead of a row of loads and stores, which saves 4 kB gzipped.
-/// LLVM's options are not stable, so it is passed only to a compiler that lists it.
-fn size_options(toolchain: &toolchain::Toolchain) -> &'static [&'static str] {
-    let mut rustc = Command::new("rustc");
-    toolchain.prepare(&mut rustc);
-    let help = rustc.arg("-Cllvm-args=--help-hidden").output();
-    if help.is_ok_and(|help| String::from_utf8_lossy(&help.stdout).contains("--max-store-memcpy=")) {
-        &["--", "-Cllvm-args=-max-store-memcpy=1"]
-    } else {
-        &[]
-    }
-}
-
-fn engine_stamp(workspace: &Workspace) -> Stamp {
-    // This file is among the inputs: how the engine is built is part of what it becomes.
-    let inputs = [
-        "Cargo.toml",
-        "Cargo.lock",
-        ".cargo/config.toml",
-        "raft-core",
-        "raft-sim",
-        "raft-wasm",
-        "xtask/src/site.rs",
-        ORDER_FUNCTIONS,
-    ];
-    Stamp::new(
-        stamp_file(workspace, "engine"),
-        inputs.map(|name| workspace.root().join(name)).into(),
-        vec![workspace.engine()],
-    )
-}
-
-fn page_stamp(workspace: &Workspace) -> Stamp {
-    let inputs = vec![workspace.web(), workspace.root().join("scenarios"), workspace.root().join("lessons")];
-    Stamp::new(stamp_file(workspace, "page"), inputs, vec![workspace.dist()])
-}
-
-fn stamp_file(workspace: &Workspace, name: &str) -> PathBuf {
-    workspace.scratch().join(format!("{name}.stamp"))
+    preview_stamp(workspace).make(|| {
+        let any_engine =
+            || if engine::stamp(workspace).is_fresh() { Ok(workspace.engine()) } else { engine::build_preview(tools) };
+        let ((), engine) = both(|| tools.web_packages(), any_engine)?;
+        step("Bundle a preview of the page (npm run build)", |step| {
+            let mut npm = npm::npm(&workspace.web(), &["run", "build", "--", "--preview"]);
+            step.run(npm.arg("--pkg").arg(engine).arg("--out").arg(preview_folder(workspace)))?.ok().map(drop)
+        })
+    })
 }

@@ -4,12 +4,13 @@
 //! touches every file, or an output that somebody deleted, is told apart from a change.
 
 use crate::error::Error;
+use crate::workspace::Workspace;
 use std::collections::BTreeSet;
-use std::hash::{DefaultHasher, Hasher};
+use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
 
-/// Directories that hold what tools made, never what people wrote.
-const NEVER_INPUTS: [&str; 4] = ["node_modules", "target", ".git", crate::go::FOLDER];
+/// Directories that tools write. They count only where they are named themselves.
+const NEVER_INPUTS: [&str; 6] = ["node_modules", "target", ".git", "test-results", "web/pkg", crate::go::FOLDER];
 
 pub(crate) struct Stamp {
     file: PathBuf,
@@ -23,23 +24,38 @@ impl Stamp {
         Self { file, inputs, outputs }
     }
 
-    /// Whether the outputs stand as they were made from these very inputs.
-    pub(crate) fn is_fresh(&self) -> Result<bool, Error> {
-        // No stamp, or one that cannot be read, only means that the work is done once more.
-        let Ok(written) = std::fs::read_to_string(&self.file) else { return Ok(false) };
-        Ok(written == self.current()?)
+    /// The stamp `name` for `inputs`, which are relative to the project's root.
+    pub(crate) fn in_workspace(workspace: &Workspace, name: &str, inputs: &[&str], output: PathBuf) -> Self {
+        let inputs = inputs.iter().map(|input| workspace.root().join(input)).collect();
+        Self::new(workspace.scratch().join(format!("{name}.stamp")), inputs, vec![output])
     }
 
-    /// Remembers that the outputs are what the inputs make.
-    pub(crate) fn write(&self) -> Result<(), Error> {
+    /// Whether the outputs are as they were made from the present inputs. After any read error they are made again.
+    pub(crate) fn is_fresh(&self) -> bool {
+        let Ok(written) = std::fs::read_to_string(&self.file) else { return false };
+        fingerprint(&self.inputs).and_then(|inputs| self.text(inputs)).is_ok_and(|current| current == written)
+    }
+
+    /// Does the work unless its outputs are fresh.
+    pub(crate) fn make(&self, work: impl FnOnce() -> Result<(), Error>) -> Result<(), Error> {
+        if self.is_fresh() { Ok(()) } else { self.remake(work) }
+    }
+
+    /// Does the work, and records its success. An input that changes meanwhile leaves the outputs stale.
+    pub(crate) fn remake(&self, work: impl FnOnce() -> Result<(), Error>) -> Result<(), Error> {
+        let write =
+            |text: &str| std::fs::write(&self.file, text).map_err(|cause| Error::file("write", &self.file, cause));
         if let Some(parent) = self.file.parent() {
             std::fs::create_dir_all(parent).map_err(|cause| Error::file("create", parent, cause))?;
         }
-        std::fs::write(&self.file, self.current()?).map_err(|cause| Error::file("write", &self.file, cause))
+        write("")?;
+        let inputs = fingerprint(&self.inputs)?;
+        work()?;
+        write(&self.text(inputs)?)
     }
 
-    fn current(&self) -> Result<String, Error> {
-        Ok(format!("inputs {:016x}\noutputs {:016x}\n", fingerprint(&self.inputs)?, fingerprint(&self.outputs)?))
+    fn text(&self, inputs: u64) -> Result<String, Error> {
+        Ok(format!("inputs {inputs:016x}\noutputs {:016x}\n", fingerprint(&self.outputs)?))
     }
 }
 
@@ -54,10 +70,10 @@ fn fingerprint(roots: &[PathBuf]) -> Result<u64, Error> {
         for file in files {
             let content = std::fs::read(&file).map_err(|cause| Error::file("read", &file, cause))?;
             let name = file.strip_prefix(root).unwrap_or(&file).to_string_lossy().into_owned();
-            for part in [name.as_bytes(), content.as_slice()] {
-                hasher.write_usize(part.len());
-                hasher.write(part);
-            }
+            // `play` checks stamps for each page load, and this checksum is many times faster than the hasher.
+            let mut checksum = flate2::Crc::new();
+            checksum.update(&content);
+            (name, content.len(), checksum.sum()).hash(&mut hasher);
         }
     }
     Ok(hasher.finish())
@@ -108,18 +124,36 @@ mod tests {
     #[test]
     fn nothing_is_fresh_before_it_was_made() {
         let scratch = Scratch::new("unmade");
-        assert!(!scratch.stamp().is_fresh().unwrap());
+        assert!(!scratch.stamp().is_fresh());
     }
 
     #[test]
     fn what_was_made_stays_fresh_when_only_times_change() {
         let scratch = Scratch::new("touched");
-        scratch.stamp().write().unwrap();
-        assert!(scratch.stamp().is_fresh().unwrap());
+        scratch.stamp().make(|| Ok(())).unwrap();
+        assert!(scratch.stamp().is_fresh());
         std::fs::write(scratch.0.join("in/sub/a"), "one").unwrap();
         std::fs::create_dir_all(scratch.0.join("in/node_modules")).unwrap();
         std::fs::write(scratch.0.join("in/node_modules/x"), "x").unwrap();
-        assert!(scratch.stamp().is_fresh().unwrap());
+        assert!(scratch.stamp().is_fresh());
+    }
+
+    #[test]
+    fn an_input_that_changes_during_the_work_leaves_the_outputs_stale() {
+        let scratch = Scratch::new("meanwhile");
+        let edit = || std::fs::write(scratch.0.join("in/sub/a"), "two").unwrap();
+        scratch.stamp().make(|| Ok(()).inspect(|()| edit())).unwrap();
+        assert!(!scratch.stamp().is_fresh());
+    }
+
+    #[test]
+    fn a_failure_replaces_an_earlier_success() {
+        let scratch = Scratch::new("failed");
+        let fail = || Err(Error::unfit("failed", "on purpose"));
+        scratch.stamp().make(|| Ok(())).unwrap();
+        assert_eq!(scratch.stamp().make(fail), Ok(()));
+        assert!(scratch.stamp().remake(fail).is_err());
+        assert!(!scratch.stamp().is_fresh());
     }
 
     #[test]
@@ -134,9 +168,9 @@ mod tests {
         ];
         for (name, change) in changes {
             let scratch = Scratch::new(name);
-            scratch.stamp().write().unwrap();
+            scratch.stamp().make(|| Ok(())).unwrap();
             change(&scratch.0);
-            assert!(!scratch.stamp().is_fresh().unwrap(), "{name}");
+            assert!(!scratch.stamp().is_fresh(), "{name}");
         }
     }
 }

@@ -1,14 +1,14 @@
-//! One piece of work, one line on the screen: what is done, and how long it took.
+//! One piece of work with its line on the screen, and the commands that it runs.
 //!
-//! On a terminal the line lives: seconds run, and the last thing the child said stands behind them. Elsewhere a dot
-//! every few seconds shows that something is still going on. What children print is kept, for the one who needs it:
-//! the reader of an error, or the counter of tests.
+//! The commands' output is kept for error messages and for counting tests.
 
 use crate::error::Error;
-use std::io::{BufRead, BufReader, IsTerminal, Read, Write, stdout};
+use crate::progress::Entry;
+use std::cell::Cell;
+use std::io::{BufRead, BufReader, Read, Write};
 use std::path::PathBuf;
 use std::process::{Command, ExitStatus, Stdio};
-use std::sync::{Arc, Condvar, Mutex, MutexGuard, PoisonError};
+use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
@@ -18,34 +18,12 @@ pub(crate) const PATIENCE: Duration = Duration::from_secs(40 * 60);
 /// How much of a failed child's output an error repeats.
 const REPEATED_LINES_MAX: usize = 200;
 
-/// Lines longer than a narrow terminal would wrap, and a wrapped line cannot be drawn over.
-const LIVE_LINE_CHARS_MAX: usize = 79;
-
 /// A running step, as the work sees it.
+#[derive(Default)]
 pub(crate) struct Step {
-    shared: Arc<Shared>,
+    entry: Entry,
+    note: Cell<String>,
     log: Option<PathBuf>,
-}
-
-/// What the work and the thread that draws the line both touch.
-#[derive(Default)]
-struct Shared {
-    line: Mutex<Line>,
-    changed: Condvar,
-}
-
-#[derive(Default)]
-struct Line {
-    last_output: String,
-    note: String,
-    finished: bool,
-}
-
-impl Shared {
-    fn line(&self) -> MutexGuard<'_, Line> {
-        // Only text is behind the lock: a thread that panicked while holding it has left nothing half done.
-        self.line.lock().unwrap_or_else(PoisonError::into_inner)
-    }
 }
 
 /// Does a piece of work under a title and says how it went.
@@ -60,60 +38,17 @@ pub(crate) fn logged_step<T>(
     work: impl FnOnce(&Step) -> Result<T, Error>,
 ) -> Result<T, Error> {
     let began = Instant::now();
-    let shared = Arc::new(Shared::default());
-    let drawing = draw(title.to_owned(), began, Arc::clone(&shared));
-    let result = work(&Step { shared: Arc::clone(&shared), log });
-    let note = {
-        let mut line = shared.line();
-        line.finished = true;
-        std::mem::take(&mut line.note)
-    };
-    shared.changed.notify_all();
-    // The drawing thread only prints; should it have panicked, the work's own result still counts.
-    let _ = drawing.join();
+    let step = Step { entry: Entry::begin(title), note: Cell::default(), log };
+    let result = work(&step);
+    let note = step.note.take();
     let took = seconds(began.elapsed());
     let ending = match (&result, note.is_empty()) {
         (Ok(_), true) => took,
         (Ok(_), false) => format!("{took}, {note}"),
         (Err(_), _) => format!("FAILED after {took}"),
     };
-    let mut out = stdout().lock();
-    // Nobody may be reading (a closed pipe): that is no reason to stop the work.
-    let _ = if out.is_terminal() { writeln!(out, "\r\x1b[2K{title}: {ending}") } else { writeln!(out, " {ending}") };
-    let _ = out.flush();
+    step.entry.end(&format!("{title}: {ending}"));
     result
-}
-
-fn draw(title: String, began: Instant, shared: Arc<Shared>) -> JoinHandle<()> {
-    let live = stdout().is_terminal();
-    let pause = if live { Duration::from_millis(200) } else { Duration::from_secs(5) };
-    if !live {
-        print_now(&format!("{title}:"));
-    }
-    std::thread::spawn(move || {
-        let mut line = shared.line();
-        while !line.finished {
-            if live {
-                print_now(&format!("\r\x1b[2K{}", live_line(&title, began.elapsed(), &line.last_output)));
-            }
-            let (woken, timeout) = shared.changed.wait_timeout(line, pause).unwrap_or_else(PoisonError::into_inner);
-            line = woken;
-            if !live && timeout.timed_out() && !line.finished {
-                print_now(".");
-            }
-        }
-    })
-}
-
-fn print_now(text: &str) {
-    let mut out = stdout().lock();
-    // As above: output that nobody takes is not an error of the work.
-    let _ = out.write_all(text.as_bytes()).and_then(|()| out.flush());
-}
-
-fn live_line(title: &str, elapsed: Duration, last_output: &str) -> String {
-    let line = format!("{title}: {} s  {last_output}", elapsed.as_secs());
-    line.chars().take(LIVE_LINE_CHARS_MAX).collect()
 }
 
 /// Seconds with one decimal.
@@ -151,7 +86,7 @@ impl Finished {
 
 /// Leaves out Rust tests that passed: hundreds of them can follow a failure.
 fn last_lines(text: &str, count: usize) -> String {
-    let passed = |line: &str| line.starts_with("test ") && line.ends_with(" ... ok");
+    let passed = |line: &str| line.starts_with("test ") && line.contains(" ... ok");
     let lines: Vec<&str> = text.trim_end().lines().filter(|line| !passed(line)).collect();
     lines[lines.len().saturating_sub(count)..].join("\n")
 }
@@ -159,7 +94,7 @@ fn last_lines(text: &str, count: usize) -> String {
 impl Step {
     /// Adds a remark to the step's final line.
     pub(crate) fn note(&self, note: impl Into<String>) {
-        self.shared.line().note = note.into();
+        self.note.set(note.into());
     }
 
     /// Runs a command to its end with nothing on its standard input, keeping what it prints.
@@ -208,13 +143,13 @@ impl Step {
     }
 
     fn keep(&self, stream: impl Read + Send + 'static, text: Arc<Mutex<String>>) -> JoinHandle<()> {
-        let shared = Arc::clone(&self.shared);
+        let entry = self.entry;
         std::thread::spawn(move || {
             let mut reader = BufReader::new(stream);
             let mut bytes = Vec::new();
             while matches!(reader.read_until(b'\n', &mut bytes), Ok(read) if read > 0) {
                 let line = without_escapes(&String::from_utf8_lossy(&bytes));
-                shared.line().last_output = line.trim().to_owned();
+                entry.show_output(line.trim());
                 text.lock().unwrap_or_else(PoisonError::into_inner).push_str(&line);
                 bytes.clear();
             }
@@ -295,13 +230,6 @@ mod tests {
     }
 
     #[test]
-    fn a_live_line_fits_a_narrow_terminal() {
-        let line = live_line("Compile", Duration::from_secs(3), &"x".repeat(500));
-        assert!(line.starts_with("Compile: 3 s  xxx"));
-        assert_eq!(line.chars().count(), LIVE_LINE_CHARS_MAX);
-    }
-
-    #[test]
     fn an_error_repeats_only_the_end_of_long_output() {
         assert_eq!(last_lines("a\nb\nc\n\n", 2), "b\nc");
         assert_eq!(last_lines("a", 2), "a");
@@ -310,27 +238,22 @@ mod tests {
 
     #[test]
     fn passed_tests_do_not_push_a_failure_out_of_an_error() {
-        let text = "test a ... FAILED\ntest b ... ok\ntest c ... ok\nerror: 1 target failed";
+        let text = "test a ... FAILED\ntest b ... ok\ntest c ... ok <0.001s>\nerror: 1 target failed";
         assert_eq!(last_lines(text, 2), "test a ... FAILED\nerror: 1 target failed");
-    }
-
-    /// A step that draws no line: what it printed could end up inside the test harness' own lines.
-    fn quiet() -> Step {
-        Step { shared: Arc::default(), log: None }
     }
 
     #[test]
     fn a_failed_command_says_what_was_run_and_what_came_back() {
         let mut rustc = Command::new("rustc");
         rustc.arg("--no-such-option").env("SOME_VARIABLE", "7");
-        let error = quiet().run(&mut rustc).unwrap().ok().unwrap_err().to_string();
+        let error = Step::default().run(&mut rustc).unwrap().ok().unwrap_err().to_string();
         assert!(error.starts_with("`SOME_VARIABLE=7 rustc --no-such-option` ended with exit"), "{error}");
         assert!(error.contains("no-such-option"), "{error}");
     }
 
     #[test]
     fn a_program_that_is_not_there_is_named() {
-        let error = quiet().run(&mut Command::new("no-such-program-anywhere")).err().unwrap().to_string();
+        let error = Step::default().run(&mut Command::new("no-such-program-anywhere")).err().unwrap().to_string();
         assert!(error.starts_with("The program `no-such-program-anywhere` is missing."), "{error}");
     }
 
@@ -340,7 +263,7 @@ mod tests {
         let began = Instant::now();
         let mut shell = Command::new("sh");
         shell.args(["-c", "sleep 5 & sleep 5"]);
-        let finished = quiet().run_within(Duration::from_millis(100), &mut shell).unwrap();
+        let finished = Step::default().run_within(Duration::from_millis(100), &mut shell).unwrap();
         let error = finished.ok().unwrap_err().to_string();
         assert!(error.contains("was stopped after 0.1 s"), "{error}");
         assert!(began.elapsed() < Duration::from_secs(4));

@@ -59,6 +59,11 @@ impl Workspace {
         self.root.join("tests").join("browser")
     }
 
+    /// The package of the linter and the formatter.
+    pub(crate) fn lint(&self) -> PathBuf {
+        self.root.join("tests").join("lint")
+    }
+
     /// The finished site.
     pub(crate) fn dist(&self) -> PathBuf {
         self.root.join("dist")

@@ -19,8 +19,8 @@ const SECURITY_HEADERS: [(&str, &str); 4] = [
     ("Cache-Control", "no-cache"),
 ];
 
-/// The page that is one file lets in its own scripts by their hashes, which only the page itself can know.
-const HAS_ITS_OWN_POLICY: &str = "raft-playground.html";
+/// Marks a single-file page, under any file name. It allows its scripts by their hashes, which only the page can know.
+const SINGLE_FILE_MARK: &str = r#"<script type="text/plain" id="raft-playground-script">"#;
 
 /// The first line of a request, and whether the connection is to stay open.
 #[derive(Debug, PartialEq, Eq)]
@@ -41,16 +41,17 @@ pub(crate) enum Method {
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Response {
     pub(crate) status: &'static str,
-    content_type: &'static str,
-    location: Option<String>,
-    has_its_own_policy: bool,
+    pub(crate) content_type: &'static str,
+    /// One more header, as name and value.
+    pub(crate) header: Option<(&'static str, String)>,
+    pub(crate) has_its_own_policy: bool,
     pub(crate) body: Vec<u8>,
 }
 
 impl Response {
     pub(crate) fn plain(status: &'static str) -> Self {
         let body = format!("{status}\n").into_bytes();
-        Self { status, content_type: "text/plain; charset=utf-8", location: None, has_its_own_policy: false, body }
+        Self { status, content_type: "text/plain; charset=utf-8", header: None, has_its_own_policy: false, body }
     }
 
     /// Everything before the body.
@@ -60,10 +61,10 @@ impl Response {
         let length = self.body.len().to_string();
         let own =
             [("Content-Type", self.content_type), ("Content-Length", length.as_str()), ("Connection", connection)];
-        let location = self.location.as_deref().map(|location| ("Location", location));
+        let header = self.header.as_ref().map(|(name, value)| (*name, value.as_str()));
         let allow = (self.status == METHOD_NOT_ALLOWED).then_some(("Allow", "GET, HEAD"));
         let security = SECURITY_HEADERS.into_iter().skip(usize::from(self.has_its_own_policy));
-        for (name, value) in own.into_iter().chain(location).chain(allow).chain(security) {
+        for (name, value) in own.into_iter().chain(header).chain(allow).chain(security) {
             // Writing to a String cannot fail.
             let _ = write!(head, "{name}: {value}\r\n");
         }
@@ -72,7 +73,7 @@ impl Response {
 }
 
 pub(crate) const BAD_REQUEST: &str = "400 Bad Request";
-const NOT_FOUND: &str = "404 Not Found";
+pub(crate) const NOT_FOUND: &str = "404 Not Found";
 const METHOD_NOT_ALLOWED: &str = "405 Method Not Allowed";
 
 /// Reads the head of a request, up to the empty line. `None`: this is no HTTP/1 request.
@@ -112,7 +113,7 @@ pub(crate) fn answer(root: &Path, request: &Request) -> Response {
                 .split('/')
                 .filter(|segment| !segment.is_empty())
                 .fold(String::new(), |all, segment| all + "/" + segment);
-            return Response { location: Some(location + "/"), ..Response::plain("301 Moved Permanently") };
+            return Response { header: Some(("Location", location + "/")), ..Response::plain("301 Moved Permanently") };
         }
         file.push("index.html");
     }
@@ -125,12 +126,16 @@ pub(crate) fn answer(root: &Path, request: &Request) -> Response {
         Ok(body) => Response {
             status: "200 OK",
             content_type: content_type(&real),
-            location: None,
-            has_its_own_policy: real.file_name().is_some_and(|name| name == HAS_ITS_OWN_POLICY),
+            header: None,
+            has_its_own_policy: is_single_file(&real, &body),
             body,
         },
         Err(_) => Response::plain(NOT_FOUND),
     }
+}
+
+fn is_single_file(path: &Path, body: &[u8]) -> bool {
+    content_type(path).starts_with("text/html") && String::from_utf8_lossy(body).contains(SINGLE_FILE_MARK)
 }
 
 /// Answers with a user's file as plain text. The request must name this machine as its host, because another site could
@@ -227,9 +232,9 @@ mod tests {
         assert_eq!(site.get("/?seed=7").body, b"<p>home</p>");
         assert_eq!(site.get("/guide/").body, b"<p>guide</p>");
         let moved = site.get("/guide");
-        assert_eq!((moved.status, moved.location.as_deref()), ("301 Moved Permanently", Some("/guide/")));
+        assert_eq!((moved.status, moved.header), ("301 Moved Permanently", Some(("Location", "/guide/".into()))));
         // Two slashes in front would lead the browser to another host.
-        assert_eq!(site.get("//guide").location.as_deref(), Some("/guide/"));
+        assert_eq!(site.get("//guide").header, Some(("Location", "/guide/".into())));
     }
 
     #[test]
@@ -302,14 +307,18 @@ mod tests {
     }
 
     #[test]
-    fn the_page_that_is_one_file_keeps_the_policy_that_stands_in_it() {
+    fn a_single_file_page_keeps_its_own_policy_under_any_name() {
         let site = Site::new("policy");
-        std::fs::write(site.0.join(HAS_ITS_OWN_POLICY), "<p>all of it</p>").unwrap();
-        let head = site.get(&format!("/{HAS_ITS_OWN_POLICY}")).head(true);
-        assert!(
-            !head.contains("Content-Security-Policy") && head.contains("X-Content-Type-Options: nosniff"),
-            "{head}"
-        );
+        let head = |name: &str, text: &str| {
+            std::fs::write(site.0.join(name), text).unwrap();
+            site.get(&format!("/{name}")).head(true)
+        };
+        for name in ["raft-playground.html", "raft-playground.lessons.html", "handout.html"] {
+            let head = head(name, SINGLE_FILE_MARK);
+            assert!(!head.contains("Content-Security-Policy") && head.contains("nosniff"), "{name}: {head}");
+        }
+        assert!(head("notes.html", "<p>notes</p>").contains("Content-Security-Policy"));
+        assert!(head("worker.js", SINGLE_FILE_MARK).contains("Content-Security-Policy"));
     }
 
     #[test]

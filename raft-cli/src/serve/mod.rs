@@ -2,7 +2,7 @@
 //!
 //! xtask includes this module too, so it uses only the standard library.
 
-mod http;
+pub(crate) mod http;
 
 use http::{Method, Request, Response};
 use std::io::{BufRead, BufReader, ErrorKind, Read, Write};
@@ -21,7 +21,6 @@ const SILENCE_MAX: Duration = Duration::from_secs(30);
 const HEAD_BYTES_MAX: u64 = 32 * 1024;
 
 /// The files to serve.
-#[derive(Clone)]
 pub(crate) struct Site {
     /// The canonical path of the page's directory.
     pub(crate) root: PathBuf,
@@ -29,16 +28,23 @@ pub(crate) struct Site {
     pub(crate) files: Vec<(String, PathBuf)>,
 }
 
-impl Site {
-    /// Serves until the process is stopped.
-    pub(crate) fn serve(&self, listener: &TcpListener) {
+/// Decides what a request is answered with.
+pub(crate) trait Answer: Sync {
+    /// `head` is the request line with the headers.
+    fn answer(&self, head: &str, request: &Request) -> Response;
+}
+
+/// Serves until the process is stopped.
+pub(crate) fn serve(site: &impl Answer, listener: &TcpListener) {
+    std::thread::scope(|scope| {
         // A broken or silent connection affects no other one.
         for stream in listener.incoming().flatten() {
-            let site = self.clone();
-            std::thread::spawn(move || converse(&site, stream));
+            scope.spawn(move || converse(site, stream));
         }
-    }
+    });
+}
 
+impl Answer for Site {
     fn answer(&self, head: &str, request: &Request) -> Response {
         match self.files.iter().find(|(target, _)| *target == request.target && request.method != Method::Other) {
             Some((_, path)) => http::private_file(head, path),
@@ -78,7 +84,7 @@ fn port_error(port: u16, cause: &std::io::Error) -> String {
     )
 }
 
-fn converse(site: &Site, stream: TcpStream) -> std::io::Result<()> {
+fn converse(site: &impl Answer, stream: TcpStream) -> std::io::Result<()> {
     stream.set_read_timeout(Some(SILENCE_MAX))?;
     stream.set_write_timeout(Some(SILENCE_MAX))?;
     // Heads and small bodies are each written at once; waiting to fill a packet would only delay them.

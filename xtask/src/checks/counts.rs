@@ -58,9 +58,8 @@ pub(crate) fn playwright(text: &str) -> Counts {
         .filter_map(|line| line.trim().split_once(' '))
         .filter_map(|(number, verdict)| Some((number.parse().ok()?, verdict)))
         .map(|(number, verdict)| match verdict.split(" (").next().unwrap_or_default() {
-            // A flaky test passed when it was tried again.
-            "passed" | "flaky" => Counts { passed: number, failed: 0 },
-            "failed" | "interrupted" | "did not run" => Counts { passed: 0, failed: number },
+            "passed" => Counts { passed: number, failed: 0 },
+            "failed" | "flaky" | "interrupted" | "did not run" => Counts { passed: 0, failed: number },
             _ => Counts::default(),
         })
         .sum()
@@ -115,7 +114,7 @@ Running 46 tests using 1 worker
   3 did not run
   38 passed (1.2m)
 ";
-        assert_eq!(playwright(text), counts(39, 5));
+        assert_eq!(playwright(text), counts(38, 6));
         assert_eq!(playwright("  1 passed (850ms)\n"), counts(1, 0));
     }
 }

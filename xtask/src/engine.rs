@@ -1,0 +1,201 @@
+//! Compiles raft-wasm into the modules that the page loads, with their JavaScript bindings.
+
+use crate::error::Error;
+use crate::npm;
+use crate::setup::{Tools, both};
+use crate::stamp::Stamp;
+use crate::step::step;
+use crate::toolchain::{self, Toolchain};
+use crate::workspace::Workspace;
+use std::path::{Path, PathBuf};
+use std::process::Command;
+
+/// What Rust's wasm32 target uses by default: without being told, wasm-opt takes these for mistakes.
+const WASM_FEATURES: [&str; 6] = [
+    "--enable-bulk-memory",
+    "--enable-nontrapping-float-to-int",
+    "--enable-sign-ext",
+    "--enable-mutable-globals",
+    "--enable-reference-types",
+    "--enable-multivalue",
+];
+
+/// Small, and small again by what the first turn left. What is called once is not put into its caller: that makes the
+/// module smaller, but two functions that look alike are worth more to gzip than one long one.
+/// The two skipped passes also save bytes that gzip would save anyway, and make the rest less regular.
+/// The lowest kilobyte of memory is the far end of the 1 MiB stack, so constants may be folded into offsets.
+const WASM_PASSES: [&str; 11] = [
+    "--low-memory-unused",
+    "--skip-pass=merge-similar-functions",
+    "--skip-pass=local-cse",
+    "--flatten",
+    "--rereloop",
+    "-Oz",
+    "-Oz",
+    "--one-caller-inline-max-function-size=5",
+    "--reorder-functions",
+    "--strip-producers",
+    "--strip-target-features",
+];
+
+const ORDER_FUNCTIONS: &str = "web/bundling/order-functions.mjs";
+
+/// What the modules are made from. This file is among them, because it says how.
+pub(crate) const SOURCES: [&str; 10] = [
+    "Cargo.toml",
+    "Cargo.lock",
+    ".cargo/config.toml",
+    "raft-core",
+    "raft-sim",
+    "raft-wasm",
+    "xtask/bindgen",
+    "xtask/src/bindgen.rs",
+    "xtask/src/engine.rs",
+    ORDER_FUNCTIONS,
+];
+
+/// A WebAssembly module of the site, made from raft-wasm.
+struct Module {
+    /// Its name in the steps.
+    about: &'static str,
+    /// The stem of its file names.
+    name: &'static str,
+    features: &'static str,
+    /// Whether it exports the class `Playground`, which keeps the whole history and its explanations in the module.
+    has_playground: bool,
+    /// Whether it is optimised for speed instead of size.
+    fast: bool,
+}
+
+/// The page opens with the first. It fetches the others for a trace, a lesson or a search.
+const MODULES: [Module; 4] = [
+    Module { about: "the engine", name: "raft_wasm", features: "", has_playground: true, fast: false },
+    Module {
+        about: "the trace engine",
+        name: "raft_wasm_trace",
+        features: "trace",
+        has_playground: false,
+        fast: false,
+    },
+    Module {
+        about: "the lesson engine",
+        name: "raft_wasm_lesson",
+        features: "lesson",
+        has_playground: true,
+        fast: false,
+    },
+    Module {
+        about: "the search engine",
+        name: "raft_wasm_explore",
+        features: "explore",
+        has_playground: false,
+        fast: true,
+    },
+];
+
+pub(crate) fn stamp(workspace: &Workspace) -> Stamp {
+    Stamp::in_workspace(workspace, "engine", &SOURCES, workspace.engine())
+}
+
+/// Brings the small modules in web/pkg up to date.
+pub(crate) fn build(tools: &Tools) -> Result<(), Error> {
+    stamp(&tools.workspace).make(|| {
+        // Both halves use one core, so each module is optimised while the next one compiles.
+        compile(tools, &MODULES[0])?;
+        for pair in MODULES.windows(2) {
+            both(|| optimize(tools, &pair[0]), || compile(tools, &pair[1]))?;
+        }
+        optimize(tools, &MODULES[MODULES.len() - 1])
+    })
+}
+
+/// Compiles one large module with all features, in a fraction of the time. Returns a folder that has it under the
+/// name of each module.
+pub(crate) fn build_preview(tools: &Tools) -> Result<PathBuf, Error> {
+    let workspace = &tools.workspace;
+    let folder = workspace.scratch().join("preview-pkg");
+    Stamp::in_workspace(workspace, "preview-engine", &SOURCES, folder.clone()).make(|| {
+        let compile = || {
+            let mut cargo = cargo_rustc(workspace, &tools.wasm()?, "preview");
+            step("Compile a quick build of the engine (cargo rustc)", |step| {
+                step.run(cargo.arg("--all-features"))?.ok()
+            })
+        };
+        let (bindgen, _) = both(|| tools.bindgen(), compile)?;
+        let [first, others @ ..] = &MODULES;
+        step("Generate its JavaScript bindings", |step| {
+            bindgen.generate(step, &compiled(workspace, "preview"), &folder, first.name)
+        })?;
+        others.iter().try_for_each(|other| copy_module(&folder, first.name, other.name))
+    })?;
+    Ok(folder)
+}
+
+fn copy_module(folder: &Path, from: &str, to: &str) -> Result<(), Error> {
+    [".js", "_bg.wasm"].into_iter().try_for_each(|suffix| {
+        let (from, to) = (folder.join(format!("{from}{suffix}")), folder.join(format!("{to}{suffix}")));
+        std::fs::copy(&from, to).map(drop).map_err(|cause| Error::file("copy", &from, cause))
+    })
+}
+
+fn cargo_rustc(workspace: &Workspace, toolchain: &Toolchain, profile: &str) -> Command {
+    toolchain.cargo(workspace, &["rustc", "--profile", profile, "--target", toolchain::WASM, "--package", "raft-wasm"])
+}
+
+/// Every module of a profile is compiled to this file.
+fn compiled(workspace: &Workspace, profile: &str) -> PathBuf {
+    workspace.target().join(toolchain::WASM).join(profile).join("raft_wasm.wasm")
+}
+
+/// Compiles a module, and writes it with its bindings into web/pkg.
+fn compile(tools: &Tools, module: &Module) -> Result<(), Error> {
+    let (workspace, toolchain, bindgen) = (&tools.workspace, tools.wasm()?, tools.bindgen()?);
+    // One profile for all modules, so that they share the compiled macros and build scripts.
+    let mut cargo = cargo_rustc(workspace, &toolchain, "wasm");
+    cargo.args(["--features", module.features]);
+    if module.fast {
+        // Only our own crates, so that the other modules' build of the dependencies serves this one too.
+        for name in ["raft-core", "raft-sim", "raft-wasm"] {
+            cargo.arg(format!("--config=profile.wasm.package.{name}.opt-level=3"));
+        }
+        cargo.arg("--");
+    } else {
+        cargo.arg("--").args(size_option(&toolchain));
+    }
+    if !module.has_playground {
+        cargo.arg("--cfg=without_playground");
+    }
+    step(&format!("Compile {} to WebAssembly (cargo rustc)", module.about), |step| {
+        step.run(&mut cargo)?.ok()?;
+        bindgen.generate(step, &compiled(workspace, "wasm"), &workspace.engine(), module.name)
+    })
+}
+
+fn optimize(tools: &Tools, module: &Module) -> Result<(), Error> {
+    let workspace = &tools.workspace;
+    let file = workspace.engine().join(format!("{}_bg.wasm", module.name));
+    tools.web_packages()?;
+    step(&format!("Optimize {} (wasm-opt)", module.about), |step| {
+        let wasm_opt = |passes: &[&str]| {
+            let mut command = npm::program(&workspace.web(), "wasm-opt");
+            command.args(passes).args(WASM_FEATURES).arg(&file).arg("-o").arg(&file);
+            step.run(&mut command)?.ok().map(drop)
+        };
+        if module.fast {
+            return wasm_opt(&["-O3"]);
+        }
+        wasm_opt(&WASM_PASSES)?;
+        step.run(Command::new("node").arg(workspace.root().join(ORDER_FUNCTIONS)).arg(&file))?.ok()?;
+        // The levels apply to writing the module.
+        wasm_opt(&["--reorder-functions-by-name", "--optimize-level=2", "--shrink-level=2"])
+    })
+}
+
+/// Makes LLVM copy a struct with one `memory.copy` instead of a row of loads and stores, which saves 4 kB gzipped.
+/// LLVM's options are not stable, so it is passed only to a compiler that lists it.
+fn size_option(toolchain: &Toolchain) -> Option<&'static str> {
+    let mut rustc = Command::new("rustc");
+    toolchain.prepare(&mut rustc);
+    let help = rustc.arg("-Cllvm-args=--help-hidden").output().ok()?;
+    String::from_utf8_lossy(&help.stdout).contains("--max-store-memcpy=").then_some("-Cllvm-args=-max-store-memcpy=1")
+}

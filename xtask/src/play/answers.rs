@@ -1,0 +1,95 @@
+//! Chooses the build that answers a request, and says so while that build is not ready.
+
+use super::job::{Job, Status};
+use crate::error::Error;
+use crate::serve::server::Answer;
+use crate::serve::server::http::{self, Request, Response};
+use crate::{go, progress};
+use std::path::{Path, PathBuf};
+use std::sync::Arc;
+
+/// Makes web/src/engine/fetch-when-built.ts ask again.
+pub(super) const BUILDING_HEADER: &str = "Raft-Playground-Building";
+
+pub(super) struct Builds {
+    pub(super) preview: Arc<Job>,
+    pub(super) site: Arc<Job>,
+    pub(super) go: Arc<Job>,
+    pub(super) preview_folder: PathBuf,
+    pub(super) dist: PathBuf,
+}
+
+impl Answer for Builds {
+    fn answer(&self, _head: &str, request: &Request) -> Response {
+        let path = request.target.split(['?', '#']).next().unwrap_or_default();
+        let name = path.trim_start_matches('/');
+        if let Some(file) = name.strip_prefix("go/") {
+            return self.go_file(file, request);
+        }
+        if has_content_hash(name) {
+            // An open page keeps asking for the files of the build that it came from.
+            let complete = file_of(&self.dist, request);
+            return if complete.status == http::NOT_FOUND { file_of(&self.preview_folder, request) } else { complete };
+        }
+        let (job, folder) = if is_self_contained(name) || self.site.is_ready() {
+            (&self.site, &self.dist)
+        } else {
+            (&self.preview, &self.preview_folder)
+        };
+        // Only a page can show that it waits. A script tag would fail, so its request is held.
+        let is_page = name.is_empty() || name.ends_with(".html");
+        let status = if is_page { job.request() } else { job.wait().map_or_else(Status::Failed, |()| Status::Ready) };
+        match status {
+            Status::Ready => file_of(folder, request),
+            Status::Building => being_built(),
+            Status::Failed(error) => failed(&error),
+        }
+    }
+}
+
+impl Builds {
+    fn go_file(&self, file: &str, request: &Request) -> Response {
+        // The page asks for the other files only after it has the manifest.
+        match if file == go::MANIFEST { self.go.request() } else { Status::Ready } {
+            Status::Ready => file_of(&self.dist, request),
+            Status::Building => being_built(),
+            Status::Failed(error) => failed(&error),
+        }
+    }
+}
+
+/// Whether the name has the bundler's form `NAME-HASH.EXTENSION`.
+fn has_content_hash(name: &str) -> bool {
+    let hash = name.split('.').next().and_then(|stem| stem.rsplit_once('-')).map_or("", |(_, hash)| hash);
+    hash.len() == 8 && hash.bytes().all(|byte| byte.is_ascii_uppercase() || byte.is_ascii_digit())
+}
+
+/// The classic script, the widget and the single file, which a preview lacks.
+fn is_self_contained(name: &str) -> bool {
+    name.starts_with("raft-playground.") && [".html", ".iife.js", ".widget.js"].iter().any(|end| name.ends_with(end))
+}
+
+fn file_of(folder: &Path, request: &Request) -> Response {
+    folder.canonicalize().map_or_else(|_| Response::plain(http::NOT_FOUND), |root| http::answer(&root, request))
+}
+
+fn being_built() -> Response {
+    let page = include_str!("building.html").replace("{{steps}}", &escaped(&progress::running().join("\n")));
+    Response {
+        content_type: "text/html; charset=utf-8",
+        header: Some((BUILDING_HEADER, "1".to_owned())),
+        has_its_own_policy: true,
+        body: page.into_bytes(),
+        ..Response::plain("503 Service Unavailable")
+    }
+}
+
+fn failed(error: &Error) -> Response {
+    let text = format!("The build failed. Mend the cause and reload this page.\n\n{error}\n");
+    progress::say(&error.to_string());
+    Response { body: text.into_bytes(), ..Response::plain("500 Internal Server Error") }
+}
+
+fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('<', "&lt;")
+}

@@ -1,0 +1,120 @@
+use super::answers::{BUILDING_HEADER, Builds};
+use super::job::Job;
+use crate::error::Error;
+use crate::serve::server::{Answer, http};
+use std::path::{Path, PathBuf};
+use std::sync::mpsc::{Sender, channel};
+use std::sync::{Arc, Mutex};
+
+/// A job that waits for its outcome, and on success writes files that contain `text`. It is fresh while the first exists.
+fn job(folder: &Path, names: &[&str], text: &'static str) -> (Arc<Job>, Sender<Result<(), Error>>) {
+    let files: Vec<PathBuf> = names.iter().map(|name| folder.join(name)).collect();
+    let first = files[0].clone();
+    let (sender, outcomes) = channel();
+    let outcomes = Mutex::new(outcomes);
+    let build = move || {
+        outcomes.lock().unwrap().recv().unwrap_or_else(|_| Err(Error::unfit("ended", "with the test")))?;
+        for file in &files {
+            std::fs::create_dir_all(file.parent().unwrap()).unwrap();
+            std::fs::write(file, text).unwrap();
+        }
+        Ok(())
+    };
+    (Job::new(move || first.exists(), build), sender)
+}
+
+struct Play {
+    root: PathBuf,
+    builds: Builds,
+    preview: Sender<Result<(), Error>>,
+    site: Sender<Result<(), Error>>,
+    go: Sender<Result<(), Error>>,
+}
+
+impl Play {
+    fn new(name: &str) -> Self {
+        let root = std::env::temp_dir().join(format!("raft-xtask-play-{name}-{}", std::process::id()));
+        let (preview_folder, dist) = (root.join("preview"), root.join("dist"));
+        let preview = job(&preview_folder, &["index.html", "raft-playground.js", "late-AAAA1111.js"], "preview");
+        let site = job(&dist, &["index.html", "raft-playground.lessons.html", "raft-playground.iife.js"], "site");
+        let go = job(&dist, &["go/manifest.json"], "go");
+        let builds = Builds { preview: preview.0, site: site.0, go: go.0, preview_folder, dist };
+        Self { root, builds, preview: preview.1, site: site.1, go: go.1 }
+    }
+
+    /// The head and the body of the answer.
+    fn get(&self, target: &str) -> String {
+        let head = format!("GET {target} HTTP/1.1");
+        let response = self.builds.answer(&head, &http::parse(&head).unwrap());
+        response.head(true) + &String::from_utf8(response.body).unwrap()
+    }
+
+    fn is_building(&self, target: &str) -> bool {
+        let answer = self.get(target);
+        answer.starts_with("HTTP/1.1 503") && answer.contains(BUILDING_HEADER) && answer.contains("is being built")
+    }
+}
+
+impl Drop for Play {
+    fn drop(&mut self) {
+        let _ = std::fs::remove_dir_all(&self.root);
+    }
+}
+
+fn finish(job: &Arc<Job>, outcome: &Sender<Result<(), Error>>) {
+    outcome.send(Ok(())).unwrap();
+    job.wait().unwrap();
+}
+
+#[test]
+fn the_preview_is_served_until_the_complete_site_is_built() {
+    let play = Play::new("order");
+    assert!(play.is_building("/?scenario=figure-8"));
+    finish(&play.builds.preview, &play.preview);
+    assert!(play.get("/").ends_with("\r\npreview"));
+    assert!(play.is_building("/raft-playground.lessons.html"));
+    assert!(play.get("/").ends_with("\r\npreview"));
+
+    finish(&play.builds.site, &play.site);
+    assert!(play.get("/").ends_with("\r\nsite"));
+    assert!(play.get("/raft-playground.lessons.html").ends_with("\r\nsite"));
+    // A page that was opened from the preview still gets its lazy chunks.
+    assert!(play.get("/late-AAAA1111.js").ends_with("\r\npreview"));
+    assert!(play.get("/late-BBBB2222.js").starts_with("HTTP/1.1 404"));
+}
+
+#[test]
+fn the_go_compiler_is_announced_while_the_page_is_served() {
+    let play = Play::new("go");
+    finish(&play.builds.preview, &play.preview);
+    assert!(play.is_building("/go/manifest.json"));
+    assert!(play.get("/").ends_with("\r\npreview"));
+    finish(&play.builds.go, &play.go);
+    assert!(play.get("/go/manifest.json").ends_with("\r\ngo"));
+}
+
+#[test]
+fn a_request_for_a_script_waits_for_its_build() {
+    let play = Play::new("script");
+    play.preview.send(Ok(())).unwrap();
+    play.site.send(Ok(())).unwrap();
+    assert!(play.get("/raft-playground.js").ends_with("\r\npreview"));
+    assert!(play.get("/raft-playground.iife.js").ends_with("\r\nsite"));
+}
+
+#[test]
+fn a_failed_build_is_shown_and_the_next_request_builds_again() {
+    let play = Play::new("failure");
+    play.preview.send(Err(Error::unfit("main.ts has a syntax error", "expected none"))).unwrap();
+    let answer = play.get("/raft-playground.js");
+    assert!(answer.starts_with("HTTP/1.1 500") && answer.contains("main.ts has a syntax error"), "{answer}");
+    assert!(play.is_building("/"));
+    finish(&play.builds.preview, &play.preview);
+    assert!(play.get("/").ends_with("\r\npreview"));
+}
+
+#[test]
+fn the_page_knows_the_header() {
+    let source = include_str!("../../../web/src/engine/fetch-when-built.ts");
+    assert!(source.contains(&format!("'{}'", BUILDING_HEADER.to_lowercase())));
+}
