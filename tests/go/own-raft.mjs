@@ -13,7 +13,7 @@ import { web } from '../../web/bundling/settings.mjs';
 // By default, Node spends longer on optimizing Go's compiler than on running it.
 setFlagsFromString('--wasm-tiering-budget=100000000');
 
-const MODULES = ['compiler', 'go-run', 'network', 'protocol', 'replayer', 'search', 'trial', 'world', '../../views/own-raft/problem-text', '../../views/own-raft/run-link'];
+const MODULES = ['compiler', 'go-run', 'network', 'protocol', 'replayer', 'saved-run', 'search', 'trial', 'world', '../../views/own-raft/problem-text', '../../views/own-raft/run-link'];
 
 async function bundle() {
   const folder = mkdtempSync(join(tmpdir(), 'raft-playground-go-'));

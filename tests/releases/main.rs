@@ -9,3 +9,10 @@ mod ed57bb5 {
     mod names;
     mod sim;
 }
+
+#[path = "5f77931/rust"]
+mod release_5f77931 {
+    mod core;
+    mod names;
+    mod sim;
+}

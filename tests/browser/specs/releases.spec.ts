@@ -1,8 +1,9 @@
-/** Pages and saved runs of each release still work. See tests/releases/README.md. */
-import { readFileSync, readdirSync } from 'node:fs';
+/** Pages, saved runs and stored data of each release still work. See tests/releases/README.md. */
+import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { test as plainTest } from '@playwright/test';
+import { type Locator, type Page, test as plainTest } from '@playwright/test';
 import { serveFolders } from '../folder';
+import { LessonStrip } from '../lesson';
 import { expect, Playground, type RaftPlayground, type Scenario, test } from '../page';
 
 interface SavedRun {
@@ -14,6 +15,22 @@ interface SavedRun {
   file: string;
 }
 
+interface Moment {
+  time_ms: number;
+  fingerprint: string;
+}
+
+/** The items of `localStorage`, and what the page made of them. */
+interface StoredData {
+  items: Record<string, string>;
+  language: string;
+  last_run: Moment & { speed: number };
+  recent_run: Moment & { position: number };
+  finished_lesson: string;
+  begun_lesson: { name: string; step: number };
+  lesson_file: { path: string; step: number; code: string };
+}
+
 interface CheckResult {
   name?: string;
   why?: string;
@@ -23,15 +40,30 @@ interface CheckResult {
 const RELEASES = resolve(import.meta.dirname, '../../releases');
 const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');
 
+/** Undefined if the release is older than this kind of file. */
+function readFixture<T>(release: string, name: string): T | undefined {
+  const path = join(RELEASES, release, name);
+  return existsSync(path) ? (JSON.parse(readFileSync(path, 'utf8')) as T) : undefined;
+}
+
+/** Presses an answer by its number, or a button by its name, in the innermost frame. Its markup is no public API. */
+function pressInLesson(page: Page, button: number | string): Promise<void> {
+  const selector = typeof button === 'number' ? `[data-answer="${button}"]` : `[data-part="lesson-${button}"]`;
+  return (page.frames().at(-1) ?? page).locator(selector).click({ timeout: 20_000 });
+}
+
 for (const { name: release } of readdirSync(RELEASES, { withFileTypes: true }).filter((entry) => entry.isDirectory())) {
   // The page provokes errors on purpose, so it runs without the fixture that fails on console messages.
   plainTest(`a page written against ${release} passes all its checks`, async ({ page, baseURL }) => {
     plainTest.setTimeout(150_000);
     const results: CheckResult[] = [];
     await page.exposeFunction('reportResult', (result: CheckResult) => results.push(result));
+    await page.exposeFunction('reduceMotion', () => page.emulateMedia({ reducedMotion: 'reduce' }));
+    await page.exposeFunction('pressInLesson', (button: number | string) => pressInLesson(page, button));
     await page.setViewportSize({ width: 1280, height: 1400 });
     await serveFolders(page, new URL(baseURL as string).origin, {
       '/': join(RELEASES, release, 'page'),
+      '/release/': join(RELEASES, release),
       '/dist/': DIST,
     });
     await page.goto('./');
@@ -57,4 +89,72 @@ for (const { name: release } of readdirSync(RELEASES, { withFileTypes: true }).f
       expect(await playground.state(), 'file').toMatchObject(expected);
     });
   }
+
+  const stored = readFixture<StoredData>(release, 'storage.json');
+  if (stored) testStoredData(release, stored);
+
+  // tests/go/releases.test.mjs compiles the code and replays these runs.
+  const [goRun] = readFixture<{ file: string; fragment: string }[]>(release, 'go/runs.json') ?? [];
+  if (goRun) {
+    test(`link and file of a Go run from ${release} ask for its code`, async ({ page }) => {
+      const playground = new Playground(page);
+      const request = playground.host.locator('.own-opening');
+      await page.goto(`./${goRun.fragment}`);
+      await expect(request, 'link').toContainText('This run needs the code');
+
+      await page.goto('./');
+      await playground.ready();
+      await expect(request).toBeHidden();
+      const [picker] = await Promise.all([page.waitForEvent('filechooser'), page.keyboard.press('Shift+O')]);
+      await picker.setFiles(join(RELEASES, release, 'go', goRun.file));
+      await expect(request, 'file').toContainText('This run needs the code');
+    });
+  }
+}
+
+function testStoredData(release: string, stored: StoredData): void {
+  const momentOf = ({ time_ms, fingerprint }: Moment): Record<string, unknown> => ({ time_ms, fingerprint });
+
+  test.describe(`data that ${release} stored in the browser`, () => {
+    const localStorage = Object.entries(stored.items).map(([name, value]) => ({ name, value }));
+    test.use({
+      visited: false,
+      storageState: ({ baseURL }, use) =>
+        use({ cookies: [], origins: [{ origin: new URL(baseURL as string).origin, localStorage }] }),
+    });
+
+    test('restores the language, the last run and a recent run', async ({ page }) => {
+      const playground = new Playground(page);
+      await page.goto('./');
+      await playground.ready();
+      await expect(page.locator('html')).toHaveAttribute('lang', stored.language);
+      await expect.poll(() => playground.state(), 'last run').toMatchObject(momentOf(stored.last_run));
+      expect(await playground.call((element) => element.speed)).toBe(stored.last_run.speed);
+
+      await playground.press('o');
+      await playground.host.locator(`[data-run="${stored.recent_run.position}"]`).click();
+      await expect.poll(() => playground.state(), 'recent run').toMatchObject(momentOf(stored.recent_run));
+    });
+
+    test('restores the progress in lessons', async ({ page, baseURL }) => {
+      const { finished_lesson, begun_lesson, lesson_file } = stored;
+      const playground = new Playground(page);
+      const strip = new LessonStrip(playground);
+      const listed = (name: string): Locator => playground.host.locator(`[data-lesson="${name}"]`);
+      await serveFolders(page, `${baseURL}release`, { '/release/': join(RELEASES, release) });
+      await page.emulateMedia({ reducedMotion: 'reduce' });
+      await page.goto(`./?lesson-src=release/${lesson_file.path}`);
+      await expect(strip.root).toHaveAttribute('data-step', String(lesson_file.step));
+      await strip.button('forward').click();
+      await strip.button('code').click();
+      await expect(playground.host.locator('#lesson-code input')).toHaveValue(lesson_file.code);
+      await playground.press('Escape');
+
+      await playground.host.locator('[data-part="scenes"]').click();
+      await expect(listed(finished_lesson)).toHaveAttribute('data-state', 'done');
+      await expect(playground.host.locator('.course-review'), 'missed questions').toHaveCount(1);
+      await listed(begun_lesson.name).click();
+      await expect(strip.root).toHaveAttribute('data-step', String(begun_lesson.step));
+    });
+  });
 }
