@@ -5,11 +5,13 @@ import { expect, type Page } from '@playwright/test';
 import type Axe from 'axe-core';
 
 const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+/** A shared page keeps axe for the following tests. */
+const LOAD = `(window.recycler?.adopt ?? ((load) => load()))(() => {${SOURCE}\n})`;
 
 /** Runs axe's default rules and returns a line per violation. Passed checks are not collected, which saves time. */
 export async function axeViolations(page: Page): Promise<string[]> {
   expect(page.frames().length, 'axe is loaded into the main frame only').toBe(1);
-  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(SOURCE);
+  if (!(await page.evaluate(() => 'axe' in window))) await page.evaluate(LOAD);
   return page.evaluate(async () => {
     const { violations } = await (window as unknown as { axe: typeof Axe }).axe.run({ resultTypes: ['violations'] });
     return violations.flatMap(({ id, nodes }) =>

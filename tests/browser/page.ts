@@ -3,11 +3,13 @@
  *
  * Virtual time goes on only when a test says so (`advance`), so that what a test sees is the same on every machine.
  */
-import { type CDPSession, expect, type Locator, type Page, test as base } from '@playwright/test';
+import { type Browser, type BrowserContextOptions, type CDPSession, expect, type Locator, type Page, test as base } from '@playwright/test';
 import type { ClusterState, RaftPlayground, Scenario, ServerState } from '../../web/src/raft-playground';
+import { complaintsOf, logPolicyViolations } from './complaints';
 import { parting, type Point, type Segment } from './geometry';
+import { canSharePage, FRESH, SharedPage, sharingKey } from './shared-page';
 
-export { expect };
+export { expect, FRESH };
 export type { ClusterState, Point, RaftPlayground, Scenario, Segment };
 
 interface Fixtures {
@@ -21,54 +23,74 @@ interface Fixtures {
   playground: Playground;
 }
 
-export const test = base.extend<Fixtures>({
+interface Internals {
+  /** Playwright's own: all options of the test's context. */
+  _combinedContextOptions: BrowserContextOptions;
+  /** The test's page, and its owner if it is shared with other tests. */
+  opened: { page: Page; shared?: SharedPage };
+}
+
+/** A page in a new context, which has the options of the running test. */
+async function newPage(browser: Browser, visited: boolean): Promise<Page> {
+  const context = await browser.newContext();
+  if (visited) {
+    await context.addInitScript(() => {
+      try {
+        localStorage.setItem('raft-playground.visited', '1');
+      } catch {
+        // A page without a host of its own has no storage.
+      }
+    });
+  }
+  const page = await context.newPage();
+  complaintsOf(page);
+  await page.addInitScript(logPolicyViolations);
+  return page;
+}
+
+export const test = base.extend<Fixtures & Internals, { sharedPages: Map<string, SharedPage> }>({
   visited: [true, { option: true }],
   expected: [[], { option: true }],
 
+  // They are closed with the browser.
+  sharedPages: [({ browser: _ }, use) => use(new Map()), { scope: 'worker' }],
+
+  opened: async ({ browser, sharedPages, visited, actionTimeout, _combinedContextOptions: options }, use, info) => {
+    if (!visited || options.serviceWorkers !== 'block' || !canSharePage(info)) {
+      const page = await newPage(browser, visited);
+      await use({ page });
+      return page.context().close();
+    }
+    const key = sharingKey(options);
+    const shared = sharedPages.get(key) ?? (await SharedPage.create(await newPage(browser, visited)));
+    const { page } = shared;
+    sharedPages.delete(key);
+    page.context().setDefaultTimeout(actionTimeout);
+    await shared.lend(options);
+    await use({ page, shared });
+    const reasons = info.status === 'passed' ? await shared.takeBack() : ['failure'];
+    reasons.push(...complaintsOf(page).splice(0));
+    if (reasons.length === 0) return void sharedPages.set(key, shared);
+    info.annotations.push({ type: 'page not reused', description: reasons.join(', ') });
+    await page.context().close();
+  },
+  page: ({ opened }, use) => use(opened.page),
+  context: ({ page }, use) => use(page.context()),
+
   complaints: [
-    async ({ page, context, expected, visited }, use) => {
-      if (visited) {
-        await context.addInitScript(() => {
-          try {
-            localStorage.setItem('raft-playground.visited', '1');
-          } catch {
-            // A page without a host of its own has no storage.
-          }
-        });
-      }
-      const complaints: string[] = [];
-      page.on('console', (message) => {
-        // What the tests themselves keep out is no complaint of the page.
-        if (message.text() === 'Service Worker registration blocked by Playwright') return;
-        if (['error', 'warning', 'assert'].includes(message.type())) complaints.push(`console ${message.type()}: ${message.text()}`);
-      });
-      page.on('pageerror', (error) => complaints.push(`uncaught: ${error.message}`));
-      page.on('requestfailed', (request) => {
-        const reason = request.failure()?.errorText ?? '';
-        // The browser's own word for what it gave up because the page was left, as a late chunk is at a reload.
-        if (reason !== 'net::ERR_ABORTED') complaints.push(`request failed: ${request.url()} ${reason}`);
-      });
-      page.on('response', (response) => {
-        if (response.status() >= 400) complaints.push(`HTTP ${response.status()}: ${response.url()}`);
-      });
-      // Some violations are reported by an event alone.
-      await page.exposeFunction('reportPolicyViolation', (text: string) => complaints.push(`security policy: ${text}`));
-      await page.addInitScript(() => {
-        document.addEventListener('securitypolicyviolation', (event) => {
-          const { reportPolicyViolation } = window as unknown as { reportPolicyViolation(text: string): void };
-          reportPolicyViolation(`${event.effectiveDirective} blocked ${event.blockedURI} at ${event.sourceFile}:${event.lineNumber}`);
-        });
-      });
+    async ({ page, expected }, use) => {
+      const complaints = complaintsOf(page);
       await use(complaints);
-      expect(complaints.filter((complaint) => !expected.some((pattern) => pattern.test(complaint))), 'the page complained').toEqual([]);
+      expect(complaints.splice(0).filter((complaint) => !expected.some((pattern) => pattern.test(complaint))), 'the page complained').toEqual([]);
     },
     { auto: true },
   ],
 
-  playground: async ({ page }, use) => {
-    await page.goto('./');
+  playground: async ({ opened }, use) => {
+    const { page, shared } = opened;
     const playground = new Playground(page);
-    await playground.ready();
+    if (shared) await shared.open(() => playground.ready());
+    else await page.goto('./').then(() => playground.ready());
     await use(playground);
   },
 });
@@ -86,7 +108,7 @@ export class Playground {
 
   constructor(
     readonly page: Page,
-    selector = 'raft-playground',
+    private readonly selector = 'raft-playground',
   ) {
     this.host = page.locator(selector);
     this.stage = this.host.locator('.stage');
@@ -107,16 +129,23 @@ export class Playground {
   }
 
   /** Runs something with the element, in the page. */
-  call<T, A = undefined>(run: (element: RaftPlayground, argument: A) => T | Promise<T>, argument?: A): Promise<T> {
-    return this.host.evaluate(run as never, argument as never);
+  async call<T, A = undefined>(run: (element: RaftPlayground, argument: A) => T | Promise<T>, argument?: A): Promise<T> {
+    // One round trip. A locator needs several, and is left for an element that is late or in a shadow root.
+    const direct = new Function(
+      'argument',
+      `const found = document.querySelectorAll(${JSON.stringify(this.selector)});
+      return found.length === 1 && Promise.all([(${run})(found[0], argument)]);`,
+    ) as (argument: unknown) => Promise<[T] | false>;
+    const result = await this.page.evaluate(direct, argument);
+    return result ? result[0] : this.host.evaluate(run as never, argument as never);
   }
 
   state(): Promise<ClusterState> {
     return this.call((element) => element.state());
   }
 
-  async fingerprint(): Promise<string> {
-    return (await this.state()).fingerprint;
+  fingerprint(): Promise<string> {
+    return this.call((element) => element.state().fingerprint);
   }
 
   time(): Promise<number> {
@@ -137,9 +166,9 @@ export class Playground {
     withinMs: number,
     options: { stepMs?: number; argument?: A } = {},
   ): Promise<ClusterState> {
-    const test = await this.page.evaluateHandle<typeof wanted>(`(${wanted})`);
-    const [found, state] = await this.host.evaluate(
-      (element: RaftPlayground, { test, withinMs, stepMs, argument }) => {
+    const test = (await this.page.evaluateHandle(`(${wanted})`)) as unknown as typeof wanted;
+    const [found, state] = await this.call(
+      (element, { test, withinMs, stepMs, argument }) => {
         const end = element.time + withinMs;
         for (;;) {
           const state = element.state();
@@ -163,8 +192,8 @@ export class Playground {
     return leaderOf(state) as ServerState;
   }
 
-  async serverState(id: number): Promise<ServerState> {
-    return (await this.state()).servers[id - 1] as ServerState;
+  serverState(id: number): Promise<ServerState> {
+    return this.call((element, id) => element.state().servers[id - 1] as ServerState, id);
   }
 
   /** That the run so far, lived again from its scenario, ends in the same state to the last bit. */
@@ -304,7 +333,7 @@ export class Playground {
       (window as Tapped).tapped = new Promise((done) => addEventListener('click', () => done(), { capture: true, once: true }));
     });
     await this.page.touchscreen.tap(place.x, place.y);
-    await this.page.evaluate(() => (window as Tapped).tapped);
+    await this.page.evaluate(() => (window as Tapped).tapped?.then(() => delete (window as Tapped).tapped));
     await this.settled();
   }
 

@@ -4,7 +4,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { expect, openHostPage, Playground, type RaftPlayground, test } from '../page';
+import { expect, FRESH, openHostPage, Playground, type RaftPlayground, test } from '../page';
 
 const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');
 const ONE_FILE = pathToFileURL(resolve(DIST, 'raft-playground.html')).href;
@@ -31,7 +31,7 @@ for (const sandbox of ['', 'sandbox="allow-scripts"']) {
   });
 }
 
-test('the page for frames opens the moment in its fragment, and leaves the browser’s storage alone', async ({ page, playground }) => {
+test('the page for frames opens the moment in its fragment, and leaves the browser’s storage alone', FRESH, async ({ page, playground }) => {
   await playground.elect();
   await playground.advance(123.5);
   await playground.press('y');

@@ -1,5 +1,5 @@
 // The header, the control bar and Setup, on a laptop and on a phone.
-import { expect, type Playground, test } from '../page';
+import { expect, FRESH, type Playground, test } from '../page';
 
 const boxes = (playground: Playground, selector: string): Promise<DOMRect[]> =>
   playground.host.locator(selector).evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON() as DOMRect));
@@ -20,7 +20,7 @@ test('controls keep their size and place while they are used', async ({ playgrou
   expect(await boxes(playground, controls)).toEqual(before);
 });
 
-test('the first Tab stop skips to Play, and the header follows in its visible order', async ({ playground }) => {
+test('the first Tab stop skips to Play, and the header follows in its visible order', FRESH, async ({ playground }) => {
   const button = (name: string) => playground.host.locator('header').getByRole('button', { name });
   for (const name of ['Skip to the controls', 'Lessons', 'Setup', 'Break Raft', 'Present', 'Share', 'Search', 'Keys and gestures']) {
     await playground.press('Tab');

@@ -1,4 +1,4 @@
-import { expect, type Playground, test } from '../page';
+import { expect, FRESH, type Playground, test } from '../page';
 
 /** A run with a wall, entries that are committed and one that is not everywhere, and a server that is down. */
 async function lived(playground: Playground): Promise<number> {
@@ -67,7 +67,7 @@ for (const colorScheme of ['light', 'dark'] as const) {
   });
 }
 
-test('a browser that prints at once finds everything laid out, on one sheet of A4 or Letter', async ({ playground, page }) => {
+test('a browser that prints at once finds everything laid out, on one sheet of A4 or Letter', FRESH, async ({ playground, page }) => {
   await lived(playground);
   await prepared(playground);
   await page.evaluate(() => {

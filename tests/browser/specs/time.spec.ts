@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { expect, openHostPage, Playground, type Scenario, test } from '../page';
+import { expect, FRESH, openHostPage, Playground, type Scenario, test } from '../page';
 
 interface NativeRun {
   readonly fingerprint: string;
@@ -13,7 +13,7 @@ const NATIVE: readonly NativeRun[] = JSON.parse(readFileSync(new URL('../../fixt
 
 const speedIs = (playground: Playground): Promise<number> => playground.call((element) => element.speed);
 
-test('the page opens at rest, at time 0, at a pace where a message takes about a second', async ({ playground }) => {
+test('the page opens at rest, at time 0, at a pace where a message takes about a second', FRESH, async ({ playground }) => {
   expect(await playground.call((element) => element.playing)).toBe(false);
   const state = await playground.state();
   expect(state.time_ms).toBe(0);

@@ -2,8 +2,9 @@
 // wanted. In the light and in the dark axe looks here at what no other spec shows it.
 import type { Page } from '@playwright/test';
 import { axeViolations } from '../axe';
-import { expect, type Playground, test } from '../page';
+import { expect, FRESH, type Playground, test } from '../page';
 import { twoBranches, twoLeaders } from '../runs';
+import { replaceElement } from '../shared-page';
 
 /** A leader, two clients that write and read, and something on its way. */
 async function lively(playground: Playground): Promise<number> {
@@ -158,11 +159,13 @@ const VIEWS: Readonly<Record<string, (playground: Playground) => Promise<void>>>
   },
 };
 
-/** Each view on a page that was loaded for it. */
+/** Each view in a new element. */
 async function each(playground: Playground, look: (name: string) => Promise<void>): Promise<void> {
   for (const [name, open] of Object.entries(VIEWS)) {
     await test.step(name, async () => {
-      await playground.page.reload();
+      // The run before it goes into the list of recent runs, which needs room too.
+      await playground.call((element) => element.reset());
+      await replaceElement(playground.page);
       await playground.ready();
       await open(playground);
       await playground.settled();
@@ -179,8 +182,9 @@ test.describe('with reduced motion', () => {
   test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
   // Opening a view takes as long as checking it, so it is opened once for all colour schemes.
+  // On a fresh page, so that no view depends on a script that another has loaded.
   for (const [name, open] of Object.entries(VIEWS)) {
-    test(`nothing is animated, and axe finds nothing: ${name}`, async ({ playground, page }) => {
+    test(`nothing is animated, and axe finds nothing: ${name}`, FRESH, async ({ playground, page }) => {
       await open(playground);
       await playground.settled();
       // The document's list leaves out shadow trees.
