@@ -193,21 +193,13 @@ test('a worker that dies is ended, and what it had tried before is said', async 
 test('a worker that says nothing any more is ended, and that is said', async ({ playground, page }) => {
   const panel = new Everything(playground);
   await replaceWorker(page, 'says nothing');
-  await page.evaluate(() => {
-    const now = performance.now.bind(performance);
-    let ahead = 0;
-    performance.now = () => now() + ahead;
-    // A machine that slept for so long would be told apart, so it is hurried on in small steps.
-    (window as Window & { hurry?: () => void }).hurry = () => void (ahead += 4_000);
-  });
+  await page.clock.install();
   await panel.open();
   await panel.write({ Seconds: 600 });
   await panel.part('start').click();
   await expect(panel.part('cancel')).toBeVisible();
-  for (let times = 0; times < 6; times += 1) {
-    await page.waitForTimeout(600);
-    await page.evaluate(() => (window as Window & { hurry?: () => void }).hurry?.());
-  }
+  await expect.poll(() => page.workers().length).toBeGreaterThan(0);
+  await page.clock.runFor(24_000);
   await expect(panel.status).toHaveText('The search ended: the worker stopped responding. Up to then no violation: every run of up to 0 steps was tried.');
   await expect.poll(() => page.workers().length).toBe(0);
 });

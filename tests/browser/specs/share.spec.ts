@@ -132,12 +132,20 @@ test('whatever stands in the address, the page names what is wrong and goes on w
     const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_&=%#<☂';
     const notice = (): string => element.shadowRoot?.querySelector('.notice')?.textContent ?? '';
     const told = async (): Promise<string> => {
-      for (let wait = 0; wait < 400; wait += 1) {
+      for (const end = performance.now() + 400 * 16; performance.now() < end; ) {
         await new Promise((done) => requestAnimationFrame(done));
         const text = notice();
         if (text !== '' && !text.includes('Replaying')) return text;
       }
       return '';
+    };
+    // The page draws each frame that it asks for, but the browser does not wait for the screen and paint it.
+    const request = window.requestAnimationFrame;
+    window.requestAnimationFrame = (callback) => {
+      const { port1, port2 } = new MessageChannel();
+      port1.onmessage = () => (port1.close(), callback(performance.now()));
+      port2.postMessage(null);
+      return -1;
     };
     const counts = { refused: 0, taken: 0 };
     for (let round = 0; round < 300; round += 1) {
@@ -160,6 +168,7 @@ test('whatever stands in the address, the page names what is wrong and goes on w
         if (element.state().fingerprint !== before) throw new Error(`${hash} was refused and changed the run`);
       } else counts.taken += 1;
     }
+    window.requestAnimationFrame = request;
     return counts;
   }, good);
   expect(refused, `${taken} taken`).toBeGreaterThan(100);

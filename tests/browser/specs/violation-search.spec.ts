@@ -237,20 +237,14 @@ test('a worker that says nothing any more is replaced, and its epoch and seed ar
         first = false;
       }
     };
-    const now = performance.now.bind(performance);
-    let ahead = 0;
-    performance.now = () => now() + ahead;
-    // A machine that slept for so long would be told apart, so it is hurried on in small steps.
-    (window as Window & { hurry?: () => void }).hurry = () => void (ahead += 4_000);
   });
+  await page.clock.install();
   await panel.open(RULE);
   await panel.root.getByRole('spinbutton', { name: 'Seconds' }).fill('600');
   await panel.root.getByRole('spinbutton', { name: 'Seed' }).fill('7');
   await panel.part('start').click();
-  for (let times = 0; times < 6; times += 1) {
-    await page.waitForTimeout(600);
-    await page.evaluate(() => (window as Window & { hurry?: () => void }).hurry?.());
-  }
+  await expect.poll(() => page.workers().length).toBeGreaterThan(0);
+  await page.clock.runFor(24_000);
   await expect(panel.root.locator('.hunt-lost')).toHaveText('A worker failed at epoch 0 of seed 7: the worker stopped responding. The search continues with the next batch.');
   await expect(panel.status).toHaveText(/^Found: /, { timeout: 30_000 });
 });
