@@ -10,6 +10,7 @@ import type { Membership, ServerItem } from '../stage/scene';
 import { serverNames, WORDS } from '../i18n/format';
 import { nextSpeed } from '../engine/player';
 import type { UiController } from '../controller/ui-controller';
+import { pickFiles } from '../ui/pick-files';
 
 export type Group = 'time' | 'server' | 'members' | 'network' | 'run' | 'page';
 
@@ -332,7 +333,7 @@ const DEFINED: readonly Defined[] = [
     run: (ui) => ui.emit('copyLink'),
   },
   { id: 'share', group: 'page', keys: ['o'], refusal: always, run: (ui) => ui.toggle('share') },
-  { id: 'open-trace', group: 'page', keys: ['O'], refusal: always, run: (ui) => ui.emit('openFiles') },
+  { id: 'open-trace', group: 'page', keys: ['O'], refusal: always, run: (ui) => pickFiles((files) => ui.emit('openFiles', files)) },
   { id: 'print', group: 'page', keys: ['Mod+p'], refusal: always, run: (ui) => ui.emit('print') },
   { id: 'search', group: 'page', keys: ['/', 'Mod+k'], refusal: always, run: (ui) => ui.toggle('search') },
   {

@@ -37,8 +37,8 @@ export interface UiEvents {
   /** Simulate up to a moment that lies beyond the end of the branch. */
   runTo: [place: Place];
   openAddress: [hash: string];
-  /** Open a scenario or traces; without files, show the file picker. */
-  openFiles: [files?: readonly File[], entries?: readonly (FileSystemEntry | null)[]];
+  /** Open a scenario or traces. */
+  openFiles: [files: readonly File[], entries?: readonly (FileSystemEntry | null)[]];
   copyLink: [];
   print: [];
 }

@@ -3,6 +3,7 @@ import type { SheetName, UiController } from '../controller/ui-controller';
 import type { Diagram } from '../views/diagram/diagram';
 import { WORDS } from '../i18n/format';
 import type { Help } from './help';
+import { copyLater } from '../ui/clipboard';
 import type { Lazy } from '../ui/lazy';
 import type { LazyRegistry } from '../ui/lazy-registry';
 import type { Search } from '../commands/palette/search';
@@ -22,12 +23,12 @@ export class Dialogs {
   ) {
     this.help = parts.late(async () => new (await import('./help')).Help(ui), () => WORDS.sheets.help);
     this.share = parts.late(async () => new (await import('./share')).Share(ui, diagram), () => WORDS.sheets.share);
-    const withShare = (use: (share: Share) => unknown): unknown => this.share.want().then((share) => share && use(share));
+    const withShare = (use: (share: Share) => unknown): Promise<unknown> => this.share.want().then((share) => share && use(share));
     ui.subscribe({
       openAddress: (hash) => /^#([rtn]|go)=/.test(hash) && withShare((share) => share.openAddress(hash)),
       runTo: (place) => withShare((share) => share.liveTo(place)),
       openFiles: (...files) => import('./open-files').then((part) => part.openFiles(ui, ...files), (error: unknown) => ui.showError(error)),
-      copyLink: () => withShare((share) => share.copyLink()),
+      copyLink: () => copyLater((copy) => withShare((share) => share.copyLink(copy))),
     });
   }
 

@@ -10,13 +10,12 @@ import { leaveAddress } from '../storage/parse-link';
 
 const FOLDER_FILES_MAX = 5_000;
 
-/** Without `files`, shows the file picker. `entries` are those of a drop, which may include folders. */
+/** `entries` are those of a drop, which may include folders. */
 export async function openFiles(
   ui: UiController,
-  files?: readonly File[],
+  files: readonly File[],
   entries: readonly (FileSystemEntry | null)[] = [],
 ): Promise<void> {
-  if (!files) return pick(ui);
   try {
     if (ui.running().bounds.readonly) throw refuse(Error, WRONG.readonly);
     await open(ui, entries.some((entry) => entry?.isDirectory) ? await filesIn(entries) : files);
@@ -40,12 +39,6 @@ async function open(ui: UiController, files: readonly File[]): Promise<void> {
   ui.open(await readScenario(first));
   leaveAddress(ui.ownsPage);
   ui.tell(SHARE.opened(first.name || RECORDING.pasted, ui.bookmarked.length), true);
-}
-
-function pick(ui: UiController): void {
-  const input = Object.assign(document.createElement('input'), { type: 'file', multiple: true });
-  input.onchange = () => void openFiles(ui, [...(input.files ?? [])]);
-  input.click();
 }
 
 /** Collects the files of folders, except hidden ones. Each is named by its path. */

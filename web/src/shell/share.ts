@@ -99,7 +99,7 @@ export class Share {
   }
 
   /** Copies a link to this very moment, or says why not and offers a file. */
-  copyLink(): void {
+  copyLink(copy = copyText): void {
     const { ui } = this;
     const { live, ownsPage, elsewhere } = ui;
     if (!live) return;
@@ -113,7 +113,7 @@ export class Share {
       if (ownsPage) history.replaceState(history.state, '', hash);
       // A guest's moment can be gone on with where the whole playground is.
       const address = ownsPage ? location : new URL(hash, new URL(elsewhere ?? '', document.baseURI));
-      void copyText(address.href).then(
+      void copy(address.href).then(
         () => ui.tell(SHARE.copied(hash.length, us), true),
         () => ui.tell(ownsPage ? SHARE.notCopied : SHARE.notCopiedHere),
       );

@@ -8,7 +8,7 @@ import { OWN } from '../../i18n/en/own-raft';
 import { timeText } from '../../i18n/format';
 import { fileName, saveAs } from '../../storage/file';
 import { LINK_CHARACTERS_MAX } from '../../storage/parse-link';
-import { copyText } from '../../ui/clipboard';
+import { copyLater, type CopyText } from '../../ui/clipboard';
 import { button } from './panel';
 import { writeRunLink } from './run-link';
 
@@ -44,7 +44,7 @@ export class CodeTab {
     return html`<div class="recording-file own-code">
       ${this.notes().map((note) => html`<p>${note}</p>`)}
       <div class="recording-row">
-        ${ui.ownsPage ? button('own-link', OWN.copyLink, () => void this.copyLink()) : nothing} ${button('own-save', OWN.saveRun, () => save(JSON.stringify(this.saved()), 'go-run.json'))}
+        ${ui.ownsPage ? button('own-link', OWN.copyLink, () => copyLater((copy) => this.copyLink(copy))) : nothing} ${button('own-save', OWN.saveRun, () => save(JSON.stringify(this.saved()), 'go-run.json'))}
         ${button('own-trace', OWN.saveTrace, () => save(run.trace(), 'jsonl'))} ${this.controls()}
       </div>
       <input type="text" aria-label=${OWN.filter} placeholder=${OWN.filter} .value=${this.filter} @input=${setFilter} />
@@ -59,12 +59,12 @@ export class CodeTab {
     return { raft_go_run: 1, code: this.code, time_us: this.run.timeUs, ...this.run.schedule };
   }
 
-  private async copyLink(): Promise<void> {
+  private async copyLink(copy: CopyText): Promise<void> {
     const { ui } = this;
     const fragment = await writeRunLink(this.saved());
     if (fragment.length > LINK_CHARACTERS_MAX) return ui.tell(OWN.linkTooLong);
     history.replaceState(history.state, '', fragment);
-    await copyText(location.href).then(
+    await copy(location.href).then(
       () => ui.tell(OWN.linkCopied, true),
       () => ui.tell(OWN.linkInAddress, true),
     );

@@ -5,6 +5,7 @@ import type { UiController } from '../../controller/ui-controller';
 import { OWN } from '../../i18n/en/own-raft';
 import { RECORDING } from '../../i18n/en/recording';
 import { copyText } from '../../ui/clipboard';
+import { pickFiles } from '../../ui/pick-files';
 import { type Explained, STATE_METHOD } from './problem-text';
 
 export const button = (part: string, text: string, click: () => void): TemplateResult =>
@@ -24,11 +25,7 @@ export function problemCard(ui: UiController, { headline, advice, code }: Explai
 }
 
 export function pickButtons(ui: UiController): TemplateResult {
-  const pick = (webkitdirectory: boolean): void => {
-    const input = Object.assign(document.createElement('input'), { type: 'file', multiple: true, webkitdirectory });
-    input.onchange = () => ui.emit('openFiles', [...(input.files ?? [])]);
-    input.click();
-  };
+  const pick = (folder: boolean): void => pickFiles((files) => ui.emit('openFiles', files), folder);
   return html`${button('pick-folder', OWN.pickFolder, () => pick(true))}${button('pick-files', OWN.pickFiles, () => pick(false))}`;
 }
 
