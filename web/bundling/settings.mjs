@@ -11,7 +11,7 @@ export const main = join(web, 'src/main.ts');
 
 export const shared = {
   bundle: true,
-  target: ['chrome111', 'firefox115', 'safari16.4'],
+  target: ['chrome114', 'firefox125', 'safari17'],
   minify: true,
   inject: [join(web, 'src/build/ssr-globals.ts')],
   // Module scripts are UTF-8 wherever they are served: no letter of any language takes six characters.

@@ -1,9 +1,10 @@
 import { html, noChange, nothing, type TemplateResult } from 'lit';
 import { hasLessonParameter } from '../controller/wanted-lesson';
+import { unsupportedBrowser } from '../engine/browser-support';
 import { loadEngine } from '../engine/load';
 import type { Instance } from '../engine/types';
 import { keep } from '../storage/recent-runs';
-import { panicSheet } from '../shell/error-dialog';
+import { failure, panicSheet } from '../shell/error-dialog';
 import { Shell } from '../shell/shell';
 import { refuse } from '../engine/refusal';
 import { Session } from '../engine/session';
@@ -94,6 +95,8 @@ export class RaftPlaygroundElement extends PublicApi {
     super.connectedCallback();
     if (this.ui.disposed) return;
     this.unsubscribeLanguage = whenSpoken(this.language.onChange);
+    // The start fails and reports why. Keys stay with the browser.
+    if (unsupportedBrowser()) return this.start();
     document.addEventListener('keydown', this.pageKey);
     document.addEventListener('paste', this.paste);
     document.addEventListener('visibilitychange', this.leave);
@@ -146,6 +149,7 @@ export class RaftPlaygroundElement extends PublicApi {
   }
 
   protected override render(): TemplateResult {
+    if (!this.ui.live && unsupportedBrowser()) return failure(unsupportedBrowser());
     const panels = this.renderLoop.drawSafely(() => this.shell.render()) ?? noChange;
     const { panic } = this.ui;
     return html`${panels}${panic ? panicSheet(panic, () => this.closePanic(), () => this.shell.copy(() => panic.report)) : nothing}`;

@@ -27,6 +27,8 @@ export const WRONG = spoken('wrong', {
   disposed: 'the element was disposed of',
   noStage: 'the stage is not ready yet',
   notLoaded: (path: string, status: number) => `${path} could not be loaded: HTTP ${status}`,
+  oldBrowser: 'This browser is too old: use Chrome 114, Firefox 125, Safari 17 or later.',
+  noWebAssembly: 'This browser has WebAssembly switched off: switch it on, or use another browser.',
   forbidden: 'WebAssembly is forbidden here; expected a Content-Security-Policy whose script-src has \'wasm-unsafe-eval\'',
   alone: (file: string) => `${file} is not part of this standalone script; expected the page as a folder on a host`,
 });

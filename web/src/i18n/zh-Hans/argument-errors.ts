@@ -27,6 +27,8 @@ export const wrong: Catalogue['wrong'] = {
   disposed: '元素已被 dispose()',
   noStage: '舞台尚未就绪',
   notLoaded: (path, status) => `无法加载 ${path}：HTTP ${status}`,
+  oldBrowser: '浏览器版本过旧，请使用 Chrome 114、Firefox 125、Safari 17 或更新的版本。',
+  noWebAssembly: '浏览器已关闭 WebAssembly，请开启，或换用其他浏览器。',
   forbidden: '此处禁止使用 WebAssembly；Content-Security-Policy 的 script-src 中应有 \'wasm-unsafe-eval\'',
   alone: (file) => `${file} 应与 Playground 的脚本放在一起，而这份脚本是独立的；应使用放在主机上的整个文件夹`,
 };
