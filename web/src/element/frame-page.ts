@@ -4,9 +4,12 @@
  */
 
 import { LESSON_NAMES } from '../controller/wanted-lesson';
+import { restrictToOwnOrigin } from './frame-policy';
 import { type Driven, Messages, VERSION } from './messages';
 import { isParameter } from './url-parameters';
 import './reveal-js';
+
+restrictToOwnOrigin();
 
 /** What the frame opens with is asked for at once, but where it has no origin: there browsers fetch no modules, and complain of each. */
 function askAhead(names: string): void {
