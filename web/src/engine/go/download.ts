@@ -1,5 +1,6 @@
 /** Fetches the toolchain once and keeps it in the browser's cache storage. */
 
+import { fetchWhenBuilt } from '../fetch-when-built';
 import { loadToolchain, type Manifest, type Toolchain } from './compiler';
 import { JobError } from './worker-messages';
 
@@ -11,9 +12,9 @@ const openCache = async (): Promise<Cache | undefined> =>
   (globalThis.caches as CacheStorage | undefined)?.open(CACHE).catch(() => undefined);
 
 /** Returns undefined if the site was built without Go. The cached manifest is used only without a network. */
-export async function fetchManifest(folder: string): Promise<Manifest | undefined> {
+export async function fetchManifest(folder: string, onWait: () => void): Promise<Manifest | undefined> {
   const cache = await openCache();
-  const response = await fetch(folder + MANIFEST, { cache: 'no-cache' }).catch(
+  const response = await fetchWhenBuilt(folder + MANIFEST, onWait, { cache: 'no-cache' }).catch(
     async (error: unknown) => (await cache?.match(folder + MANIFEST)) ?? Promise.reject(error),
   );
   // Some hosts answer every unknown address with a page.

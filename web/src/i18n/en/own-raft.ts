@@ -11,7 +11,10 @@ export const OWN = spoken('own', {
   pickFolder: 'Choose a folder',
   pickFiles: 'Choose files',
   needsSite: 'Go code runs only on the playground’s full site, because this build has no Go compiler.',
+  notInPackage:
+    'The npm package has no Go compiler. Use the playground’s full site, or run “cargo xtask play” in its repository.',
   noToolchain: 'This site was built without the Go compiler. Ask its owner to build it with Go installed.',
+  beingBuilt: 'The Go compiler is being built, which takes a few minutes once. Your code then starts by itself.',
   notOpened: 'This could not be opened.',
   loading: (megabytes: number) => `Loading the Go compiler (${megabytes} MB, downloaded once)…`,
   compiling: 'Compiling your code…',

@@ -3,7 +3,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
 import { beside } from '../../engine/compile';
-import { fetchManifest } from '../../engine/go/download';
 import { GoRun } from '../../engine/go/go-run';
 import { GoWorker } from '../../engine/go/go-worker';
 import { DEFAULT_LINK } from '../../engine/go/network';
@@ -26,11 +25,14 @@ import { isExpected, messageOf } from '../../ui/errors';
 import { showRecording } from '../recording/show';
 import { BugSearch, SCHEDULES_PER_SEARCH } from './bug-search';
 import { CodeTab } from './code-tab';
+import { findManifest } from './find-manifest';
 import { button, Panel, problemCard } from './panel';
 import { explain } from './problem-text';
 import { readRunLink } from './run-link';
 
 const SPEED = 0.2;
+/** A loaded compiler makes the next build faster, but holds hundreds of megabytes. A phone may close the tab for that. */
+const keepCompilerMs = (): number => (matchMedia('(pointer: coarse)').matches ? 0 : 600_000);
 /** Playback of a finding starts this long before its failure. */
 const LEAD_IN_US = 500_000;
 
@@ -57,6 +59,7 @@ export class Workbench {
   private task = new AbortController();
   /** It keeps the toolchain loaded between builds. */
   private compiler: GoWorker | undefined;
+  private compilerTimer: ReturnType<typeof setTimeout> | undefined;
   private compiled: Compiled | undefined;
   /** The latest finding or opened run. It can be replayed after the code has changed. */
   private saved: SavedRun | undefined;
@@ -115,12 +118,17 @@ export class Workbench {
     const { panel } = this;
     panel.progress(OWN.compiling);
     const folder = beside('go/').href;
+    const onWait = (): void => {
+      signal.throwIfAborted();
+      panel.progress(OWN.beingBuilt);
+    };
     const [sources, manifest] = await Promise.all([
       readSources(files),
-      this.compiler?.site.manifest ?? fetchManifest(folder),
+      this.compiler?.site.manifest ?? findManifest(folder, onWait),
     ]);
-    if (!manifest) throw refuse(Error, OWN.noToolchain);
     signal.throwIfAborted();
+    panel.progress(OWN.compiling);
+    clearTimeout(this.compilerTimer);
     const compiler = (this.compiler ??= new GoWorker({ folder, manifest }));
     const { site } = compiler;
     signal.onabort = () => compiler.end();
@@ -144,7 +152,9 @@ export class Workbench {
       };
     } finally {
       signal.onabort = null;
-      if (this.ui.disposed) compiler.end();
+      const keepMs = this.ui.disposed ? 0 : keepCompilerMs();
+      if (keepMs === 0) compiler.end();
+      else this.compilerTimer = setTimeout(() => compiler.end(), keepMs);
     }
   }
 
