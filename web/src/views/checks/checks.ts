@@ -7,6 +7,7 @@ import type { Mark } from '../../engine/timeline-marks';
 import { adopt } from '../../ui/adopt-styles';
 import type { TabView } from '../tab-view';
 import type { Session } from '../../engine/session';
+import recordsStyle from '../../styles/event-records.css';
 import style from '../../styles/checks.css';
 import { sectionText, WORDS } from '../../i18n/format';
 import { CHECKS } from '../../i18n/en/checks';
@@ -39,6 +40,7 @@ export class Checks implements TabView {
     const tree = into.getRootNode();
     if (tree instanceof ShadowRoot && !this.dressed) {
       this.dressed = true;
+      adopt(tree, recordsStyle);
       adopt(tree, style);
     }
     into.replaceChildren(this.root);

@@ -11,6 +11,7 @@ import { layoutFor } from '../../stage/geometry';
 import { paint } from '../../stage/paint';
 import { Scene } from '../../stage/scene';
 import { NOTHING_MARKED } from '../../stage/stage';
+import recordsStyle from '../../styles/event-records.css';
 import styles from '../../styles/compare.css';
 import type { Colours } from '../../ui/theme';
 
@@ -68,7 +69,7 @@ export class SecondStage {
     const { root, canvas, button, heads } = this;
     beside.get(stage)?.around.close();
     beside.set(stage, this);
-    adopt(stage.getRootNode() as ParentNode, styles);
+    for (const sheet of [recordsStyle, styles]) adopt(stage.getRootNode() as ParentNode, sheet);
     root.className = 'twin';
     canvas.setAttribute('aria-hidden', 'true');
     button.type = 'button';

@@ -5,6 +5,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { EVENT_LIST } from '../../i18n/en/event-list';
 import { timeText } from '../../i18n/format';
 import { spokenVersion } from '../../i18n/registry';
+import recordsStyle from '../../styles/event-records.css';
 import styles from '../../styles/events.css';
 import { adopt } from '../../ui/adopt-styles';
 import { EventsPanel, type Placed, type Row } from './events';
@@ -12,7 +13,9 @@ import { EventsPanel, type Placed, type Row } from './events';
 export { sentence } from '../../i18n/event-text';
 export { rove } from './events';
 
-export const adoptStyles = (root: ParentNode): void => adopt(root, styles);
+export function adoptStyles(root: ParentNode): void {
+  for (const sheet of [recordsStyle, styles]) adopt(root, sheet);
+}
 
 function button(look: string, text: string, says: string): HTMLButtonElement {
   const made = document.createElement('button');

@@ -4,6 +4,7 @@ import { adopt } from '../../ui/adopt-styles';
 import { Panicked } from '../../engine/simulation';
 import type { Session } from '../../engine/session';
 import { READABLE } from '../../stage/entry-values';
+import recordsStyle from '../../styles/event-records.css';
 import style from '../../styles/logs.css';
 import terms from '../../styles/terms.css';
 import { LOGS } from '../../i18n/en/logs';
@@ -104,6 +105,7 @@ export class LogGrid {
     const tree = into.getRootNode();
     if (!dressed.has(tree)) {
       dressed.add(tree);
+      adopt(tree as ShadowRoot, recordsStyle);
       adopt(tree as ShadowRoot, terms);
       adopt(tree as ShadowRoot, style);
     }

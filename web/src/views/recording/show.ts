@@ -12,6 +12,7 @@ import { timeText } from '../../i18n/format';
 import { paint } from '../../stage/paint';
 import { keep } from '../../storage/recent-runs';
 import { SourceText } from '../../storage/source-text';
+import recordsStyle from '../../styles/event-records.css';
 import checksStyle from '../../styles/checks.css';
 import style from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
@@ -48,7 +49,7 @@ export function showRecording(ui: UiController, run: RecordedRun, options: ShowO
   // Closing the page later must not lose the simulation.
   ui.emit('pageHidden');
   ui.recording?.dispose();
-  for (const sheet of [checksStyle, style]) adopt(ui.renderRoot, sheet);
+  for (const sheet of [recordsStyle, checksStyle, style]) adopt(ui.renderRoot, sheet);
   run.sources = options.sources;
   const view = new RecordingView(ui, run, options);
   ui.recording = view;

@@ -5,6 +5,7 @@ import { keyed } from 'lit/directives/keyed.js';
 import { type EntryName, isSame } from '../logs/cells';
 import { UNKNOWN } from '../../engine/recording/types';
 import { adopt } from '../../ui/adopt-styles';
+import recordsStyle from '../../styles/event-records.css';
 import style from '../../styles/server.css';
 import { entryText, sectionText, WORDS } from '../../i18n/format';
 import { EVENT_LIST } from '../../i18n/en/event-list';
@@ -23,6 +24,7 @@ const dressed = new WeakSet<object>();
 export function adoptStyles(root: ParentNode): void {
   if (dressed.has(root)) return;
   dressed.add(root);
+  adopt(root, recordsStyle);
   adopt(root, style);
 }
 

@@ -1,5 +1,6 @@
 /** The past of a run: its time line, its branches, and the reasons of what happened. Fetched once something was lived. */
 
+import recordsStyle from '../../styles/event-records.css';
 import sheet from '../../styles/timeline.css';
 import terms from '../../styles/terms.css';
 import { adopt } from '../../ui/adopt-styles';
@@ -15,6 +16,7 @@ const adopted = new WeakSet<object>();
 export function adoptStyles(root: ParentNode): void {
   if (!(root instanceof ShadowRoot) || adopted.has(root)) return;
   adopted.add(root);
+  adopt(root, recordsStyle);
   adopt(root, terms);
   adopt(root, sheet);
 }
