@@ -168,7 +168,7 @@ export class Share {
     const { live, sceneTitle, seed } = ui;
     if (!live) return;
     const name = fileName(sceneTitle, seed, 'html');
-    void oneFile(this.here(live)).then(
+    void oneFile(this.here(live), () => ui.tell(SHARE.pageBeingBuilt)).then(
       (file) => {
         saveAs(file, name);
         ui.tell(SHARE.pageSaved(name), true);

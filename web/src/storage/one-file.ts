@@ -2,6 +2,7 @@
 
 import { LoadError } from '../engine/load-error';
 import { beside } from '../engine/compile';
+import { fetchWhenBuilt } from '../engine/fetch-when-built';
 import { SHARE } from '../i18n/en/share';
 import { WRONG } from '../i18n/en/argument-errors';
 import { type Link, writeFragment } from './format-link';
@@ -10,11 +11,11 @@ import { type Link, writeFragment } from './format-link';
 const TAG = /<raft-playground scenario="[^"]*"( (lesson|lesson-src|question|steps)="[^"]*")*/;
 
 /** The page that is one file: itself where it is open, or else as it lies beside the script. */
-export async function singleFilePage(locate: () => URL): Promise<string> {
+export async function singleFilePage(locate: () => URL, onWait: () => void): Promise<string> {
   const { raftPlaygroundFile } = globalThis as { raftPlaygroundFile?: string };
   if (raftPlaygroundFile !== undefined) return raftPlaygroundFile;
   const address = locate();
-  const response = await fetch(address);
+  const response = await fetchWhenBuilt(address, onWait);
   if (!response.ok) throw new LoadError(WRONG.notLoaded(address.pathname, response.status));
   return response.text();
 }
@@ -31,4 +32,5 @@ export function withAttributes(html: string, attributes: Readonly<Record<string,
   return html.replace(TAG, () => `<raft-playground${written.join('')}`);
 }
 
-export const oneFile = async (link: Link): Promise<Blob> => new Blob([withRun(await singleFilePage(() => beside('./raft-playground.html')), link)], { type: 'text/html' });
+export const oneFile = async (link: Link, onWait: () => void): Promise<Blob> =>
+  new Blob([withRun(await singleFilePage(() => beside('./raft-playground.html'), onWait), link)], { type: 'text/html' });

@@ -60,6 +60,6 @@ async function saveDraft(ui: UiController): Promise<void> {
 
 async function saveHandout(ui: UiController, { source, selection }: OpenLesson): Promise<void> {
   const name = fileName(source.name.replace(/^raft-/, ''), ui.seed, 'html');
-  saveAs(await handout(source, selection), name);
+  saveAs(await handout(source, selection, () => ui.tell(SHARE.pageBeingBuilt)), name);
   ui.tell(SHARE.pageSaved(name), true);
 }

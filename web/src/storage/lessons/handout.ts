@@ -18,8 +18,8 @@ async function packFiles({ name, text, scenes, translation }: LessonSource): Pro
 export const unpackFiles = (packed: string): File[] =>
   [...new URLSearchParams(packed.slice(1))].map(([name, text]) => new File([text], name));
 
-export async function handout(source: LessonSource, steps: string): Promise<Blob> {
+export async function handout(source: LessonSource, steps: string, onWait: () => void): Promise<Blob> {
   const lesson = source.kind === 'file' ? { 'lesson-src': await packFiles(source) } : { [source.kind]: source.name };
-  const page = await singleFilePage(() => beside('./raft-playground.lessons.html'));
+  const page = await singleFilePage(() => beside('./raft-playground.lessons.html'), onWait);
   return new Blob([withAttributes(page, { scenario: '', ...lesson, steps })], { type: 'text/html' });
 }
