@@ -106,6 +106,15 @@ impl Tools {
         recall(&self.memos.lint_packages, || npm::ensure(&self.workspace.lint(), "the linter"))
     }
 
+    /// Installs ShellCheck on Linux. Elsewhere it is optional.
+    pub(crate) fn shellcheck(&self) -> Result<Option<PathBuf>, Error> {
+        let find = || programs::find_program(&["shellcheck"]);
+        if cfg!(target_os = "linux") && find().is_none() {
+            apt::ensure(&["shellcheck"], "to lint the shell scripts")?;
+        }
+        Ok(find())
+    }
+
     pub(crate) fn browser(&self) -> Result<Browser, Error> {
         recall(&self.memos.browser, || {
             if let Some(browser) = find_browser() {
@@ -177,6 +186,7 @@ pub(crate) fn everything(tools: &Tools, test: bool) -> Result<(), Error> {
         tools.other_browsers()?;
         tools.browser_test_packages()?;
         tools.lint_packages()?;
+        tools.shellcheck()?;
     } else if let Err(error) = tools.go() {
         println!("The page will not run a dropped raft.go: {error}");
     }

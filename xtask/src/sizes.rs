@@ -8,7 +8,7 @@ use std::fmt;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-/// Gzipped bytes of what the page opens with. A page that opens at once on a phone is a feature; ARCHITECTURE.md has the measurements behind both.
+/// Gzipped bytes of what the page opens with. docs/embedding.md lists the present sizes.
 const WASM_GZIP_BYTES_MAX: u64 = 171_000;
 const PAGE_SCRIPT_GZIP_BYTES_MAX: u64 = 60_000;
 /// The element as a classic script has inside what shows a scene and plays it, and whoever puts it into notes lets every reader fetch

@@ -146,10 +146,18 @@ pub(super) static CHECKS: [Check; 14] = [
     },
     Check {
         name: "lint",
-        about: "TypeScript and JavaScript follow the recommended rules (ESLint)",
+        about: "Scripts and workflows follow the usual rules (ESLint, action-validator, ShellCheck)",
         unread: &[RUST_TESTS, DOCUMENTS],
-        prepare: Tools::lint_packages,
-        run: |tools, step| holds(step, &mut npm::npm(&tools.workspace.lint(), &["run", "lint"])),
+        prepare: |tools| tools.lint_packages().and_then(|()| tools.shellcheck().map(drop)),
+        run: |tools, step| {
+            holds(step, &mut npm::npm(&tools.workspace.lint(), &["run", "lint"]))?;
+            holds(step, &mut npm::npm(&tools.workspace.lint(), &["run", "workflows"]))?;
+            let Some(shellcheck) = tools.shellcheck()? else {
+                step.note("without ShellCheck, which is not installed");
+                return Ok(Verdict::Holds);
+            };
+            holds(step, Command::new(shellcheck).args(SHELL_SCRIPTS).current_dir(tools.workspace.root()))
+        },
     },
     Check {
         name: "web",
@@ -201,6 +209,7 @@ pub(super) static CHECKS: [Check; 14] = [
     },
 ];
 
+const SHELL_SCRIPTS: [&str; 2] = [".ci/run", ".github/pack-downloads.sh"];
 const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 
 fn cargo(tools: &Tools, words: &[&str]) -> Command {
