@@ -11,7 +11,7 @@ export const own: Catalogue['own'] = {
   pickFolder: '选择文件夹',
   pickFiles: '选择文件',
   needsSite: '这个版本不含 Go 编译器，请在完整站点上运行 Go 代码。',
-  notInPackage: 'npm 包不含 Go 编译器。请使用 Playground 的完整站点，或在源码仓库中运行“cargo xtask play”。',
+  notInPackage: 'npm 包不含 Go 编译器。请使用 Playground 的完整站点，或按源码仓库的 README 在本机启动。',
   noToolchain: '本站构建时未包含 Go 编译器。请站点维护者安装 Go 后重新构建。',
   beingBuilt: '正在构建 Go 编译器，仅首次需要几分钟。完成后你的代码会自动运行。',
   notOpened: '无法打开。',
