@@ -22,6 +22,9 @@ const SECURITY_HEADERS: [(&str, &str); 4] = [
 /// Marks a single-file page, under any file name. It allows its scripts by their hashes, which only the page can know.
 const SINGLE_FILE_MARK: &str = r#"<script type="text/plain" id="raft-playground-script">"#;
 
+/// Sets its own policy too. In a sandboxed frame, WebKit would match nothing with the header's `'self'`.
+const FRAME_PAGE: &str = "embed.html";
+
 /// The first line of a request, and whether the connection is to stay open.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Request {
@@ -127,7 +130,7 @@ pub(crate) fn answer(root: &Path, request: &Request) -> Response {
             status: "200 OK",
             content_type: content_type(&real),
             header: None,
-            has_its_own_policy: is_single_file(&real, &body),
+            has_its_own_policy: real.ends_with(FRAME_PAGE) || is_single_file(&real, &body),
             body,
         },
         Err(_) => Response::plain(NOT_FOUND),
@@ -307,7 +310,7 @@ mod tests {
     }
 
     #[test]
-    fn a_single_file_page_keeps_its_own_policy_under_any_name() {
+    fn only_the_frame_and_single_file_pages_keep_their_own_policy() {
         let site = Site::new("policy");
         let head = |name: &str, text: &str| {
             std::fs::write(site.0.join(name), text).unwrap();
@@ -317,6 +320,7 @@ mod tests {
             let head = head(name, SINGLE_FILE_MARK);
             assert!(!head.contains("Content-Security-Policy") && head.contains("nosniff"), "{name}: {head}");
         }
+        assert!(!head(FRAME_PAGE, "<p>frame</p>").contains("Content-Security-Policy"));
         assert!(head("notes.html", "<p>notes</p>").contains("Content-Security-Policy"));
         assert!(head("worker.js", SINGLE_FILE_MARK).contains("Content-Security-Policy"));
     }
