@@ -1,12 +1,12 @@
 //! Compiles raft-wasm into the modules that the page loads, with their JavaScript bindings.
 
 use crate::error::Error;
-use crate::npm;
 use crate::setup::{Tools, both};
 use crate::stamp::Stamp;
 use crate::step::step;
 use crate::toolchain::{self, Toolchain};
 use crate::workspace::Workspace;
+use crate::{import_names, npm};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -41,7 +41,7 @@ const WASM_PASSES: [&str; 11] = [
 const ORDER_FUNCTIONS: &str = "web/bundling/order-functions.mjs";
 
 /// What the modules are made from. This file is among them, because it says how.
-pub(crate) const SOURCES: [&str; 10] = [
+pub(crate) const SOURCES: [&str; 11] = [
     "Cargo.toml",
     "Cargo.lock",
     ".cargo/config.toml",
@@ -51,6 +51,7 @@ pub(crate) const SOURCES: [&str; 10] = [
     "xtask/bindgen",
     "xtask/src/bindgen.rs",
     "xtask/src/engine.rs",
+    "xtask/src/import_names.rs",
     ORDER_FUNCTIONS,
 ];
 
@@ -176,6 +177,7 @@ fn optimize(tools: &Tools, module: &Module) -> Result<(), Error> {
     let file = workspace.engine().join(format!("{}_bg.wasm", module.name));
     tools.web_packages()?;
     step(&format!("Optimize {} (wasm-opt)", module.about), |step| {
+        import_names::shorten(&workspace.engine().join(format!("{}.js", module.name)), &file)?;
         let wasm_opt = |passes: &[&str]| {
             let mut command = npm::program(&workspace.web(), "wasm-opt");
             command.args(passes).args(WASM_FEATURES).arg(&file).arg("-o").arg(&file);

@@ -4,6 +4,7 @@
 //! - [`workspace`] has the paths. [`step`] runs a piece of work, and [`progress`] shows it.
 //! - [`toolchain`], [`programs`], [`apt`], [`npm`] and [`bindgen`] install what is missing; [`setup`] does each once.
 //! - [`engine`] and [`site`] build `dist/`, skipping what [`stamp`] finds unchanged. [`sizes`] weighs it.
+//!   [`import_names`] makes the modules and their bindings smaller.
 //! - [`go`] finds or installs Go, and adds its compiler to the site.
 //! - [`release`] fills `release/`. [`promises`] checks the packed crates.
 //! - [`serve`] serves a built site. [`play`] serves one while it is being built.
@@ -17,6 +18,7 @@ mod checks;
 mod engine;
 mod error;
 mod go;
+mod import_names;
 mod npm;
 mod play;
 mod programs;
