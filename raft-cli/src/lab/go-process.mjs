@@ -1,11 +1,24 @@
 // Generated from web/src/engine/go/go-process.ts by `node web/bundling/go-host.mjs`. Do not edit.
-export const OPEN_FLAGS = { O_WRONLY: 1, O_RDWR: 2, O_CREAT: 64, O_EXCL: 128, O_TRUNC: 512, O_APPEND: 1024, O_DIRECTORY: 65536 };
+export const OPEN_FLAGS = {
+  O_WRONLY: 1,
+  O_RDWR: 2,
+  O_CREAT: 64,
+  O_EXCL: 128,
+  O_TRUNC: 512,
+  O_APPEND: 1024,
+  O_DIRECTORY: 65536
+};
 const PAGE_BYTES = 65536;
 const CLOCK_READ_NS = 50;
 const EPOCH_SECONDS = 18e8;
 const GLOBAL_REFERENCE = 5;
 export const fileError = (code) => Object.assign(new Error(code), { code });
-const copyReferences = (from) => ({ _values: [...from._values], _ids: new Map(from._ids), _goRefCounts: [...from._goRefCounts], _idPool: [...from._idPool] });
+const copyReferences = (from) => ({
+  _values: [...from._values],
+  _ids: new Map(from._ids),
+  _goRefCounts: [...from._goRefCounts],
+  _idPool: [...from._idPool]
+});
 function sameBlock(a, b) {
   for (let i = 0; i < a.length; i += 1) if (a[i] !== b[i]) return false;
   return true;
@@ -25,7 +38,12 @@ export class GoProcess {
       crypto: { getRandomValues: (bytes) => this.fillRandom(bytes) },
       process: { pid: 1, ppid: 0, cwd: () => "/", umask: () => 0 },
       path: { resolve: (path) => path },
-      fs: new Proxy({}, { get: (_, name) => name === "constants" ? OPEN_FLAGS : (...args) => this.fileCall(name, args) })
+      fs: new Proxy(
+        {},
+        {
+          get: (_, name) => name === "constants" ? OPEN_FLAGS : (...args) => this.fileCall(name, args)
+        }
+      )
     };
     const { go } = this;
     go.argv = options.argv ?? go.argv;
@@ -68,17 +86,27 @@ export class GoProcess {
       const [now, before] = [new Int32Array(memory, page * PAGE_BYTES, PAGE_BYTES / 4), this.lastBlocks[page]];
       return before && sameBlock(now, before) ? before : now.slice();
     });
-    return { blocks: this.lastBlocks, globals: this.globals().map(({ value }) => value), references: copyReferences(this.go), clock: structuredClone(this.clock) };
+    return {
+      blocks: this.lastBlocks,
+      globals: this.globals().map(({ value }) => value),
+      references: copyReferences(this.go),
+      clock: structuredClone(this.clock)
+    };
   }
   /** Returns to an image of this process, also after it has ended. */
   restore({ blocks, globals, references, clock }) {
     const { go } = this;
-    if (!go._inst || this.memory.byteLength > blocks.length * PAGE_BYTES) go._inst = new WebAssembly.Instance(this.module, go.importObject);
+    if (!go._inst || this.memory.byteLength > blocks.length * PAGE_BYTES)
+      go._inst = new WebAssembly.Instance(this.module, go.importObject);
     go._inst.exports.mem.grow(blocks.length - this.memory.byteLength / PAGE_BYTES);
     const words = new Int32Array(this.memory);
     blocks.forEach((block, page) => words.set(block, page * block.length));
     this.globals().forEach((global, i) => global.value = globals[i]);
-    Object.assign(go, copyReferences(references), { mem: new DataView(this.memory), exited: false, _pendingEvent: null });
+    Object.assign(go, copyReferences(references), {
+      mem: new DataView(this.memory),
+      exited: false,
+      _pendingEvent: null
+    });
     this.clock = structuredClone(clock);
     this.lastBlocks = blocks;
     this.exitCode = void 0;
@@ -116,7 +144,10 @@ export class GoProcess {
       },
       "runtime.scheduleTimeoutEvent": (sp) => {
         const id = this.clock.lastTimer += 1;
-        this.clock.timersUs.set(id, Math.max(options.nowUs(), Math.ceil((this.clock.lastNs - 1e9) / 1e3)) + Math.max(1, read(sp + 8) * 1e3));
+        this.clock.timersUs.set(
+          id,
+          Math.max(options.nowUs(), Math.ceil((this.clock.lastNs - 1e9) / 1e3)) + Math.max(1, read(sp + 8) * 1e3)
+        );
         go.mem.setInt32(sp + 16, id, true);
       },
       "runtime.clearTimeoutEvent": (sp) => void this.clock.timersUs.delete(read(sp + 8)),
