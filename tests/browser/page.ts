@@ -3,7 +3,7 @@
  *
  * Virtual time goes on only when a test says so (`advance`), so that what a test sees is the same on every machine.
  */
-import { type Browser, type BrowserContextOptions, type CDPSession, expect, type Locator, type Page, test as base } from '@playwright/test';
+import { type Browser, type BrowserContextOptions, type CDPSession, expect, type FileChooser, type Locator, type Page, test as base } from '@playwright/test';
 import type { ClusterState, RaftPlayground, Scenario, ServerState } from '../../web/src/raft-playground';
 import { complaintsOf, logPolicyViolations } from './complaints';
 import { parting, type Point, type Segment } from './geometry';
@@ -340,6 +340,15 @@ export class Playground {
   async press(key: string): Promise<void> {
     await this.page.keyboard.press(key);
     await this.settled();
+  }
+
+  /** Does something that opens the file picker, and returns the picker. */
+  async filePicker(open: () => Promise<void>): Promise<FileChooser> {
+    const picker = this.page.waitForEvent('filechooser');
+    // Input takes another way to the page, and could overtake the request to intercept the picker.
+    await this.settled();
+    await open();
+    return picker;
   }
 
   /** A picture of part of the stage around a place, to be compared with another. */

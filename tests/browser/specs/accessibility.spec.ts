@@ -415,7 +415,7 @@ test('the help lists every shortcut, and every shortcut works', async ({ playgro
       await expect(playground.host.locator('.caption-text')).toContainText('Split vote');
     },
     'Shift O': async () => {
-      await Promise.all([page.waitForEvent('filechooser'), playground.press('O')]);
+      await playground.filePicker(() => playground.press('O'));
     },
   };
   expect(keys.sort(), 'the shortcuts that are listed are those tried here').toEqual(Object.keys(works).sort());

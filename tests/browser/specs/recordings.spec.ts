@@ -53,7 +53,7 @@ test('the page opens its own trace, every view works or says why not, and the si
   await playground.advance(200);
   const simulated = await playground.state();
   const trace = await playground.call(async (element) => (await element.exportTrace()).text());
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), playground.press('O')]);
+  const chooser = await playground.filePicker(() => playground.press('O'));
   await chooser.setFiles({ name: 'own.jsonl', mimeType: 'text/plain', buffer: Buffer.from(trace) });
   await expect(bar(playground)).toContainText('No violation found');
 

@@ -105,7 +105,7 @@ for (const { name: release } of readdirSync(RELEASES, { withFileTypes: true }).f
       await page.goto('./');
       await playground.ready();
       await expect(request).toBeHidden();
-      const [picker] = await Promise.all([page.waitForEvent('filechooser'), page.keyboard.press('Shift+O')]);
+      const picker = await playground.filePicker(() => playground.press('Shift+O'));
       await picker.setFiles(join(RELEASES, release, 'go', goRun.file));
       await expect(request, 'file').toContainText('This run needs the code');
     });

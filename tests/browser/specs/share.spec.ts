@@ -212,7 +212,7 @@ test('a saved file opens again, by button and by dropping it', async ({ playgrou
   };
   await playground.press('f');
   await playground.press('o');
-  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), sheet.getByRole('button', { name: 'Open a file' }).click()]);
+  const chooser = await playground.filePicker(() => sheet.getByRole('button', { name: 'Open a file' }).click());
   await chooser.setFiles({ name: 'run.json', mimeType: 'application/json', buffer: Buffer.from(text) });
   await expect(playground.notice).toContainText('run.json is open');
   expect(await lived()).toBe(fingerprint);
