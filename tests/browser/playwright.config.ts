@@ -13,8 +13,7 @@ export default defineConfig({
   forbidOnly: true,
   // A retry would hide a flaky test.
   retries: 0,
-  // Tests wait for frames a quarter of their time, so three keep two cores busy.
-  workers: 3,
+  workers: 2,
   timeout: 40_000,
   expect: { timeout: 10_000 },
   reporter: 'list',

@@ -57,8 +57,11 @@ test('a link copied in the past of a run, between two events of a moment, stands
   const before = await playground.state();
   for (let back = 0; back < 4; back += 1) {
     expect(await playground.call((element) => element.stepBack())).toBe(true);
+    // The notice and the link of the previous copy are still there.
+    await page.evaluate(() => navigator.clipboard.writeText('no link yet'));
     await page.keyboard.press('y');
     await expect(playground.notice).toContainText('Link copied');
+    await expect.poll(() => copied(page)).toContain('#r=');
     const other = await opened(context, await copied(page));
     const [a, b] = [await playground.state(), await other.state()];
     expect([b.time_ms, b.fingerprint], `${back + 1} back`).toEqual([a.time_ms, a.fingerprint]);
