@@ -13,7 +13,8 @@ export default defineConfig({
   forbidOnly: true,
   // A retry would hide a flaky test.
   retries: 0,
-  workers: 2,
+  // Tests wait for frames a quarter of their time, so three keep two cores busy.
+  workers: 3,
   timeout: 40_000,
   expect: { timeout: 10_000 },
   reporter: 'list',
