@@ -4,7 +4,6 @@ import { test } from 'node:test';
 import { saidOf } from '../src/views/violation-search/coverage-text';
 import { ExhaustiveSearch } from '../src/views/violation-search/exhaustive-search';
 import { oneIn } from '../src/i18n/numbers';
-import { SILENT_MS_MAX } from '../src/views/violation-search/parallel-search';
 import type { Bounds, Came, WorkerRequest, Report, Story } from '../src/views/violation-search/worker-messages';
 import { boundsOf, initialExhaustiveFormState, LIMITS, limitsOf, NOT_WITHOUT } from '../src/views/violation-search/exhaustive-bounds';
 import { ExhaustiveWorker } from '../src/views/violation-search/exhaustive-worker';
@@ -50,6 +49,7 @@ class Engine {
 class Crew {
   nowMs = 0;
   ended = false;
+  isBusy = (): boolean => false;
   readonly todo: (() => void)[] = [];
   readonly reports: Report[] = [];
   readonly engine: Engine;
@@ -58,13 +58,14 @@ class Crew {
     this.engine = new Engine(ends, (ms) => (this.nowMs += ms), dies);
   }
 
-  readonly start = (begin: { readonly bounds: Bounds }, heard: (report: Report) => void): { tell(order: WorkerRequest): void; end(): void } => {
+  readonly start = (begin: { readonly bounds: Bounds }, heard: (report: Report) => void, isBusy: () => boolean): { post(order: WorkerRequest): void; end(): void } => {
+    this.isBusy = isBusy;
     const post = (report: Report): void => {
       this.reports.push(report);
       heard(report);
     };
     const toil = new ExhaustiveWorker(begin, { open: () => this.engine, post, later: (work) => void this.todo.push(work), now: () => this.nowMs });
-    return { tell: (order) => void this.todo.push(() => toil.hear(order)), end: () => void (this.ended = true) };
+    return { post: (order) => void this.todo.push(() => toil.hear(order)), end: () => void (this.ended = true) };
   };
 
   turns(most: number): number {
@@ -106,7 +107,7 @@ test('with a violation the search ends with its story', () => {
 test('what has come to its end does nothing more', () => {
   for (const ended of ['depth', 'violation'] as const) {
     const crew = new Crew({ ended, depth: 3 });
-    crew.start({ bounds: BOUNDS }, () => undefined);
+    crew.start({ bounds: BOUNDS }, () => undefined, () => true);
     crew.turns(100);
     const { calls } = crew.engine;
     assert.deepEqual([crew.todo.length, crew.reports.filter(({ kind }) => kind === 'story').length], [0, ended === 'violation' ? 1 : 0]);
@@ -126,10 +127,11 @@ test('paused it does nothing and its time does not count; it goes on where it wa
   crew.turns(100);
   assert.equal(crew.engine.calls, calls);
   const before = search.elapsedMs;
-  crew.nowMs += 10 * SILENT_MS_MAX;
+  crew.nowMs += 10 * MINUTE_MS;
   search.look();
-  assert.deepEqual([search.ending, search.elapsedMs, crew.todo.length], [null, before, 0]);
+  assert.deepEqual([search.ending, search.elapsedMs, crew.todo.length, crew.isBusy()], [null, before, 0, false]);
   search.resume();
+  assert.ok(crew.isBusy());
   crew.turns(1_000);
   assert.ok(crew.engine.calls > calls);
   assert.deepEqual(search.ending, { kind: 'depth' });
@@ -137,7 +139,7 @@ test('paused it does nothing and its time does not count; it goes on where it wa
   assert.ok(search.elapsedMs < 5_000, `${search.elapsedMs}`);
 });
 
-test('cancelled, out of time, or silent for 20 s it ends, and what was known stays', () => {
+test('cancelled or out of time it ends, and what was known stays', () => {
   const after = (act: (search: ExhaustiveSearch, crew: Crew) => void, forMs?: number): ExhaustiveSearch => {
     const crew = new Crew({ ended: 'depth', depth: 9 });
     const search = searchWith(crew, forMs);
@@ -153,21 +155,6 @@ test('cancelled, out of time, or silent for 20 s it ends, and what was known sta
   const late = after((search, crew) => (search.look(), (crew.nowMs += 4_000), search.look()), 1_000);
   assert.deepEqual(late.ending, { kind: 'time' });
   assert.ok(late.came.depth > 2);
-  const silent = after((search, crew) => {
-    for (let passed = 0; passed <= SILENT_MS_MAX + 4_000; passed += 4_000) {
-      crew.nowMs += 4_000;
-      search.look();
-    }
-  });
-  assert.deepEqual(silent.ending, { kind: 'failed', why: '' });
-});
-
-test('after a machine slept the worker is not taken for silent', () => {
-  const crew = new Crew({ ended: 'depth', depth: 9 });
-  const search = searchWith(crew, 100 * MINUTE_MS);
-  crew.nowMs += 10 * SILENT_MS_MAX;
-  search.look();
-  assert.equal(search.ending, null);
 });
 
 test('a worker that dies ends the search, with its reason and what was tried before', () => {

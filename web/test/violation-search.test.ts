@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { EXAMPLE, goalRefusal, NAMED, STALE_READ } from '../src/views/violation-search/goals';
-import { ParallelSearch, SILENT_MS_MAX } from '../src/views/violation-search/parallel-search';
+import { ParallelSearch } from '../src/views/violation-search/parallel-search';
 import { RandomSearchWorker } from '../src/views/violation-search/random-worker';
 import type { SearchRequest, Begin, Epoch, WorkerRequest, Report, Story } from '../src/views/violation-search/worker-messages';
 import { stepAt } from '../src/views/violation-search/results';
@@ -21,7 +21,6 @@ interface World {
   finds?: Record<number, number>;
   stories?: (epoch: number, at: number) => Story | null;
   dead?: readonly number[];
-  mute?: readonly number[];
 }
 
 /** Fake workers: each does one thing, an epoch or a story, when it is its turn. */
@@ -29,19 +28,18 @@ class Crew {
   nowMs = 0;
   readonly begun: Begin[] = [];
   readonly lived: number[] = [];
-  readonly all: { begin: Begin; orders: WorkerRequest[]; ended: boolean; labour: RandomSearchWorker; todo: (() => void)[] }[] = [];
+  readonly all: { begin: Begin; heard: (report: Report) => void; isBusy: () => boolean; orders: WorkerRequest[]; ended: boolean; labour: RandomSearchWorker; todo: (() => void)[] }[] = [];
 
   constructor(private readonly world: World) {}
 
-  readonly start = (begin: Begin, heard: (report: Report) => void): { tell(order: WorkerRequest): void; end(): void } => {
-    const { finds = {}, stories = (epoch, at) => storyOf(epoch, at, [`${at}`]), dead = [], mute = [] } = this.world;
+  readonly start = (begin: Begin, heard: (report: Report) => void, isBusy: () => boolean): { post(order: WorkerRequest): void; end(): void } => {
+    const { finds = {}, stories = (epoch, at) => storyOf(epoch, at, [`${at}`]), dead = [] } = this.world;
     const todo: (() => void)[] = [];
-    const one = { begin, orders: [] as WorkerRequest[], ended: false, todo } as unknown as Crew['all'][number];
+    const one = { begin, heard, isBusy, orders: [] as WorkerRequest[], ended: false, todo } as unknown as Crew['all'][number];
     this.begun.push(begin);
     one.labour = new RandomSearchWorker(begin, {
       open: () => ({
         epoch: (number): Epoch => {
-          if (mute.includes(number)) return todo.splice(0), undefined as never;
           if (dead.includes(number)) throw new Error(`unreachable at ${number}`);
           this.lived.push(number);
           return { number, strategy: number % 2 ? 'swarm' : 'macro', runs: 64, actions: 100, found: Array.from({ length: finds[number] ?? 0 }, (_, run) => ({ run, property: null, steps: 9 })) };
@@ -53,7 +51,7 @@ class Crew {
       now: () => this.nowMs,
     });
     this.all.push(one);
-    return { tell: (order) => (one.orders.push(order), void todo.push(() => one.labour.hear(order))), end: () => void (one.ended = true) };
+    return { post: (order) => (one.orders.push(order), void todo.push(() => one.labour.hear(order))), end: () => void (one.ended = true) };
   };
 
   /** One worker does the next thing that it has to do. False when it has nothing. */
@@ -135,45 +133,17 @@ test('a worker that dies is replaced behind its epoch, which is told, and the se
   assert.deepEqual(hunt.stories.map(({ bytes }) => [...bytes]), [[7, 0]]);
 });
 
-test('a worker that says nothing for 20 s is replaced; one that only waits is not', () => {
+test('silence counts only for a worker whose result is needed, and a silent worker is replaced', () => {
   const crew = new Crew({ finds: { 5: 1 } });
   const hunt = huntWith(crew, 3);
-  const passes = (ms: number): void => {
-    for (const until = crew.nowMs + ms; crew.nowMs < until; ) {
-      crew.nowMs += 250;
-      hunt.look();
-    }
-  };
-  // The third has found something, and waits for what comes before.
-  crew.turn(2);
-  crew.turn(2);
-  passes(SILENT_MS_MAX - 5_000);
-  crew.turn(0);
-  crew.turn(1);
-  passes(SILENT_MS_MAX - 5_000);
-  assert.deepEqual([hunt.certain, hunt.ending, hunt.lost], [null, null, []]);
-  passes(6_000);
-  assert.deepEqual(hunt.lost, [{ epoch: 3, why: null }, { epoch: 4, why: null }], 'the other two are silent by now');
-
-  const silent = new Crew({ mute: [3] });
-  const other = huntWith(silent, 2);
-  for (let turns = 0; turns < 3; turns += 1) silent.turn(1);
-  for (let passed = 0; passed <= SILENT_MS_MAX + 250; passed += 250) {
-    silent.nowMs += 250;
-    silent.turn(0);
-    other.look();
-  }
-  assert.deepEqual(other.lost, [{ epoch: 3, why: null }]);
-  assert.equal(silent.all[1]?.ended, true);
-  assert.equal(silent.begun[2]?.first, 5);
-});
-
-test('after a machine slept nobody is taken for silent', () => {
-  const crew = new Crew({});
-  const hunt = huntWith(crew, 1);
-  crew.nowMs += 10 * SILENT_MS_MAX;
-  hunt.look();
-  assert.deepEqual(hunt.lost, []);
+  // The third has found something, and waits for the epochs before it.
+  for (const at of [2, 2, 0, 1]) crew.turn(at);
+  assert.deepEqual(crew.all.map(({ isBusy }) => isBusy()), [true, true, false]);
+  crew.all[0]?.heard({ kind: 'failed', message: '' });
+  assert.deepEqual(hunt.lost, [{ epoch: 3, why: null }]);
+  assert.deepEqual([crew.all[0]?.ended, crew.begun[3]?.first], [true, 6]);
+  while (hunt.certain === null) assert.ok(crew.turn(1));
+  assert.deepEqual([hunt.certain, crew.all.slice(1).map(({ isBusy }) => isBusy())], [5, [false, false, true]], 'one shortens the find');
 });
 
 test('where every worker is lost the search ends and says why', () => {
@@ -187,7 +157,7 @@ test('where every worker is lost the search ends and says why', () => {
 test('what cannot be searched is refused with the engine’s words', () => {
   const hunt = new ParallelSearch(ASK, MINUTE_MS, 2, (begin, heard) => {
     new RandomSearchWorker(begin, { open: () => { throw refuse(RangeError, 'servers: 1 to 7 was expected'); }, post: (report) => queueMicrotask(() => heard(report)), later: () => undefined, now: () => 0 });
-    return { tell: () => undefined, end: () => undefined };
+    return { post: () => undefined, end: () => undefined };
   }, () => 0);
   return Promise.resolve().then(() => assert.deepEqual(hunt.ending, { kind: 'failed', why: 'servers: 1 to 7 was expected', refusal: {} }));
 });
@@ -200,9 +170,9 @@ test('a pause stops workers between two epochs, and its time does not count', ()
   for (let turns = 0; turns < 20; turns += 1) crew.turn(turns % 2);
   const lived = crew.lived.length;
   assert.ok(lived <= 6, `${crew.lived}`);
-  crew.nowMs += 10 * SILENT_MS_MAX;
+  crew.nowMs += 10 * MINUTE_MS;
   hunt.look();
-  assert.deepEqual([hunt.ending, hunt.lost.length, hunt.elapsedMs], [null, 0, 0]);
+  assert.deepEqual([hunt.ending, crew.all.some(({ isBusy }) => isBusy()), hunt.elapsedMs], [null, false, 0]);
   hunt.resume();
   for (let turns = 0; turns < 8; turns += 1) crew.turn(turns % 2);
   assert.ok(crew.lived.length > lived, 'they go on');

@@ -1,60 +1,42 @@
 /** The page's side of a worker. Go on WebAssembly cannot be interrupted, so a worker whose server never waits is ended. */
 
 import workerAddress from 'worker:engine/go/worker';
-import { beside } from '../compile';
-import { trusted } from '../trusted-types';
+import { WorkerClient, WorkerError } from '../worker';
 import { JobError, type Jobs, LOOP_SECONDS, type Progress, type Reply, type Site } from './worker-messages';
 
+type Update = Extract<Reply, { progress: Progress }>;
+const isProgress = (message: Reply): boolean => 'progress' in message;
+
 export class GoWorker {
-  private worker: Worker | undefined;
-  private cancel: (() => void) | undefined;
+  private readonly worker = new WorkerClient<object, Exclude<Reply, Update>, Update>(workerAddress);
 
   constructor(readonly site: Site) {}
 
   /** Cancels the current job, if any. Rejects with a `JobError` for all expected failures. */
-  run<Name extends keyof Jobs>(
+  async run<Name extends keyof Jobs>(
     job: Name,
     args: Parameters<Jobs[Name]>,
     onProgress?: (progress: Progress) => void,
   ): Promise<Awaited<ReturnType<Jobs[Name]>>> {
-    if (this.cancel) this.end();
-    const worker = (this.worker ??= new Worker(trusted(beside(workerAddress)), { type: 'module' }));
-    return new Promise((resolve, reject) => {
-      let running: Progress['running'];
-      let silentSeconds = 0;
-      // Counting ticks ignores the time in which the page or the computer was suspended.
-      const watchdog = setInterval(
-        () => running && (silentSeconds += 1) > LOOP_SECONDS && settle({ failure: { kind: 'loop', ...running } }),
-        1000,
-      );
-      const settle = (reply: Exclude<Reply, { progress: Progress }>): void => {
-        clearInterval(watchdog);
-        this.cancel = undefined;
-        if ('result' in reply) return resolve(reply.result as Awaited<ReturnType<Jobs[Name]>>);
-        // After an error in the sources, the loaded compiler is kept for the next attempt.
-        if ('bug' in reply || ['loop', 'memory', 'download'].includes(reply.failure.kind)) this.end();
-        reject('bug' in reply ? new Error(reply.bug) : new JobError(reply.failure));
-      };
-      this.cancel = () => settle({ failure: { kind: 'cancelled' } });
-      worker.onmessage = ({ data }: MessageEvent<Reply>) => {
-        if (!('progress' in data)) return settle(data);
-        silentSeconds = 0;
-        running = data.progress.running ?? running;
-        onProgress?.(data.progress);
-      };
-      worker.onerror = (event) => {
-        event.preventDefault();
-        settle(event.message ? { bug: event.message } : { failure: { kind: 'download', name: String(workerAddress) } });
-      };
-      worker.postMessage({ site: this.site, job, args });
+    let running: Progress['running'];
+    const takeProgress = ({ progress }: Update): void => {
+      running = progress.running ?? running;
+      onProgress?.(progress);
+    };
+    const options = { isProgress, onProgress: takeProgress, silentSecondsMax: LOOP_SECONDS, isBusy: () => !!running };
+    const reply = await this.worker.request({ site: this.site, job, args }, options).catch((error: unknown) => {
+      if (!(error instanceof WorkerError) || error.kind === 'crashed') throw error;
+      if (error.kind === 'not_loaded') throw new JobError({ kind: 'download', name: String(workerAddress) });
+      throw new JobError(error.kind === 'silent' && running ? { kind: 'loop', ...running } : { kind: 'cancelled' });
     });
+    if ('result' in reply) return reply.result as Awaited<ReturnType<Jobs[Name]>>;
+    // After an error in the sources, the loaded compiler is kept for the next attempt.
+    if ('bug' in reply || ['loop', 'memory', 'download'].includes(reply.failure.kind)) this.end();
+    throw 'bug' in reply ? new Error(reply.bug) : new JobError(reply.failure);
   }
 
   /** The next job starts a new worker. */
   end(): void {
-    if (this.worker) this.worker.onmessage = null;
-    this.worker?.terminate();
-    this.worker = undefined;
-    this.cancel?.();
+    this.worker.end();
   }
 }

@@ -1,7 +1,6 @@
 import workerAddress from 'worker:views/recording/worker';
-import { beside } from '../../engine/compile';
 import { refuse } from '../../engine/refusal';
-import { trusted } from '../../engine/trusted-types';
+import { WorkerClient, WorkerError } from '../../engine/worker';
 import { RECORDING } from '../../i18n/en/recording';
 import type { Block } from '../../storage/source-text';
 import { messageOf } from '../../ui/errors';
@@ -13,7 +12,7 @@ const BLOCK_SECONDS_MAX = 10;
 export class Matcher {
   matched = 0;
   private readonly pattern: RegExp;
-  private worker: Worker | undefined;
+  private readonly worker = new WorkerClient<{ pattern: RegExp; line: number; text: string }, Match[]>(workerAddress);
 
   constructor(pattern: string) {
     try {
@@ -27,34 +26,20 @@ export class Matcher {
 
   async match({ line, text }: Block, signal: AbortSignal): Promise<Match[]> {
     signal.throwIfAborted();
-    const worker = (this.worker ??= startWorker());
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const matches = await new Promise<Match[]>((resolve, reject) => {
-      timer = setTimeout(
-        () => reject(refuse(RangeError, RECORDING.errors.slowPattern(BLOCK_SECONDS_MAX))),
-        BLOCK_SECONDS_MAX * 1_000,
-      );
-      signal.onabort = () => reject(signal.reason);
-      worker.onmessage = ({ data }: MessageEvent<Match[]>) => resolve(data);
-      worker.onerror = (event) => {
-        event.preventDefault();
-        reject(refuse(Error, event.message ? RECORDING.errors.badPattern(event.message) : RECORDING.errors.noWorker));
-      };
-      worker.postMessage({ pattern: this.pattern, line, text });
-    }).finally(() => clearTimeout(timer));
+    signal.onabort = () => this.worker.end();
+    const request = this.worker.request({ pattern: this.pattern, line, text }, { silentSecondsMax: BLOCK_SECONDS_MAX });
+    const matches = await request.catch((error: unknown) => {
+      signal.throwIfAborted();
+      const { slowPattern, badPattern, noWorker } = RECORDING.errors;
+      const kind = error instanceof WorkerError && error.kind;
+      if (kind === 'silent') throw refuse(RangeError, slowPattern(BLOCK_SECONDS_MAX));
+      throw refuse(Error, kind === 'crashed' ? badPattern(messageOf(error)) : noWorker);
+    });
     this.matched += matches.length;
     return matches;
   }
 
   dispose(): void {
-    this.worker?.terminate();
-  }
-}
-
-function startWorker(): Worker {
-  try {
-    return new Worker(trusted(beside(workerAddress)), { type: 'module' });
-  } catch {
-    throw refuse(Error, RECORDING.errors.noWorker);
+    this.worker.end();
   }
 }

@@ -3,7 +3,7 @@
  * Knows nothing of workers but what they are told and report.
  */
 
-import { ASLEEP_MS, type WorkerHandle, SILENT_MS_MAX } from './parallel-search';
+import type { Start, WorkerHandle } from './parallel-search';
 import type { BeginAll, Bounds, Came, Report, Story } from './worker-messages';
 
 /** What up to a number of steps came to. */
@@ -24,23 +24,18 @@ export class ExhaustiveSearch {
   ending: Ending | null = null;
   paused = false;
   readonly levels: Level[] = [];
-  private hands: WorkerHandle | undefined;
+  private readonly hands: WorkerHandle;
   private spentMs = 0;
   private lookedAt: number;
-  private heardAt: number;
 
   constructor(
     readonly bounds: Bounds,
     private readonly forMs: number,
-    start: (begin: BeginAll, heard: (report: Report) => void) => WorkerHandle,
+    start: Start<BeginAll>,
     private readonly now: () => number,
   ) {
-    this.lookedAt = this.heardAt = now();
-    try {
-      this.hands = start({ bounds }, (report) => this.hear(report));
-    } catch (error) {
-      this.end({ kind: 'failed', why: error instanceof Error ? error.message : String(error) });
-    }
+    this.lookedAt = now();
+    this.hands = start({ bounds }, (report) => this.hear(report), () => !this.paused);
   }
 
   /** How long it has searched, pauses left out. */
@@ -52,35 +47,31 @@ export class ExhaustiveSearch {
     if (this.ending || this.paused) return;
     this.look();
     this.paused = true;
-    this.hands?.tell({ kind: 'pause' });
+    this.hands.post({ kind: 'pause' });
   }
 
   resume(): void {
     if (this.ending || !this.paused) return;
-    this.lookedAt = this.heardAt = this.now();
+    this.lookedAt = this.now();
     this.paused = false;
-    this.hands?.tell({ kind: 'resume' });
+    this.hands.post({ kind: 'resume' });
   }
 
   cancel(): void {
     this.end({ kind: 'cancelled' });
   }
 
-  /** To be called a few times a second: sees whether the worker is silent, and whether the time is up. */
+  /** To be called a few times a second: checks whether the time is up. */
   look(): void {
     if (this.ending || this.paused) return;
     const now = this.now();
-    const passed = now - this.lookedAt;
+    this.spentMs += now - this.lookedAt;
     this.lookedAt = now;
-    this.spentMs += passed;
-    if (passed > ASLEEP_MS) this.heardAt = now;
-    if (now - this.heardAt > SILENT_MS_MAX) this.end({ kind: 'failed', why: '' });
-    else if (this.spentMs >= this.forMs) this.end({ kind: 'time' });
+    if (this.spentMs >= this.forMs) this.end({ kind: 'time' });
   }
 
   private hear(report: Report): void {
     if (this.ending) return;
-    this.heardAt = this.now();
     switch (report.kind) {
       case 'refused':
       case 'failed':
@@ -105,6 +96,6 @@ export class ExhaustiveSearch {
     if (this.ending) return;
     if (!this.paused && ending.kind !== 'failed') this.spentMs += this.now() - this.lookedAt;
     this.ending = ending;
-    this.hands?.end();
+    this.hands.end();
   }
 }

@@ -5,24 +5,18 @@
  */
 
 import type { Refusal } from '../../engine/refusal';
+import type { WorkerClient } from '../../engine/worker';
 import type { SearchRequest, Begin, WorkerRequest, Report, Story } from './worker-messages';
 
-/** Who says nothing for so long is ended. */
-export const SILENT_MS_MAX = 20_000;
-/** A clock that was not looked at for so long says nothing of the workers: the machine slept. */
-export const ASLEEP_MS = 5_000;
 /** As many stories are told at most, as there are finds in an epoch. */
 const STORIES_MAX = 10;
 /** Where so many workers are lost, something is wrong with all of them. */
 const LOST_MAX = 20;
 
-export interface WorkerHandle {
-  tell(order: WorkerRequest): void;
-  end(): void;
-}
+export type WorkerHandle = Pick<WorkerClient<WorkerRequest, never>, 'post' | 'end'>;
 
-/** Starts a worker. What it reports is heard until it is ended. */
-export type Start = (begin: Begin, heard: (report: Report) => void) => WorkerHandle;
+/** Starts a worker. `heard` gets its reports until it is ended. A worker fails if it is silent for long while `isBusy` is true. */
+export type Start<First = Begin> = (begin: First, heard: (report: Report) => void, isBusy: () => boolean) => WorkerHandle;
 
 interface Worker {
   hands: WorkerHandle;
@@ -30,7 +24,6 @@ interface Worker {
   next: number;
   /** The find that it makes short. */
   tells: number | null;
-  heardAt: number;
 }
 
 /** Where a worker was lost. */
@@ -72,7 +65,7 @@ export class ParallelSearch {
     private readonly now: () => number,
   ) {
     this.lookedAt = now();
-    for (let at = 0; at < count && !this.ending; at += 1) this.employ(at, at);
+    for (let at = 0; at < count; at += 1) this.employ(at, at);
   }
 
   /** How long it has searched, pauses left out. */
@@ -104,7 +97,6 @@ export class ParallelSearch {
     if (this.ending || !this.paused) return;
     this.lookedAt = this.now();
     this.paused = false;
-    for (const worker of this.workers) worker.heardAt = this.lookedAt;
     this.order({ kind: 'resume' });
     this.settle();
   }
@@ -113,25 +105,18 @@ export class ParallelSearch {
     this.end({ kind: 'cancelled' });
   }
 
-  /** To be called a few times a second: sees who is silent, and whether the time is up. */
+  /** To be called a few times a second: checks whether the time is up. */
   look(): void {
     if (this.ending || this.paused) return;
-    const passed = this.spend();
-    for (const [at, worker] of this.workers.entries()) {
-      if (passed > ASLEEP_MS) worker.heardAt = this.lookedAt;
-      const works = worker.tells !== null || (!this.untold && worker.next <= this.first);
-      if (works && this.lookedAt - worker.heardAt > SILENT_MS_MAX) this.lose(at, null);
-    }
+    this.spend();
     this.settle();
   }
 
-  /** Counts the time since it did so before, and returns that. */
-  private spend(): number {
+  /** Adds the time since the previous call. */
+  private spend(): void {
     const now = this.now();
-    const passed = now - this.lookedAt;
+    if (!this.untold) this.spentMs += now - this.lookedAt;
     this.lookedAt = now;
-    if (!this.untold) this.spentMs += passed;
-    return passed;
   }
 
   /** The first epoch that is known to have finds. */
@@ -146,24 +131,18 @@ export class ParallelSearch {
     const heard = (report: Report): void => {
       if (!this.ending && this.workers[at] === worker) this.hear(at, worker, report);
     };
-    let worker: Worker;
-    try {
-      worker = { hands: start({ ask, first: next, stride: count, upTo }, heard), next, tells: null, heardAt: this.now() };
-    } catch (error) {
-      this.end({ kind: 'failed', why: error instanceof Error ? error.message : String(error) });
-      return;
-    }
+    const isBusy = (): boolean => !this.paused && (worker.tells !== null || (!this.untold && worker.next <= this.first));
+    const worker: Worker = { hands: start({ ask, first: next, stride: count, upTo }, heard, isBusy), next, tells: null };
     this.workers[at] = worker;
-    if (this.paused) worker.hands.tell({ kind: 'pause' });
+    if (this.paused) worker.hands.post({ kind: 'pause' });
   }
 
   private hear(at: number, worker: Worker, report: Report): void {
-    worker.heardAt = this.now();
     switch (report.kind) {
       case 'refused':
         return this.end({ kind: 'failed', why: report.message, refusal: report.refusal });
       case 'failed':
-        this.lose(at, report.message);
+        this.lose(at, report.message || null);
         break;
       case 'story':
         worker.tells = null;
@@ -214,8 +193,7 @@ export class ParallelSearch {
       const at = this.untold.shift();
       if (at === undefined) break;
       worker.tells = at;
-      worker.heardAt = this.now();
-      worker.hands.tell({ kind: 'tell', epoch: certain, at });
+      worker.hands.post({ kind: 'tell', epoch: certain, at });
     }
     if (this.workers.some(({ tells }) => tells !== null)) return;
     this.stories = inOrder(this.told);
@@ -223,7 +201,7 @@ export class ParallelSearch {
   }
 
   private order(order: WorkerRequest): void {
-    for (const { hands } of this.workers) hands.tell(order);
+    for (const { hands } of this.workers) hands.post(order);
   }
 
   private end(ending: Ending): void {

@@ -106,5 +106,5 @@ export type Report =
   | { readonly kind: 'story'; readonly at: number; readonly story: Story | null }
   /** What is asked for cannot be searched. */
   | { readonly kind: 'refused'; readonly message: string; readonly refusal: Refusal['refusal'] }
-  /** It is dead: what it was at is not known to come to an end. */
+  /** The worker crashed. If `message` is empty, it stopped responding instead. */
   | { readonly kind: 'failed'; readonly message: string };

@@ -1,8 +1,7 @@
 /** The laboratory's workers. Where none can start, as in a single file or a notebook, the page runs the batches itself. */
 
 import workerAddress from 'worker:views/lessons/laboratory/worker';
-import { beside } from '../../../engine/compile';
-import { trusted } from '../../../engine/trusted-types';
+import { WorkerClient } from '../../../engine/worker';
 import { workerCount } from '../../violation-search/worker-pool';
 import { type Batch, type LaboratoryGlue, runBatch } from './experiment';
 import type { Runner } from './measure';
@@ -12,26 +11,11 @@ export const startRunners = (module: WebAssembly.Module, glue: LaboratoryGlue, s
   Array.from({ length: workerCount() }, () => runner(module, glue, signal));
 
 function runner(module: WebAssembly.Module, glue: LaboratoryGlue, signal: AbortSignal): Runner {
-  let worker: Worker | undefined;
+  const worker = new WorkerClient<Batch & { module: WebAssembly.Module }, number[] | null>(workerAddress);
   let failed = false;
-  let settle: ((downtimesUs: number[] | null) => void) | undefined;
-  signal.addEventListener('abort', () => {
-    worker?.terminate();
-    settle?.([]);
-  });
-  const inWorker = (batch: Batch): Promise<number[] | null> =>
-    new Promise((resolve) => {
-      settle = resolve;
-      worker ??= new Worker(trusted(beside(workerAddress)), { type: 'module' });
-      worker.onmessage = ({ data }: MessageEvent<number[] | null>) => resolve(data);
-      worker.onerror = (event) => {
-        event.preventDefault();
-        resolve(null);
-      };
-      worker.postMessage({ ...batch, module });
-    });
+  signal.addEventListener('abort', () => worker.end());
   return async (batch) => {
-    const downtimesUs = failed ? null : await inWorker(batch).catch(() => null);
+    const downtimesUs = failed ? null : await worker.request({ ...batch, module }).catch(() => null);
     if (downtimesUs) return downtimesUs;
     // Runs are deterministic: if a bug stopped the worker, it recurs here and is reported.
     failed = true;

@@ -1,0 +1,80 @@
+/** The page's side of a worker: one request at a time, with progress, cancellation and a watchdog. */
+
+import { beside } from './compile';
+import { trusted } from './trusted-types';
+
+/** A request ended without a reply. If the worker `crashed`, `message` is the text of its exception. */
+export class WorkerError extends Error {
+  constructor(
+    readonly kind: 'not_loaded' | 'crashed' | 'silent' | 'cancelled',
+    message = '',
+  ) {
+    super(message);
+  }
+}
+
+export interface RequestOptions<Progress, Reply> {
+  /** Selects the messages that precede the reply. By default, the first message is the reply. */
+  readonly isProgress?: (message: Progress | Reply) => boolean;
+  readonly onProgress?: (progress: Progress) => void;
+  /** The longest time without a message. By default, there is no limit. */
+  readonly silentSecondsMax?: number;
+  /** Silence counts only while this returns true. */
+  readonly isBusy?: () => boolean;
+}
+
+/** Starts its worker with the first request, and a new one after `end` or a failure. */
+export class WorkerClient<Request, Reply, Progress = never> {
+  private worker: Worker | undefined;
+  private rejectRequest: ((error: WorkerError) => void) | undefined;
+  private watchdog: ReturnType<typeof setInterval> | undefined;
+
+  /** `address` is the default export of a module `worker:PATH` (bundling/settings.mjs). */
+  constructor(private readonly address: string) {}
+
+  /** Cancels the open request, if any. Rejects with a `WorkerError`, or with the browser's error if it allows no worker. */
+  request(request: Request, options: RequestOptions<Progress, Reply> = {}): Promise<Reply> {
+    const { isProgress, onProgress, silentSecondsMax = Infinity, isBusy = () => true } = options;
+    if (this.rejectRequest) this.end();
+    return new Promise((resolve, reject) => {
+      const worker = (this.worker ??= new Worker(trusted(beside(this.address)), { type: 'module' }));
+      worker.postMessage(request);
+      this.rejectRequest = reject;
+      let silentSeconds = 0;
+      // Counting ticks ignores the time in which the page or the computer was suspended.
+      this.watchdog = setInterval(() => {
+        silentSeconds = isBusy() ? silentSeconds + 1 : 0;
+        if (silentSeconds > silentSecondsMax) this.end(new WorkerError('silent'));
+      }, 1000);
+      worker.onmessage = ({ data }: MessageEvent<Progress | Reply>) => {
+        silentSeconds = 0;
+        if (isProgress?.(data)) return onProgress?.(data as Progress);
+        this.closeRequest();
+        resolve(data as Reply);
+      };
+      worker.onerror = (event) => {
+        event.preventDefault();
+        if (worker === this.worker) this.end(new WorkerError(event.message ? 'crashed' : 'not_loaded', event.message));
+      };
+    });
+  }
+
+  /** Sends a further message that belongs to the open request. */
+  post(message: Request): void {
+    this.worker?.postMessage(message);
+  }
+
+  /** Terminates the worker, which is the only way to interrupt it, and rejects the open request. */
+  end(error = new WorkerError('cancelled')): void {
+    this.rejectRequest?.(error);
+    this.closeRequest();
+    this.worker?.terminate();
+    this.worker = undefined;
+  }
+
+  private closeRequest(): void {
+    clearInterval(this.watchdog);
+    this.rejectRequest = undefined;
+    if (this.worker) this.worker.onmessage = null;
+  }
+}
