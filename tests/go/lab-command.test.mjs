@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, readFileSync, readdirSync } from 'node:fs';
+import { cpSync, existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
 import { COPY, goHost } from '../../web/bundling/go-host.mjs';
@@ -12,10 +12,16 @@ import { RAFT_SIM, folderWith, run } from './support.mjs';
 const SMALL = {
   'go.mod': 'module small\n\ngo 1.22\n',
   'small_test.go': `package small
-import ("math/rand"; "os"; "testing"; "time")
+import ("math/rand"; "os"; "os/exec"; "testing"; "time")
 func TestSleeps(t *testing.T) { time.Sleep(time.Minute) }
-func TestFlaky(t *testing.T) { if n := rand.Int(); n%2 == 0 { t.Fatal(n, os.Getenv("NOTE")) } }
+func TestFlaky(t *testing.T) {
+	file, _ := os.CreateTemp("", "picture-*")
+	t.Log(file.Name(), os.Mkdir("logs", 0o777), os.WriteFile("logs/debug", nil, 0o666))
+	if n := rand.Int(); n%2 == 0 { t.Fatal(n, os.Getenv("NOTE")) }
+}
 func TestSpins(t *testing.T) { time.Sleep(time.Second); for {} }
+func TestComputes(t *testing.T) { for i := 0; i < 1; i-- {} }
+func TestStartsProgram(t *testing.T) { t.Fatal(exec.Command("./missing").Run()) }
 func TestBlocks(t *testing.T) { select {} }
 `,
 };
@@ -27,6 +33,12 @@ async function lab(folder, options, command, code, pattern, variables) {
   assert.equal(result.code, code, result.text);
   assert.match(result.text, pattern);
   return result.text;
+}
+
+function copyOf(t, fixture) {
+  const folder = folderWith(t, {});
+  cpSync(join(import.meta.dirname, fixture), folder, { recursive: true });
+  return folder;
 }
 
 describe('raft-sim lab', { concurrency: 2 }, () => {
@@ -57,12 +69,41 @@ describe('raft-sim lab', { concurrency: 2 }, () => {
     const [first, second] = folders.map((folder) => readFileSync(join(folder, `raft-lab/seed-${seed}.log`), 'utf8'));
     assert.match(first, /\d+ a=b/);
     assert.equal(second, first);
+    assert.match(first, /picture-\d+ <nil> <nil>/);
+    assert.ok(existsSync(join(folders[0], `raft-lab/seed-${seed}.files/logs/debug`)) && !existsSync(join(folders[0], 'logs')));
   });
 
-  test('an endless loop and a deadlock are named', async (t) => {
+  test("an endless loop and a deadlock fail by Go's timeout", async (t) => {
     const folder = folderWith(t, SMALL);
-    await lab(folder, '--times 1 --stall-seconds 1', 'go test -run Spins', 1, /a loop ran for 1 s without waiting/);
+    await lab(folder, '--times 1', 'go test -run Spins -timeout 3s', 1, /panic: test timed out after 3s/);
     await lab(folder, '--times 1', 'go test -run Blocks', 1, /panic: test timed out after 10m/);
+  });
+
+  test('a limit of the command is no failure of the tests', async (t) => {
+    const folder = folderWith(t, SMALL);
+    await lab(folder, '--times 1 --stall-seconds 1', 'go test -run Computes', 2, /no verdict on the tests: a loop ran for 1 s[^]* 0 failed tests/);
+    await lab(folder, '--times 1', 'go test -run StartsProgram', 2, /no verdict on the tests: .*WebAssembly[^]* 0 failed tests/);
+  });
+
+  test('polling loops and busy clients let the clock move', async (t) => {
+    await lab(copyOf(t, 'timing-lab'), '--times 1', 'go test', 0, /tests passed/);
+  });
+
+  test('the daemons of the 2026 tester run in the process of the tests', async (t) => {
+    const folder = copyOf(t, 'daemon-lab');
+    const limited = /no verdict on the tests: the servers share the package variable counter.remembered.*cause of TestSharedVariable \(\S+\)\n/;
+    await lab(folder, '--times 1', 'go test ./counter', 2, limited);
+    const [before, after] = readFileSync(join(folder, 'raft-lab/seed-1.log'), 'utf8').split('crashed');
+    assert.match(before, /sleeps[^]*ticks/);
+    assert.doesNotMatch(after, /sleeps|ticks/);
+  });
+
+  test('a lab without go.mod runs, and --keep keeps a passed run', async (t) => {
+    const sources = Object.entries(moduleFiles()).filter(([path]) => path !== 'go.mod');
+    const files = sources.map(([path, text]) => [path, text.replace('"6.824/labrpc"', '"../labrpc"').replace('"6.824/labgob"', '"labgob"')]);
+    const folder = join(folderWith(t, Object.fromEntries(files)), 'raft');
+    await lab(folder, '--times 1 --keep --no-trace', 'go test -v -run 3A', 0, /No property was checked: tracing is off/, { GO111MODULE: 'off' });
+    assert.deepEqual(readdirSync(join(folder, 'raft-lab')), ['seed-1.log']);
   });
 
   test('Ctrl+C prints the summary and removes the temporary files', { skip: process.platform === 'win32' }, async (t) => {

@@ -1,32 +1,33 @@
 //! `raft-sim lab`: a Go lab's own tests in virtual time, with one seed after another.
 
+mod compile;
+mod embedded;
 mod program;
+mod run;
 
-use std::fs::{self, File};
-use std::io::{BufRead, BufReader, Write};
-use std::path::{Path, PathBuf};
+use std::fs;
+use std::io::Write;
+use std::path::PathBuf;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Instant;
 
 use clap::value_parser;
-use raft_sim::trace::LoadOptions;
 use signal_hook::consts::{SIGINT, SIGTERM};
 
 use crate::Verdict;
-use crate::args::TraceInput;
 use crate::error::Error;
 use crate::output::{escape, note};
 use crate::parallel::in_parallel;
 use crate::progress::progress;
-use crate::trace_input;
-use program::{Program, in_file};
+use program::Program;
+use run::{Run, Tests, kept_path, run_and_check};
 
 const HELP: &str = "\
 Example: raft-sim lab --times 100 --jobs 2 -- go test -run 3B
 
-Needs Go 1.22 and Node.js 20 or later. The same code, command and seed give the same run. With raft_trace.go in the
-package (docs/go-lab.md), the trace of every run is checked too. Ctrl+C stops and prints the summary.
+Needs Go 1.22 and Node.js 20 or later. The same code, command and seed give the same run. Every run is traced and
+checked too (docs/go-lab.md). No file of the lab is changed. Ctrl+C stops and prints the summary.
 
 Exit codes: 0 all runs passed, 1 a test failed or a property is violated, 2 there is no verdict.";
 
@@ -45,53 +46,18 @@ pub(crate) struct Lab {
     /// Folder for the output and traces of failed runs.
     #[arg(long, default_value = "raft-lab")]
     out: PathBuf,
-    /// Fail a run that computes for this many real seconds without waiting.
+    /// Keep the output and traces of passed runs too.
+    #[arg(long)]
+    keep: bool,
+    /// Record no trace; only the tests decide.
+    #[arg(long)]
+    no_trace: bool,
+    /// Stop a run that computes for this many seconds without waiting.
     #[arg(long, default_value_t = 20, value_parser = value_parser!(u32).range(1..=86_400))]
     stall_seconds: u32,
     /// The test command: `go test` with its arguments, optionally after variables such as `DEBUG=1`.
     #[arg(last = true, required = true)]
     command: Vec<String>,
-}
-
-#[derive(Debug)]
-struct Run {
-    seed: u32,
-    virtual_us: u64,
-    failure: Option<String>,
-    /// The violations in the trace or the reason why it is invalid; `None` without a trace.
-    trace: Option<Result<Vec<String>, Error>>,
-    kept: Vec<PathBuf>,
-}
-
-impl Run {
-    fn violates(&self) -> bool {
-        matches!(&self.trace, Some(Ok(violations)) if !violations.is_empty())
-    }
-
-    fn fails(&self) -> bool {
-        self.failure.is_some() || self.violates()
-    }
-
-    fn has_invalid_trace(&self) -> bool {
-        matches!(self.trace, Some(Err(_)))
-    }
-
-    fn write(&self, out: &mut impl Write) -> Result<(), Error> {
-        match &self.failure {
-            Some(reason) => writeln!(out, "seed {}: tests failed: {reason}", self.seed)?,
-            None if self.violates() => writeln!(out, "seed {}: tests passed, but a property is violated", self.seed)?,
-            None => writeln!(out, "seed {}: tests passed", self.seed)?,
-        }
-        match &self.trace {
-            Some(Ok(violations)) => violations.iter().try_for_each(|text| writeln!(out, "  {}", escape(text)))?,
-            Some(Err(error)) => writeln!(out, "  the trace cannot be checked: {}", escape(error))?,
-            None => {}
-        }
-        for path in &self.kept {
-            writeln!(out, "  kept {}", escape(path.display()))?;
-        }
-        Ok(out.flush()?)
-    }
 }
 
 pub(crate) fn lab(args: &Lab, out: &mut impl Write) -> Result<Verdict, Error> {
@@ -101,7 +67,7 @@ pub(crate) fn lab(args: &Lab, out: &mut impl Write) -> Result<Verdict, Error> {
     }
     let interrupted = || Error::Scenario("interrupted before all runs were done".to_owned());
     note!("Compiling the tests to WebAssembly");
-    let program = Program::compile(&args.command)
+    let program = Program::compile(&args.command, !args.no_trace)
         .map_err(|error| if stop.load(Ordering::Relaxed) { interrupted() } else { error })?;
 
     let started = Instant::now();
@@ -134,63 +100,13 @@ pub(crate) fn lab(args: &Lab, out: &mut impl Write) -> Result<Verdict, Error> {
     out.flush()?;
     if runs.len() < seeds.len() {
         Err(interrupted())
+    } else if runs.iter().any(|run| matches!(run.tests, Tests::Limited(_))) {
+        Err(Error::Scenario("a run reached a limit of this command; run its tests with `go test`".to_owned()))
     } else if runs.iter().any(Run::has_invalid_trace) {
         Err(Error::Scenario("a trace is invalid; check traceRead in raft_trace.go".to_owned()))
     } else {
         Ok(Verdict::Holds)
     }
-}
-
-fn kept_path(args: &Lab, seed: u32, extension: &str) -> PathBuf {
-    args.out.join(format!("seed-{seed}.{extension}"))
-}
-
-fn run_and_check(args: &Lab, program: &Program, seed: u32, stop: &AtomicBool) -> Result<Option<Run>, Error> {
-    let Some(exit) = program.run(seed, args.stall_seconds, stop)? else { return Ok(None) };
-    let reason = failure_in_output(&program.file(seed, "log"))?;
-    let trace = program.file(seed, "jsonl");
-    let mut run = Run {
-        seed,
-        virtual_us: exit.virtual_us,
-        failure: (!exit.passed).then(|| exit.stopped.unwrap_or(reason)),
-        trace: trace.is_file().then(|| violations(&trace)),
-        kept: Vec::new(),
-    };
-    if run.fails() || run.has_invalid_trace() {
-        fs::create_dir_all(&args.out).map_err(in_file(&args.out))?;
-        for extension in ["log", "jsonl"] {
-            let (from, to) = (program.file(seed, extension), kept_path(args, seed, extension));
-            if from.is_file() {
-                fs::copy(from, &to).map_err(in_file(&to))?;
-                run.kept.push(to);
-            }
-        }
-    }
-    program.remove_files(seed);
-    Ok(Some(run))
-}
-
-fn violations(path: &Path) -> Result<Vec<String>, Error> {
-    let input = TraceInput { files: vec![path.to_path_buf()], ..TraceInput::default() };
-    let trace = trace_input::load(&input, LoadOptions::default())?;
-    Ok(trace.findings.iter().map(|finding| format!("{}: {}", trace.header.about, finding.violation)).collect())
-}
-
-/// Returns the failed tests and panics, or else the last line. A mistake that affects every seed is an error.
-fn failure_in_output(path: &Path) -> Result<String, Error> {
-    let (mut reasons, mut last) = (Vec::new(), String::new());
-    for line in BufReader::new(File::open(path).map_err(in_file(path))?).split(b'\n') {
-        last = String::from_utf8_lossy(&line.map_err(in_file(path))?).chars().take(500).collect();
-        let starts_with = |prefixes: &[&str]| prefixes.iter().any(|prefix| last.starts_with(prefix));
-        if starts_with(&["raft_trace.go: ", "testing: warning: no tests", "testing: invalid", "flag provided but not"])
-        {
-            return Err(Error::Scenario(last));
-        }
-        if starts_with(&["--- FAIL: ", "panic: ", "fatal error: "]) && reasons.len() < 5 {
-            reasons.push(last.trim_start_matches("--- FAIL: ").to_owned());
-        }
-    }
-    Ok(if reasons.is_empty() { last } else { reasons.join(", ") })
 }
 
 fn write_summary(args: &Lab, runs: &[Run], started: Instant, out: &mut impl Write) -> Result<(), Error> {
@@ -200,13 +116,22 @@ fn write_summary(args: &Lab, runs: &[Run], started: Instant, out: &mut impl Writ
         "{} of {} runs done: {} failed tests, {} violated a property; {} s of virtual time in {:.1} s",
         runs.len(),
         args.times,
-        count(|run| run.failure.is_some()),
+        count(|run| matches!(run.tests, Tests::Failed(_))),
         count(Run::violates),
         runs.iter().map(|run| run.virtual_us).sum::<u64>() / 1_000_000,
         started.elapsed().as_secs_f64(),
     )?;
-    if !runs.is_empty() && count(|run| run.trace.is_some()) == 0 {
-        writeln!(out, "No property was checked: the tests wrote no trace. Add raft_trace.go (docs/go-lab.md).")?;
+    let limited = count(|run| matches!(run.tests, Tests::Limited(_)));
+    if limited > 0 {
+        writeln!(out, "{limited} of them reached a limit of this command, which is no failure of the tests.")?;
+    }
+    if let Some(first) = runs.first().filter(|_| count(|run| run.trace.is_some()) == 0) {
+        let reason = if args.no_trace { "tracing is off" } else { "the tests wrote no trace" };
+        writeln!(
+            out,
+            "No property was checked: {} (docs/go-lab.md).",
+            escape(first.untraced.as_deref().unwrap_or(reason))
+        )?;
     }
     Ok(())
 }
@@ -214,7 +139,8 @@ fn write_summary(args: &Lab, runs: &[Run], started: Instant, out: &mut impl Writ
 /// Prints the command for a failed seed, and runs it again to confirm that it is repeatable.
 fn repeat(args: &Lab, program: &Program, seed: u32, stop: &AtomicBool, out: &mut impl Write) -> Result<(), Error> {
     let words: Vec<String> = args.command.iter().map(|word| quoted(word)).collect();
-    writeln!(out, "To repeat the first failure: raft-sim lab --seed {seed} --times 1 -- {}", words.join(" "))?;
+    let tracing = if args.no_trace { " --no-trace" } else { "" };
+    writeln!(out, "To repeat the first failure: raft-sim lab --seed {seed} --times 1{tracing} -- {}", words.join(" "))?;
     out.flush()?;
     if args.times > 1 && program.run(seed, args.stall_seconds, stop)?.is_some() {
         let is_same = |extension| {
@@ -224,7 +150,10 @@ fn repeat(args: &Lab, program: &Program, seed: u32, stop: &AtomicBool, out: &mut
         if is_same("log") && is_same("jsonl") {
             writeln!(out, "A second run of seed {seed} was identical.")?;
         } else {
-            writeln!(out, "A second run of seed {seed} differed. Check whether the tests use files of earlier runs.")?;
+            writeln!(
+                out,
+                "A second run of seed {seed} differed. Check whether the tests use files outside their folder."
+            )?;
         }
     }
     Ok(())

@@ -1,7 +1,7 @@
 //! A package's tests, compiled to WebAssembly by Go and run by Node.js.
 
 use std::fs::{self, File};
-use std::io::{self, Write};
+use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -9,14 +9,11 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use serde::Deserialize;
 
+use super::compile::{Go, require};
 use crate::error::Error;
-use crate::output::stderr;
 
-const SCRIPTS: [(&str, &str); 3] = [
-    ("capture.mjs", include_str!("capture.mjs")),
-    ("run.mjs", include_str!("run.mjs")),
-    ("go-process.mjs", include_str!("go-process.mjs")),
-];
+/// The name of the trace in the program (files.mjs).
+const TRACE_VARIABLE: &str = "RAFT_TRACE=/raft-trace.jsonl";
 
 /// The compiled tests, in a temporary folder that is removed with this value.
 pub(super) struct Program {
@@ -29,13 +26,15 @@ pub(super) struct Program {
 pub(super) struct Exit {
     pub(super) passed: bool,
     pub(super) virtual_us: u64,
-    /// The reason, if the program did not exit by itself.
+    /// The reason, if the program failed without exiting.
     pub(super) stopped: Option<String>,
+    /// The limit of this command that ended the program.
+    pub(super) limit: Option<String>,
 }
 
 impl Program {
     /// Compiles the tests that `[NAME=VALUE]... go test [ARGUMENT]...` would run.
-    pub(super) fn compile(command: &[String]) -> Result<Self, Error> {
+    pub(super) fn compile(command: &[String], traces: bool) -> Result<Self, Error> {
         let (variables, words) = command.split_at(command.iter().take_while(|word| word.contains('=')).count());
         let Some(arguments) = words.strip_prefix(&["go", "test"].map(String::from)) else {
             return Err(Error::Scenario(format!("expected `go test` after `--`, found `{}`", words.join(" "))));
@@ -43,37 +42,19 @@ impl Program {
         if arguments.iter().any(|argument| argument == "-race") {
             return Err(Error::Scenario("WebAssembly has no race detector; remove `-race`".to_owned()));
         }
-        let go = require("Go 1.22", &["go", "env", "GOVERSION", "GOROOT"], "go1.", 22)?;
+        let go = Go::find()?;
         require("Node.js 20", &["node", "--version"], "v", 20)?;
 
         let unique = UNIX_EPOCH.elapsed().unwrap_or_default().as_nanos();
         let folder = std::env::temp_dir().join(format!("raft-sim-lab-{}-{unique}", std::process::id()));
         fs::create_dir(&folder).map_err(in_file(&folder))?;
-        let program = Self { folder: folder.clone(), variables: variables.to_vec() };
-        for (name, text) in SCRIPTS {
-            fs::write(folder.join(name), text).map_err(in_file(&folder))?;
-        }
-        // The file moved in Go 1.24.
-        let [new, old] = ["lib", "misc"]
-            .map(|parent| Path::new(go.lines().nth(1).unwrap_or_default()).join(parent).join("wasm/wasm_exec.js"));
-        let glue = if old.is_file() { old } else { new };
-        fs::copy(&glue, folder.join("wasm_exec.js")).map_err(in_file(&glue))?;
-
-        // Go itself separates build flags from test flags. Without paths, a seed gives the same run in any folder.
-        let output = Command::new("go")
-            .args(["test", "-trimpath", "-exec", &format!("node \"{}\"", folder.join("capture.mjs").display())])
-            .args(arguments)
-            .envs([("GOOS", "js"), ("GOARCH", "wasm")])
-            .output()
-            .map_err(in_file(Path::new("go")))?;
-        if !output.status.success() || !folder.join("tests.wasm").is_file() {
-            stderr().write_all(&[output.stderr, output.stdout].concat())?;
-            return Err(Error::Scenario("`go test` built no tests; expected one package that compiles".to_owned()));
-        }
+        let variables = variables.iter().cloned().chain(traces.then(|| TRACE_VARIABLE.to_owned())).collect();
+        let program = Self { folder, variables };
+        go.compile(&program.folder, arguments, traces)?;
         Ok(program)
     }
 
-    /// A run's output (`log`), trace (`jsonl`) or result (`json`).
+    /// A run's output (`log`), trace (`jsonl`), result (`json`) or folder of created files (`files`).
     pub(super) fn file(&self, seed: u32, extension: &str) -> PathBuf {
         self.folder.join(format!("{seed}.{extension}"))
     }
@@ -110,6 +91,7 @@ impl Program {
         for extension in ["log", "jsonl", "json"] {
             drop(fs::remove_file(self.file(seed, extension)));
         }
+        drop(fs::remove_dir_all(self.file(seed, "files")));
     }
 }
 
@@ -121,20 +103,4 @@ impl Drop for Program {
 
 pub(super) fn in_file(path: &Path) -> impl Fn(io::Error) -> Error {
     move |error| Error::File { path: path.to_path_buf(), error }
-}
-
-/// Returns the output of a command that prints a version of at least `minimum` after `prefix`.
-fn require(name: &str, command: &[&str], prefix: &str, minimum: u32) -> Result<String, Error> {
-    let found = match Command::new(command[0]).args(&command[1..]).output() {
-        Ok(output) => {
-            String::from_utf8_lossy(if output.status.success() { &output.stdout } else { &output.stderr }).into_owned()
-        }
-        Err(_) => format!("no `{}`", command[0]),
-    };
-    let digits = found.strip_prefix(prefix).and_then(|rest| rest.split(|c: char| !c.is_ascii_digit()).next());
-    if digits.and_then(|digits| digits.parse().ok()) >= Some(minimum) {
-        return Ok(found);
-    }
-    let found = found.lines().next().unwrap_or("no version");
-    Err(Error::Scenario(format!("`raft-sim lab` needs {name} or later on the PATH; found {found}")))
 }

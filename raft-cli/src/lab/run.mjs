@@ -1,60 +1,60 @@
-// Runs the captured tests once, in virtual time. Writes SEED.jsonl (the trace) and SEED.json (the result) next to this file.
+// Runs the captured tests once, in virtual time. Next to this file it writes SEED.json (the result), SEED.jsonl
+// (the trace) and SEED.files/ (the files that the tests create).
 //   node run.mjs SEED STALL_SECONDS [NAME=VALUE...]
 import fs from 'node:fs';
+import { fileURLToPath } from 'node:url';
 import vm from 'node:vm';
-import { GoProcess, OPEN_FLAGS } from './go-process.mjs';
+import { Worker } from 'node:worker_threads';
+import { FOLDER, filesOfRun } from './files.mjs';
+import { GoProcess } from './go-process.mjs';
 
-/** The program sees the same name in every run, because even its length could change the schedule. */
-const TRACE = '/raft-trace.jsonl';
-const SLICE_MS = 100;
+/** Goroutines may wake each other forever. After this many readings of the clock without a pause, each one takes time. */
+const FREE_READINGS = 50_000;
+const BUSY_READING_US = 50;
+/** A loop may read the clock forever. It stops after this long, which leaves the run to the watchdog. */
+const BUSY_MAX_US = 900e6;
+/** Go's default collects garbage every few megabytes, which is slow in WebAssembly. */
+const GARBAGE_COLLECTION = { GOGC: '800', GOMEMLIMIT: '1GiB' };
 
 const [seed, stallSeconds, ...variables] = process.argv.slice(2);
-const beside = (name) => new URL(name, import.meta.url);
+const beside = (name) => fileURLToPath(new URL(name, import.meta.url));
 const { folder, args } = JSON.parse(fs.readFileSync(beside('tests.json'), 'utf8'));
 vm.runInThisContext(fs.readFileSync(beside('wasm_exec.js'), 'utf8'));
-process.chdir(folder);
 
-const calls = 'chmod close fstat fsync ftruncate lstat mkdir read readdir rename rmdir stat unlink write'.split(' ');
-const files = Object.fromEntries(calls.map((name) => [name, fs[`${name}Sync`]]));
-files.open = (path, flags, mode) => {
-  const native = Object.entries(OPEN_FLAGS).reduce((all, [name, bit]) => (flags & bit ? all | fs.constants[name] : all), 0);
-  return fs.openSync(path === TRACE ? beside(`${seed}.jsonl`) : path, native, mode);
-};
+const clockUs = new Float64Array(new SharedArrayBuffer(8));
+let readings = 0;
+function readClock() {
+  const busyUs = ((readings += 1) - FREE_READINGS) * BUSY_READING_US;
+  if (busyUs > 0 && busyUs < BUSY_MAX_US) clockUs[0] += BUSY_READING_US;
+  return clockUs[0];
+}
 
-let nowUs = 0;
 const program = new GoProcess(new WebAssembly.Module(fs.readFileSync(beside('tests.wasm'))), {
   seed: Number(seed),
   argv: ['tests', ...args],
-  env: { ...Object.fromEntries(variables.map((variable) => variable.split(/=(.*)/s))), RAFT_TRACE: TRACE },
-  files,
-  nowUs: () => nowUs,
+  env: { ...GARBAGE_COLLECTION, ...Object.fromEntries(variables.map((variable) => variable.split(/=(.*)/s))) },
+  files: filesOfRun(folder, beside(`${seed}.files`), beside(`${seed}.jsonl`)),
+  nowUs: readClock,
   print: (text) => fs.writeSync(1, text),
 });
+program.global.process.cwd = () => FOLDER;
 
-const isRunning = () => program.exitCode === undefined && program.timerUs !== Infinity;
-const context = vm.createContext();
-
-/** Go cannot interrupt a goroutine in WebAssembly, but Node can interrupt a script. */
-function withStallLimit(work) {
-  context.work = work;
-  return vm.runInContext('work()', context, { timeout: stallSeconds * 1000 + SLICE_MS });
-}
-
-function runSlice() {
-  for (const end = performance.now() + SLICE_MS; isRunning() && performance.now() < end; ) {
-    nowUs = Math.max(nowUs, program.timerUs);
-    program.fireTimer();
-  }
-}
+const result = beside(`${seed}.json`);
+new Worker(beside('watchdog.mjs'), { workerData: { clockUs, stallSeconds, result } }).unref();
 
 let stopped;
+let limit;
 try {
   // The promise of a running program stays pending; the race only takes an immediate error.
-  await Promise.race([withStallLimit(() => program.start()), undefined]);
-  while (isRunning()) withStallLimit(runSlice);
+  await Promise.race([program.start(), undefined]);
+  while (program.exitCode === undefined && program.timerUs !== Infinity) {
+    clockUs[0] = Math.max(clockUs[0], program.timerUs);
+    readings = 0;
+    program.fireTimer();
+  }
   if (program.exitCode === undefined) stopped = 'deadlock: all goroutines wait, and no timer is set';
 } catch (error) {
-  if (error.code === 'ERR_SCRIPT_EXECUTION_TIMEOUT') stopped = `a loop ran for ${stallSeconds} s without waiting; add a time.Sleep to it`;
-  else if (program.exitCode === undefined) stopped = String(error);
+  if (program.exitCode === undefined) limit = `WebAssembly stopped with ${error}`;
 }
-fs.writeFileSync(beside(`${seed}.json`), JSON.stringify({ passed: program.exitCode === 0, virtual_us: nowUs, stopped }));
+fs.writeFileSync(result, JSON.stringify({ passed: program.exitCode === 0, virtual_us: clockUs[0], stopped, limit }));
+process.exit();

@@ -1,0 +1,27 @@
+//! The scripts and the Go code that `raft-sim lab` writes into its temporary folder.
+
+macro_rules! files {
+    ($($name:literal,)*) => {
+        &[$(($name, include_str!($name))),*]
+    };
+}
+
+pub(super) const FILES: &[(&str, &str)] = files![
+    "added/labdecoder/decoder.go",
+    "added/labtime/client.go",
+    "added/labtime/loop.go",
+    "added/labtime/pace.go",
+    "added/labtime/process.go",
+    "added/sockrpc/sockrpc.go",
+    "added/tester/daemon.go",
+    "capture.mjs",
+    "files.mjs",
+    "go-process.mjs",
+    "overlay/daemons.go",
+    "overlay/main.go",
+    "overlay/module.go",
+    "overlay/source.go",
+    "overlay/timing.go",
+    "run.mjs",
+    "watchdog.mjs",
+];

@@ -1,0 +1,3 @@
+module daemons
+
+go 1.22

@@ -1,0 +1,12 @@
+// Package labgob wraps encoding/gob, as the labs do.
+package labgob
+
+import (
+	"encoding/gob"
+	"io"
+)
+
+type LabDecoder struct{ *gob.Decoder }
+
+func NewDecoder(r io.Reader) LabDecoder   { return LabDecoder{gob.NewDecoder(r)} }
+func NewEncoder(w io.Writer) *gob.Encoder { return gob.NewEncoder(w) }
