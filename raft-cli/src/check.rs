@@ -3,9 +3,7 @@
 use std::io::Write;
 use std::path::PathBuf;
 
-use raft_sim::trace::{
-    Content, Departure, Finding, Format, Gap, LoadOptions, Source, Trace, Verdict as Known, likely_cause,
-};
+use raft_sim::trace::{Content, Departure, Finding, Format, Gap, LoadOptions, Source, Trace, Verdict as Known};
 use raft_sim::{Linearizability, Property, Violation};
 use serde::Serialize;
 
@@ -51,7 +49,7 @@ struct Row {
     gaps: Vec<Gap>,
 }
 
-#[derive(Serialize)]
+#[derive(Clone, Serialize)]
 struct Evidence<'a> {
     #[serde(flatten)]
     source: Source,
@@ -64,7 +62,7 @@ struct Evidence<'a> {
 }
 
 /// The step that probably led to a violation.
-#[derive(Serialize)]
+#[derive(Clone, Serialize)]
 struct Cause {
     #[serde(flatten)]
     source: Source,
@@ -73,13 +71,21 @@ struct Cause {
 }
 
 impl<'a> Evidence<'a> {
-    fn new(trace: &Trace, finding: &'a Finding) -> Self {
+    fn all(trace: &'a Trace) -> Vec<Self> {
+        trace
+            .findings
+            .iter()
+            .zip(trace.likely_causes())
+            .map(|(finding, cause)| Self::new(trace, finding, cause))
+            .collect()
+    }
+
+    fn new(trace: &Trace, finding: &'a Finding, departure: Option<Departure>) -> Self {
         let mut related: Vec<Source> =
             finding.related.iter().filter_map(|&position| Some(trace.event(position)?.source)).collect();
         related.dedup();
         let lines = related.iter().map(|source| source.line).collect();
-        let Finding { source, ref violation, doubt, position, .. } = *finding;
-        let departure = likely_cause(&trace.header, trace.events().take(position + 1), Some(violation.property));
+        let Finding { source, ref violation, doubt, .. } = *finding;
         let cause =
             departure.and_then(|departure| Some(Cause { source: trace.event(departure.position)?.source, departure }));
         Self { source, violation, lines, related, doubt, cause }
@@ -102,7 +108,7 @@ pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error
 }
 
 fn outcome(trace: &Trace) -> Outcome<'_> {
-    let violations = || trace.findings.iter().map(|finding| Evidence::new(trace, finding));
+    let violations = Evidence::all(trace);
     let rows =
         trace.verdicts().into_iter().map(|one| Row { property: one.property, known: one.in_words(), gaps: one.gaps });
     Outcome {
@@ -112,9 +118,9 @@ fn outcome(trace: &Trace) -> Outcome<'_> {
         left_out_count: trace.skipped_count,
         left_out: trace.skipped.iter().map(|line| LeftOut { source: line.source, why: &line.why }).collect(),
         properties: rows.collect(),
-        evidence: violations().next(),
+        evidence: violations.first().cloned(),
         linearizability: trace.linearizability,
-        violations: violations().collect(),
+        violations,
         format: trace.format,
         lines_used: trace.lines_used,
         run: trace.run,
@@ -178,8 +184,8 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
             writeln!(out, "If all servers share one clock, that is a violation: check again with --one-clock.")?;
         }
     }
-    for finding in &trace.findings {
-        write_evidence(&Evidence::new(trace, finding), files, out)?;
+    for evidence in Evidence::all(trace) {
+        write_evidence(&evidence, files, out)?;
     }
     if trace.findings.is_empty() {
         writeln!(out, "no checked property is violated")?;

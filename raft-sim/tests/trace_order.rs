@@ -5,7 +5,9 @@
 use raft_core::random::draw_between;
 use raft_core::{Rule, ServerId};
 use raft_sim::soak::profiles::Plan;
-use raft_sim::trace::{Gap, Line, LoadOptions, OnError, OrderedCheck, Outcome, Source, TraceEvent};
+use raft_sim::trace::{
+    Finding, Gap, Line, LoadOptions, OnError, OrderedCheck, Outcome, Source, TraceEvent, likely_cause,
+};
 use raft_sim::{Property, World};
 
 use crate::trace_formats::{fixture, load, load_with, verdict, violated};
@@ -129,6 +131,22 @@ const SPLIT_BRAIN: &str = r#"1 term "term":1
     1 commit "index":1
     2 commit "index":1
     3 term "term":0"#;
+
+#[test]
+fn each_finding_gets_its_cause_from_the_events_up_to_it() {
+    let mut causes = Vec::new();
+    for text in
+        [handwritten("\"vote\"", SPLIT_BRAIN), fixture("vote-not-saved.jsonl"), fixture("own-term-commit.jsonl")]
+    {
+        let trace = load(&[&text]);
+        let alone = |finding: &Finding| {
+            likely_cause(&trace.header, trace.events().take(finding.position + 1), Some(finding.violation.property))
+        };
+        assert_eq!(trace.likely_causes(), trace.findings.iter().map(alone).collect::<Vec<_>>());
+        causes.extend(trace.likely_causes());
+    }
+    assert!(causes.iter().any(Option::is_some));
+}
 
 #[test]
 fn every_violated_property_is_reported_at_its_first_occurrence() {

@@ -9,7 +9,7 @@ use std::mem::discriminant;
 use raft_core::{EntryId, Index, ServerId, Term, Time};
 use serde::Serialize;
 
-use super::{Event, Header};
+use super::{Event, Finding, Header, Trace};
 use crate::checkers::Property;
 
 /// A step that Raft's rules do not allow.
@@ -80,6 +80,21 @@ pub fn likely_cause<'a>(
     departures.likely_cause(property)
 }
 
+impl Trace {
+    /// The [`likely_cause`] of each of the findings, from one pass over the events.
+    #[must_use]
+    pub fn likely_causes(&self) -> Vec<Option<Departure>> {
+        let mut departures = Departures::new(&self.header);
+        let count = self.findings.iter().map(|finding| finding.position + 1).max().unwrap_or(0);
+        for (position, event) in self.events().take(count).enumerate() {
+            departures.take(position, event);
+        }
+        let cause =
+            |finding: &Finding| departures.likely_cause_until(finding.position, Some(finding.violation.property));
+        self.findings.iter().map(cause).collect()
+    }
+}
+
 /// Collects the first departure of each kind from events in causal order.
 pub(crate) struct Departures {
     rules: rules::Rules,
@@ -99,8 +114,14 @@ impl Departures {
 
     /// The result of [`likely_cause`] for the events so far.
     pub(crate) fn likely_cause(&self, property: Option<Property>) -> Option<Departure> {
+        self.likely_cause_until(usize::MAX, property)
+    }
+
+    /// The same for the events up to and including `position`.
+    fn likely_cause_until(&self, position: usize, property: Option<Property>) -> Option<Departure> {
+        let firsts = || self.firsts.iter().filter(|departure| departure.position <= position);
         let explains = |departure: &&Departure| property.is_some_and(|property| departure.kind.explains(property));
-        self.firsts.iter().find(explains).or(self.firsts.first()).copied()
+        firsts().find(explains).or_else(|| firsts().next()).copied()
     }
 }
 
