@@ -68,7 +68,7 @@ impl Outcome {
         let (verdict, why, property) = match ended {
             Ended::Holds => (Kind::Holds, None, None),
             Ended::Violated { violation } => {
-                (Kind::Violated, Some(violation.text.clone()), Some(violation.property.name().to_owned()))
+                (Kind::Violated, Some(violation.sentence()), Some(violation.property.name().to_owned()))
             }
             Ended::Stalled { calm, stall } => {
                 let (from, until) = (calm.from_us / 1_000, calm.until_us / 1_000);

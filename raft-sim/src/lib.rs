@@ -60,7 +60,7 @@ mod world;
 
 pub use checkers::client_history::Linearizability;
 pub use checkers::linearizability::{ClientOperation, OperationKind};
-pub use checkers::{Property, Violation};
+pub use checkers::{Property, Violation, ViolationKind};
 pub use deprecated::*;
 pub use explore::expectations::{ExpectationResult, ExpectationStatus};
 pub use history::{

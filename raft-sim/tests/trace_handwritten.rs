@@ -74,6 +74,7 @@ fn breaks(property: Property, observed: &str, before: &[&str], notes: &[&str], t
     assert_eq!(broken.verdict(property), Verdict::Violated);
     let evidence = broken.evidence.unwrap();
     assert_eq!((evidence.violation.property, evidence.violation.text.as_str()), (property, text));
+    assert!(evidence.violation.kind().is_some(), "{text}");
     assert_eq!((evidence.line, evidence.violation.at), (all.len() as u64 + 1, Time(10 * all.len() as u64)));
     assert_eq!(evidence.lines.last(), Some(&evidence.line));
 }

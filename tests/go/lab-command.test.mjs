@@ -55,7 +55,7 @@ describe('raft-sim lab', { concurrency: 2 }, () => {
 
   test('a violating trace is kept although the tests pass, and depends only on the seed', async (t) => {
     const folder = join(folderWith(t, moduleFiles({ bug: 'vote-not-persisted', traced: true })), 'raft');
-    const expected = /seed 1: tests passed, but.*\n.*which its disk does not hold[^]*second run of seed 1 was identical/;
+    const expected = /seed 1: tests passed, but.*\n.*without saving it[^]*second run of seed 1 was identical/;
     await lab(folder, '--times 2 --jobs 2', 'go test -run 3B', 1, expected);
     assert.equal((await run(folder, [RAFT_SIM, 'check', 'raft-lab/seed-2.jsonl'])).code, 1);
     assert.notEqual(...[1, 2].map((seed) => readFileSync(join(folder, `raft-lab/seed-${seed}.jsonl`), 'utf8')));

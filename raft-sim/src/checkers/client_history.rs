@@ -190,7 +190,7 @@ fn operation(now: Time, (client, sequence): Which, wanted: Wanted<'_>) -> Client
 }
 
 /// What a read was answered that nothing explains. `before` is the latest change that was answered before it was asked
-/// for.
+/// for. The text keeps its released wording, which fingerprints include.
 fn violation(now: Time, read: ClientOperation, before: Option<ClientOperation>) -> Check {
     let mut text = format!("{} read {}", who(&read), shown(&read, "="));
     at(&mut text, " (asked at", Some(read.asked_us));
@@ -206,7 +206,7 @@ fn violation(now: Time, read: ClientOperation, before: Option<ClientOperation>) 
         text += ")";
     }
     text += &format!(". No order of the operations on {} explains what was read.", read.key);
-    let mut violation = Violation::new(Property::Linearizability, now, text, &[], &[], &[]);
+    let mut violation = Violation::with_text(Property::Linearizability, now, text, &[], &[], &[]);
     if let Err(violation) = &mut violation {
         violation.operations = before.into_iter().chain([read]).collect();
     }

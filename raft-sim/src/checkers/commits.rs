@@ -2,7 +2,7 @@
 
 use raft_core::{Configuration, Entries, EntryId, Index, Payload, ServerId, Term, Time};
 
-use super::{Check, Checkers, Disks, Property, Violation, extend};
+use super::{Check, Checkers, Disks, Property, Violation, ViolationKind, extend};
 use crate::util::index_of;
 
 impl Checkers {
@@ -33,9 +33,8 @@ impl Checkers {
         self.commits(now, leader, index)?;
         let found = self.chain.term(index).unwrap_or_default();
         if found != term && self.own_term_commit {
-            let text =
-                format!("{leader} leads term {term} and finds index {index} committed, an entry of term {found}.");
-            return Violation::new(Property::OwnTermCommit, now, text, &[leader], &[index], &[found, term]);
+            let kind = ViolationKind::OldTermCommitted { leader, term, index, entry_term: found };
+            return Violation::new(Property::OwnTermCommit, now, kind, &[leader], &[index], &[found, term]);
         }
         self.is_on_disks(now, leader, term, EntryId { index, term: found }, configuration, disks)?;
         self.committed_in(now, term, index)
@@ -88,12 +87,25 @@ impl Checkers {
         let index = entry.index;
         let holders: Vec<ServerId> =
             configuration.members().into_iter().filter(|&server| disks.hold(server, entry)).collect();
-        let text = format!(
-            "{leader} leads term {term} and finds index {index} committed, which is on {tally} disks that a quorum takes."
-        );
+        let (copies, needed) = (tally.voters.have, tally.voters.needed);
+        let kind = match tally.old {
+            None => ViolationKind::CommittedWithoutQuorum { leader, term, index, copies, needed },
+            Some(old) => {
+                let (old_copies, old_needed) = (old.have, old.needed);
+                ViolationKind::CommittedWithoutJointQuorum {
+                    leader,
+                    term,
+                    index,
+                    copies,
+                    needed,
+                    old_copies,
+                    old_needed,
+                }
+            }
+        };
         let mut servers = vec![leader];
         servers.extend(holders.into_iter().filter(|&server| server != leader));
-        Violation::new(Property::CommittedIsDurable, now, text, &servers, &[index], &[term])
+        Violation::new(Property::CommittedIsDurable, now, kind, &servers, &[index], &[term])
     }
 
     /// A server's disk has changed otherwise than by growing, or may have: of every quorum one disk must still hold what is
@@ -122,18 +134,12 @@ impl Checkers {
         let term = self.chain.term(lost).unwrap_or_default();
         let voters = members.members().into_iter().filter(|&server| members.is_voter(server));
         let without: Vec<ServerId> = voters.filter(|&server| lacks(lost)(server)).collect();
-        let names: Vec<String> = without.iter().map(ToString::to_string).collect();
-        let names = names.join(", ");
-        let (property, what) = if lost <= self.acknowledged {
-            (Property::AcknowledgedWritesSurvive, "a client was told that it is written")
+        let (property, kind) = if lost <= self.acknowledged {
+            (Property::AcknowledgedWritesSurvive, ViolationKind::AcknowledgedEntryLost { index: lost, server })
         } else {
-            (Property::CommittedIsDurable, "it is committed")
+            (Property::CommittedIsDurable, ViolationKind::CommittedEntryLost { index: lost, server })
         };
-        let text = format!(
-            "{names} are a quorum, and no disk of theirs holds the entry at index {lost} any more since {server}'s lost it; \
-             {what}."
-        );
-        Violation::new(property, now, text, &without, &[lost], &[term])
+        Violation::new(property, now, kind, &without, &[lost], &[term])
     }
 
     /// A save of a server's is done, and its log on disk now ends with this entry.
@@ -160,21 +166,21 @@ impl Checkers {
         let ghost = &mut ghosts[index_of(server)];
         let before = std::mem::replace(&mut ghost.committed, to);
         if to < before {
-            let text = format!("{server} has taken its commit index back from {before} to {to}.");
-            return Violation::new(Property::IndexesNeverFall, now, text, &[server], &[to, before], &[]);
+            let kind = ViolationKind::CommitIndexDecreased { server, from: before, to };
+            return Violation::new(Property::IndexesNeverFall, now, kind, &[server], &[to, before], &[]);
         }
         let last = ghost.log.last();
         if to > last {
             let missing = last.next();
-            let text = format!("{server} committed index {missing}, which its log does not reach.");
-            return Violation::new(Property::StateMachineSafety, now, text, &[server], &[missing], &[]);
+            let kind = ViolationKind::CommittedBeyondLog { server, index: missing };
+            return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[missing], &[]);
         }
         let known = to.min(chain.last());
         if !ghost.log.settle_upto(known, chain) {
             let other = ghost.log.agrees().next();
             let first = chain.first_by(other).unwrap_or(server);
-            let text = format!("{first} and {server} committed different entries at index {other}.");
-            return Violation::new(Property::StateMachineSafety, now, text, &[first, server], &[other], &[]);
+            let kind = ViolationKind::CommittedDifferentEntries { first, second: server, index: other };
+            return Violation::new(Property::StateMachineSafety, now, kind, &[first, server], &[other], &[]);
         }
         if to > known {
             // What was seen of its entries is known of the committed log from now on.
@@ -202,9 +208,8 @@ impl Checkers {
         }
         let EntryId { index, term } = entry;
         if !self.chain.holds(entry) {
-            let text =
-                format!("{server} tells a client that its write stands at index {index}, which is not committed.");
-            return Violation::new(Property::AcknowledgedWritesSurvive, now, text, &[server], &[index], &[term]);
+            let kind = ViolationKind::AcknowledgedUncommitted { server, index };
+            return Violation::new(Property::AcknowledgedWritesSurvive, now, kind, &[server], &[index], &[term]);
         }
         self.acknowledged = self.acknowledged.max(index);
         Ok(())
@@ -215,8 +220,8 @@ impl Checkers {
         let ghost = &mut self.ghosts[index_of(server)];
         let applied = std::mem::replace(&mut ghost.applied, index);
         if index < applied {
-            let text = format!("{server} took its state machine back from index {applied} to {index}.");
-            return Violation::new(Property::StateMachineSafety, now, text, &[server], &[index, applied], &[]);
+            let kind = ViolationKind::StateRolledBack { server, from: applied, to: index };
+            return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index, applied], &[]);
         }
         Ok(())
     }
@@ -237,8 +242,8 @@ impl Checkers {
         match self.states.get(index) {
             None if index.0 == self.states.len() + 1 => self.states.push(digest),
             Some(state) if state != digest => {
-                let text = format!("{server} has another state after index {index} than the committed log gives.");
-                return Violation::new(Property::StateMachineSafety, now, text, &[server], &[index], &[]);
+                let kind = ViolationKind::StateDiffers { server, index };
+                return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[]);
             }
             _ => {}
         }
@@ -250,8 +255,8 @@ impl Checkers {
     pub(super) fn applies(&mut self, now: Time, server: ServerId, first: Index, entries: &Entries) -> Check {
         let expected = self.ghosts[index_of(server)].applied.next();
         if first != expected {
-            let text = format!("{server} applied the entry at index {first}, where {expected} was next.");
-            return Violation::new(Property::StateMachineSafety, now, text, &[server], &[expected, first], &[]);
+            let kind = ViolationKind::AppliedOutOfOrder { server, index: first, expected };
+            return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[expected, first], &[]);
         }
         let (term, payloads) = (entries.term(), entries.payloads());
         let applied = first.previous().plus(payloads.len() as u64);
@@ -269,8 +274,8 @@ impl Checkers {
             let prefixes = (first.0..).map(Index).zip(payloads.iter().scan(before, extend));
             let mut others = prefixes.filter(|&(index, prefix)| self.chain.prefix(index) != Some(prefix));
             let index = others.next().map_or(first, |(index, _)| index);
-            let text = format!("{server} applied another entry at index {index} than the committed one.");
-            return Violation::new(Property::StateMachineSafety, now, text, &[server], &[index], &[term]);
+            let kind = ViolationKind::AppliedOtherEntry { server, index };
+            return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[term]);
         }
         self.ghosts[index_of(server)].applied = applied;
         Ok(())

@@ -2,7 +2,7 @@
 
 use raft_core::{AppendOutcome, Body, Durable, Index, Message, ServerId, SnapshotOutcome, Term, Time};
 
-use super::{Check, Checkers, Property, Violation};
+use super::{Check, Checkers, Property, Violation, ViolationKind};
 use crate::util::index_of;
 
 /// What a message promises beyond its term.
@@ -82,8 +82,8 @@ impl Checkers {
         let ghost = &mut self.ghosts[index_of(server)];
         if term > ghost.term {
             let own = ghost.term;
-            let text = format!("{server} sends a message of term {term}, and is in term {own}.");
-            return Violation::new(Property::TermsNeverFall, now, text, &[server], &[], &[own, term]);
+            let kind = ViolationKind::SentLaterTerm { server, term, current_term: own };
+            return Violation::new(Property::TermsNeverFall, now, kind, &[server], &[], &[own, term]);
         }
         ghost.spoke = ghost.spoke.max(term);
         if let Promise::Vote(candidate) = promise {
@@ -94,19 +94,17 @@ impl Checkers {
         if disk_term > term {
             return Ok(());
         }
-        let (text, index) = match promise {
-            _ if disk_term < term => {
-                (format!("{server} sends a message of term {term}; its disk is in term {disk_term}."), Index::ZERO)
-            }
+        let (kind, index) = match promise {
+            _ if disk_term < term => (ViolationKind::TermNotSaved { server, term, saved_term: disk_term }, Index::ZERO),
             Promise::Vote(candidate) if disk_vote != Some(candidate) => {
-                (format!("{server} votes for {candidate} in term {term}, which its disk does not hold."), Index::ZERO)
+                (ViolationKind::VoteNotSaved { server, candidate, term }, Index::ZERO)
             }
             Promise::Log(index) if last < index => {
-                (format!("{server} acknowledges all up to index {index}; its disk holds no more than {last}."), index)
+                (ViolationKind::EntriesNotSaved { server, index, saved: last }, index)
             }
             _ => return Ok(()),
         };
         let indexes = if index > Index::ZERO { vec![last, index] } else { Vec::new() };
-        Violation::new(Property::DurableBeforeSent, now, text, &[server], &indexes, &[term])
+        Violation::new(Property::DurableBeforeSent, now, kind, &[server], &indexes, &[term])
     }
 }

@@ -2,7 +2,7 @@
 
 use raft_core::{Index, Progress, Role, Server, ServerId, Term, Time};
 
-use super::{Check, Checkers, Property, Violation};
+use super::{Check, Checkers, Property, Violation, ViolationKind};
 use crate::util::index_of;
 
 /// What is remembered of a term that was won.
@@ -39,8 +39,8 @@ impl Checkers {
     pub(super) fn in_term(&mut self, now: Time, server: ServerId, term: Term) -> Check {
         let before = std::mem::replace(&mut self.ghosts[index_of(server)].term, term);
         if term < before {
-            let text = format!("{server} has gone back from term {before} to term {term}.");
-            return Violation::new(Property::TermsNeverFall, now, text, &[server], &[], &[term, before]);
+            let kind = ViolationKind::TermDecreased { server, from: before, to: term };
+            return Violation::new(Property::TermsNeverFall, now, kind, &[server], &[], &[term, before]);
         }
         Ok(())
     }
@@ -53,9 +53,9 @@ impl Checkers {
             && let Some(first) = voted_for
             && first != candidate
         {
-            let text = format!("{server} has voted for {first} and for {candidate} in term {term}.");
+            let kind = ViolationKind::VotedTwice { server, first, second: candidate, term };
             let servers = &[server, first, candidate];
-            return Violation::new(Property::OneVotePerTerm, now, text, servers, &[], &[term]);
+            return Violation::new(Property::OneVotePerTerm, now, kind, servers, &[], &[term]);
         }
         if term >= voted_in {
             self.ghosts[index_of(server)].vote = (term, Some(candidate));
@@ -69,8 +69,8 @@ impl Checkers {
         self.ghosts[index_of(server)].leads = Some(term);
         let first = self.leaderships.get_or_insert(term, Leadership { leader: server, wrote: Index::ZERO }).leader;
         if first != server {
-            let text = format!("{first} and {server} were both elected leader in term {term}.");
-            return Violation::new(Property::ElectionSafety, now, text, &[first, server], &[], &[term]);
+            let kind = ViolationKind::TwoLeaders { first, second: server, term };
+            return Violation::new(Property::ElectionSafety, now, kind, &[first, server], &[], &[term]);
         }
         let earlier = self.committed_in.partition_point(|(earlier, _)| *earlier < term);
         match self.committed_in[..earlier].last() {
@@ -88,9 +88,8 @@ impl Checkers {
         let mut log = log.clone();
         log.settle_upto(index.min(log.last()), &self.chain);
         let missing = log.agrees().next();
-        let text =
-            format!("{leader} leads term {term} without the entry at index {missing}, committed in term {earlier}.");
-        Violation::new(Property::LeaderCompleteness, now, text, &[leader], &[missing], &[earlier, term])
+        let kind = ViolationKind::LeaderLacksEntry { leader, term, index: missing, committed_in: earlier };
+        Violation::new(Property::LeaderCompleteness, now, kind, &[leader], &[missing], &[earlier, term])
     }
 
     /// A leader has been told something by a follower.
@@ -120,14 +119,14 @@ impl Checkers {
         (matched, next): (Index, Index),
     ) -> Check {
         let fell_without_loss = matched < before && self.ghosts[index_of(follower)].lost_entries_in < term;
-        let text = if fell_without_loss {
-            format!("{id} knew {follower} to hold all up to index {before}, and takes it back to {matched}.")
+        let kind = if fell_without_loss {
+            ViolationKind::MatchIndexDecreased { leader: id, follower, from: before, to: matched }
         } else if next <= matched {
-            format!("{id} knows {follower} to hold all up to index {matched}, and would send it index {next} next.")
+            ViolationKind::NextIndexTooLow { leader: id, follower, match_index: matched, next_index: next }
         } else {
             return Ok(());
         };
         let (low, high) = if fell_without_loss { (matched, before) } else { (next, matched) };
-        Violation::new(Property::IndexesNeverFall, now, text, &[id, follower], &[low, high], &[term])
+        Violation::new(Property::IndexesNeverFall, now, kind, &[id, follower], &[low, high], &[term])
     }
 }

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use raft_core::{EntryId, Index, Log, Payload, StartRole, Term, Time};
 
 use super::committed_log::UNKNOWN;
-use super::{Checkers, Configuration, Property, ServerShadow, Violation, extend};
+use super::{Checkers, Configuration, Property, ServerShadow, Violation, ViolationKind, extend};
 use crate::scenario::initial_state::Beginning;
 use crate::util::index_of;
 use crate::util::kv_store::Store;
@@ -36,8 +36,8 @@ impl Checkers {
             if let Some(snapshot) = &durable.snapshot
                 && begun.ghosts[index_of(*id)].base != snapshot.configuration
             {
-                let text = format!("{id} has a snapshot with another configuration than the committed log up to it.");
-                Violation::new(Property::MembershipSafety, Time::ZERO, text, &[*id], &[base.index], &[])?;
+                let kind = ViolationKind::SnapshotConfigurationDiffers { server: *id };
+                Violation::new(Property::MembershipSafety, Time::ZERO, kind, &[*id], &[base.index], &[])?;
             }
             begun.commits(Time::ZERO, *id, standing.commit_index)?;
             begun.ghosts[index_of(*id)].applied = standing.commit_index;

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use raft_core::{Configuration, Entries, EntryId, Index, Log, Payload, ServerId, Term, Time};
 
 use super::committed_log::{OwnLog, UNKNOWN};
-use super::{Check, Checkers, Property, Violation, extend};
+use super::{Check, Checkers, Property, Violation, ViolationKind, extend};
 use crate::util::index_of;
 
 impl Checkers {
@@ -27,8 +27,8 @@ impl Checkers {
         ghost.leads = None;
         let spoke = ghost.spoke;
         if term < spoke {
-            let text = format!("{server} starts again in term {term}; it had sent messages in term {spoke}.");
-            return Violation::new(Property::TermsNeverFall, now, text, &[server], &[], &[term, spoke]);
+            let kind = ViolationKind::RestartedInOlderTerm { server, term, sent_in: spoke };
+            return Violation::new(Property::TermsNeverFall, now, kind, &[server], &[], &[term, spoke]);
         }
         self.rests_on(now, server, log.base(), log)
     }
@@ -41,8 +41,8 @@ impl Checkers {
         let committed = self.chain.prefix(index);
         let is_other = |&(seen, _): &(u64, ServerId)| Some(seen) != committed;
         if !self.chain.holds(base) || self.seen.get(&(index, base.term)).is_some_and(is_other) {
-            let text = format!("{server} has a snapshot that ends with the entry {base}, which is not committed.");
-            return Violation::new(Property::StateMachineSafety, now, text, &[server], &[index], &[base.term]);
+            let kind = ViolationKind::SnapshotUncommitted { server, index, term: base.term };
+            return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[base.term]);
         }
         let ghost = &mut self.ghosts[index_of(server)];
         // Whoever joined may have had entries without knowing who counts before them; a snapshot says it.
@@ -92,8 +92,8 @@ impl Checkers {
         let before = from.previous();
         let prefix = if appends { Some(ghost.log.whole()) } else { self.prefix(server, before) };
         let (Some(mut prefix), Some(term_before)) = (prefix, ghost.log.term(before, &self.chain)) else {
-            let text = format!("{server} has an entry at index {from}; its log ended at index {last}.");
-            return Violation::new(Property::LogMatching, now, text, &[server], &[last, from], &[term]);
+            let kind = ViolationKind::LogGap { server, index: from, last };
+            return Violation::new(Property::LogMatching, now, kind, &[server], &[last, from], &[term]);
         };
         let last_term = if appends { None } else { ghost.log.term(last, &self.chain) };
         if !entries.is_empty() {
@@ -136,8 +136,8 @@ impl Checkers {
             && !appends
             && (ghost.log.term(last, chain) != last_term || differs.is_some_and(|(_, entry)| entry.index <= last))
         {
-            let text = format!("{server} leads term {term} and changed its own log at index {from} or after it.");
-            return Violation::new(Property::LeaderAppendOnly, now, text, &[server], &[from], &[term]);
+            let kind = ViolationKind::LeaderChangedLog { leader: server, term, index: from };
+            return Violation::new(Property::LeaderAppendOnly, now, kind, &[server], &[from], &[term]);
         }
         if let Some((first, entry)) = differs {
             return differ(now, server, first, entry);
@@ -172,26 +172,25 @@ impl Checkers {
         // Nobody knows what a snapshot ended with that was there at the beginning.
         let falls = term < before && before != UNKNOWN;
         if falls || term > own {
-            let text = if falls {
-                format!("{server} has an entry of term {term} at index {from}, behind one of term {before}.")
+            let kind = if falls {
+                ViolationKind::LogTermsDecrease { server, term, index: from, previous_term: before }
             } else {
-                format!("{server} has an entry of term {term} at index {from}, and is in term {own}.")
+                ViolationKind::EntryOfLaterTerm { server, term, index: from, current_term: own }
             };
-            return Violation::new(Property::TermsNeverFall, now, text, &[server], &[from], &[term]);
+            return Violation::new(Property::TermsNeverFall, now, kind, &[server], &[from], &[term]);
         }
         let last = from.previous().plus(entries.len() as u64);
         if self.predates_start(last, term) {
             return Ok(());
         }
-        let text = match self.leaderships.late_mut(&term) {
+        let kind = match self.leaderships.late_mut(&term) {
             None => {
-                let why = if self.predates_start(Index::ZERO, term) {
-                    "no initial log has it"
-                } else {
-                    "nobody was elected in that term"
-                };
                 let index = if self.predates_start(from, term) { last } else { from };
-                format!("{server} has an entry of term {term} at index {index}, and {why}.")
+                if self.predates_start(Index::ZERO, term) {
+                    ViolationKind::EntryNotInInitialLogs { server, term, index }
+                } else {
+                    ViolationKind::EntryWithoutLeader { server, term, index }
+                }
             }
             Some(leadership) => {
                 let leader = leadership.leader;
@@ -202,13 +201,10 @@ impl Checkers {
                 if last <= wrote {
                     return Ok(());
                 }
-                format!(
-                    "{server} has an entry of term {term} at index {last}; {leader}, who led that term, wrote none behind \
-                     index {wrote}."
-                )
+                ViolationKind::EntryNotFromLeader { server, term, index: last, leader, last: wrote }
             }
         };
-        Violation::new(Property::OneAuthorPerTerm, now, text, &[server], &[from, last], &[term])
+        Violation::new(Property::OneAuthorPerTerm, now, kind, &[server], &[from, last], &[term])
     }
 
     /// Takes note of the configurations among the entries that a server wrote.
@@ -230,12 +226,10 @@ impl Checkers {
 /// Two servers, or one and the same, have an entry with its index and term behind different logs.
 fn differ(now: Time, server: ServerId, first: ServerId, entry: EntryId) -> Check {
     let EntryId { index, term } = entry;
-    let text = if first == server {
-        format!("{server} had an entry of term {term} at index {index} before, behind another log.")
+    let kind = if first == server {
+        ViolationKind::LogDiffersFromEarlier { server, term, index }
     } else {
-        format!(
-            "{first} and {server} both have an entry of term {term} at index {index}, but their logs up to it differ."
-        )
+        ViolationKind::LogsDiffer { first, second: server, term, index }
     };
-    Violation::new(Property::LogMatching, now, text, &[first, server], &[index], &[term])
+    Violation::new(Property::LogMatching, now, kind, &[first, server], &[index], &[term])
 }

@@ -2,7 +2,7 @@
 
 use raft_core::{Configuration, Index, ServerId, Time};
 
-use super::{Check, Checkers, Property, Violation};
+use super::{Check, Checkers, Property, Violation, ViolationKind};
 use crate::util::index_of;
 
 impl Checkers {
@@ -11,9 +11,8 @@ impl Checkers {
     pub(super) fn counts_by(&self, now: Time, server: ServerId, configuration: &Configuration) -> Check {
         let (index, latest) = self.ghosts[index_of(server)].configuration();
         if !std::ptr::eq(configuration, &**latest) && *configuration != **latest {
-            let text =
-                format!("{server} counts by another configuration than the latest of its log, at index {index}.");
-            return Violation::new(Property::MembershipSafety, now, text, &[server], &[index], &[]);
+            let kind = ViolationKind::LatestConfigurationUnused { server, index };
+            return Violation::new(Property::MembershipSafety, now, kind, &[server], &[index], &[]);
         }
         Ok(())
     }
@@ -29,16 +28,13 @@ impl Checkers {
     ) -> Check {
         // A server that joined does not know who was there before the entry that added it.
         if !before.voters().is_empty() && !overlap(before, configuration) {
-            let text = format!(
-                "{server} has a configuration at index {index} that can decide without a server of the one before it."
-            );
-            return Violation::new(Property::MembershipSafety, now, text, &[server], &[index], &[]);
+            let kind = ViolationKind::QuorumsDisjoint { server, index };
+            return Violation::new(Property::MembershipSafety, now, kind, &[server], &[index], &[]);
         }
         let [.., (first, _), _] = self.ghosts[index_of(server)].configurations[..] else { return Ok(()) };
         if first > self.chain.last() {
-            let text =
-                format!("{server} has a configuration at index {index} before that at index {first} is committed.");
-            return Violation::new(Property::MembershipSafety, now, text, &[server], &[first, index], &[]);
+            let kind = ViolationKind::ConcurrentChanges { server, index, previous: first };
+            return Violation::new(Property::MembershipSafety, now, kind, &[server], &[first, index], &[]);
         }
         Ok(())
     }

@@ -25,6 +25,9 @@ mod property;
 mod state_hash;
 #[cfg(feature = "trace")]
 mod trace_events;
+mod violation;
+mod violation_kind;
+mod wording;
 
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
@@ -41,9 +44,11 @@ pub(crate) use durability::OnDisk;
 pub(crate) use elections::Known;
 use elections::Leadership;
 use hash_cache::HashCache;
-pub use property::{Property, Violation};
+pub use property::Property;
 #[cfg(feature = "trace")]
 pub(crate) use trace_events::ConfigurationFrom;
+pub use violation::Violation;
+pub use violation_kind::ViolationKind;
 
 /// The outcome of a check. A violation is large and rare.
 pub(crate) type Check = Result<(), Box<Violation>>;

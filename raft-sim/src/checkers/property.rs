@@ -1,11 +1,9 @@
-//! The checked properties, and the report of a violation.
+//! The checked properties.
 
 use std::fmt;
 
-use raft_core::{Index, Section, ServerId, Term, Time};
+use raft_core::Section;
 use serde::Serialize;
-
-use crate::checkers::linearizability::ClientOperation;
 
 macro_rules! properties {
     ($($(#[$doc:meta])* $property:ident = $name:literal, $section:literal;)*) => {
@@ -79,50 +77,5 @@ properties! {
 impl fmt::Display for Property {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.name())
-    }
-}
-
-/// A violated property, with the evidence.
-#[derive(Clone, PartialEq, Eq, Hash, Debug, Serialize)]
-pub struct Violation {
-    /// The property.
-    pub property: Property,
-    /// The section of the paper or dissertation that states the property.
-    pub section: Section,
-    /// The time at which the violation was detected.
-    #[serde(rename = "time_us")]
-    pub at: Time,
-    /// A short description of the violation.
-    pub text: String,
-    /// The servers involved.
-    pub servers: Vec<ServerId>,
-    /// The log indexes involved.
-    pub indexes: Vec<Index>,
-    /// The terms involved, the earlier first.
-    pub terms: Vec<Term>,
-    /// The client operations involved. The last is the one that cannot be linearized.
-    pub operations: Vec<ClientOperation>,
-}
-
-impl Violation {
-    #[cold]
-    #[inline(never)]
-    pub(crate) fn new(
-        property: Property,
-        at: Time,
-        text: String,
-        servers: &[ServerId],
-        indexes: &[Index],
-        terms: &[Term],
-    ) -> Result<(), Box<Self>> {
-        let (servers, indexes, terms) = (servers.into(), indexes.into(), terms.into());
-        let (section, operations) = (property.section(), Vec::new());
-        Err(Box::new(Self { property, section, at, text, servers, indexes, terms, operations }))
-    }
-}
-
-impl fmt::Display for Violation {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "{} ({}) is violated: {}", self.property, self.section, self.text)
     }
 }

@@ -9,7 +9,7 @@ use raft_core::{Configuration, Entries, EntryId, Index, Log, ServerId, Term, Tim
 
 use super::committed_log::{OwnLog, UNKNOWN};
 use super::durability::{OnDisk, Promise};
-use super::{Check, Checkers, Disks, Property, ServerShadow, Violation};
+use super::{Check, Checkers, Disks, Property, ServerShadow, Violation, ViolationKind};
 use crate::util::index_of;
 
 /// When a server starts to use a configuration entry of its log.
@@ -153,18 +153,19 @@ impl Checkers {
         configuration: &Configuration,
         from: ConfigurationFrom,
     ) -> Check {
-        let stage = match from {
-            ConfigurationFrom::Append => return self.counts_by(now, server, configuration),
-            ConfigurationFrom::Commit | ConfigurationFrom::UnobservedApply => "committed",
-            ConfigurationFrom::Apply => "applied",
-        };
+        if from == ConfigurationFrom::Append {
+            return self.counts_by(now, server, configuration);
+        }
         let (index, expected) =
             self.ghosts[index_of(server)].effective_configuration(from, |members| members == configuration);
         if **expected == *configuration {
             return Ok(());
         }
-        let text = format!("{server} uses a different configuration from the latest it has {stage}, at index {index}.");
-        Violation::new(Property::MembershipSafety, now, text, &[server], &[index], &[])
+        let kind = match from {
+            ConfigurationFrom::Apply => ViolationKind::AppliedConfigurationUnused { server, index },
+            _ => ViolationKind::CommittedConfigurationUnused { server, index },
+        };
+        Violation::new(Property::MembershipSafety, now, kind, &[server], &[index], &[])
     }
 
     /// A leader knows a follower's log to match its own up to an index, and sends another next; `before`: up to where it
@@ -188,8 +189,8 @@ impl Checkers {
         let ghost = &mut self.ghosts[index_of(server)];
         let expected = ghost.applied.next();
         if index != expected {
-            let text = format!("{server} applied the entry at index {index}, where {expected} was next.");
-            return Violation::new(Property::StateMachineSafety, now, text, &[server], &[expected, index], &[]);
+            let kind = ViolationKind::AppliedOutOfOrder { server, index, expected };
+            return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[expected, index], &[]);
         }
         ghost.applied = index;
         let committed = self.chain.term(index);
@@ -197,9 +198,9 @@ impl Checkers {
             return Ok(());
         }
         if !ghost.log.is_committed_upto(index, &self.chain) || term.is_some_and(|term| Some(term) != committed) {
-            let text = format!("{server} applied another entry at index {index} than the committed one.");
+            let kind = ViolationKind::AppliedOtherEntry { server, index };
             let terms: Vec<Term> = term.into_iter().collect();
-            return Violation::new(Property::StateMachineSafety, now, text, &[server], &[index], &terms);
+            return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &terms);
         }
         Ok(())
     }

@@ -155,10 +155,12 @@ fn join<'a>(sentences: impl Iterator<Item = &'a Sentence>) -> String {
 }
 
 fn describe_violation(violation: &Violation) -> (Priority, Sentence) {
-    let (property, text) = (violation.property.name(), violation.text.trim_end_matches('.'));
+    let plain = violation.sentence();
+    let (property, text) = (violation.property.name(), plain.trim_end_matches('.'));
     let sentence = sentence!("violated", "{property} is violated: {text}", property, text);
-    let Violation { servers, indexes, terms, .. } = violation;
-    (9, sentence.with("servers", servers).with("indexes", indexes).with("terms", terms))
+    let Violation { servers, indexes, terms, operations, .. } = violation;
+    let sentence = sentence.with("servers", servers).with("indexes", indexes).with("terms", terms);
+    (9, sentence.with("operations", operations).with("details", &violation.kind()))
 }
 
 /// `voters` collects the servers that have voted since the latest election started.

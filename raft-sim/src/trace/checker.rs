@@ -18,7 +18,7 @@ use super::report::Evidence;
 use super::server_states::{ServerRole, ServerState, ServerStates};
 use crate::checkers::client_history::{ClientHistory, Linearizability, Which};
 use crate::checkers::linearizability::ClientOperation;
-use crate::checkers::{Check, Checkers, ConfigurationFrom, OnDisk as Held, Property, Violation};
+use crate::checkers::{Check, Checkers, ConfigurationFrom, OnDisk as Held, Property, Violation, ViolationKind};
 use crate::format::value::{FieldError, invalid_field};
 use crate::scenario::initial_state::Beginning;
 use crate::util::fingerprint::Fingerprint;
@@ -370,11 +370,8 @@ impl TraceChecker {
             TraceEvent::Restart(_, snapshot, disk) => self.restart(line, now, id, snapshot, disk)?,
             TraceEvent::Acknowledge(_, entry) => self.ask(|checkers, _| checkers.acknowledged(now, id, entry)),
             TraceEvent::Read(_, index, answered) if index < answered && self.judges() => {
-                let text = format!(
-                    "{id} answered a read from its state at index {index}; the operation at index {answered} had been \
-                     answered before the read was asked for."
-                );
-                Violation::new(Property::LinearizableReads, now, text, &[id], &[index, answered], &[])
+                let kind = ViolationKind::StaleRead { server: id, index, answered };
+                Violation::new(Property::LinearizableReads, now, kind, &[id], &[index, answered], &[])
             }
             TraceEvent::Begin(..) => return Err(invalid_field("event", "\"begin\"", "no `begin` after other events")),
             _ => Ok(()),

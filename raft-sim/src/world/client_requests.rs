@@ -3,7 +3,7 @@
 use raft_core::random::draw_between;
 use raft_core::{EntryId, Index, Input as CoreInput, Payload, ReadId, Rejected, ServerId, Term};
 
-use crate::checkers::{Check, Property, Violation};
+use crate::checkers::{Check, Property, Violation, ViolationKind};
 use crate::net::chance;
 use crate::net::event_queue::Due;
 use crate::scenario::client_options::{ClientLoop, ReadsBy};
@@ -279,11 +279,8 @@ impl World {
         self.trace.read(self.now, server, index, answered);
         let mut check = Ok(());
         if index < answered && !self.history.judges_alone() {
-            let text = format!(
-                "{server} answered a read from its state at index {index}; the operation at index {answered} had been \
-                 answered before the read was asked for."
-            );
-            check = Violation::new(Property::LinearizableReads, self.now, text, &[server], &[index, answered], &[]);
+            let kind = ViolationKind::StaleRead { server, index, answered };
+            check = Violation::new(Property::LinearizableReads, self.now, kind, &[server], &[index, answered], &[]);
         }
         if client != DIRECT {
             self.send_to_or_from_client(client, ClientMessage::Answer { client, server, asked, answer });

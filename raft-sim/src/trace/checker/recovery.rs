@@ -7,7 +7,7 @@ use raft_core::{Index, ServerId, Time};
 
 use super::disks::{Committing, Known};
 use super::{Evidence, TraceChecker};
-use crate::checkers::{Check, Checkers, Property, Violation};
+use crate::checkers::{Check, Checkers, Property, Violation, ViolationKind};
 use crate::util::index_of;
 
 /// The checks that assume a single committed log.
@@ -149,8 +149,8 @@ impl TraceChecker {
             (Some(own), Some(first))
                 if index > state.base && tree.id(first).index == index && entry(own) != entry(first) =>
             {
-                let text = format!("{server} committed another entry at index {index} than the one committed before.");
-                Violation::new(Property::StateMachineSafety, now, text, &[server], &[index], &[])
+                let kind = ViolationKind::CommittedOtherEntry { server, index };
+                Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[])
             }
             _ => Ok(()),
         }
