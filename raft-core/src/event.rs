@@ -5,7 +5,7 @@
 use crate::configuration::{Members, Tally};
 use crate::{EntryId, Index, ReadFailure, ReadId, Rejected, Round, Section, ServerId, Term, Time};
 
-/// A role without what belongs to it.
+/// A server's role, without the state of that role.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "snake_case"))]
 pub enum RoleName {

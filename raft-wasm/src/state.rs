@@ -1,4 +1,4 @@
-//! What the page reads on demand, as plain objects: `web/src/raft-playground.d.ts` says the same to TypeScript.
+//! The state that the page reads on demand. These types and their comments are copied to `web/src/raft-playground.d.ts`.
 
 #[cfg(feature = "trace")]
 pub(crate) mod recorded;
@@ -11,9 +11,11 @@ use serde::Serialize;
 
 use crate::frame::{has_ended, log, votes_of};
 
+/// The whole cluster at one moment.
 #[derive(Serialize)]
 pub(crate) struct StateView<'a> {
     time_ms: f64,
+    /// 16 hexadecimal digits over the whole state of the world.
     fingerprint: String,
     servers: Vec<ServerView<'a>>,
     messages_in_flight: Vec<MessageView>,
@@ -23,16 +25,22 @@ pub(crate) struct StateView<'a> {
     violation: Option<ViolationView>,
 }
 
+/// One server. For a crashed server, the state on its disk.
 #[derive(Serialize)]
 pub(crate) struct ServerView<'a> {
     id: ServerId,
     up: bool,
+    /// Whether it is frozen. Its inputs are queued until it resumes.
     paused: bool,
     /// How long it takes for each thing that it handles; 0 is normal.
+    /// The processing delay per event; 0 is normal.
     step_ms: f64,
     /// How many things it has yet to handle.
+    /// The number of queued inputs.
     backlog: usize,
+    /// The local clock: its rate in microseconds per second, and its current time.
     clock: ClockView,
+    /// The duration of saves, and whether they are reported before they are durable.
     disk: DiskView,
     role: RoleName,
     current_term: Term,
@@ -42,12 +50,16 @@ pub(crate) struct ServerView<'a> {
     last_applied: Index,
     durable_index: Index,
     election_timer: Option<TimerView>,
+    /// A candidate's votes, or a pre-candidate's pre-votes.
     votes: VotesView,
     log: Vec<EntryView>,
     next_index: Option<ByServer>,
     match_index: Option<ByServer>,
+    /// A leader's replication mode for each other member.
     flow: Option<ByServer<&'static str>>,
+    /// The active configuration; `None` for a crashed server.
     configuration: Option<MembersView>,
+    /// The snapshot, which covers the log up to `index`.
     snapshot: Option<SnapshotView>,
     store: &'a SortedMap<String, String>,
     x: u32,
@@ -107,6 +119,7 @@ struct VotesView {
     needed: usize,
 }
 
+/// One entry of a log. A no-op carries neither a command nor a configuration.
 #[derive(Serialize)]
 pub(crate) struct EntryView {
     index: Index,
@@ -118,13 +131,16 @@ pub(crate) struct EntryView {
 }
 
 /// Who counts, and who only learns.
+/// A configuration: voters and learners.
 #[derive(Serialize)]
 struct MembersView {
     voters: Vec<ServerId>,
     /// The old voters, while theirs is a majority that is needed too (P§6).
+    /// The old voters, in joint consensus.
     old_voters: Option<Vec<ServerId>>,
     learners: Vec<ServerId>,
     /// Whether a joint configuration is left only when that is asked for.
+    /// Whether joint consensus ends only on request.
     stays_joint: bool,
 }
 
@@ -139,6 +155,7 @@ impl MembersView {
     }
 }
 
+/// A message in flight.
 #[derive(Serialize)]
 struct MessageView {
     id: u64,
@@ -148,6 +165,7 @@ struct MessageView {
     term: Term,
     sent_ms: f64,
     arrives_ms: f64,
+    /// Whether it is held until a `release` input.
     held: bool,
 }
 
@@ -175,15 +193,18 @@ struct ClientsView {
     linearizability: Linearizability,
 }
 
+/// A violated property (docs/checks.md) and the evidence.
 #[derive(Serialize)]
 struct ViolationView {
     property: String,
     section: String,
     time_ms: f64,
+    /// A description in English, in the wording of the first release.
     text: String,
     servers: Vec<ServerId>,
     indexes: Vec<Index>,
     terms: Vec<Term>,
+    /// The client operations involved. The last one is not linearizable.
     operations: Vec<ClientOperation>,
 }
 

@@ -36,4 +36,5 @@ mod serialization;
 mod snapshots;
 mod soak;
 mod start_state;
+mod typescript;
 mod untrusted;

@@ -247,26 +247,6 @@ export interface RaftPlaygroundEventMap extends Omit<HTMLElementEventMap, 'error
   error: CustomEvent<{ message: string; report: string }>;
 }
 
-/** The targets of `jump`. */
-export type JumpKind = 'leader' | 'commit' | 'violation' | 'input';
-
-/** A position in a run: a microsecond, and the number of its events that have been processed. */
-export interface Moment {
-  time_us: number;
-  events: number;
-}
-
-/** A branch of the history. An input at an earlier moment starts a new one. */
-export interface Branch {
-  branch: number;
-  name: string;
-  /** The parent branch and the fork position; null for the first branch. */
-  parent: number | null;
-  forked_at: Moment | null;
-  /** The position up to which it has been simulated. */
-  lived: Moment;
-}
-
 /** An event of the run. The other fields depend on `kind`. */
 export interface EventRecord {
   /** Counted from 1, along its branch from the beginning of the run. */
@@ -278,171 +258,14 @@ export interface EventRecord {
   readonly [field: string]: unknown;
 }
 
-/** One event of an explanation. The first is the event being explained. */
-export interface Reason {
-  readonly record: EventRecord;
-  /** The index, in the explanation, of the event that this one helped to cause. */
-  readonly explains: number | null;
-  /** Whether this was the last of the required causes. */
-  readonly main: boolean;
-}
-
-/** The starting conditions and inputs of a run: see docs/scenario.md. */
+// Merges with the declaration below.
 export interface Scenario {
   /** The location of docs/scenario.schema.json, for editors. It does not affect the run. */
   $schema?: string;
-  version?: 1;
-  /** 0 to 2^53 - 1. */
-  seed?: number;
-  /** 1 to 50. */
-  servers?: number;
-  /** The name: 1 to 64 characters. */
-  title?: string;
-  /** The description: 1 to 1,000 characters. */
-  text?: string;
-  /** The initial state. By default, all servers start empty. */
-  initial?: Initial;
-  options?: Partial<WorldOptions>;
-  inputs?: readonly TimedInput[];
-  /** At most 100 expectations for `raft-sim run`. `scenario()` and saved files keep them; links and `getState()` do not. */
-  expect?: readonly Expectation[];
-  /** Data that the page stores with the run. It does not affect the run. */
-  page?: {
-    /** At most 100 moments, each with a name of 1 to 64 characters. */
-    bookmarks?: readonly { at_us: number; after_events?: number; name: string }[];
-  };
-}
-
-/** An expression that must be true at a moment or at the end of the run: see docs/scenario.md. */
-export interface Expectation {
-  /** The moment in microseconds, after all its events and inputs. If left out, the end of the run. */
-  at_us?: number;
-  /** An expression of docs/goals.md: 1 to 500 characters. */
-  holds: string;
-}
-
-/** The state that a run begins with: see docs/scenario-initial.md. */
-export interface Initial {
-  /** The configuration before the first entry. By default, all servers are voters. */
-  configuration?: InitialMembers;
-  servers?: readonly InitialServer[];
-  /** At most 1,000. */
-  messages?: readonly InitialMessage[];
-}
-
-export interface InitialMembers {
-  voters: readonly number[];
-  /** The old voters, in joint consensus. */
-  old?: readonly number[];
-  learners?: readonly number[];
-}
-
-/** The initial state of one server. */
-export interface InitialServer {
-  server: number;
-  /** Default: the highest term in the initial state. */
-  term?: number;
-  /** 0 for no vote. Default: itself for a leader or candidate, otherwise inferred from the other servers. */
-  voted_for?: number;
-  log?: readonly InitialRun[];
-  snapshot?: {
-    last_included_index: number;
-    last_included_term: number;
-    configuration?: InitialMembers;
-    /** `key=value` each. */
-    values?: readonly string[];
-  };
-  commit_index?: number;
-  role?: 'follower' | 'candidate' | 'leader';
-  /** A follower's leader; 0 for none. Default: the leader of its term. */
-  leader?: number;
-  /** A candidate's votes, other than its own. */
-  votes?: readonly number[];
-  down?: boolean;
 }
 
 /** A log segment: a term (one no-op), or a term followed by counts of no-ops, commands and configurations. */
 export type InitialRun = number | readonly [number, ...(number | string | InitialMembers)[]];
-
-/** A message in flight at time 0. */
-export interface InitialMessage {
-  from: number;
-  to: number;
-  kind: 'request_vote' | 'request_vote_reply' | 'append_entries' | 'append_entries_reply' | 'timeout_now';
-  term?: number;
-  refused?: boolean;
-  prev_log_index?: number;
-  entries?: number;
-  match_index?: number;
-  arrives_us?: number;
-}
-
-/** An input and its time. */
-export interface TimedInput {
-  at_us: number;
-  /** The number of events of that microsecond that precede the input. Default: 0. */
-  after_events?: number;
-  input: Input;
-}
-
-/** Times are in microseconds, probabilities in parts per million. */
-export interface WorldOptions {
-  election_timeout_us_min: number;
-  election_timeout_us_max: number;
-  heartbeat_us: number;
-  entries_per_append_max: number;
-  /** The maximum number of unacknowledged entries per follower (thesis §10.2.2). */
-  entries_in_flight_max: number;
-  /** The leader sends each new commit index immediately, instead of with the next append or heartbeat. */
-  eager_commit: boolean;
-  /** The maximum number of snapshot bytes per message. */
-  snapshot_chunk_bytes: number;
-  /** The number of applied entries between automatic snapshots; 0 disables them. */
-  snapshot_every: number;
-  noop_on_election: boolean;
-  /** A server asks whether it could win before it enters a new term (thesis §9.6). Set `check_quorum` too, or a partial partition can block all commits. */
-  pre_vote: boolean;
-  /** A leader without a quorum steps down, and servers in contact with a leader grant no votes (thesis §6.2). */
-  check_quorum: boolean;
-  /** The leader answers reads without confirmation while its lease is valid (thesis §6.4.1). Requires `check_quorum`. */
-  lease_reads: boolean;
-  clock_drift_ppm_max: number;
-  delay_us_min: number;
-  delay_us_max: number;
-  loss_ppm: number;
-  duplicate_ppm: number;
-  /** The mean of an additional, exponentially distributed delay; 0 for none. */
-  delay_tail_us: number;
-  /** Messages in one direction of a link never overtake each other. */
-  in_order: boolean;
-  disk_us_min: number;
-  disk_us_max: number;
-  /** The number of background clients, 0 to 200. Each has one request at a time. */
-  clients: number;
-  /** `closed`: the next request follows an answer. `open`: requests arise at random times. */
-  client_loop: 'closed' | 'open';
-  /** The pause after an answer; in an open loop, the mean time between requests. */
-  client_pause_us: number;
-  /** The share of background requests that are reads. */
-  client_reads_ppm: number;
-  /** The share of the other requests that append to a value instead of setting it. */
-  client_appends_ppm: number;
-  /** The number of shared keys, 1 to 100; 0 gives each client its own key. */
-  client_keys: number;
-  /**
-   * The read method: ReadIndex (thesis §6.4), a log entry, or a leader's local state without confirmation. Local reads can be
-   * stale, because that leader may have been replaced.
-   */
-  client_reads_by: 'read_index' | 'log' | 'local';
-  /** Clients retry until they get an answer. Otherwise they abandon the request with an unknown outcome. */
-  client_retries: boolean;
-  /** The state machine uses each client's sequence numbers to skip requests that it has already applied (thesis §6.3). */
-  sessions: boolean;
-  /** The share of refusals that name a wrong leader. */
-  wrong_hints_ppm: number;
-  /** The names of disabled rules, such as `commit_only_own_term_by_count`. */
-  rules_off: readonly string[];
-}
 
 /** The target of a membership change: at least one voter, and any learners. */
 export interface MembersWanted {
@@ -454,9 +277,6 @@ export interface MembersWanted {
   stays_joint?: boolean;
 }
 
-/** The direction that a wall blocks, looking from its end a to its end b. */
-export type WallStops = 'both' | 'rightward' | 'leftward';
-
 /** The end points of a wall. Coordinates range from 0 to 10,000. */
 export interface WallLine {
   ax: number;
@@ -465,68 +285,500 @@ export interface WallLine {
   by: number;
 }
 
-/** An input to a run: see docs/faults.md. */
+declare global {
+  interface HTMLElementTagNameMap {
+    'raft-playground': RaftPlayground;
+  }
+}
+
+// The rest of this file is generated from the Rust sources by tests/tests/typescript.rs.
+
+/** A scenario with its expectations, as in a file (docs/scenario.md). */
+export interface Scenario {
+  /** The format version, `Scenario::VERSION`, which is also the default. */
+  version?: 1;
+  /** The name, 1 to 64 characters. */
+  title?: string;
+  /** A description, 1 to 1,000 characters. */
+  text?: string;
+  /** Seed for all random draws, 0 to 2^53 - 1 (exact in JSON and in JavaScript). */
+  seed?: number;
+  /** Initial number of servers, 1 to 50. Ids start at 1. All servers vote unless `initial` sets a configuration. */
+  servers?: number;
+  /** The initial state. Default: all servers start with empty disks. */
+  initial?: Initial;
+  /** The options of the run. */
+  options?: Partial<WorldOptions>;
+  /** The inputs, at most 100,000, in any order. Inputs of the same moment are applied in the order listed. */
+  inputs?: readonly TimedInput[];
+  /** Data that the page stores with the run, such as bookmarks. It does not affect the run. */
+  page?: { bookmarks?: readonly ({ at_us: number; after_events?: number; name: string })[] };
+  /** At most 100 expectations for `raft-sim run`, in any order. They do not affect the run, and links omit them. */
+  expect?: readonly Expectation[];
+}
+
+/** An expression that must be true at a moment or at the end of the run. */
+export interface Expectation {
+  /** The moment in microseconds, after all its events and inputs. If left out, the end of the run. */
+  at_us?: number;
+  /** An expression of docs/goals.md, such as `leaders = 1 and unanswered = 0`; 1 to 500 characters. */
+  holds: string;
+}
+
+/** The options of a run. Times are in microseconds, probabilities in parts per million. */
+export interface WorldOptions {
+  /** The shortest election timeout (P§5.2), 1,000 to an hour. */
+  election_timeout_us_min: number;
+  /** The longest election timeout, inclusive; at least the shortest. */
+  election_timeout_us_max: number;
+  /** The heartbeat interval (P§5.2), 1,000 to an hour. */
+  heartbeat_us: number;
+  /** Maximum number of entries per append, 1 to 1,024. */
+  entries_per_append_max: number;
+  /** Maximum number of unacknowledged entries in flight to a follower (D§10.2.2), 1 to 65,536. */
+  entries_in_flight_max: number;
+  /** Whether the leader sends a new commit index immediately, instead of with the next append or heartbeat. */
+  eager_commit: boolean;
+  /** Maximum number of snapshot bytes per message, 1 to a mebibyte. */
+  snapshot_chunk_bytes: number;
+  /** Number of applied entries between automatic snapshots, 1 to 2^53 - 1. With 0, there are none. */
+  snapshot_every: number;
+  /** Whether a new leader appends a no-op entry (P§8, D§6.4). */
+  noop_on_election: boolean;
+  /**
+   * Whether a server asks whether it could win before it enters a new term (D§9.6). Warning: set `check_quorum` too.
+   * With Pre-Vote alone, a leader that reaches only a minority can block all elections and commits.
+   */
+  pre_vote: boolean;
+  /**
+   * Whether leaders without a quorum step down, and servers ignore vote requests while they hear from a leader
+   * (D§6.2).
+   */
+  check_quorum: boolean;
+  /** Whether a leader answers reads locally while its lease is valid (D§6.4.1). Requires `check_quorum`. */
+  lease_reads: boolean;
+  /**
+   * The largest difference between clock rates that leases tolerate, 0 to a million parts per million. Clocks drift
+   * only after a `SetClock` input.
+   */
+  clock_drift_ppm_max: number;
+  /** Minimum one-way message delay, 1 to a minute. With a delay of 0, virtual time could stop advancing. */
+  delay_us_min: number;
+  /** Maximum one-way message delay, at least `delay_us_min`. */
+  delay_us_max: number;
+  /** Lost messages per million. */
+  loss_ppm: number;
+  /** Duplicated messages per million. */
+  duplicate_ppm: number;
+  /**
+   * Mean of an additional, exponentially distributed one-way delay, 0 (none) to a minute. The total delay is at most
+   * a minute.
+   */
+  delay_tail_us: number;
+  /** Whether messages in one direction of a link arrive in order, as on a TCP connection. */
+  in_order: boolean;
+  /** Minimum duration of a save, 0 to a minute. A server's saves run one after another. */
+  disk_us_min: number;
+  /** Maximum duration of a save, at least `disk_us_min`. */
+  disk_us_max: number;
+  /** Number of background clients, 0 to 200. Each sends one request at a time. */
+  clients: number;
+  /**
+   * The timing of client requests. In an open loop, each client queues at most 100 requests and generates no more
+   * while its queue is full.
+   */
+  client_loop: 'closed' | 'open';
+  /**
+   * A background client's pause between an answer and its next request, 1 to an hour. In an open loop, the mean time
+   * between requests.
+   */
+  client_pause_us: number;
+  /** Reads per million client requests. */
+  client_reads_ppm: number;
+  /** Client writes per million that append to the key's value instead of setting it. */
+  client_appends_ppm: number;
+  /**
+   * Number of keys that the clients share, 1 to 100; each request picks one at random. With 0, each client has its
+   * own key.
+   */
+  client_keys: number;
+  /** The read method of all clients, including the user's. */
+  client_reads_by: 'read_index' | 'log' | 'local';
+  /**
+   * Whether clients retry until they get an answer. Otherwise a client abandons an operation whose outcome is
+   * unknown and starts the next. A rejected request had no effect, and is always retried.
+   */
+  client_retries: boolean;
+  /** Whether the state machine skips duplicate requests, using each client's sequence numbers (P§8, D§6.3). */
+  sessions: boolean;
+  /** Rejections per million that carry a wrong leader hint. */
+  wrong_hints_ppm: number;
+  /** The rules that are disabled on all servers, each listed once. */
+  rules_off: readonly string[];
+}
+
+/** The initial state of a run. Each field states its default. */
+export interface Initial {
+  /**
+   * The configuration at the start of the logs. Non-members start without a configuration. Default: all servers
+   * vote.
+   */
+  configuration?: InitialMembers;
+  /** The servers, in any order, each at most once. An omitted server has the defaults of all fields. */
+  servers?: readonly InitialServer[];
+  /** Messages in flight, at most 1,000. */
+  messages?: readonly InitialMessage[];
+}
+
+/** A configuration (P§6). Servers are named by their numbers. */
+export interface InitialMembers {
+  /** The voters, at least one. In joint consensus, the new voters. */
+  voters: readonly number[];
+  /** The old voters, whose majority is needed too while they are changing; empty otherwise. */
+  old?: readonly number[];
+  learners?: readonly number[];
+}
+
+/** The initial state of a server. */
+export interface InitialServer {
+  server: number;
+  /** Its term. Default: the highest term in the initial state. */
+  term?: number;
+  /**
+   * Its vote in its term, or 0 for none. By default, leaders and candidates have voted for themselves. Others have
+   * voted for the server that leads or must have led the term, if its log was up-to-date enough, and otherwise have
+   * not voted.
+   */
+  voted_for?: number;
+  /** Its log after the snapshot, if any: at most 1,000 entries. */
+  log?: readonly InitialRun[];
+  /** The snapshot that covers the log before its first entry. */
+  snapshot?: InitialSnapshot;
+  /**
+   * Its commit index. Default: the last index of its snapshot. The entries count as committed even if the server is
+   * down.
+   */
+  commit_index?: number;
+  /** Its role. Default: follower. */
+  role?: 'follower' | 'candidate' | 'leader';
+  /** A follower's leader, or 0 for none. Default: the leader of its term, if there is one. */
+  leader?: number;
+  /** The other servers whose votes a candidate has received. */
+  votes?: readonly number[];
+  /** Whether it is down, and has to be restarted. */
+  down?: boolean;
+}
+
+/** A snapshot that covers the log up to a committed entry. */
+export interface InitialSnapshot {
+  /** The index of the last entry that it covers, 1 to 10,000. */
+  last_included_index: number;
+  /** The term of that entry, at least 1. */
+  last_included_term: number;
+  /** The configuration at that entry. Default: the configuration at the start of the logs. */
+  configuration?: InitialMembers;
+  /** The state machine's values: `key=value` each, at most 1,000. */
+  values?: readonly string[];
+}
+
+/** A message in flight. The rest of its content is derived from the sender's state. */
+export interface InitialMessage {
+  from: number;
+  to: number;
+  /** The message type. */
+  kind: 'request_vote' | 'request_vote_reply' | 'append_entries' | 'append_entries_reply' | 'timeout_now';
+  /** The term of the message, at most the sender's current term, which is the default. */
+  term?: number;
+  /** For `request_vote_reply`: whether the vote was refused. */
+  refused?: boolean;
+  /** For `append_entries`: the index before its entries in the sender's log. Default: the last index (a heartbeat). */
+  prev_log_index?: number;
+  /** For `append_entries`: the number of entries after `prev_log_index`, all of one term. */
+  entries?: number;
+  /** For `append_entries_reply`: the acknowledged index. Default: the last index at which the logs match. */
+  match_index?: number;
+  /** Arrival time, 1 microsecond to a minute. Default: the minimum message delay. */
+  arrives_us?: number;
+}
+
+/** An input and when it happens. */
+export interface TimedInput {
+  /** The moment, in microseconds from the start. */
+  at_us: number;
+  /**
+   * Number of events of the same microsecond that come before the input. Default: 0. If there are fewer events, the
+   * input comes after the last.
+   */
+  after_events?: number;
+  input: Input;
+}
+
+/**
+ * An external action on the simulation. Servers are numbered from 1.
+ *
+ * An input that would change nothing is rejected with an `InputError`, and has no effect.
+ */
 export type Input =
-  | { kind: 'restart' | 'time_out' | 'heartbeat' | 'compact' | 'pause' | 'resume'; server: number }
-  /** Sets the processing delay per event; 0 is normal. */
-  | { kind: 'slow'; server: number; step_us: number }
-  /** Sets the duration of saves. With `lies` (default: false), saves are reported before they are durable. */
-  | { kind: 'set_disk'; server: number; us_min: number; us_max: number; lies?: boolean }
-  /** Edits the disk of a crashed server. Omitted values stay unchanged. */
-  | { kind: 'edit_disk'; server: number; term?: number; voted_for?: number; keep?: number; log?: readonly InitialRun[] }
-  /** Sets the clock rate (500,000 to 2,000,000 microseconds per second) and moves the clock forward by `ahead_us`. */
-  | { kind: 'set_clock'; server: number; rate_ppm: number; ahead_us?: number }
-  /** `written` is the number of pending pieces that reach the disk. Per save: term and vote, the snapshot, then each entry. */
-  | { kind: 'crash'; server: number; written?: number }
-  | { kind: 'transfer'; server: number; to: number }
-  /** Starts a server with the next id, an empty disk and no configuration. */
+  /** Crashes a running server. Unsaved state is lost, as is everything that was waiting for a save. */
+  | {
+      kind: 'crash';
+      server: number;
+      /**
+       * Number of pending writes that reach the disk before the crash. Saves are written in order: first term and
+       * vote, then a snapshot, then each entry. Replaced entries are truncated when the first new entry is written.
+       */
+      written?: number;
+    }
+  /** Restarts a crashed server from its disk. */
+  | { kind: 'restart'; server: number }
+  /**
+   * Freezes a running server, like SIGSTOP. Messages, timeouts, disk completions and requests are queued. The disk
+   * keeps working.
+   */
+  | { kind: 'pause'; server: number }
+  /** Resumes a paused server. It handles the queued events in order of arrival. */
+  | { kind: 'resume'; server: number }
+  /**
+   * Sets a server's processing delay per event. Events that arrive meanwhile are queued. The setting survives a
+   * crash.
+   */
+  | {
+      kind: 'slow';
+      server: number;
+      /** The delay in microseconds, 0 (normal) to a minute. */
+      step_us: number;
+    }
+  /** Configures a server's disk for the saves that start from now on. */
+  | {
+      kind: 'set_disk';
+      server: number;
+      /** Minimum duration of a save in microseconds, 0 to a minute. */
+      us_min: number;
+      /** Maximum duration of a save, at least `us_min`. */
+      us_max: number;
+      /**
+       * Whether the disk acknowledges saves that are only cached. A crash then loses all saves since this was
+       * enabled. Raft does not tolerate this fault.
+       */
+      lies?: boolean;
+    }
+  /** Edits the disk of a crashed server. Raft assumes stable storage, so this can violate any property. */
+  | {
+      kind: 'edit_disk';
+      server: number;
+      /** The term. Default: unchanged. */
+      term?: number;
+      /** The vote in that term, or 0 for none. Default: unchanged, or none if the term changes. */
+      voted_for?: number;
+      /** The last log index to keep. Default: the whole log. */
+      keep?: number;
+      /** Entries to append after `keep`, at most 1,000. */
+      log?: readonly InitialRun[];
+    }
+  /** Sets a server's own clock. */
+  | {
+      kind: 'set_clock';
+      server: number;
+      /** Clock rate in microseconds per second, 500,000 to 2,000,000. */
+      rate_ppm: number;
+      /** Immediate forward jump in microseconds, 0 to an hour. Clocks never go back. */
+      ahead_us?: number;
+    }
+  /** Fires a server's election timer now, as a fast clock would (P§5.2). */
+  | {
+      kind: 'time_out';
+      /** A running server that is not a leader. */
+      server: number;
+    }
+  /** Makes a leader send heartbeats now (P§5.2). */
+  | {
+      kind: 'heartbeat';
+      /** A running leader. */
+      server: number;
+    }
+  /** Transfers leadership (D§3.10). */
+  | {
+      kind: 'transfer';
+      server: number;
+      /** The target server. */
+      to: number;
+    }
+  /** Compacts a server's log into a snapshot of its state machine (P§7). */
+  | { kind: 'compact'; server: number }
+  /**
+   * Starts a server with the next number, an empty disk and no configuration. A membership change adds it to the
+   * cluster. A run has at most 50 servers.
+   */
   | { kind: 'new_server' }
-  /** Asks a leader to change the members: `server`, or the running leader of the highest term. */
+  /** Asks a leader to change the members of the cluster (P§6, D§4). */
   | {
       kind: 'set_members';
+      /** The new voters. */
       voters: readonly number[];
+      /** The new learners, which receive the log but do not vote. */
       learners?: readonly number[];
+      /** The server to ask. Default: the running leader with the highest term. */
       server?: number;
-      /** New voters catch up as learners first. Default: true. */
+      /** Whether new voters first catch up as learners (D§4.2.1). */
       catch_up?: boolean;
-      /** Joint consensus lasts until `leave_joint`. Default: false. */
+      /** Whether joint consensus, if it is needed, lasts until `LeaveJoint`. */
       stays_joint?: boolean;
     }
-  | { kind: 'leave_joint'; server?: number }
-  | { kind: 'propose'; value: string; server?: number }
-  /** Reads a key (default: `x`) without a log entry. */
-  | { kind: 'read'; key?: string; server?: number }
-  | { kind: 'cut' | 'uncut'; from: number; to: number }
-  | { kind: 'partition'; groups: readonly (readonly number[])[] }
+  /** Asks a leader to leave joint consensus (P§6). */
+  | {
+      kind: 'leave_joint';
+      /** The server to ask. Default: the running leader with the highest term. */
+      server?: number;
+    }
+  /** Proposes a write. */
+  | {
+      kind: 'propose';
+      /**
+       * `key=value`, or a text without `=`, which is written to the key `x`. 1 to 64 characters, without control
+       * characters.
+       */
+      value: string;
+      /**
+       * The server that receives the write immediately; it must be a leader. Default: the user's client queues the
+       * write and finds the leader.
+       */
+      server?: number;
+    }
+  /** Reads the value of a key without a log entry (D§6.4). */
+  | {
+      kind: 'read';
+      /** The key: 1 to 64 characters, without `=` or control characters. Default: `x`. */
+      key?: string;
+      /**
+       * The server that receives the read immediately, leader or not. Default: the user's client queues the read and
+       * finds the leader.
+       */
+      server?: number;
+    }
+  /** Cuts one direction of a link manually. */
+  | {
+      kind: 'cut';
+      from: number;
+      /** The target server. */
+      to: number;
+    }
+  /** Restores one direction of a manually cut link. */
+  | {
+      kind: 'uncut';
+      from: number;
+      /** The target server. */
+      to: number;
+    }
+  /** Cuts all links between different groups, and restores those within a group. */
+  | {
+      kind: 'partition';
+      /** The groups. Unlisted servers form one more group. */
+      groups: readonly (readonly number[])[];
+    }
+  /** Restores all manually cut links and removes all walls. */
   | { kind: 'heal' }
-  /** Alternately cuts and restores one direction, until another input does either. Each phase lasts 1 ms to an hour. */
-  | { kind: 'flap'; from: number; to: number; up_us: number; down_us: number }
-  /** Acts on one message in flight, selected by number. */
-  | { kind: 'hold' | 'release' | 'drop' | 'duplicate' | 'deliver'; message: number }
-  /** Sets the remaining delay of a message. */
-  | { kind: 'set_delay'; message: number; us: number }
-  /** Holds the most recently sent message in flight in one direction. */
-  | { kind: 'hold_latest'; from: number; to: number }
+  /** Alternately cuts and restores one direction of a link, until another input cuts or restores it. */
+  | {
+      kind: 'flap';
+      from: number;
+      /** The target server. */
+      to: number;
+      /** Time between cuts in microseconds, a millisecond to an hour. */
+      up_us: number;
+      /** Duration of each cut, with the same limits as `up_us`. The link is cut first. */
+      down_us: number;
+    }
+  /** Holds a message where it is, until it is released. */
+  | { kind: 'hold'; message: number }
+  /** Holds the most recently sent message that is in flight in one direction of a link and not yet held. */
+  | {
+      kind: 'hold_latest';
+      from: number;
+      /** The target server. */
+      to: number;
+    }
+  /** Releases a held message, which arrives after its remaining delay. */
+  | { kind: 'release'; message: number }
+  /** Releases all held messages. */
   | { kind: 'release_all' }
+  /** Drops a message in flight. */
+  | { kind: 'drop'; message: number }
+  /** Duplicates a message. The copy is held if the original is. */
+  | { kind: 'duplicate'; message: number }
+  /** Delivers a message now, regardless of cuts and walls. */
+  | { kind: 'deliver'; message: number }
+  /** Sets the remaining delay of a message. */
+  | {
+      kind: 'set_delay';
+      message: number;
+      /** The delay in microseconds, 1 to a minute. */
+      us: number;
+    }
+  /** Configures one direction of a link for the messages sent from now on. */
   | {
       kind: 'set_link';
       from: number;
+      /** The target server. */
       to: number;
+      /** Minimum delay in microseconds, 1 to a minute. */
       delay_us_min: number;
+      /** Maximum delay, at least `delay_us_min`. */
       delay_us_max: number;
+      /** Lost messages per million. */
       loss_ppm: number;
+      /** Duplicated messages per million. */
       duplicate_ppm: number;
-      /** As in `WorldOptions`. Defaults: 0 and false. */
+      /**
+       * Mean of an additional, exponentially distributed delay, 0 (none) to a minute. The total delay is at most a
+       * minute.
+       */
       delay_tail_us?: number;
+      /** Whether messages arrive in order, as on a TCP connection. A manually held message can still be overtaken. */
       in_order?: boolean;
     }
-  | { kind: 'move'; server: number; x: number; y: number }
-  | ({ kind: 'wall'; wall: number } & WallLine)
-  /** Sets the direction and the share of messages that a wall blocks. Default: both directions, all messages. */
-  | { kind: 'set_wall'; wall: number; stops?: WallStops; loss_ppm?: number }
+  /** Moves a server on the stage. */
+  | {
+      kind: 'move';
+      server: number;
+      /** From the left, 0 to 10,000. */
+      x: number;
+      /** From the top, 0 to 10,000. */
+      y: number;
+    }
+  /** Creates a wall from a to b, or moves an existing one. At most 64 walls exist at a time. */
+  | {
+      kind: 'wall';
+      /** Its number, freely chosen. */
+      wall: number;
+      /** One end, from the left, 0 to 10,000. */
+      ax: number;
+      /** From the top. */
+      ay: number;
+      /** The other end, from the left. */
+      bx: number;
+      /** From the top. */
+      by: number;
+    }
+  /** Configures which messages a wall blocks. A new wall blocks all of them. Moving a wall keeps this setting. */
+  | {
+      kind: 'set_wall';
+      wall: number;
+      /** The blocked direction. Default: both. */
+      stops?: WallStops;
+      /** Blocked messages per million in that direction. Default: all. */
+      loss_ppm?: number;
+    }
+  /** Removes a wall. */
   | { kind: 'remove_wall'; wall: number };
 
-export type Role = 'follower' | 'pre_candidate' | 'candidate' | 'leader';
+/** The direction in which a wall blocks messages, looking from its first end to its second. */
+export type WallStops =
+  /** Both directions, including messages that travel along the wall. */
+  | 'both'
+  /** From its left to its right. */
+  | 'rightward'
+  /** From its right to its left. */
+  | 'leftward';
 
 /** The whole cluster at one moment. */
 export interface ClusterState {
@@ -535,21 +787,10 @@ export interface ClusterState {
   fingerprint: string;
   servers: ServerState[];
   messages_in_flight: MessageState[];
-  links_cut: { from: number; to: number; by: 'hand' | 'wall' }[];
-  walls: ({ wall: number; stops: WallStops; loss_ppm: number } & WallLine)[];
+  links_cut: ({ from: number; to: number; by: 'hand' | 'wall' })[];
+  walls: ({ wall: number; ax: number; ay: number; bx: number; by: number; stops: WallStops; loss_ppm: number })[];
   clients: { waiting: string[]; linearizability: Linearizability };
   violation: Violation | null;
-}
-
-/** The status of the linearizability check of the client history. */
-export interface Linearizability {
-  asked: number;
-  answered: number;
-  /** The number of operations that ended without an answer. */
-  unknown: number;
-  /** The number of times the check exceeded its limits. If 0, the history is linearizable unless `violation` reports otherwise. */
-  undecided: number;
-  undecided_since_us: number | null;
 }
 
 /** One server. For a crashed server, the state on its disk. */
@@ -558,9 +799,15 @@ export interface ServerState {
   up: boolean;
   /** Whether it is frozen. Its inputs are queued until it resumes. */
   paused: boolean;
-  /** The processing delay per event; 0 is normal. */
+  /**
+   * How long it takes for each thing that it handles; 0 is normal.
+   * The processing delay per event; 0 is normal.
+   */
   step_ms: number;
-  /** The number of queued inputs. */
+  /**
+   * How many things it has yet to handle.
+   * The number of queued inputs.
+   */
   backlog: number;
   /** The local clock: its rate in microseconds per second, and its current time. */
   clock: { rate_ppm: number; shows_ms: number };
@@ -594,20 +841,32 @@ export interface ServerState {
 export interface EntryState {
   index: number;
   term: number;
+  /** None for an entry that carries no command. */
   command: string | null;
+  /** None for an entry that carries no configuration. */
   configuration: Members | null;
 }
 
-/** A configuration: voters and learners. */
+/**
+ * Who counts, and who only learns.
+ * A configuration: voters and learners.
+ */
 export interface Members {
   voters: number[];
-  /** The old voters, in joint consensus. */
+  /**
+   * The old voters, while theirs is a majority that is needed too (P§6).
+   * The old voters, in joint consensus.
+   */
   old_voters: number[] | null;
   learners: number[];
-  /** Whether joint consensus ends only on request. */
+  /**
+   * Whether a joint configuration is left only when that is asked for.
+   * Whether joint consensus ends only on request.
+   */
   stays_joint: boolean;
 }
 
+/** A message in flight. */
 export interface MessageState {
   id: number;
   from: number;
@@ -625,6 +884,7 @@ export interface Violation {
   property: string;
   section: string;
   time_ms: number;
+  /** A description in English, in the wording of the first release. */
   text: string;
   servers: number[];
   indexes: number[];
@@ -635,19 +895,91 @@ export interface Violation {
 
 /** An operation as its client saw it. */
 export interface ClientOperation {
-  /** 0 is a user's direct request to a server; 1 is the user's client. */
+  /** The client: 0 for a request sent directly to a server, 1 for the user's client. */
   client: number;
+  /** The client's sequence number for the operation, counted from 1. */
   sequence: number;
+  /** The kind of the operation. */
   kind: 'write' | 'append' | 'read';
   key: string;
-  /** The value to write or append, or the result of a read; null if the key was unset. */
+  /** The text to write or append. For a read, the returned value, or null if the key was never written. */
   value: string | null;
+  /** The time of the client's first request for it, in microseconds from the start. */
   asked_us: number;
+  /** The time of the answer, or null while there is none. */
   answered_us: number | null;
 }
 
-declare global {
-  interface HTMLElementTagNameMap {
-    'raft-playground': RaftPlayground;
-  }
+/** The status of the linearizability check (`World::linearizability`). */
+export interface Linearizability {
+  /** Number of operations that clients requested. */
+  asked: number;
+  /** Number of operations that were answered. */
+  answered: number;
+  /** Number of operations that ended without an answer. */
+  unknown: number;
+  /**
+   * Number of times that the search for a linearization was too large to finish. Each time, one key's earlier
+   * operations stop constraining its later ones. With 0, either all answers so far are linearizable or
+   * `World::violation` reports the one that is not.
+   */
+  undecided: number;
+  /** The time of the first such unfinished search. */
+  undecided_since_us: number | null;
 }
+
+/** A point in a run, after all events and inputs up to it. */
+export interface Moment {
+  /** The time, in microseconds from the start. */
+  time_us: number;
+  /** Number of events of that microsecond before this point. A number that is too large means after the last one. */
+  events: number;
+}
+
+/** A read-only summary of a branch. */
+export interface Branch {
+  /** Its number; the first is 0. */
+  branch: number;
+  name: string;
+  /** The branch that it forked from, or null for the first branch. */
+  parent: number | null;
+  /** The moment of the fork. The input applied there is the first difference from the parent. */
+  forked_at: Moment | null;
+  /** The latest moment simulated in it. */
+  lived: Moment;
+}
+
+/** One step of an explanation. */
+export interface Reason {
+  /** The event record, with the values that were compared. */
+  record: EventRecord;
+  /** The position in the explanation of the record that this one helped cause; null for the record being explained. */
+  explains: number | null;
+  /**
+   * Whether this was the last missing cause, which puts it on the main line. The other causes came earlier and were
+   * also needed, such as the votes before the deciding one.
+   */
+  main: boolean;
+}
+
+/** The kinds of events that are marked and can be jumped to. */
+export type JumpKind =
+  /** An election was won. */
+  | 'leader'
+  /** A leader advanced its commit index. */
+  | 'commit'
+  /** A property was violated. */
+  | 'violation'
+  /** An input was applied. */
+  | 'input';
+
+/** A server's role, without the state of that role. */
+export type Role =
+  /** Answers, and waits for a leader (P§5.1). */
+  | 'follower'
+  /** Asks whether it could win (D§9.6). */
+  | 'pre_candidate'
+  /** Asks for votes (P§5.2). */
+  | 'candidate'
+  /** Appends and replicates (P§5.3). */
+  | 'leader';

@@ -19,6 +19,7 @@ const LAYERS = [
   'engine',
   'i18n',
   'styles',
+  'engine-data',
   'raft-playground',
 ];
 /** The folders of src/views/, under the same rule. */

@@ -12,7 +12,7 @@ use crate::world::record::{EventKind, Record};
 pub struct Reason {
     /// The event record, with the values that were compared.
     pub record: Record,
-    /// The position in the explanation of the record that this one helped cause. `None` for the record being explained.
+    /// The position in the explanation of the record that this one helped cause; `None` for the record being explained.
     pub explains: Option<usize>,
     /// Whether this was the last missing cause, which puts it on the main line. The other causes came earlier and were
     /// also needed, such as the votes before the deciding one.

@@ -7,7 +7,7 @@ use crate::scenario::Scenario;
 use crate::scenario::input_check::check_text_of;
 use crate::util::limits::EXPRESSION_CHARS_MAX;
 
-/// A scenario with its expectations. Reading the same JSON as a [`Scenario`] discards the expectations.
+/// A scenario with its expectations, as in a file (docs/scenario.md).
 ///
 /// ```
 /// use raft_sim::{ExpectationStatus, ScenarioFile, World};
@@ -21,10 +21,10 @@ use crate::util::limits::EXPRESSION_CHARS_MAX;
 #[serde(try_from = "ValueTree")]
 #[non_exhaustive]
 pub struct ScenarioFile {
-    /// Everything that the run depends on.
+    /// Everything that the run depends on. Reading a file's JSON directly as a [`Scenario`] discards the expectations.
     #[serde(flatten)]
     pub scenario: Scenario,
-    /// At most [`Expectation::COUNT_MAX`] expectations, in any order. They do not affect the run.
+    /// At most 100 expectations for `raft-sim run`, in any order. They do not affect the run, and links omit them.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub expect: Vec<Expectation>,
 }

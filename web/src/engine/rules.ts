@@ -3,9 +3,10 @@
  * what they say, and what happens without them, is in lang/.
  */
 
+import type { Rule } from '../engine-data';
 import type { RULES } from '../i18n/en/rules';
 
-export type Rule = keyof typeof RULES.list;
+export type { Rule };
 
 export interface RuleGroup {
   readonly group: keyof typeof RULES.groups;

@@ -1,5 +1,6 @@
-/** What crosses the wasm door as objects. Shapes follow raft-sim's serde types. */
+/** The classes of raft-wasm's first module. The types of their data are generated from Rust. */
 
+import type { Difference, Tally, TimelineMark as EngineMark } from '../engine-data';
 import type {
   Branch,
   ClusterState,
@@ -8,13 +9,13 @@ import type {
   Input,
   JumpKind,
   Linearizability,
-  Moment,
   Reason,
   Scenario,
   ServerState,
   WorldOptions,
 } from '../raft-playground';
 
+export type { Difference };
 export type {
   Branch,
   ClusterState,
@@ -33,30 +34,8 @@ export type {
   WorldOptions,
 } from '../raft-playground';
 
-/** Where two branches part, and what is not the same at the latest moment that both have lived. */
-export interface Difference {
-  readonly parted_at: Moment;
-  /** The first event of each that the other does not have in its place. */
-  readonly first: readonly [EventRecord | null, EventRecord | null] | null;
-  readonly compared_at: Moment;
-  readonly servers: readonly {
-    readonly server: number;
-    readonly differs_in: readonly ('there' | 'up' | 'term' | 'vote' | 'role' | 'log' | 'commit' | 'configuration' | 'disk' | 'store' | 'timer' | 'place')[];
-    /** The first index at which the logs differ. */
-    readonly log_from: number | null;
-  }[];
-  /** Whether other messages are on their way. */
-  readonly messages: boolean;
-  /** Whether walls, cuts or links differ. */
-  readonly network: boolean;
-}
-
 /** The voters that the best-connected server can exchange messages with, and the quorum size. */
-export interface ConnectedVoters {
-  readonly voters: { readonly have: number; readonly needed: number };
-  /** The same for the old voters during joint consensus. */
-  readonly old?: ConnectedVoters['voters'] | null;
-}
+export type ConnectedVoters = Tally;
 
 /** Something other than an event that can be explained. */
 export type Question =
@@ -65,11 +44,7 @@ export type Question =
   | { readonly about: 'entry'; readonly server: number; readonly index: number };
 
 /** A marked event. Elections have `server` and `event`; inputs have `input`. */
-export interface TimelineMark {
-  readonly kind: JumpKind;
-  readonly moment: Moment;
-  /** True for an input that does not come from the scenario. */
-  readonly manual: boolean;
+export interface TimelineMark extends Omit<EngineMark, 'record'> {
   readonly record: { readonly number: number; readonly server?: number; readonly event?: { readonly term?: number }; readonly input?: Input };
 }
 

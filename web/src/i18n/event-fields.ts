@@ -1,28 +1,25 @@
 /** What sentences of any language take from a record of what happened. */
 
+import type { AnyVariant, Decision, EntryId, EventKind, Majority, OfKind, Rejected, Tally } from '../engine-data';
 import type { Input } from '../raft-playground';
 
 export type Fields = Readonly<Record<string, unknown>>;
-export interface EntryId {
-  index: number;
-  term: number;
-}
+export type { EntryId, Majority };
+
+/** The decision, event record, rejection or input of one kind. */
+export type DecisionOf<Kind extends Decision['kind']> = OfKind<Decision, Kind>;
+export type RecordOf<Kind extends EventKind['kind']> = OfKind<EventKind, Kind>;
+export type RejectedOf<Kind extends Rejected['kind']> = OfKind<Rejected, Kind>;
+export type InputOf<Kind extends Input['kind']> = OfKind<Input, Kind>;
 
 export const s = (id: unknown): string => `S${String(id)}`;
 export const n = (value: unknown): number => Number(value ?? 0);
 /** Milliseconds, rounded, of microseconds. */
 export const rounded = (us: unknown): number => Math.round(n(us) / 1000);
-export const because = (event: Fields): Fields & { because: string } => (event['reason'] ?? {}) as Fields & { because: string };
+/** A reason of which the fields of all variants can be read. */
+export type Because<Reason> = AnyVariant<Reason> & { because: string };
+export const because = <Event extends Fields>(event: Event) => (event['reason'] ?? {}) as Because<Event['reason']>;
 
-export interface Majority {
-  have: number;
-  needed: number;
-}
-/** A count of voters: the new ones while they are changing, and the old ones as long as their majority is needed too. */
-export interface Tally {
-  voters: Majority;
-  old?: Majority | null;
-}
 const NONE: Majority = { have: 0, needed: 0 };
 export const tally = (value: unknown): Tally => (value as Tally | undefined) ?? { voters: NONE };
 
@@ -30,22 +27,11 @@ export const tally = (value: unknown): Tally => (value as Tally | undefined) ?? 
 export const word = (words: Readonly<Record<string, string>>, of: unknown): string => words[String(of)] ?? String(of).replaceAll('_', ' ');
 
 /** A part of a sentence, by the kind of what it tells; a kind that this page does not know is named as it is. */
-export function told(by: Readonly<Record<string, (of: Fields) => string>>, of: unknown): string {
+export function told(by: Readonly<Record<string, (of: never) => string>>, of: unknown): string {
   const fields = (of ?? {}) as Fields;
   const kind = String(fields['kind'] ?? '');
-  return by[kind]?.(fields) ?? kind.replaceAll('_', ' ');
+  return by[kind]?.(fields as never) ?? kind.replaceAll('_', ' ');
 }
-
-/** An input of one kind. */
-export type InputOf<Kind extends Input['kind'], One = Input> = One extends { kind: infer Kinds } ? (Kind extends Kinds ? One & { kind: Kind } : never) : never;
-
-/** Who counts: in joint consensus the old voters too. */
-export interface Counting {
-  readonly voters: number;
-  readonly old?: number | null;
-  readonly learners: number;
-}
-export const counting = (event: Fields): Counting => (event['members'] as Counting | undefined) ?? { voters: 0, learners: 0 };
 
 /** The entry that an event is about: with term 0 whatever stands at its index. */
 export function entryOf(event: Fields): EntryId | null {

@@ -9,8 +9,8 @@ import { type Sentence, subjectOf } from './event-category';
 import { because, type EntryId, entryOf, type Fields, n, s } from './event-fields';
 import { sectionText } from './section-text';
 
-type Decided = (me: string, event: Fields) => string;
-type Happened = (record: Fields) => string;
+type Decided = (me: string, event: never) => string;
+type Happened = (record: never) => string;
 
 /** Puts a record into words. A kind that this page does not know is named as it is. */
 export function sentence(record: EventRecord): Sentence {
@@ -21,7 +21,7 @@ export function sentence(record: EventRecord): Sentence {
     const event = record['event'] as Fields & { kind: string };
     const server = n(record['server']);
     const decided = (DECISIONS as Readonly<Record<string, Decided>>)[event.kind] ?? (CLUSTER_DECISIONS as Readonly<Record<string, Decided>>)[event.kind];
-    const text = decided ? decided(s(server), event) : `${s(server)}: ${event.kind.replaceAll('_', ' ')}.`;
+    const text = decided ? decided(s(server), event as never) : `${s(server)}: ${event.kind.replaceAll('_', ' ')}.`;
     return { text, section, servers: othersOf(event, [server]), quiet: isQuiet(event), subject: subjectOf(event.kind), entry: entryOf(event) };
   }
   const [subject, entry] = [subjectOf(record.kind), entryOf(record)];
@@ -31,7 +31,7 @@ export function sentence(record: EventRecord): Sentence {
   }
   const happened = (HAPPENINGS as Readonly<Record<string, Happened>>)[record.kind];
   const told = record.kind === 'input_refused' ? { ...record, why: refusalText(record['refusal'], String(record['why'])) } : record;
-  const text = happened ? happened(told) : `${record.kind.replaceAll('_', ' ')}.`;
+  const text = happened ? happened(told as never) : `${record.kind.replaceAll('_', ' ')}.`;
   return { text, section, servers: named(record, ENDS), quiet: isQuiet(record), subject, entry };
 }
 
@@ -59,7 +59,7 @@ function othersOf(event: Fields, servers: number[]): number[] {
   named(event, OTHERS, servers);
   if (FROM_SERVER.has(event['kind'])) named(event, ['from'], servers);
   if (TO_SERVER.has(event['kind'])) named(event, ['to'], servers);
-  if (event['kind'] === 'became_follower') named(because(event), ['seen_from', 'leader'], servers);
+  if (event['kind'] === 'became_follower') named(because(event) as Fields, ['seen_from', 'leader'], servers);
   return servers;
 }
 

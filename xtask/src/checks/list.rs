@@ -15,7 +15,7 @@ const WASM_TEST_TIMEOUT_SECONDS: &str = "300";
 const NATIVE_TESTS: [&str; 4] = ["test", "--workspace", "--exclude", "raft-wasm"];
 
 /// The only Rust tests that read the page's sources. As a check of their own, they let `--changed` skip the others.
-const LAYOUT_TESTS: &str = "layout::";
+const LAYOUT_TESTS: [&str; 2] = ["layout::", "typescript::"];
 
 /// Lets a test program, but not the compiler, accept the unstable option that prints each test's time.
 const TIMED_RUNNER: &str = r#"target."cfg(unix)".runner=["env","RUSTC_BOOTSTRAP=1"]"#;
@@ -189,11 +189,11 @@ pub(super) static CHECKS: [Check; 14] = [
     },
     Check {
         name: "layout",
-        about: "Imports point downwards, and files are short (cargo test)",
+        about: "Imports point downwards, files are short, and generated types are current (cargo test)",
         unread: &[DOCUMENTS],
         prepare: |_| Ok(()),
         run: |tools, step| {
-            tested(step, cargo(tools, &NATIVE_TESTS).args(["--test", "main", LAYOUT_TESTS]), counts::cargo)
+            tested(step, cargo(tools, &NATIVE_TESTS).args(["--test", "main", "--"]).args(LAYOUT_TESTS), counts::cargo)
         },
     },
     Check {
@@ -253,7 +253,8 @@ fn command_path(tools: &Tools) -> PathBuf {
 
 fn native(tools: &Tools, step: &Step) -> Result<Verdict, Error> {
     let mut tests = cargo(tools, &NATIVE_TESTS);
-    tests.args(["--no-fail-fast", "--tests", "--config", TIMED_RUNNER, "--", "--skip", LAYOUT_TESTS]);
+    tests.args(["--no-fail-fast", "--tests", "--config", TIMED_RUNNER, "--"]);
+    tests.args(LAYOUT_TESTS.iter().flat_map(|name| ["--skip", name]));
     if cfg!(unix) {
         tests.args(["-Zunstable-options", "--report-time"]);
     }

@@ -1,9 +1,12 @@
 /** The wasm class `Recording` and its data. */
 
+import type { Content, Departure, Format, Gap, Property, PropertyVerdict, Source } from '../../engine-data';
 import type { CauseFacts } from '../../i18n/departure';
 import { TERM_UNKNOWN } from '../frame';
 import type { RunEngine } from '../run';
 import type { Moment, Playground, Violation } from '../types';
+
+export type { Gap, Source };
 
 export const FORMATS = [
   'raft_trace',
@@ -14,7 +17,7 @@ export const FORMATS = [
   'moirae',
   'faultline',
   'text',
-] as const;
+] as const satisfies readonly Format[];
 
 /** Bits of a recorded server's `unknown`. `silent` means that its lines have ended early, or that it has none. */
 export const UNKNOWN = {
@@ -52,15 +55,9 @@ export interface RecordingOptions {
   readonly keep_text?: boolean;
 }
 
-/** Files count from 0, lines from 1. */
-export interface Source {
-  readonly file: number;
-  readonly line: number;
-}
-
 export interface RecordingInfo {
   readonly format: string;
-  readonly content: 'full' | 'elections' | 'text';
+  readonly content: Content;
   readonly about: string;
   /** A file may hold several runs, such as one per test. */
   readonly run: number;
@@ -82,17 +79,8 @@ export interface RecordingInfo {
   readonly skipped_count: number;
 }
 
-/** The reason why a property, or a part of it, was not checked. */
-export interface Gap {
-  readonly kind: string;
-  readonly event?: string;
-  readonly property?: string;
-  readonly server?: number;
-  readonly source?: Source;
-}
-
 export interface RecordedViolation extends Violation {
-  readonly id: string;
+  readonly id: Property;
   readonly event: number;
   /** Null outside the stretch that can be viewed. */
   readonly moment: Moment | null;
@@ -103,17 +91,15 @@ export interface RecordedViolation extends Violation {
 }
 
 /** The step that probably led to a violation. */
-export type Cause = CauseFacts & {
-  readonly time_us: number;
-  /** Both are null outside the stretch that can be viewed. */
-  readonly moment: Moment | null;
-  readonly source: Source | null;
-};
+export type Cause = CauseFacts &
+  Pick<Departure, 'time_us'> & {
+    /** Both are null outside the stretch that can be viewed. */
+    readonly moment: Moment | null;
+    readonly source: Source | null;
+  };
 
-export interface Verdict {
-  readonly id: string;
-  readonly verdict: 'holds' | 'violated' | 'not_checked';
-  readonly gaps: readonly Gap[];
+export interface Verdict extends Omit<PropertyVerdict, 'property'> {
+  readonly id: PropertyVerdict['property'];
 }
 
 export interface Recording

@@ -1,6 +1,6 @@
 /** What happens around the servers, and what is done to the run, in whole sentences. */
 
-import { type EntryId, type Fields, type InputOf, n, s, told, word } from '../event-fields';
+import { type EntryId, type InputOf, n, s, told, word, type RecordOf } from '../event-fields';
 import { serverNames } from '../format';
 import { spoken } from '../registry';
 import { plural } from './grammar';
@@ -11,39 +11,39 @@ import { entries, entry } from './event-helpers';
 const milliseconds = (us: number): string => `${us / 1000} ms`;
 const quoted = (value: unknown): string => `“${String(value ?? '')}”`;
 
-const ends = (r: Fields): string => (r['from'] && r['to'] ? ` from ${s(r['from'])} to ${s(r['to'])}` : '');
-const client = (r: Fields): string => (n(r['client']) <= 1 ? 'Your client' : `Client ${n(r['client'])}`);
+const ends = (r: { from: number; to: number }): string => (r['from'] && r['to'] ? ` from ${s(r['from'])} to ${s(r['to'])}` : '');
+const client = (r: { client: number }): string => (n(r['client']) <= 1 ? 'Your client' : `Client ${n(r['client'])}`);
 
 export const HAPPENINGS = spoken('happenings', {
-  sent: (r: Fields) => `${s(r['from'])} sends ${String(r['name'])} to ${s(r['to'])} in term ${n(r['term'])}.`,
-  delivered: (r: Fields) => `A message${ends(r)} arrives.`,
-  lost: (r: Fields) => {
+  sent: (r: RecordOf<'sent'>) => `${s(r['from'])} sends ${String(r['name'])} to ${s(r['to'])} in term ${n(r['term'])}.`,
+  delivered: (r: RecordOf<'delivered'>) => `A message${ends(r)} arrives.`,
+  lost: (r: RecordOf<'lost'>) => {
     const why: Record<string, string> = { receiver_down: ': its receiver is down', too_many_in_flight: ': too many are in flight', by_hand: ': you dropped it', backlog_full: ': its receiver’s queue is full' };
     return `A message${ends(r)} is lost${why[String(r['why'])] ?? ''}.`;
   },
-  blocked: (r: Fields) => `A message${ends(r)} is stopped ${n(r['wall']) > 0 ? `by wall ${n(r['wall'])}` : 'by a cut link'}.`,
-  duplicated: (r: Fields) => `A message${ends(r)} is duplicated.`,
-  waits: (r: Fields) => `A message${ends(r)} arrives and is queued at ${s(r['to'])}.`,
-  held: (r: Fields) => `A message${ends(r)} is held.`,
-  released: (r: Fields) => `A message${ends(r)} is released.`,
-  link_turned: (r: Fields) => `The link${ends(r)} ${r['cut'] === true ? 'breaks' : 'is restored'}.`,
-  crashed: (r: Fields) => n(r['written']) > 0
+  blocked: (r: RecordOf<'blocked'>) => `A message${ends(r)} is stopped ${n(r['wall']) > 0 ? `by wall ${n(r['wall'])}` : 'by a cut link'}.`,
+  duplicated: (r: RecordOf<'duplicated'>) => `A message${ends(r)} is duplicated.`,
+  waits: (r: RecordOf<'waits'>) => `A message${ends(r)} arrives and is queued at ${s(r['to'])}.`,
+  held: (r: RecordOf<'held'>) => `A message${ends(r)} is held.`,
+  released: (r: RecordOf<'released'>) => `A message${ends(r)} is released.`,
+  link_turned: (r: RecordOf<'link_turned'>) => `The link${ends(r)} ${r['cut'] === true ? 'breaks' : 'is restored'}.`,
+  crashed: (r: RecordOf<'crashed'>) => n(r['written']) > 0
       ? `${s(r['server'])} crashes in the middle of a save: ${plural(n(r['written']), 'piece', 'pieces')} of it reached the disk. It keeps only what is on its disk.`
       : `${s(r['server'])} crashes. It keeps only what is on its disk.`,
-  restarted: (r: Fields) => `${s(r['server'])} restarts from its disk.`,
-  refused: (r: Fields) => `${s(r['server'])} refuses a message from ${s(r['from'])}: ${told(REFUSED, r['why'])}.`,
-  server_appeared: (r: Fields) => `${s(r['server'])} starts with an empty disk. It is not a member yet, and waits for the log.`,
-  leadership_lost: (r: Fields) => {
+  restarted: (r: RecordOf<'restarted'>) => `${s(r['server'])} restarts from its disk.`,
+  refused: (r: RecordOf<'refused'>) => `${s(r['server'])} refuses a message from ${s(r['from'])}: ${told(REFUSED, r['why'])}.`,
+  server_appeared: (r: RecordOf<'server_appeared'>) => `${s(r['server'])} starts with an empty disk. It is not a member yet, and waits for the log.`,
+  leadership_lost: (r: RecordOf<'leadership_lost'>) => {
     const [from, last] = [n(r['uncertain_from']), n((r['last'] as EntryId | undefined)?.index)];
     return from > last
         ? `${s(r['server'])} is no longer the leader. All its entries are committed.`
         : `${s(r['server'])} is no longer the leader. Its ${entries(from, last)} may be lost.`;
   },
   // The leader has told why.
-  change_abandoned: (r: Fields) => `${s(r['server'])} does not change the members: ${s(r['learner'])} did not catch up.`,
-  snapshot_unreadable: (r: Fields) => `${s(r['server'])} cannot read the snapshot up to ${entry(r['last_included'])}, and continues with an empty state.`,
-  read_answered: (r: Fields) => `${s(r['server'])} reads ${quoted(r['key'])} as of index ${n(r['index'])}: ${typeof r['value'] === 'string' ? quoted(r['value']) : 'nothing was written to it'}.`,
-  read_failed: (r: Fields) => {
+  change_abandoned: (r: RecordOf<'change_abandoned'>) => `${s(r['server'])} does not change the members: ${s(r['learner'])} did not catch up.`,
+  snapshot_unreadable: (r: RecordOf<'snapshot_unreadable'>) => `${s(r['server'])} cannot read the snapshot up to ${entry(r['last_included'])}, and continues with an empty state.`,
+  read_answered: (r: RecordOf<'read_answered'>) => `${s(r['server'])} reads ${quoted(r['key'])} as of index ${n(r['index'])}: ${typeof r['value'] === 'string' ? quoted(r['value']) : 'nothing was written to it'}.`,
+  read_failed: (r: RecordOf<'read_failed'>) => {
     const why: Record<string, string> = {
       leadership_lost: 'the leader it asked appears to have stepped down',
       timed_out: 'no answer came within an election timeout',
@@ -52,7 +52,7 @@ export const HAPPENINGS = spoken('happenings', {
     };
     return `${s(r['server'])} does not answer the read of ${quoted(r['key'])}: ${word(why, r['why'])}.`;
   },
-  client_requested: (r: Fields) => {
+  client_requested: (r: RecordOf<'client_requested'>) => {
     const text = String(r['value'] ?? '');
     const append = /^([^=]*)\+=(.*)$/s.exec(text);
     let what = `to write ${quoted(text)}`;
@@ -60,12 +60,12 @@ export const HAPPENINGS = spoken('happenings', {
     else if (append) what = `to append ${quoted(append[2])} to ${quoted(append[1])}`;
     return `${client(r)} asks ${s(r['server'])} ${what}.`;
   },
-  client_answered: (r: Fields) => {
+  client_answered: (r: RecordOf<'client_answered'>) => {
     const answer = typeof r['value'] === 'string' ? `it read ${quoted(r['value'])}` : 'its request was applied';
     return `${client(r)} gets an answer from ${s(r['server'])}: ${answer}.`;
   },
-  client_gave_up: (r: Fields) => `${client(r)} gives up waiting for ${s(r['server'])}; its request may or may not be applied.`,
-  client_retries: (r: Fields) => {
+  client_gave_up: (r: RecordOf<'client_gave_up'>) => `${client(r)} gives up waiting for ${s(r['server'])}; its request may or may not be applied.`,
+  client_retries: (r: RecordOf<'client_retries'>) => {
     const why: Record<string, string> = {
       no_answer: 'no answer came in time',
       not_leader: 'the previous server is not the leader',
@@ -75,8 +75,8 @@ export const HAPPENINGS = spoken('happenings', {
     };
     return `${client(r)} asks ${s(r['server'])} now: ${why[String(r['why'])] ?? 'it tries again'}.`;
   },
-  input_refused: (r: Fields) => `An input could not be carried out: ${String(r['why'])}.`,
-  violated: (r: Fields) => `${PROPERTIES.list[r['property'] as Property]?.[0] ?? String(r['property'])} is violated.`,
+  input_refused: (r: RecordOf<'input_refused'>) => `An input could not be carried out: ${String(r['why'])}.`,
+  violated: (r: RecordOf<'violated'>) => `${PROPERTIES.list[r['property'] as Property]?.[0] ?? String(r['property'])} is violated.`,
 });
 
 /** The inputs of a run. Those that built-in scenes make do not say "You", because the reader may only be watching. */

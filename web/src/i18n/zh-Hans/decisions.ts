@@ -1,12 +1,13 @@
 /** 服务器在选举和日志方面的决定（P§5）。 */
 
-import { because, type EntryId, type Fields, n, rounded, s, word } from '../event-fields';
+import type { VoteRefusal } from '../../engine-data';
+import { because, type Because, type EntryId, n, rounded, s, word } from '../event-fields';
 import type { Catalogue } from '../catalogue';
 import { page } from './common';
 import { count, entry, progress, range, spaced } from './event-helpers';
 
 /** 为什么不投票，或者不会投票。 */
-function whyNoVote(me: string, reason: Fields & { because: string }, older: string): string {
+function whyNoVote(me: string, reason: Because<VoteRefusal>, older: string): string {
   const why: Record<string, string> = {
     older_term: `任期 ${n(reason['candidate_term'])} ${older}自己的任期 ${n(reason['current_term'])}`,
     already_voted: `它在这个任期已经投票给 ${s(reason['voted_for'])}`,
@@ -37,7 +38,7 @@ export const decisions: Catalogue['decisions'] = {
       terms_used_up: '：已没有更高的任期可用',
       lease_may_run: '：某个领导者可能仍在凭租约响应读请求',
     };
-    return `${me} 的选举定时器到期，但它没有发起选举${why[String((event['reason'] as Fields | undefined)?.['kind'])] ?? ''}。`;
+    return `${me} 的选举定时器到期，但它没有发起选举${why[event.reason.kind] ?? ''}。`;
   },
   became_candidate: (me, event) => `${me} 在任期 ${n(event['term'])} 成为候选人，并投票给自己；它需要${spaced(count(event['votes'], 'needed', '票'))}。`,
   became_leader: (me, event) => `${me} 成为任期 ${n(event['term'])} 的领导者：${progress(event['votes'], '票')}。`,

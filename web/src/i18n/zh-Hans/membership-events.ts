@@ -1,21 +1,21 @@
 /** 服务器在成员、快照和读取方面的决定（P§6、P§7、D§4 到 D§6）。 */
 
-import { counting, type EntryId, type Fields, n, rounded, s, word } from '../event-fields';
+import { type DecisionOf, type EntryId, n, rounded, s, word } from '../event-fields';
 import { timeText } from '../format';
 import type { Catalogue } from '../catalogue';
 import { entry } from './event-helpers';
 
 /** “4 个投票成员和 1 个学习者”；在联合共识中说明需要哪两个多数派。 */
-function who(event: Fields): string {
-  const { voters, old, learners } = counting(event);
+function who(event: DecisionOf<'configuration_in_force'>): string {
+  const { voters, old, learners } = event.members;
   const learning = learners > 0 ? `，另有 ${learners} 个学习者` : '';
   return old ? `需要 ${voters} 个新投票成员的多数派，同时需要 ${old} 个旧投票成员的多数派${learning}` : `${voters} 个投票成员${learning}`;
 }
 
-const configuration = (event: Fields): string => (counting(event).old ? '联合配置' : '配置');
-const index = (event: Fields): number => n((event['last_included'] as EntryId | undefined)?.index);
+const configuration = (event: DecisionOf<'configuration_in_force'>): string => (event.members.old ? '联合配置' : '配置');
+const index = (event: { last_included: EntryId }): number => event.last_included.index;
 /** 读取是替谁做的，如果不是替自己。 */
-const forWhom = (me: string, event: Fields): string => (s(event['asked_by']) === me ? '一次读取' : ` ${s(event['asked_by'])} 的一次读取`);
+const forWhom = (me: string, event: { asked_by: number }): string => (s(event['asked_by']) === me ? '一次读取' : ` ${s(event['asked_by'])} 的一次读取`);
 
 export const clusterDecisions: Catalogue['clusterDecisions'] = {
   configuration_in_force: (me, event) => {

@@ -2,7 +2,7 @@
 
 import { propertyName } from '../../engine/properties';
 import { CAPTIONS } from '../../i18n/en/captions';
-import { because, type EntryId, type Fields, n, rounded, tally } from '../../i18n/event-fields';
+import { because, type DecisionOf, type EntryId, type Fields, n, rounded, tally } from '../../i18n/event-fields';
 import { serverNames, WORDS } from '../../i18n/format';
 import { shorten } from '../../stage/entry-values';
 import { type ServerItem, Way } from '../../stage/scene';
@@ -188,7 +188,7 @@ function committed({ fields }: KeyEvent, now: Situation, server: ServerItem): Ca
   if (!command) return undefined;
   const words = CAPTIONS.committed;
   const value = shorten(command, VALUE_LENGTH_MAX);
-  const holders = plainCount(because(fields)['holders'], now);
+  const holders = plainCount(because(fields as DecisionOf<'committed'>).holders, now);
   return {
     text: holders ? words.text(value, holders, now.scene.voters) : words.joint(value),
     detail: guarantee(now, words.detail),

@@ -1,15 +1,16 @@
 /** Texts about the limits of a recording and its checks. */
 
-import { propertyName } from '../../engine/properties';
 import type { Gap, RecordingInfo } from '../../engine/recording/types';
-import { PROPERTIES, type Property } from '../../i18n/en/properties';
+import { PROPERTIES } from '../../i18n/en/properties';
 import { RECORDING } from '../../i18n/en/recording';
 import { WORDS } from '../../i18n/format';
 
-export function gapText({ kind, event, property, server, source }: Gap): string {
-  const text = RECORDING.gaps[kind as keyof typeof RECORDING.gaps] as string | ((value: unknown) => string);
-  const name = property && (PROPERTIES.list[property as Property]?.[0] ?? propertyName(property));
-  return typeof text === 'function' ? text(event ?? name ?? server ?? source?.line) : text;
+export function gapText(gap: Gap): string {
+  const text = RECORDING.gaps[gap.kind] as string | ((value: unknown) => string);
+  if (typeof text === 'string') return text;
+  if ('event' in gap) return text(gap.event);
+  if ('property' in gap) return text(PROPERTIES.list[gap.property][0]);
+  return text('server' in gap ? gap.server : 'source' in gap ? gap.source.line : undefined);
 }
 
 /** Describes clock corrections and a shortened view; empty if there are none. */

@@ -1,0 +1,114 @@
+//! Generates the TypeScript types of the engine's data from the Rust declarations, and checks that they are up to date.
+//!
+//! `RAFT_BLESS=1 cargo test -p raft-tests --test main typescript::` renews them. The generator reads source files, because
+//! a derive such as ts-rs would add a dependency to raft-core, and raft-wasm's types compile only for WebAssembly.
+
+mod declarations;
+mod generator;
+
+use std::fs::{read_to_string, write};
+use std::path::Path;
+
+use generator::{Generator, Part};
+
+/// The files to read, and the types that get a name in TypeScript (`Rust=TypeScript`). Their other types are inlined.
+const TYPES: &[(&str, Part, &str)] = &[
+    ("raft-sim/src/scenario/file.rs", Part::Input, "ScenarioFile=Scenario Expectation"),
+    ("raft-sim/src/scenario/mod.rs", Part::Input, "WorldOptions"),
+    ("raft-sim/src/scenario/client_options.rs", Part::Input, ""),
+    ("raft-sim/src/scenario/bookmarks.rs", Part::Input, ""),
+    (
+        "raft-sim/src/scenario/initial.rs",
+        Part::Input,
+        "Initial InitialMembers InitialServer InitialSnapshot InitialMessage",
+    ),
+    ("raft-sim/src/scenario/input.rs", Part::Input, "TimedInput Input"),
+    ("raft-sim/src/scenario/geometry.rs", Part::Input, "Stops=WallStops"),
+    ("raft-wasm/src/state.rs", Part::Output, "StateView=ClusterState ServerView=ServerState EntryView=EntryState"),
+    ("raft-wasm/src/state.rs", Part::Output, "MembersView=Members MessageView=MessageState ViolationView=Violation"),
+    ("raft-sim/src/checkers/linearizability.rs", Part::Output, "ClientOperation"),
+    ("raft-sim/src/checkers/client_history.rs", Part::Output, "Linearizability"),
+    ("raft-sim/src/history/mod.rs", Part::Output, "Moment"),
+    ("raft-sim/src/history/branch.rs", Part::Output, "BranchView=Branch"),
+    ("raft-sim/src/history/explain.rs", Part::Output, "Reason"),
+    ("raft-sim/src/history/marks.rs", Part::Output, "Mark=JumpKind"),
+    ("raft-core/src/event.rs", Part::Output, "RoleName=Role"),
+    ("raft-core/src/event.rs", Part::Internal, "Event=Decision VoteRefusal"),
+    ("raft-core/src/input.rs", Part::Internal, "Rejected"),
+    ("raft-core/src/types.rs", Part::Internal, "EntryId"),
+    ("raft-core/src/configuration.rs", Part::Internal, "Tally Majority Members=MemberCounts"),
+    ("raft-core/src/effect.rs", Part::Internal, ""),
+    ("raft-core/src/rule.rs", Part::Internal, "Rule"),
+    ("raft-sim/src/checkers/property.rs", Part::Internal, "Property"),
+    ("raft-sim/src/checkers/violation_kind.rs", Part::Internal, "ViolationKind"),
+    ("raft-sim/src/world/record.rs", Part::Internal, "EventKind"),
+    ("raft-sim/src/net/mod.rs", Part::Internal, ""),
+    ("raft-sim/src/history/diff.rs", Part::Internal, "Difference"),
+    ("raft-sim/src/history/marks.rs", Part::Internal, "TimelineMark"),
+    ("raft-sim/src/trace/events.rs", Part::Internal, "Source"),
+    ("raft-sim/src/trace/convert/mod.rs", Part::Internal, "Format"),
+    ("raft-sim/src/trace/version_2.rs", Part::Internal, "Content"),
+    ("raft-sim/src/trace/verdicts.rs", Part::Internal, "PropertyVerdict Gap"),
+    ("raft-sim/src/trace/departures/mod.rs", Part::Internal, "Departure DepartureKind"),
+    ("raft-sim/src/explore/goal/unmet.rs", Part::Internal, "Unmet Reading"),
+    ("raft-sim/src/explore/goal/expression.rs", Part::Internal, ""),
+    ("raft-sim/src/lesson/outline.rs", Part::Internal, "Outline StepText=Step"),
+    ("raft-sim/src/lesson/point.rs", Part::Internal, "Point PickVerdict"),
+    ("raft-sim/src/lesson/script.rs", Part::Internal, "Clip Plan"),
+    ("raft-sim/src/lesson/judge.rs", Part::Internal, "Verdict=LessonVerdict Ending"),
+    ("raft-sim/src/lesson/advice/mod.rs", Part::Internal, "Advice"),
+    ("raft-sim/src/lesson/advice/cause.rs", Part::Internal, "Cause=AdviceCause"),
+    ("raft-sim/src/lesson/laboratory/mod.rs", Part::Internal, "TimeoutRange"),
+];
+
+/// Types whose serialized form does not follow from a declaration in those files.
+const KNOWN: &[(&str, &str)] = &[
+    ("u32 u64 i64 usize f64 ServerId Term Index Time ReadId Round SaveNumber", "number"),
+    ("bool", "boolean"),
+    ("str String Section", "string"),
+    ("Record", "EventRecord"),
+    ("Scenario", "Scenario"),
+    ("InitialRun", "InitialRun"),
+];
+
+/// Fields that differ from their declaration. `?` makes a field optional, and `...` moves its fields up one level.
+const FIELDS: &[(&str, &str)] = &[
+    // The parsers have defaults for these.
+    ("Scenario.version", "?1"),
+    ("Scenario.seed", "?"),
+    ("Scenario.servers", "?"),
+    ("Scenario.options", "?Partial<WorldOptions>"),
+    ("Scenario.inputs", "?"),
+    ("Input.key", "?"),
+    // The released type accepts any string.
+    ("WorldOptions.rules_off", "readonly string[]"),
+    ("EventKind.label", "..."),
+    ("ServerView.next_index", "Record<string, number> | null"),
+    ("ServerView.match_index", "Record<string, number> | null"),
+    ("ServerView.flow", "Record<string, 'probe' | 'replicate' | 'snapshot'> | null"),
+    ("ServerView.store", "Record<string, string>"),
+    ("CutView.by", "'hand' | 'wall'"),
+    ("Unmet.relation", "'=' | '!=' | '<' | '<=' | '>' | '>='"),
+    ("StepText.view", "'stage' | 'logs' | 'diagram' | 'events' | 'server' | 'checks' | 'clients' | 'faults' | null"),
+];
+
+const PUBLIC_FILE: &str = "web/src/raft-playground.d.ts";
+const INTERNAL_FILE: &str = "web/src/engine-data.d.ts";
+/// Everything after this line of each file is generated.
+const MARKER: &str = "// The rest of this file is generated from the Rust sources by tests/tests/typescript.rs.\n";
+
+#[test]
+fn the_generated_types_are_up_to_date() {
+    let root = Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap();
+    let generator = Generator::new(root, TYPES, KNOWN, FIELDS);
+    for (file, parts) in [(PUBLIC_FILE, &[Part::Input, Part::Output][..]), (INTERNAL_FILE, &[Part::Internal])] {
+        let found = read_to_string(root.join(file)).unwrap();
+        let (written, _) = found.split_once(MARKER).unwrap_or_else(|| panic!("{file} lacks the line {MARKER}"));
+        let expected = format!("{written}{MARKER}{}", generator.generate(parts));
+        if std::env::var_os("RAFT_BLESS").is_some() {
+            write(root.join(file), &expected).unwrap();
+        } else {
+            assert!(found == expected, "{file} differs from the Rust types; run this test with RAFT_BLESS=1");
+        }
+    }
+}

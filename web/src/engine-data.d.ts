@@ -1,0 +1,599 @@
+// The engine's data that is not part of the element's API.
+
+import type { EventRecord, Input, JumpKind, Moment, Role, Scenario, TimedInput } from './raft-playground';
+
+/** The variant of `Union` that has this kind. */
+export type OfKind<Union, Kind> = Extract<Union, { readonly kind: Kind }>;
+
+/** Allows reading the fields of all variants of `Union`, and no others. */
+export type AnyVariant<Union> = { readonly [Field in Union extends unknown ? keyof Union : never]?: unknown };
+
+// The rest of this file is generated from the Rust sources by tests/tests/typescript.rs.
+
+// prettier-ignore
+/** One decision of one server. */
+export type Decision =
+  | { readonly kind: 'timer_reset'; readonly deadline: number; readonly reason: { readonly because: 'heard_from_leader'; readonly leader: number } | { readonly because: 'granted_vote'; readonly candidate: number } | { readonly because: 'started_election' } | { readonly because: 'no_longer_leads' } | { readonly because: 'election_not_started' } }
+  | { readonly kind: 'election_timed_out'; readonly waited_us: number; readonly forced: boolean }
+  | { readonly kind: 'election_not_started'; readonly reason: Rejected }
+  | { readonly kind: 'became_candidate'; readonly term: number; readonly votes: Tally }
+  | { readonly kind: 'became_leader'; readonly term: number; readonly votes: Tally }
+  | { readonly kind: 'became_follower'; readonly from: Role; readonly term: number; readonly reason: { readonly because: 'higher_term'; readonly seen_from: number } | { readonly because: 'no_quorum'; readonly heard: Tally } | { readonly because: 'leader_elected'; readonly leader: number } | { readonly because: 'removed'; readonly index: number } }
+  | { readonly kind: 'term_adopted'; readonly from: number; readonly to: number; readonly because_of: number }
+  | { readonly kind: 'became_pre_candidate'; readonly next_term: number; readonly votes: Tally }
+  | { readonly kind: 'told_to_time_out'; readonly leader: number }
+  | { readonly kind: 'transfer_started'; readonly to: number }
+  | { readonly kind: 'transfer_ready'; readonly to: number; readonly match_index: number }
+  | { readonly kind: 'transfer_aborted'; readonly to: number }
+  | { readonly kind: 'quorum_heard'; readonly heard: Tally }
+  | { readonly kind: 'pre_vote_granted'; readonly candidate: number; readonly next_term: number; readonly candidate_last: EntryId; readonly own_last: EntryId }
+  | { readonly kind: 'pre_vote_refused'; readonly candidate: number; readonly reason: VoteRefusal }
+  | { readonly kind: 'vote_granted'; readonly candidate: number; readonly candidate_last: EntryId; readonly own_last: EntryId; readonly again: boolean }
+  | { readonly kind: 'vote_refused'; readonly candidate: number; readonly reason: VoteRefusal }
+  | { readonly kind: 'pre_vote_counted'; readonly from: number; readonly votes: Tally }
+  | { readonly kind: 'pre_vote_denied'; readonly from: number }
+  | { readonly kind: 'vote_counted'; readonly from: number; readonly votes: Tally }
+  | { readonly kind: 'vote_denied'; readonly from: number }
+  | { readonly kind: 'reply_ignored'; readonly from: number; readonly reason: { readonly because: 'older_term'; readonly reply_term: number; readonly current_term: number } | { readonly because: 'not_candidate' } | { readonly because: 'not_leader' } | { readonly because: 'counted_already' } | { readonly because: 'not_a_voter' } | { readonly because: 'not_asked' } | { readonly because: 'answered_already' } }
+  | { readonly kind: 'entries_appended'; readonly first: EntryId; readonly count: number }
+  | { readonly kind: 'append_accepted'; readonly leader: number; readonly prev: EntryId; readonly carried: number; readonly appended: number; readonly match_index: number }
+  | { readonly kind: 'entries_removed'; readonly first: EntryId; readonly last: number; readonly leaders_term: number }
+  | { readonly kind: 'append_refused'; readonly leader: number; readonly reason: { readonly because: 'older_term'; readonly leader_term: number; readonly current_term: number } | { readonly because: 'log_too_short'; readonly prev: EntryId; readonly last_index: number } | { readonly because: 'other_term'; readonly prev: EntryId; readonly own_term: number } }
+  | { readonly kind: 'follower_matches'; readonly follower: number; readonly match_index: number }
+  | { readonly kind: 'follower_conflicts'; readonly follower: number; readonly prev_log_index: number; readonly conflict_term: number | null; readonly next_index_before: number; readonly next_index: number }
+  | { readonly kind: 'committed'; readonly from: number; readonly to: number; readonly reason: { readonly because: 'quorum_holds'; readonly holders: Tally } | { readonly because: 'leader_committed'; readonly leader_commit: number; readonly verified: number } }
+  | { readonly kind: 'commit_withheld'; readonly entry: EntryId; readonly current_term: number }
+  | { readonly kind: 'configuration_in_force'; readonly index: number; readonly members: MemberCounts; readonly reason: 'appended' | 'truncated' | 'snapshot' | 'committed' }
+  | { readonly kind: 'catch_up_started'; readonly learners: number }
+  | { readonly kind: 'catch_up_round'; readonly learner: number; readonly round: number; readonly took_us: number; readonly caught_up: boolean }
+  | { readonly kind: 'catch_up_abandoned'; readonly learner: number; readonly round: number }
+  | { readonly kind: 'log_compacted'; readonly last_included: EntryId; readonly bytes: number; readonly entries: number }
+  | { readonly kind: 'snapshot_sent'; readonly follower: number; readonly last_included: EntryId; readonly offset: number; readonly bytes: number; readonly done: boolean }
+  | { readonly kind: 'snapshot_part_taken'; readonly leader: number; readonly last_included: EntryId; readonly upto: number; readonly was_next: boolean }
+  | { readonly kind: 'snapshot_installed'; readonly leader: number; readonly last_included: EntryId; readonly kept: number }
+  | { readonly kind: 'snapshot_ignored'; readonly leader: number; readonly last_included: EntryId; readonly commit_index: number }
+  | { readonly kind: 'read_waits'; readonly asked_by: number; readonly read_index: number | null; readonly round: number }
+  | { readonly kind: 'read_confirmed'; readonly asked_by: number; readonly read_index: number; readonly round: number }
+  | { readonly kind: 'read_by_lease'; readonly asked_by: number; readonly read_index: number; readonly lease_until: number }
+  | { readonly kind: 'read_forwarded'; readonly read: number; readonly leader: number }
+  | { readonly kind: 'read_index_learned'; readonly read: number; readonly read_index: number; readonly last_applied: number }
+  | { readonly kind: 'read_given_up'; readonly asked_by: number; readonly reason: 'leadership_lost' | 'timed_out' | 'not_leader' }
+  | { readonly kind: 'follower_lost_entries'; readonly follower: number; readonly match_index_before: number };
+
+// prettier-ignore
+/** Why a vote is refused. */
+export type VoteRefusal =
+  | { readonly because: 'older_term'; readonly candidate_term: number; readonly current_term: number }
+  | { readonly because: 'already_voted'; readonly voted_for: number }
+  | { readonly because: 'leader_alive'; readonly leader: number; readonly heard_us_ago: number }
+  | { readonly because: 'lease_may_run'; readonly us_ago: number }
+  | { readonly because: 'not_a_voter' }
+  | { readonly because: 'own_log_newer'; readonly candidate_last: EntryId; readonly own_last: EntryId };
+
+// prettier-ignore
+/** Why an input was refused. The server is then as it was before, to the last bit. */
+export type Rejected =
+  | { readonly kind: 'not_leader'; readonly leader: number | null }
+  | { readonly kind: 'transfer_under_way'; readonly to: number }
+  | { readonly kind: 'no_transfer_to'; readonly to: number }
+  | { readonly kind: 'leader_has_no_election_timer' }
+  | { readonly kind: 'lease_may_run'; readonly us_ago: number }
+  | { readonly kind: 'not_a_voter' }
+  | { readonly kind: 'change_under_way'; readonly index: number }
+  | { readonly kind: 'nothing_committed_in_term'; readonly term: number }
+  | { readonly kind: 'nothing_to_change' }
+  | { readonly kind: 'not_joint' }
+  | { readonly kind: 'invalid_members' } & ({ readonly because: 'empty' } | { readonly because: 'twice'; readonly server: number } | { readonly because: 'voter_and_learner'; readonly server: number })
+  | { readonly kind: 'batch_size'; readonly found: number }
+  | { readonly kind: 'cannot_compact'; readonly upto: number; readonly snapshot: number; readonly applied: number }
+  | { readonly kind: 'terms_used_up' }
+  | { readonly kind: 'unknown_save'; readonly claimed: number; readonly issued: number }
+  | { readonly kind: 'not_for_this_server'; readonly to: number }
+  | { readonly kind: 'from_itself' }
+  | { readonly kind: 'unknown_sender'; readonly from: number }
+  | { readonly kind: 'configuration_without_voters' }
+  | { readonly kind: 'absurd_offset'; readonly offset: number; readonly at_most: number }
+  | { readonly kind: 'out_of_range'; readonly field: string; readonly found: number; readonly limit: number }
+  | { readonly kind: 'no_such_entry'; readonly entry: EntryId }
+  | { readonly kind: 'term_falls'; readonly index: number; readonly found: number; readonly after: number }
+  | { readonly kind: 'entry_from_the_future'; readonly found: number; readonly sender: number }
+  | { readonly kind: 'second_leader'; readonly known: number; readonly claims: number }
+  | { readonly kind: 'would_erase_committed'; readonly index: number; readonly commit_index: number }
+  | { readonly kind: 'two_contents'; readonly entry: EntryId }
+  | { readonly kind: 'ack_past_the_end'; readonly claimed: number; readonly last: number }
+  | { readonly kind: 'absurd_conflict'; readonly prev_log_index: number; readonly conflict_index: number }
+  | { readonly kind: 'too_much_uncommitted'; readonly found: number; readonly limit: number };
+
+// prettier-ignore
+/** What identifies an entry: Raft never lets two different entries have the same index and term (P§5.3). */
+export type EntryId = {
+  /** Where it stands in the log. Zero: before the first entry. */
+  readonly index: number;
+  /** The term in which a leader created it. Zero only with index zero. */
+  readonly term: number;
+};
+
+// prettier-ignore
+/** A count of servers, as a quorum needs it: in joint consensus a majority of the new voters and one of the old. */
+export type Tally = {
+  /** Of the voters: the new ones, if they are changing. */
+  readonly voters: Majority;
+  /** Of the old voters, while both count (P§6). */
+  readonly old?: Majority;
+};
+
+// prettier-ignore
+/** How many of those who count are there, and how many are needed. */
+export type Majority = {
+  /** How many there are. */
+  readonly have: number;
+  /** How many are needed. */
+  readonly needed: number;
+};
+
+// prettier-ignore
+/** How many servers a configuration has of each kind: what an `Event` says of it. */
+export type MemberCounts = {
+  /** The voters, the new ones while they are changing. */
+  readonly voters: number;
+  /** The old voters, while theirs is a majority that is needed too. */
+  readonly old: number | null;
+  /** Those who only learn. */
+  readonly learners: number;
+};
+
+// prettier-ignore
+export type Rule =
+  | 'quorum_is_more_than_half'
+  | 'one_vote_per_term'
+  | 'each_vote_counts_once'
+  | 'vote_only_for_up_to_date_log'
+  | 'last_term_compared_first'
+  | 'then_length_compared'
+  | 'vote_kept_within_its_term'
+  | 'vote_persisted'
+  | 'term_persisted'
+  | 'term_and_vote_in_one_write'
+  | 'only_granted_votes_count'
+  | 'votes_of_this_term_only'
+  | 'higher_term_deposes'
+  | 'candidate_yields_to_leader'
+  | 'timer_reset_only_by_leader_or_vote'
+  | 'pre_vote_is_no_contact'
+  | 'previous_entry_checked'
+  | 'truncate_only_on_conflict'
+  | 'entries_persisted_before_ack'
+  | 'ack_names_what_append_reached'
+  | 'ack_bounded_by_log'
+  | 'match_starts_at_zero'
+  | 'hint_is_no_match'
+  | 'append_reply_term_checked'
+  | 'old_term_append_refused'
+  | 'overwritten_write_marks_nothing'
+  | 'commit_only_own_term_by_count'
+  | 'commit_only_what_was_verified'
+  | 'joint_needs_both_majorities'
+  | 'configuration_in_force_when_appended'
+  | 'configuration_undone_when_truncated'
+  | 'one_change_at_a_time'
+  | 'own_term_commit_before_change'
+  | 'removed_leader_counts_not'
+  | 'progress_fresh_on_re_adding'
+  | 'promoted_learner_votes'
+  | 'snapshot_carries_configuration'
+  | 'older_snapshot_ignored'
+  | 'snapshot_edge_checked'
+  | 'read_after_own_term_commit'
+  | 'read_needs_fresh_confirmation'
+  | 'read_context_is_unique'
+  | 'lease_ends_with_transfer'
+  | 'lease_respects_drift';
+
+// prettier-ignore
+export type Property =
+  | 'election_safety'
+  | 'leader_append_only'
+  | 'log_matching'
+  | 'leader_completeness'
+  | 'state_machine_safety'
+  | 'one_vote_per_term'
+  | 'terms_never_fall'
+  | 'indexes_never_fall'
+  | 'one_author_per_term'
+  | 'own_term_commit'
+  | 'durable_before_sent'
+  | 'committed_is_durable'
+  | 'acknowledged_writes_survive'
+  | 'membership_safety'
+  | 'linearizable_reads'
+  | 'linearizability';
+
+// prettier-ignore
+/** The way in which a property was violated, with the servers, terms and indexes that its sentence names. */
+export type ViolationKind =
+  | { readonly kind: 'two_leaders'; readonly first: number; readonly second: number; readonly term: number }
+  | { readonly kind: 'voted_twice'; readonly server: number; readonly first: number; readonly second: number; readonly term: number }
+  | { readonly kind: 'term_decreased'; readonly server: number; readonly from: number; readonly to: number }
+  | { readonly kind: 'restarted_in_older_term'; readonly server: number; readonly term: number; readonly sent_in: number }
+  | { readonly kind: 'sent_later_term'; readonly server: number; readonly term: number; readonly current_term: number }
+  | { readonly kind: 'leader_lacks_entry'; readonly leader: number; readonly term: number; readonly index: number; readonly committed_in: number }
+  | { readonly kind: 'match_index_decreased'; readonly leader: number; readonly follower: number; readonly from: number; readonly to: number }
+  | { readonly kind: 'next_index_too_low'; readonly leader: number; readonly follower: number; readonly match_index: number; readonly next_index: number }
+  | { readonly kind: 'log_gap'; readonly server: number; readonly index: number; readonly last: number }
+  | { readonly kind: 'leader_changed_log'; readonly leader: number; readonly term: number; readonly index: number }
+  | { readonly kind: 'logs_differ'; readonly first: number; readonly second: number; readonly term: number; readonly index: number }
+  | { readonly kind: 'log_differs_from_earlier'; readonly server: number; readonly term: number; readonly index: number }
+  | { readonly kind: 'log_terms_decrease'; readonly server: number; readonly term: number; readonly index: number; readonly previous_term: number }
+  | { readonly kind: 'entry_of_later_term'; readonly server: number; readonly term: number; readonly index: number; readonly current_term: number }
+  | { readonly kind: 'entry_not_in_initial_logs'; readonly server: number; readonly term: number; readonly index: number }
+  | { readonly kind: 'entry_without_leader'; readonly server: number; readonly term: number; readonly index: number }
+  | { readonly kind: 'entry_not_from_leader'; readonly server: number; readonly term: number; readonly index: number; readonly leader: number; readonly last: number }
+  | { readonly kind: 'term_not_saved'; readonly server: number; readonly term: number; readonly saved_term: number }
+  | { readonly kind: 'vote_not_saved'; readonly server: number; readonly candidate: number; readonly term: number }
+  | { readonly kind: 'entries_not_saved'; readonly server: number; readonly index: number; readonly saved: number }
+  | { readonly kind: 'old_term_committed'; readonly leader: number; readonly term: number; readonly index: number; readonly entry_term: number }
+  | { readonly kind: 'committed_without_quorum'; readonly leader: number; readonly term: number; readonly index: number; readonly copies: number; readonly needed: number }
+  | { readonly kind: 'committed_without_joint_quorum'; readonly leader: number; readonly term: number; readonly index: number; readonly copies: number; readonly needed: number; readonly old_copies: number; readonly old_needed: number }
+  | { readonly kind: 'committed_entry_lost'; readonly index: number; readonly server: number }
+  | { readonly kind: 'acknowledged_entry_lost'; readonly index: number; readonly server: number }
+  | { readonly kind: 'acknowledged_uncommitted'; readonly server: number; readonly index: number }
+  | { readonly kind: 'commit_index_decreased'; readonly server: number; readonly from: number; readonly to: number }
+  | { readonly kind: 'committed_beyond_log'; readonly server: number; readonly index: number }
+  | { readonly kind: 'committed_different_entries'; readonly first: number; readonly second: number; readonly index: number }
+  | { readonly kind: 'committed_other_entry'; readonly server: number; readonly index: number }
+  | { readonly kind: 'applied_out_of_order'; readonly server: number; readonly index: number; readonly expected: number }
+  | { readonly kind: 'applied_other_entry'; readonly server: number; readonly index: number }
+  | { readonly kind: 'state_differs'; readonly server: number; readonly index: number }
+  | { readonly kind: 'state_rolled_back'; readonly server: number; readonly from: number; readonly to: number }
+  | { readonly kind: 'snapshot_uncommitted'; readonly server: number; readonly index: number; readonly term: number }
+  | { readonly kind: 'snapshot_configuration_differs'; readonly server: number }
+  | { readonly kind: 'latest_configuration_unused'; readonly server: number; readonly index: number }
+  | { readonly kind: 'committed_configuration_unused'; readonly server: number; readonly index: number }
+  | { readonly kind: 'applied_configuration_unused'; readonly server: number; readonly index: number }
+  | { readonly kind: 'quorums_disjoint'; readonly server: number; readonly index: number }
+  | { readonly kind: 'concurrent_changes'; readonly server: number; readonly index: number; readonly previous: number }
+  | { readonly kind: 'stale_read'; readonly server: number; readonly index: number; readonly answered: number }
+  | { readonly kind: 'not_linearizable' };
+
+// prettier-ignore
+/** The kind of a recorded event, with its data. */
+export type EventKind =
+  | { readonly kind: 'decision'; readonly server: number; readonly section: string; readonly event: Decision }
+  | { readonly kind: 'sent'; readonly message: number; readonly from: number; readonly to: number; readonly name: string; readonly term: number }
+  | { readonly kind: 'duplicated'; readonly message: number; readonly from: number; readonly to: number; readonly name: string; readonly term: number; readonly copy_of: number }
+  | { readonly kind: 'delivered'; readonly message: number; readonly from: number; readonly to: number; readonly name: string; readonly term: number }
+  | { readonly kind: 'lost'; readonly message: number; readonly from: number; readonly to: number; readonly name: string; readonly term: number; readonly why: 'chance' | 'receiver_down' | 'too_many_in_flight' | 'by_hand' | 'backlog_full' }
+  | { readonly kind: 'waits'; readonly message: number; readonly from: number; readonly to: number; readonly name: string; readonly term: number }
+  | { readonly kind: 'held'; readonly message: number; readonly from: number; readonly to: number; readonly name: string; readonly term: number }
+  | { readonly kind: 'released'; readonly message: number; readonly from: number; readonly to: number; readonly name: string; readonly term: number }
+  | { readonly kind: 'link_turned'; readonly from: number; readonly to: number; readonly cut: boolean }
+  | { readonly kind: 'blocked'; readonly message: number; readonly from: number; readonly to: number; readonly name: string; readonly term: number; readonly wall: number | null }
+  | { readonly kind: 'refused'; readonly server: number; readonly from: number; readonly why: Rejected }
+  | { readonly kind: 'crashed'; readonly server: number; readonly written: number }
+  | { readonly kind: 'restarted'; readonly server: number }
+  | { readonly kind: 'read_answered'; readonly server: number; readonly read: number; readonly key: string; readonly value: string | null; readonly index: number }
+  | { readonly kind: 'read_failed'; readonly server: number; readonly read: number; readonly key: string; readonly why: 'leadership_lost' | 'timed_out' | 'not_leader' | 'crashed' }
+  | { readonly kind: 'server_appeared'; readonly server: number }
+  | { readonly kind: 'change_abandoned'; readonly server: number; readonly learner: number }
+  | { readonly kind: 'leadership_lost'; readonly server: number; readonly uncertain_from: number; readonly last: EntryId }
+  | { readonly kind: 'snapshot_unreadable'; readonly server: number; readonly last_included: EntryId }
+  | { readonly kind: 'input_applied'; readonly input: Input }
+  | { readonly kind: 'input_refused'; readonly input: Input; readonly why: string }
+  | { readonly kind: 'client_requested'; readonly client: number; readonly sequence: number; readonly server: number; readonly value: string; readonly reads: boolean }
+  | { readonly kind: 'client_answered'; readonly client: number; readonly sequence: number; readonly server: number; readonly value: string | null }
+  | { readonly kind: 'client_gave_up'; readonly client: number; readonly sequence: number; readonly server: number }
+  | { readonly kind: 'client_retries'; readonly client: number; readonly sequence: number; readonly server: number; readonly why: 'no_answer' | 'not_leader' | 'replaced' | 'unknown' | 'not_read' }
+  | { readonly kind: 'violated'; readonly property: Property };
+
+// prettier-ignore
+/** The differences between two branches. */
+export type Difference = {
+  /** The latest moment that both share. */
+  readonly parted_at: Moment;
+  /**
+   * The first pair of records that differ, one from each branch. A side is null if its branch has no further
+   * record up to `compared_at`.
+   */
+  readonly first: readonly [EventRecord | null, EventRecord | null] | null;
+  /** The moment at which the states are compared: the latest one simulated in both branches. */
+  readonly compared_at: Moment;
+  /** The servers that differ at that moment. */
+  readonly servers: readonly ({ readonly server: number; readonly differs_in: readonly ('there' | 'up' | 'term' | 'vote' | 'role' | 'log' | 'commit' | 'configuration' | 'disk' | 'store' | 'timer' | 'place')[]; readonly log_from: number | null })[];
+  /** Whether the messages in flight differ. */
+  readonly messages: boolean;
+  /** Whether walls, cuts or links differ. */
+  readonly network: boolean;
+};
+
+// prettier-ignore
+/** A marked event. */
+export type TimelineMark = {
+  /** The kind of the event. */
+  readonly kind: JumpKind;
+  /** The moment right after the event, for `History::seek`. */
+  readonly moment: Moment;
+  /** Whether it is an input that was passed to `History::apply`. False for inputs of the scenario. */
+  readonly manual: boolean;
+  readonly record: EventRecord;
+};
+
+// prettier-ignore
+/** A line of an input file. */
+export type Source = {
+  /** The file, counted from 0 in the order of reading. */
+  readonly file: number;
+  /** The line, counted from 1. */
+  readonly line: number;
+};
+
+// prettier-ignore
+/** A format of traces or logs. */
+export type Format =
+  | 'raft_trace'
+  | 'state_lines'
+  | 'etcd_tla'
+  | 'moirae'
+  | 'faultline'
+  | 'etcd_log'
+  | 'hashicorp'
+  | 'text';
+
+// prettier-ignore
+/** How much of Raft's state a trace records. */
+export type Content =
+  | 'full'
+  | 'elections'
+  | 'text';
+
+// prettier-ignore
+/** The verdict on one property. */
+export type PropertyVerdict = {
+  readonly property: Property;
+  readonly verdict: 'holds' | 'violated' | 'not_checked';
+  /** If it holds, the parts that were not checked. If it was not checked, the reason. */
+  readonly gaps: readonly Gap[];
+};
+
+// prettier-ignore
+/** Why a property, or a part of it, was not checked. */
+export type Gap =
+  | { readonly kind: 'not_observed'; readonly event: string }
+  | { readonly kind: 'no_votes' }
+  | { readonly kind: 'disabled_in_header' }
+  | { readonly kind: 'excepted' }
+  | { readonly kind: 'no_logs' }
+  | { readonly kind: 'text_only' }
+  | { readonly kind: 'assumed_entries' }
+  | { readonly kind: 'no_configurations' }
+  | { readonly kind: 'skipped_lines' }
+  | { readonly kind: 'after_violation'; readonly property: Property }
+  | { readonly kind: 'search_limit' }
+  | { readonly kind: 'client_clocks' }
+  | { readonly kind: 'commit_order'; readonly source: Source }
+  | { readonly kind: 'missing_lines' }
+  | { readonly kind: 'silent_server'; readonly server: number };
+
+// prettier-ignore
+/** A step that Raft's rules do not allow. */
+export type Departure = {
+  /** The position of its event, from 0. */
+  readonly position: number;
+  readonly time_us: number;
+  /** The server that made it. */
+  readonly server: number;
+} & (DepartureKind);
+
+// prettier-ignore
+/** The ways to depart from the rules. Each displays as a sentence without its subject. */
+export type DepartureKind =
+  | { readonly kind: 'not_saved'; readonly part: 'term' | 'vote' | 'log' }
+  | { readonly kind: 'restored_differently'; readonly part: 'term' | 'vote' | 'log' }
+  | { readonly kind: 'vote_changed'; readonly term: number; readonly voted_for: number }
+  | { readonly kind: 'vote_for_older_log'; readonly candidate: number; readonly candidate_last: EntryId; readonly own_last: EntryId }
+  | { readonly kind: 'old_vote_counted'; readonly term: number }
+  | { readonly kind: 'too_few_votes'; readonly term: number; readonly votes: number }
+  | { readonly kind: 'higher_term_ignored'; readonly term: number; readonly seen: number }
+  | { readonly kind: 'older_term_accepted'; readonly term: number; readonly sender_term: number }
+  | { readonly kind: 'older_term_adopted'; readonly term: number; readonly sender_term: number }
+  | { readonly kind: 'truncated_without_conflict'; readonly index: number }
+  | { readonly kind: 'appended_without_match'; readonly index: number }
+  | { readonly kind: 'old_acknowledgement_counted'; readonly index: number }
+  | { readonly kind: 'too_few_copies'; readonly index: number; readonly copies: number }
+  | { readonly kind: 'old_term_committed'; readonly term: number; readonly entry: EntryId }
+  | { readonly kind: 'commit_beyond_match'; readonly index: number }
+  | { readonly kind: 'snapshot_kept_conflict'; readonly index: number }
+  | { readonly kind: 'snapshot_went_back'; readonly from: number; readonly to: number };
+
+// prettier-ignore
+/** A comparison that has to become true. */
+export type Unmet = {
+  /** The left side. */
+  readonly reading: Reading;
+  /** One of `=`, `!=`, `<`, `<=`, `>` and `>=`. */
+  readonly relation: '=' | '!=' | '<' | '<=' | '>' | '>=';
+  /** The value of the right side. */
+  readonly wanted: number;
+  /** The right side, unless it is a constant. */
+  readonly other: Reading | null;
+};
+
+// prettier-ignore
+/** A value of the expression language in some state. */
+export type Reading = {
+  /** Its name, such as `leaders` or `term_at`. A server variable is `server`, and a calculation is `expression`. */
+  readonly name: string;
+  /** The server that it belongs to. */
+  readonly server: number | null;
+  /** The index or server in parentheses; 0 if there is none. */
+  readonly argument: number;
+  /** The number, or 1 for true and 0 for false. */
+  readonly value: number;
+  /** The value if it is a text, the input kind of `did`, or the property of `violated`. */
+  readonly text: string | null;
+};
+
+// prettier-ignore
+/** Everything that a page shows of a lesson. All strings are plain text. */
+export type Outline = {
+  readonly title: string;
+  /** The text before the first step. */
+  readonly text: string | null;
+  /** The time that a learner needs. */
+  readonly minutes: number | null;
+  /** The closing sentence. */
+  readonly closing: string | null;
+  /** An open task for free play. */
+  readonly challenge: string | null;
+  /** The number of goals by which the challenge is judged. */
+  readonly challenge_parts: number;
+  /** The name of the lesson to offer next. */
+  readonly next: string | null;
+  readonly steps: readonly Step[];
+};
+
+// prettier-ignore
+/** Everything that a page shows of a step. */
+export type Step = {
+  readonly heading: string;
+  /** The text at the start. */
+  readonly text: string | null;
+  readonly question: string | null;
+  readonly answers: readonly ({ readonly text: string; readonly reveal: string | null })[];
+  /** The sentence of `do`. */
+  readonly task: string | null;
+  readonly hint: string | null;
+  /** Whether finding the action is the task, so that the page names its control only after a try. */
+  readonly puzzle: boolean;
+  /** The sentence of `then`. */
+  readonly after: string | null;
+  /** The view to open. */
+  readonly view: 'stage' | 'logs' | 'diagram' | 'events' | 'server' | 'checks' | 'clients' | 'faults' | null;
+  /** The highlights at the start. */
+  readonly points: readonly Point[];
+  /** The highlights at the end. */
+  readonly marks: readonly Point[];
+  /** The rule for the learner's picks. */
+  readonly pick: { readonly kind: 'server' | 'entry' | 'index'; readonly all: boolean } | null;
+  /** The ranges of the timeout laboratory. */
+  readonly laboratory: readonly TimeoutRange[];
+};
+
+// prettier-ignore
+/** Something on the page. A part of a server without a `server` is that part of all servers. */
+export type Point =
+  | { readonly kind: 'server'; readonly server: number }
+  | { readonly kind: 'entry'; readonly server: number; readonly index: number }
+  | { readonly kind: 'index'; readonly index: number }
+  | { readonly kind: 'link'; readonly from: number; readonly to: number }
+  | { readonly kind: 'vote'; readonly server: number | null }
+  | { readonly kind: 'timer'; readonly server: number | null }
+  | { readonly kind: 'term'; readonly server: number | null }
+  | { readonly kind: 'commit'; readonly server: number | null };
+
+// prettier-ignore
+/** The result of a learner's picks. */
+export type PickVerdict = {
+  /** Whether the task is done. */
+  readonly done: boolean;
+  /** The picks that do not meet the condition. */
+  readonly extra: readonly Point[];
+  /** The number of picks that are still needed. */
+  readonly missing: number;
+  /** The part of the condition that the last extra pick fails. */
+  readonly reason: Unmet | null;
+};
+
+// prettier-ignore
+/** A part of a run. */
+export type Clip = {
+  readonly scenario: Scenario;
+  /** The first moment. */
+  readonly from: Moment;
+  /** The last moment. */
+  readonly to: Moment;
+};
+
+// prettier-ignore
+/** The runs and solutions of a step. */
+export type Plan = {
+  /** The learner's activity. */
+  readonly mode: 'read' | 'watch' | 'run' | 'act' | 'pick' | 'measure';
+  /** The run that the learner gets: the scene's earlier inputs, and those that it still performs. */
+  readonly scenario: Scenario;
+  /** The start of the step. */
+  readonly start: Moment;
+  /** The end of the previous step, unless this step changes the scene or goes back in time. */
+  readonly continues: Moment | null;
+  /** The step as the scene performs it. */
+  readonly script: Clip;
+  /** The inputs that are left to the learner. */
+  readonly inputs: readonly TimedInput[];
+  /** The true answer. */
+  readonly answer: number | null;
+  /** Whether the answer is revealed at the end of the step. */
+  readonly reveal_later: boolean;
+  /** For each answer, the reason why a log in its claim is impossible. */
+  readonly reasons: readonly (string | null)[];
+  /** All true picks. */
+  readonly picks: readonly Point[];
+};
+
+// prettier-ignore
+/** The state of a learner's task. */
+export type LessonVerdict = {
+  /** The relation of the run to the step. */
+  readonly way: 'on_way' | 'own_way' | 'left';
+  /** The learner's own inputs. */
+  readonly inputs: readonly TimedInput[];
+  /** The first moment at which the goal holds if the learner does nothing more. */
+  readonly goal: Moment | null;
+  /** Without a goal, the moment at which time should wait for the learner's next input. */
+  readonly pause: Moment | null;
+  /** Whether a violation or a limit ends the run before the goal. */
+  readonly stuck: boolean;
+  /** The rest of the step after the goal. */
+  readonly ending: Ending | null;
+};
+
+// prettier-ignore
+/** The part of a step after its goal. */
+export type Ending = {
+  /** The clip to play. */
+  readonly clip: Clip;
+  /** The origin of the clip's run. */
+  readonly source: 'same' | 'extended' | 'script';
+  /** The step's marks that exist at its end. */
+  readonly marks: readonly Point[];
+  /** Whether it ends with the roles, terms and last entries of the scene's run. */
+  readonly like_script: boolean;
+};
+
+// prettier-ignore
+/** The state of an unfinished task at one moment. */
+export type Advice = {
+  /** The first part of the goal that is false. */
+  readonly missing: Unmet | null;
+  /** The likely reason. */
+  readonly cause: AdviceCause | null;
+  /** The next action of a continuation that was simulated and reaches the goal. Empty if none was found. */
+  readonly next: readonly Input[];
+  /** Whether no election starts unless the learner starts it. */
+  readonly timers_held: boolean;
+};
+
+// prettier-ignore
+/** The likely reason why a goal does not hold. */
+export type AdviceCause =
+  | { readonly kind: 'violation'; readonly property: Property }
+  | { readonly kind: 'other_action'; readonly input: Input; readonly instead: number | null }
+  | { readonly kind: 'votes_refused'; readonly candidate: number; readonly term: number; readonly voters: readonly number[]; readonly reason: VoteRefusal }
+  | { readonly kind: 'no_majority'; readonly server: number; readonly voters: Majority }
+  | { readonly kind: 'idle_wall' }
+  | { readonly kind: 'too_late' };
+
+// prettier-ignore
+/** The range from which election timeouts are drawn. */
+export type TimeoutRange = {
+  readonly min_ms: number;
+  readonly max_ms: number;
+};
