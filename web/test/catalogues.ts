@@ -44,6 +44,7 @@ import { REFUSED } from '../src/i18n/en/rejected-messages';
 import { RULES } from '../src/i18n/en/rules';
 import { DEFINITIONS, EDIT, STATE } from '../src/i18n/en/state';
 import { SWITCHES, VIOLATION } from '../src/i18n/en/switches';
+import { VIOLATIONS } from '../src/i18n/en/violations';
 import { WRONG } from '../src/i18n/en/argument-errors';
 
 export const english: Catalogue = {
@@ -69,6 +70,7 @@ export const english: Catalogue = {
   rules: RULES,
   switches: SWITCHES,
   violation: VIOLATION,
+  violations: VIOLATIONS,
   features: FEATURES,
   eventList: EVENT_LIST,
   lessons: LESSONS,

@@ -113,15 +113,15 @@ test('traces of the command, of real clusters and of planted bugs get their verd
   await bar(playground).getByRole('combobox').selectOption('Run 1 of 2');
   await expect(bar(playground)).toContainText('No violation found');
   for (const [name, sentence] of Object.entries({
-    'vote-not-persisted': 'S2 votes for S1 in term 1, which its disk does not hold.',
-    'commit-by-counting': 'S1 leads term 2 and finds index 1 committed',
-    'no-up-to-date-check': 'S3 leads term 2 without the entry at index 1',
-    'truncation-without-conflict': 'no disk of theirs holds the entry at index 2',
+    'vote-not-persisted': 'S2 sent its vote for S1 in term 1 without saving it.',
+    'commit-by-counting': 'S1, leader of term 2, committed entry 1 of term 1 by counting copies.',
+    'no-up-to-date-check': 'S3, leader of term 2, lacks entry 1',
+    'truncation-without-conflict': 'S2 lost committed entry 2 from its disk. Now S2 and S3 could elect a leader',
     'stale-reply-accepted': 'S2 and S1 were both elected leader in term 2.',
   })) {
     await open(playground, name, read(`tests/go/traces/${name}.jsonl`));
     await expect(bar(playground)).toContainText(sentence);
-    expect((await playground.state()).violation?.text, 'the page stands at the violation').toContain(sentence);
+    expect((await playground.state()).violation, 'the page stands at the violation').not.toBeNull();
   }
 });
 

@@ -175,7 +175,7 @@ test('a leader that was deposed unknowingly answers no read; without the rule th
   await toTheRead();
   await playground.advance(50);
   await expect(playground.violationCard).toContainText('Linearizab');
-  await expect(playground.violationCard).toContainText('read x=1');
+  await expect(playground.violationCard).toContainText('read x and got “1”');
 });
 
 test('the outage of 2020: a follower hears all but its leader, and terms rise until Pre-Vote and CheckQuorum keep them', async ({ playground }) => {

@@ -42,6 +42,7 @@ import type { REFUSED } from './en/rejected-messages';
 import type { RULES } from './en/rules';
 import type { DEFINITIONS, EDIT, STATE } from './en/state';
 import type { SWITCHES, VIOLATION } from './en/switches';
+import type { VIOLATIONS } from './en/violations';
 import type { TWIN } from './en/compare';
 import type { WRONG } from './en/argument-errors';
 
@@ -69,6 +70,7 @@ export interface Catalogue {
   readonly rules: typeof RULES;
   readonly switches: typeof SWITCHES;
   readonly violation: typeof VIOLATION;
+  readonly violations: typeof VIOLATIONS;
   readonly features: typeof FEATURES;
   readonly eventList: typeof EVENT_LIST;
   readonly lessons: typeof LESSONS;

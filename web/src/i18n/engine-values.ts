@@ -1,12 +1,24 @@
 /** Values that the engine returns instead of sentences, by kind. test/engine.test.ts compares the kinds with the Rust sources. */
 
+import type { OfKind, Rejected, ViolationKind } from '../engine-data';
 import type { Violation } from '../raft-playground';
+import type { REFUSED } from './en/rejected-messages';
 
 /** The union `{ kind, ...values }` of a table of kinds. */
 export type Tagged<Table> = { [Kind in keyof Table]: Readonly<{ kind: Kind } & Table[Kind]> }[keyof Table];
 
 /** One text for each kind of a table. */
 export type TextTable<Table> = { readonly [Kind in keyof Table]: (values: Table[Kind]) => string };
+
+/** The table of kinds of a union. */
+type ByKind<Union extends { kind: string }> = { [Kind in Union['kind']]: OfKind<Union, Kind> };
+
+/** The part of a violation that its sentence needs besides the kind. */
+export type ViolationFacts = Pick<Violation, 'servers' | 'operations'>;
+
+export type ViolationTexts = {
+  readonly [Kind in ViolationKind['kind']]: (details: OfKind<ViolationKind, Kind>, violation: ViolationFacts) => string;
+};
 
 type NoValues = object;
 type Server = { server: number };
@@ -15,24 +27,7 @@ type Limit = { at_most: number };
 export type EntryRange = { first: number; last: number };
 
 /** The variants of raft-core's `Rejected` that do not concern a received message. */
-export interface Rejections {
-  not_leader: { leader: number | null };
-  transfer_under_way: { to: number };
-  no_transfer_to: { to: number };
-  leader_has_no_election_timer: NoValues;
-  lease_may_run: { us_ago: number };
-  not_a_voter: NoValues;
-  change_under_way: { index: number };
-  nothing_committed_in_term: { term: number };
-  nothing_to_change: NoValues;
-  not_joint: NoValues;
-  invalid_members: { because: 'empty' } | ({ because: 'twice' | 'voter_and_learner' } & Server);
-  batch_size: { found: number };
-  too_much_uncommitted: { found: number; limit: number };
-  cannot_compact: { upto: number; snapshot: number; applied: number };
-  terms_used_up: NoValues;
-  unknown_save: { claimed: number; issued: number };
-}
+export type Rejections = Omit<ByKind<Rejected>, keyof typeof REFUSED>;
 
 /** raft-sim's `InputError`. `found`, `expected` and the `why` of `cannot_start` are English texts. */
 export interface InputErrors {
@@ -92,5 +87,5 @@ export interface Sentences {
 }
 
 export type CounterexampleSentence = Tagged<
-  Sentences & { violated: Pick<Violation, 'property' | 'text' | 'servers' | 'indexes' | 'terms'> }
+  Sentences & { violated: ViolationFacts & Pick<Violation, 'property' | 'text'> & { details: ViolationKind } }
 >;

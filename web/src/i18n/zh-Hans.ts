@@ -47,6 +47,7 @@ import { refused } from './zh-Hans/rejected-messages';
 import { rules } from './zh-Hans/rules';
 import { definitions, edit, state } from './zh-Hans/state';
 import { switches, violation } from './zh-Hans/switches';
+import { violations } from './zh-Hans/violations';
 import { twin } from './zh-Hans/compare';
 import { wrong } from './zh-Hans/argument-errors';
 
@@ -178,6 +179,7 @@ export const catalogue: Catalogue = {
   rules,
   switches,
   violation,
+  violations,
   features,
   eventList,
   lessons,

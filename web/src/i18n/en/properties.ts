@@ -1,6 +1,6 @@
 /** What Raft guarantees, by the name that records give it: as the page calls it, and what it says. */
 
-import type { Violation } from '../../raft-playground';
+import type { Property } from '../../engine-data';
 import { spoken } from '../registry';
 
 export const PROPERTIES = spoken('properties', {
@@ -21,9 +21,7 @@ export const PROPERTIES = spoken('properties', {
     membership_safety: ['Membership Safety', 'Old and new members never decide independently: membership changes happen one at a time.'],
     linearizable_reads: ['Linearizable Reads', 'A read reflects every operation that was answered before the read began.'],
     linearizability: ['Linearizability', 'All answers to clients fit one order, in which each operation takes effect once, between its request and its answer.'],
-  },
-  /** What was found that should not be; English has it from who found it. */
-  found: (violation: Violation) => violation.text,
+  } satisfies Record<Property, readonly [name: string, says: string]>,
 });
 
-export type Property = keyof typeof PROPERTIES.list;
+export type { Property };

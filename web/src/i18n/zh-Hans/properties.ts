@@ -1,38 +1,6 @@
 /** Raft 所保证的性质：叫什么，说的是什么。 */
 
-import type { Violation } from '../../raft-playground';
 import type { Catalogue } from '../catalogue';
-import { listed } from './common';
-
-/** 各条性质被破坏时发生了什么。 */
-const BROKEN: Readonly<Record<string, string>> = {
-  'Election Safety': '同一任期内当选了不止一个领导者',
-  'Leader Append-Only': '领导者改动了自己日志中已有的条目',
-  'Log Matching': '两份日志在同一索引和任期处相同，此前却不同',
-  'Leader Completeness': '领导者的日志中缺少已提交的条目',
-  'State Machine Safety': '服务器在同一索引处应用了不同的条目，或得到了不同的状态',
-  'One Vote per Term': '服务器在同一任期内把选票投给了两个候选人',
-  'Terms Never Fall': '任期下降了',
-  'Indexes Never Fall': '已知的索引变小了',
-  'One Author per Term': '条目并非来自其任期的领导者',
-  'Own-Term Commit': '领导者靠计数提交了先前任期的条目',
-  'Durable before Sent': '消息发出时，它所承诺的内容还不在磁盘上',
-  'Committed Is Durable': '已提交的内容不在多数派的磁盘上',
-  'Acknowledged Writes Survive': '客户端被告知已写入的内容没有提交',
-  'Membership Safety': '前一次成员变更尚未提交，后一次就已生效',
-  'Linearizable Reads': '读取没有看到在它被请求之前已响应的内容',
-  Linearizability: '没有任何一种操作顺序能解释客户端得到的响应',
-};
-
-/** 发现了什么：引擎用英文说明；这里说的是同样的事，以及同样的服务器、任期和索引。 */
-function found({ property, servers, indexes, terms }: Violation): string {
-  const facts = [
-    servers.length > 0 ? listed([...new Set(servers)].map((id) => `S${id}`)) : '',
-    terms.length > 0 ? `任期 ${terms.join('、')}` : '',
-    indexes.length > 0 ? `索引 ${indexes.join('、')}` : '',
-  ].filter(Boolean);
-  return `${BROKEN[property] ?? property}${facts.length > 0 ? `（${facts.join('；')}）` : ''}。`;
-}
 
 export const properties: Catalogue['properties'] = {
   list: {
@@ -53,5 +21,4 @@ export const properties: Catalogue['properties'] = {
     linearizable_reads: ['线性一致读', '读取能看到在它被请求之前已响应的一切。'],
     linearizability: ['线性一致性', '客户端得到的响应符合某一个顺序，其中每项操作恰好执行一次，且介于它的请求与响应之间。'],
   },
-  found,
 };

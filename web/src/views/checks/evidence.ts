@@ -6,7 +6,7 @@ import type { EventRecord, Violation } from '../../engine/types';
 import { line, stop } from '../events/event-lines';
 import { placed } from '../events/events';
 import { chain } from '../timeline/cause-chain';
-import { PROPERTIES } from '../../i18n/en/properties';
+import { violationText } from '../../i18n/violation-text';
 import { propertyName } from '../../engine/properties';
 import { sentence } from '../../i18n/event-text';
 import { entryText, WORDS } from '../../i18n/format';
@@ -75,7 +75,7 @@ export function evidenceCard(us: number, here: boolean, evidence: Evidence | und
   const head = (text: string): TemplateResult => html`<h4 class="head">${text}</h4>`;
   return html`<section class="evidence" aria-labelledby="evidence-head">
     <h3 id="evidence-head"><i aria-hidden="true">✕</i> ${violation ? words.head(propertyName(violation.property)) : words.some} <span class="section">${violation ? sectionText(violation.section) : ''}</span></h3>
-    <p>${violation ? PROPERTIES.found(violation) : ''}${WORDS.sign.gap}${here ? words.at(us) : words.later(us)}</p>
+    <p>${violation ? violationText(violation) : ''}${WORDS.sign.gap}${here ? words.at(us) : words.later(us)}</p>
     ${here ? nothing : html`<button type="button" data-part="go-to-violation" @click=${() => ui.goToTime(us)}>${words.goThere}</button>`}
     ${violation && violation.servers.length > 0
       ? html`${head(words.servers)}

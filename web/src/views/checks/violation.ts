@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Violation } from '../../engine/types';
-import { PROPERTIES } from '../../i18n/en/properties';
+import { violationText } from '../../i18n/violation-text';
 import { VIOLATION } from '../../i18n/en/switches';
 import { propertyName, propertySays } from '../../engine/properties';
 import { serverNames, timeText, WORDS } from '../../i18n/format';
@@ -12,7 +12,7 @@ export function violationCard(violation: Violation, evidence: () => void, copy: 
   const list = (values: readonly number[]): string => values.join(WORDS.sign.list);
   return html`<section class="alert violation" role="alert">
     <h2>${WORDS.violation.head}${WORDS.sign.colon}${propertyName(violation.property)} <span class="section">${sectionText(violation.section)}</span></h2>
-    <p>${PROPERTIES.found(violation)}</p>
+    <p>${violationText(violation)}</p>
     <p class="quiet">${words.broken(propertySays(violation.property))}</p>
     <p class="quiet">
       ${timeText(violation.time_ms * 1000)}${violation.servers.length > 0 ? ` · ${words.servers} ${serverNames([...new Set(violation.servers)])}` : nothing}${violation.indexes.length > 0 ? ` · ${words.indexes} ${list(violation.indexes)}` : nothing}${violation.terms.length > 0 ? ` · ${words.terms} ${list(violation.terms)}` : nothing}

@@ -15,6 +15,7 @@ import type {
 } from '../../engine/recording/types';
 import { CHECKS } from '../../i18n/en/checks';
 import { PROPERTIES, type Property } from '../../i18n/en/properties';
+import { violationText } from '../../i18n/violation-text';
 import { RECORDING } from '../../i18n/en/recording';
 import { timeText, WORDS } from '../../i18n/format';
 import { sectionText } from '../../i18n/section-text';
@@ -83,7 +84,7 @@ export class Verdicts {
     ];
     return html`<div class="recording-verdict" role="alert">
         <h2 class="bad">${words.violated(propertyName(current.property))} <span class="quiet">${facts.join(' · ')}</span></h2>
-        <p class="recording-sentence">${PROPERTIES.found(current)}</p>
+        <p class="recording-sentence">${violationText(current)}</p>
         ${this.causeLine(current.cause)}
         ${current.doubt ? html`<p class="quiet">${words.doubt(gapText(current.doubt))}</p>` : nothing}
       </div>
@@ -113,7 +114,7 @@ export class Verdicts {
         <p><b>${name}</b> <span class="section">${sectionText(PROPERTY_NOTES[id as Property][0])}</span>
           <span class="standing">${verdict === 'holds' && gaps.length > 0 ? RECORDING.verdict.partly : CHECKS.standings[look]}</span></p>
         <p class="quiet">${says}</p>
-        ${violation ? html`<p>${PROPERTIES.found(violation)}</p>${this.causeLine(violation.cause)}<button type="button" @click=${() => this.goTo(violation)}>${CHECKS.broken.goThere}${WORDS.sign.colon}${this.where(violation.time_ms * 1_000, violation.source)}</button>` : nothing}
+        ${violation ? html`<p>${violationText(violation)}</p>${this.causeLine(violation.cause)}<button type="button" @click=${() => this.goTo(violation)}>${CHECKS.broken.goThere}${WORDS.sign.colon}${this.where(violation.time_ms * 1_000, violation.source)}</button>` : nothing}
         ${gaps.length > 0 ? html`<p>${gaps.map(gapText).join(WORDS.sign.gap)}</p>` : nothing}
         ${gaps.some(({ kind }) => kind === 'commit_order' || kind === 'client_clocks') ? html`<button type="button" @click=${() => this.readAgain?.({ one_clock: true })}>${RECORDING.verdict.oneClock}</button>` : nothing}
       </div>

@@ -3,13 +3,13 @@
 import { propertyName } from '../../engine/properties';
 import type { CounterexampleSentence } from '../../i18n/engine-values';
 import { COUNTEREXAMPLE } from '../../i18n/en/counterexample';
-import { PROPERTIES } from '../../i18n/en/properties';
+import { violationText } from '../../i18n/violation-text';
 import { HUNT } from '../../i18n/en/violation-search';
 
 /** One sentence, without a full stop. */
 export function sentenceText(sentence: CounterexampleSentence): string {
   if (sentence.kind !== 'violated') return COUNTEREXAMPLE[sentence.kind](sentence as never);
-  const evidence = PROPERTIES.found({ ...sentence, section: '', time_ms: 0, operations: [] });
+  const evidence = violationText(sentence, sentence.details);
   return HUNT.story.violated(propertyName(sentence.property), evidence.replace(/[.。]$/, ''));
 }
 
