@@ -7,11 +7,14 @@ macro_rules! files {
 }
 
 pub(super) const FILES: &[(&str, &str)] = files![
-    "added/labdecoder/decoder.go",
     "added/labtime/client.go",
+    "added/labtime/heap.go",
     "added/labtime/loop.go",
     "added/labtime/pace.go",
     "added/labtime/process.go",
+    "added/quickgob/decoder.go",
+    "added/quickgob/encoder.go",
+    "added/quickgob/plan.go",
     "added/sockrpc/sockrpc.go",
     "added/tester/daemon.go",
     "capture.mjs",

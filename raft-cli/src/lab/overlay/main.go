@@ -27,7 +27,7 @@ func run(level, added, out, goMod string) error {
 	if level != "layout" {
 		interruptLoops(lab, hasDaemons)
 		paceCalls(lab)
-		reuseDecoders(lab)
+		speedUpGob(lab)
 	}
 	return lab.writeOverlay(out)
 }

@@ -92,13 +92,13 @@ func paceCalls(m *module) {
 	}
 }
 
-// reuseDecoders makes labgob decode with labdecoder.
-func reuseDecoders(m *module) {
+// speedUpGob makes labgob use quickgob.
+func speedUpGob(m *module) {
 	for _, p := range m.packages {
 		if s, decoder := p.structType("LabDecoder"); decoder != nil {
 			each(s.tree, func(name *ast.SelectorExpr) {
-				if text := s.textOf(name); text == "gob.Decoder" || text == "gob.NewDecoder" {
-					s.replace(name.X, s.use("labdecoder"))
+				if slices.Contains([]string{"gob.Encoder", "gob.NewEncoder", "gob.Decoder", "gob.NewDecoder"}, s.textOf(name)) {
+					s.replace(name.X, s.use("quickgob"))
 				}
 			})
 		}

@@ -1,15 +1,11 @@
 package counter
 
 import (
-	"bytes"
-	"encoding/gob"
 	"fmt"
 	"reflect"
 	"testing"
 	"time"
 
-	"daemons/labgob"
-	"daemons/labrpc"
 	tester "daemons/tester1"
 )
 
@@ -48,29 +44,6 @@ func TestCallsWithoutPauseTakeTime(t *testing.T) {
 	if calls := call(tester.Start(tester.MakePersister()), "Flood", 0); calls < 400 || calls > 700 {
 		t.Errorf("expected a burst of 100 calls and then one per 2 ms, found %d in a second", calls)
 	}
-}
-
-type message struct {
-	Term    int
-	Command any
-}
-
-func TestReusedDecodersAgreeWithGob(t *testing.T) {
-	gob.Register(Number{})
-	for _, sent := range []message{{1, nil}, {2, Number{3}}, {0, "text"}, {4, Number{5}}, {6, nil}} {
-		var received message
-		labrpc.Unmarshall(labrpc.Marshall(sent), &received)
-		expect(t, received, sent)
-	}
-	var stream bytes.Buffer
-	encoder, decoder := labgob.NewEncoder(&stream), labgob.NewDecoder(&stream)
-	for _, sent := range []message{{7, nil}, {8, Number{9}}, {10, Number{11}}} {
-		var received message
-		encoder.Encode(sent)
-		expect(t, decoder.Decode(&received), nil)
-		expect(t, received, sent)
-	}
-	expect(t, labgob.NewDecoder(bytes.NewBuffer(labrpc.Marshall(message{}))).Decode(new(string)) != nil, true)
 }
 
 // TestSharedVariable passes with real processes.

@@ -8,5 +8,7 @@ import (
 
 type LabDecoder struct{ *gob.Decoder }
 
+var Register = gob.Register
+
 func NewDecoder(r io.Reader) LabDecoder   { return LabDecoder{gob.NewDecoder(r)} }
 func NewEncoder(w io.Writer) *gob.Encoder { return gob.NewEncoder(w) }

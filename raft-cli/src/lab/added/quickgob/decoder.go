@@ -1,8 +1,4 @@
-// Package labdecoder decodes as encoding/gob does, but reuses the work on type definitions.
-//
-// The lab makes a new decoder for each request and reply. Reading and compiling the same definitions again took
-// about half of a call's time.
-package labdecoder
+package quickgob
 
 import (
 	"bytes"
@@ -98,7 +94,7 @@ func lastValueStart(data []byte) int {
 	return -1
 }
 
-// readUnsigned reads one byte below 128, or a negated count and that many bytes.
+// readUnsigned reverses appendUnsigned.
 func readUnsigned(data []byte) (value uint64, size int) {
 	if data[0] < 0x80 {
 		return uint64(data[0]), 1
