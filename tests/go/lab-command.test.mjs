@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { cpSync, existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, test } from 'node:test';
-import { COPY, goHost } from '../../web/bundling/go-host.mjs';
+import { copies } from '../../web/bundling/go-host.mjs';
 import { moduleFiles } from './fixture.mjs';
 import { RAFT_SIM, folderWith, run } from './support.mjs';
 
@@ -35,6 +35,8 @@ async function lab(folder, options, command, code, pattern, variables) {
   return result.text;
 }
 
+const renamed = (files, from, to) => Object.fromEntries(Object.entries(files).map(([path, text]) => [path, text.replaceAll(from, to)]));
+
 function copyOf(t, fixture) {
   const folder = folderWith(t, {});
   cpSync(join(import.meta.dirname, fixture), folder, { recursive: true });
@@ -42,8 +44,8 @@ function copyOf(t, fixture) {
 }
 
 describe('raft-sim lab', { concurrency: 2 }, () => {
-  test('its Go host is the one of the page', () => {
-    assert.ok(readFileSync(COPY, 'utf8') === goHost(), 'run `node web/bundling/go-host.mjs`');
+  test('its Go host and field finder are those of the page', () => {
+    for (const [place, text] of copies()) assert.ok(readFileSync(place, 'utf8') === text, 'run `node web/bundling/go-host.mjs`');
   });
 
   test('a correct Raft passes, and nothing is kept', async (t) => {
@@ -59,6 +61,23 @@ describe('raft-sim lab', { concurrency: 2 }, () => {
     await lab(folder, '--times 2 --jobs 2', 'go test -run 3B', 1, expected);
     assert.equal((await run(folder, [RAFT_SIM, 'check', 'raft-lab/seed-2.jsonl'])).code, 1);
     assert.notEqual(...[1, 2].map((seed) => readFileSync(join(folder, `raft-lab/seed-${seed}.jsonl`), 'utf8')));
+  });
+
+  test('an unchanged Raft is traced, whatever it calls the index of its snapshot', async (t) => {
+    const folder = folderWith(t, renamed(moduleFiles({ layout: 'raft1' }), 'lastIncludedIndex', 'dropped'));
+    const text = await lab(folder, '--times 1 --keep', 'go test ./raft1', 0, /0 failed tests, 0 violated/);
+    assert.doesNotMatch(text, /not traced/);
+    const trace = readFileSync(join(folder, 'raft-lab/seed-1.jsonl'), 'utf8');
+    for (const event of ['vote', 'leader', 'append', 'commit', 'save', 'snapshot', 'crash', 'restart']) assert.ok(trace.includes(`"event":"${event}"`), event);
+  });
+
+  test('an unchanged Raft shows its bug, and a test that cannot be read is left out', async (t) => {
+    const files = moduleFiles({ bug: 'vote-not-persisted' });
+    // The snapshot's index cannot be found in a field that is named like a term.
+    const folder = join(folderWith(t, renamed(files, 'lastIncludedIndex', 'terminus')), 'raft');
+    const expected = /tests passed, but.*\n.*Durable before Sent.*\n {2}not traced: TestSnapshotsSurviveCrashes3D: no field follows/;
+    await lab(folder, '--times 1', 'go test -run ReachAll|3D', 1, expected);
+    assert.doesNotMatch(readFileSync(join(folder, 'raft-lab/seed-1.jsonl'), 'utf8'), /3D/);
   });
 
   test('the printed command repeats a flaky failure, also in another folder', async (t) => {

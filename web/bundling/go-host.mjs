@@ -1,15 +1,20 @@
-// Writes the page's Go host as JavaScript into raft-cli, which must build without Node.js and outside this repository.
+// Writes the page's Go host and field finder into raft-cli, which must build without Node.js and outside this repository.
 //   node go-host.mjs
 import { transformSync } from 'esbuild';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 
-export const COPY = new URL('../../raft-cli/src/lab/go-process.mjs', import.meta.url);
+const read = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+const banner = (path) => `// Generated from ${path} by \`node web/bundling/go-host.mjs\`. Do not edit.`;
+const inCommand = (path) => new URL(`../../raft-cli/src/lab/${path}`, import.meta.url);
 
-export function goHost() {
-  const source = readFileSync(new URL('../src/engine/go/go-process.ts', import.meta.url), 'utf8');
-  const banner = '// Generated from web/src/engine/go/go-process.ts by `node web/bundling/go-host.mjs`. Do not edit.';
-  return transformSync(source, { loader: 'ts', target: 'node20', banner }).code;
-}
+const HOST = 'web/src/engine/go/go-process.ts';
+const FIELDS = 'web/go/labrpc/fields.go';
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) writeFileSync(COPY, goHost());
+/** The place and the expected text of each copy. */
+export const copies = () => [
+  [inCommand('go-process.mjs'), transformSync(read(HOST), { loader: 'ts', target: 'node20', banner: banner(HOST) }).code],
+  [inCommand('added/labtrace/fields.go'), `${banner(FIELDS)}\n\n${read(FIELDS).replace(/^package \w+/m, 'package labtrace')}`],
+];
+
+if (process.argv[1] === fileURLToPath(import.meta.url)) for (const [place, text] of copies()) writeFileSync(place, text);

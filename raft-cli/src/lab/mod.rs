@@ -17,7 +17,7 @@ use signal_hook::consts::{SIGINT, SIGTERM};
 
 use crate::Verdict;
 use crate::error::Error;
-use crate::output::{escape, note};
+use crate::output::note;
 use crate::parallel::in_parallel;
 use crate::progress::progress;
 use program::Program;
@@ -125,13 +125,9 @@ fn write_summary(args: &Lab, runs: &[Run], started: Instant, out: &mut impl Writ
     if limited > 0 {
         writeln!(out, "{limited} of them reached a limit of this command, which is no failure of the tests.")?;
     }
-    if let Some(first) = runs.first().filter(|_| count(|run| run.trace.is_some()) == 0) {
-        let reason = if args.no_trace { "tracing is off" } else { "the tests wrote no trace" };
-        writeln!(
-            out,
-            "No property was checked: {} (docs/go-lab.md).",
-            escape(first.untraced.as_deref().unwrap_or(reason))
-        )?;
+    if !runs.is_empty() && count(|run| run.trace.is_some()) == 0 {
+        let reason = if args.no_trace { "tracing is off" } else { "no test was traced. See docs/go-lab.md" };
+        writeln!(out, "No property was checked: {reason}.")?;
     }
     Ok(())
 }

@@ -29,11 +29,22 @@ function readClock() {
   return clockUs[0];
 }
 
+/** The imports of added/labtrace. */
+let trace;
+const tracing = {
+  writeTrace(offset, address, size) {
+    trace ??= fs.openSync(beside(`${seed}.jsonl`), 'w');
+    fs.writeSync(trace, new Uint8Array(program.memory, address >>> 0, size), 0, size, offset);
+  },
+  truncateTrace: (size) => fs.ftruncateSync(trace, size),
+};
+
 const program = new GoProcess(new WebAssembly.Module(fs.readFileSync(beside('tests.wasm'))), {
   seed: Number(seed),
   argv: ['tests', ...args],
   env: { ...GARBAGE_COLLECTION, ...Object.fromEntries(variables.map((variable) => variable.split(/=(.*)/s))) },
   files: filesOfRun(folder, beside(`${seed}.files`), beside(`${seed}.jsonl`)),
+  imports: { raftsim: tracing },
   nowUs: readClock,
   print: (text) => fs.writeSync(1, text),
 });

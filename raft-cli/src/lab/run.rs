@@ -17,7 +17,7 @@ use crate::trace_input;
 /// The beginnings of the lines that the code in added/ prints.
 const LIMIT_PREFIX: &str = "raft-sim lab: ";
 const TRACED_PREFIX: &str = "raft-sim traces ";
-const UNTRACED_PREFIX: &str = "raft-sim stops tracing: ";
+const UNTRACED_PREFIX: &str = "raft-sim does not trace: ";
 
 /// Texts by which Go reports a limit of WebAssembly, each with its explanation.
 const LIMITS: [(&str, &str); 3] = [
@@ -41,8 +41,8 @@ pub(super) struct Run {
     pub(super) tests: Tests,
     /// The violations in the trace or the reason why it is invalid; `None` without a trace.
     pub(super) trace: Option<Result<Vec<String>, Error>>,
-    /// The reason why the overlay's tracer gave up.
-    pub(super) untraced: Option<String>,
+    /// The tests that the overlay's tracer gave up on, each with its reason.
+    untraced: Vec<String>,
     kept: Vec<PathBuf>,
 }
 
@@ -67,11 +67,17 @@ impl Run {
             Tests::Passed if self.violates() => writeln!(out, "tests passed, but a property is violated")?,
             Tests::Passed => writeln!(out, "tests passed")?,
         }
-        match (&self.trace, &self.untraced) {
-            (Some(Ok(violations)), _) => violations.iter().try_for_each(|text| writeln!(out, "  {}", escape(text)))?,
-            (Some(Err(error)), _) => writeln!(out, "  the trace cannot be checked: {}", escape(error))?,
-            (None, Some(reason)) => writeln!(out, "  not traced: {}", escape(reason))?,
-            (None, None) => {}
+        match &self.trace {
+            Some(Ok(violations)) => violations.iter().try_for_each(|text| writeln!(out, "  {}", escape(text)))?,
+            Some(Err(error)) => writeln!(out, "  the trace cannot be checked: {}", escape(error))?,
+            None => {}
+        }
+        match self.untraced.as_slice() {
+            [] => {}
+            [reason] => writeln!(out, "  not traced: {}", escape(reason))?,
+            [reason, others @ ..] => {
+                writeln!(out, "  not traced: {} (and {} more tests)", escape(reason), others.len())?
+            }
         }
         for path in &self.kept {
             writeln!(out, "  kept {}", escape(path.display()))?;
@@ -88,16 +94,17 @@ pub(super) fn run_and_check(args: &Lab, program: &Program, seed: u32, stop: &Ato
     let Some(exit) = program.run(seed, args.stall_seconds, stop)? else { return Ok(None) };
     let mut output = TestOutput::read(&program.file(seed, "log"))?;
     let path = program.file(seed, "jsonl");
-    if output.untraced.is_some() {
+    // The overlay's tracer removes the tests that it gives up on.
+    if output.is_traced_by_overlay && fs::metadata(&path).is_ok_and(|file| file.len() == 0) {
         drop(fs::remove_file(&path));
     }
     let mut trace = path.is_file().then(|| violations(&path));
     // The user did not write the overlay's tracer, so its mistakes must not cost the tests' verdict.
     if let (true, Some(Err(error))) = (output.is_traced_by_overlay, &trace) {
-        output.untraced = Some(format!("the recorded states contradict each other ({error})"));
+        output.untraced.insert(0, format!("the recorded states cannot be checked ({error})"));
         trace = None;
     }
-    let (virtual_us, untraced) = (exit.virtual_us, output.untraced.take());
+    let (virtual_us, untraced) = (exit.virtual_us, std::mem::take(&mut output.untraced));
     let mut run = Run { seed, virtual_us, tests: output.judge(exit), trace, untraced, kept: Vec::new() };
     if args.keep || !matches!(run.tests, Tests::Passed) || run.violates() || run.has_invalid_trace() {
         fs::create_dir_all(&args.out).map_err(in_file(&args.out))?;
@@ -141,7 +148,7 @@ struct TestOutput {
     last: String,
     limit: Option<String>,
     is_traced_by_overlay: bool,
-    untraced: Option<String>,
+    untraced: Vec<String>,
 }
 
 impl TestOutput {
@@ -166,7 +173,7 @@ impl TestOutput {
             let after = |prefix| line.split_once(prefix).map(|(_, rest)| rest);
             let of_go = || LIMITS.iter().find(|(text, _)| line.contains(text)).map(|(_, explanation)| *explanation);
             output.limit = output.limit.or_else(|| after(LIMIT_PREFIX).or_else(of_go).map(str::to_owned));
-            output.untraced = output.untraced.or_else(|| after(UNTRACED_PREFIX).map(str::to_owned));
+            output.untraced.extend(after(UNTRACED_PREFIX).map(str::to_owned));
             output.is_traced_by_overlay |= line.contains(TRACED_PREFIX);
             output.last = line;
         }

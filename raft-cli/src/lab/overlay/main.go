@@ -29,5 +29,8 @@ func run(level, added, out, goMod string) error {
 		paceCalls(lab)
 		speedUpGob(lab)
 	}
+	if level == "traced" {
+		traceRafts(lab)
+	}
 	return lab.writeOverlay(out)
 }

@@ -1,6 +1,6 @@
 // Package labtime keeps a lab's goroutines and the virtual clock moving. The overlay inserts its calls.
 //
-// All goroutines share one thread. They switch only when they wait or allocate, so plain numbers need no lock.
+// All goroutines share one thread. They switch only when they wait, allocate or use a file, so plain numbers need no lock.
 package labtime
 
 import (
