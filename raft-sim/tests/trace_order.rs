@@ -3,11 +3,9 @@
 //! `RAFT_SEEDS=1000 cargo test -p raft-sim --features trace --test main trace_order::correct` checks more runs.
 
 use raft_core::random::draw_between;
-use raft_core::{Rule, ServerId};
+use raft_core::{Rule, ServerId, Term};
 use raft_sim::soak::profiles::Plan;
-use raft_sim::trace::{
-    Finding, Gap, Line, LoadOptions, OnError, OrderedCheck, Outcome, Source, TraceEvent, likely_cause,
-};
+use raft_sim::trace::{DepartureKind, Gap, Line, LoadOptions, OnError, OrderedCheck, Outcome, Source, TraceEvent};
 use raft_sim::{Property, World};
 
 use crate::trace_formats::{fixture, load, load_with, verdict, violated};
@@ -134,18 +132,15 @@ const SPLIT_BRAIN: &str = r#"1 term "term":1
 
 #[test]
 fn each_finding_gets_its_cause_from_the_events_up_to_it() {
-    let mut causes = Vec::new();
-    for text in
-        [handwritten("\"vote\"", SPLIT_BRAIN), fixture("vote-not-saved.jsonl"), fixture("own-term-commit.jsonl")]
-    {
-        let trace = load(&[&text]);
-        let alone = |finding: &Finding| {
-            likely_cause(&trace.header, trace.events().take(finding.position + 1), Some(finding.violation.property))
-        };
-        assert_eq!(trace.likely_causes(), trace.findings.iter().map(alone).collect::<Vec<_>>());
-        causes.extend(trace.likely_causes());
-    }
-    assert!(causes.iter().any(Option::is_some));
+    let events = r#"3 term "term":2
+        3 term "term":1
+        1 term "term":1
+        2 term "term":1
+        3 vote "term":1,"for":1
+        3 vote "term":1,"for":2"#;
+    let causes = load(&[handwritten("\"vote\"", events)]).likely_causes();
+    let kinds: Vec<_> = causes.iter().map(|cause| cause.map(|cause| cause.kind)).collect();
+    assert_eq!(kinds, [None, Some(DepartureKind::VoteChanged { term: Term(1), voted_for: ServerId(1) })]);
 }
 
 #[test]
