@@ -2,8 +2,9 @@
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, readFileSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
 import { describe, test } from 'node:test';
 import { copies } from '../../web/bundling/go-host.mjs';
 import { moduleFiles } from './fixture.mjs';
@@ -16,7 +17,7 @@ import ("math/rand"; "os"; "os/exec"; "testing"; "time")
 func TestSleeps(t *testing.T) { time.Sleep(time.Minute) }
 func TestFlaky(t *testing.T) {
 	file, _ := os.CreateTemp("", "picture-*")
-	t.Log(file.Name(), os.Mkdir("logs", 0o777), os.WriteFile("logs/debug", nil, 0o666))
+	t.Log(file.Name(), os.Mkdir("logs", 0o777), os.WriteFile("logs/debug", nil, 0o666), os.WriteFile(os.Getenv("LOG"), nil, 0o666))
 	if n := rand.Int(); n%2 == 0 { t.Fatal(n, os.Getenv("NOTE")) }
 }
 func TestSpins(t *testing.T) { time.Sleep(time.Second); for {} }
@@ -82,13 +83,15 @@ describe('raft-sim lab', { concurrency: 2 }, () => {
 
   test('the printed command repeats a flaky failure, also in another folder', async (t) => {
     const folders = [folderWith(t, SMALL), folderWith(t, SMALL)];
-    const text = await lab(folders[0], '--times 6', 'NOTE=a=b go test -run Flaky', 1, /[1-5] failed tests[^]*No property was checked/);
+    const LOG = join(mkdtempSync(join(tmpdir(), 'logs')), 'debug');
+    t.after(() => rmSync(dirname(LOG), { recursive: true }));
+    const text = await lab(folders[0], '--times 6', `LOG=${LOG} NOTE=a=b go test -run Flaky`, 1, /[1-5] failed tests[^]*No property was checked/);
     const [, command, seed] = text.match(/first failure: raft-sim (lab --seed (\d+) .*)/);
     assert.match((await run(folders[1], [RAFT_SIM, ...command.split(' ')])).text, /tests failed: TestFlaky/);
     const [first, second] = folders.map((folder) => readFileSync(join(folder, `raft-lab/seed-${seed}.log`), 'utf8'));
     assert.match(first, /\d+ a=b/);
     assert.equal(second, first);
-    assert.match(first, /picture-\d+ <nil> <nil>/);
+    assert.match(first, /picture-\d+ <nil> <nil> <nil>/);
     assert.ok(existsSync(join(folders[0], `raft-lab/seed-${seed}.files/logs/debug`)) && !existsSync(join(folders[0], 'logs')));
   });
 

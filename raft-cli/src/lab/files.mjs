@@ -21,16 +21,17 @@ export function filesOfRun(folder, own, trace) {
     const absolute = path.posix.resolve(FOLDER, name);
     const isIn = (parent) => `${absolute}/`.startsWith(`${parent}/`);
     if (absolute === TRACE) return { written: trace };
-    if (isIn('/tmp')) return { written: path.join(own, absolute), parent: path.join(own, 'tmp') };
     const relative = path.posix.relative(FOLDER, absolute);
-    if (!isIn(FOLDER)) return { written: path.resolve(folder, isIn('/lab') ? relative : name) };
-    const [written, original] = [path.join(own, relative), path.join(folder, relative)];
+    const original = path.resolve(folder, isIn('/lab') ? relative : name);
+    if (!isIn(FOLDER) && !isIn('/tmp')) return { written: original };
+    const written = path.join(own, isIn('/tmp') ? absolute : relative);
+    // Go expects /tmp on every system.
+    if (isIn('/tmp')) fs.mkdirSync(path.join(own, 'tmp'), { recursive: true });
     return { written, original: removed.has(original) ? undefined : original };
   }
 
   function toRead(name) {
-    const { written, original, parent } = locate(name);
-    if (parent) fs.mkdirSync(parent, { recursive: true });
+    const { written, original } = locate(name);
     return original && !fs.existsSync(written) ? original : written;
   }
 
@@ -42,7 +43,7 @@ export function filesOfRun(folder, own, trace) {
       if (found?.isDirectory()) fs.mkdirSync(written, { recursive: true });
       else if (found) fs.copyFileSync(original, written);
     }
-    return original ? written : toRead(name);
+    return written;
   }
 
   function removing(name, remove) {
