@@ -27,6 +27,10 @@ func (l *Loop) StepOfClient() {
 	l.Step()
 	metrics.Read(allocated)
 	now, bytes := time.Since(start), allocated[0].Value.Uint64()
+	if chargedBytes == 0 || now > paidAt+debtMax {
+		// No client was at work, so these bytes belong to the start or to an earlier test.
+		chargedBytes, paidAt = bytes, now
+	}
 	paidAt = min(max(paidAt, now-iterationMax)+time.Duration(bytes-chargedBytes)*pausePerByte, now+debtMax)
 	chargedBytes = bytes
 	time.Sleep(min(paidAt, l.iteratedAt+iterationMax) - now)
