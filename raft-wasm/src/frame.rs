@@ -69,14 +69,7 @@ impl Frame {
             push_entries(&mut self.entries, node, Index(tail), ENTRY_SLOTS);
         }
         self.walls.clear();
-        self.walls.extend(world.walls().map(|wall| WallRecord {
-            id: wall.id,
-            ax: wall.a.x,
-            ay: wall.a.y,
-            bx: wall.b.x,
-            by: wall.b.y,
-            lets: lets_through(wall),
-        }));
+        self.walls.extend(world.walls().map(wall_record));
         self.followers.clear();
         for node in world.servers() {
             if let Some(Role::Leader(leading)) = node.server().map(Server::role) {
@@ -240,6 +233,11 @@ fn ails(node: &Node, world: &World) -> u32 {
         (disk.lies(), DISK_LIES),
     ];
     is.iter().map(|&(is, bit)| u32::from(is) * bit).sum()
+}
+
+#[inline]
+fn wall_record(wall: &Wall) -> WallRecord {
+    WallRecord { id: wall.id, ax: wall.a.x, ay: wall.a.y, bx: wall.b.x, by: wall.b.y, lets: lets_through(wall) }
 }
 
 fn lets_through(wall: &Wall) -> u32 {

@@ -12,6 +12,8 @@ mod evaluate;
 #[cfg(feature = "explore")]
 mod explore;
 mod frame;
+#[cfg(feature = "hosted")]
+mod hosted;
 #[cfg(feature = "lesson")]
 mod laboratory;
 #[cfg(feature = "lesson")]

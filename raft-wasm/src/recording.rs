@@ -258,6 +258,23 @@ impl Recording {
     }
 }
 
+#[cfg(feature = "hosted")]
+#[wasm_bindgen]
+impl Recording {
+    /// The first step so far that departs from Raft's rules, like the `cause` of a violation; null without one.
+    pub fn first_departure(&self) -> Result<JsValue, JsValue> {
+        written(self.view().first_departure().map_or(Ok(ValueTree::Nothing), |cause| self.cause(&cause)))
+    }
+
+    /// Sets the walls, links, positions, pauses and clocks of all later frames.
+    pub fn show_wiring(&mut self, shown: &crate::hosted::HostedWiring) {
+        self.frame.set_wiring(&shown.wiring, &shown.schedule.link.options());
+        for (server, position, ..) in shown.wiring.servers() {
+            self.view_mut().move_server(server, position.x, position.y);
+        }
+    }
+}
+
 impl Recording {
     const fn view(&self) -> &recording::Recording {
         self.recorder.recording()

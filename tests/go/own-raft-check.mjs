@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { BUGS, raftFiles } from './fixture.mjs';
-import { compile, firstFinding, manifest, openRun, page } from './own-raft.mjs';
+import { compile, firstFinding, glue, hostOf, kindOf, manifest, openRun, page } from './own-raft.mjs';
 
 const text = { type: 'string' };
 const { values } = parseArgs({ options: { only: text, trace: text, schedules: { ...text, default: '1000' }, 'first-seed': { ...text, default: '1' } } });
@@ -25,13 +25,13 @@ const checks = {
   async costs() {
     console.log(`${manifest.go}: ${(manifest.bytes / 1e6).toFixed(1)} MB to download`);
     const [, first] = await timed(() => compile(raftFiles()));
-    const [{ program }, later] = await timed(() => compile(raftFiles()));
+    const [{ build }, later] = await timed(() => compile(raftFiles()));
     console.log(`build and trial run: first ${first}, later ${later}`);
-    const world = new page.World(program, { seed: 1, link: page.DEFAULT_LINK });
-    const replayer = new page.Replayer(world);
-    const [, minute] = await timed(() => replayer.lines({ inputs: [], fromLine: 0, untilUs: 60e6 }));
-    console.log(`one virtual minute: ${minute}; servers ${world.memoryBytes >> 20} MiB, checkpoints ${replayer.checkpointBytes >> 20} MiB`);
-    console.log(`saving and restoring five servers: ${(await timed(() => world.restore(world.save())))[1]}`);
+    const program = new page.GoProgram(build);
+    const lines = new page.Host(glue, program).replayer(page.clusterOf(true));
+    const [, minute] = await timed(() => lines({ seed: 1, link: page.DEFAULT_LINK, inputs: [], time_us: 60e6 }, 0));
+    console.log(`one virtual minute: ${minute}; servers ${program.memoryBytes >> 20} MiB`);
+    console.log(`saving and restoring five servers: ${(await timed(() => program.restore(program.save())))[1]}`);
   },
 
   async bugs() {
@@ -39,14 +39,15 @@ const checks = {
       const compiled = await compile(raftFiles({ bug: name }));
       assert.equal(compiled.trial.doubt, undefined, name);
       const [found, searching] = await timed(() => firstFinding(compiled, lastSeed, firstSeed));
-      assert.ok(properties.includes(found?.what), `${name}: found ${found?.what}`);
-      const [short, shortening] = await timed(() => page.shorten(compiled, found));
-      const saved = await page.readRunLink(await page.writeRunLink({ raft_go_run: 1, code: compiled.code, time_us: short.us, ...short.schedule }));
-      const run = await openRun(compiled, saved, saved.time_us);
+      assert.ok(found, `${name}: nothing found`);
+      const [short, shortening] = await timed(() => hostOf(compiled).shorten(compiled.settings, found));
+      const saved = await page.readRunLink(await page.writeRunLink({ raft_go_run: 2, code: compiled.code, ...short.schedule }));
+      const run = await openRun(compiled, page.checkSavedRun(glue, saved));
       run.dispose();
       const [violation] = run.violations();
-      assert.deepEqual([violation?.property, violation?.moment.time_us], [found.what, short.us], `${name} from its link`);
-      console.log(`${name}: seed ${saved.seed} after ${searching}; ${found.schedule.inputs.length} to ${saved.inputs.length} inputs in ${shortening}\n  ${found.what}: ${violation.text}\n  likely cause: ${violation.cause?.text}`);
+      assert.deepEqual([violation?.id, violation?.moment.time_us], [kindOf(found), saved.time_us], `${name} from its link`);
+      console.log(`${name}: seed ${saved.seed} after ${searching}; ${found.schedule.inputs.length} to ${saved.inputs.length} inputs in ${shortening}\n  ${violation.property}: ${violation.text}\n  likely cause: ${violation.cause?.text}`);
+      assert.ok(properties.includes(violation.property), name);
       assert.equal(violation.cause?.kind, cause, name);
     }
   },
@@ -55,7 +56,7 @@ const checks = {
     for (const layout of ['raft', 'raft1']) {
       const compiled = await compile(raftFiles({ layout }));
       const [found, time] = await timed(() => firstFinding(compiled, lastSeed, firstSeed));
-      assert.ok(!found, `${layout}: ${found?.what} with seed ${found?.schedule.seed}`);
+      assert.ok(!found, `${layout}: ${kindOf(found)} with seed ${found?.schedule.seed}`);
       console.log(`${layout}: ${schedules} schedules hold, ${time}`);
     }
   },
@@ -63,7 +64,7 @@ const checks = {
 
 if (values.trace) {
   const saved = JSON.parse(readFileSync(values.trace, 'utf8'));
-  process.stdout.write((await openRun(await compile(raftFiles()), saved, saved.time_us)).trace());
+  process.stdout.write((await openRun(await compile(raftFiles()), saved)).trace());
 } else {
   assert.ok(!values.only || Object.hasOwn(checks, values.only), `--only is ${values.only}; expected ${Object.keys(checks).join(', ')}`);
   for (const name of values.only ? [values.only] : Object.keys(checks)) await checks[name]();

@@ -13,7 +13,7 @@ import { web } from '../../web/bundling/settings.mjs';
 // By default, Node spends longer on optimizing Go's compiler than on running it.
 setFlagsFromString('--wasm-tiering-budget=100000000');
 
-const MODULES = ['compiler', 'go-run', 'network', 'protocol', 'replayer', 'saved-run', 'search', 'trial', 'world', '../../views/own-raft/problem-text', '../../views/own-raft/run-link'];
+const MODULES = ['compiler', 'go-program', 'go-run', 'protocol', 'saved-run', 'trial', '../hosted/host', '../../views/own-raft/problem-text', '../../views/own-raft/run-link'];
 
 async function bundle() {
   const folder = mkdtempSync(join(tmpdir(), 'raft-playground-go-'));
@@ -32,40 +32,54 @@ export const page = await bundle();
 const read = (name) => readFileSync(join(web, '../dist/go', name));
 export const manifest = JSON.parse(read('manifest.json'));
 runInThisContext(String(read(manifest.wasm_exec)));
-const glue = page.freshGlue(console);
+export const glue = page.freshGlue(console);
 const { memory } = glue.initSync({ module: readFileSync(join(web, 'pkg/raft_wasm_trace_bg.wasm')) });
 let toolchain;
 
-/** Builds sources and makes the trial run. The result is also a context for searches. */
+/** Builds sources and makes the trial run. */
 export async function compile(sources) {
   toolchain ??= await page.loadToolchain(manifest, async (name) => new Uint8Array(gunzipSync(read(name))).buffer);
   const { wasm, code } = await page.build(toolchain, sources);
   const module = await WebAssembly.compile(wasm);
-  const trial = page.runTrial(module);
-  return { code, trial, program: { module, abilities: trial.abilities }, newChecker: () => new glue.Recording({ mode: 'check' }) };
+  const trial = page.runTrial(glue, module);
+  return { code, trial, build: { module, abilities: trial.abilities }, settings: trial.settings };
 }
 
-export function firstFinding(compiled, lastSeed, firstSeed = 1) {
-  for (let seed = firstSeed; seed <= lastSeed; seed += 1) {
-    const finding = page.trySeed(compiled, seed);
-    if (finding) return finding;
+export const hostOf = ({ build }) => new page.Host(glue, new page.GoProgram(build));
+/** The name of the violated property, or the kind of another failure. */
+export const kindOf = (failure) => failure?.symptom.violation?.property ?? failure?.symptom.detail?.kind ?? failure?.symptom.kind;
+
+/** The first outcome with a failure. */
+export function firstFailed(compiled, cases) {
+  for (const what of cases) {
+    const outcome = hostOf(compiled).judge(compiled.settings, what);
+    if (outcome.failure) return outcome;
   }
   return null;
 }
 
-export function linesOf({ program }, schedule, untilUs) {
-  const world = new page.World(program, schedule);
-  world.follow(schedule.inputs, untilUs);
-  return world.takeLines();
+export const seeds = (last, first = 1) => Array.from({ length: last - first + 1 }, (_, i) => first + i);
+export const firstFinding = (compiled, last, first) => firstFailed(compiled, seeds(last, first))?.failure ?? null;
+export const replayerOf = (compiled) => hostOf(compiled).replayer(page.clusterOf(compiled.build.abilities.saves));
+export const linesOf = (compiled, schedule, time_us) => replayerOf(compiled)({ ...schedule, time_us }, 0);
+
+/** What the page makes of a run of version 1. */
+export function migrate(compiled, saved) {
+  const outcomes = [];
+  for (const schedule of page.migrationCandidates(saved)) {
+    outcomes.push(hostOf(compiled).judge(compiled.settings, schedule));
+    if (outcomes.at(-1).failure) break;
+  }
+  return page.migrated(saved, outcomes);
 }
 
-/** The page's run at a time, with its world in this thread. */
-export async function openRun({ program }, schedule, untilUs) {
-  const replayer = new page.Replayer(new page.World(program, schedule));
-  const engine = new glue.Recording({ mode: 'growing' });
-  page.pushTrace(engine, page.traceHeader(program.abilities));
-  const run = new page.GoRun(engine, memory, program.abilities, schedule, {
-    lines: async (stretch) => replayer.lines(stretch),
+/** The page's run at the end of a schedule, with its world in this thread. */
+export async function openRun(compiled, schedule) {
+  const { abilities } = compiled.build;
+  const cluster = page.clusterOf(abilities.saves && !schedule.ignores_saves);
+  const lines = hostOf(compiled).replayer(cluster);
+  const run = page.newGoRun({ glue, memory }, { abilities, cluster }, schedule, {
+    lines: async (wanted, known) => lines(wanted, known),
     grown: (atPosition) => atPosition && run.pass(0),
     reachedProblem() {},
     failed(error) {
@@ -73,7 +87,7 @@ export async function openRun({ program }, schedule, untilUs) {
     },
     disposed() {},
   });
-  await run.load(untilUs);
-  run.seek(untilUs);
+  await run.load(schedule.time_us);
+  run.seek(schedule.time_us);
   return run;
 }

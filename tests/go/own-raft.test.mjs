@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setImmediate as settled } from 'node:timers/promises';
 import { raftFiles, replaced } from './fixture.mjs';
-import { compile, firstFinding, linesOf, openRun, page } from './own-raft.mjs';
+import { compile, firstFailed, firstFinding, glue, hostOf, kindOf, linesOf, openRun, page, replayerOf, seeds } from './own-raft.mjs';
 
 function variant(replacements, options) {
   const files = raftFiles(options);
@@ -27,7 +27,9 @@ const propose = (value) => ({ kind: 'propose', value });
 const BUSY = scheduleOf([1000, propose('a')], [1200, { kind: 'crash', server: 2 }], [1500, propose('b')], [2500, { kind: 'restart', server: 2 }]);
 
 test('a correct Raft passes the trial run and random schedules', () => {
-  assert.deepEqual(correct.trial, { abilities: { saves: true, restoresVote: true, snapshots: true }, elects: true, commits: true, doubt: undefined });
+  const { settings, ...trial } = correct.trial;
+  assert.ok(settings.timeout_us > 500_000 && settings.timeout_us < 700_000, String(settings.timeout_us));
+  assert.deepEqual(trial, { abilities: { saves: true, restoresVote: true, snapshots: true }, elects: true, commits: true, doubt: undefined });
   assert.equal(firstFinding(correct, 7), null);
 });
 
@@ -39,18 +41,18 @@ test('20 runs of one seed give the same lines, and another seed gives others', (
 });
 
 test('a branch from a checkpoint equals the same run from the start', () => {
-  const replayer = new page.Replayer(new page.World(correct.program, BUSY));
-  const whole = replayer.lines({ inputs: BUSY.inputs, fromLine: 0, untilUs: 20e6 });
+  const replayer = replayerOf(correct);
+  const whole = replayer({ ...BUSY, time_us: 20e6 }, 0);
   for (const at_us of [15e6, 2.5e6, 2.2e6, 1.1e6, 0]) {
     const inputs = [...BUSY.inputs.filter((input) => input.at_us <= at_us), { at_us, input: propose('c') }];
     const shared = whole.filter(({ us }) => us <= at_us);
     const untilUs = at_us + 1e6;
-    assert.deepEqual([...shared, ...replayer.lines({ inputs, fromLine: shared.length, untilUs })], linesOf(correct, { ...BUSY, inputs }, untilUs));
+    assert.deepEqual([...shared, ...replayer({ ...BUSY, inputs, time_us: untilUs }, shared.length)], linesOf(correct, { ...BUSY, inputs }, untilUs));
   }
 });
 
 test('the page’s run holds and releases a message, and branches in the past', async () => {
-  const run = await openRun(correct, scheduleOf(), 1.5e6);
+  const run = await openRun(correct, { ...scheduleOf(), time_us: 1.5e6 });
   const act = async (input, us) => {
     run.apply(input);
     await settled();
@@ -73,8 +75,45 @@ test('the page’s run holds and releases a message, and branches in the past', 
   assert.deepEqual([run.timeUs, commands(), run.violations()], [1.8e6, ['a'], []]);
 });
 
+test('the page’s run shows walls and pauses at once, and forgets them in the past', async () => {
+  const wall = { kind: 'wall', wall: 1, ax: 0, ay: 2500, bx: 10_000, by: 2500 };
+  const inputs = [[100, wall], [200, { kind: 'set_wall', wall: 1, stops: 'rightward' }], [200, { kind: 'pause', server: 2 }]];
+  const run = await openRun(correct, { ...scheduleOf(...inputs), time_us: 300_000 });
+  const faults = () => {
+    const { links_cut, servers } = run.standing();
+    return [links_cut.map(({ from, to }) => `${from}${to}`).join(), servers[1].paused];
+  };
+  assert.deepEqual(faults(), ['12,13,14,15', true]);
+  run.apply({ kind: 'move', server: 1, x: 5000, y: 3000 });
+  assert.deepEqual(faults(), ['', true]);
+  run.seek(150_000);
+  assert.deepEqual(faults(), ['12,13,14,15,21,31,41,51', false]);
+  run.dispose();
+});
+
+test('a damaged file is refused with its field', () => {
+  const saved = { raft_go_run: 2, code: 'ab', ...scheduleOf([5, { kind: 'crash', server: 2 }]), time_us: 9000 };
+  const withInput = (input, at_us = 5000) => () => page.checkSavedRun(glue, { ...saved, inputs: [...saved.inputs, { at_us, input }] });
+  assert.equal(page.checkSavedRun(glue, saved), saved);
+  assert.throws(withInput({ kind: 'crash', server: 6 }), /inputs\[1\].input.server is 6; expected 1 to 5/);
+  assert.throws(withInput({ kind: 'constructor' }), /kind is "constructor"/);
+  assert.throws(withInput({ kind: 'time_out', server: 1 }), /kind is time_out; expected crash, /);
+  assert.throws(withInput(null), /expected an object/);
+  assert.throws(withInput({ kind: 'heal' }, 4), /at_us is 4; expected 5000 to 9000/);
+  assert.throws(() => page.checkSavedRun(glue, { ...saved, raft_go_run: 3 }), /raft_go_run is 3/);
+});
+
+test('a leader that never backs up is found as a stall, which the page shows with what repeats', async () => {
+  const compiled = await compile(variant([['rf.nextIndex[peer] = reply.ConflictIndex\n\t\trf.replicate(peer)', '']]));
+  const failure = firstFinding(compiled, 10);
+  const run = await openRun(compiled, failure.schedule);
+  run.dispose();
+  assert.deepEqual(run.problem.symptom, failure.symptom);
+  assert.match(page.explain(page.problemOf(run.problem)).advice, /S\d has refused \d+ requests with prevLogIndex \d+/);
+});
+
 test('a panic and a deadlock are reported with their lines', () => {
-  const explained = (command) => page.explain(linesOf(correct, scheduleOf([1500, propose(command)]), 5e6).find(({ problem }) => problem).problem);
+  const explained = (command) => page.explain(linesOf(correct, scheduleOf([1500, propose(command)]), 5e6).map(page.problemOf).find(Boolean));
   assert.match(explained('panic').code, new RegExp(`^${placeOf('"panic"')}: panic: runtime error: index out of range`));
   const { headline, advice } = explained('deadlock');
   assert.match(headline, /^S\d has not answered since 1\s500.0 ms; its lock is held/);
@@ -83,9 +122,11 @@ test('a panic and a deadlock are reported with their lines', () => {
 
 test('a vote that is saved but never restored is found, shortened and repeated', async () => {
   const compiled = await compile(variant([['= saved.Term, saved.Vote,', '= saved.Term, -1,']]));
-  const short = page.shorten(compiled, firstFinding(compiled, 5));
-  assert.deepEqual([short.what, short.schedule.inputs], ['Durable before Sent', []]);
-  assert.deepEqual(page.replay(compiled, short.schedule, short.us), short);
+  const { failure, onward } = firstFailed(compiled, seeds(5));
+  const short = hostOf(compiled).shorten(compiled.settings, failure);
+  assert.deepEqual([kindOf(short), short.schedule.inputs], ['durable_before_sent', []]);
+  assert.deepEqual(hostOf(compiled).judge(compiled.settings, short.schedule).failure, short);
+  assert.equal(firstFinding({ ...compiled, settings: onward }, 2), null, 'the search can pass over it');
 });
 
 test('a Raft with relative imports, its own package, go-deadlock, no-ops and no saves runs and is not accused', async () => {
@@ -114,5 +155,5 @@ test('a field `log` that keeps removed entries gets a request for the method, wh
 test('applying the placeholder of a snapshot is a violation, not a doubt about the reading', async () => {
   const compiled = await compile(variant([['ApplyMsg{SnapshotValid: true,', 'ApplyMsg{CommandValid: true, CommandIndex: rf.lastApplied,']]));
   const schedule = scheduleOf([1500, propose('a')], ...['compact', 'crash', 'restart'].map((kind, i) => [2000 + 100 * i, { kind, server: 2 }]));
-  assert.equal(page.replay(compiled, schedule, 3e6)?.what, 'State Machine Safety');
+  assert.equal(kindOf(hostOf(compiled).judge(compiled.settings, { ...schedule, time_us: 3e6 }).failure), 'state_machine_safety');
 });

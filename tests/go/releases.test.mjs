@@ -4,7 +4,7 @@ import { cpSync, existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { replaced } from './fixture.mjs';
-import { compile, openRun, page } from './own-raft.mjs';
+import { compile, glue, migrate, openRun, page } from './own-raft.mjs';
 import { RAFT_SIM, ROOT, folderWith, run } from './support.mjs';
 
 const RELEASES = join(ROOT, 'tests/releases');
@@ -19,11 +19,11 @@ for (const release of releases) {
   for (const { file, fragment, edits, violation, applied } of JSON.parse(read('runs.json'))) {
     test(`${file} from ${release} keeps its inputs and shows ${violation ?? 'no violation'}`, async () => {
       const written = JSON.parse(read(file));
-      const saved = page.checkSavedRun(JSON.parse(read(file)));
+      const saved = page.checkSavedRun(glue, JSON.parse(read(file)));
       assert.deepEqual(await page.readRunLink(fragment), saved, 'the link and the file are the same run');
 
       const compiled = await compile({ 'raft.go': raftWith(edits), 'apply_msg.go': read('lab/raft/apply_msg.go') });
-      const shown = await openRun(compiled, saved, saved.time_us);
+      const shown = await openRun(compiled, migrate(compiled, saved));
       shown.dispose();
       assert.deepEqual(shown.schedule.inputs, written.inputs);
       assert.equal(shown.problem, undefined);

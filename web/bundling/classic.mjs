@@ -15,6 +15,7 @@ export const inside = (pkg) => ({
     plugin.onLoad({ filter: /[\\/]print[\\/]assets\.ts$/ }, () => ({ contents: "export * from './inline-assets';", loader: 'ts' }));
     // Running Go needs the site's folder go/.
     plugin.onLoad({ filter: /[\\/]own-raft[\\/]open\.ts$/ }, () => ({ contents: "export * from './unavailable';", loader: 'ts' }));
+    plugin.onLoad({ filter: /[\\/]zh-Hans[\\/]own-raft\.ts$/ }, () => ({ contents: 'export const own = {};' }));
     plugin.onLoad({ filter: /[\\/]src[\\/]engine[\\/]wasm-url\.ts$/ }, async ({ path }) => ({
       contents: `import { unpack } from './unpack';
         export const engine = () => unpack('${await packed(await readFile(join(pkg, 'raft_wasm_bg.wasm')))}');`,

@@ -1,7 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { ACTIONS } from '../src/commands/actions';
-import { INPUT_FIELDS } from '../src/engine/go/saved-run';
 import { type Capabilities, type Feature, refusalOf } from '../src/engine/recording/capabilities';
 
 const NONE: Capabilities = {
@@ -29,9 +28,10 @@ test('a run without capabilities can be played, and its servers can be moved on 
     assert.equal(refusalOf(feature, NONE), null, feature);
 });
 
-test('the capabilities of Go servers cover every input that their world accepts', () => {
+test('each feature is refused with the reason of its own capability', () => {
   const go: Capabilities = { ...NONE, inputs: true, restarts: true, snapshots: true };
-  for (const kind of INPUT_FIELDS.keys()) assert.equal(refusalOf(kind as Feature, go), null, String(kind));
+  for (const kind of ['crash', 'restart', 'compact', 'wall', 'hold'] as const)
+    assert.equal(refusalOf(kind, go), null, kind);
   assert.equal(refusalOf('split-vote', go), 'no requests');
   assert.equal(refusalOf('restart', { ...go, restarts: 'no saves' }), 'no saves');
 });

@@ -39,6 +39,7 @@ import { PRINT } from '../src/i18n/en/print';
 import { PROPERTIES } from '../src/i18n/en/properties';
 import { OWN } from '../src/i18n/en/own-raft';
 import { OWN_OFFER } from '../src/i18n/en/own-raft-offer';
+import { OWN_UNAVAILABLE } from '../src/i18n/en/own-raft-unavailable';
 import { RECORDING } from '../src/i18n/en/recording';
 import { REFUSED } from '../src/i18n/en/rejected-messages';
 import { RULES } from '../src/i18n/en/rules';
@@ -62,6 +63,7 @@ export const english: Catalogue = {
   inputs: INPUTS,
   own: OWN,
   ownOffer: OWN_OFFER,
+  ownUnavailable: OWN_UNAVAILABLE,
   recording: RECORDING,
   refused: REFUSED,
   engine: ENGINE,

@@ -80,7 +80,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly (readonly [literal: string | 
     [/^(Ctrl|Shift) \$\{/, 'keys are called so on keyboards of either language'],
   ],
   'engine/worker.ts': [[/^(silent|cancelled)$/, 'kinds of failure, which each caller words']],
-  'engine/go/go-run.ts': [[/^branch /, 'the engine’s name of a branch, which branchText translates']],
+  'engine/hosted/streamed-run.ts': [[/^branch /, 'the engine’s name of a branch, which branchText translates']],
   'ui/clipboard.ts': [['no clipboard', 'whoever copies says in its own words that it did not work']],
   'engine/frame.ts': [[/^the frame has /, 'page and wasm of two versions: for who has put them together']],
   'element/session-listener.ts': [[/^(members|leader|commit)$/, 'what a word is about, for the narrator; it is not said']],

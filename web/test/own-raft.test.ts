@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { changeNetwork, DEFAULT_LINK, isWalled, newNetwork } from '../src/engine/go/network';
 import { newObserved, newShared, Observation } from '../src/engine/go/observer';
-import { REPORT, type Report, UNKNOWN } from '../src/engine/go/protocol';
-import { checkSavedRun, type SavedRun } from '../src/engine/go/saved-run';
+import { DEFAULT_LINK, type GoReport, REPORT, UNKNOWN } from '../src/engine/go/protocol';
+import { migrated, migrationCandidates, type SavedRun } from '../src/engine/go/saved-run';
+import type { Outcome } from '../src/engine/hosted/types';
 import { type BuildPlan, hashOf, planBuild, type Sources } from '../src/engine/go/sources';
 import { readRunLink, writeRunLink } from '../src/views/own-raft/run-link';
 
@@ -52,17 +52,6 @@ test('the code hash ignores the folder’s name and line endings', () => {
   assert.notEqual(hashOf(plan({ 'raft.go': `${raft()} ` })), hash);
 });
 
-test('a one-way wall blocks one direction, until a server moves past it', () => {
-  const network = newNetwork(DEFAULT_LINK);
-  const walled = (): string[] =>
-    network.links.filter((link) => isWalled(network, link)).map(({ from, to }) => `${from}${to}`);
-  changeNetwork(network, { kind: 'wall', wall: 1, ax: 0, ay: 2500, bx: 10_000, by: 2500 });
-  changeNetwork(network, { kind: 'set_wall', wall: 1, stops: 'rightward' });
-  assert.deepEqual(walled(), ['12', '13', '14', '15']);
-  changeNetwork(network, { kind: 'move', server: 1, x: 5000, y: 3000 });
-  assert.deepEqual(walled(), []);
-});
-
 const SAVED: SavedRun = {
   raft_go_run: 1,
   code: 'ab',
@@ -72,29 +61,35 @@ const SAVED: SavedRun = {
   inputs: [{ at_us: 5, input: { kind: 'crash', server: 2 } }],
 };
 
-test('a link restores its run, and a damaged link or file is refused with the reason', async () => {
+test('a link restores its run, and a damaged link is refused', async () => {
   const link = await writeRunLink(SAVED);
   assert.deepEqual(await readRunLink(link), SAVED);
   await assert.rejects(readRunLink(link.slice(0, 44)), { name: 'BadLink' });
-  const withInput = (input: unknown, at_us = 5): SavedRun =>
-    checkSavedRun({ ...SAVED, inputs: [...SAVED.inputs, { at_us, input }] });
-  assert.throws(
-    () => withInput({ kind: 'crash', server: 6 }),
-    /inputs\[1\].input.server is 6; expected an integer from 1 to 5/,
-  );
-  assert.throws(() => withInput({ kind: 'constructor' }), /kind is "constructor"/);
-  assert.throws(() => withInput(null), /expected an object/);
-  assert.throws(() => withInput({ kind: 'heal' }, 4), /at_us is 4/);
 });
 
-const report = (kind: keyof typeof REPORT, numbers: number[], text = ''): Report => ({
+test('a run of version 1 gets the first seed that fails, or else the one that suits its inputs best', () => {
+  const candidates = migrationCandidates(SAVED);
+  assert.deepEqual(
+    candidates.slice(0, 2).map(({ seed, inputs }) => [seed, inputs]),
+    [
+      [7, SAVED.inputs],
+      [8, SAVED.inputs],
+    ],
+  );
+  const holds = (took_effect: number): Outcome => ({ took_effect, failure: null }) as Outcome;
+  const fails = { took_effect: 0, failure: { schedule: { seed: 9, time_us: 12, inputs: [] } } } as unknown as Outcome;
+  assert.deepEqual(migrated(SAVED, [holds(0), holds(1), holds(1)]), { ...SAVED, raft_go_run: 2, seed: 8 });
+  assert.deepEqual(migrated(SAVED, [holds(1), undefined, fails]), { ...SAVED, raft_go_run: 2, seed: 9, time_us: 12 });
+});
+
+const report = (kind: keyof typeof REPORT, numbers: number[], text = ''): GoReport => ({
   kind: REPORT[kind],
   numbers,
   data: new TextEncoder().encode(text),
 });
 
 /** Observes one step of S1, which is a follower in term 1 with the entries a and b. */
-function observe(...reports: Report[]): Observation {
+function observe(...reports: GoReport[]): Observation {
   const context = [
     newObserved(1),
     { ...newShared(), indexOffset: 0 },
@@ -109,7 +104,7 @@ function observe(...reports: Report[]): Observation {
 }
 
 test('each contradiction between the fields and the behaviour is a doubt', () => {
-  const requestVote = (lastIndex: number): Report => report('send', [1, 1, 1, 0, 2, lastIndex, 0, UNKNOWN, UNKNOWN]);
+  const requestVote = (lastIndex: number): GoReport => report('send', [1, 1, 1, 0, 2, lastIndex, 0, UNKNOWN, UNKNOWN]);
   assert.equal(
     observe(report('state', [2, 0, 0, 0, 2]), requestVote(2), report('apply', [1], 'a'), report('proposed', [2], 'b'))
       .doubt,
@@ -125,16 +120,7 @@ test('each contradiction between the fields and the behaviour is a doubt', () =>
   assert.deepEqual(observe(report('role', [5, 0])).doubt, { kind: 'field', name: 'currentTerm' });
 });
 
-test('a request for a future term is not a vote, and a leader’s election precedes its no-op', () => {
-  assert.deepEqual(observe(report('send', [1, 1, 1, 0, 2, 2, 0, UNKNOWN, UNKNOWN])).messages[0]?.send, {
-    to: 2,
-    kind: 'RequestVote',
-    term: 1,
-  });
-  assert.deepEqual(
-    observe(report('state', [1, 0, 0, 0, 2]), report('entry', [1]), report('role', [1, 1])).events.map(
-      ({ event }) => event,
-    ),
-    ['leader', 'append'],
-  );
+test('a request for a future term is not a vote', () => {
+  const [{ term, vote } = {}] = observe(report('send', [1, 1, 1, 0, 2, 2, 0, UNKNOWN, UNKNOWN])).report.send ?? [];
+  assert.deepEqual([term, vote], [1, undefined]);
 });

@@ -74,7 +74,7 @@ const MODULES: [Module; 4] = [
     Module {
         about: "the trace engine",
         name: "raft_wasm_trace",
-        features: "trace",
+        features: "trace,hosted",
         has_playground: false,
         fast: false,
     },

@@ -11,7 +11,7 @@ use std::sync::{Mutex, PoisonError};
 use std::time::Duration;
 
 use clap::value_parser;
-use raft_sim::hosted::{Coverage, Failure, Outcome, ProgramError, SERVERS_MAX, Search};
+use raft_sim::hosted::{Coverage, Failure, Outcome, Profile, ProgramError, SERVERS_MAX, Search};
 
 use crate::args::Open;
 use crate::error::Error;
@@ -86,13 +86,13 @@ enum Stop {
 
 pub(crate) fn test(args: &Test, out: &mut impl Write) -> Result<Verdict, Error> {
     let pool = Pool { args, idle: Mutex::default() };
-    let mut search = pool.with(|program| Search::measure(program, args.servers))?;
+    let mut search = pool.with(|program| Search::measure(program, args.servers, Profile::General))?;
     search.stretch = args.stretch;
     let mut summary = Summary::new(&search);
     let seeds: Vec<u64> = (u64::from(args.seed)..).take(args.schedules as usize).collect();
     // After a finding, its schedule runs again, because it may hide another one.
     while let Some(failure) = first_failure(&pool, &search, &seeds[summary.passed as usize..], &mut summary)? {
-        let shorter = pool.with(|program| search.shorten(program, &failure))?;
+        let shorter = pool.with(|program| search.shorten(program, &failure, &mut |_| {}))?;
         let finding = Finding { repeats: shorter.is_some(), failure: shorter.unwrap_or(*failure) };
         let goes_on = args.keep_going && search.pass_over(&finding.failure);
         if !args.json {

@@ -2,8 +2,7 @@
 
 use std::io::Write;
 
-use raft_sim::TimedInput;
-use raft_sim::hosted::{Coverage, Failure, Search};
+use raft_sim::hosted::{Cluster, Coverage, Failure, Search, TimedAction};
 use serde::Serialize;
 use serde_json::Value;
 
@@ -65,7 +64,7 @@ impl Summary {
     }
 
     pub(super) fn write(&self, out: &mut impl Write) -> Result<(), Error> {
-        let Search { servers, timeout_us, checks_disks, .. } = self.search;
+        let Search { cluster: Cluster { servers, checks_disks, .. }, timeout_us, .. } = self.search;
         writeln!(out, "{servers} servers; the longest election timeout was measured as {} ms.", timeout_us / 1_000)?;
         if let Some(Finding { failure, .. }) = self.findings.first() {
             let (count, seed) = (self.findings.len(), failure.schedule.seed);
@@ -87,7 +86,7 @@ impl Summary {
 }
 
 /// An input as its kind and its fields.
-fn describe(timed: &TimedInput) -> String {
+fn describe(timed: &TimedAction) -> String {
     let Ok(Value::Object(fields)) = serde_json::to_value(&timed.input) else { return String::new() };
     let field = |(name, value): (&String, &Value)| match name.as_str() {
         "kind" => None,

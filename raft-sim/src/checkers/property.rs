@@ -9,6 +9,7 @@ macro_rules! properties {
     ($($(#[$doc:meta])* $property:ident = $name:literal, $section:literal;)*) => {
         /// A guarantee of Raft (P Fig. 3), or an invariant that supports Raft or its extensions. Each holds always.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
+        #[cfg_attr(feature = "hosted", derive(serde::Deserialize))]
         #[serde(rename_all = "snake_case")]
         pub enum Property {
             $($(#[$doc])* $property,)*

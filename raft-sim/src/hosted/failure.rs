@@ -5,9 +5,10 @@ use std::mem::discriminant;
 
 use raft_core::{ServerId, Time};
 use serde::Serialize;
+use serde_json::Value;
 
 use super::progress::{Pattern, Stall};
-use super::schedules::Schedule;
+use super::schedule::Schedule;
 use crate::checkers::{Property, Violation};
 use crate::trace::Departure;
 
@@ -54,10 +55,17 @@ pub enum Symptom {
         server: ServerId,
         /// The program's message, or what contradicts its earlier reports.
         text: String,
+        /// The [`detail`](super::Trouble::detail) of a trouble. The world's own limits have the kinds `flood` and `limit`.
+        #[serde(skip_serializing_if = "Value::is_null")]
+        detail: Value,
     },
 }
 
 impl Symptom {
+    pub(super) const fn error(server: ServerId, text: String) -> Self {
+        Self::Error { server, text, detail: Value::Null }
+    }
+
     /// The violated property.
     #[must_use]
     pub fn property(&self) -> Option<Property> {
@@ -71,6 +79,7 @@ impl Symptom {
             (Self::Stall { stall: one, .. }, Self::Stall { stall: other, .. }) => {
                 discriminant(one) == discriminant(other)
             }
+            (Self::Error { detail: one, .. }, Self::Error { detail: other, .. }) => one["kind"] == other["kind"],
             _ => discriminant(self) == discriminant(other) && self.property() == other.property(),
         }
     }
@@ -84,7 +93,10 @@ impl fmt::Display for Symptom {
                 write!(f, "After {} ms without faults, {stall}.", waited_us / 1_000)?;
                 pattern.map_or(Ok(()), |pattern| write!(f, " {pattern}"))
             }
-            Self::Error { server, text } => write!(f, "{server} failed: {text}"),
+            Self::Error { text, detail, .. } if detail["kind"] == "limit" => {
+                write!(f, "The servers send far too many messages: {text}.")
+            }
+            Self::Error { server, text, .. } => write!(f, "{server} failed: {text}"),
         }
     }
 }

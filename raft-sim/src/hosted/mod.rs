@@ -1,23 +1,33 @@
 //! Runs the servers of another Raft implementation in the simulated network, and searches for their bugs.
 //!
-//! A [`Program`] holds all servers of a cluster. A [`HostedWorld`] passes it one [`Command`] at a time, turns each
-//! [`Report`] into trace events, and checks them like any trace. `docs/any-language.md` has the same commands and reports
-//! as lines of JSON.
+//! A [`Program`] holds all servers of a cluster. The hosted world passes it one [`Command`] at a time, and turns each
+//! [`Report`] into trace events. `docs/any-language.md` has the same commands and reports as lines of JSON.
 //!
 //! A [`Search`] measures the program's timeouts, runs random [`Schedule`]s of faults, and requires progress after each.
 //! It shortens a [`Failure`] by replaying the schedule with fewer inputs, so a program must be deterministic.
+//! A [`Replayer`] produces the lines from which the page shows a schedule, and goes back in time.
 
+mod calls;
+mod cluster;
 mod failure;
+mod faults;
+mod journal;
+mod messages;
 mod observer;
 mod program;
 mod progress;
-mod schedules;
+mod replayer;
+mod schedule;
 mod search;
+mod wiring;
 mod world;
 
+pub use cluster::{Cluster, Profile, SERVERS_MAX};
 pub use failure::{Failure, Symptom};
-pub use program::{Command, LogChange, Outgoing, Program, ProgramError, Report, Role, SavedState};
+pub use journal::ShownLine;
+pub use program::{Command, Ends, LogChange, Outgoing, Program, ProgramError, Report, Role, SavedState, Trouble};
 pub use progress::{Pattern, Stall};
-pub use schedules::Schedule;
+pub use replayer::Replayer;
+pub use schedule::{Action, LinkSetting, Schedule, TimedAction};
 pub use search::{Coverage, Outcome, Search};
-pub use world::{HostedWorld, SERVERS_MAX};
+pub use wiring::Wiring;

@@ -1,10 +1,13 @@
 //! The interface between a hosted world and the code of its servers.
 
+use std::any::Any;
 use std::fmt;
 
 use raft_core::{Index, ServerId, Term, Time};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+
+use super::schedule::TimedAction;
 
 /// All servers of one Raft implementation, with their disks.
 ///
@@ -15,6 +18,20 @@ pub trait Program {
     /// # Errors
     /// If the program has failed, or can no longer be reached.
     fn step(&mut self, server: ServerId, now: Time, command: Command<'_>) -> Result<Report, ProgramError>;
+
+    /// Ends a server. Its next command is [`Command::Start`], so this only lets the program free its memory.
+    fn crash(&mut self, _server: ServerId) {}
+
+    /// Returns an image of all servers and disks. Without images, a [`Replayer`](super::Replayer) starts the run anew.
+    fn save(&mut self) -> Option<Box<dyn Any>> {
+        None
+    }
+
+    /// Returns to an image from [`save`](Self::save).
+    fn restore(&mut self, _image: &dyn Any) {}
+
+    /// Gets the world's time and the actions so far. If the next step never returns, they reproduce that.
+    fn before_step(&mut self, _now: Time, _actions: &[TimedAction]) {}
 }
 
 /// The reason for a step.
@@ -39,6 +56,17 @@ pub enum Command<'a> {
         from: ServerId,
         /// The [`data`](Outgoing::data) that the sender gave.
         data: &'a Value,
+        /// Set for the request of a call. The reply names it in [`replies_to`](Outgoing::replies_to).
+        #[serde(skip_serializing_if = "Option::is_none")]
+        request: Option<u64>,
+        /// Set for the reply to a [`call`](Outgoing::call).
+        #[serde(skip_serializing_if = "Option::is_none")]
+        call: Option<u64>,
+    },
+    /// The request or the reply of a [`call`](Outgoing::call) was lost. With duplicates, a call can end twice.
+    CallFailed {
+        /// The caller's number for it.
+        call: u64,
     },
     /// A client proposes a command. A server that does not lead may ignore it.
     Propose {
@@ -81,6 +109,44 @@ pub struct Report {
     /// The indexes and commands that were applied. No-ops may be omitted.
     #[serde(default)]
     pub apply: Vec<(Index, Option<String>)>,
+    /// States that came first within the same step, if their order matters, such as a message before a save.
+    #[serde(default)]
+    pub earlier: Vec<Report>,
+    /// Set if the state is unknown, such as while the server starts. Only `timer_us`, `output` and `trouble` then count.
+    #[serde(default)]
+    pub unread: bool,
+    /// The text that the server has printed. Only the page shows it.
+    #[serde(default)]
+    pub output: String,
+    /// Any data for the page, such as the lines of code that ran.
+    pub note: Option<Value>,
+    /// A failure that the program has noticed itself.
+    pub trouble: Option<Trouble>,
+}
+
+/// A failure such as a panic or a deadlock. It is a finding.
+#[derive(Clone, Debug, Deserialize)]
+#[serde(deny_unknown_fields)]
+pub struct Trouble {
+    /// What cannot go on.
+    pub ends: Ends,
+    /// A description for people.
+    pub text: String,
+    /// Any data for the page. Two failures with different `kind` fields are not alike.
+    #[serde(default)]
+    pub detail: Value,
+}
+
+/// What a [`Trouble`] ends in a run on the page.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Deserialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Ends {
+    /// The server goes on.
+    Nothing,
+    /// The server counts as crashed.
+    Server,
+    /// The run cannot go on.
+    Run,
 }
 
 /// The role of a hosted server.
@@ -135,6 +201,23 @@ pub struct Outgoing {
     pub refuses: Option<Index>,
     /// Whatever the receiver needs. The world only carries it.
     pub data: Value,
+    /// Makes it the request of a call with this number. The sender then gets a reply or [`Command::CallFailed`].
+    pub call: Option<u64>,
+    /// Makes it the reply to the `request` of a [`Command::Receive`].
+    pub replies_to: Option<u64>,
+    /// The number of its entries, for the picture.
+    pub entries: Option<u32>,
+    /// Whether it grants or accepts a request, for the picture.
+    pub accepts: Option<bool>,
+}
+
+impl Outgoing {
+    /// A message that is no part of a call, and promises nothing.
+    #[must_use]
+    pub fn new(to: ServerId, kind: impl Into<String>, data: Value) -> Self {
+        let (term, vote, matched, refuses, call, replies_to, entries, accepts) = Default::default();
+        Self { to, kind: kind.into(), term, vote, matched, refuses, data, call, replies_to, entries, accepts }
+    }
 }
 
 /// Why a step has no report.

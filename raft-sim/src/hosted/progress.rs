@@ -6,11 +6,12 @@ use std::fmt;
 use raft_core::{Index, ServerId, Term, Time};
 use serde::Serialize;
 
+use super::cluster::Cluster;
 use super::failure::Symptom;
+use super::faults::calm_link;
 use super::observer::Observed;
-use super::program::ProgramError;
-use super::schedules::calm_link;
-use super::world::HostedWorld;
+use super::program::Ends;
+use super::world::{HostedWorld, Phase, input_line};
 use crate::scenario::MILLION;
 use crate::scenario::input::Input;
 use crate::trace::TraceEvent;
@@ -47,69 +48,106 @@ pub enum Pattern {
     CopiesNotCounted { leader: ServerId, index: Index },
 }
 
-/// The messages that servers have sent since the faults ended.
-#[derive(Debug, Default)]
-pub(super) struct Traffic {
+/// The check of progress, from the end of the faults until it has a result.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Watch {
+    pub(super) looks_at: Time,
+    began: Time,
+    timeout_us: u64,
+    allowed_us: u64,
+    /// The term in which a command was last proposed, and the index that it got.
+    probe: Option<(Term, Index)>,
+    /// What has happened since the beginning: elections won, the lowest and highest new term, and messages.
+    leaders: u64,
+    terms: Option<(Term, Term)>,
     latest: BTreeMap<(ServerId, ServerId), Time>,
     refusals: BTreeMap<(ServerId, Index), u64>,
 }
 
-impl Traffic {
-    pub(super) fn note(&mut self, now: Time, route: (ServerId, ServerId), refuses: Option<Index>) {
+impl Watch {
+    pub(super) fn sent(&mut self, now: Time, route: (ServerId, ServerId), refuses: Option<Index>) {
         self.latest.insert(route, now);
         if let Some(index) = refuses {
             *self.refusals.entry((route.0, index)).or_default() += 1;
         }
     }
+
+    pub(super) fn saw(&mut self, fact: &TraceEvent) {
+        match *fact {
+            TraceEvent::Leader(..) => self.leaders += 1,
+            TraceEvent::Term(_, term) => {
+                let (lowest, highest) = self.terms.unwrap_or((term, term));
+                self.terms = Some((lowest.min(term), highest.max(term)));
+            }
+            _ => {}
+        }
+    }
+}
+
+/// The inputs that end all faults except crashes.
+pub(super) fn calming_inputs(cluster: Cluster, timeout_us: u64) -> Vec<Input> {
+    let ids = || (1..=cluster.servers).map(ServerId);
+    let link = calm_link(cluster.profile, timeout_us);
+    let mut inputs = vec![Input::Heal {}];
+    for server in ids() {
+        inputs.extend(ids().filter(|&to| to != server).map(|to| link.on(server, to)));
+        inputs.push(Input::SetClock { server, rate_ppm: MILLION, ahead_us: 0 });
+    }
+    inputs.extend(ids().map(|server| Input::Resume { server }).chain([Input::ReleaseAll {}]));
+    inputs
 }
 
 impl HostedWorld<'_> {
-    /// Ends all faults, and stops the run with a stall unless it makes progress. `timeout_us` is the program's longest
-    /// election timeout. With `leaves_minority_down`, only as many crashed servers restart as a majority needs.
-    ///
-    /// # Errors
-    /// If the program is broken.
-    pub fn require_progress(&mut self, timeout_us: u64, leaves_minority_down: bool) -> Result<(), ProgramError> {
-        self.end_faults(timeout_us, leaves_minority_down)?;
-        self.traffic = Traffic::default();
-        let (began, first_event) = (self.now(), self.events().len());
-        let entries = self.running().map(|seen| seen.last().index.0).max().unwrap_or(0);
-        let waited_us = timeout_us.saturating_mul(TIMEOUTS + TIMEOUTS_PER_ENTRY * entries);
-        // The term in which a command was last proposed, and the index that it got.
-        let mut probe: Option<(Term, Index)> = None;
-        while !self.has_stopped() {
-            let leader = self.leaders().first().map(|leader| (leader.id, leader.term, leader.last().index));
-            if let Some((id, term, last)) = leader.filter(|&(_, term, _)| probe.is_none_or(|probe| probe.0 < term)) {
-                self.apply(&Input::Propose { value: format!("after the faults, term {term}"), server: Some(id) })?;
-                let now_last = self.running().find(|seen| seen.id == id).map_or(last, |seen| seen.last().index);
-                probe = Some((term, now_last)).filter(|_| now_last > last).or(probe);
-            }
-            let Some(stall) = self.stall(probe.map(|(_, index)| index), leader.is_some()) else { break };
-            if self.now().since(began) >= waited_us {
-                let pattern = self.pattern(stall, first_event, began.plus(waited_us / 2));
-                self.stop(Symptom::Stall { stall, pattern, waited_us });
-            }
-            self.run_until(self.now().plus(timeout_us.div_ceil(4)))?;
+    /// Ends all faults, and begins to watch.
+    pub(super) fn require_progress(&mut self, timeout_us: u64, leaves_minority_down: bool) {
+        for input in calming_inputs(self.cluster, timeout_us) {
+            self.act(&input);
         }
-        Ok(())
+        for server in (1..=self.cluster.servers).map(ServerId) {
+            let is_needed = !leaves_minority_down || self.running().count() <= self.state.hosts.len() / 2;
+            if is_needed && self.host(server).phase == Phase::Down {
+                self.act_openly(&Input::Restart { server });
+            }
+        }
+        let entries = self.running().map(|seen| seen.last().index.0).max().unwrap_or(0);
+        let allowed_us = timeout_us.saturating_mul(TIMEOUTS + TIMEOUTS_PER_ENTRY * entries);
+        // A server may wait for a call that was lost before the faults ended.
+        let allowed_us = allowed_us.saturating_add(self.lost_call_us_max - self.lost_call_us_max % timeout_us);
+        let now = self.state.now;
+        self.state.watch = Some(Watch { looks_at: now, began: now, timeout_us, allowed_us, ..Watch::default() });
     }
 
-    fn end_faults(&mut self, timeout_us: u64, leaves_minority_down: bool) -> Result<(), ProgramError> {
-        let servers = self.hosts.len() as u32;
-        let ids = || (1..=servers).map(ServerId);
-        self.apply(&Input::Heal {})?;
-        self.apply(&Input::ReleaseAll {})?;
-        for server in ids() {
-            for to in ids().filter(|&to| to != server) {
-                self.apply(&calm_link(server, to, timeout_us))?;
-            }
-            self.apply(&Input::SetClock { server, rate_ppm: MILLION, ahead_us: 0 })?;
-            self.apply(&Input::Resume { server })?;
-            if !leaves_minority_down || self.running().count() <= self.hosts.len() / 2 {
-                self.apply(&Input::Restart { server })?;
+    /// Ends the watch if there is progress, or if the time is over.
+    pub(super) fn look_for_progress(&mut self) {
+        let has_leader = self.propose_to_new_leader();
+        let Some(mut watch) = self.state.watch.take() else { return };
+        let Some(stall) = self.stall(watch.probe.map(|(_, index)| index), has_leader) else { return };
+        if self.state.now.since(watch.began) >= watch.allowed_us {
+            let pattern = self.pattern(stall, &watch);
+            return self.report(Symptom::Stall { stall, pattern, waited_us: watch.allowed_us }, Ends::Nothing);
+        }
+        watch.looks_at = self.state.now.plus(watch.timeout_us.div_ceil(4));
+        self.state.watch = Some(watch);
+    }
+
+    /// Gives each term's leader one command. Returns whether there is a leader.
+    fn propose_to_new_leader(&mut self) -> bool {
+        let leader = self.leaders().first().map(|leader| (leader.id, leader.term, leader.last().index));
+        let Some((id, term, last)) = leader else { return false };
+        if self.state.watch.as_ref().is_some_and(|watch| watch.probe.is_none_or(|probe| probe.0 < term)) {
+            self.act_openly(&Input::Propose { value: format!("after the faults, term {term}"), server: Some(id) });
+            let index = self.host(id).seen.last().index;
+            if let Some(watch) = self.state.watch.as_mut().filter(|_| index > last) {
+                watch.probe = Some((term, index));
             }
         }
-        Ok(())
+        true
+    }
+
+    /// Applies an input that is not in the schedule, and lists it on the page.
+    fn act_openly(&mut self, input: &Input) {
+        self.show(|now| input_line(now, input));
+        self.act(input);
     }
 
     /// What is still missing. `probe` is the index of the latest new command.
@@ -122,14 +160,10 @@ impl HostedWorld<'_> {
         Some(Stall::Behind { server, applied, committed })
     }
 
-    /// `late` is the middle of the time without faults.
-    fn pattern(&self, stall: Stall, first_event: usize, late: Time) -> Option<Pattern> {
-        let Traffic { latest, refusals } = &self.traffic;
-        let facts = || self.events()[first_event..].iter().filter_map(|event| event.fact.as_ref());
-        let leaders = facts().filter(|fact| matches!(fact, TraceEvent::Leader(..))).count() as u64;
-        let terms = facts().filter_map(|fact| if let TraceEvent::Term(_, term) = fact { Some(term.0) } else { None });
-        let (lowest, highest) = terms.fold((u64::MAX, 0), |(low, high), term| (low.min(term), high.max(term)));
-        let terms = (highest + 1).saturating_sub(lowest).saturating_sub(leaders);
+    fn pattern(&self, stall: Stall, watch: &Watch) -> Option<Pattern> {
+        let &Watch { leaders, ref latest, ref refusals, .. } = watch;
+        let late = watch.began.plus(watch.allowed_us / 2);
+        let terms = watch.terms.map_or(0, |(lowest, highest)| highest.0 + 1 - lowest.0).saturating_sub(leaders);
         let is_about = |refuser| !matches!(stall, Stall::Behind { server, .. } if server != refuser);
         let most_refused =
             refusals.iter().filter(|((server, _), _)| is_about(*server)).max_by_key(|&(_, &count)| count);
@@ -140,14 +174,14 @@ impl HostedWorld<'_> {
             return Some(Pattern::Refusals { server, index, count });
         } else if terms >= REPEATS_MIN {
             return Some(Pattern::TermsWithoutWinner { terms });
-        } else if latest.values().all(|&at| at < late) && self.hosts.len() > 1 {
+        } else if latest.values().all(|&at| at < late) && self.state.hosts.len() > 1 {
             return Some(Pattern::Silence);
         }
         let leader = *self.leaders().first()?;
         let Stall::Behind { server, committed, .. } = stall else {
             let copies = self.running().filter(|seen| seen.last() == leader.last()).count();
             let pattern = Pattern::CopiesNotCounted { leader: leader.id, index: leader.last().index };
-            return (copies > self.hosts.len() / 2 && leader.last().term == leader.term).then_some(pattern);
+            return (copies > self.state.hosts.len() / 2 && leader.last().term == leader.term).then_some(pattern);
         };
         let commit = self.running().find(|seen| seen.id == server)?.commit;
         if commit >= committed {

@@ -3,17 +3,19 @@
 use std::ops::AddAssign;
 
 use raft_core::{ServerId, Time};
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
+use super::cluster::{Cluster, Profile};
 use super::failure::{Failure, Symptom};
+use super::faults::{Faults, calm_link, empty_schedule};
+use super::journal::{Journal, Judge};
 use super::program::{Program, ProgramError};
-use super::schedules::{Faults, Schedule, links};
+use super::schedule::{Action, Schedule, TimedAction};
 use super::world::HostedWorld;
 use crate::checkers::Property;
-use crate::scenario::WorldOptions;
 use crate::scenario::input::Input;
 use crate::soak::shrink::shrink;
-use crate::trace::{Departure, TraceEvent, likely_cause};
+use crate::trace::{Departure, Event, TraceEvent, likely_cause};
 
 /// The time for which isolated servers are watched, and the bounds of a measured timeout.
 const WATCH_US: u64 = 60_000_000;
@@ -25,23 +27,35 @@ const SILENCES: u64 = 5;
 /// A run goes on for this many timeouts after a failure's time, in which a shorter schedule may fail instead.
 const SLACK_TIMEOUTS: u64 = 2;
 const REPLAYS_MAX: u32 = 400;
+/// A failure rarely needs all kinds of input. To remove each group at once saves many replays.
+const INPUT_GROUPS: [&[&str]; 7] = [
+    &["hold_latest", "release_all"],
+    &["compact"],
+    &["pause", "resume", "set_clock"],
+    &["crash", "restart"],
+    &["cut", "uncut", "set_link", "wall", "set_wall", "remove_wall"],
+    &["partition", "heal"],
+    &["propose"],
+];
 
 /// The settings of a search in one program.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Search {
-    /// The size of the cluster.
-    pub servers: u32,
+    /// The size of the cluster, and what is checked in it.
+    #[serde(flatten)]
+    pub cluster: Cluster,
     /// The longest silence of an isolated server. All delays and bounds scale with it.
     pub timeout_us: u64,
-    /// Whether servers crash, and must save before they send. False if the program never saves.
-    pub checks_disks: bool,
     /// The properties whose violations are passed over.
     pub ignored: Vec<Property>,
     /// Whether each run must make progress after its faults.
     pub checks_progress: bool,
     /// A multiplier of the time with faults.
     pub stretch: u64,
+    /// Whether runs that pass are searched for departures from Raft's rules too.
+    #[serde(skip)]
+    pub explains_passes: bool,
 }
 
 /// How much happened in one or more runs.
@@ -64,7 +78,9 @@ pub struct Coverage {
 pub struct Outcome {
     /// What happened in it.
     pub coverage: Coverage,
-    /// Its first departure from Raft's rules, even if that did no harm.
+    /// The number of its inputs that had an effect.
+    pub took_effect: usize,
+    /// The likely cause of its failure. With [`Search::explains_passes`], also a departure that did no harm.
     pub departure: Option<Departure>,
     /// Set if it failed.
     pub failure: Option<Box<Failure>>,
@@ -75,85 +91,100 @@ impl Search {
     ///
     /// # Errors
     /// If the program is broken. The same holds for all other methods.
-    pub fn measure(program: &mut dyn Program, servers: u32) -> Result<Self, ProgramError> {
-        let mut world = HostedWorld::new(program, (0, servers), &WorldOptions::default(), false, &[])?;
-        world.apply(&Input::Partition { groups: (1..=servers).map(|id| vec![ServerId(id)]).collect() })?;
-        let (mut acted, mut longest_us, mut read) = (vec![Time::ZERO; servers as usize], 0, 0);
-        while !world.has_stopped()
-            && world.now().0 < WATCH_US
-            && (longest_us == 0 || world.now().0 < SILENCES * longest_us)
-        {
-            world.run_until(world.now().plus(TIMEOUT_US_MIN))?;
-            for event in &world.events()[read..] {
-                if let Some(TraceEvent::Send { server, .. } | TraceEvent::Leader(server, _)) = event.fact {
-                    let before = std::mem::replace(&mut acted[server.0 as usize - 1], event.at);
-                    longest_us = longest_us.max(event.at.since(before));
-                }
-            }
-            read = world.events().len();
-        }
-        let timeout_us = if longest_us == 0 { TIMEOUT_US_DEFAULT } else { longest_us.max(TIMEOUT_US_MIN) };
-        let mut search = Self {
-            servers,
-            timeout_us,
-            checks_disks: world.has_saved,
-            ignored: Vec::new(),
-            checks_progress: true,
-            stretch: 1,
-        };
-        if !search.checks_disks {
+    pub fn measure(program: &mut dyn Program, servers: u32, profile: Profile) -> Result<Self, ProgramError> {
+        let cluster = Cluster { servers, profile, checks_disks: false };
+        let (ignored, timeout_us) = (Vec::new(), TIMEOUT_US_DEFAULT);
+        let mut search =
+            Self { cluster, timeout_us, ignored, checks_progress: true, stretch: 1, explains_passes: false };
+        let mut world = search.world(program, &Schedule::new(0, calm_link(profile, timeout_us)))?;
+        world.apply(Input::Partition { groups: (1..=servers).map(|id| vec![ServerId(id)]).collect() })?;
+        let longest_us = longest_silence_us(&mut world)?;
+        search.timeout_us = if longest_us == 0 { TIMEOUT_US_DEFAULT } else { longest_us.max(TIMEOUT_US_MIN) };
+        let mut has_saved = world.state.has_saved;
+        if !has_saved {
             // With Pre-Vote, an isolated server has nothing to save.
-            let mut world = search.world(program, 1)?;
-            world.require_progress(timeout_us, false)?;
-            search.checks_disks = world.has_saved;
+            let mut world = search.world(program, &search.empty_schedule(1))?;
+            world.apply(Action::EndFaults { timeout_us: search.timeout_us, leaves_minority_down: false })?;
+            await_progress(&mut world)?;
+            has_saved = world.state.has_saved;
         }
+        search.cluster.checks_disks = has_saved;
         Ok(search)
+    }
+
+    /// A seed's schedule without its inputs, which are chosen while it runs.
+    #[must_use]
+    pub fn empty_schedule(&self, seed: u64) -> Schedule {
+        empty_schedule(seed, self.cluster.profile, self.timeout_us)
     }
 
     /// Runs the random schedule of a seed.
     pub fn run(&self, program: &mut dyn Program, seed: u64) -> Result<Outcome, ProgramError> {
-        let mut world = self.world(program, seed)?;
-        let until_us = Faults::new(seed, self.timeout_us, self.checks_disks).run(&mut world, self.stretch)?;
-        let schedule = Schedule { seed, inputs: world.inputs().to_vec(), until_us };
-        self.finish(world, schedule, true)
+        let mut schedule = self.empty_schedule(seed);
+        let mut world = self.world(program, &schedule)?;
+        Faults::new(&schedule, self.cluster, self.timeout_us).run(&mut world, self.stretch)?;
+        if self.checks_progress {
+            world.apply(Action::EndFaults { timeout_us: self.timeout_us, leaves_minority_down: seed % 2 == 1 })?;
+        }
+        schedule.time_us = world.state.now.0;
+        self.finish(world, schedule)
     }
 
     /// Runs a schedule again.
     pub fn replay(&self, program: &mut dyn Program, schedule: &Schedule) -> Result<Outcome, ProgramError> {
-        self.follow(program, schedule.clone(), true)
+        let mut world = self.world(program, schedule)?;
+        world.follow(&schedule.inputs, 0, Time(schedule.time_us))?;
+        self.finish(world, schedule.clone())
     }
 
-    /// Removes inputs while the same kind of failure occurs. Returns `None` if the schedule does not fail again, which
-    /// means that the program is not deterministic.
-    pub fn shorten(&self, program: &mut dyn Program, failure: &Failure) -> Result<Option<Failure>, ProgramError> {
+    /// Removes inputs while the same kind of failure occurs, and passes each shorter failure to `improved`. Returns `None`
+    /// if the schedule does not fail again, which means that the program is not deterministic.
+    pub fn shorten(
+        &self,
+        program: &mut dyn Program,
+        failure: &Failure,
+        improved: &mut dyn FnMut(&Failure),
+    ) -> Result<Option<Failure>, ProgramError> {
         let is_alike = |other: &Failure| {
             let causes = failure.cause.zip(other.cause);
             other.symptom.is_like(&failure.symptom) && causes.is_none_or(|(one, other)| one.kind.is_like(other.kind))
         };
-        let mut schedule = failure.schedule.clone();
-        let is_late = failure.at.0 >= schedule.until_us;
-        schedule.until_us = schedule.until_us.min(failure.at.0 + SLACK_TIMEOUTS * self.timeout_us);
-        let mut fails = |schedule: Schedule| -> Result<Option<Failure>, ProgramError> {
-            Ok(self.follow(program, schedule, is_late)?.failure.map(|failure| *failure).filter(is_alike))
+        let time_us = match failure.schedule.inputs.last() {
+            Some(&TimedAction { at_us, input: Action::EndFaults { .. } }) => at_us,
+            _ => failure.at.0 + SLACK_TIMEOUTS * self.timeout_us,
         };
-        let Some(mut best) = fails(schedule.clone())? else { return Ok(None) };
-        let (mut replays, mut result) = (0, Ok(()));
-        shrink(schedule.inputs.clone(), &mut |inputs| {
+        let schedule = Schedule { time_us, ..failure.schedule.clone() };
+        let (mut best, mut replays, mut result) = (None, 0, Ok(()));
+        let mut still_fails = |inputs: &[TimedAction]| {
             replays += 1;
             if replays > REPLAYS_MAX || result.is_err() {
                 return false;
             }
-            let tried = fails(Schedule { inputs: inputs.to_vec(), ..schedule.clone() });
-            tried.map_err(|error| result = Err(error)).ok().flatten().map(|shorter| best = shorter).is_some()
-        });
-        result.map(|()| Some(best))
+            let outcome = self.replay(program, &Schedule { inputs: inputs.to_vec(), ..schedule.clone() });
+            let found = outcome.map_err(|error| result = Err(error)).ok().and_then(|outcome| outcome.failure);
+            let Some(shorter) = found.filter(|found| is_alike(found)) else { return false };
+            improved(best.insert(*shorter));
+            true
+        };
+        let mut inputs = schedule.inputs.clone();
+        if still_fails(&inputs) {
+            for kinds in INPUT_GROUPS {
+                let fewer: Vec<_> =
+                    inputs.iter().filter(|timed| !kinds.contains(&timed.input.kind())).cloned().collect();
+                if fewer.len() < inputs.len() && still_fails(&fewer) {
+                    inputs = fewer;
+                }
+            }
+            shrink(inputs, &mut still_fails);
+        }
+        result.map(|()| best)
     }
 
     /// Makes later runs pass over this kind of failure. Returns false if that is not possible.
     pub fn pass_over(&mut self, failure: &Failure) -> bool {
-        if self.checks_disks && failure.cause.is_some_and(|cause| cause.kind.is_about_saving()) {
+        if self.cluster.checks_disks && failure.cause.is_some_and(|cause| cause.kind.is_about_saving()) {
             // A missing save would also show as the violation of every other property.
-            self.checks_disks = false;
+            self.cluster.checks_disks = false;
         } else if let Some(property) = failure.symptom.property() {
             self.ignored.push(property);
         } else {
@@ -162,48 +193,62 @@ impl Search {
         true
     }
 
-    fn world<'a>(&self, program: &'a mut dyn Program, seed: u64) -> Result<HostedWorld<'a>, ProgramError> {
-        HostedWorld::new(program, (seed, self.servers), &links(seed, self.timeout_us), self.checks_disks, &self.ignored)
+    fn world<'a>(&self, program: &'a mut dyn Program, schedule: &Schedule) -> Result<HostedWorld<'a>, ProgramError> {
+        let judge = Judge::new(self.cluster, &self.ignored)?;
+        HostedWorld::new(program, self.cluster, schedule, Journal::Judged(Box::new(judge)))
     }
 
-    fn follow(&self, program: &mut dyn Program, schedule: Schedule, to_the_end: bool) -> Result<Outcome, ProgramError> {
-        let mut world = self.world(program, schedule.seed)?;
-        let mut moment = None;
-        for timed in &schedule.inputs {
-            // As in the first run, no event comes between the inputs of one moment.
-            if moment.replace(timed.at_us) != Some(timed.at_us) {
-                world.run_until(Time(timed.at_us))?;
-            }
-            world.apply(&timed.input)?;
+    fn finish(&self, mut world: HostedWorld<'_>, mut schedule: Schedule) -> Result<Outcome, ProgramError> {
+        await_progress(&mut world)?;
+        let (at, events) = (world.state.now, events_of(&world));
+        let (coverage, took_effect) = (Coverage::of(events), world.state.actions.len());
+        let mut outcome = Outcome { coverage, took_effect, departure: None, failure: None };
+        let Journal::Judged(judge) = &world.journal else { return Ok(outcome) };
+        if judge.symptom.is_some() || self.explains_passes {
+            outcome.departure =
+                likely_cause(judge.header(), events, judge.symptom.as_ref().and_then(Symptom::property));
         }
-        if moment != Some(schedule.until_us) {
-            world.run_until(Time(schedule.until_us))?;
-        }
-        self.finish(world, schedule, to_the_end)
-    }
-
-    fn finish(
-        &self,
-        mut world: HostedWorld<'_>,
-        mut schedule: Schedule,
-        to_the_end: bool,
-    ) -> Result<Outcome, ProgramError> {
-        if to_the_end && self.checks_progress {
-            world.require_progress(self.timeout_us, schedule.seed % 2 == 1)?;
-        }
-        let cause = likely_cause(world.header(), world.events(), world.symptom().and_then(Symptom::property));
-        let failure = world.symptom().map(|symptom| {
-            schedule.inputs.retain(|timed| timed.at_us <= world.now().0);
-            Box::new(Failure { schedule, at: world.now(), symptom: symptom.clone(), cause, trace: world.trace() })
+        outcome.failure = judge.symptom.clone().map(|symptom| {
+            (schedule.inputs, schedule.time_us) = (world.state.actions.clone(), at.0);
+            Box::new(Failure { schedule, at, symptom, cause: outcome.departure, trace: judge.trace() })
         });
-        Ok(Outcome { coverage: Coverage::of(&world), departure: cause, failure })
+        Ok(outcome)
     }
 }
 
+fn events_of<'a>(world: &'a HostedWorld<'_>) -> &'a [Event] {
+    if let Journal::Judged(judge) = &world.journal { &judge.events } else { &[] }
+}
+
+/// Runs on until the check of progress has its result.
+fn await_progress(world: &mut HostedWorld<'_>) -> Result<(), ProgramError> {
+    while let Some(watch) = world.state.watch.as_ref().filter(|_| !world.state.has_ended) {
+        world.run_until(watch.looks_at)?;
+    }
+    Ok(())
+}
+
+/// The longest time in which a server neither sends nor wins; 0 if none ever does.
+fn longest_silence_us(world: &mut HostedWorld<'_>) -> Result<u64, ProgramError> {
+    let (mut acted, mut longest_us, mut read) = (vec![Time::ZERO; world.state.hosts.len()], 0, 0);
+    let end_us = |longest_us| if longest_us == 0 { WATCH_US } else { WATCH_US.min(SILENCES * longest_us) };
+    while !world.state.has_ended && world.state.now.0 < end_us(longest_us) {
+        world.run_until(world.state.now.plus(TIMEOUT_US_MIN))?;
+        for event in &events_of(world)[read..] {
+            if let Some(TraceEvent::Send { server, .. } | TraceEvent::Leader(server, _)) = event.fact {
+                let before = std::mem::replace(&mut acted[server.0 as usize - 1], event.at);
+                longest_us = longest_us.max(event.at.since(before));
+            }
+        }
+        read = events_of(world).len();
+    }
+    Ok(longest_us)
+}
+
 impl Coverage {
-    fn of(world: &HostedWorld<'_>) -> Self {
+    fn of(events: &[Event]) -> Self {
         let mut coverage = Self::default();
-        for fact in world.events().iter().filter_map(|event| event.fact.as_ref()) {
+        for fact in events.iter().filter_map(|event| event.fact.as_ref()) {
             match fact {
                 TraceEvent::Leader(..) => coverage.elections += 1,
                 TraceEvent::Commit(_, index) => coverage.committed = coverage.committed.max(index.0),

@@ -1,206 +1,197 @@
 //! The event loop of a cluster of hosted servers.
 
 use std::collections::VecDeque;
-use std::sync::Arc;
 
 use raft_core::random::draw;
-use raft_core::{Index, ServerId, Term, Time};
-use serde_json::Value;
+use raft_core::{Index, ServerId, Time};
+use serde_json::json;
 
+use super::calls::Calls;
+use super::cluster::{Cluster, SERVERS_MAX};
 use super::failure::Symptom;
+use super::journal::{Journal, ShownLine};
+use super::messages::{Arrival, MESSAGES_MAX, Parcel};
 use super::observer::Observed;
-use super::program::{Command, Outgoing, Program, ProgramError, Report, Role};
-use super::progress::Traffic;
-use crate::checkers::Property;
+use super::program::{Command, Ends, Outgoing, Program, ProgramError, Report, Role, Trouble};
+use super::progress::Watch;
+use super::schedule::{Action, LOST_CALL_US_MAX, Schedule, TimedAction};
+use crate::net::Network;
 use crate::net::clock::Clock;
 use crate::net::event_queue::{Due, Queue};
-use crate::net::inputs::{Change, Net, NetworkInputs};
-use crate::net::{Fate, InFlight, MessageInfo, Network, Packet, SendLog};
-use crate::scenario::WorldOptions;
+use crate::net::inputs::NetworkInputs;
 use crate::scenario::geometry::Stage;
-use crate::scenario::input::{Input, TimedInput};
-use crate::trace::{self, Event, Header, Line, OnDisk, OrderedCheck, Source, TraceEvent};
+use crate::scenario::input::Input;
+use crate::trace::{OnDisk, TraceEvent};
 use crate::util::{draw_domains, index_of};
 
-/// The most servers of a hosted cluster.
-pub const SERVERS_MAX: u32 = 9;
-/// The most messages of one step, and the most that wait for a paused server.
-const MESSAGES_MAX: usize = 1_000;
-/// The most trace events of a run. A program that needs more sends far too much.
-const EVENTS_MAX: usize = 3_000_000;
 /// A timer that is already due fires after this time, so that a program cannot stop the clock.
 const TIMER_US_MIN: u64 = 100;
+/// The length of a shown run.
+const SHOWN_US_MAX: u64 = 600_000_000;
+const OUTPUT_LINES_PER_STEP_MAX: usize = 200;
+const OUTPUT_LINE_CHARS_MAX: usize = 500;
 
-#[derive(Clone, Debug)]
-pub(super) struct Parcel {
-    /// The number of its `send` event. A duplicate has the same one.
-    number: u64,
-    pub(super) from: ServerId,
-    pub(super) to: ServerId,
-    pub(super) grants_vote: bool,
-    term: Term,
-    data: Arc<Value>,
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Phase {
+    Down,
+    /// It has been started, and has not reported its state yet. In the trace it is still down.
+    Starting,
+    Running,
 }
 
-#[derive(Debug)]
+#[derive(Clone, Debug)]
 pub(super) struct Host {
     pub(super) seen: Observed,
-    pub(super) is_up: bool,
-    /// The messages that wait while the server is paused.
-    paused: Option<VecDeque<Parcel>>,
+    pub(super) phase: Phase,
+    /// What waits while the server is paused.
+    pub(super) paused: Option<VecDeque<Arrival>>,
+    pub(super) starts: u64,
+    is_down_in_trace: bool,
     clock: Clock,
     /// The time on its own clock at which it wants to be woken, and the number of the latest such wish.
     timer: Option<Time>,
     generation: u32,
-    starts: u64,
 }
 
-/// Servers of a [`Program`] with a simulated network and clocks. All their steps are checked as a trace.
-///
-/// It takes the [`Input`]s that act on the network, and `crash`, `restart`, `pause`, `resume`, `set_clock`, `compact` and
-/// `propose` to a server. The first [`Symptom`] stops the run.
-pub struct HostedWorld<'a> {
-    program: &'a mut dyn Program,
-    seed: u64,
-    now: Time,
+/// Everything except the program and the journal. With the program's image, it is a checkpoint.
+#[derive(Clone)]
+pub(super) struct State {
+    pub(super) now: Time,
     pub(super) hosts: Vec<Host>,
     pub(super) network: Network<Parcel>,
-    stage: Stage,
-    queue: Queue,
-    check: OrderedCheck,
-    ignored: Vec<Property>,
-    events: Vec<Event>,
-    inputs: Vec<TimedInput>,
-    sent: u64,
-    pub(super) traffic: Traffic,
+    pub(super) stage: Stage,
+    pub(super) queue: Queue,
+    pub(super) calls: Calls,
+    pub(super) watch: Option<Watch>,
+    /// In a judged run, only those that had an effect.
+    pub(super) actions: Vec<TimedAction>,
+    /// The number of events or lines in the journal so far.
+    pub(super) written: usize,
     pub(super) has_saved: bool,
-    symptom: Option<Symptom>,
+    pub(super) has_ended: bool,
+}
+
+/// Servers of a [`Program`] with a simulated network and clocks.
+pub(super) struct HostedWorld<'a> {
+    pub(super) program: &'a mut dyn Program,
+    pub(super) cluster: Cluster,
+    pub(super) seed: u64,
+    pub(super) lost_call_us_max: u64,
+    pub(super) state: State,
+    pub(super) journal: Journal,
     broken: Option<ProgramError>,
 }
 
 impl<'a> HostedWorld<'a> {
-    /// Starts 1 to [`SERVERS_MAX`] servers with empty disks. Of `links`, only the settings of the network count.
-    ///
-    /// With `checks_disks`, every vote and acknowledgement must be saved first. Violations of `ignored` do not stop the run.
-    ///
-    /// # Errors
-    /// If the program is broken, or the number of servers is out of range.
-    pub fn new(
+    /// Starts the servers with empty disks. The schedule's inputs are not applied.
+    pub(super) fn new(
         program: &'a mut dyn Program,
-        (seed, servers): (u64, u32),
-        links: &WorldOptions,
-        checks_disks: bool,
-        ignored: &[Property],
+        cluster: Cluster,
+        schedule: &Schedule,
+        journal: Journal,
     ) -> Result<Self, ProgramError> {
+        let servers = cluster.servers;
         if !(1..=SERVERS_MAX).contains(&servers) {
             return Err(ProgramError::Broken(format!("{servers} servers; expected 1 to {SERVERS_MAX}")));
         }
-        let saves = checks_disks.then_some(trace::Observed::Save);
-        let observed = [trace::Observed::Send, trace::Observed::Apply].into_iter().chain(saves).collect();
-        // To commit an old entry that all servers hold is correct (P§5.4.2), so Figure 8 has to lose a real entry.
-        let header = Header { servers, configuration: None, observed, own_term_commit: false, about: String::new() };
-        let check = OrderedCheck::new(header.to_json().as_bytes());
-        let mut world = Self {
-            program,
-            seed,
-            now: Time::ZERO,
-            hosts: (1..=servers).map(|id| Host::new(ServerId(id))).collect(),
-            network: Network::new(seed, servers, links),
-            stage: Stage::with_servers(servers),
-            queue: Queue::default(),
-            check: check.map_err(|error| ProgramError::Broken(error.to_string()))?,
-            ignored: ignored.to_vec(),
-            events: Vec::new(),
-            inputs: Vec::new(),
-            sent: 0,
-            traffic: Traffic::default(),
-            has_saved: false,
-            symptom: None,
-            broken: None,
-        };
+        let mut world = Self::resume(program, cluster, schedule, journal, State::new(servers, schedule));
         (1..=servers).for_each(|id| world.start(ServerId(id)));
         world.result().map(|()| world)
     }
 
-    /// The virtual time.
-    #[must_use]
-    pub const fn now(&self) -> Time {
-        self.now
+    /// Continues from a state, which the program must be in too.
+    pub(super) fn resume(
+        program: &'a mut dyn Program,
+        cluster: Cluster,
+        &Schedule { seed, lost_call_us_max, .. }: &Schedule,
+        journal: Journal,
+        state: State,
+    ) -> Self {
+        Self { program, cluster, seed, lost_call_us_max, state, journal, broken: None }
     }
 
-    /// What has stopped the run.
-    #[must_use]
-    pub const fn symptom(&self) -> Option<&Symptom> {
-        self.symptom.as_ref()
+    /// Applies the inputs up to `until` that follow the first `done`, and runs up to that time.
+    pub(super) fn follow(&mut self, inputs: &[TimedAction], done: usize, until: Time) -> Result<(), ProgramError> {
+        for timed in inputs.iter().skip(done).take_while(|timed| timed.at_us <= until.0) {
+            self.run_until(Time(timed.at_us))?;
+            self.apply(timed.input.clone())?;
+        }
+        self.run_until(until)
     }
 
-    /// The header of the run's trace.
-    #[must_use]
-    pub const fn header(&self) -> &Header {
-        self.check.header()
-    }
-
-    /// The events of the run's trace.
-    #[must_use]
-    pub fn events(&self) -> &[Event] {
-        &self.events
-    }
-
-    /// The inputs that were accepted.
-    #[must_use]
-    pub fn inputs(&self) -> &[TimedInput] {
-        &self.inputs
-    }
-
-    /// The lines of the run's trace, without line endings.
-    #[must_use]
-    pub fn trace(&self) -> Vec<String> {
-        let lines = self.events.iter().filter_map(|event| Some(Line { at: event.at, fact: event.fact.clone()? }));
-        std::iter::once(self.header().to_json()).chain(lines.map(|line| line.to_json())).collect()
-    }
-
-    /// Processes all events up to and including `until`, unless a symptom comes first.
-    ///
-    /// # Errors
-    /// If the program is broken.
-    pub fn run_until(&mut self, until: Time) -> Result<(), ProgramError> {
-        while !self.has_stopped() {
-            if self.queue.next().is_none_or(|(at, _)| at > until) {
-                self.now = self.now.max(until);
+    /// Processes all events up to and including `until`, unless the run ends first.
+    pub(super) fn run_until(&mut self, until: Time) -> Result<(), ProgramError> {
+        while !self.state.has_ended {
+            let state = &mut self.state;
+            let (queued, failing) = (state.queue.next().map(|(at, _)| at), state.calls.next_failure_at());
+            let watched = state.watch.as_ref().map(|watch| watch.looks_at);
+            let next = [queued, failing, watched].into_iter().flatten().min().filter(|&at| at <= until);
+            state.now = state.now.max(next.unwrap_or(until));
+            if next.is_none() {
                 break;
-            }
-            if let Some((at, due)) = self.queue.take_next() {
-                self.now = self.now.max(at);
-                self.dispatch(due);
+            } else if self.is_at_limit() {
+                let text = format!("the run has more than {} events", self.cluster.profile.events_max());
+                self.report(Symptom::Error { server: ServerId(1), text, detail: json!({"kind": "limit"}) }, Ends::Run);
+            } else if next == queued {
+                self.dispatch();
+            } else if next == failing {
+                self.state.calls.take_failure().into_iter().for_each(|call| self.arrive(Arrival::Failure(call)));
+            } else {
+                self.look_for_progress();
             }
         }
         self.result()
     }
 
-    /// Applies an input now. Returns false if it is invalid, is not supported, or would change nothing.
-    ///
-    /// # Errors
-    /// If the program is broken.
-    pub fn apply(&mut self, input: &Input) -> Result<bool, ProgramError> {
-        let is_accepted = !self.has_stopped()
-            && input.check(self.hosts.len() as u32).is_ok()
-            && self.act_on_network(input).map_or_else(|| self.act_on_server(input), |result| result.is_ok());
-        if is_accepted {
-            self.inputs.push(TimedInput { at_us: self.now.0, after_events: 0, input: input.clone() });
+    /// Applies an action after all events of this microsecond.
+    pub(super) fn apply(&mut self, action: impl Into<Action>) -> Result<(), ProgramError> {
+        self.run_until(self.state.now)?;
+        if self.state.has_ended {
+            return Ok(());
         }
-        self.result().map(|()| is_accepted)
+        let action = action.into();
+        self.state.actions.push(TimedAction { at_us: self.state.now.0, input: action.clone() });
+        // The end of the faults is shown as its first effect.
+        let shown = if let Action::Input(input) = &action { input } else { &Input::Heal {} };
+        self.show(|now| ShownLine { event: Some("input"), ..input_line(now, shown) });
+        if !matches!(shown, Input::Move { .. }) {
+            self.state.watch = None;
+        }
+        let has_effect = action.check(self.cluster.servers).is_ok()
+            && match action {
+                Action::Input(input) => self.act(&input),
+                Action::EndFaults { timeout_us, leaves_minority_down } => {
+                    self.require_progress(timeout_us, leaves_minority_down);
+                    true
+                }
+            };
+        if !has_effect && !self.is_shown() {
+            self.state.actions.pop();
+        }
+        self.result()
     }
 
-    pub(super) const fn has_stopped(&self) -> bool {
-        self.symptom.is_some() || self.broken.is_some()
+    /// Returns false if the input does not fit the state, or would change nothing.
+    pub(super) fn act(&mut self, input: &Input) -> bool {
+        if let Input::Duplicate { message } = *input
+            && self.in_flight(message).is_some_and(|original| !self.host(original.message().from).is_running())
+        {
+            // In a trace, a crashed server cannot send.
+            return false;
+        }
+        let has_effect = self.act_on_network(input).map_or_else(|| self.act_on_server(input), |result| result.is_ok());
+        if let (Input::SetDelay { message, .. }, true) = (input, has_effect) {
+            self.show_route(*message);
+        }
+        has_effect
     }
 
-    pub(super) fn stop(&mut self, symptom: Symptom) {
-        self.symptom.get_or_insert(symptom);
+    pub(super) fn host(&self, server: ServerId) -> &Host {
+        &self.state.hosts[index_of(server)]
     }
 
     pub(super) fn running(&self) -> impl Iterator<Item = &Observed> {
-        self.hosts.iter().filter(|host| host.is_up).map(|host| &host.seen)
+        self.state.hosts.iter().filter(|host| host.phase != Phase::Down).map(|host| &host.seen)
     }
 
     /// The running leaders, the one of the highest term first.
@@ -210,34 +201,78 @@ impl<'a> HostedWorld<'a> {
         leaders
     }
 
+    pub(super) const fn is_shown(&self) -> bool {
+        matches!(self.journal, Journal::Shown(_))
+    }
+
+    pub(super) fn show(&mut self, line: impl FnOnce(Time) -> ShownLine) {
+        if let Journal::Shown(lines) = &mut self.journal {
+            lines.push(line(self.state.now));
+            self.state.written += 1;
+        }
+    }
+
+    pub(super) fn record(&mut self, server: ServerId, fact: TraceEvent) {
+        if self.state.has_ended {
+            return;
+        }
+        if let Some(watch) = &mut self.state.watch {
+            watch.saw(&fact);
+        }
+        let Journal::Judged(judge) = &mut self.journal else {
+            return self.show(|now| ShownLine::fact(now, server, fact));
+        };
+        self.state.written += 1;
+        if let Some(symptom) = judge.take(self.state.now, server, fact) {
+            self.report(symptom, Ends::Run);
+        }
+    }
+
+    /// `ends` applies to a shown run. A judged run ends at any symptom.
+    pub(super) fn report(&mut self, symptom: Symptom, ends: Ends) {
+        if self.state.has_ended {
+            return;
+        }
+        let ends = ends == Ends::Run || !self.is_shown();
+        match &mut self.journal {
+            Journal::Judged(judge) => judge.symptom = Some(symptom),
+            Journal::Shown(_) => {
+                self.show(|now| ShownLine { symptom: Some(symptom), ends, ..ShownLine::at(now, None) })
+            }
+        }
+        self.state.has_ended = ends;
+    }
+
+    fn is_at_limit(&self) -> bool {
+        self.state.written > self.cluster.profile.events_max() || self.is_shown() && self.state.now.0 > SHOWN_US_MAX
+    }
+
     fn result(&self) -> Result<(), ProgramError> {
         self.broken.clone().map_or(Ok(()), Err)
     }
 
     fn act_on_server(&mut self, input: &Input) -> bool {
-        let (Input::Crash { server, .. }
-        | Input::Restart { server }
-        | Input::Pause { server }
-        | Input::Resume { server }
-        | Input::SetClock { server, .. }
-        | Input::Compact { server }
-        | Input::Propose { server: Some(server), .. }) = *input
-        else {
-            return false;
+        let server = match *input {
+            Input::Crash { server, .. }
+            | Input::Restart { server }
+            | Input::Pause { server }
+            | Input::Resume { server }
+            | Input::SetClock { server, .. }
+            | Input::Compact { server } => Some(server),
+            Input::Propose { server, .. } => server.or_else(|| Some(self.leaders().first()?.id)),
+            _ => None,
         };
-        let host = &mut self.hosts[index_of(server)];
-        let (is_up, is_awake, index) = (host.is_up, host.is_up && host.paused.is_none(), host.seen.applied);
+        let Some(server) = server else { return false };
+        let host = &mut self.state.hosts[index_of(server)];
+        let (is_awake, index) = (host.is_running() && host.paused.is_none(), host.seen.applied);
         match *input {
-            Input::Crash { .. } if is_up => {
-                (host.is_up, host.paused, host.timer) = (false, None, None);
-                self.record(server, TraceEvent::Crash(server, OnDisk::default()));
-            }
-            Input::Restart { .. } if !is_up => self.start(server),
+            Input::Crash { .. } if host.phase != Phase::Down => self.crash(server),
+            Input::Restart { .. } if host.phase == Phase::Down => self.start(server),
             Input::Pause { .. } if is_awake => host.paused = Some(VecDeque::new()),
-            Input::Resume { .. } if is_up && !is_awake => {
-                host.paused.take().into_iter().flatten().for_each(|parcel| self.receive(parcel));
+            Input::Resume { .. } if host.paused.is_some() => {
+                host.paused.take().into_iter().flatten().for_each(|arrival| self.arrive(arrival));
             }
-            Input::SetClock { rate_ppm, ahead_us, .. } => host.clock.set(self.now, rate_ppm, ahead_us),
+            Input::SetClock { rate_ppm, ahead_us, .. } => host.clock.set(self.state.now, rate_ppm, ahead_us),
             Input::Compact { .. } if is_awake && index > host.seen.snapshot_index() => {
                 self.step(server, Command::Compact { index });
             }
@@ -248,137 +283,144 @@ impl<'a> HostedWorld<'a> {
         true
     }
 
-    fn dispatch(&mut self, due: Due) {
-        match due {
-            Due::WakeUp { server, generation } => {
-                let host = &mut self.hosts[server as usize];
+    fn dispatch(&mut self) {
+        let state = &mut self.state;
+        match state.queue.take_next() {
+            Some((_, Due::WakeUp { server, generation })) => {
+                let host = &mut state.hosts[server as usize];
                 if host.generation == generation && host.paused.is_none() && host.timer.take().is_some() {
                     self.step(ServerId(server + 1), Command::Timer);
                 }
             }
-            Due::MessageEnds { slot, generation } if self.network.is_current(slot, generation) => {
-                if let Some(message) = self.network.take(slot) {
-                    self.delivered(message);
-                }
-            }
-            Due::LinkTurns { from, to, generation } if self.network.flaps(from, to, generation) => {
-                self.link_turns(from as usize, to as usize);
+            Some((_, Due::MessageEnds { slot, generation })) if state.network.is_current(slot, generation) => {
+                state.network.take(slot).into_iter().for_each(|message| self.delivered(message));
             }
             _ => {}
         }
     }
 
-    fn receive(&mut self, parcel: Parcel) {
-        match &mut self.hosts[index_of(parcel.to)] {
-            Host { is_up: false, .. } => {}
-            Host { paused: Some(waiting), .. } => waiting.extend((waiting.len() < MESSAGES_MAX).then_some(parcel)),
-            _ => {
-                self.record(parcel.to, TraceEvent::Receive(parcel.to, parcel.number));
-                self.step(parcel.to, Command::Receive { from: parcel.from, data: &parcel.data });
-            }
-        }
-    }
-
     fn start(&mut self, server: ServerId) {
-        let servers = self.hosts.len() as u32;
-        let host = &mut self.hosts[index_of(server)];
+        let host = &mut self.state.hosts[index_of(server)];
         let seed = draw(&[self.seed, draw_domains::HOSTED, server.0.into(), host.starts]) >> 32;
         let fresh = host.starts == 0;
-        (host.is_up, host.starts) = (true, host.starts + 1);
-        self.step(server, Command::Start { servers, seed, fresh });
+        (host.phase, host.starts, host.seen.role) = (Phase::Starting, host.starts + 1, Role::Follower);
+        self.step(server, Command::Start { servers: self.cluster.servers, seed, fresh });
     }
 
-    fn step(&mut self, server: ServerId, command: Command<'_>) {
-        if self.has_stopped() {
+    fn crash(&mut self, server: ServerId) {
+        let host = &mut self.state.hosts[index_of(server)];
+        (host.phase, host.timer) = (Phase::Down, None);
+        let waiting = host.paused.take();
+        if !std::mem::replace(&mut host.is_down_in_trace, true) {
+            self.record(server, TraceEvent::Crash(server, OnDisk::default()));
+        }
+        self.program.crash(server);
+        waiting.into_iter().flatten().for_each(|arrival| self.arrive(arrival));
+        for call in self.state.calls.abandoned_by(server) {
+            self.state.calls.lose(call, self.seed, self.state.now, LOST_CALL_US_MAX);
+        }
+    }
+
+    pub(super) fn step(&mut self, server: ServerId, command: Command<'_>) {
+        if self.state.has_ended {
             return;
         }
-        let own_time = self.hosts[index_of(server)].clock.shows(self.now);
-        let restarts = matches!(command, Command::Start { fresh: false, .. });
-        let text = match self.program.step(server, own_time, command) {
-            Ok(report) => self.take(server, report, restarts).err(),
-            Err(ProgramError::Failed(text)) => Some(text),
-            Err(broken) => return self.broken = Some(broken),
-        };
-        if let Some(text) = text {
-            self.stop(Symptom::Error { server, text });
+        self.program.before_step(self.state.now, &self.state.actions);
+        match self.program.step(server, self.host(server).clock.shows(self.state.now), command) {
+            Ok(report) => self.take_step(server, report),
+            Err(ProgramError::Failed(text)) => {
+                self.fail(server, Trouble { ends: Ends::Server, text, detail: json!(null) })
+            }
+            Err(broken) => (self.broken, self.state.has_ended) = (Some(broken), true),
         }
     }
 
-    fn take(&mut self, server: ServerId, report: Report, restarts: bool) -> Result<(), String> {
-        report.check(server, self.hosts.len() as u32, MESSAGES_MAX)?;
-        let checks_disks = self.header().observed.contains(&trace::Observed::Save);
-        let host = &mut self.hosts[index_of(server)];
-        let mut events = if restarts { vec![host.seen.restart(&report)?] } else { Vec::new() };
-        let taken = host.seen.step(&report, checks_disks, &mut events);
-        let timer = report.timer_us.map(Time);
-        if std::mem::replace(&mut host.timer, timer) != timer {
+    fn take_step(&mut self, server: ServerId, mut report: Report) {
+        for line in report.output.lines().filter(|line| !line.is_empty()).take(OUTPUT_LINES_PER_STEP_MAX) {
+            let output = || Some(line.chars().take(OUTPUT_LINE_CHARS_MAX).collect());
+            self.show(|now| ShownLine { output: output(), ..ShownLine::at(now, server) });
+        }
+        let (timer, trouble) = (report.timer_us.map(|us| Time(us.min(Time::LIMIT.0))), report.trouble.take());
+        if std::mem::replace(&mut self.state.hosts[index_of(server)].timer, timer) != timer {
             self.schedule_timer(server);
         }
-        self.has_saved |= report.saved.is_some();
+        let mut states = std::mem::take(&mut report.earlier).into_iter().chain([report]).filter(|it| !it.unread);
+        if let Err(text) = states.try_for_each(|report| self.take_state(server, report)) {
+            self.report(Symptom::error(server, text), Ends::Run);
+        }
+        trouble.into_iter().for_each(|trouble| self.fail(server, trouble));
+    }
+
+    fn take_state(&mut self, server: ServerId, mut report: Report) -> Result<(), String> {
+        report.check(server, self.cluster.servers)?;
+        if let Some(note) = report.note.take() {
+            self.show(|now| ShownLine { note: Some(note), ..ShownLine::at(now, server) });
+        }
+        let host = &mut self.state.hosts[index_of(server)];
+        host.phase = Phase::Running;
+        let restarts = std::mem::take(&mut host.is_down_in_trace);
+        let mut events = if restarts { vec![host.seen.restart(&report)?] } else { Vec::new() };
+        let taken = host.seen.step(&report, self.cluster.checks_disks, &mut events);
+        self.state.has_saved |= report.saved.is_some();
         events.into_iter().for_each(|event| self.record(server, event));
         report.send.into_iter().for_each(|message| self.send(server, report.term, message));
-        if self.events.len() > EVENTS_MAX {
-            return Err(format!("the run has more than {EVENTS_MAX} events; the servers send far too many messages"));
-        }
         taken
     }
 
-    fn send(&mut self, from: ServerId, own_term: Term, message: Outgoing) {
-        let Outgoing { to, kind, term, vote, matched, refuses, data } = message;
-        // A Pre-Vote carries a term that its sender has not reached.
-        let term = term.filter(|_| !kind.contains("PreVote")).unwrap_or(own_term);
-        self.sent += 1;
-        let number = self.sent;
-        self.traffic.note(self.now, (from, to), refuses);
-        let (kind, message) = (Some(kind), Some(number));
-        self.record(from, TraceEvent::Send { server: from, to, term, vote, matched, kind, message });
-        let parcel = Parcel { number, from, to, grants_vote: vote == Some(to), term, data: Arc::new(data) };
-        self.network.send(self.now, parcel, &self.stage, &mut self.queue, &mut Unrecorded);
+    fn fail(&mut self, server: ServerId, Trouble { ends, text, detail }: Trouble) {
+        if ends == Ends::Server && self.is_shown() {
+            self.crash(server);
+        }
+        self.report(Symptom::Error { server, text, detail }, ends);
     }
 
     fn schedule_timer(&mut self, server: ServerId) {
-        let host = &mut self.hosts[index_of(server)];
+        let State { now, hosts, queue, .. } = &mut self.state;
+        let host = &mut hosts[index_of(server)];
         host.generation = host.generation.wrapping_add(1);
         if let Some(timer) = host.timer {
-            let at = Some(host.clock.shows_at(timer)).filter(|&at| at > self.now);
+            let at = Some(host.clock.shows_at(timer)).filter(|at| at > now);
             let due = Due::WakeUp { server: server.0 - 1, generation: host.generation };
-            self.queue.schedule(at.unwrap_or(self.now.plus(TIMER_US_MIN)), due);
+            queue.schedule(at.unwrap_or(now.plus(TIMER_US_MIN)), due);
         }
     }
+}
 
-    fn record(&mut self, server: ServerId, fact: TraceEvent) {
-        if self.has_stopped() {
-            return;
-        }
-        let source = Source { file: 0, line: self.events.len() as u32 + 2 };
-        let mut event = Event { at: self.now, server: Some(server), fact: Some(fact), source, assumed: false };
-        let known = self.check.findings().len();
-        let taken = self.check.take(&mut event);
-        self.events.push(event);
-        let mut violations = self.check.findings()[known..].iter().map(|finding| &finding.violation);
-        if let Some(violation) = violations.find(|violation| !self.ignored.contains(&violation.property)) {
-            self.symptom = Some(Symptom::Violation { violation: Box::new(violation.clone()) });
-        } else if let Err(error) = taken {
-            self.stop(Symptom::Error { server, text: format!("its report contradicts its earlier ones: {error}") });
-        }
+pub(super) fn input_line(now: Time, input: &Input) -> ShownLine {
+    ShownLine::record(now, json!({"kind": "input_applied", "input": input}))
+}
+
+impl State {
+    fn new(servers: u32, schedule: &Schedule) -> Self {
+        let (now, queue, calls, watch, actions, written, has_saved, has_ended) = Default::default();
+        let hosts = (1..=servers).map(|id| Host::new(ServerId(id))).collect();
+        let network = Network::new(schedule.seed, servers, &schedule.link.options());
+        let stage = Stage::with_servers(servers);
+        Self { now, hosts, network, stage, queue, calls, watch, actions, written, has_saved, has_ended }
     }
 }
 
 impl Host {
     fn new(id: ServerId) -> Self {
-        let (paused, clock, timer, generation, starts) = Default::default();
-        Self { seen: Observed::new(id), is_up: false, paused, clock, timer, generation, starts }
+        let (paused, starts, is_down_in_trace, clock, timer, generation) = Default::default();
+        Self { seen: Observed::new(id), phase: Phase::Down, paused, starts, is_down_in_trace, clock, timer, generation }
+    }
+
+    pub(super) fn is_running(&self) -> bool {
+        self.phase == Phase::Running
     }
 }
 
 impl Report {
     /// Refuses numbers that would be unsafe to compute with.
-    fn check(&self, sender: ServerId, servers: u32, messages_max: usize) -> Result<(), String> {
-        if self.send.len() > messages_max {
-            return Err(format!("it sent {} messages in one step; expected at most {messages_max}", self.send.len()));
+    fn check(&self, sender: ServerId, servers: u32) -> Result<(), String> {
+        if self.send.len() > MESSAGES_MAX {
+            return Err(format!("it sent {} messages in one step; expected at most {MESSAGES_MAX}", self.send.len()));
         }
+        // In the lab, a server can call itself.
+        let is_to_itself = |it: &Outgoing| it.to == sender && it.call.or(it.replies_to).is_none();
         if let Some(Outgoing { to, .. }) =
-            self.send.iter().find(|it| it.to == sender || !(1..=servers).contains(&it.to.0))
+            self.send.iter().find(|it| is_to_itself(it) || !(1..=servers).contains(&it.to.0))
         {
             return Err(format!("it sent a message to {to}; expected another server from S1 to S{servers}"));
         }
@@ -389,43 +431,6 @@ impl Report {
         match own.into_iter().chain(saved).chain(logged).chain(applied).find(|&number| number > Index::LIMIT.0) {
             Some(number) => Err(format!("it reported the number {number}; expected at most {}", Index::LIMIT)),
             None => Ok(()),
-        }
-    }
-}
-
-impl Packet for Parcel {
-    fn route(&self) -> (ServerId, ServerId) {
-        (self.from, self.to)
-    }
-
-    fn label(&self, id: u64) -> MessageInfo {
-        MessageInfo { message: id, from: self.from, to: self.to, name: "message", term: self.term }
-    }
-}
-
-/// A trace has only what servers do, so the network's own events are not recorded.
-struct Unrecorded;
-
-impl SendLog for Unrecorded {
-    fn sent(&mut self, _: Time, _: MessageInfo, _: Option<u64>) {}
-
-    fn overflowed(&mut self, _: Time, _: MessageInfo) {}
-}
-
-impl NetworkInputs<Parcel> for HostedWorld<'_> {
-    fn net(&mut self) -> Net<'_, Parcel> {
-        Net { now: self.now, network: &mut self.network, stage: &mut self.stage, queue: &mut self.queue }
-    }
-
-    fn accepted(&mut self, _: &Input) {}
-
-    fn note(&mut self, _: Change) {}
-
-    fn dropped(&mut self, _: InFlight<Parcel>) {}
-
-    fn delivered(&mut self, message: InFlight<Parcel>) {
-        if message.fate() == Fate::Arrives {
-            self.receive(message.into_message());
         }
     }
 }

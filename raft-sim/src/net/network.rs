@@ -129,6 +129,11 @@ impl<M: Packet> Network<M> {
         self.slots.iter().filter_map(|slot| slot.guest.as_ref())
     }
 
+    #[cfg(feature = "hosted")]
+    pub(crate) const fn in_flight_count(&self) -> u32 {
+        self.in_flight
+    }
+
     /// All messages on their way, with where they stand.
     pub(crate) fn slots_in_flight(&self) -> impl Iterator<Item = (u32, &InFlight<M>)> {
         (0..).zip(&self.slots).filter_map(|(slot, place)| Some((slot, place.guest.as_ref()?)))

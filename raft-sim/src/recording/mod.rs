@@ -170,6 +170,12 @@ impl Recording {
         &self.violations
     }
 
+    /// The first step of a growing recording that departs from Raft's rules. It may explain a lack of progress.
+    #[must_use]
+    pub fn first_departure(&self) -> Option<Departure> {
+        self.departures.as_ref()?.likely_cause(None)
+    }
+
     /// The number of commits by leaders, up to the end of the viewable stretch.
     #[must_use]
     pub const fn commit_count(&self) -> u64 {

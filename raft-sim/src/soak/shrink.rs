@@ -1,12 +1,7 @@
 //! Removes inputs from a failing run for as long as it still fails.
 
-use crate::scenario::input::TimedInput;
-
 /// Tries halves first and single inputs last. No single input of the result can be removed.
-pub(crate) fn shrink(
-    mut inputs: Vec<TimedInput>,
-    still_fails: &mut dyn FnMut(&[TimedInput]) -> bool,
-) -> Vec<TimedInput> {
+pub(crate) fn shrink<T: Clone>(mut inputs: Vec<T>, still_fails: &mut dyn FnMut(&[T]) -> bool) -> Vec<T> {
     let mut size = inputs.len();
     while size > 0 {
         let before = inputs.len();

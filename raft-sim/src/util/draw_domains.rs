@@ -42,6 +42,9 @@ pub(crate) const LABORATORY_CRASH: u64 = 38;
 /// The seeds of hosted servers, and the choices of their schedules.
 #[cfg(feature = "hosted")]
 pub(crate) const HOSTED: u64 = 39;
+/// The time after which a hosted server's lost call fails, with the caller, its start and the call.
+#[cfg(feature = "hosted")]
+pub(crate) const LOST_CALL: u64 = 40;
 
 /// Added to the purpose for the copy of a doubled message.
 pub(crate) const OF_A_COPY: u64 = 1 << 32;

@@ -107,7 +107,7 @@ impl Program for Lab {
         match command {
             Command::Timer if step.me.role == Role::Leader => step.replicate(),
             Command::Timer => step.campaign(),
-            Command::Receive { from, data } => {
+            Command::Receive { from, data, .. } => {
                 let (term, body) = step.messages[data.as_u64().unwrap() as usize].clone();
                 saves_vote = self.bug != Bug::VoteNotSaved || !matches!(body, Body::Vote { .. });
                 saves_log = self.bug != Bug::LogNotSaved;
@@ -165,15 +165,7 @@ impl Step<'_> {
         };
         let (vote, matched, refuses) = (vote.map(ServerId), matched.map(Index), refuses.map(Index));
         let data = self.messages.len().into();
-        self.report.send.push(Outgoing {
-            to: ServerId(to),
-            kind: kind.into(),
-            term: None,
-            vote,
-            matched,
-            refuses,
-            data,
-        });
+        self.report.send.push(Outgoing { vote, matched, refuses, ..Outgoing::new(ServerId(to), kind, data) });
         self.messages.push((self.me.state.term, body));
     }
 

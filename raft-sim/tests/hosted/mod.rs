@@ -1,9 +1,11 @@
 //! Foreign servers: correct ones pass, and each planted bug is found with its cause.
 
+mod calls;
 mod lab;
+mod replay;
 
 use lab::{Bug, Lab};
-use raft_sim::hosted::{Failure, Pattern, Search, Symptom};
+use raft_sim::hosted::{Failure, Pattern, Profile, Search, Symptom};
 use raft_sim::trace::{DepartureKind as Kind, OrderedCheck, Saved};
 
 const SEEDS_MAX: u64 = 1_500;
@@ -15,9 +17,9 @@ fn first_failure(search: &Search, lab: &mut Lab) -> Failure {
 
 fn shortened(bug: Bug, servers: u32) -> Failure {
     let mut lab = Lab::new(bug);
-    let search = Search::measure(&mut lab, servers).unwrap();
+    let search = Search::measure(&mut lab, servers, Profile::General).unwrap();
     let failure = first_failure(&search, &mut lab);
-    let shorter = search.shorten(&mut lab, &failure).unwrap().expect("the failure repeats");
+    let shorter = search.shorten(&mut lab, &failure, &mut |_| {}).unwrap().expect("the failure repeats");
     println!(
         "{bug:?}, seed {}: {:?} {}",
         shorter.schedule.seed,
@@ -79,8 +81,9 @@ fn a_correct_raft_passes_at_every_size_and_gets_no_hint() {
     let schedules = std::env::var("RAFT_SCHEDULES").map_or(12, |count| count.parse().unwrap());
     for servers in [1, 2, 3, 4, 5, 9] {
         let mut lab = Lab::new(Bug::None);
-        let search = Search::measure(&mut lab, servers).unwrap();
-        assert!(search.checks_disks && (150_000..=300_000).contains(&search.timeout_us), "{search:?}");
+        let mut search = Search::measure(&mut lab, servers, Profile::General).unwrap();
+        search.explains_passes = true;
+        assert!(search.cluster.checks_disks && (150_000..=300_000).contains(&search.timeout_us), "{search:?}");
         for seed in 0..schedules {
             let outcome = search.run(&mut lab, seed).unwrap();
             assert_eq!(outcome.failure.map(|failure| failure.symptom), None, "{servers} servers, seed {seed}");
@@ -93,7 +96,7 @@ fn a_correct_raft_passes_at_every_size_and_gets_no_hint() {
 #[test]
 fn a_replay_and_the_check_of_its_trace_find_the_same_violation() {
     let mut lab = Lab::new(Bug::LogsNotCompared);
-    let search = Search::measure(&mut lab, 5).unwrap();
+    let search = Search::measure(&mut lab, 5, Profile::General).unwrap();
     let failure = first_failure(&search, &mut lab);
     assert_eq!(search.replay(&mut lab, &failure.schedule).unwrap().failure.unwrap().trace, failure.trace);
 
@@ -101,15 +104,15 @@ fn a_replay_and_the_check_of_its_trace_find_the_same_violation() {
     failure.trace[1..].iter().for_each(|line| drop(check.push_line(line.as_bytes()).unwrap()));
     assert_eq!(Some(check.findings()[0].violation.property), failure.symptom.property());
 
-    let shorter = search.shorten(&mut lab, &failure).unwrap().unwrap();
+    let shorter = search.shorten(&mut lab, &failure, &mut |_| {}).unwrap().unwrap();
     assert!(shorter.schedule.inputs.len() < failure.schedule.inputs.len());
-    assert!(search.shorten(&mut Lab::new(Bug::None), &failure).unwrap().is_none());
+    assert!(search.shorten(&mut Lab::new(Bug::None), &failure, &mut |_| {}).unwrap().is_none());
 }
 
 #[test]
 fn a_search_passes_over_a_missing_save() {
     let mut lab = Lab::new(Bug::LogNotSaved);
-    let mut search = Search::measure(&mut lab, 3).unwrap();
+    let mut search = Search::measure(&mut lab, 3, Profile::General).unwrap();
     let failure = first_failure(&search, &mut lab);
     assert!(search.pass_over(&failure));
     assert!((0..10).all(|seed| search.run(&mut lab, seed).unwrap().failure.is_none()));

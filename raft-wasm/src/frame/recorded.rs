@@ -28,6 +28,8 @@ const REPLICATES: u32 = 2;
 pub(crate) struct RecordedFrame {
     frame: Frame,
     unknown: Vec<u32>,
+    /// The lanes `up` and `ails` of each running server, where a trace does not show them.
+    conditions: Vec<(u32, u32)>,
 }
 
 impl RecordedFrame {
@@ -36,6 +38,17 @@ impl RecordedFrame {
         let wall = |&[id, ax, ay, bx, by, lets]: &[u32; 6]| WallRecord { id, ax, ay, bx, by, lets };
         self.frame.walls = walls.as_chunks().0.iter().map(wall).collect();
         self.frame.links = links;
+    }
+
+    #[cfg(feature = "hosted")]
+    pub(crate) fn set_wiring(&mut self, wiring: &raft_sim::hosted::Wiring, usual: &raft_sim::WorldOptions) {
+        use crate::records::{CLOCK_FAST, CLOCK_SLOW, PAUSED};
+        self.frame.walls = wiring.walls().map(super::wall_record).collect();
+        self.frame.links = wiring.links().map(|(_, _, link)| super::link_lane(link, usual)).collect();
+        let clock =
+            |rate_ppm: u32| u32::from(rate_ppm > 1_000_000) * CLOCK_FAST + u32::from(rate_ppm < 1_000_000) * CLOCK_SLOW;
+        self.conditions =
+            wiring.servers().map(|(_, _, paused, rate)| (if paused { PAUSED } else { 1 }, clock(rate))).collect();
     }
 
     /// Writes the viewed moment, and returns the header's address.
@@ -48,7 +61,10 @@ impl RecordedFrame {
         frame.followers.clear();
         self.unknown.clear();
         for server in recording.ids().filter_map(|id| recording.server(id)) {
-            let record = server_record(&server);
+            let mut record = server_record(&server);
+            if let Some(&condition) = self.conditions.get(frame.servers.len()).filter(|_| server.up) {
+                (record.up, record.ails) = condition;
+            }
             let tail = Index(server.last_index.0 + 1 - u64::from(record.tail_count));
             push_entries(&mut frame.entries, recording, server.id, tail, ENTRY_SLOTS);
             frame.servers.push(record);

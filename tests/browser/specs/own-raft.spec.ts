@@ -69,7 +69,8 @@ test('dropped Go servers survive a wall and a crash, go back in time, and give t
   await host.getByRole('button', { name: 'Flaky' }).click();
   await runUntil(playground, (state) => state.time_ms > time_ms + 500);
   expect(await playground.call((element) => element.branches().present)).toBe(1);
-  await expect(host.locator('.recording-verdict .good')).toBeVisible();
+  await expect(host.locator('.recording-verdict')).toContainText('Not tested yet');
+  await expect(host.locator('.recording-verdict .good')).toBeHidden();
 
   await host.locator('#tab-file').click();
   await expect(host.locator('.own-code')).toContainText(`S${first} peer ${first - 1} leads term`);

@@ -37,6 +37,7 @@ import type { PRINT } from './en/print';
 import type { PROPERTIES } from './en/properties';
 import type { OWN } from './en/own-raft';
 import type { OWN_OFFER } from './en/own-raft-offer';
+import type { OWN_UNAVAILABLE } from './en/own-raft-unavailable';
 import type { RECORDING } from './en/recording';
 import type { REFUSED } from './en/rejected-messages';
 import type { RULES } from './en/rules';
@@ -62,6 +63,7 @@ export interface Catalogue {
   readonly inputs: typeof INPUTS;
   readonly own: typeof OWN;
   readonly ownOffer: typeof OWN_OFFER;
+  readonly ownUnavailable: typeof OWN_UNAVAILABLE;
   readonly recording: typeof RECORDING;
   readonly refused: typeof REFUSED;
   readonly engine: typeof ENGINE;

@@ -40,7 +40,7 @@ import { past } from './zh-Hans/timeline';
 import { pieces } from './zh-Hans/chunk-errors';
 import { print } from './zh-Hans/print';
 import { own } from './zh-Hans/own-raft';
-import { ownOffer } from './zh-Hans/own-raft-offer';
+import { ownOffer, ownUnavailable } from './zh-Hans/own-raft-offer';
 import { recording } from './zh-Hans/recording';
 import { properties } from './zh-Hans/properties';
 import { refused } from './zh-Hans/rejected-messages';
@@ -175,6 +175,7 @@ export const catalogue: Catalogue = {
   properties,
   own,
   ownOffer,
+  ownUnavailable,
   recording,
   rules,
   switches,

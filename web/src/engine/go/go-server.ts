@@ -1,7 +1,7 @@
 /** One server from its start to its crash: commands go in, reports come out. */
 
 import { GoProcess } from './go-process';
-import { COMMAND, REPORT, type Report, textOf } from './protocol';
+import { COMMAND, REPORT, type GoReport, textOf } from './protocol';
 
 export const NO_DATA: Uint8Array = new Uint8Array();
 const OUTPUT_CHARACTERS_MAX = 200_000;
@@ -11,7 +11,7 @@ const PLACES_MAX = 6;
 
 /** Everything that a server did until all its goroutines waited. */
 export interface Step {
-  reports: Report[];
+  reports: GoReport[];
   output: string;
   /** Whether GetState has returned, from this step's call or an earlier one. */
   answered: boolean;
@@ -29,7 +29,7 @@ export function placesIn(goroutines: readonly string[]): string[] {
 
 export class GoServer {
   readonly process: GoProcess;
-  private command: Report = { kind: COMMAND.observe, numbers: [], data: NO_DATA };
+  private command: GoReport = { kind: COMMAND.observe, numbers: [], data: NO_DATA };
   private step: Step = { reports: [], output: '', answered: false };
 
   constructor(module: WebAssembly.Module, seed: number, nowUs: () => number) {
@@ -76,9 +76,16 @@ export class GoServer {
     return this.run(() => this.process.fireTimer());
   }
 
+  /** The lines of the user's code at which goroutines wait, other than for a condition. */
+  waitingPlaces(): string[] {
+    const { reports } = this.execute(COMMAND.stacks);
+    const goroutines = reports.flatMap((report) => (report.kind === REPORT.stacks ? textOf(report).split('\n\n') : []));
+    return placesIn(goroutines.filter((stack) => !/labrpc\.observe|\[sync\.Cond\.Wait/.test(stack)));
+  }
+
   private run(action: () => void): Step {
     const { step, process } = this;
-    const isRole = ({ kind }: Report): boolean => kind === REPORT.role;
+    const isRole = ({ kind }: GoReport): boolean => kind === REPORT.role;
     try {
       action();
       // A late answer of GetState may be out of date.
@@ -98,7 +105,7 @@ export class GoServer {
     return step;
   }
 
-  private wake(command: Report): void {
+  private wake(command: GoReport): void {
     this.command = command;
     if (this.process.exitCode === undefined) (this.process.global['wake'] as () => void)();
   }

@@ -1,9 +1,7 @@
-/** Turns a server's reports into the events of docs/trace.md, after checking that its state was read correctly. */
+/** Turns what a Go server did in one step into a report for the hosted world, after checking that its state was read correctly. */
 
-import { type Abilities, type Doubt, MESSAGE_KINDS, REPORT, type Report, SERVERS, textOf, UNKNOWN } from './protocol';
-
-type Entry = readonly [term: number, command: string | null];
-export type TraceEvent = { readonly event: string } & Readonly<Record<string, unknown>>;
+import type { Entry, EntryId, Outgoing, Report } from '../hosted/types';
+import { type Abilities, type Doubt, type GoReport, MESSAGE_KINDS, REPORT, SERVERS, textOf, UNKNOWN } from './protocol';
 
 /** Votes count servers from 1; 0 is no vote. */
 interface Reading {
@@ -19,7 +17,7 @@ interface Reading {
 export interface Observed extends Reading {
   readonly id: number;
   phase: 'new' | 'up' | 'down';
-  leads: boolean;
+  role: Report['role'];
   log: readonly Entry[];
   savedLog: readonly Entry[];
   /** The highest applied index, and the state machine's index, which an old snapshot can lower. */
@@ -37,15 +35,6 @@ export interface Shared {
   indexOffset?: number;
 }
 
-/** A message with the fields of its `send` event. */
-export interface Outgoing {
-  readonly call: number;
-  readonly isReply: boolean;
-  readonly data: Uint8Array;
-  readonly send: { readonly to: number; readonly kind: string; readonly term: number; vote?: number; match?: number };
-  readonly shown: { readonly entries: number; readonly verdict: number };
-}
-
 export const newObserved = (id: number): Observed => ({
   id,
   phase: 'new',
@@ -54,7 +43,7 @@ export const newObserved = (id: number): Observed => ({
   commit: 0,
   base: 0,
   tail: [],
-  leads: false,
+  role: 'follower',
   log: [],
   savedLog: [],
   applied: 0,
@@ -63,18 +52,26 @@ export const newObserved = (id: number): Observed => ({
 export const newShared = (): Shared => ({ guessed: true, commitGuessed: false, committed: [], termsLed: new Set() });
 
 const voteOf = (peer: number): number => (peer >= 0 && peer < SERVERS ? peer + 1 : 0);
-const idAt = (log: readonly Entry[], index: number): [number, number] => [index, log[index - 1]?.[0] ?? 0];
+const idAt = (log: readonly Entry[], index: number): EntryId => [index, log[index - 1]?.[0] ?? 0];
 
 function commonLength(a: readonly Entry[], b: readonly Entry[]): number {
   const differs = a.findIndex(([term, command], i) => b[i]?.[0] !== term || b[i]?.[1] !== command);
   return differs < 0 ? a.length : differs;
 }
 
-/** The interpretation of one step. If it has a `doubt`, its events must not be used. */
+function base64Of(bytes: Uint8Array): string {
+  let text = '';
+  for (const byte of bytes) text += String.fromCharCode(byte);
+  return btoa(text);
+}
+
+/** The interpretation of one step. If it has a `doubt`, its report must not be used. */
 export class Observation {
-  readonly events: TraceEvent[] = [];
-  readonly messages: Outgoing[] = [];
+  readonly report: Report;
   doubt: Doubt | undefined;
+  private readonly earlier: Report[] = [];
+  /** What the server has done since the last of the earlier states. */
+  private done: Partial<Report> = {};
   private readonly termBefore: number;
   private readonly baseBefore: number;
 
@@ -82,7 +79,7 @@ export class Observation {
     private readonly server: Observed,
     private readonly shared: Shared,
     private readonly abilities: Abilities,
-    private readonly reports: readonly Report[],
+    private readonly reports: readonly GoReport[],
     compacted = false,
   ) {
     this.termBefore = server.term;
@@ -90,7 +87,8 @@ export class Observation {
     const now = this.read();
     if (now) this.update(now, compacted);
     else this.updateRole(server.log);
-    this.save();
+    const saved = this.last(REPORT.save);
+    if (saved) this.save(saved);
     if (now) this.commit(now.commit);
     for (const report of reports) {
       const [index = 0] = report.numbers;
@@ -99,10 +97,24 @@ export class Observation {
       else if (report.kind === REPORT.restore) this.restore(index);
       else if (report.kind === REPORT.proposed) this.checkStart(index, report);
     }
+    this.report = this.takeState();
+    if (this.earlier.length > 0) this.report.earlier = this.earlier;
+  }
+
+  private takeState(): Report {
+    const { term, vote, role, commit, base, log } = this.server;
+    const state = { term, vote: vote || undefined, role, commit, snapshot: idAt(log, base), ...this.done };
+    this.done = {};
+    return state;
+  }
+
+  /** Makes sure that everything so far is checked before what follows. */
+  private endPart(): void {
+    this.earlier.push(this.takeState());
   }
 
   /** Several calls of Start can return in one step, after they have waited for the lock. */
-  private checkStart(index: number, report: Report): void {
+  private checkStart(index: number, report: GoReport): void {
     const { log } = this.server;
     this.checkGuess(
       log[index - 1]?.[1] === textOf(report) && (index === log.length || report !== this.last(REPORT.proposed)),
@@ -110,7 +122,7 @@ export class Observation {
     );
   }
 
-  private last(kind: number): Report | undefined {
+  private last(kind: number): GoReport | undefined {
     return this.reports.filter((report) => report.kind === kind).pop();
   }
 
@@ -137,7 +149,7 @@ export class Observation {
   }
 
   private update(now: Reading, compacted: boolean): void {
-    const { server, events, shared } = this;
+    const { server, shared } = this;
     const log = [...shared.committed.slice(0, now.base), ...now.tail];
     if (server.phase !== 'up') this.start(now, log);
     const changedByCompaction = compacted && commonLength(server.log, log) < Math.max(log.length, server.log.length);
@@ -145,52 +157,30 @@ export class Observation {
       this.doubt ??= { kind: 'snapshot', index: now.base };
     if (now.term !== server.term) {
       // Only a leader can be the first to commit an entry, so that preceded the new term.
-      if (server.leads && now.commit > shared.committed.length && now.commit <= commonLength(server.log, log))
+      const isFirst = server.role === 'leader' && now.commit > shared.committed.length;
+      if (isFirst && now.commit <= commonLength(server.log, log)) {
         this.commit(now.commit);
-      events.push({ event: 'term', term: now.term });
-      if (now.vote === server.id && now.term > server.term) events.push({ event: 'candidate' });
-      server.leads = false;
+        this.endPart();
+      }
+      server.role = now.vote === server.id && now.term > server.term ? 'candidate' : 'follower';
     }
     Object.assign(server, { term: now.term, vote: now.vote, tail: now.tail });
     this.updateRole(log);
-    if (now.base > server.base) {
-      events.push({ event: 'snapshot', last: idAt(log, now.base) });
-      if (commonLength(server.log, log) < now.base) server.log = log.slice(0, now.base);
-      server.base = now.base;
-    }
-    const kept = commonLength(server.log, log);
-    if (kept < log.length) events.push({ event: 'append', from: kept + 1, entries: log.slice(kept) });
-    else if (kept < server.log.length) events.push({ event: 'truncate', from: kept + 1 });
-    server.log = log;
+    const kept = now.base > server.base ? now.base : commonLength(server.log, log);
+    if (kept < Math.max(log.length, server.log.length)) this.done.log = { from: kept + 1, entries: log.slice(kept) };
+    Object.assign(server, { log, base: now.base });
   }
 
   private start({ term, vote, base }: Reading, log: readonly Entry[]): void {
-    const { server, events } = this;
+    const { server } = this;
     // Entries that were never saved follow as an append.
     const restored = log.slice(0, Math.max(base, commonLength(server.savedLog, log)));
-    if (server.phase === 'down') {
-      events.push({
-        event: 'restart',
-        term,
-        vote: vote || undefined,
-        snapshot: base > 0 ? idAt(log, base) : undefined,
-        last: idAt(log, restored.length),
-      });
-    } else if (term > 0) {
-      // The initial term needs no save: an empty disk restores it.
-      events.push({ event: 'term', term }, ...(this.abilities.saves ? [{ event: 'save', term }] : []));
-    }
-    Object.assign(server, {
-      phase: 'up',
-      term,
-      leads: false,
-      base,
-      commit: base,
-      applied: base,
-      cursor: base,
-      log: restored,
-      savedLog: restored,
-    });
+    this.done.log = { from: base + 1, entries: restored.slice(base) };
+    // The initial term needs no save: an empty disk restores it.
+    if (server.phase === 'new' && term > 0) this.done.saved = { term, vote: undefined, last: [0, 0] };
+    const indexes = { base, commit: base, applied: base, cursor: base };
+    Object.assign(server, { phase: 'up', term, vote, role: 'follower', log: restored, savedLog: restored, ...indexes });
+    this.endPart();
   }
 
   private updateRole(log: readonly Entry[]): void {
@@ -201,34 +191,30 @@ export class Observation {
     // While GetState waits for the lock, the first entry of a term shows its leader.
     const leads = role
       ? role[1] === 1
-      : server.leads || (!shared.termsLed.has(term) && server.vote === server.id && log.at(-1)?.[0] === term);
-    if (leads === server.leads) return;
-    this.events.push(leads ? { event: 'leader', term } : { event: 'step_down' });
+      : server.role === 'leader' ||
+        (!shared.termsLed.has(term) && server.vote === server.id && log.at(-1)?.[0] === term);
     if (leads) shared.termsLed.add(term);
-    server.leads = leads;
+    if (leads || server.role === 'leader') server.role = leads ? 'leader' : 'follower';
   }
 
   /** A server crashes only between steps, so only the last save of a step matters. */
-  private save(): void {
+  private save({ numbers: [, term, vote = -1, lastIndex = 0, lastTerm] }: GoReport): void {
     const { server, abilities } = this;
-    const [, term, vote = -1, lastIndex = 0, lastTerm] = this.last(REPORT.save)?.numbers ?? [];
     if (term === undefined || !abilities.saves) return;
     // During a compaction, the log and its offset may not have matched yet. In doubt, the whole log counts as saved.
     const isPrefix =
       server.base === this.baseBefore && (lastIndex === server.base || server.log[lastIndex - 1]?.[0] === lastTerm);
     server.savedLog = isPrefix ? server.log.slice(0, lastIndex) : server.log;
-    this.events.push({
-      event: 'save',
+    this.done.saved = {
       term: Math.max(0, term),
       vote: (abilities.restoresVote && voteOf(vote)) || undefined,
       last: idAt(server.log, server.savedLog.length),
-    });
+    };
   }
 
   private commit(index: number): void {
     const { server, shared } = this;
     if (index === server.commit) return;
-    this.events.push({ event: 'commit', index });
     server.commit = index;
     shared.committed.push(...server.log.slice(shared.committed.length, index));
   }
@@ -241,7 +227,7 @@ export class Observation {
     const repeatsSnapshot = index >= 1 && index <= Math.min(server.base, server.cursor);
     if (!repeatsSnapshot && server.log[index - 1]?.[1] !== (command || null)) this.doubt ??= { kind: 'apply', index };
     this.checkGuess(!this.shared.commitGuessed || index <= server.commit, { kind: 'field', name: 'commitIndex' });
-    if (index !== server.cursor + 1 || index > server.applied) this.events.push({ event: 'apply', index });
+    if (index !== server.cursor + 1 || index > server.applied) (this.done.apply ??= []).push([index, command || null]);
     server.cursor = index;
     server.applied = Math.max(server.applied, index);
   }
@@ -249,13 +235,16 @@ export class Observation {
   private restore(index: number): void {
     const { server } = this;
     this.checkGuess(index <= server.log.length, { kind: 'snapshot', index });
-    if (index > server.applied) this.events.push({ event: 'restore', index });
+    if (index > server.applied) {
+      if (this.done.apply ?? this.done.restore) this.endPart();
+      this.done.restore = index;
+    }
     server.cursor = index;
     server.applied = Math.max(server.applied, index);
   }
 
   /** A message promises a vote or entries only if its fields leave no doubt about that. */
-  private send({ numbers, data }: Report): void {
+  private send({ numbers, data }: GoReport): void {
     const { server, shared } = this;
     const [
       peer = 0,
@@ -270,7 +259,7 @@ export class Observation {
     ] = numbers;
     const [kind, isReply] = [MESSAGE_KINDS[kindNumber], reply === 1];
     const term = Math.max(0, Math.min(server.term, isReply && accepted !== 1 ? replyTerm : requestTerm));
-    const send: Outgoing['send'] = { to: peer + 1, kind: `${kind}${isReply ? 'Reply' : ''}`, term };
+    const send: Outgoing = { to: peer + 1, kind: `${kind}${isReply ? 'Reply' : ''}`, term, data: base64Of(data) };
     if (kind === 'RequestVote' && term === requestTerm && term > 0) {
       if (!isReply) send.vote = server.id;
       else if (accepted === 1) send.vote = send.to;
@@ -284,13 +273,11 @@ export class Observation {
     ) {
       if (index >= 0 && index + entries <= server.log.length) send.match = index + entries;
     }
-    this.messages.push({
-      call,
-      isReply,
-      data,
-      send,
-      shown: { entries: isReply ? 0 : entries, verdict: accepted === UNKNOWN ? 0 : accepted ? 1 : 2 },
-    });
+    if (kind === 'AppendEntries' && accepted === 0 && requestTerm === server.term && index >= 0) send.refuses = index;
+    if (accepted !== UNKNOWN) send.accepts = accepted === 1;
+    if (isReply) send.replies_to = call;
+    else Object.assign(send, { call, entries });
+    (this.done.send ??= []).push(send);
   }
 
   /** A new candidate has voted for itself, and its requests state where its log ends. */

@@ -1,8 +1,7 @@
-/** The interface of a Go server (web/go/labrpc/host.go), and the data that describes a run of such servers. */
+/** The interface of a Go server (web/go/labrpc/host.go), and what can go wrong with one. */
 
 import type { LinkSetting } from '../fault-settings';
-import { Refusal } from '../refusal';
-import type { Input } from '../types';
+import type { Cluster, Line, StallFacts, Symptom } from '../hosted/types';
 
 export const SERVERS = 5;
 export const SERVER_IDS: readonly number[] = Array.from({ length: SERVERS }, (_, i) => i + 1);
@@ -54,14 +53,14 @@ export const MESSAGE_KINDS = ['Call', 'RequestVote', 'PreVote', 'AppendEntries',
 /** The value of a field that a message does not have. */
 export const UNKNOWN = -(2 ** 31);
 
-export interface Report {
+export interface GoReport {
   readonly kind: number;
   readonly numbers: readonly number[];
   readonly data: Uint8Array;
 }
 
 const decoder = new TextDecoder();
-export const textOf = ({ data }: Report): string => decoder.decode(data);
+export const textOf = ({ data }: GoReport): string => decoder.decode(data);
 
 /** The parts of Raft that the code implements, as found by the trial run. */
 export interface Abilities {
@@ -70,64 +69,43 @@ export interface Abilities {
   readonly snapshots: boolean;
 }
 
-export interface Program {
+export interface Build {
   readonly module: WebAssembly.Module;
   readonly abilities: Abilities;
 }
 
-/** It applies after all events of its microsecond. */
-export interface ScheduledInput {
-  readonly at_us: number;
-  readonly input: Input;
-}
+export const clusterOf = (saves: boolean): Cluster => ({ servers: SERVERS, profile: 'lab', checks_disks: saves });
 
-/** With the code, this determines a run. */
-export interface Schedule {
-  readonly seed: number;
-  /** The initial setting of all links. */
-  readonly link: LinkSetting;
-  readonly inputs: readonly ScheduledInput[];
-}
+/** The links of a new run. */
+export const DEFAULT_LINK: LinkSetting = {
+  delay_us_min: 15_000,
+  delay_us_max: 25_000,
+  delay_tail_us: 0,
+  loss_ppm: 0,
+  duplicate_ppm: 0,
+  in_order: false,
+};
 
 /** A reason to distrust the state that was read. */
 export type Doubt =
   | { readonly kind: 'missing' | 'field'; readonly name: string }
   | { readonly kind: 'start' | 'apply' | 'log_end' | 'snapshot'; readonly index: number };
 
-/** A failure other than a violated property. Places are `file:line` in the user's code. */
-export type Problem = { readonly us: number; readonly server: number } & (
+/** A failure other than a violation or a stall. Places are `file:line` in the user's code. */
+export type GoTrouble =
   | { readonly kind: 'panic'; readonly text: string; readonly places: readonly string[] }
   | { readonly kind: 'stuck'; readonly sinceUs: number; readonly places: readonly string[] }
   | { readonly kind: 'doubt'; readonly doubt: Doubt; readonly guessed: boolean }
-  | { readonly kind: 'loop' | 'flood' | 'memory' | 'limit' }
-);
+  | { readonly kind: 'loop' | 'flood' | 'memory' | 'limit' };
 
-/** The other servers continue after a panic or a deadlock. */
-export const endsRun = ({ kind }: Problem): boolean => kind !== 'panic' && kind !== 'stuck';
+export type Problem = { readonly us: number; readonly server: number } & (GoTrouble | StallFacts);
 
-/** One result of a run: a line for the recording, a line that a server printed, or a problem. */
-export interface Line {
-  readonly us: number;
-  readonly trace?: string;
-  readonly isInput?: true;
-  readonly output?: { readonly server: number; readonly text: string };
-  readonly problem?: Problem;
+/** Undefined for a violation. A state that no Raft can have was probably misread. */
+export function problemOf({ us, symptom }: Pick<Line, 'us'> & { symptom?: Symptom | undefined }): Problem | undefined {
+  if (symptom?.kind !== 'error') return symptom?.kind === 'stall' ? { us, server: 0, ...symptom } : undefined;
+  const misread: GoTrouble = { kind: 'doubt', doubt: { kind: 'field', name: 'log' }, guessed: true };
+  return { us, server: symptom.server, ...((symptom.detail as GoTrouble | undefined) ?? misread) };
 }
 
-export const traceHeader = ({ saves }: Abilities): string =>
-  `${JSON.stringify({ raft_trace: 1, servers: SERVERS, observed: ['send', 'apply', ...(saves ? ['save'] : [])] })}\n`;
-export const traceText = (lines: readonly Line[]): string =>
-  lines.map(({ trace }) => (trace ? `${trace}\n` : '')).join('');
-
-/** Returns false if the recording rejects a line as impossible for any Raft. */
-export function pushTrace(recording: { push(bytes: Uint8Array): number }, text: string): boolean {
-  try {
-    recording.push(new TextEncoder().encode(text));
-    return true;
-  } catch (error) {
-    if (error instanceof Refusal) return false;
-    throw error;
-  }
-}
-
-export const RUN_LIMITS = { lines: 150_000, us: 600_000_000, inputs: 5_000, messages: 2_000 } as const;
+/** The limits of the profile `lab` in raft-sim/src/hosted/, for their messages. */
+export const RUN_LIMITS = { lines: 150_000, us: 600_000_000, messages: 2_000 } as const;

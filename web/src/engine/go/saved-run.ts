@@ -1,125 +1,53 @@
-/** A run of the user's code as a file or link, and the validation of its inputs. The code itself is not included. */
+/** A run of the user's code as a file or link. The code itself is not included. */
 
 import { ENGINE } from '../../i18n/en/engine';
-import { LIMITS, STAGE_EXTENT } from '../frame-layout';
+import type { HostedGlue, Outcome, Schedule } from '../hosted/types';
 import { refuse } from '../refusal';
-import { MILLION } from './network';
-import { RUN_LIMITS, type Schedule, SERVERS } from './protocol';
+import { clusterOf } from './protocol';
 
 export interface SavedRun extends Schedule {
-  readonly raft_go_run: 1;
+  /** Version 1 has the same fields, but other random draws: its seed no longer gives the same run. */
+  readonly raft_go_run: 1 | 2;
   /** The hash of the sources and the toolchain. */
   readonly code: string;
-  readonly time_us: number;
+  /** Set if the search that found it had passed over a missing save. */
+  readonly ignores_saves?: true;
 }
 
-type Check = (value: unknown, field: string) => void;
-type Fields = Readonly<Record<string, Check>>;
+/** How many seeds are tried with the inputs of a run of version 1, and the virtual time that they may take in all. */
+const MIGRATION = { seedsMax: 300, usMax: 1_000_000_000 } as const;
+/** With another seed, the failure may come this much later. */
+const SLACK_US = 1_000_000;
 
-const rule =
-  (expected: string, holds: (value: unknown) => boolean): Check =>
-  (value, field) => {
-    if (!holds(value))
-      throw refuse(
-        RangeError,
-        ENGINE.errors.invalid({ field, found: (JSON.stringify(value) ?? 'missing').slice(0, 40), expected }),
-      );
+export function scheduleOf({ seed, link, lost_call_us_max, inputs, time_us }: Schedule): Schedule {
+  return { seed, link, ...(lost_call_us_max === undefined ? {} : { lost_call_us_max }), inputs, time_us };
+}
+
+/** Throws a refusal that names the first invalid field. */
+export function checkSavedRun(glue: HostedGlue, value: unknown): SavedRun {
+  const { raft_go_run, code, ignores_saves, ...schedule } = { ...(value as Partial<SavedRun>) };
+  const check = (field: string, found: unknown, holds: boolean, expected: string): void => {
+    const text = (JSON.stringify(found) ?? 'missing').slice(0, 40);
+    if (!holds) throw refuse(RangeError, ENGINE.errors.invalid({ field, found: text, expected }));
   };
-const integer = (min: number, max: number): Check =>
-  rule(
-    `an integer from ${min} to ${max}`,
-    (value) => Number.isInteger(value) && Number(value) >= min && Number(value) <= max,
-  );
-const oneOf = (...values: unknown[]): Check => rule(values.join(' | '), (value) => values.includes(value));
-const optional =
-  (check: Check): Check =>
-  (value, field) =>
-    value === undefined || check(value, field);
-const text = rule(
-  `1 to ${LIMITS.valueLength} characters`,
-  (value) => typeof value === 'string' && value !== '' && [...value].length <= LIMITS.valueLength,
-);
+  check('raft_go_run', raft_go_run, raft_go_run === 1 || raft_go_run === 2, '1 | 2');
+  check('code', code, typeof code === 'string', 'a text');
+  check('ignores_saves', ignores_saves, ignores_saves === undefined || ignores_saves === true, 'true');
+  new glue.HostedWiring(JSON.stringify(clusterOf(true)), schedule).free();
+  return value as SavedRun;
+}
 
-const list =
-  (max: number, check: Check): Check =>
-  (value, field) => {
-    rule(`a list of at most ${max} items`, () => Array.isArray(value) && value.length <= max)(value, field);
-    (value as unknown[]).forEach((item, i) => check(item, `${field}[${i}]`));
-  };
+/** The inputs of a run of version 1 with one seed after the other. */
+export function migrationCandidates(saved: SavedRun): Schedule[] {
+  const time_us = saved.time_us + SLACK_US;
+  const length = Math.max(1, Math.min(MIGRATION.seedsMax, Math.floor(MIGRATION.usMax / time_us)));
+  return Array.from({ length }, (_, i) => ({ ...scheduleOf(saved), seed: saved.seed + i, time_us }));
+}
 
-const object =
-  (fields: Fields): Check =>
-  (value, field) => {
-    rule('an object', () => typeof value === 'object' && value !== null)(value, field);
-    const found = value as Record<string, unknown>;
-    for (const [name, check] of Object.entries(fields)) check(found[name], `${field}.${name}`);
-    for (const name of Object.keys(found)) oneOf(...Object.keys(fields))(name, `a field of ${field}`);
-    if ('delay_us_max' in fields)
-      integer(Number(found['delay_us_min']), RUN_LIMITS.us)(found['delay_us_max'], `${field}.delay_us_max`);
-  };
-
-const [server, us, share, place, id] = [
-  integer(1, SERVERS),
-  integer(0, RUN_LIMITS.us),
-  integer(0, MILLION),
-  integer(0, STAGE_EXTENT),
-  integer(1, 2 ** 31),
-];
-const [direction, message, wall] = [{ from: server, to: server }, { message: id }, integer(1, LIMITS.walls)];
-const link = {
-  delay_us_min: us,
-  delay_us_max: us,
-  loss_ppm: share,
-  duplicate_ppm: share,
-  delay_tail_us: us,
-  in_order: oneOf(true, false),
-};
-
-/** The inputs that a world of Go servers accepts. */
-export const INPUT_FIELDS = new Map<unknown, Fields>(
-  Object.entries({
-    crash: { server },
-    restart: { server },
-    compact: { server },
-    propose: { value: text, server: optional(server) },
-    cut: direction,
-    uncut: direction,
-    partition: { groups: list(SERVERS, list(SERVERS, server)) },
-    heal: {},
-    set_link: { ...direction, ...link },
-    hold: message,
-    release: message,
-    drop: message,
-    duplicate: message,
-    deliver: message,
-    set_delay: { ...message, us },
-    hold_latest: direction,
-    release_all: {},
-    move: { server, x: place, y: place },
-    wall: { wall, ax: place, ay: place, bx: place, by: place },
-    set_wall: { wall, stops: optional(oneOf('both', 'leftward', 'rightward')), loss_ppm: optional(share) },
-    remove_wall: { wall },
-  }),
-);
-
-export const checkInput: Check = (value, field) =>
-  object({ kind: oneOf(...INPUT_FIELDS.keys()), ...INPUT_FIELDS.get((value as { kind?: unknown } | null)?.kind) })(
-    value,
-    field,
-  );
-
-export function checkSavedRun(value: unknown): SavedRun {
-  object({
-    raft_go_run: oneOf(1),
-    code: text,
-    seed: integer(0, 2 ** 32 - 1),
-    link: object(link),
-    time_us: us,
-    inputs: list(RUN_LIMITS.inputs, object({ at_us: us, input: checkInput })),
-  })(value, 'run');
-  const run = value as SavedRun;
-  run.inputs.forEach(({ at_us }, i) =>
-    integer(run.inputs[i - 1]?.at_us ?? 0, run.time_us)(at_us, `run.inputs[${i}].at_us`),
-  );
-  return run;
+/** Keeps all inputs. Takes the first seed that fails, or else the first with which most inputs have an effect. */
+export function migrated(saved: SavedRun, outcomes: readonly (Outcome | undefined)[]): SavedRun {
+  const failure = outcomes.find((outcome) => outcome?.failure)?.failure?.schedule;
+  const effects = Array.from(outcomes, (outcome) => outcome?.took_effect ?? 0);
+  const seed = failure?.seed ?? saved.seed + Math.max(0, effects.indexOf(Math.max(...effects)));
+  return { ...saved, raft_go_run: 2, seed, time_us: Math.max(saved.time_us, failure?.time_us ?? 0) };
 }

@@ -1,7 +1,5 @@
 /** Selects the user's Raft among the dropped files, and resolves its imports. */
 
-import { draw } from './network';
-
 /** Texts by path. */
 export type Sources = Readonly<Record<string, string>>;
 
@@ -125,12 +123,9 @@ export function planBuild(sources: Sources, available: { has(path: string): bool
 /** 16 hexadecimal digits. Pages without HTTPS have no `crypto.subtle`, and this only has to detect accidents. */
 export function hashOf(value: unknown): string {
   const bytes = new TextEncoder().encode(JSON.stringify(value));
-  return [1, 2]
-    .map((half) =>
-      bytes
-        .reduce((hash, byte) => draw(half, hash, byte), 0)
-        .toString(16)
-        .padStart(8, '0'),
-    )
-    .join('');
+  const fnv1a = bytes.reduce(
+    (hash, byte) => BigInt.asUintN(64, (hash ^ BigInt(byte)) * 0x100000001b3n),
+    0xcbf29ce484222325n,
+  );
+  return fnv1a.toString(16).padStart(16, '0');
 }

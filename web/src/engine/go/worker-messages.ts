@@ -1,9 +1,8 @@
 /** The messages between the page and a worker that compiles or runs Go. */
 
+import type { Cluster, Failure, Line, Outcome, Schedule, SearchSettings } from '../hosted/types';
 import type { Manifest } from './compiler';
-import type { Line, Program, Schedule, ScheduledInput } from './protocol';
-import type { Stretch } from './replayer';
-import type { Finding } from './search';
+import type { Build } from './protocol';
 import type { BuildFailure, Sources } from './sources';
 import type { TrialResult } from './trial';
 
@@ -13,14 +12,15 @@ export interface Site {
   readonly manifest: Manifest;
 }
 
-/** `checker` is the wasm module with the class `Recording`. */
+/** `engine` is the wasm module with the hosted world. */
 export interface Jobs {
   build(site: Site, sources: Sources): Promise<{ module: WebAssembly.Module; code: string }>;
-  trial(module: WebAssembly.Module): TrialResult;
-  /** A worker serves one run, so it uses `program` and `setup` only the first time. */
-  lines(program: Program, setup: Omit<Schedule, 'inputs'>, stretch: Stretch): Line[];
-  search(program: Program, checker: WebAssembly.Module, seed: number): Finding | null;
-  shorten(program: Program, checker: WebAssembly.Module, finding: Finding): Finding;
+  trial(engine: WebAssembly.Module, module: WebAssembly.Module): TrialResult;
+  /** A worker serves one run, so it uses `build` and `cluster` only the first time. */
+  lines(engine: WebAssembly.Module, build: Build, cluster: Cluster, schedule: Schedule, known: number): Line[];
+  /** Runs the random schedule of a seed, or a given schedule. */
+  judge(engine: WebAssembly.Module, build: Build, settings: SearchSettings, what: number | Schedule): Outcome;
+  shorten(engine: WebAssembly.Module, build: Build, settings: SearchSettings, failure: Failure): Failure;
 }
 
 export interface Request {
@@ -33,8 +33,8 @@ export interface Progress {
   /** The share of the toolchain that has been downloaded. */
   readonly share?: number;
   /** The server whose code is about to run. */
-  readonly running?: { readonly server: number; readonly us: number; readonly inputs?: readonly ScheduledInput[] };
-  readonly shorter?: Finding;
+  readonly running?: { readonly server: number; readonly us: number; readonly schedule?: Schedule };
+  readonly shorter?: Failure;
 }
 
 /** A search reports its position at least this often. */

@@ -1,18 +1,15 @@
 /** The script of a worker that compiles, runs or searches the user's Go code. */
 
 import { freshGlue } from 'wasm-engine-trace/glue';
+import { Host } from '../hosted/host';
+import type { HostedGlue, Schedule } from '../hosted/types';
 import { type AnyGlue, instanceOf } from '../instance';
 import { build, type Toolchain } from './compiler';
 import { fetchToolchain } from './download';
-import type { Program } from './protocol';
-import { Replayer } from './replayer';
-import { type Checker, type SearchContext, shorten, trySeed } from './search';
+import { type Entering, GoProgram } from './go-program';
 import { BuildError } from './sources';
 import { runTrial } from './trial';
 import { JobError, type Jobs, type Progress, type Reply, type Request, SEARCH_PROGRESS_US } from './worker-messages';
-import { type Entering, World } from './world';
-
-type Glue = AnyGlue & { readonly Recording: new (options: { mode: 'check' }) => Checker };
 
 const scope = globalThis as unknown as {
   onmessage: (event: MessageEvent<Request>) => void;
@@ -22,18 +19,21 @@ const report = (progress: Progress): void => scope.postMessage({ progress });
 const everyStep: Entering = (server, us) => report({ running: { server, us } });
 
 let toolchain: Toolchain | undefined;
-let replayer: Replayer | undefined;
-let glue: Glue | undefined;
+let replayer: ReturnType<Host['replayer']> | undefined;
+let glue: HostedGlue | undefined;
 
-function searchContext(program: Program, checker: WebAssembly.Module): SearchContext {
-  const { Recording } = (glue ??= instanceOf<Glue>(freshGlue, checker).glue);
+const glueOf = (engine: WebAssembly.Module): HostedGlue =>
+  (glue ??= instanceOf<AnyGlue & HostedGlue>(freshGlue, engine).glue);
+
+/** Reports the schedule so far, from which the page can show a step that never returns. */
+function nowAndThen(empty: () => Schedule): Entering {
   let reported = -1;
-  const entering: Entering = (server, us, inputs) => {
+  return (server, us, inputs) => {
     const position = inputs.length + Math.floor(us / SEARCH_PROGRESS_US);
-    if (position !== reported) report({ running: { server, us, inputs } });
+    if (position !== reported)
+      report({ running: { server, us, schedule: { ...empty(), inputs, time_us: us + SEARCH_PROGRESS_US } } });
     reported = position;
   };
-  return { program, entering, newChecker: () => new Recording({ mode: 'check' }) };
 }
 
 const jobs: Jobs = {
@@ -43,11 +43,32 @@ const jobs: Jobs = {
     const { wasm, code } = await build(toolchain, sources);
     return { module: await WebAssembly.compile(wasm), code };
   },
-  trial: (module) => runTrial(module, everyStep),
-  lines: (program, setup, stretch) => (replayer ??= new Replayer(new World(program, setup, everyStep))).lines(stretch),
-  search: (program, checker, seed) => trySeed(searchContext(program, checker), seed),
-  shorten: (program, checker, finding) =>
-    shorten(searchContext(program, checker), finding, (shorter) => report({ shorter })),
+  trial: (engine, module) => runTrial(glueOf(engine), module, everyStep),
+  lines(engine, built, cluster, schedule, known) {
+    replayer ??= new Host(glueOf(engine), new GoProgram(built, everyStep)).replayer(cluster);
+    return replayer(schedule, known);
+  },
+  judge(engine, built, settings, what) {
+    const host = new Host(
+      glueOf(engine),
+      new GoProgram(
+        built,
+        nowAndThen(() => empty),
+      ),
+    );
+    const empty: Schedule = typeof what === 'number' ? host.emptySchedule(settings, what) : what;
+    return host.judge(settings, what);
+  },
+  shorten(engine, built, settings, failure) {
+    const host = new Host(
+      glueOf(engine),
+      new GoProgram(
+        built,
+        nowAndThen(() => failure.schedule),
+      ),
+    );
+    return host.shorten(settings, failure, (shorter) => report({ shorter }));
+  },
 };
 
 function replyTo(error: unknown): Reply {

@@ -1,10 +1,11 @@
 import { freshGlue } from 'wasm-engine-trace/glue';
 import wasmAddress from 'wasm-engine-trace/wasm';
 import { compile } from '../compile';
+import type { HostedGlue } from '../hosted/types';
 import { type AnyGlue, instanceOf } from '../instance';
 import type { Recording, RecordingOptions } from './types';
 
-export interface RecordingGlue extends AnyGlue {
+export interface RecordingGlue extends AnyGlue, HostedGlue {
   readonly Recording: new (options?: RecordingOptions) => Recording;
 }
 

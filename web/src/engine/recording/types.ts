@@ -121,7 +121,10 @@ export interface Recording
   move_server(server: number, x: number, y: number): void;
   extend(timeUs: number): void;
   cut(lines: number, timeUs: number): void;
-  set_network(walls: Uint32Array, links: Uint32Array): void;
+  /** Takes a `Wiring` of the hosted world. */
+  show_wiring(wiring: object): void;
+  /** The first step so far that departs from Raft's rules. */
+  first_departure(): Cause | null;
 }
 
 /** The user's own lines. */

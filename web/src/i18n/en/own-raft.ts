@@ -2,6 +2,32 @@
 
 import { timeText } from '../format';
 import { spoken } from '../registry';
+import type { Pattern, Stall } from '../stall';
+
+function stallText(stall: Stall): string {
+  if (stall.kind !== 'behind')
+    return stall.kind === 'no_leader' ? 'No leader is elected.' : 'No new command is committed.';
+  return `S${stall.server} does not catch up: it has applied ${stall.applied} of ${stall.committed} committed entries.`;
+}
+
+function patternText(it: Pattern): string {
+  switch (it.kind) {
+    case 'silence':
+      return 'The servers have stopped sending messages.';
+    case 'refusals':
+      return `S${it.server} has refused ${it.count} requests with prevLogIndex ${it.index}; the leader never gets past it.`;
+    case 'leaders_replaced':
+      return `${it.leaders} leaders were elected, and each was soon replaced.`;
+    case 'terms_without_winner':
+      return `${it.terms} terms have ended without a winner.`;
+    case 'nothing_sent_to':
+      return `The leader S${it.leader} has stopped sending to S${it.server}.`;
+    case 'not_applied':
+      return `S${it.server} knows that entry ${it.commit} is committed, but does not apply it.`;
+    case 'copies_not_counted':
+      return `A majority has entry ${it.index}, but the leader S${it.leader} does not commit it.`;
+  }
+}
 
 export const OWN = spoken('own', {
   label: 'Your Raft',
@@ -10,7 +36,6 @@ export const OWN = spoken('own', {
   askForRun: 'This run needs the code that it was made with. Drop the folder with that raft.go onto the page.',
   pickFolder: 'Choose a folder',
   pickFiles: 'Choose files',
-  needsSite: 'Go code runs only on the playground’s full site, because this build has no Go compiler.',
   notInPackage:
     'The npm package has no Go compiler. Use the playground’s full site, or run “cargo xtask play” in its repository.',
   noToolchain: 'This site was built without the Go compiler. Ask its owner to build it with Go installed.',
@@ -39,12 +64,38 @@ export const OWN = spoken('own', {
     stop: 'Stop',
     tried: (count: number, total: number) => `Trying random faults: ${count} of ${total} schedules`,
     shortening: 'Found a failure. Shortening its schedule…',
-    passed: (count: number) => `No bug found. Random schedules tried: ${count}. This does not prove the code correct.`,
+    seeds: (count: number, total: number) => `Trying the saved actions with other seeds: ${count} of ${total}`,
+    left: (minutes: number) => `about ${minutes} min left`,
+    onward: 'Find another kind',
+  },
+  verdict: {
+    untested: 'Not tested yet',
+    untestedAdvice: 'Nothing has failed in this run so far. Press “Find a bug” to test your code with random faults.',
+    fixed: 'The run that failed now passes',
+    fixedAdvice: 'A change can also alter the timing, so press “Find a bug” again.',
+    stillFails: 'The run that failed still fails',
+    stillFailsAdvice: 'To see it, press “Replay schedule” in the tab “Code”.',
+    passed: (count: number) => `No bug found in ${count} random schedules`,
+    noOtherKind: (count: number) => `No other kind of bug found in ${count} random schedules`,
+    nothingCommitted: (count: number) => `Only elections were tested: nothing was committed in ${count} schedules`,
+    coverage: (elections: number, committed: number, restarts: number, snapshots: number) =>
+      `Elections: ${elections}. Committed entries: ${committed}. Restarts: ${restarts}. Snapshots: ${snapshots}.`,
+    noProof: 'This does not prove the code correct.',
+  },
+  stall: {
+    what: stallText,
+    waited: (us: number) => `All faults ended ${timeText(us)} earlier, and a majority is connected.`,
+    pattern: patternText,
   },
   notes: {
     seed: (seed: number) => `Seed ${seed}. After changing your code, drop it here again.`,
     found: (seed: number, before: number, after: number) =>
       `Found with seed ${seed}. Actions kept: ${after} of ${before}.`,
+    foundPlain: (seed: number) => `Found with seed ${seed}. No fault was needed.`,
+    migrated: (seed: number) =>
+      `This run was saved by an earlier version, whose random delays differ. Its actions fail here with seed ${seed}.`,
+    migratedHolds: (seeds: number) =>
+      `This run was saved by an earlier version, whose random delays differ. Its actions did not fail with any of ${seeds} seeds. If it showed a bug, press “Find a bug”.`,
     otherCode: 'This schedule was made with other code or another compiler, so the run may differ.',
     noLeader: 'In a trial run without faults, your servers elected no leader within five seconds.',
     noCommit: 'In a trial run without faults, a command was not applied on all servers within five seconds.',
@@ -52,7 +103,8 @@ export const OWN = spoken('own', {
   },
   refusals: {
     notInLab: 'The lab’s Raft interface has no call for this.',
-    notModelled: 'Paused or slow servers, disk and clock faults, and flapping links exist only in the simulation.',
+    notModelled:
+      'For your own servers, only “Find a bug” pauses them and changes their clocks. Disk faults and flapping links exist only in the simulation.',
     simulation: 'Rules, Pre-Vote and comparisons belong to the simulation; your servers run only your code.',
     inTab: 'For your own servers, use “Find a bug” or the buttons in the tab “Code”.',
     restart: 'Your code saves no state yet, so a server cannot restart.',

@@ -2,6 +2,31 @@
 
 import type { Catalogue } from '../catalogue';
 import { timeText } from '../format';
+import type { Pattern, Stall } from '../stall';
+
+function stallText(stall: Stall): string {
+  if (stall.kind !== 'behind') return stall.kind === 'no_leader' ? '选不出领导者。' : '新命令无法提交。';
+  return `S${stall.server} 一直没有追上：已提交 ${stall.committed} 个条目，它只应用了 ${stall.applied} 个。`;
+}
+
+function patternText(it: Pattern): string {
+  switch (it.kind) {
+    case 'silence':
+      return '服务器都不再发送消息。';
+    case 'refusals':
+      return `S${it.server} 已拒绝 ${it.count} 个 prevLogIndex 为 ${it.index} 的请求，领导者始终没有越过这个位置。`;
+    case 'leaders_replaced':
+      return `先后选出了 ${it.leaders} 个领导者，每个都很快被取代。`;
+    case 'terms_without_winner':
+      return `已有 ${it.terms} 个任期无人当选。`;
+    case 'nothing_sent_to':
+      return `领导者 S${it.leader} 不再向 S${it.server} 发送消息。`;
+    case 'not_applied':
+      return `S${it.server} 知道条目 ${it.commit} 已提交，却没有应用它。`;
+    case 'copies_not_counted':
+      return `多数派已有条目 ${it.index}，但领导者 S${it.leader} 没有提交它。`;
+  }
+}
 
 export const own: Catalogue['own'] = {
   label: '你的 Raft',
@@ -10,7 +35,6 @@ export const own: Catalogue['own'] = {
   askForRun: '这次运行需要当时所用的代码。请把含有该 raft.go 的文件夹拖到页面上。',
   pickFolder: '选择文件夹',
   pickFiles: '选择文件',
-  needsSite: '这个版本不含 Go 编译器，请在完整站点上运行 Go 代码。',
   notInPackage: 'npm 包不含 Go 编译器。请使用 Playground 的完整站点，或按源码仓库的 README 在本机启动。',
   noToolchain: '本站构建时未包含 Go 编译器。请站点维护者安装 Go 后重新构建。',
   beingBuilt: '正在构建 Go 编译器，仅首次需要几分钟。完成后你的代码会自动运行。',
@@ -38,11 +62,36 @@ export const own: Catalogue['own'] = {
     stop: '停止',
     tried: (count, total) => `正在尝试随机故障：已试 ${count} 个操作序列，共 ${total} 个`,
     shortening: '已发现问题，正在缩短操作序列……',
-    passed: (count) => `未发现缺陷。已尝试 ${count} 个随机操作序列，但这不能证明代码正确。`,
+    seeds: (count, total) => `正在用其他种子尝试保存的操作：已试 ${count} 个，共 ${total} 个`,
+    left: (minutes) => `约剩 ${minutes} 分钟`,
+    onward: '查找其他类型',
+  },
+  verdict: {
+    untested: '尚未测试',
+    untestedAdvice: '这次运行到目前没有出错。请按“查找缺陷”，用随机故障测试你的代码。',
+    fixed: '先前失败的运行现在通过了',
+    fixedAdvice: '修改也可能改变时序，所以请再按一次“查找缺陷”。',
+    stillFails: '先前失败的运行仍然失败',
+    stillFailsAdvice: '要查看它，请在“代码”标签页中按“重放操作序列”。',
+    passed: (count) => `在 ${count} 个随机操作序列中未发现缺陷`,
+    noOtherKind: (count) => `在 ${count} 个随机操作序列中未发现其他类型的缺陷`,
+    nothingCommitted: (count) => `只测试了选举：${count} 个操作序列中没有任何提交`,
+    coverage: (elections, committed, restarts, snapshots) =>
+      `选举 ${elections} 次，提交条目 ${committed} 个，重启 ${restarts} 次，快照 ${snapshots} 次。`,
+    noProof: '这不能证明代码正确。',
+  },
+  stall: {
+    what: stallText,
+    waited: (us) => `所有故障已在 ${timeText(us)} 前结束，多数派彼此连通。`,
+    pattern: patternText,
   },
   notes: {
     seed: (seed) => `种子 ${seed}。修改代码后，再把它拖到这里。`,
     found: (seed, before, after) => `用种子 ${seed} 发现。原有 ${before} 个操作，缩短后保留 ${after} 个。`,
+    foundPlain: (seed) => `用种子 ${seed} 发现，不需要任何故障。`,
+    migrated: (seed) => `这次运行由较早的版本保存，那时的随机延迟不同。它的操作在这里用种子 ${seed} 会失败。`,
+    migratedHolds: (seeds) =>
+      `这次运行由较早的版本保存，那时的随机延迟不同。它的操作用 ${seeds} 个种子都没有失败。如果它原本显示了缺陷，请按“查找缺陷”。`,
     otherCode: '这个操作序列来自不同的代码或编译器，运行结果可能不同。',
     noLeader: '在没有故障的试运行中，你的服务器五秒内没有选出领导者。',
     noCommit: '在没有故障的试运行中，一条命令五秒内没有在所有服务器上应用。',
@@ -50,7 +99,8 @@ export const own: Catalogue['own'] = {
   },
   refusals: {
     notInLab: '实验的 Raft 接口没有对应的调用。',
-    notModelled: '服务器暂停或变慢、磁盘和时钟故障、链路时断时续，只能在模拟中使用。',
+    notModelled:
+      '对于你自己的服务器，只有“查找缺陷”会暂停它们或改变它们的时钟。磁盘故障和时断时续的链路只能在模拟中使用。',
     simulation: '规则、预投票和对比属于模拟；你的服务器只运行你的代码。',
     inTab: '对于你自己的服务器，请使用“查找缺陷”或“代码”标签页中的按钮。',
     restart: '你的代码还没有保存状态，因此服务器无法重启。',

@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
-import type { GoRun } from '../../engine/go/go-run';
 import type { SavedRun } from '../../engine/go/saved-run';
+import type { StreamedRun } from '../../engine/hosted/streamed-run';
 import { OWN } from '../../i18n/en/own-raft';
 import { timeText } from '../../i18n/format';
 import { fileName, saveAs } from '../../storage/file';
@@ -20,8 +20,8 @@ export class CodeTab {
   /** `controls` renders the buttons that start another run. */
   constructor(
     private readonly ui: UiController,
-    private readonly run: GoRun,
-    private readonly code: string,
+    private readonly run: StreamedRun,
+    private readonly envelope: Pick<SavedRun, 'code' | 'ignores_saves'>,
     private readonly notes: () => readonly string[],
     private readonly controls: () => TemplateResult,
   ) {}
@@ -49,14 +49,14 @@ export class CodeTab {
       </div>
       <input type="text" aria-label=${OWN.filter} placeholder=${OWN.filter} .value=${this.filter} @input=${setFilter} />
       <ul>
-        ${lines.map(({ us, output }) => html`<li><button type="button" class="to-line" @click=${() => ui.goToTime(us)}>${timeText(us)}</button><code><b>S${output?.server}</b> ${output?.text}</code></li>`)}
+        ${lines.map(({ us, server, output }) => html`<li><button type="button" class="to-line" @click=${() => ui.goToTime(us)}>${timeText(us)}</button><code><b>S${server}</b> ${output}</code></li>`)}
       </ul>
       <p class="quiet">${lines.length > 0 ? OWN.output(LINES_MAX) : OWN.noOutput}</p>
     </div>`;
   }
 
   private saved(): SavedRun {
-    return { raft_go_run: 1, code: this.code, time_us: this.run.timeUs, ...this.run.schedule };
+    return { raft_go_run: 2, ...this.envelope, ...this.run.schedule };
   }
 
   private async copyLink(copy: CopyText): Promise<void> {

@@ -55,6 +55,10 @@ export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelle
         headline: words.stuck(problem.server, problem.sinceUs),
         advice: problem.places.length > 0 ? advice.stuck(WORDS.list([...problem.places])) : '',
       };
+    case 'stall': {
+      const repeats = problem.pattern ? WORDS.sign.gap + OWN.stall.pattern(problem.pattern) : '';
+      return { headline: OWN.stall.what(problem.stall), advice: OWN.stall.waited(problem.waited_us) + repeats };
+    }
     case 'doubt': {
       const reason = doubtText(problem.server, problem.doubt);
       return problem.guessed

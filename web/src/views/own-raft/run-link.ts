@@ -1,6 +1,6 @@
 /** A saved run as the fragment of an address: `#go=` and the deflated JSON. */
 
-import { checkSavedRun, type SavedRun } from '../../engine/go/saved-run';
+import type { SavedRun } from '../../engine/go/saved-run';
 import { LINKS } from '../../i18n/en/links';
 import { toText } from '../../storage/format-link';
 import { BadLink, LINK_CHARACTERS_MAX, toBytes } from '../../storage/parse-link';
@@ -12,10 +12,11 @@ export async function writeRunLink(run: SavedRun): Promise<string> {
   return PREFIX + toText(new Uint8Array(await new Response(packed).arrayBuffer()));
 }
 
-export async function readRunLink(hash: string): Promise<SavedRun> {
+/** The result still has to be validated. */
+export async function readRunLink(hash: string): Promise<unknown> {
   if (hash.length > LINK_CHARACTERS_MAX) throw new BadLink(LINKS.tooLong(hash.length, LINK_CHARACTERS_MAX));
   const text = new Response(toBytes('go', hash.slice(PREFIX.length)).slice()).body?.pipeThrough(
     new DecompressionStream('deflate'),
   );
-  return checkSavedRun(await new Response(text).json().catch(() => Promise.reject(new BadLink(LINKS.cutShort('go')))));
+  return new Response(text).json().catch(() => Promise.reject(new BadLink(LINKS.cutShort('go'))));
 }

@@ -3,14 +3,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
 import { beside } from '../../engine/compile';
-import { GoRun } from '../../engine/go/go-run';
+import { newGoRun } from '../../engine/go/go-run';
 import { GoWorker } from '../../engine/go/go-worker';
-import { DEFAULT_LINK } from '../../engine/go/network';
-import { type Program, pushTrace, type Schedule, traceHeader } from '../../engine/go/protocol';
-import { checkSavedRun, type SavedRun } from '../../engine/go/saved-run';
+import { clusterOf, DEFAULT_LINK } from '../../engine/go/protocol';
+import { checkSavedRun, migrated, migrationCandidates, type SavedRun, scheduleOf } from '../../engine/go/saved-run';
 import type { Sources } from '../../engine/go/sources';
-import type { TrialResult } from '../../engine/go/trial';
-import { JobError, type Site } from '../../engine/go/worker-messages';
+import { JobError } from '../../engine/go/worker-messages';
+import { SourceEnded, StreamedRun } from '../../engine/hosted/streamed-run';
+import type { Failure, Schedule, SearchSettings } from '../../engine/hosted/types';
 import { recordingInstance, recordingModule } from '../../engine/recording/instance';
 import { refuse } from '../../engine/refusal';
 import { WRONG } from '../../i18n/en/argument-errors';
@@ -23,28 +23,21 @@ import recordingStyle from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
 import { isExpected, messageOf } from '../../ui/errors';
 import { showRecording } from '../recording/show';
-import { BugSearch, SCHEDULES_PER_SEARCH } from './bug-search';
+import { BugSearch } from './bug-search';
 import { CodeTab } from './code-tab';
+import type { Compiled } from './compiled';
 import { findManifest } from './find-manifest';
-import { button, Panel, problemCard } from './panel';
+import { button, Panel } from './panel';
 import { explain } from './problem-text';
 import { readRunLink } from './run-link';
+import { passedText, searchStatus, summary } from './summary';
 
 const SPEED = 0.2;
 /** A loaded compiler makes the next build faster, but holds hundreds of megabytes. A phone may close the tab for that. */
 const keepCompilerMs = (): number => (matchMedia('(pointer: coarse)').matches ? 0 : 600_000);
 /** Playback of a finding starts this long before its failure. */
 const LEAD_IN_US = 500_000;
-
-interface Compiled {
-  readonly site: Site;
-  readonly name: string;
-  readonly code: string;
-  readonly program: Program;
-  readonly trial: TrialResult;
-  /** The next search continues after the schedules that were tried. */
-  nextSeed: number;
-}
+const SCHEDULES_PER_SEARCH = 1_000;
 
 const pathOf = (file: File): string => file.webkitRelativePath || file.name;
 
@@ -52,6 +45,14 @@ async function readSources(files: readonly File[]): Promise<Sources> {
   const size = files.reduce((sum, file) => sum + file.size, 0);
   if (size > FILE_BYTES_MAX) throw refuse(RangeError, FILES.tooLarge(size, FILE_BYTES_MAX));
   return Object.fromEntries(await Promise.all(files.map(async (file) => [pathOf(file), await file.text()] as const)));
+}
+
+/** A worker that hangs or has no memory left is ended, and the run with it. */
+function endOfWorker(error: unknown): never {
+  const failure = error instanceof JobError ? error.failure : undefined;
+  if (failure?.kind !== 'loop' && failure?.kind !== 'memory') throw error;
+  const { kind, server, us } = { server: 0, us: 0, ...failure };
+  throw new SourceEnded({ us, symptom: { kind: 'error', server, text: kind, detail: { kind } }, ends: true });
 }
 
 export class Workbench {
@@ -65,8 +66,8 @@ export class Workbench {
   private saved: SavedRun | undefined;
   private awaitsCode = false;
   private search: BugSearch | undefined;
-  /** The number of schedules of the latest search, if it found nothing. */
-  private passed = 0;
+  /** Whether `saved` failed when it was last shown. */
+  private savedFails = false;
 
   constructor(private readonly ui: UiController) {
     for (const sheet of [recordingStyle, style]) adopt(ui.renderRoot, sheet);
@@ -84,17 +85,18 @@ export class Workbench {
       const sources = files.filter(({ name }) => /\.go$|(^|\/)go\.mod$/.test(name));
       const runFile =
         sources.length === 0 ? files[0] : files.find((file) => /^[^/]*go-run[^/]*\.json$/.test(pathOf(file)));
-      const saved =
-        typeof what === 'string' ? await readRunLink(what) : runFile && checkSavedRun(await readScenario(runFile));
+      const data = typeof what === 'string' ? await readRunLink(what) : runFile && (await readScenario(runFile));
+      const saved = data === undefined ? undefined : checkSavedRun((await recordingInstance()).glue, data);
       if (saved) [this.saved, this.awaitsCode] = [saved, true];
       const compiled = sources.length > 0 ? await this.compile(sources, signal) : saved && this.compiled;
       if (!compiled) return this.panel.ask(saved ? OWN.askForRun : OWN.ask);
       if (compiled.trial.doubt) return this.panel.fail(explain(compiled.trial.doubt));
       this.compiled = compiled;
-      await (this.awaitsCode && this.saved
-        ? this.replay(compiled, this.saved, signal)
-        : this.startAnew(compiled, 1, signal));
+      const { awaitsCode } = this;
       this.awaitsCode = false;
+      if (awaitsCode && this.saved) return this.openSaved(compiled, this.saved, signal);
+      await this.startAnew(compiled, 1, signal);
+      if (this.saved && this.savedFails) await this.checkFix(compiled, this.saved, signal);
     });
   }
 
@@ -139,17 +141,12 @@ export class Workbench {
           : panel.progress(OWN.compiling),
       );
       panel.progress(OWN.starting);
-      const trial = await compiler.run('trial', [module]);
+      const engine = await recordingModule();
+      const trial = await compiler.run('trial', [engine, module]);
       const paths = Object.keys(sources);
-      this.passed = 0;
-      return {
-        site,
-        code,
-        trial,
-        program: { module, abilities: trial.abilities },
-        name: paths.find((path) => /(^|\/)raft\.go$/.test(path)) ?? paths[0] ?? '',
-        nextSeed: 1,
-      };
+      const name = paths.find((path) => /(^|\/)raft\.go$/.test(path)) ?? paths[0] ?? '';
+      const build = { module, abilities: trial.abilities };
+      return { site, name, code, engine, build, trial, settings: trial.settings, nextSeed: 1 };
     } finally {
       signal.onabort = null;
       const keepMs = this.ui.disposed ? 0 : keepCompilerMs();
@@ -159,41 +156,68 @@ export class Workbench {
   }
 
   private async startAnew(compiled: Compiled, seed: number, signal: AbortSignal): Promise<void> {
-    await this.show(compiled, { seed, link: DEFAULT_LINK, inputs: [] }, 0, signal, () => OWN.notes.seed(seed));
+    await this.show(compiled, { seed, link: DEFAULT_LINK, inputs: [], time_us: 0 }, signal, () => OWN.notes.seed(seed));
     leaveAddress(this.ui.ownsPage);
     this.ui.play();
   }
 
-  private async replay(compiled: Compiled, saved: SavedRun, signal: AbortSignal, note?: () => string): Promise<GoRun> {
-    const run = await this.show(
+  /** A run of version 1 is shown at once, and again with the seed that suits its inputs best. */
+  private async openSaved(compiled: Compiled, saved: SavedRun, signal: AbortSignal): Promise<void> {
+    await this.replay(compiled, saved, signal);
+    if (saved.raft_go_run !== 1) return;
+    const [{ outcomes, tried }, failure] = await this.runSearch(
       compiled,
-      saved,
-      saved.time_us,
+      compiled.trial.settings,
+      migrationCandidates(saved),
       signal,
-      note ?? (() => (saved.code === compiled.code ? OWN.notes.seed(saved.seed) : OWN.notes.otherCode)),
     );
-    if (!this.ui.violation) this.ui.running().seek(run.livedUs);
-    if (saved.code !== compiled.code) this.ui.tell(OWN.notes.otherCode, true);
+    const current = (this.saved = migrated(saved, outcomes));
+    const note = (): string => (failure ? OWN.notes.migrated(current.seed) : OWN.notes.migratedHolds(tried));
+    await this.replay(compiled, current, signal, { note, failure });
+    this.ui.tell(note(), true);
+  }
+
+  private async checkFix(compiled: Compiled, saved: SavedRun, signal: AbortSignal): Promise<void> {
+    const { settings } = compiled.trial;
+    // The failure may only have moved a little.
+    const schedule = { ...scheduleOf(saved), time_us: saved.time_us + 2 * settings.timeout_us };
+    const [{ tried }, failure] = await this.runSearch(compiled, settings, [schedule], signal);
+    if (tried > 0) compiled.stillFails = this.savedFails = failure !== undefined;
+    if (failure) this.saved = { ...saved, ...failure.schedule };
+  }
+
+  private async replay(
+    compiled: Compiled,
+    saved: SavedRun,
+    signal: AbortSignal,
+    { note, failure }: { note?: () => string; failure?: Failure | undefined } = {},
+  ): Promise<StreamedRun> {
+    const isOtherCode = saved.code !== compiled.code && !note && saved.raft_go_run !== 1;
+    const usualNote = (): string => (isOtherCode ? OWN.notes.otherCode : OWN.notes.seed(saved.seed));
+    const run = await this.show(compiled, saved, signal, note ?? usualNote);
+    // A search may have passed over an earlier violation.
+    if (failure || !this.ui.violation) this.ui.running().seek(failure?.schedule.time_us ?? run.livedUs);
+    if (isOtherCode) this.ui.tell(OWN.notes.otherCode, true);
+    this.savedFails = run.violations().length > 0 || run.problem !== undefined;
     return run;
   }
 
   private async show(
     compiled: Compiled,
-    schedule: Schedule,
-    untilUs: number,
+    schedule: Schedule & Pick<SavedRun, 'ignores_saves'>,
     signal: AbortSignal,
     note: () => string,
-  ): Promise<GoRun> {
+  ): Promise<StreamedRun> {
     const { ui } = this;
-    const { site, program, name, code, trial } = compiled;
+    const { site, engine, build, name, code } = compiled;
+    const { abilities } = build;
+    const cluster = clusterOf(abilities.saves && !schedule.ignores_saves);
     this.panel.progress(OWN.starting);
-    const { glue, memory } = await recordingInstance();
-    const engine = new glue.Recording({ mode: 'growing' });
+    const instance = await recordingInstance();
     signal.throwIfAborted();
-    pushTrace(engine, traceHeader(program.abilities));
     const worker = new GoWorker(site);
-    const run = new GoRun(engine, memory, program.abilities, schedule, {
-      lines: (stretch) => worker.run('lines', [program, { seed: schedule.seed, link: schedule.link }, stretch]),
+    const run = newGoRun(instance, { abilities, cluster }, schedule, {
+      lines: (wanted, known) => worker.run('lines', [engine, build, cluster, wanted, known]).catch(endOfWorker),
       grown: (atPosition) => {
         if (atPosition) ui.running().pass(0);
         ui.invalidate();
@@ -204,80 +228,89 @@ export class Workbench {
         worker.end();
         if (this.search) this.task.abort();
         // Unless another run of the user's code replaces this one, the compiler's memory is freed too.
-        queueMicrotask(() => ui.live?.cluster instanceof GoRun || this.compiler?.end());
+        queueMicrotask(() => ui.live?.cluster instanceof StreamedRun || this.compiler?.end());
       },
     });
     signal.onabort = () => worker.end();
-    await run.load(untilUs);
+    await run.load(schedule.time_us);
     if (ui.disposed) this.task.abort();
     signal.throwIfAborted();
     signal.onabort = null;
     this.panel.hide();
-    const gap = !trial.elects
-      ? 'noLeader'
-      : !trial.commits
-        ? 'noCommit'
-        : !trial.abilities.saves
-          ? 'noSaves'
-          : undefined;
-    const notes = (): string[] => [note(), ...(!gap && !trial.abilities.snapshots ? [OWN.refusals.snapshot] : [])];
-    const tab = new CodeTab(ui, run, code, notes, () => this.runButtons(compiled, schedule.seed));
-    const summary = (verdict: () => TemplateResult): TemplateResult =>
-      html`${this.verdict(run, verdict)}${gap ? html`<p>${OWN.notes[gap]}</p>` : nothing}${this.searchStatus()}`;
-    showRecording(ui, run, { name, label: () => OWN.label, tab, summary, extra: () => this.searchButton(compiled) });
+    const envelope = { code, ...(schedule.ignores_saves && { ignores_saves: schedule.ignores_saves }) };
+    showRecording(ui, run, {
+      name,
+      label: () => OWN.label,
+      tab: new CodeTab(
+        ui,
+        run,
+        envelope,
+        () => [note()],
+        () => this.runButtons(compiled, schedule.seed),
+      ),
+      summary: (violations) =>
+        html`${summary(ui, run, compiled, violations)}${this.search && searchStatus(this.search)}`,
+      extra: () => this.searchButtons(compiled),
+    });
     ui.speed = SPEED;
     return run;
   }
 
-  private async findBug(compiled: Compiled, signal: AbortSignal): Promise<void> {
+  /** Random schedules are shortened if they fail. */
+  private async runSearch(
+    compiled: Compiled,
+    settings: SearchSettings,
+    cases: BugSearch['cases'],
+    signal: AbortSignal,
+  ): Promise<[BugSearch, Failure | undefined]> {
     const { ui } = this;
-    ui.pause();
-    this.panel.hide();
-    const checker = await recordingModule();
-    signal.throwIfAborted();
-    const search = (this.search = new BugSearch(compiled.site, compiled.program, checker, () => ui.invalidate()));
+    const search = (this.search = new BugSearch(compiled, settings, cases, () => ui.invalidate()));
     signal.onabort = () => search.stop();
     ui.invalidate();
-    const finding = await search.run(compiled.nextSeed).finally(() => {
-      this.search = undefined;
+    const failure = await search.run(typeof cases[0] === 'number').finally(() => {
+      if (this.search === search) this.search = undefined;
       ui.invalidate();
     });
     signal.throwIfAborted();
-    compiled.nextSeed = finding ? finding.schedule.seed + 1 : compiled.nextSeed + search.tried;
-    this.passed = finding ? 0 : search.tried;
-    if (!finding) return;
-    const { schedule } = finding;
-    this.saved = { raft_go_run: 1, code: compiled.code, time_us: finding.us, ...schedule };
-    const run = await this.replay(compiled, this.saved, signal, () =>
-      OWN.notes.found(schedule.seed, search.original?.schedule.inputs.length ?? 0, schedule.inputs.length),
-    );
+    return [search, failure];
+  }
+
+  private async findBug(compiled: Compiled, signal: AbortSignal): Promise<void> {
+    const { ui } = this;
+    const { settings, nextSeed, code, build } = compiled;
+    ui.pause();
+    this.panel.hide();
+    const seeds = Array.from({ length: SCHEDULES_PER_SEARCH }, (_, i) => nextSeed + i);
+    const [{ tried, coverage, failed }, failure] = await this.runSearch(compiled, settings, seeds, signal);
+    compiled.nextSeed = failure ? failure.schedule.seed + 1 : nextSeed + tried;
+    compiled.passed = failure || tried === 0 ? undefined : { schedules: tried, coverage };
+    if (!failure) return compiled.passed && ui.tell(passedText(compiled, compiled.passed), true);
+    const { seed, inputs } = failure.schedule;
+    compiled.onward = failed?.onward ? { settings: failed.onward, seed } : undefined;
+    const ignoresSaves = build.abilities.saves && !settings.checks_disks;
+    this.saved = { raft_go_run: 2, code, ...(ignoresSaves && { ignores_saves: true }), ...failure.schedule };
+    const note = (): string =>
+      inputs.length > 0
+        ? OWN.notes.found(seed, failed?.failure?.schedule.inputs.length ?? 0, inputs.length)
+        : OWN.notes.foundPlain(seed);
+    const run = await this.replay(compiled, this.saved, signal, { note, failure });
     ui.emit('focusTab', 'file');
-    if (matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+    // A stall is a time in which nothing happens, so there is nothing to play.
+    if (failure.symptom.kind === 'stall' || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
     ui.running().seek(Math.max(0, run.timeUs - LEAD_IN_US));
     ui.play();
   }
 
-  private verdict(run: GoRun, checked: () => TemplateResult): TemplateResult {
-    const { problem } = run;
-    if (!problem) return checked();
-    if (run.violations().length === 0) return problemCard(this.ui, explain(problem));
-    // A state that makes no sense is an expected result of a violation.
-    return html`${checked()}${problem.kind === 'doubt' ? html`<p>${OWN.refusals.ended}</p>` : problemCard(this.ui, explain(problem))}`;
-  }
-
-  private searchButton(compiled: Compiled): TemplateResult {
-    const { search } = this;
-    return button('find-bug', search ? OWN.search.stop : OWN.search.start, () =>
-      search ? search.stop() : this.begin((signal) => this.findBug(compiled, signal)),
-    );
-  }
-
-  private searchStatus(): TemplateResult | undefined {
-    const { search, passed } = this;
-    if (!search)
-      return passed > 0 ? html`<p class="own-search" role="status">${OWN.search.passed(passed)}</p>` : undefined;
-    const text = search.original ? OWN.search.shortening : OWN.search.tried(search.tried, SCHEDULES_PER_SEARCH);
-    return html`<p class="own-search recording-row">${text}<progress class="grow" aria-label=${OWN.search.start} value=${search.original ? nothing : search.tried / SCHEDULES_PER_SEARCH}></progress></p>`;
+  private searchButtons(compiled: Compiled): TemplateResult {
+    const [{ search }, { onward }] = [this, compiled];
+    if (search) return button('find-bug', OWN.search.stop, () => search.stop());
+    const find = (): void => this.begin((signal) => this.findBug(compiled, signal));
+    // The finding's own schedule runs again, because it may hide another one.
+    const findOther = (): void => {
+      Object.assign(compiled, { settings: onward?.settings, nextSeed: onward?.seed, onward: undefined });
+      find();
+    };
+    return html`${onward ? button('find-other', OWN.search.onward, findOther) : nothing}${button('find-bug', OWN.search.start, find)}`;
   }
 
   private runButtons(compiled: Compiled, seed: number): TemplateResult {

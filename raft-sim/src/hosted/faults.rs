@@ -2,58 +2,61 @@
 
 use raft_core::random::draw_between;
 use raft_core::{ServerId, Time};
-use serde::Serialize;
 
+use super::cluster::{Cluster, Profile};
 use super::program::ProgramError;
-use super::world::HostedWorld;
+use super::schedule::{LinkSetting, Schedule};
+use super::world::{HostedWorld, Phase};
 use crate::net::Fate;
+use crate::scenario::MILLION;
 use crate::scenario::input::{Input, TimedInput};
-use crate::scenario::{MILLION, WorldOptions};
 use crate::soak::random_faults::{Intensities, random_inputs};
 use crate::util::draw_domains;
 
 /// The longest election timeout for which the times below are meant.
 const USUAL_TIMEOUT_MS: u64 = 300;
 const LENGTH_MS: u64 = 6_000;
-
-/// The faults of one run. They are followed by a time without faults.
-#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
-#[non_exhaustive]
-pub struct Schedule {
-    /// The seed of the network and of the servers. It also selects the kind of links.
-    pub seed: u64,
-    /// The inputs, in order.
-    pub inputs: Vec<TimedInput>,
-    /// The end of the faults.
-    pub until_us: u64,
-}
+/// In the lab, a call to a server that is cut off fails within this time.
+const LAB_LOST_CALL_US_MAX: u64 = 7_000_000;
 
 /// Converts milliseconds of a usual program to microseconds of this one.
 const fn scaled(ms: u64, timeout_us: u64) -> u64 {
     ms * timeout_us / USUAL_TIMEOUT_MS
 }
 
-/// The links with which a seed's run begins.
-pub(super) fn links(seed: u64, timeout_us: u64) -> WorldOptions {
-    let (min, max, tail, loss_ppm, duplicate_ppm) = match seed % 3 {
-        0 => (1, 10, 60, 50_000, 0),
-        1 => (15, 25, 0, 0, 0),
-        _ => (1, 50, 0, 100_000, 50_000),
-    };
-    let [delay_us_min, delay_us_max, delay_tail_us] = [min, max, tail].map(|ms| scaled(ms, timeout_us));
-    WorldOptions { delay_us_min, delay_us_max, delay_tail_us, loss_ppm, duplicate_ppm, ..WorldOptions::default() }
+/// A link with the shortest and longest delay and the mean of its tail, in milliseconds of a usual program.
+fn link(profile: Profile, timeout_us: u64, delays_ms: [u64; 3]) -> LinkSetting {
+    let us = |ms| if profile == Profile::Lab { ms * 1_000 } else { scaled(ms, timeout_us) };
+    let [delay_us_min, delay_us_max, delay_tail_us] = delays_ms.map(us);
+    LinkSetting { delay_us_min, delay_us_max, delay_tail_us, ..LinkSetting::default() }
 }
 
-/// Makes a link fast and reliable.
-pub(super) const fn calm_link(from: ServerId, to: ServerId, timeout_us: u64) -> Input {
-    let (delay_us_min, delay_us_max) = (scaled(3, timeout_us), scaled(8, timeout_us));
-    let (loss_ppm, duplicate_ppm, delay_tail_us, in_order) = (0, 0, 0, false);
-    Input::SetLink { from, to, delay_us_min, delay_us_max, loss_ppm, duplicate_ppm, delay_tail_us, in_order }
+/// A link that is fast and reliable.
+pub(super) fn calm_link(profile: Profile, timeout_us: u64) -> LinkSetting {
+    link(profile, timeout_us, if profile == Profile::Lab { [1, 2, 0] } else { [3, 8, 0] })
+}
+
+/// A seed's schedule before its inputs are chosen.
+pub(super) fn empty_schedule(seed: u64, profile: Profile, timeout_us: u64) -> Schedule {
+    let is_lab = profile == Profile::Lab;
+    let (delays_ms, loss_ppm, duplicate_ppm) = match seed % 3 {
+        0 => ([1, 10, 60], 50_000, 0),
+        1 => ([15, 25, 0], 0, 0),
+        _ => ([1, 50, 0], 100_000, if is_lab { 0 } else { 50_000 }),
+    };
+    let mut schedule =
+        Schedule::new(seed, LinkSetting { loss_ppm, duplicate_ppm, ..link(profile, timeout_us, delays_ms) });
+    if is_lab && seed % 4 == 3 {
+        schedule.lost_call_us_max = LAB_LOST_CALL_US_MAX;
+    }
+    schedule
 }
 
 /// Chooses the faults of a seed while its run goes on, so that they can aim at leaders and messages.
 pub(super) struct Faults {
     seed: u64,
+    link: LinkSetting,
+    /// The election timeout with which the gaps between faults scale.
     timeout_us: u64,
     draws: u64,
     proposals: u64,
@@ -61,26 +64,28 @@ pub(super) struct Faults {
 }
 
 impl Faults {
-    /// Without `may_crash`, no server crashes.
-    pub(super) fn new(seed: u64, timeout_us: u64, may_crash: bool) -> Self {
-        let mut faults = Self { seed, timeout_us, draws: 0, proposals: 0, crashes: false };
-        faults.crashes = faults.chance(60) && may_crash;
+    pub(super) fn new(&Schedule { seed, link, .. }: &Schedule, cluster: Cluster, timeout_us: u64) -> Self {
+        // The lab's timeouts are long compared with its delays, so less time has as many messages.
+        let lab_us = (timeout_us / 2).max(USUAL_TIMEOUT_MS * 1_000);
+        let timeout_us = if cluster.profile == Profile::Lab { lab_us } else { timeout_us };
+        let mut faults = Self { seed, link, timeout_us, draws: 0, proposals: 0, crashes: false };
+        faults.crashes = faults.chance(60) && cluster.checks_disks;
         faults
     }
 
-    /// Runs the faults. `stretch` multiplies their duration. Returns the time at which they end.
-    pub(super) fn run(mut self, world: &mut HostedWorld<'_>, stretch: u64) -> Result<u64, ProgramError> {
+    /// Runs the faults. `stretch` multiplies their duration.
+    pub(super) fn run(mut self, world: &mut HostedWorld<'_>, stretch: u64) -> Result<(), ProgramError> {
         let times = if self.seed.is_multiple_of(8) { 3 * stretch } else { stretch };
         let until_us = scaled(LENGTH_MS * times, self.timeout_us);
         // Each schedule omits some kinds of fault, so that the others can go further.
         let (holds, compacts, is_storm) = (self.chance(50), self.chance(50), self.chance(20));
-        let mut storm = if is_storm { self.storm(world.hosts.len() as u32, until_us) } else { Vec::new() };
+        let mut storm = if is_storm { self.storm(world.cluster, until_us) } else { Vec::new() };
         storm.reverse();
-        while !world.has_stopped() && world.now().0 < until_us {
+        while !world.state.has_ended && world.state.now.0 < until_us {
             let gap_us = scaled(1 + self.below(60), self.timeout_us).max(1);
-            world.run_until(Time(until_us.min(world.now().0 + gap_us)))?;
+            world.run_until(Time(until_us.min(world.state.now.0 + gap_us)))?;
             let mut inputs = self.client_inputs(world, compacts);
-            while let Some(timed) = storm.pop_if(|timed| timed.at_us <= world.now().0) {
+            while let Some(timed) = storm.pop_if(|timed| timed.at_us <= world.state.now.0) {
                 inputs.push(timed.input);
             }
             if !is_storm {
@@ -89,15 +94,20 @@ impl Faults {
             if holds {
                 self.aim_at_messages(world, &mut inputs);
             }
-            inputs.iter().try_for_each(|input| world.apply(input).map(drop))?;
+            inputs.into_iter().try_for_each(|input| world.apply(input))?;
         }
-        Ok(until_us)
+        // Progress must not wait for slow calls to a server that stays down.
+        let is_complete = world.running().count() == world.state.hosts.len();
+        if world.lost_call_us_max == LAB_LOST_CALL_US_MAX && is_complete && world.cluster.servers > 2 {
+            world.apply(Input::Crash { server: self.any(world), written: 0 })?;
+        }
+        Ok(())
     }
 
     /// The blind faults that raft-core's own soak runs have.
-    fn storm(&self, servers: u32, until_us: u64) -> Vec<TimedInput> {
+    fn storm(&self, Cluster { servers, profile, .. }: Cluster, until_us: u64) -> Vec<TimedInput> {
         let us = |ms| scaled(ms, self.timeout_us);
-        let links = links(self.seed, self.timeout_us);
+        let links = self.link;
         let intensities = Intensities {
             partition_every_us: us(2_000),
             crash_every_us: if self.crashes { us(1_000) } else { 0 },
@@ -114,7 +124,13 @@ impl Faults {
             delay_us_max: links.delay_us_max,
             ..Intensities::default()
         };
-        random_inputs(self.seed, servers, until_us, &intensities)
+        let mut inputs = random_inputs(self.seed, servers, until_us, &intensities);
+        for timed in inputs.iter_mut().filter(|_| profile == Profile::Lab) {
+            if let Input::SetLink { duplicate_ppm, .. } = &mut timed.input {
+                *duplicate_ppm = 0;
+            }
+        }
+        inputs
     }
 
     fn client_inputs(&mut self, world: &HostedWorld<'_>, compacts: bool) -> Vec<Input> {
@@ -132,10 +148,10 @@ impl Faults {
     }
 
     fn aim_at_servers(&mut self, world: &HostedWorld<'_>, inputs: &mut Vec<Input>) {
-        for host in world.hosts.iter().filter(|host| !host.is_up) {
+        for host in world.state.hosts.iter().filter(|host| host.phase == Phase::Down) {
             inputs.extend(self.chance(12).then_some(Input::Restart { server: host.seen.id }));
         }
-        if self.crashes && world.running().count() >= world.hosts.len().div_ceil(2) && self.chance(4) {
+        if self.crashes && world.running().count() >= world.state.hosts.len().div_ceil(2) && self.chance(4) {
             let server = self.target(world);
             inputs.push(Input::Crash { server, written: 0 });
             // A quick restart meets the messages of the same election.
@@ -156,10 +172,10 @@ impl Faults {
             inputs.push(Input::ReleaseAll {});
         }
         let (all, votes) = (self.chance(3), self.chance(50));
-        for message in world.network.in_flight().filter(|message| message.fate() == Fate::Arrives) {
-            let parcel = message.message();
-            if all || (votes && parcel.grants_vote) {
-                inputs.push(Input::HoldLatest { from: parcel.from, to: parcel.to });
+        for message in world.state.network.in_flight().filter(|message| message.fate() == Fate::Arrives) {
+            let (from, content) = (message.message().from, &message.message().content);
+            if all || (votes && content.vote == Some(content.to)) {
+                inputs.push(Input::HoldLatest { from, to: content.to });
             }
         }
     }
@@ -171,7 +187,7 @@ impl Faults {
     }
 
     fn any(&mut self, world: &HostedWorld<'_>) -> ServerId {
-        ServerId(1 + self.below(world.hosts.len() as u64) as u32)
+        ServerId(1 + self.below(world.state.hosts.len() as u64) as u32)
     }
 
     fn chance(&mut self, percent: u64) -> bool {

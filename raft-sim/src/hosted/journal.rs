@@ -1,0 +1,104 @@
+//! Where the events of a run go: into the checks of a search, or into lines for the page.
+
+use raft_core::{ServerId, Time};
+use serde::Serialize;
+use serde_json::{Value, json};
+
+use super::cluster::Cluster;
+use super::failure::Symptom;
+use super::program::ProgramError;
+use crate::checkers::Property;
+use crate::trace::{Event, Header, Line, OrderedCheck, Source, TraceEvent};
+
+pub(super) enum Journal {
+    /// The first symptom stops the run.
+    Judged(Box<Judge>),
+    /// The reader of the lines checks them, and the run goes on while it can.
+    Shown(Vec<ShownLine>),
+}
+
+pub(super) struct Judge {
+    check: OrderedCheck,
+    ignored: Vec<Property>,
+    pub(super) events: Vec<Event>,
+    pub(super) symptom: Option<Symptom>,
+}
+
+/// One result of a run. It has a `trace`, an `output`, a `note` or a `symptom`.
+#[derive(Clone, PartialEq, Debug, Default, Serialize)]
+#[non_exhaustive]
+pub struct ShownLine {
+    /// Its time.
+    pub us: u64,
+    /// The server that it concerns.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub server: Option<ServerId>,
+    /// A line for a growing recording: a trace event or an annotation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub trace: Option<String>,
+    /// The name of the trace event, or `input` for the first line of each input of the schedule.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub event: Option<&'static str>,
+    /// A line that the server has printed.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub output: Option<String>,
+    /// The [`note`](super::Report::note) of the report whose events follow.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub note: Option<Value>,
+    /// A failure other than a violation.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub symptom: Option<Symptom>,
+    /// Whether that failure ends the run.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub ends: bool,
+}
+
+impl ShownLine {
+    pub(super) fn at(now: Time, server: impl Into<Option<ServerId>>) -> Self {
+        Self { us: now.0, server: server.into(), ..Self::default() }
+    }
+
+    pub(super) fn fact(now: Time, server: ServerId, fact: TraceEvent) -> Self {
+        Self { event: Some(fact.name()), trace: Some(Line { at: now, fact }.to_json()), ..Self::at(now, server) }
+    }
+
+    /// An annotation that adds a record to the list of events.
+    pub(super) fn record(now: Time, mut fields: Value) -> Self {
+        fields["time_us"] = now.0.into();
+        Self { trace: Some(json!({ "record": fields }).to_string()), ..Self::at(now, None) }
+    }
+}
+
+impl Judge {
+    /// Violations of `ignored` do not stop the run.
+    pub(super) fn new(cluster: Cluster, ignored: &[Property]) -> Result<Self, ProgramError> {
+        let check = OrderedCheck::new(cluster.header().to_json().as_bytes());
+        let check = check.map_err(|error| ProgramError::Broken(error.to_string()))?;
+        Ok(Self { check, ignored: ignored.to_vec(), events: Vec::new(), symptom: None })
+    }
+
+    pub(super) const fn header(&self) -> &Header {
+        self.check.header()
+    }
+
+    /// The lines of the run's trace, without line endings.
+    pub(super) fn trace(&self) -> Vec<String> {
+        let lines = self.events.iter().filter_map(|event| Some(Line { at: event.at, fact: event.fact.clone()? }));
+        std::iter::once(self.header().to_json()).chain(lines.map(|line| line.to_json())).collect()
+    }
+
+    /// Checks an event, and returns what is wrong with it.
+    pub(super) fn take(&mut self, now: Time, server: ServerId, fact: TraceEvent) -> Option<Symptom> {
+        let source = Source { file: 0, line: self.events.len() as u32 + 2 };
+        let mut event = Event { at: now, server: Some(server), fact: Some(fact), source, assumed: false };
+        let known = self.check.findings().len();
+        let taken = self.check.take(&mut event);
+        self.events.push(event);
+        let mut violations = self.check.findings()[known..].iter().map(|finding| &finding.violation);
+        let violation = violations.find(|violation| !self.ignored.contains(&violation.property));
+        let contradiction = |error| Symptom::error(server, format!("its report contradicts its earlier ones: {error}"));
+        violation
+            .map(|violation| Symptom::Violation { violation: Box::new(violation.clone()) })
+            .or_else(|| taken.err().map(contradiction))
+    }
+}

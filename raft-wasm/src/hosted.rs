@@ -1,0 +1,250 @@
+//! Servers that are written in JavaScript, or that JavaScript drives, in raft-sim's hosted world.
+//!
+//! Commands, reports, settings and results cross as JSON texts, in the shapes of [`raft_sim::hosted`]. Schedules and
+//! actions are plain objects, and an invalid one throws a `TypeError` that names the field.
+
+use std::any::Any;
+
+use js_sys::Function;
+use raft_core::{ServerId, Time};
+use raft_sim::hosted::{
+    Action, Cluster, Command, Failure, Outcome, Program, ProgramError, Replayer, Report, Schedule, Search, TimedAction,
+    Wiring,
+};
+use serde::Serialize;
+use serde::de::DeserializeOwned;
+use serde_json::json;
+use wasm_bindgen::prelude::*;
+
+use crate::read::tree;
+use crate::{range_error, small_number, type_error, whole_number};
+
+#[wasm_bindgen]
+extern "C" {
+    /// `Program` of web/src/engine/hosted/types.ts.
+    pub type Servers;
+    #[wasm_bindgen(method, catch)]
+    fn step(this: &Servers, server: u32, own_us: f64, command: &str, world_us: f64) -> Result<String, JsValue>;
+    #[wasm_bindgen(method)]
+    fn crash(this: &Servers, server: u32);
+    #[wasm_bindgen(method, catch)]
+    fn save(this: &Servers) -> Result<JsValue, JsValue>;
+    #[wasm_bindgen(method, catch)]
+    fn restore(this: &Servers, image: &JsValue) -> Result<(), JsValue>;
+    #[wasm_bindgen(method)]
+    fn acted(this: &Servers, kept: usize, added: &str);
+}
+
+struct Bridge<'a> {
+    servers: &'a Servers,
+    now: Time,
+    /// The actions that `acted` has been told.
+    told: Vec<TimedAction>,
+    /// The first exception. It is thrown again once the world has stopped.
+    thrown: Option<JsValue>,
+}
+
+impl<'a> Bridge<'a> {
+    fn run<T>(servers: &'a Servers, work: impl FnOnce(&mut Self) -> Result<T, ProgramError>) -> Result<T, JsValue> {
+        let mut bridge = Self { servers, now: Time::ZERO, told: Vec::new(), thrown: None };
+        let result = work(&mut bridge).map_err(|error| js_sys::Error::new(&error.to_string()).into());
+        bridge.thrown.map_or(result, Err)
+    }
+}
+
+impl Program for Bridge<'_> {
+    #[allow(clippy::cast_precision_loss)] // All times are below 2^53.
+    fn step(&mut self, server: ServerId, now: Time, command: Command<'_>) -> Result<Report, ProgramError> {
+        if self.thrown.is_none() {
+            match self.servers.step(server.0, now.0 as f64, &text(&command), self.now.0 as f64) {
+                Ok(report) => {
+                    return serde_json::from_str(&report).map_err(|why| ProgramError::Broken(why.to_string()));
+                }
+                Err(thrown) => self.thrown = Some(thrown),
+            }
+        }
+        Err(ProgramError::Broken(String::new()))
+    }
+
+    fn crash(&mut self, server: ServerId) {
+        self.servers.crash(server.0);
+    }
+
+    fn save(&mut self) -> Option<Box<dyn Any>> {
+        // Without memory for an image, the run can still go on.
+        let image = self.servers.save().ok().filter(|image| !image.is_undefined())?;
+        Some(Box::new(image))
+    }
+
+    fn restore(&mut self, image: &dyn Any) {
+        self.thrown = image.downcast_ref().and_then(|image| self.servers.restore(image).err());
+    }
+
+    fn before_step(&mut self, now: Time, actions: &[TimedAction]) {
+        self.now = now;
+        if self.told.len() != actions.len() || self.told.last() != actions.last() {
+            let kept = self.told.iter().zip(actions).take_while(|(told, action)| told == action).count();
+            self.told.splice(kept.., actions[kept..].iter().cloned());
+            self.servers.acted(kept, &text(&actions[kept..]));
+        }
+    }
+}
+
+/// A run that can go back in time and branch.
+#[wasm_bindgen]
+pub struct HostedRun {
+    servers: u32,
+    replayer: Replayer,
+}
+
+#[wasm_bindgen]
+impl HostedRun {
+    /// Nothing runs before the first call of `lines`.
+    #[wasm_bindgen(constructor)]
+    pub fn new(cluster: &str) -> Result<Self, JsValue> {
+        let cluster: Cluster = parse(cluster)?;
+        Ok(Self { servers: cluster.servers, replayer: Replayer::new(cluster) })
+    }
+
+    /// The lines of a schedule without the first `known`.
+    pub fn lines(&mut self, servers: &Servers, schedule: &JsValue, known: f64) -> Result<String, JsValue> {
+        let (schedule, known) = (read_schedule(schedule, self.servers)?, small_number(known, "known")? as usize);
+        Bridge::run(servers, |program| self.replayer.lines(program, &schedule, known)).map(|lines| text(&lines))
+    }
+}
+
+/// A search for bugs. Each outcome also has `onward`: the settings that pass over its kind of failure, or null.
+#[wasm_bindgen]
+pub struct HostedSearch(Search);
+
+#[wasm_bindgen]
+impl HostedSearch {
+    /// Returns the settings for a program.
+    pub fn measure(servers: &Servers, cluster: &str) -> Result<String, JsValue> {
+        let cluster: Cluster = parse(cluster)?;
+        Bridge::run(servers, |program| Search::measure(program, cluster.servers, cluster.profile)).map(|it| text(&it))
+    }
+
+    /// A search with these settings.
+    #[wasm_bindgen(constructor)]
+    pub fn new(settings: &str) -> Result<Self, JsValue> {
+        parse(settings).map(Self)
+    }
+
+    /// A seed's schedule without its inputs.
+    pub fn empty_schedule(&self, seed: f64) -> Result<String, JsValue> {
+        Ok(text(&self.0.empty_schedule(whole_number(seed, "seed")?)))
+    }
+
+    /// The outcome of a seed's random schedule.
+    pub fn run(&self, servers: &Servers, seed: f64) -> Result<String, JsValue> {
+        let seed = whole_number(seed, "seed")?;
+        Bridge::run(servers, |program| self.0.run(program, seed)).map(|outcome| self.outcome(&outcome))
+    }
+
+    /// The outcome of a schedule.
+    pub fn replay(&self, servers: &Servers, schedule: &JsValue) -> Result<String, JsValue> {
+        let schedule = read_schedule(schedule, self.0.cluster.servers)?;
+        Bridge::run(servers, |program| self.0.replay(program, &schedule)).map(|outcome| self.outcome(&outcome))
+    }
+
+    /// Calls `improved` with each shorter failure of a schedule that fails.
+    pub fn shorten(&self, servers: &Servers, schedule: &JsValue, improved: &Function) -> Result<(), JsValue> {
+        let schedule = read_schedule(schedule, self.0.cluster.servers)?;
+        let mut tell = |failure: &Failure| drop(improved.call1(&JsValue::UNDEFINED, &text(failure).into()));
+        Bridge::run(servers, |program| match self.0.replay(program, &schedule)?.failure {
+            Some(failure) => self.0.shorten(program, &failure, &mut tell).map(drop),
+            None => Ok(()),
+        })
+    }
+}
+
+impl HostedSearch {
+    fn outcome(&self, Outcome { coverage, took_effect, failure, .. }: &Outcome) -> String {
+        let mut search = self.0.clone();
+        let onward = failure.as_ref().is_some_and(|failure| search.pass_over(failure)).then_some(search);
+        text(&json!({"coverage": coverage, "took_effect": took_effect, "failure": failure, "onward": onward}))
+    }
+}
+
+/// The faults that are in force after some actions, without running a server.
+#[wasm_bindgen]
+pub struct HostedWiring {
+    cluster: Cluster,
+    pub(crate) schedule: Schedule,
+    pub(crate) wiring: Wiring,
+}
+
+#[wasm_bindgen]
+impl HostedWiring {
+    /// The beginning of a schedule, which is validated as a whole.
+    #[wasm_bindgen(constructor)]
+    pub fn new(cluster: &str, schedule: &JsValue) -> Result<Self, JsValue> {
+        let cluster: Cluster = parse(cluster)?;
+        let schedule = read_schedule(schedule, cluster.servers)?;
+        Ok(Self { cluster, wiring: Wiring::new(cluster, schedule.link), schedule })
+    }
+
+    /// The first line of the run's trace.
+    pub fn header(&self) -> String {
+        self.cluster.header().to_json()
+    }
+
+    /// Throws if the action is invalid.
+    pub fn check(&self, action: &JsValue) -> Result<(), JsValue> {
+        self.read(action).map(drop)
+    }
+
+    /// Takes the next action.
+    pub fn apply(&mut self, action: &JsValue) -> Result<(), JsValue> {
+        self.read(action).map(|action| self.wiring.apply(&action))
+    }
+
+    /// Returns to the beginning.
+    pub fn reset(&mut self) {
+        self.wiring = Wiring::new(self.cluster, self.schedule.link);
+    }
+
+    /// `walls` and `links_cut` as in a state, the `links` with their settings, and the `paused` servers.
+    pub fn view(&self) -> String {
+        let links = || self.wiring.links().filter(|(from, to, _)| from != to);
+        let cut = links().filter(|(_, _, link)| link.cut || link.wall.is_some());
+        let cut =
+            cut.map(|(from, to, link)| json!({"from": from, "to": to, "by": if link.cut { "hand" } else { "wall" }}));
+        let settings = links().map(|(from, to, link)| {
+            json!({
+                "from": from, "to": to, "flap": null, "delay_us_min": link.delay_us_min, "delay_us_max": link.delay_us_max,
+                "delay_tail_us": link.delay_tail_us, "loss_ppm": link.loss_ppm, "duplicate_ppm": link.duplicate_ppm,
+                "in_order": link.in_order,
+            })
+        });
+        let walls = self.wiring.walls().map(|wall| {
+            let (a, b) = (wall.a, wall.b);
+            json!({"wall": wall.id, "ax": a.x, "ay": a.y, "bx": b.x, "by": b.y, "stops": wall.stops, "loss_ppm": wall.loss_ppm})
+        });
+        let paused = self.wiring.servers().filter_map(|(id, _, paused, _)| paused.then_some(id));
+        text(&json!({
+            "walls": Vec::from_iter(walls), "links_cut": Vec::from_iter(cut),
+            "links": Vec::from_iter(settings), "paused": Vec::from_iter(paused),
+        }))
+    }
+}
+
+impl HostedWiring {
+    fn read(&self, action: &JsValue) -> Result<Action, JsValue> {
+        tree(action).and_then(|action| Action::read_from(action, self.cluster.servers)).map_err(type_error)
+    }
+}
+
+fn read_schedule(schedule: &JsValue, servers: u32) -> Result<Schedule, JsValue> {
+    tree(schedule).and_then(|schedule| Schedule::read_from(schedule, servers)).map_err(type_error)
+}
+
+fn parse<T: DeserializeOwned>(json: &str) -> Result<T, JsValue> {
+    serde_json::from_str(json).map_err(range_error)
+}
+
+/// All these types can be written.
+fn text(value: &(impl Serialize + ?Sized)) -> String {
+    serde_json::to_string(value).unwrap_or_default()
+}

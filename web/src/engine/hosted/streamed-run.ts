@@ -1,0 +1,436 @@
+/**
+ * A run of hosted servers, as a recording that grows. Its source computes lines ahead of the page; they enter the
+ * recording when playback reaches them. An input discards the lines after it, and its results arrive asynchronously.
+ */
+
+import { ENGINE } from '../../i18n/en/engine';
+import { OWN } from '../../i18n/en/own-raft';
+import { type Settings, settingsOf } from '../fault-settings';
+import type { Frame } from '../frame';
+import { FLAG } from '../frame-layout';
+import type { Capabilities, Feature } from '../recording/capabilities';
+import { RecordedRun } from '../recording/recorded-run';
+import type { Cause, Recording } from '../recording/types';
+import { Refusal, refuse } from '../refusal';
+import { EVENTS_A_CALL, type Standing } from '../run';
+import type { Branch, ClusterState, Input, Moment, WorldOptions } from '../types';
+import type { Line, Schedule, TimedAction, Wiring, WiringView } from './types';
+
+const AHEAD_US = 5_000_000;
+/** The first stretch after an input is short, so that its results appear soon. */
+const STRETCH_US = { min: 100_000, max: 1_000_000 };
+const BRANCHES_MAX = 100;
+const INPUTS_MAX = 5_000;
+const encoder = new TextEncoder();
+
+/** The source has ended at this line, and cannot compute the lines from its time on. */
+export class SourceEnded extends Error {
+  constructor(readonly line: Line) {
+    super(line.symptom?.kind);
+  }
+}
+
+export interface RunSource {
+  capabilities(): Capabilities;
+  /** The lines of a schedule up to its end, without the first `known`. It may reject with `SourceEnded`. */
+  lines(schedule: Schedule, known: number): Promise<Line[]>;
+  /** New lines have arrived. With `atPosition`, some are results of an input at the current moment. */
+  grown(atPosition: boolean): void;
+  reachedProblem(): void;
+  failed(error: unknown): void;
+  disposed(): void;
+}
+
+interface StreamedBranch {
+  name: string;
+  readonly parent: number | null;
+  readonly forkedAt: Moment | null;
+  readonly inputs: readonly TimedAction[];
+  readonly lines: Line[];
+  /** The time up to which `lines` are complete, and up to which they have been shown. */
+  knownUs: number;
+  shownUs: number;
+  /** A problem that ended the source. It is appended once the lines before it are known. */
+  upcoming?: Line | undefined;
+  end?: Line | undefined;
+}
+
+export class StreamedRun extends RecordedRun {
+  override readonly endUs = Infinity;
+  private readonly all: StreamedBranch[];
+  private present = 0;
+  /** The number of lines in the recording, and the indexes of its trace lines, inputs and problems among them. */
+  private shown = 0;
+  private traced: number[] = [];
+  private inputLines: number[] = [];
+  private problemLines: number[] = [];
+  /** The inputs that the wiring has taken, and its state then. */
+  private wired:
+    { readonly inputs: readonly TimedAction[]; readonly count: number; readonly view: WiringView } | undefined;
+  private fetching = false;
+  private stopped = false;
+
+  /** `engine` is an empty recording that grows, and `wiring` belongs to `initial`. */
+  constructor(
+    engine: Recording,
+    memory: { readonly buffer: ArrayBuffer },
+    private readonly wiring: Wiring,
+    private readonly initial: Schedule,
+    private readonly origin: RunSource,
+  ) {
+    push(engine, wiring.header());
+    super(engine, memory);
+    this.all = [
+      { name: 'run', parent: null, forkedAt: null, inputs: initial.inputs, lines: [], knownUs: -1, shownUs: 0 },
+    ];
+  }
+
+  /** Computes the run up to a time. Call it once, before the run is shown. */
+  async load(untilUs: number): Promise<void> {
+    const { current } = this;
+    while (current.knownUs < untilUs && !current.end) await this.fetch(untilUs);
+    this.show(Math.min(untilUs, current.knownUs));
+    void this.fetchAhead();
+  }
+
+  /** The schedule up to the current moment. */
+  get schedule(): Schedule {
+    return { ...this.initial, inputs: this.current.inputs.slice(0, this.inputCount), time_us: this.timeUs };
+  }
+
+  /** The latest line with a symptom, up to the current moment. */
+  get problem(): Line | undefined {
+    const { timeUs, current } = this;
+    return [...this.problemLines.map((index) => current.lines[index]), current.end]
+      .filter((line) => line && line.us <= timeUs)
+      .pop();
+  }
+
+  /** The first step up to the end of the recording that departs from Raft's rules. */
+  get firstDeparture(): Cause | null {
+    return this.engine.first_departure();
+  }
+
+  /** The latest printed lines up to the current moment, newest first. */
+  output(max: number, wanted: (server: number, text: string) => boolean): Line[] {
+    const { timeUs, current } = this;
+    const found: Line[] = [];
+    for (let index = this.shown - 1; index >= 0 && found.length < max; index -= 1) {
+      const line = current.lines[index] as Line;
+      if (line.output && line.us <= timeUs && wanted(line.server ?? 0, line.output)) found.push(line);
+    }
+    return found;
+  }
+
+  /** The run up to the current moment, in the format of docs/trace.md. */
+  trace(): string {
+    const { timeUs } = this;
+    const events = this.current.lines.filter(({ us, event, server }) => us <= timeUs && event && server);
+    return [this.wiring.header(), ...events.map(({ trace }) => trace), ''].join('\n');
+  }
+
+  override get capabilities(): Capabilities {
+    return this.origin.capabilities();
+  }
+
+  override refusal(what: Feature): string | null {
+    if (what === 'next-election' || what === 'next-commit') {
+      const event = what === 'next-commit' ? 'commit' : 'leader';
+      const { lines } = this.current;
+      for (let index = this.position + 1; index < lines.length; index += 1)
+        if (lines[index]?.event === event) return null;
+      return OWN.refusals[event](AHEAD_US / 1e6);
+    }
+    return super.refusal(what);
+  }
+
+  /** Time waits for the source, and stops at a problem. Either counts as having reached the target. */
+  override advance(us: number, maxEvents: number): number {
+    const { current, timeUs } = this;
+    const reachableUs = Math.max(timeUs, Math.min(timeUs + us, current.knownUs));
+    const batch = current.lines.slice(this.shown, this.shown + maxEvents);
+    const problem =
+      [...this.problemLines.map((index) => current.lines[index]), ...batch].find(
+        (line) => line?.symptom && line.us > timeUs,
+      ) ?? current.end;
+    const untilUs = Math.max(
+      timeUs,
+      Math.min(reachableUs, problem?.us ?? Infinity, batch[maxEvents - 1]?.us ?? Infinity),
+    );
+    this.show(untilUs);
+    const flags = super.advance(untilUs - timeUs, EVENTS_A_CALL);
+    void this.fetchAhead();
+    if (problem?.us === this.timeUs) this.origin.reachedProblem();
+    else if (untilUs < reachableUs) return flags & ~FLAG.reached;
+    return flags;
+  }
+
+  override step(): number {
+    const { lines, knownUs } = this.current;
+    let next = this.shown;
+    while (lines[next] && !lines[next]?.trace && !lines[next]?.symptom) next += 1;
+    if (this.nextEventUs === undefined) this.show(lines[next]?.us ?? knownUs);
+    void this.fetchAhead();
+    return this.nextEventUs === undefined ? super.advance(this.livedUs - this.timeUs, 1) : super.step();
+  }
+
+  override apply(requested: Input): void {
+    const input = this.validated(requested);
+    const { current, timeUs, inputCount } = this;
+    // A step of a server cannot be divided, so its remaining events come first.
+    const later = current.lines.findIndex(({ us }) => us > timeUs);
+    const kept = Math.min(later < 0 ? current.lines.length : later, this.inputLines[inputCount] ?? Infinity);
+    const isPast = kept < this.shown || timeUs < current.shownUs;
+    if (isPast && this.all.length >= BRANCHES_MAX) throw refuse(RangeError, OWN.refusals.branches(BRANCHES_MAX));
+    const { name, parent, forkedAt } = isPast
+      ? {
+          name: `branch ${this.all.length}`,
+          parent: this.present,
+          forkedAt: { time_us: timeUs, events: this.eventsOfNow },
+        }
+      : current;
+    if (isPast) {
+      this.present = this.all.length;
+      this.cut(kept, timeUs);
+    }
+    this.all[this.present] = {
+      name,
+      parent,
+      forkedAt,
+      inputs: [...current.inputs.slice(0, inputCount), { at_us: timeUs, input }],
+      lines: current.lines.slice(0, kept),
+      knownUs: timeUs - 1,
+      shownUs: timeUs,
+    };
+    this.seek(timeUs);
+    queueMicrotask(() => void this.fetchAhead());
+  }
+
+  override get branch(): number {
+    return this.present;
+  }
+
+  override branches(): Branch[] {
+    return this.all.map(({ name, parent, forkedAt, shownUs }, branch) => ({
+      branch,
+      name,
+      parent,
+      forked_at: forkedAt,
+      lived: { time_us: shownUs, events: 0xffff_ffff },
+    }));
+  }
+
+  override switchBranch(branch: number): void {
+    if (branch === this.present || !this.all[branch]) return;
+    const { timeUs } = this;
+    this.cut(0, 0);
+    this.present = branch;
+    this.show(this.current.shownUs);
+    this.seek(Math.min(timeUs, this.current.shownUs));
+    void this.fetchAhead();
+  }
+
+  override renameBranch(branch: number, name: string): void {
+    (this.all[branch] as StreamedBranch).name = name;
+  }
+
+  /** The inputs up to this moment, including those whose results have not arrived. */
+  get inputCount(): number {
+    const { position, timeUs } = this;
+    const { inputs } = this.current;
+    const next = inputs.findIndex(({ at_us }, i) => at_us > timeUs || (this.inputLines[i] ?? -1) > position);
+    return next < 0 ? inputs.length : next;
+  }
+
+  override look(): Frame {
+    this.wiringView();
+    return super.look();
+  }
+
+  override state(): ClusterState {
+    return this.withFaults(() => super.state());
+  }
+
+  override standing(): Standing {
+    return this.withFaults(() => super.standing());
+  }
+
+  override settings(state: Standing): Settings {
+    const options = { ...this.initial.link, disk_us_min: 0, disk_us_max: 0 } as WorldOptions;
+    return { ...settingsOf(state, options, this.wiringView().links), networkOnly: true };
+  }
+
+  override dispose(): void {
+    this.stopped = true;
+    this.origin.disposed();
+    super.dispose();
+  }
+
+  private get current(): StreamedBranch {
+    return this.all[this.present] as StreamedBranch;
+  }
+
+  /** The index of the line of the latest event; -1 before the first. */
+  private get position(): number {
+    return this.lineOf(this.eventCount);
+  }
+
+  private lineOf(event: number): number {
+    // Source lines count from 1, and the first is the header.
+    return event > 0 ? (this.traced[(this.source(event)?.line ?? 0) - 2] ?? -1) : -1;
+  }
+
+  /** The faults at this moment. Also updates the recording's picture of them. */
+  private wiringView(): WiringView {
+    const [{ inputs }, count, { wired, wiring }] = [this.current, this.inputCount, this];
+    const taken = wired?.count ?? 0;
+    // Branches share the objects of their common inputs.
+    const continues = wired !== undefined && taken <= count && wired.inputs[taken - 1] === inputs[taken - 1];
+    if (continues && taken === count) return wired.view;
+    if (!continues) wiring.reset();
+    for (const { input } of inputs.slice(continues ? taken : 0, count)) wiring.apply(input);
+    this.changing().show_wiring(wiring);
+    this.wired = { inputs, count, view: JSON.parse(wiring.view()) as WiringView };
+    return this.wired.view;
+  }
+
+  private withFaults<T extends Standing>(read: () => T): T {
+    const { walls, links_cut, paused } = structuredClone(this.wiringView());
+    const state = read();
+    const servers = state.servers.map((server) => ({ ...server, paused: server.up && paused.includes(server.id) }));
+    return { ...state, servers, walls, links_cut };
+  }
+
+  /** Returns the input with the world's message number, or throws a refusal. */
+  private validated(input: Input): Input {
+    const { errors } = ENGINE;
+    const check = (holds: unknown, why: string): void => {
+      if (!holds) throw refuse(RangeError, why);
+    };
+    const refusal = this.refusal(input.kind);
+    check(refusal === null, refusal ?? '');
+    this.wiring.check(input);
+    check(this.timeUs < (this.current.end?.us ?? Infinity), OWN.refusals.ended);
+    check(this.inputCount < INPUTS_MAX, errors.too_many_inputs({ at_most: INPUTS_MAX }));
+    const { servers, messages_in_flight, walls } = this.standing();
+    if ('message' in input) {
+      check(
+        messages_in_flight.some(({ id }) => id === input.message),
+        errors.no_such_message(input),
+      );
+      const { message } = JSON.parse(this.current.lines[this.lineOf(input.message)]?.trace ?? '') as {
+        message: number;
+      };
+      return { ...input, message };
+    }
+    if (input.kind === 'set_wall' || input.kind === 'remove_wall')
+      check(
+        walls.some(({ wall }) => wall === input.wall),
+        errors.no_such_wall(input),
+      );
+    // The servers' state is out of date while an earlier input is pending.
+    if (this.inputCount > this.inputLines.length || input.kind === 'move') return input;
+    const target = 'server' in input ? servers.find(({ id }) => id === input.server) : undefined;
+    if (target)
+      check(
+        target.up !== (input.kind === 'restart'),
+        errors[target.up ? 'server_is_up' : 'server_is_down']({ server: target.id }),
+      );
+    if (input.kind !== 'propose') return input;
+    const leader = servers.find(({ up, role }) => up && role === 'leader')?.id ?? null;
+    if (target)
+      check(target.role === 'leader', errors.refused({ server: target.id, why: { kind: 'not_leader', leader } }));
+    check(leader, errors.nobody_leads({}));
+    return input;
+  }
+
+  private cut(lines: number, timeUs: number): void {
+    const before = (indexes: number[]): number[] => indexes.filter((index) => index < lines);
+    [this.traced, this.inputLines, this.problemLines] = [
+      before(this.traced),
+      before(this.inputLines),
+      before(this.problemLines),
+    ];
+    this.shown = lines;
+    this.changing().cut(this.traced.length + 1, timeUs);
+    this.wired = undefined;
+  }
+
+  /** Passes the known lines up to a time to the recording. */
+  private show(untilUs: number): void {
+    const { current } = this;
+    for (let line; (line = current.lines[this.shown]) && line.us <= untilUs; this.shown += 1) {
+      if (line.trace && !push(this.changing(), line.trace)) {
+        current.lines.length = this.shown;
+        current.knownUs = untilUs = line.us;
+        current.end = {
+          us: line.us,
+          symptom: { kind: 'error', server: line.server ?? 1, text: line.trace },
+          ends: true,
+        };
+        this.cut(this.shown, line.us);
+        break;
+      }
+      if (line.trace) this.traced.push(this.shown);
+      if (line.event === 'input') this.inputLines.push(this.shown);
+      if (line.symptom) this.problemLines.push(this.shown);
+    }
+    current.shownUs = Math.max(current.shownUs, untilUs);
+    this.changing().extend(current.shownUs);
+  }
+
+  private async fetch(wantedUs: number): Promise<void> {
+    const { current: branch } = this;
+    const untilUs = Math.min(wantedUs, (branch.upcoming?.us ?? Infinity) - 1);
+    try {
+      const lines =
+        untilUs > branch.knownUs
+          ? await this.origin.lines(
+              { ...this.initial, inputs: branch.inputs.filter(({ at_us }) => at_us <= untilUs), time_us: untilUs },
+              branch.lines.length,
+            )
+          : [];
+      if (branch.end) return;
+      for (const line of lines) branch.lines.push(line);
+      branch.end = lines.find(({ ends }) => ends) ?? (untilUs < wantedUs ? branch.upcoming : undefined);
+      branch.knownUs = branch.end?.us ?? untilUs;
+    } catch (error) {
+      if (!(error instanceof SourceEnded)) throw error;
+      branch.upcoming = { ...error.line, us: Math.max(error.line.us, branch.knownUs + 1) };
+    }
+  }
+
+  private async fetchAhead(): Promise<void> {
+    if (this.fetching) return;
+    this.fetching = true;
+    try {
+      for (let branch; !this.stopped && !(branch = this.current).end && branch.knownUs < branch.shownUs + AHEAD_US;) {
+        const isPending = branch.knownUs < branch.shownUs;
+        await this.fetch(
+          branch.knownUs +
+            Math.max(STRETCH_US.min, Math.min(STRETCH_US.max, branch.knownUs - (branch.inputs.at(-1)?.at_us ?? 0))),
+        );
+        if (this.stopped || branch !== this.current) continue;
+        const atPosition = isPending && this.timeUs === branch.shownUs && this.nextEventUs === undefined;
+        this.show(branch.shownUs);
+        this.origin.grown(atPosition);
+      }
+    } catch (error) {
+      if (!this.stopped) this.origin.failed(error);
+      this.stopped = true;
+    } finally {
+      this.fetching = false;
+    }
+  }
+}
+
+/** Returns false if the recording rejects the line as impossible for any Raft. */
+function push(recording: Recording, line: string): boolean {
+  try {
+    recording.push(encoder.encode(`${line}\n`));
+    return true;
+  } catch (error) {
+    if (error instanceof Refusal) return false;
+    throw error;
+  }
+}

@@ -1,0 +1,26 @@
+/** The user's code after its build and trial run, with what the searches have found out about it. */
+
+import type { Build } from '../../engine/go/protocol';
+import type { TrialResult } from '../../engine/go/trial';
+import type { Site } from '../../engine/go/worker-messages';
+import type { Coverage, SearchSettings } from '../../engine/hosted/types';
+
+export interface Compiled {
+  readonly site: Site;
+  readonly name: string;
+  /** The hash of the sources and the toolchain. */
+  readonly code: string;
+  /** The wasm module with the hosted world. */
+  readonly engine: WebAssembly.Module;
+  readonly build: Build;
+  readonly trial: TrialResult;
+  /** The settings of the next search, and its first seed. */
+  settings: SearchSettings;
+  nextSeed: number;
+  /** The latest finding's seed, with the settings that pass over its kind of failure. */
+  onward?: { readonly settings: SearchSettings; readonly seed: number } | undefined;
+  /** The latest search, if it found nothing. */
+  passed?: { readonly schedules: number; readonly coverage: Coverage } | undefined;
+  /** Whether the schedule that failed with the previous code fails with this code too. */
+  stillFails?: boolean;
+}
