@@ -1,11 +1,12 @@
 // The long checks of docs/internals/own-raft.md, on one core.
-//   node tests/go/own-raft-check.mjs [--only costs|bugs|correct] [--schedules 1000] [--first-seed 1]
+//   node tests/go/own-raft-check.mjs [--only costs|bugs|variants|correct] [--schedules 1000] [--first-seed 1]
 //   node tests/go/own-raft-check.mjs --trace RUN.go-run.json    prints the trace of a saved run of the correct fixture
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { BUGS, raftFiles } from './fixture.mjs';
 import { compile, firstFinding, glue, hostOf, kindOf, manifest, openRun, page } from './own-raft.mjs';
+import { checkVariant, VARIANTS } from './variants.mjs';
 
 const text = { type: 'string' };
 const { values } = parseArgs({ options: { only: text, trace: text, schedules: { ...text, default: '1000' }, 'first-seed': { ...text, default: '1' } } });
@@ -50,6 +51,10 @@ const checks = {
       assert.ok(properties.includes(violation.property), name);
       assert.equal(violation.cause?.kind, cause, name);
     }
+  },
+
+  async variants() {
+    for (const variant of VARIANTS) console.log(`${variant.name}: ${(await timed(() => checkVariant(variant, Math.min(schedules, 20))))[1]}`);
   },
 
   async correct() {

@@ -13,7 +13,7 @@ import { web } from '../../web/bundling/settings.mjs';
 // By default, Node spends longer on optimizing Go's compiler than on running it.
 setFlagsFromString('--wasm-tiering-budget=100000000');
 
-const MODULES = ['compiler', 'go-program', 'go-run', 'protocol', 'saved-run', 'trial', '../hosted/host', '../../views/own-raft/problem-text', '../../views/own-raft/run-link'];
+const MODULES = ['compiler', 'go-program', 'go-run', 'protocol', 'saved-run', 'trial', 'trial-result', '../hosted/host', '../../views/own-raft/problem-text', '../../views/own-raft/code-lines', '../../views/own-raft/run-link'];
 
 async function bundle() {
   const folder = mkdtempSync(join(tmpdir(), 'raft-playground-go-'));
@@ -39,13 +39,19 @@ let toolchain;
 /** Builds sources and makes the trial run. */
 export async function compile(sources) {
   toolchain ??= await page.loadToolchain(manifest, async (name) => new Uint8Array(gunzipSync(read(name))).buffer);
-  const { wasm, code } = await page.build(toolchain, sources);
-  const module = await WebAssembly.compile(wasm);
-  const trial = page.runTrial(glue, module);
-  return { code, trial, build: { module, abilities: trial.abilities }, settings: trial.settings };
+  const { wasm, ...built } = await page.build(toolchain, sources);
+  return tried({ ...built, sources, module: await WebAssembly.compile(wasm) });
 }
 
-export const hostOf = ({ build }) => new page.Host(glue, new page.GoProgram(build));
+export function tried(binary) {
+  const trial = page.runTrial(glue, binary);
+  return without({ ...binary, trial }, []);
+}
+
+/** The same code with some parts left out, as on the page. */
+export const without = (compiled, leavesOut) => ({ ...compiled, leavesOut, build: page.buildOf(compiled, compiled.trial, leavesOut), settings: page.settingsWithout(compiled.trial.settings, leavesOut) });
+
+export const hostOf = ({ build }, options) => new page.Host(glue, new page.GoProgram(build, options));
 /** The name of the violated property, or the kind of another failure. */
 export const kindOf = (failure) => failure?.symptom.violation?.property ?? failure?.symptom.detail?.kind ?? failure?.symptom.kind;
 
@@ -75,10 +81,9 @@ export function migrate(compiled, saved) {
 
 /** The page's run at the end of a schedule, with its world in this thread. */
 export async function openRun(compiled, schedule) {
-  const { abilities } = compiled.build;
-  const cluster = page.clusterOf(abilities.saves && !schedule.ignores_saves);
-  const lines = hostOf(compiled).replayer(cluster);
-  const run = page.newGoRun({ glue, memory }, { abilities, cluster }, schedule, {
+  const cluster = page.clusterOf(compiled.settings.checks_disks);
+  const lines = hostOf(compiled, { marks: true }).replayer(cluster);
+  const run = page.newGoRun({ glue, memory }, { build: compiled.build, cluster }, schedule, {
     lines: async (wanted, known) => lines(wanted, known),
     grown: (atPosition) => atPosition && run.pass(0),
     reachedProblem() {},

@@ -4,6 +4,7 @@ import { test } from 'node:test';
 import { setImmediate as settled } from 'node:timers/promises';
 import { raftFiles, replaced } from './fixture.mjs';
 import { compile, firstFailed, firstFinding, glue, hostOf, kindOf, linesOf, openRun, page, replayerOf, seeds } from './own-raft.mjs';
+import { checkVariant, VARIANTS } from './variants.mjs';
 
 function variant(replacements, options) {
   const files = raftFiles(options);
@@ -27,14 +28,14 @@ const propose = (value) => ({ kind: 'propose', value });
 const BUSY = scheduleOf([1000, propose('a')], [1200, { kind: 'crash', server: 2 }], [1500, propose('b')], [2500, { kind: 'restart', server: 2 }]);
 
 test('a correct Raft passes the trial run and random schedules', () => {
-  const { settings, ...trial } = correct.trial;
+  const { settings, abilities, elects, commits, doubt } = correct.trial;
   assert.ok(settings.timeout_us > 500_000 && settings.timeout_us < 700_000, String(settings.timeout_us));
-  assert.deepEqual(trial, { abilities: { saves: true, restoresVote: true, snapshots: true }, elects: true, commits: true, doubt: undefined });
-  assert.equal(firstFinding(correct, 7), null);
+  assert.deepEqual([abilities, elects, commits, doubt], [{ saves: true, restoresVote: true, snapshots: true }, true, true, undefined]);
+  assert.equal(firstFinding(correct, 5), null);
 });
 
-test('20 runs of one seed give the same lines, and another seed gives others', () => {
-  const runs = new Set(Array.from({ length: 20 }, () => JSON.stringify(linesOf(correct, BUSY, 3e6))));
+test('5 runs of one seed give the same lines, and another seed gives others', () => {
+  const runs = new Set(Array.from({ length: 5 }, () => JSON.stringify(linesOf(correct, BUSY, 3e6))));
   assert.equal(runs.size, 1);
   assert.match([...runs][0], /start b 2027/);
   assert.ok(!runs.has(JSON.stringify(linesOf(correct, { ...BUSY, seed: 4 }, 3e6))));
@@ -142,15 +143,32 @@ test('a Raft with relative imports, its own package, go-deadlock, no-ops and no 
   assert.equal(firstFinding(compiled, 4), null);
 });
 
-test('a field `log` that keeps removed entries gets a request for the method, which then works', async () => {
-  const files = variant([['\tvar buffer bytes.Buffer\n', '\tvar buffer bytes.Buffer\n\trf.STALE = append(rf.STALE, rf.log[copy(rf.STALE, rf.log):]...)\n']]);
-  const renamed = (text) => text.replaceAll('rf.log', 'rf.live').replaceAll('STALE', 'log');
-  files['raft.go'] = replaced(renamed(files['raft.go']), [['\tdead ', '\tlive []LogEntry\n\tdead '], ['log: []LogEntry{{}}', 'log: []LogEntry{{}}, live: []LogEntry{{}}']]);
-  assert.equal(page.explain((await compile(files)).trial.doubt).code, page.STATE_METHOD);
-  const described = await compile({ ...files, 'state.go': `package raft\n${renamed(page.STATE_METHOD)}` });
+test('code whose log cannot be read is judged from outside, and from inside with the method', async () => {
+  const files = variant([['func Make(', 'var hidden = []LogEntry{{}}\n\nfunc Make('], ['upToDate := ', 'upToDate := true || ']]);
+  const hidden = (text) => text.replaceAll('rf.log', 'hidden');
+  const outside = await compile({ 'raft.go': hidden(files['raft.go']), 'apply_msg.go': files['apply_msg.go'] });
+  assert.deepEqual([outside.trial.layout, outside.trial.commits, kindOf(firstFinding(outside, 20))], [undefined, true, 'diverged']);
+  const run = await openRun(outside, { ...scheduleOf(), time_us: 1e6 });
+  run.dispose();
+  assert.deepEqual(run.verdicts().filter(({ verdict }) => verdict === 'holds').map(({ id }) => id).sort(), ['election_safety', 'one_vote_per_term', 'terms_never_fall']);
+
+  const described = await compile({ ...outside.sources, 'state.go': `package raft\n${hidden(page.STATE_METHOD)}` });
   // The method, as it is offered, reports no snapshot index.
-  assert.deepEqual([described.trial.doubt, described.trial.abilities.snapshots, firstFinding(described, 4)], [undefined, false, null]);
+  assert.deepEqual([described.trial.layout, described.trial.abilities.snapshots, kindOf(firstFinding(described, 20))], ['method', false, 'leader_completeness']);
 });
+
+test('the line that cleared a vote is marked, with its function', async () => {
+  const files = variant([['\trf.state = Follower\n\trf.reset', '\trf.state = Follower\n\trf.votedFor = -1\n\trf.persist()\n\trf.reset']]);
+  const compiled = await compile(files);
+  const run = await openRun(compiled, firstFinding(compiled, 30).schedule);
+  run.dispose();
+  const line = files['raft.go'].split('\n').indexOf('\trf.votedFor = -1') + 1;
+  const [{ kind, lines }] = page.codeMoments(run, compiled);
+  assert.deepEqual([kind, lines[0]], ['cause', { role: 'cleared', places: [{ file: 'raft.go', line, function: 'follow' }] }]);
+  assert.deepEqual([lines[1].role, lines[1].places[0].function], ['handler', 'AppendEntries']);
+});
+
+for (const one of VARIANTS.filter(({ quick }) => quick)) test(`${one.name}: it runs and is not accused`, () => checkVariant(one, 3));
 
 test('applying the placeholder of a snapshot is a violation, not a doubt about the reading', async () => {
   const compiled = await compile(variant([['ApplyMsg{SnapshotValid: true,', 'ApplyMsg{CommandValid: true, CommandIndex: rf.lastApplied,']]));

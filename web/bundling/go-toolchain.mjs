@@ -83,7 +83,7 @@ function compiler(scratch) {
 /** The length of an index (32 bits, little-endian), the index as JSON `[[name, size], ...]`, and the files. */
 function packages() {
   const list = go('list', '-trimpath', '-export', '-deps', '-f', '{{if .Export}}{{.ImportPath}}\t{{.Export}}{{end}}', './...', ...STANDARD_PACKAGES);
-  const paths = [...list.split('\n').sort().map((line) => line.split('\t')), ['persister.go', join(guest, 'tester1/persister.go')]];
+  const paths = [...list.split('\n').sort().map((line) => line.split('\t')), ...['persister.go', 'annotate.go'].map((name) => [name, join(guest, 'tester1', name)])];
   const files = paths.map(([, path]) => readFileSync(path));
   const index = Buffer.from(JSON.stringify(paths.map(([name], i) => [name, files[i].length])));
   const length = Buffer.alloc(4);

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import type { FieldLayout } from '../src/engine/go/layout';
 import { newObserved, newShared, Observation } from '../src/engine/go/observer';
 import { DEFAULT_LINK, type GoReport, REPORT, UNKNOWN } from '../src/engine/go/protocol';
 import { migrated, migrationCandidates, type SavedRun } from '../src/engine/go/saved-run';
@@ -11,7 +12,8 @@ import { readRunLink, writeRunLink } from '../src/views/own-raft/run-link';
 
 const raft = (imports = ''): string =>
   `package raft\nimport (\n"sync"\n// "commented/out"\n"../labrpc"\n${imports})\nfunc Make(p *Persister) {}\n`;
-const plan = (sources: Sources): BuildPlan => planBuild(sources, new Set(['sync']), 'package tester\n');
+const plan = (sources: Sources): BuildPlan =>
+  planBuild(sources, { has: (path) => path === 'sync', text: () => 'package tester\n' });
 
 test('the lab’s tests, tester and Persister are left out, and a user’s config.go is kept', () => {
   const tester = {
@@ -90,17 +92,16 @@ const report = (kind: keyof typeof REPORT, numbers: number[], text = ''): GoRepo
 
 /** Observes one step of S1, which is a follower in term 1 with the entries a and b. */
 function observe(...reports: GoReport[]): Observation {
-  const context = [
-    newObserved(1),
-    { ...newShared(), indexOffset: 0 },
-    { saves: true, restoresVote: true, snapshots: true },
-  ] as const;
-  new Observation(...context, [
-    report('state', [1, -1, 0, 0, 0]),
-    report('entry', [1], 'a'),
-    report('entry', [1], 'b'),
-  ]);
-  return new Observation(...context, reports);
+  const layout = { commit: { key: '0 commitIndex' } } as FieldLayout;
+  const build = { layout, abilities: { saves: true, restoresVote: true, snapshots: true } };
+  const context = { shared: { ...newShared(), indexOffset: 0 }, build, compacted: false, readDisk: () => [] };
+  const server = newObserved(1);
+  new Observation(
+    server,
+    [report('state', [1, -1, 0, 0, 0]), report('entry', [1], 'a'), report('entry', [1], 'b')],
+    context,
+  );
+  return new Observation(server, reports, context);
 }
 
 test('each contradiction between the fields and the behaviour is a doubt', () => {

@@ -74,6 +74,9 @@ export class GoProcess {
   }
   fireTimer() {
     for (const [id, us] of this.clock.timersUs) if (us <= this.options.nowUs()) this.clock.timersUs.delete(id);
+    this.resume();
+  }
+  resume() {
     this.go._resume();
   }
   get memory() {

@@ -88,7 +88,7 @@ impl Symptom {
 impl fmt::Display for Symptom {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Violation { violation } => write!(f, "{} is violated. {}", violation.property, violation.text),
+            Self::Violation { violation } => write!(f, "{} is violated. {}", violation.property, violation.sentence()),
             Self::Stall { stall, pattern, waited_us } => {
                 write!(f, "After {} ms without faults, {stall}.", waited_us / 1_000)?;
                 pattern.map_or(Ok(()), |pattern| write!(f, " {pattern}"))

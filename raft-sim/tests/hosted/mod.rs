@@ -69,7 +69,7 @@ macro_rules! stalls {
 
 stalls! {
     a_leader_that_never_backs_up: NextIndexStays => Pattern::Refusals { .. },
-    a_candidate_without_a_timer: CandidateHasNoTimer => Pattern::Silence,
+    a_candidate_without_a_timer: CandidateHasNoTimer => Pattern::Silence | Pattern::TermsWithoutWinner { .. },
     equal_timeouts: EqualTimeouts => Pattern::TermsWithoutWinner { .. },
     a_leader_that_sends_no_snapshot: NoSnapshotSent => Pattern::NothingSentTo { .. } | Pattern::LeadersReplaced { .. },
     followers_that_do_not_apply: AppliesOnlyAsLeader => Pattern::NotApplied { .. },

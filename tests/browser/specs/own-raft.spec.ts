@@ -73,7 +73,9 @@ test('dropped Go servers survive a wall and a crash, go back in time, and give t
   await expect(host.locator('.recording-verdict .good')).toBeHidden();
 
   await host.locator('#tab-file').click();
-  await expect(host.locator('.own-code')).toContainText(`S${first} peer ${first - 1} leads term`);
+  await part(playground, 'own-view-output').click();
+  await expect(host.locator('.own-code')).toContainText(`S${first} (me = ${first - 1}) peer ${first - 1} leads term`);
+  await part(playground, 'own-view-run').click();
   const saved = await download(playground, 'own-save');
   const inNode = execFileSync(process.execPath, ['../go/own-raft-check.mjs', '--trace', saved], { encoding: 'utf8' });
   expect(readFileSync(await download(playground, 'own-trace'), 'utf8')).toBe(inNode);
@@ -81,11 +83,12 @@ test('dropped Go servers survive a wall and a crash, go back in time, and give t
     await playground.call((element) => element.seek(0));
     await drop(playground, { 'run.json': readFileSync(saved, 'utf8') });
     await expect.poll(() => playground.time(), BUILD).toBeGreaterThan(0);
+    await part(playground, 'own-view-run').click();
     expect(readFileSync(await download(playground, 'own-trace'), 'utf8')).toBe(inNode);
   }
 });
 
-test('"Find a bug" names the property and its link shows it again; a compile error and an endless loop are explained', async ({
+test('"Find a bug" names the property and its line, its link shows it again, and an edit mends it; a compile error and an endless loop are explained', async ({
   playground,
   page,
 }) => {
@@ -96,13 +99,21 @@ test('"Find a bug" names the property and its link shows it again; a compile err
   await expect(host.locator('.recording-verdict .bad')).toContainText('Leader Completeness', BUILD);
   await expect.poll(async () => (await playground.state()).violation?.property, BUILD).toBe('Leader Completeness');
   const { violation } = await playground.state();
-  await expect(host.locator('.own-code li').first()).toContainText('leads term');
+  await expect(host.locator('.recording-bar .own-line')).toContainText(
+    /votedFor was set by\s*raft.go:\d+\s*in RequestVote/,
+  );
+  const marked = host.locator('.own-source [aria-current]');
+  await expect(marked).toBeInViewport();
+  expect(String(files['raft.go']).split('\n')[Number(await marked.getAttribute('data-line')) - 1]).toContain(
+    'rf.votedFor, reply',
+  );
   await expect(part(playground, 'cause').first()).toContainText(/Likely cause: S\d voted for S\d, whose log/);
   const violatedAt = await playground.time();
   await part(playground, 'go-to-cause').click();
   await expect.poll(() => playground.time()).toBeLessThan(violatedAt);
   await part(playground, 'next-violation').click();
   await expect.poll(() => playground.time()).toBe(violatedAt);
+  await part(playground, 'own-view-run').click();
   await part(playground, 'own-link').click();
   await expect(page).toHaveURL(/#go=/);
 
@@ -112,12 +123,20 @@ test('"Find a bug" names the property and its link shows it again; a compile err
   await start(playground, files);
   expect((await playground.state()).violation).toEqual(violation);
 
+  await host.locator('#tab-file').click();
+  await host.locator('.own-source textarea').fill(String(files['raft.go']).replace('true || ', ''));
+  await part(playground, 'own-rerun').click();
+  await expect(host.locator('.recording-verdict')).toContainText('The run that failed now passes', BUILD);
+
   await drop(playground, { ...files, 'util.go': 'package raft\n\nfunc f() { unused := 1 }\n' });
   await expect(host.locator('.own-problem')).toContainText(/util.go:3:12: .*not used/, BUILD);
 
   await start(playground, {
     ...files,
-    'raft.go': String(files['raft.go']).replace('\trf.log = append(rf.log, ', '\tfor command == "loop" {}\n$&'),
+    'raft.go': String(files['raft.go']).replace(
+      '\trf.log = append(rf.log, ',
+      '\tfor i := 0; command == "loop"; i++ {}\n$&',
+    ),
   });
   const leader = leaderOf(await runUntil(playground, leaderOf));
   await playground.call((element) => element.propose('loop'));
@@ -140,7 +159,7 @@ if (LONG) {
       await runUntil(playground, leaderOf);
       const elected = Date.now();
       await part(playground, 'find-bug').click();
-      await playground.host.locator('.own-code', { hasText: 'Found with seed' }).waitFor(BUILD);
+      await playground.host.locator('.recording-verdict .bad').waitFor(BUILD);
       const searchMs = Date.now() - elected;
       console.log(`${name}: leader ${elected - dropped} ms after the drop; found and shortened in ${searchMs} ms`);
       await expect(playground.host.locator('.recording-verdict .bad')).toContainText(new RegExp(properties.join('|')));

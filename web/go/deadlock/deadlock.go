@@ -1,4 +1,4 @@
-// Package deadlock replaces github.com/sasha-s/go-deadlock. The page detects deadlocks itself.
+// Package deadlock replaces github.com/sasha-s/go-deadlock and its forks. The page detects deadlocks itself.
 package deadlock
 
 import (
@@ -10,8 +10,11 @@ type (
 	Mutex     = sync.Mutex
 	RWMutex   = sync.RWMutex
 	WaitGroup = sync.WaitGroup
+	Cond      = sync.Cond
 	Once      = sync.Once
 )
+
+var NewCond = sync.NewCond
 
 // Opts has no effect.
 var Opts struct {

@@ -1,82 +1,158 @@
 package labrpc
 
 import (
+	"bytes"
 	"encoding/binary"
-	"math"
+	"log"
 	"reflect"
-	"time"
-	"unsafe"
+
+	"6.5840/labgob"
 )
 
-// Messages use this codec because a new gob decoder per message takes half of a run's time.
-// As in gob, unexported fields are not sent, and a zero field leaves the receiver's field unchanged.
+// The lab sends messages with gob, but a new gob decoder per message would take half of a run's time. So plain messages
+// use this codec, which follows gob: unexported fields are not sent, and a zero field leaves the receiver's field unchanged.
+// Any other message is sent with gob itself.
+const (
+	plainMessage = iota
+	gobMessage
+)
 
-var timeType = reflect.TypeFor[time.Time]()
+// The values in an interface that gob knows without registration and that labs use.
+const (
+	holdsString = iota
+	holdsInt
+)
 
-// typeAddress is the first word of an interface. All servers run one binary, so it identifies a type among them.
-func typeAddress(value *any) *uint64 { return (*uint64)(unsafe.Pointer(value)) }
+var plainTypes = map[reflect.Type]bool{}
+
+// isPlain is true for numbers, strings, interfaces, slices, and structs of them without an encoding of their own.
+// Only the element of a slice may be a pointer.
+func isPlain(t reflect.Type) bool {
+	plain, isKnown := plainTypes[t]
+	if isKnown {
+		return plain
+	}
+	plainTypes[t] = false
+	switch kind := t.Kind(); {
+	case kind != reflect.Interface && hasEncoding(reflect.PointerTo(t)):
+	case kind == reflect.Slice && t.Elem().Kind() == reflect.Pointer:
+		plain = t.Elem().Elem().Kind() == reflect.Struct && isPlain(t.Elem().Elem())
+	case kind == reflect.Slice:
+		plain = isPlain(t.Elem())
+	case kind == reflect.Struct:
+		exported := 0
+		for i := range t.NumField() {
+			if field := t.Field(i); field.IsExported() {
+				if exported++; !isPlain(field.Type) {
+					return false
+				}
+			}
+		}
+		plain = exported > 0 || t.NumField() == 0
+	default:
+		plain = kind <= reflect.Uint64 || kind == reflect.String || kind == reflect.Interface && t.NumMethod() == 0
+	}
+	plainTypes[t] = plain
+	return plain
+}
+
+func hasEncoding(t reflect.Type) bool {
+	_, forGob := t.MethodByName("GobEncode")
+	_, inBinary := t.MethodByName("MarshalBinary")
+	return forGob || inBinary
+}
+
+// appendMessage encodes a request or a reply. Like the lab, it sends what gob has written even if gob reports an error.
+func appendMessage(out []byte, v reflect.Value, as reflect.Type) []byte {
+	if v.Type() == as && isPlain(as) {
+		e := encoder{append(out, plainMessage), true}
+		if e.encode(v); e.isPlain {
+			return e.out
+		}
+	}
+	buffer := bytes.NewBuffer(append(out, gobMessage))
+	if err := labgob.NewEncoder(buffer).EncodeValue(v); err != nil {
+		log.Println("labrpc:", err)
+	}
+	return buffer.Bytes()
+}
+
+// readMessage decodes a message that was encoded as the type sent. The receiver may use another with the same field names.
+func readMessage(data []byte, sent reflect.Type, target reflect.Value) error {
+	if data[0] == gobMessage {
+		return labgob.NewDecoder(bytes.NewReader(data[1:])).Decode(target.Interface())
+	}
+	d := decoder{data[1:]}
+	if into := dereference(target); into.CanSet() && into.Type() == sent {
+		d.decode(into)
+		return nil
+	}
+	return readMessage(appendMessage(nil, d.value(sent), nil), sent, target)
+}
 
 func appendText(out []byte, text string) []byte {
 	return append(binary.AppendUvarint(out, uint64(len(text))), text...)
 }
 
-func isSent(v reflect.Value) bool {
-	switch kind := v.Kind(); {
-	case !v.CanInterface() || kind == reflect.Chan || kind == reflect.Func:
-		return false
-	case kind == reflect.Slice:
-		return v.Len() > 0
+type encoder struct {
+	out []byte
+	// isPlain becomes false at a value that only gob can send or refuse.
+	isPlain bool
+}
+
+func (e *encoder) encode(v reflect.Value) {
+	kind := v.Kind()
+	if kind == reflect.Pointer && v.CanInterface() {
+		if e.isPlain = e.isPlain && !v.IsNil(); e.isPlain {
+			e.encode(v.Elem())
+		}
+		return
+	}
+	isSent := v.CanInterface() && (kind == reflect.Struct || !v.IsZero()) && (kind != reflect.Slice || v.Len() > 0)
+	e.out = append(e.out, byte(bit(isSent)))
+	switch {
+	case !isSent || kind == reflect.Bool:
+	case v.CanInt():
+		e.out = binary.AppendVarint(e.out, v.Int())
+	case v.CanUint():
+		e.out = binary.AppendUvarint(e.out, v.Uint())
+	case kind == reflect.String:
+		e.out = appendText(e.out, v.String())
+	case kind == reflect.Interface:
+		e.encodeHeld(v.Interface())
+	case kind == reflect.Struct:
+		for i := range v.NumField() {
+			e.encode(v.Field(i))
+		}
 	default:
-		return kind == reflect.Struct || !v.IsZero()
+		e.out = binary.AppendUvarint(e.out, uint64(v.Len()))
+		for i := range v.Len() {
+			e.encode(v.Index(i))
+		}
 	}
 }
 
-func encode(out []byte, v reflect.Value) []byte {
-	if !isSent(v) {
-		return append(out, 0)
-	}
-	out = append(out, 1)
-	switch kind := v.Kind(); {
-	case kind == reflect.Bool:
-	case v.CanInt():
-		out = binary.AppendUvarint(out, uint64(v.Int()))
-	case v.CanUint():
-		out = binary.AppendUvarint(out, v.Uint())
-	case v.CanFloat():
-		out = binary.AppendUvarint(out, math.Float64bits(v.Float()))
-	case kind == reflect.String:
-		out = appendText(out, v.String())
-	case kind == reflect.Pointer:
-		out = encode(out, v.Elem())
-	case kind == reflect.Interface:
-		value := v.Interface()
-		out = encode(binary.AppendUvarint(out, *typeAddress(&value)), v.Elem())
-	case v.Type() == timeType:
-		out = appendText(out, v.Interface().(time.Time).Format(time.RFC3339Nano))
-	case kind == reflect.Struct:
-		for i := range v.NumField() {
-			out = encode(out, v.Field(i))
-		}
-	case kind == reflect.Slice || kind == reflect.Array:
-		out = binary.AppendUvarint(out, uint64(v.Len()))
-		for i := range v.Len() {
-			out = encode(out, v.Index(i))
-		}
-	case kind == reflect.Map:
-		out = binary.AppendUvarint(out, uint64(v.Len()))
-		for pairs := v.MapRange(); pairs.Next(); {
-			out = encode(encode(out, pairs.Key()), pairs.Value())
-		}
+func (e *encoder) encodeHeld(value any) {
+	switch held := value.(type) {
+	case string:
+		e.out = appendText(append(e.out, holdsString), held)
+	case int:
+		e.out = binary.AppendVarint(append(e.out, holdsInt), int64(held))
 	default:
-		panic("labrpc: cannot send a value of type " + v.Type().String())
+		e.isPlain = false
 	}
-	return out
 }
 
 type decoder struct{ rest []byte }
 
 func (d *decoder) number() uint64 {
 	number, size := binary.Uvarint(d.rest)
+	d.rest = d.rest[size:]
+	return number
+}
+
+func (d *decoder) signed() int64 {
+	number, size := binary.Varint(d.rest)
 	d.rest = d.rest[size:]
 	return number
 }
@@ -95,43 +171,32 @@ func (d *decoder) value(t reflect.Type) reflect.Value {
 }
 
 func (d *decoder) decode(v reflect.Value) {
-	if d.number() == 0 {
+	kind := v.Kind()
+	if kind == reflect.Pointer && v.CanSet() {
+		v.Set(d.value(v.Type().Elem()).Addr())
 		return
 	}
-	switch kind, t := v.Kind(), v.Type(); {
+	switch {
+	case d.number() == 0:
 	case kind == reflect.Bool:
 		v.SetBool(true)
 	case v.CanInt():
-		v.SetInt(int64(d.number()))
+		v.SetInt(d.signed())
 	case v.CanUint():
 		v.SetUint(d.number())
-	case v.CanFloat():
-		v.SetFloat(math.Float64frombits(d.number()))
 	case kind == reflect.String:
 		v.SetString(d.text())
-	case kind == reflect.Pointer:
-		v.Set(d.value(t.Elem()).Addr())
+	case kind == reflect.Interface && d.number() == holdsString:
+		v.Set(reflect.ValueOf(d.text()))
 	case kind == reflect.Interface:
-		var typed any
-		*typeAddress(&typed) = d.number()
-		v.Set(d.value(reflect.TypeOf(typed)))
-	case t == timeType:
-		moment, _ := time.Parse(time.RFC3339Nano, d.text())
-		v.Set(reflect.ValueOf(moment))
+		v.Set(reflect.ValueOf(int(d.signed())))
 	case kind == reflect.Struct:
 		for i := range v.NumField() {
 			d.decode(v.Field(i))
 		}
-	case kind == reflect.Map:
-		v.Set(reflect.MakeMap(t))
-		for range d.number() {
-			v.SetMapIndex(d.value(t.Key()), d.value(t.Elem()))
-		}
 	default:
 		count := int(d.number())
-		if kind == reflect.Slice {
-			v.Set(reflect.MakeSlice(t, count, count))
-		}
+		v.Set(reflect.MakeSlice(v.Type(), count, count))
 		for i := range count {
 			d.decode(v.Index(i))
 		}

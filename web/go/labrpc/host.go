@@ -11,12 +11,20 @@ const (
 	commandCompact
 	commandObserve
 	commandStacks
+	commandSurvey
+)
+
+// Why the host resumes the program.
+const (
+	reasonCallback = iota
+	reasonCommand
+	reasonTimer
 )
 
 const (
 	reportOutput = iota
-	reportLayout
-	reportMissing
+	reportFields
+	reportSites
 	reportEntry
 	reportState
 	reportRole
@@ -26,7 +34,11 @@ const (
 	reportApply
 	reportRestore
 	reportStacks
+	reportPlaces
 )
+
+//go:wasmimport playground reason
+func hostReason() int32
 
 //go:wasmimport playground report
 //go:noescape

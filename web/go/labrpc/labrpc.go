@@ -3,7 +3,7 @@
 package labrpc
 
 import (
-	"bytes"
+	"log"
 	"reflect"
 	"strings"
 
@@ -23,20 +23,22 @@ var (
 func (e *ClientEnd) Call(name string, args any, reply any) bool {
 	<-started
 	m := methodNamed(name)
-	request := convert(dereference(reflect.ValueOf(args)), m.args)
+	request := dereference(reflect.ValueOf(args))
+	data := appendMessage(appendText(nil, name), request, m.args)
+	if request.Type() != m.args {
+		request = m.readArgs(data[len(appendText(nil, name)):])
+	}
 	lastCall++
 	arrived := make(chan []byte, 1)
 	replies[lastCall] = arrived
-	m.send(e.to, lastCall, encode(appendText(nil, name), request), request, reflect.Value{})
-	data := <-arrived
-	if data == nil {
+	callers := reportCallers(callersOfRequest)
+	m.send(e.to, lastCall, data, request, reflect.Value{})
+	if data = <-arrived; data == nil {
 		return false
 	}
-	d := decoder{data}
-	if target := dereference(reflect.ValueOf(reply)); target.CanSet() && target.Type() == m.reply {
-		d.decode(target)
-	} else {
-		copyWithGob(d.value(m.reply), reply)
+	report(reportPlaces, callers, callersOfReply)
+	if err := readMessage(data, m.reply, reflect.ValueOf(reply)); err != nil {
+		log.Fatalf("ClientEnd.Call(): decode reply: %v", err)
 	}
 	return true
 }
@@ -45,34 +47,20 @@ func serve(from, call int, data []byte) {
 	d := decoder{data}
 	m := methodNamed(d.text())
 	// The handler gets its own copy, which it may change.
-	second := d
-	request, args, reply := d.value(m.args), second.value(m.args), reflect.New(m.reply)
+	request, args, reply := m.readArgs(d.rest), m.readArgs(d.rest), reflect.New(m.reply)
 	if m.handler.Type().In(0).Kind() == reflect.Pointer {
 		args = args.Addr()
 	}
+	report(reportPlaces, m.name, handlerName)
 	m.handler.Call([]reflect.Value{args, reply})
-	m.send(from, call, encode(nil, reply.Elem()), request, reply.Elem())
+	m.send(from, call, appendMessage(nil, reply.Elem(), m.reply), request, reply.Elem())
 }
 
-// convert allows the caller and the handler to use different types with the same field names.
-func convert(v reflect.Value, t reflect.Type) reflect.Value {
-	if v.Type() == t {
-		return v
-	}
-	converted := reflect.New(t)
-	copyWithGob(v, converted.Interface())
-	return converted.Elem()
-}
-
-func copyWithGob(from reflect.Value, to any) {
-	var buffer bytes.Buffer
-	err := labgob.NewEncoder(&buffer).EncodeValue(from)
-	if err == nil {
-		err = labgob.NewDecoder(&buffer).Decode(to)
-	}
-	if err != nil {
-		panic(err)
-	}
+// readArgs ignores errors as the lab does: the handler gets what could be decoded.
+func (m *method) readArgs(data []byte) reflect.Value {
+	args := reflect.New(m.args)
+	_ = readMessage(data, m.args, args)
+	return args.Elem()
 }
 
 // The order of MESSAGE_KINDS in protocol.ts.
@@ -89,6 +77,7 @@ const unknown = -1 << 31
 
 // method is an RPC handler and the fields of its messages.
 type method struct {
+	name                                []byte
 	handler                             reflect.Value
 	args, reply                         reflect.Type
 	kind                                int
@@ -105,7 +94,7 @@ func methodNamed(name string) *method {
 	if !handler.IsValid() || handler.Type().NumIn() != 2 || handler.Type().In(1).Kind() != reflect.Pointer {
 		panic("labrpc: " + name + " is not an exported method with the parameters (args, *reply)")
 	}
-	m := &method{handler: handler, args: pointee(handler.Type().In(0)), reply: handler.Type().In(1).Elem()}
+	m := &method{name: []byte(short), handler: handler, args: pointee(handler.Type().In(0)), reply: handler.Type().In(1).Elem()}
 	labgob.CheckFields(m.args)
 	labgob.CheckFields(m.reply)
 	m.term = findField(m.args, isNumber, "term", "currentterm", "candidateterm", "leaderterm")
@@ -141,3 +130,9 @@ func (m *method) send(to, call int, data []byte, request, reply reflect.Value) {
 		m.term.number(request, unknown), m.index.number(request, unknown), m.entries.number(request, 0),
 		m.replyTerm.number(reply, unknown), m.accepted.number(reply, unknown))
 }
+
+// Network and Server exist so that code which only names the tester's types compiles.
+type (
+	Network struct{}
+	Server  struct{}
+)

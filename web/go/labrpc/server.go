@@ -4,9 +4,9 @@ import (
 	"log"
 	"reflect"
 	"runtime"
-	"strconv"
-	"syscall/js"
+	_ "syscall/js" // It sets eventHandler.
 	"time"
+	"unsafe"
 )
 
 type labRaft interface {
@@ -23,7 +23,19 @@ var (
 	observing bool
 )
 
+// eventHandler runs whenever JavaScript resumes the program, and returns false for a timer. The usual way to wake a program,
+// js.FuncOf, calls JavaScript seven times.
+//
+//go:linkname eventHandler runtime.eventHandler
+var eventHandler func() bool
+
+// Growing a goroutine's stack from the usual 2 kB would take a tenth of a run's time.
+//
+//go:linkname startingStackSize runtime.startingStackSize
+var startingStackSize uint32
+
 func init() {
+	startingStackSize = 8 << 10
 	// The machine's time zone must not affect a run. The page shows its own time beside each line.
 	time.Local = time.UTC
 	log.SetFlags(0)
@@ -32,22 +44,28 @@ func init() {
 
 // Run executes the host's commands. makeRaft is the lab's Make, whose types depend on the year.
 func Run(makeRaft any) {
-	js.Global().Set("wake", js.FuncOf(func(js.Value, []js.Value) any {
-		go execute(reflect.ValueOf(makeRaft))
-		return nil
-	}))
+	handleCallback := eventHandler
+	work := func() { execute(makeRaft) }
+	eventHandler = func() bool {
+		reason := hostReason()
+		if reason == reasonCallback {
+			return handleCallback()
+		}
+		wakes++
+		if reason == reasonCommand {
+			go work()
+		}
+		return reason == reasonCommand
+	}
 	select {}
 }
 
-func execute(makeRaft reflect.Value) {
+func execute(makeRaft any) {
 	switch kind, n, data := readCommand(); kind {
 	case commandStart:
-		var empty *layout
-		if n[3] == 1 {
-			empty = &layout{n[4], n[5], n[6], n[7]}
-		}
-		start(makeRaft, n[0], n[1], data[:n[2]], data[n[2]:])
-		findState(empty)
+		takesSnapshots = n[4] == 1
+		start(reflect.ValueOf(makeRaft), n[0], n[1], data[:n[2]], data[n[2]:n[3]])
+		readState = stateReader(data[n[3]:])
 		close(started)
 	case commandRequest:
 		serve(n[0], n[1], data)
@@ -57,36 +75,51 @@ func execute(makeRaft reflect.Value) {
 			waiting <- data
 		}
 	case commandPropose:
-		if index, _, isLeader := server.Start(string(data)); isLeader && index >= 0 {
-			report(reportProposed, data, index)
+		if index, term, isLeader := server.Start(string(data)); isLeader && index >= 0 {
+			report(reportProposed, data, index, term)
 		}
 	case commandCompact:
-		if compactor, ok := server.(interface{ Snapshot(int, []byte) }); ok {
-			compactor.Snapshot(n[0], []byte("state at index "+strconv.Itoa(n[0])))
-		}
+		takeSnapshot(n[0])
 	case commandObserve:
 		observe()
 	case commandStacks:
 		stacks := make([]byte, 1<<17)
 		report(reportStacks, stacks[:runtime.Stack(stacks, true)])
+	case commandSurvey:
+		if readState != nil {
+			reportSurvey()
+		}
 	}
 }
 
 func start(makeRaft reflect.Value, me, count int, raftState, snapshot []byte) {
 	t := makeRaft.Type()
-	if t.NumIn() != 4 || t.NumOut() != 1 {
+	if t.NumIn() < 4 || t.NumOut() < 1 {
 		panic("Make is a " + t.String() + "; expected Make(peers, me, persister, applyCh)")
 	}
 	peers := make([]*ClientEnd, count)
 	for i := range peers {
 		peers[i] = &ClientEnd{i}
 	}
-	persister := reflect.New(t.In(2).Elem())
-	persister.Interface().(interface{ Save(_, _ []byte) }).Save(raftState, snapshot)
 	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, t.In(3).Elem()), 0)
 	go apply(applyCh)
-	server = makeRaft.Call([]reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(me), persister, applyCh})[0].Interface().(labRaft)
+	args := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(me), newPersister(t.In(2), raftState, snapshot), applyCh}
+	for len(args) < t.NumIn()-bit(t.IsVariadic()) {
+		args = append(args, reflect.Zero(t.In(len(args))))
+	}
+	server = makeRaft.Call(args)[0].Interface().(labRaft)
 	raft = reflect.ValueOf(server)
+}
+
+// newPersister fills the two fields that the lab's Persister has had in all years. An empty part stays nil.
+func newPersister(t reflect.Type, raftState, snapshot []byte) reflect.Value {
+	persister := reflect.New(t.Elem())
+	for i, data := range [][]byte{raftState, snapshot} {
+		if field := persister.Elem().FieldByName([]string{"raftstate", "snapshot"}[i]); len(data) > 0 {
+			*(*[]byte)(unsafe.Pointer(field.UnsafeAddr())) = data[:len(data):len(data)]
+		}
+	}
+	return persister
 }
 
 // observe runs while all other goroutines wait, so it reads the state without the server's lock.
@@ -94,31 +127,12 @@ func observe() {
 	if readState == nil {
 		return
 	}
+	reportAssignments()
 	reportChanges()
 	if !observing {
 		observing = true
 		term, isLeader := server.GetState()
 		observing = false
 		report(reportRole, nil, term, bit(isLeader))
-	}
-}
-
-// apply is the service above Raft.
-func apply(applyCh reflect.Value) {
-	field := func(names ...string) path { return findField(pointee(applyCh.Type().Elem()), isAny, names...) }
-	isCommand, command, index := field("commandvalid"), field("command"), field("commandindex", "index")
-	isSnapshot, snapshot := field("snapshotvalid"), field("snapshot")
-	snapshotIndex, snapshotTerm := field("snapshotindex"), field("snapshotterm")
-	for message, open := applyCh.Recv(); open; message, open = applyCh.Recv() {
-		if isSnapshot.number(message, 0) == 1 {
-			last := snapshotIndex.number(message, 0)
-			// In the labs of 2021 and 2022, the service asks Raft before it installs a snapshot.
-			installer, asks := server.(interface{ CondInstallSnapshot(int, int, []byte) bool })
-			if !asks || installer.CondInstallSnapshot(snapshotTerm.number(message, 0), last, snapshot.in(message).Bytes()) {
-				report(reportRestore, nil, last)
-			}
-		} else if isCommand.number(message, 1) == 1 {
-			report(reportApply, []byte(commandText(command.in(message))), index.number(message, 0))
-		}
 	}
 }

@@ -2,7 +2,6 @@ package labrpc
 
 import (
 	"bytes"
-	"fmt"
 	"reflect"
 	"slices"
 	"unsafe"
@@ -13,6 +12,7 @@ type described interface {
 	PlaygroundState(entry func(term int, command any)) (term, votedFor, commitIndex, snapshotIndex int)
 }
 
+// An entry without a command is a no-op.
 type entry struct {
 	term    int
 	command string
@@ -24,23 +24,18 @@ type state struct {
 	log                      []entry
 }
 
-// layout holds the values of a server with an empty disk, which show how it counts.
-type layout struct{ placeholders, commit, base, firstIndex int }
-
 var (
-	// readState is nil until Make has returned, and if a field is missing.
+	// readState is nil until Make has returned.
 	readState func() state
 	reported  = state{term: unknown}
 )
 
+// commandText is empty for anything but a string, because the host proposes only strings.
 func commandText(v reflect.Value) string {
-	switch v = dereference(v); v.Kind() {
-	case reflect.Invalid:
-		return ""
-	case reflect.String:
+	if v = dereference(v); v.Kind() == reflect.String {
 		return v.String()
 	}
-	return fmt.Sprint(v)
+	return ""
 }
 
 func describedState(server described) (s state) {
@@ -52,89 +47,131 @@ func describedState(server described) (s state) {
 	return s
 }
 
-// guess reads the state from fields with the usual names. The host checks the result.
-type guess struct {
-	term, vote, commit, base, log       path
-	entryTerm, entryCommand, entryIndex path
-	empty                               layout
-	// The log's memory at the last reading, and its entries. Most readings find it unchanged.
-	memory  []byte
-	entries []entry
+// counter is a field whose value plus the offset is the wanted number.
+type counter struct {
+	path   path
+	offset int
 }
 
-func (g *guess) findEntryFields(t reflect.Type) bool {
-	if !isSlice(t) {
+// baseField is a place from which the snapshot's index follows, once it has left its initial value.
+type baseField struct {
+	counter
+	// row is the row of the log that has the field, or -1 for a field of the Raft.
+	row, initial int
+}
+
+// layout says where the state is. web/src/engine/go/layout.ts finds it, and writes it in this order.
+type layout struct {
+	term, vote, commit         counter
+	commands, command          path
+	terms, entryTerm           path
+	firstIndex, firstAfterBase int
+	bases                      []baseField
+
+	// The log at the last reading. Most readings find it unchanged.
+	memory      []byte
+	count, base int
+	assignments int
+	entries     []entry
+}
+
+// The first number of a layout.
+const (
+	readNothing = iota
+	readFields
+	readMethod
+)
+
+// stateReader returns the function that reads the state as a layout says.
+func stateReader(data []byte) func() state {
+	d := decoder{data}
+	number := func() int { return int(d.signed()) }
+	nextPath := func() (p path) {
+		for range number() {
+			p = append(p, number())
+		}
+		return p
+	}
+	nextCounter := func() counter { return counter{nextPath(), number()} }
+	switch number() {
+	case readNothing:
+		return func() state { return state{vote: -1} }
+	case readMethod:
+		return func() state { return describedState(server.(described)) }
+	}
+	l := &layout{term: nextCounter(), vote: nextCounter(), commit: nextCounter()}
+	l.commands, l.command, l.terms, l.entryTerm = nextPath(), nextPath(), nextPath(), nextPath()
+	l.firstIndex, l.firstAfterBase = number(), number()
+	for range number() {
+		l.bases = append(l.bases, baseField{nextCounter(), number() - 1, number()})
+	}
+	return l.read
+}
+
+func (c counter) in(v reflect.Value, otherwise int) int {
+	return c.path.number(v, otherwise-c.offset) + c.offset
+}
+
+func (l *layout) read() state {
+	commands := tableOf(l.commands.in(raft))
+	base := l.readBase(commands)
+	if l.hasChanged(commands, base) {
+		terms, first := tableOf(l.terms.in(raft)), l.firstIndex
+		if base > 0 {
+			first = base + l.firstAfterBase
+		}
+		l.entries = make([]entry, 0, commands.count)
+		for i := max(0, base+1-first); i < commands.count; i++ {
+			l.entries = append(l.entries, entry{l.entryTerm.cell(terms.row(i)).number(0), commandText(l.command.cell(commands.row(i)).Value)})
+		}
+	}
+	return state{l.term.in(raft, 0), l.vote.in(raft, -1), l.commit.in(raft, 0), base, l.entries}
+}
+
+func (l *layout) readBase(log table) int {
+	for _, base := range l.bases {
+		value := base.initial
+		if base.row < 0 {
+			value = base.path.number(raft, value)
+		} else if slices.Equal(base.path, path{mapKey}) && log.count > base.row {
+			value = cell{log.keys[base.row]}.number(value)
+		} else {
+			value = base.path.cell(log.row(base.row)).number(value)
+		}
+		if value != base.initial && value+base.offset > 0 {
+			return value + base.offset
+		}
+	}
+	return 0
+}
+
+// hasChanged compares the memory of a slice. Entries behind pointers or in a map can change only by an assignment.
+func (l *layout) hasChanged(log table, base int) bool {
+	var memory []byte
+	isFlat := false
+	if log.Kind() == reflect.Slice && log.count > 0 {
+		memory = unsafe.Slice((*byte)(log.UnsafePointer()), log.count*int(log.Type().Elem().Size()))
+		isFlat = log.Type().Elem().Kind() == reflect.Struct && slices.Equal(l.commands, l.terms)
+	}
+	mayBeAssigned := assignments == 0 || assignments != l.assignments
+	if log.count == l.count && base == l.base && bytes.Equal(memory, l.memory) && (isFlat || !mayBeAssigned) {
 		return false
 	}
-	t = pointee(t.Elem())
-	g.entryTerm = findField(t, isNumber, "term", "logterm", "entryterm")
-	g.entryCommand = findField(t, isAny, "command", "cmd", "data", "content", "value")
-	g.entryIndex = findField(t, isNumber, "index", "logindex")
-	return g.entryTerm != nil && g.entryCommand != nil
-}
-
-// findState sets readState. After a restart, empty is the layout of the first start; otherwise it is nil.
-func findState(empty *layout) {
-	if server, ok := raft.Interface().(described); ok {
-		report(reportLayout, nil, 0, 0)
-		readState = func() state { return describedState(server) }
-		return
-	}
-	t, g := pointee(raft.Type()), &guess{}
-	g.term = findField(t, isNumber, "currentterm", "curterm", "currterm", "term")
-	g.vote = findField(t, isNumber, "votedfor", "votefor", "votedid", "voteto", "votedto", "voted", "vote")
-	g.commit = findField(t, isNumber, "commitindex", "committedindex", "commitedindex", "commitidx", "lastcommit", "committed", "commit")
-	g.base = findField(t, isNumber, "lastincludedindex", "lastincludeindex", "snapshotindex", "snapshotlastindex", "lastsnapshotindex",
-		"snapshotlastincludedindex", "snaplastidx", "snapoffset", "baseindex", "firstindex", "index0")
-	g.log = findField(t, g.findEntryFields, "log", "logs", "entries", "*")
-	for i, field := range []path{g.term, g.vote, g.commit, g.log} {
-		if field == nil {
-			report(reportMissing, []byte([]string{"currentTerm", "votedFor", "commitIndex", "log"}[i]))
-			return
-		}
-	}
-	if empty == nil {
-		empty = &layout{g.log.number(raft, 0), g.commit.number(raft, 0), g.base.number(raft, 0), g.firstIndex()}
-		commitIsGuessed := !slices.Equal(g.commit, findField(t, isNumber, "commitindex"))
-		report(reportLayout, nil, 1, bit(commitIsGuessed), empty.placeholders, empty.commit, empty.base, empty.firstIndex)
-	}
-	g.empty = *empty
-	readState = g.read
-}
-
-func (g *guess) firstIndex() int {
-	if g.log.number(raft, 0) == 0 {
-		return 0
-	}
-	return g.entryIndex.number(g.log.in(raft).Index(0), 0)
-}
-
-func (g *guess) read() state {
-	log, count := g.log.in(raft), g.log.number(raft, 0)
-	var memory []byte
-	if count > 0 {
-		memory = unsafe.Slice((*byte)(log.UnsafePointer()), count*int(log.Type().Elem().Size()))
-	}
-	if !bytes.Equal(memory, g.memory) || count > 0 && log.Index(0).Kind() == reflect.Pointer {
-		g.memory, g.entries = append(g.memory[:0], memory...), make([]entry, 0, count)
-		for i := g.empty.placeholders; i < count; i++ {
-			g.entries = append(g.entries, entry{g.entryTerm.number(log.Index(i), 0), commandText(g.entryCommand.in(log.Index(i)))})
-		}
-	}
-	base := max(0, g.base.number(raft, g.empty.base)-g.empty.base)
-	if first := g.firstIndex() - g.empty.firstIndex; g.empty.placeholders > 0 && count > 0 && first > 0 {
-		base = first
-	}
-	return state{g.term.number(raft, 0), g.vote.number(raft, -1), g.commit.number(raft, 0) - g.empty.commit, base, g.entries}
+	l.memory, l.count, l.base, l.assignments = append(l.memory[:0], memory...), log.count, base, assignments
+	return true
 }
 
 // reportChanges reports the state if it has changed, with only the new part of the log.
 func reportChanges() {
 	now, before, kept := readState(), reported, 0
+	if unsafe.SliceData(now.log) == unsafe.SliceData(before.log) {
+		kept = min(len(now.log), len(before.log))
+	}
 	for kept < min(len(now.log), len(before.log)) && now.log[kept] == before.log[kept] {
 		kept++
 	}
 	sameLog := kept == len(now.log) && kept == len(before.log) && now.base == before.base
+	reported = now
 	if sameLog && now.term == before.term && now.vote == before.vote && now.commit == before.commit {
 		return
 	}
@@ -142,12 +179,12 @@ func reportChanges() {
 	for _, added := range now.log[kept:] {
 		report(reportEntry, []byte(added.command), added.term)
 	}
-	reported = now
 }
 
 // Saved passes the Persister's new content to the host, with the state in memory at this moment.
 func Saved(raftState, snapshot []byte) {
 	data := slices.Concat(raftState, snapshot)
+	reportCallers(callersOfSave)
 	if readState == nil {
 		report(reportSave, data, len(raftState))
 		return

@@ -1,23 +1,26 @@
 package tester
 
-import "6.5840/labrpc"
-
-// Persister is a server's disk. Before 2025 it is part of package raft; the page then compiles this file into that package.
-type Persister struct{ raftstate, snapshot []byte }
+// Persister is a server's disk, for code that was dropped without the lab's own persister.go. The page compiles this file
+// in its place, and makes each method that assigns a field report the save.
+type Persister struct {
+	raftstate []byte
+	snapshot  []byte
+}
 
 func MakePersister() *Persister { return &Persister{} }
 
-func (p *Persister) Copy() *Persister      { return &Persister{p.raftstate, p.snapshot} }
-func (p *Persister) ReadRaftState() []byte { return append([]byte{}, p.raftstate...) }
-func (p *Persister) ReadSnapshot() []byte  { return append([]byte{}, p.snapshot...) }
-func (p *Persister) RaftStateSize() int    { return len(p.raftstate) }
-func (p *Persister) SnapshotSize() int     { return len(p.snapshot) }
+func (ps *Persister) Copy() *Persister       { return &Persister{ps.raftstate, ps.snapshot} }
+func (ps *Persister) Checkpoint() *Persister { return ps.Copy() }
+func (ps *Persister) ReadRaftState() []byte  { return append([]byte(nil), ps.raftstate...) }
+func (ps *Persister) ReadSnapshot() []byte   { return append([]byte(nil), ps.snapshot...) }
+func (ps *Persister) RaftStateSize() int     { return len(ps.raftstate) }
+func (ps *Persister) SnapshotSize() int      { return len(ps.snapshot) }
 
-func (p *Persister) SaveRaftState(state []byte)                  { p.Save(state, p.snapshot) }
-func (p *Persister) SaveStateAndSnapshot(state, snapshot []byte) { p.Save(state, snapshot) }
+func (ps *Persister) SaveRaftState(state []byte)                  { ps.Save(state, ps.snapshot) }
+func (ps *Persister) SaveSnapshot(snapshot []byte)                { ps.Save(ps.raftstate, snapshot) }
+func (ps *Persister) SaveStateAndSnapshot(state, snapshot []byte) { ps.Save(state, snapshot) }
 
 // Save stores both parts atomically. They are durable when it returns.
-func (p *Persister) Save(state, snapshot []byte) {
-	p.raftstate, p.snapshot = append([]byte{}, state...), append([]byte{}, snapshot...)
-	labrpc.Saved(state, snapshot)
+func (ps *Persister) Save(state, snapshot []byte) {
+	ps.raftstate, ps.snapshot = append([]byte{}, state...), append([]byte{}, snapshot...)
 }

@@ -2,8 +2,20 @@
 
 import { exportGlobals } from './export-globals';
 import { GoProcess } from './go-process';
+import { packageOf } from './go-text';
+import { helpersFor, instrumented } from './instrument';
 import { MemoryFiles } from './memory-files';
-import { BuildError, hashOf, type Package, planBuild, RAFT_PACKAGE, type Sources } from './sources';
+import type { Site } from './protocol';
+import {
+  type Available,
+  BuildError,
+  type BuildPlan,
+  hashOf,
+  type Package,
+  planBuild,
+  RAFT_PACKAGE,
+  type Sources,
+} from './sources';
 
 /** go/manifest.json: the Go version, file names in that folder, and their total size. */
 export interface Manifest {
@@ -64,12 +76,55 @@ async function runTool(module: WebAssembly.Module, files: MemoryFiles, argv: rea
   if (tool.exitCode !== 0) throw new BuildError({ kind: 'compile', text: output.replaceAll('/src/', '').trim() });
 }
 
-/** `code` identifies the sources and the toolchain. Throws a `BuildError` if the sources are at fault. */
-export async function build(
+export interface Built extends Pick<BuildPlan, 'paths'> {
+  readonly wasm: Uint8Array<ArrayBuffer>;
+  /** Identifies the sources and the toolchain. */
+  readonly code: string;
+  readonly sites: readonly Site[];
+}
+
+/** Throws a `BuildError` if the sources are at fault. */
+export async function build(toolchain: Toolchain, sources: Sources): Promise<Built> {
+  const { packages, manifest } = toolchain;
+  const available: Available = {
+    has: (path) => packages.has(path),
+    text: (name) => new TextDecoder().decode(packages.get(name)),
+  };
+  const undefinedNames: string[] = [];
+  let marksSites = true;
+  for (let plan = planBuild(sources, available); ;) {
+    const sites: Site[] = [];
+    try {
+      const prepared = plan.packages.map((one) => withHelpers(one, marksSites ? sites : undefined));
+      const wasm = await compileAndLink(toolchain, { ...plan, packages: prepared });
+      const { paths, language } = plan;
+      return { wasm, code: hashOf([plan.packages, language, manifest.packages]), sites, paths };
+    } catch (error) {
+      if (!(error instanceof BuildError) || error.failure.kind !== 'compile') throw error;
+      undefinedNames.push(...(error.failure.text.match(/(?<=: undefined: )\w+$/gm) ?? []));
+      const [before, next] = [plan, planBuild(sources, available, undefinedNames)];
+      plan = next;
+      if (JSON.stringify(next) !== JSON.stringify(before)) continue;
+      // The inserted calls may be at fault, and they move the columns of errors.
+      if (!marksSites) throw error;
+      marksSites = false;
+    }
+  }
+}
+
+function withHelpers({ path, files, imports }: Package, sites: Site[] | undefined): Package {
+  const texts = Object.entries(files).map(([name, text]): [string, string] => [
+    name,
+    sites && !name.includes('playground_') ? instrumented(name, text, sites) : text,
+  ]);
+  const helpers = helpersFor(packageOf(texts[0]?.[1] ?? '') ?? '');
+  return { path, imports, files: { ...Object.fromEntries(texts), 'playground_helpers.go': helpers } };
+}
+
+async function compileAndLink(
   { manifest, compile, link, packages }: Toolchain,
-  sources: Sources,
-): Promise<{ wasm: Uint8Array<ArrayBuffer>; code: string }> {
-  const plan = planBuild(sources, packages, new TextDecoder().decode(packages.get('persister.go')));
+  plan: BuildPlan,
+): Promise<Uint8Array<ArrayBuffer>> {
   const files = new MemoryFiles();
   for (const [name, bytes] of packages) files.put(`/pkg/${name}`, bytes);
   const locations = [...packages.keys(), ...plan.packages.map(({ path }) => path)]
@@ -110,9 +165,11 @@ export async function build(
     '-importcfg',
     '/imports',
     '-buildmode=exe',
+    // server.go sets variables of the runtime, which Go restricts since 1.23.
+    ...(newest >= 23 ? ['-checklinkname=0'] : []),
     '-s',
     '-w',
     '/pkg/main',
   ]);
-  return { wasm: exportGlobals(files.get('/raft.wasm')), code: hashOf([plan, manifest.packages]) };
+  return exportGlobals(files.get('/raft.wasm'));
 }

@@ -139,6 +139,10 @@ export class GoProcess {
 
   fireTimer(): void {
     for (const [id, us] of this.clock.timersUs) if (us <= this.options.nowUs()) this.clock.timersUs.delete(id);
+    this.resume();
+  }
+
+  resume(): void {
     this.go._resume();
   }
 

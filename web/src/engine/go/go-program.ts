@@ -3,11 +3,15 @@
 import type { Command, Program, Report, TimedAction } from '../hosted/types';
 import type { ProcessImage } from './go-process';
 import { GoServer, NO_DATA, placesIn, type Step } from './go-server';
+import { encodeLayout } from './layout';
+import { marksOf } from './marks';
 import { newObserved, newShared, Observation, type Observed, type Shared } from './observer';
-import { type Build, COMMAND, type GoReport, type GoTrouble, REPORT, textOf } from './protocol';
+import { type Build, COMMAND, type GoReport, type GoTrouble, REPORT, SERVERS } from './protocol';
 
 /** A server is reported after GetState has been blocked for this long. */
 const STUCK_US = 3_000_000;
+/** The hosted world takes no more messages from one step. */
+const MESSAGES_MAX = 1_000;
 
 export interface Machine {
   readonly observed: Observed;
@@ -20,11 +24,12 @@ export interface Machine {
   timerUs: number;
   /** For how long GetState has been blocked while the server was not paused; undefined if it has returned. */
   blockedUs: number | undefined;
+  /** Its role before the latest step. */
+  markedRole?: Report['role'];
 }
 
 /** Everything except the processes, as plain data. */
 interface State {
-  layout: readonly number[];
   readonly shared: Shared;
   readonly machines: Machine[];
 }
@@ -37,6 +42,12 @@ export interface Image {
 /** Called before a server's code runs, which may never return. */
 export type Entering = (server: number, us: number, inputs: readonly TimedAction[]) => void;
 
+interface Options {
+  readonly entering?: Entering | undefined;
+  /** Whether reports have the `Mark`s of their step as their note. The run is the same without them. */
+  readonly marks?: boolean;
+}
+
 const UNREAD: Report = { unread: true, term: 0, role: 'follower', commit: 0 };
 const encoder = new TextEncoder();
 
@@ -48,13 +59,13 @@ function bytesOf(base64: string): Uint8Array {
 }
 
 export class GoProgram implements Program {
-  state: State = { layout: [], shared: newShared(), machines: [] };
-  private readonly servers = new Map<number, GoServer>();
+  state: State = { shared: newShared(), machines: [] };
+  protected readonly servers = new Map<number, GoServer>();
   private readonly actions: TimedAction[] = [];
 
   constructor(
     private readonly build: Build,
-    private readonly entering?: Entering,
+    private readonly options: Options = {},
   ) {}
 
   machine(id: number): Machine {
@@ -67,7 +78,7 @@ export class GoProgram implements Program {
 
   step(id: number, ownUs: number, text: string, worldUs: number): string {
     const command = JSON.parse(text) as Command;
-    this.entering?.(id, worldUs, this.actions);
+    this.options.entering?.(id, worldUs, this.actions);
     if (command.do === 'start') this.prepare(id, command);
     const machine = this.machine(id);
     if (machine.blockedUs !== undefined) machine.blockedUs += Math.min(ownUs, machine.timerUs) - machine.nowUs;
@@ -114,7 +125,7 @@ export class GoProgram implements Program {
   private prepare(id: number, { seed, fresh }: Command & { do: 'start' }): void {
     if (fresh && id === 1) {
       for (const running of this.servers.keys()) this.crash(running);
-      this.state = { layout: [], shared: newShared(), machines: [] };
+      this.state = { shared: newShared(), machines: [] };
       this.actions.length = 0;
     }
     if (fresh) {
@@ -124,12 +135,10 @@ export class GoProgram implements Program {
     this.servers.set(id, new GoServer(this.build.module, seed, () => this.machine(id).nowUs));
   }
 
-  private execute(id: number, server: GoServer, command: Command): Step {
+  protected execute(id: number, server: GoServer, command: Command): Step {
     switch (command.do) {
-      case 'start': {
-        const [{ stateBytes, disk }, { layout }] = [this.machine(id), this.state];
-        return server.start([id - 1, command.servers, stateBytes, Number(layout.length > 0), ...layout], disk);
-      }
+      case 'start':
+        return this.start(id, server);
       case 'timer':
         return server.fireTimer();
       case 'receive':
@@ -148,29 +157,47 @@ export class GoProgram implements Program {
     }
   }
 
-  private observe(id: number, { reports }: Step, command: Command): Report {
-    const [{ shared }, machine] = [this.state, this.machine(id)];
+  private start(id: number, server: GoServer): Step {
+    const [{ stateBytes, disk }, { layout, abilities }] = [this.machine(id), this.build];
+    return server.start(
+      [id - 1, SERVERS, stateBytes, disk.length, Number(abilities.snapshots)],
+      Uint8Array.from([...disk, ...encodeLayout(layout)]),
+    );
+  }
+
+  /** What a server would report after a restart now. */
+  private readDisk(id: number): readonly GoReport[] {
+    const scratch = new GoServer(this.build.module, id, () => 0);
+    const { reports } = this.start(id, scratch);
+    scratch.process.release();
+    return reports;
+  }
+
+  protected observe(id: number, { reports }: Step, command: Command): Report {
+    const [{ shared }, machine, { build }] = [this.state, this.machine(id), this];
+    const { observed } = machine;
     for (const report of reports) {
-      const { kind, numbers, data } = report;
-      if (kind === REPORT.save) Object.assign(machine, { disk: data, stateBytes: numbers[0] });
-      else if (kind === REPORT.missing)
-        return troubled('run', { kind: 'doubt', doubt: { kind: 'missing', name: textOf(report) }, guessed: true });
-      else if (kind === REPORT.layout) {
-        Object.assign(shared, { guessed: numbers[0] === 1, commitGuessed: numbers[1] === 1 });
-        this.state.layout = numbers.slice(2);
-      }
+      if (report.kind === REPORT.save) Object.assign(machine, { disk: report.data, stateBytes: report.numbers[0] });
       machine.early.push(report);
     }
-    if (machine.observed.phase !== 'up' && !reports.some(({ kind }) => kind === REPORT.state)) return { ...UNREAD };
+    if (observed.phase !== 'up' && !reports.some(({ kind }) => kind === REPORT.state)) return { ...UNREAD };
     const all = machine.early.splice(0);
-    const { report, doubt } = new Observation(
-      machine.observed,
-      shared,
-      this.build.abilities,
-      all,
-      command.do === 'compact',
-    );
-    return doubt ? troubled('run', { kind: 'doubt', doubt, guessed: shared.guessed }) : report;
+    const context = { shared, build, compacted: command.do === 'compact', readDisk: () => this.readDisk(id) };
+    const { report, doubt, trouble, changed } = new Observation(observed, all, context);
+    if (doubt) return troubled('run', { kind: 'doubt', doubt, guessed: build.layout !== 'method' });
+    if (all.length > MESSAGES_MAX && all.filter(({ kind }) => kind === REPORT.send).length > MESSAGES_MAX)
+      return troubled('run', { kind: 'flood' });
+    if (trouble) report.trouble = { ends: 'nothing', text: trouble.kind, detail: trouble };
+    const parts = [...(report.earlier ?? []), report];
+    const matters = (part: Report): unknown =>
+      part.saved ?? part.apply ?? part.send?.some(({ vote, match, refuses }) => vote ?? match ?? refuses);
+    if (
+      this.options.marks &&
+      (changed.length > 0 || command.do === 'start' || parts.some(matters) || observed.role !== machine.markedRole)
+    )
+      (parts[0] as Report).note = marksOf(build, all, changed, observed.vote > 0);
+    machine.markedRole = observed.role;
+    return report;
   }
 
   /** Sets the report's timer, and its trouble if the lock has now been held for too long. */

@@ -5,15 +5,15 @@ import { type RunSource, StreamedRun } from '../hosted/streamed-run';
 import type { Cluster, Schedule } from '../hosted/types';
 import type { Capabilities } from '../recording/capabilities';
 import type { RecordingGlue } from '../recording/instance';
-import type { Abilities } from './protocol';
+import type { Build } from './protocol';
 import { scheduleOf } from './saved-run';
 
-function capabilitiesOf({ saves, snapshots }: Abilities): Capabilities {
+function capabilitiesOf({ abilities: { saves, snapshots }, layout }: Build): Capabilities {
   const words = OWN.refusals;
   return {
     inputs: true,
-    restarts: saves || words.restart,
-    snapshots: snapshots || words.snapshot,
+    restarts: saves || (layout ? words.restart : words.unread),
+    snapshots: snapshots || (layout ? words.snapshot : words.unread),
     requests: words.notInLab,
     hardware: words.notModelled,
     scenario: words.simulation,
@@ -24,15 +24,16 @@ function capabilitiesOf({ saves, snapshots }: Abilities): Capabilities {
 
 export function newGoRun(
   { glue, memory }: { glue: RecordingGlue; memory: { readonly buffer: ArrayBuffer } },
-  { abilities, cluster }: { abilities: Abilities; cluster: Cluster },
+  { build, cluster }: { build: Build; cluster: Cluster },
   given: Schedule,
-  source: Omit<RunSource, 'capabilities'>,
+  source: Omit<RunSource, 'capabilities' | 'knowsLogs'>,
 ): StreamedRun {
   const schedule = scheduleOf(given);
   const wiring = new glue.HostedWiring(JSON.stringify(cluster), schedule);
-  const capabilities = (): Capabilities => capabilitiesOf(abilities);
+  const capabilities = (): Capabilities => capabilitiesOf(build);
   return new StreamedRun(new glue.Recording({ mode: 'growing' }), memory, wiring, schedule, {
     ...source,
     capabilities,
+    knowsLogs: build.layout !== undefined,
   });
 }

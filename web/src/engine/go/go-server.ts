@@ -1,7 +1,8 @@
 /** One server from its start to its crash: commands go in, reports come out. */
 
 import { GoProcess } from './go-process';
-import { COMMAND, REPORT, type GoReport, textOf } from './protocol';
+import { logFiles } from './memory-files';
+import { COMMAND, REASON, REPORT, type GoReport, textOf } from './protocol';
 
 export const NO_DATA: Uint8Array = new Uint8Array();
 const OUTPUT_CHARACTERS_MAX = 200_000;
@@ -21,19 +22,24 @@ export interface Step {
 
 /** The innermost line of the user's code in each goroutine of a stack dump. */
 export function placesIn(goroutines: readonly string[]): string[] {
-  return [...new Set(goroutines.flatMap((stack) => /^\t\/src\/(.+\.go:\d+)/m.exec(stack)?.[1] ?? []))].slice(
-    0,
-    PLACES_MAX,
-  );
+  return [
+    ...new Set(goroutines.flatMap((stack) => /^\t\/src\/(?!.*playground_)(.+\.go:\d+)/m.exec(stack)?.[1] ?? [])),
+  ].slice(0, PLACES_MAX);
 }
 
 export class GoServer {
   readonly process: GoProcess;
   private command: GoReport = { kind: COMMAND.observe, numbers: [], data: NO_DATA };
+  private reason: number = REASON.callback;
   private step: Step = { reports: [], output: '', answered: false };
 
   constructor(module: WebAssembly.Module, seed: number, nowUs: () => number) {
     const playground = {
+      reason: (): number => {
+        const { reason } = this;
+        this.reason = REASON.callback;
+        return reason;
+      },
       command: (at: number): void =>
         new Int32Array(this.process.memory, at >>> 0).set([
           this.command.kind,
@@ -52,20 +58,21 @@ export class GoServer {
         else if (this.step.reports.length < REPORTS_MAX) this.step.reports.push(report);
       },
     };
-    const env = { GOTRACEBACK: 'single' };
+    const env = { GOTRACEBACK: 'single', GODEBUG: 'adaptivestackstart=0' };
     this.process = new GoProcess(module, {
       seed,
       nowUs,
       env,
       imports: { playground },
+      files: logFiles((text) => this.print(text)),
       print: (text) => this.print(text),
     });
   }
 
-  start(numbers: readonly number[], disk: Uint8Array): Step {
+  start(numbers: readonly number[], data: Uint8Array): Step {
     // After a trap in an init function, the first command fails and reports it.
     this.process.start().catch(() => undefined);
-    return this.execute(COMMAND.start, numbers, disk);
+    return this.execute(COMMAND.start, numbers, data);
   }
 
   execute(kind: number, numbers: readonly number[] = [], data = NO_DATA): Step {
@@ -73,12 +80,20 @@ export class GoServer {
   }
 
   fireTimer(): Step {
+    this.reason = REASON.timer;
     return this.run(() => this.process.fireTimer());
+  }
+
+  /** Executes a command that runs none of the user's code. */
+  ask(kind: number): GoReport[] {
+    const { step } = this;
+    this.wake({ kind, numbers: [], data: NO_DATA });
+    return step.reports.splice(0);
   }
 
   /** The lines of the user's code at which goroutines wait, other than for a condition. */
   waitingPlaces(): string[] {
-    const { reports } = this.execute(COMMAND.stacks);
+    const reports = this.ask(COMMAND.stacks);
     const goroutines = reports.flatMap((report) => (report.kind === REPORT.stacks ? textOf(report).split('\n\n') : []));
     return placesIn(goroutines.filter((stack) => !/labrpc\.observe|\[sync\.Cond\.Wait/.test(stack)));
   }
@@ -90,7 +105,8 @@ export class GoServer {
       action();
       // A late answer of GetState may be out of date.
       step.answered = step.reports.some(isRole);
-      if (step.answered) step.reports = step.reports.filter((report) => !isRole(report));
+      if (step.answered)
+        step.reports = step.reports.map((it) => (isRole(it) ? { ...it, numbers: [...it.numbers, 1] } : it));
       const { output } = step;
       this.wake({ kind: COMMAND.observe, numbers: [], data: NO_DATA });
       step.answered ||= step.reports.some(isRole);
@@ -107,7 +123,8 @@ export class GoServer {
 
   private wake(command: GoReport): void {
     this.command = command;
-    if (this.process.exitCode === undefined) (this.process.global['wake'] as () => void)();
+    this.reason = REASON.command;
+    if (this.process.exitCode === undefined) this.process.resume();
   }
 
   private print(text: string): void {

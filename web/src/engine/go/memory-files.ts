@@ -1,4 +1,4 @@
-/** The files of Go's compiler and linker, in memory. */
+/** The files of Go's compiler and linker, in memory, and the log files of servers. */
 
 import { fileError, type FileSystem, OPEN_FLAGS } from './go-process';
 
@@ -34,6 +34,28 @@ const statusOf = ({ size }: MemoryFile): object => ({
   ctimeMs: 0,
   isDirectory: () => false,
 });
+
+/** Files that can be created and written. Their text counts as printed, so they need no place in a checkpoint. */
+export function logFiles(print: (text: string) => void): FileSystem {
+  const decoder = new TextDecoder();
+  const succeeds = (): undefined => undefined;
+  const missing = (): never => {
+    throw fileError('ENOENT');
+  };
+  return {
+    open: (_: string, flags: number) =>
+      flags & (OPEN_FLAGS.O_WRONLY | OPEN_FLAGS.O_RDWR) ? FIRST_DESCRIPTOR : missing(),
+    write: (_: number, bytes: Uint8Array, offset: number, length: number) => {
+      print(decoder.decode(bytes.subarray(offset, offset + length)));
+      return length;
+    },
+    fstat: () => statusOf({ bytes: new Uint8Array(), size: 0 }),
+    read: () => 0,
+    stat: missing,
+    lstat: missing,
+    ...Object.fromEntries(['close', 'fsync', 'mkdir', 'unlink', 'ftruncate'].map((name) => [name, succeeds])),
+  };
+}
 
 export class MemoryFiles {
   private readonly files = new Map<string, MemoryFile>();

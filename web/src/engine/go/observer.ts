@@ -1,7 +1,19 @@
 /** Turns what a Go server did in one step into a report for the hosted world, after checking that its state was read correctly. */
 
 import type { Entry, EntryId, Outgoing, Report } from '../hosted/types';
-import { type Abilities, type Doubt, type GoReport, MESSAGE_KINDS, REPORT, SERVERS, textOf, UNKNOWN } from './protocol';
+import { namesOf } from './layout';
+import type { Field } from './marks';
+import {
+  type Build,
+  type Doubt,
+  type GoReport,
+  type GoTrouble,
+  MESSAGE_KINDS,
+  REPORT,
+  SERVERS,
+  textOf,
+  UNKNOWN,
+} from './protocol';
 
 /** Votes count servers from 1; 0 is no vote. */
 interface Reading {
@@ -23,13 +35,16 @@ export interface Observed extends Reading {
   /** The highest applied index, and the state machine's index, which an old snapshot can lower. */
   applied: number;
   cursor: number;
+  lastCommand: string;
+  /** The highest index that it applied before its restart, until it applies the next one. */
+  appliedBefore: number;
 }
 
 /** Knowledge about the whole cluster. */
 export interface Shared {
-  guessed: boolean;
-  commitGuessed: boolean;
   committed: Entry[];
+  /** If logs are not read: the first command that was applied at each index, with its server. */
+  applied: Map<number, readonly [command: string, server: number]>;
   termsLed: Set<number>;
   /** The difference between indexes in messages and indexes that count from 1. */
   indexOffset?: number;
@@ -48,8 +63,10 @@ export const newObserved = (id: number): Observed => ({
   savedLog: [],
   applied: 0,
   cursor: 0,
+  lastCommand: '',
+  appliedBefore: 0,
 });
-export const newShared = (): Shared => ({ guessed: true, commitGuessed: false, committed: [], termsLed: new Set() });
+export const newShared = (): Shared => ({ committed: [], applied: new Map(), termsLed: new Set() });
 
 const voteOf = (peer: number): number => (peer >= 0 && peer < SERVERS ? peer + 1 : 0);
 const idAt = (log: readonly Entry[], index: number): EntryId => [index, log[index - 1]?.[0] ?? 0];
@@ -65,40 +82,84 @@ function base64Of(bytes: Uint8Array): string {
   return btoa(text);
 }
 
+export interface Context {
+  readonly shared: Shared;
+  readonly build: Pick<Build, 'layout' | 'abilities'>;
+  /** Whether the step is a call of Snapshot. */
+  readonly compacted: boolean;
+  /** The reports of a server that starts from the present disk. */
+  readDisk(): readonly GoReport[];
+}
+
+/** `before` are the entries after the snapshot at the previous reading. */
+function readingOf(reports: readonly GoReport[], before: readonly Entry[]): Reading | undefined {
+  const state = reports.findLast(({ kind }) => kind === REPORT.state);
+  if (!state) return undefined;
+  const [term = 0, vote = -1, commit = 0, base = 0, kept = 0] = state.numbers;
+  const added = reports
+    .filter(({ kind }) => kind === REPORT.entry)
+    .map((report): Entry => [report.numbers[0] ?? 0, textOf(report) || null]);
+  // Many servers restart with commit index 0 although they have a snapshot.
+  return {
+    term: Math.max(0, term),
+    vote: voteOf(vote),
+    commit: Math.max(commit, base),
+    base,
+    tail: [...before.slice(0, kept), ...added],
+  };
+}
+
 /** The interpretation of one step. If it has a `doubt`, its report must not be used. */
 export class Observation {
   readonly report: Report;
+  readonly changed: Field[] = [];
   doubt: Doubt | undefined;
+  /** A failure that is visible without the logs. */
+  trouble: GoTrouble | undefined;
   private readonly earlier: Report[] = [];
   /** What the server has done since the last of the earlier states. */
   private done: Partial<Report> = {};
-  private readonly termBefore: number;
-  private readonly baseBefore: number;
+  private readonly shared: Shared;
+  private readonly before: Readonly<Observed>;
 
   constructor(
     private readonly server: Observed,
-    private readonly shared: Shared,
-    private readonly abilities: Abilities,
     private readonly reports: readonly GoReport[],
-    compacted = false,
+    private readonly context: Context,
   ) {
-    this.termBefore = server.term;
-    this.baseBefore = server.base;
-    const now = this.read();
-    if (now) this.update(now, compacted);
+    this.shared = context.shared;
+    const before = (this.before = { ...server });
+    const now = context.build.layout ? this.read() : this.readFromOutside();
+    if (now) this.update(now, context.compacted);
     else this.updateRole(server.log);
-    const saved = this.last(REPORT.save);
-    if (saved) this.save(saved);
-    if (now) this.commit(now.commit);
-    for (const report of reports) {
-      const [index = 0] = report.numbers;
+    // A crash may come between a message and a later save.
+    const lastSave = this.last(REPORT.save);
+    const unsaved = lastSave ? reports.slice(0, reports.indexOf(lastSave)) : [];
+    for (const report of unsaved) {
       if (report.kind === REPORT.send) this.send(report);
-      else if (report.kind === REPORT.apply) this.apply(index, textOf(report));
-      else if (report.kind === REPORT.restore) this.restore(index);
-      else if (report.kind === REPORT.proposed) this.checkStart(index, report);
+      else if (report.kind === REPORT.save) this.save(report, false);
     }
+    if (lastSave) this.save(lastSave, true);
+    if (now) this.commit(now.commit);
+    reports.forEach((report, position) => {
+      const [index = 0] = report.numbers;
+      if (report.kind === REPORT.send && position >= unsaved.length) this.send(report);
+      else if (report.kind === REPORT.apply) this.apply(index, textOf(report));
+      else if (report.kind === REPORT.restore)
+        this.restore(index === UNKNOWN ? Math.max(server.base, server.cursor) : index);
+      else if (report.kind === REPORT.proposed) this.checkStart(index, report);
+    });
+    for (const field of ['term', 'vote', 'commit'] as const)
+      if (server[field] !== before[field]) this.changed.push(field);
+    if (server.base !== before.base) this.changed.push('snapshot');
     this.report = this.takeState();
     if (this.earlier.length > 0) this.report.earlier = this.earlier;
+  }
+
+  /** The layout, unless it is the user's method or there is none. */
+  private get guess(): Extract<Build['layout'], object> | undefined {
+    const { layout } = this.context.build;
+    return typeof layout === 'object' ? layout : undefined;
   }
 
   private takeState(): Report {
@@ -116,6 +177,7 @@ export class Observation {
   /** Several calls of Start can return in one step, after they have waited for the lock. */
   private checkStart(index: number, report: GoReport): void {
     const { log } = this.server;
+    if (this.guess?.hidesNoops) return;
     this.checkGuess(
       log[index - 1]?.[1] === textOf(report) && (index === log.length || report !== this.last(REPORT.proposed)),
       { kind: 'start', index },
@@ -123,29 +185,22 @@ export class Observation {
   }
 
   private last(kind: number): GoReport | undefined {
-    return this.reports.filter((report) => report.kind === kind).pop();
+    return this.reports.findLast((report) => report.kind === kind);
   }
 
   private checkGuess(holds: boolean, doubt: Doubt): void {
-    if (!holds && this.shared.guessed) this.doubt ??= doubt;
+    if (!holds && this.guess) this.doubt ??= doubt;
   }
 
   private read(): Reading | undefined {
-    const state = this.last(REPORT.state);
-    if (!state) return undefined;
-    const [term = 0, vote = -1, commit = 0, base = 0, kept = 0] = state.numbers;
-    const added = this.reports
-      .filter(({ kind }) => kind === REPORT.entry)
-      .map((report): Entry => [report.numbers[0] ?? 0, textOf(report) || null]);
-    if (added.some(([entryTerm]) => entryTerm < 1)) this.doubt ??= { kind: 'field', name: 'log' };
-    // Many servers restart with commit index 0 although they have a snapshot.
-    return {
-      term: Math.max(0, term),
-      vote: voteOf(vote),
-      commit: Math.max(commit, base),
-      base,
-      tail: [...this.server.tail.slice(0, kept), ...added],
-    };
+    const now = readingOf(this.reports, this.server.tail);
+    if (now?.tail.some(([term]) => term < 1)) this.doubt ??= { kind: 'field', name: 'log' };
+    return now;
+  }
+
+  private readFromOutside(): Reading {
+    const term = Math.max(0, this.last(REPORT.role)?.numbers[0] ?? this.server.term);
+    return { term, vote: 0, commit: 0, base: 0, tail: [] };
   }
 
   private update(now: Reading, compacted: boolean): void {
@@ -167,7 +222,10 @@ export class Observation {
     Object.assign(server, { term: now.term, vote: now.vote, tail: now.tail });
     this.updateRole(log);
     const kept = now.base > server.base ? now.base : commonLength(server.log, log);
-    if (kept < Math.max(log.length, server.log.length)) this.done.log = { from: kept + 1, entries: log.slice(kept) };
+    if (kept < Math.max(log.length, server.log.length)) {
+      this.done.log = { from: kept + 1, entries: log.slice(kept) };
+      this.changed.push('log');
+    }
     Object.assign(server, { log, base: now.base });
   }
 
@@ -178,15 +236,20 @@ export class Observation {
     this.done.log = { from: base + 1, entries: restored.slice(base) };
     // The initial term needs no save: an empty disk restores it.
     if (server.phase === 'new' && term > 0) this.done.saved = { term, vote: undefined, last: [0, 0] };
-    const indexes = { base, commit: base, applied: base, cursor: base };
+    const appliedBefore = Math.max(server.appliedBefore, server.applied);
+    const indexes = { base, commit: base, applied: base, cursor: base, appliedBefore };
     Object.assign(server, { phase: 'up', term, vote, role: 'follower', log: restored, savedLog: restored, ...indexes });
+    this.changed.push('term', 'vote', 'log');
     this.endPart();
   }
 
   private updateRole(log: readonly Entry[]): void {
     const { server, shared } = this;
     const { term } = server;
-    const role = this.last(REPORT.role)?.numbers;
+    const answer = this.last(REPORT.role)?.numbers;
+    // A late answer of GetState may be out of date, but a term has only one leader.
+    const isCurrent = !answer?.[2] || (answer[0] === term && (answer[1] === 1 || server.role === 'leader'));
+    const role = isCurrent ? answer : undefined;
     if (role) this.checkGuess(Math.max(0, role[0] ?? 0) === term, { kind: 'field', name: 'currentTerm' });
     // While GetState waits for the lock, the first entry of a term shows its leader.
     const leads = role
@@ -197,36 +260,70 @@ export class Observation {
     if (leads || server.role === 'leader') server.role = leads ? 'leader' : 'follower';
   }
 
-  /** A server crashes only between steps, so only the last save of a step matters. */
-  private save({ numbers: [, term, vote = -1, lastIndex = 0, lastTerm] }: GoReport): void {
-    const { server, abilities } = this;
-    if (term === undefined || !abilities.saves) return;
+  private save({ numbers: [, term, vote = -1, lastIndex = 0, lastTerm] }: GoReport, isLast: boolean): void {
+    const { server } = this;
+    const { saves, restoresVote } = this.context.build.abilities;
+    if (term === undefined || !saves) return;
+    if (this.done.send) this.endPart();
     // During a compaction, the log and its offset may not have matched yet. In doubt, the whole log counts as saved.
     const isPrefix =
-      server.base === this.baseBefore && (lastIndex === server.base || server.log[lastIndex - 1]?.[0] === lastTerm);
-    server.savedLog = isPrefix ? server.log.slice(0, lastIndex) : server.log;
+      server.base === this.before.base && (lastIndex === server.base || server.log[lastIndex - 1]?.[0] === lastTerm);
+    let saved = { term: Math.max(0, term), vote: voteOf(vote), length: isPrefix ? lastIndex : server.log.length };
+    if (isLast && (saved.term !== server.term || saved.vote !== server.vote || saved.length !== server.log.length)) {
+      // The state in memory has changed since. But some code saves the new values first, and assigns them afterwards.
+      const disk = readingOf(this.context.readDisk(), []);
+      if (disk?.term === server.term && disk.vote === server.vote)
+        saved = { ...saved, term: disk.term, vote: disk.vote };
+      if (disk && disk.base + disk.tail.length === server.log.length) saved.length = server.log.length;
+    }
+    server.savedLog = server.log.slice(0, saved.length);
     this.done.saved = {
-      term: Math.max(0, term),
-      vote: (abilities.restoresVote && voteOf(vote)) || undefined,
+      term: saved.term,
+      vote: (restoresVote && saved.vote) || undefined,
       last: idAt(server.log, server.savedLog.length),
     };
   }
 
   private commit(index: number): void {
     const { server, shared } = this;
-    if (index === server.commit) return;
+    // Figure 2's min(leaderCommit, index of last new entry) can lower commitIndex, which does no harm.
+    if (index <= server.commit) return;
     server.commit = index;
     shared.committed.push(...server.log.slice(shared.committed.length, index));
   }
 
   private apply(index: number, command: string): void {
     const { server } = this;
+    server.lastCommand = command || server.lastCommand;
+    if (!this.context.build.layout) return this.applyFromOutside(index, command);
+    if (!this.guess?.hidesNoops) return this.applyEntry(index, command);
+    const position = server.log.findIndex(([, logged], i) => i >= server.cursor && logged === command);
+    while (server.cursor < position) this.applyEntry(server.cursor + 1, server.log[server.cursor]?.[1] ?? '');
+    this.applyEntry(position < 0 ? index : position + 1, command);
+  }
+
+  private applyFromOutside(index: number, command: string): void {
+    const { server, shared } = this;
+    if (index === 0 && !command) return;
+    const [first, other] = shared.applied.get(index) ?? [command, server.id];
+    shared.applied.set(index, [first, other]);
+    if (first !== command) this.trouble ??= { kind: 'diverged', index, other };
+    else if (index !== server.cursor + 1) this.trouble ??= { kind: 'skipped', index, other: server.cursor };
+    server.cursor = index;
+  }
+
+  private applyEntry(index: number, command: string): void {
+    const { server, guess } = this;
     // Some servers apply the placeholder at index 0, which the lab tolerates.
     if (index === 0 && !command) return;
+    // A server may save lastApplied, as if its state machine were on the disk too.
+    if (index > server.cursor + 1 && index <= server.appliedBefore + 1) this.restore(index - 1);
+    server.appliedBefore = 0;
     // Applying an index of the snapshot again is out of order, whatever the command is.
     const repeatsSnapshot = index >= 1 && index <= Math.min(server.base, server.cursor);
     if (!repeatsSnapshot && server.log[index - 1]?.[1] !== (command || null)) this.doubt ??= { kind: 'apply', index };
-    this.checkGuess(!this.shared.commitGuessed || index <= server.commit, { kind: 'field', name: 'commitIndex' });
+    const isUsual = /^commit_?index$/i.test(namesOf(guess?.commit.key ?? '').at(-1) ?? '');
+    this.checkGuess(isUsual || index <= server.commit, { kind: 'field', name: 'commitIndex' });
     if (index !== server.cursor + 1 || index > server.applied) (this.done.apply ??= []).push([index, command || null]);
     server.cursor = index;
     server.applied = Math.max(server.applied, index);
@@ -235,7 +332,7 @@ export class Observation {
   private restore(index: number): void {
     const { server } = this;
     this.checkGuess(index <= server.log.length, { kind: 'snapshot', index });
-    if (index > server.applied) {
+    if (index > server.applied && this.context.build.layout) {
       if (this.done.apply ?? this.done.restore) this.endPart();
       this.done.restore = index;
     }
@@ -258,12 +355,15 @@ export class Observation {
       accepted,
     ] = numbers;
     const [kind, isReply] = [MESSAGE_KINDS[kindNumber], reply === 1];
-    const term = Math.max(0, Math.min(server.term, isReply && accepted !== 1 ? replyTerm : requestTerm));
+    const stated = isReply && accepted !== 1 ? replyTerm : requestTerm;
+    // A request without a term is taken to be current. A reply without one tells its receiver nothing.
+    const term = stated === UNKNOWN && !isReply ? server.term : Math.max(0, Math.min(server.term, stated));
     const send: Outgoing = { to: peer + 1, kind: `${kind}${isReply ? 'Reply' : ''}`, term, data: base64Of(data) };
     if (kind === 'RequestVote' && term === requestTerm && term > 0) {
-      if (!isReply) send.vote = server.id;
-      else if (accepted === 1) send.vote = send.to;
-      if (!isReply && term === server.term && term > this.termBefore) this.checkCandidate(index);
+      // Without the vote's field, the disk would seem to lack every vote.
+      const isRead = !this.guess || this.guess.vote;
+      if (isRead && (!isReply || accepted === 1)) send.vote = isReply ? send.to : server.id;
+      if (!isReply && term === server.term && term > this.before.term) this.checkCandidate(index);
     } else if (
       kind === 'AppendEntries' &&
       accepted === 1 &&
@@ -283,8 +383,10 @@ export class Observation {
   /** A new candidate has voted for itself, and its requests state where its log ends. */
   private checkCandidate(lastLogIndex: number): void {
     const { server, shared } = this;
-    this.checkGuess(server.vote === server.id, { kind: 'field', name: 'votedFor' });
-    if (lastLogIndex === UNKNOWN || server.log.length === 0) return;
+    if (server.role === 'follower') server.role = 'candidate';
+    this.checkGuess(server.vote === server.id || !this.guess?.vote, { kind: 'field', name: 'votedFor' });
+    // After a snapshot, a wrong number is a common bug, and no sign of misreading.
+    if (lastLogIndex === UNKNOWN || server.log.length === 0 || server.base > 0) return;
     shared.indexOffset ??= lastLogIndex - server.log.length;
     this.checkGuess(Math.abs(shared.indexOffset) <= 1 && lastLogIndex - shared.indexOffset === server.log.length, {
       kind: 'log_end',

@@ -4,14 +4,15 @@ import { ENGINE } from '../../i18n/en/engine';
 import type { HostedGlue, Outcome, Schedule } from '../hosted/types';
 import { refuse } from '../refusal';
 import { clusterOf } from './protocol';
+import type { Part } from './trial-result';
 
 export interface SavedRun extends Schedule {
   /** Version 1 has the same fields, but other random draws: its seed no longer gives the same run. */
   readonly raft_go_run: 1 | 2;
   /** The hash of the sources and the toolchain. */
   readonly code: string;
-  /** Set if the search that found it had passed over a missing save. */
-  readonly ignores_saves?: true;
+  /** The parts that were not tested in it. */
+  readonly leaves_out?: readonly Part[];
 }
 
 /** How many seeds are tried with the inputs of a run of version 1, and the virtual time that they may take in all. */
@@ -25,14 +26,20 @@ export function scheduleOf({ seed, link, lost_call_us_max, inputs, time_us }: Sc
 
 /** Throws a refusal that names the first invalid field. */
 export function checkSavedRun(glue: HostedGlue, value: unknown): SavedRun {
-  const { raft_go_run, code, ignores_saves, ...schedule } = { ...(value as Partial<SavedRun>) };
+  const { raft_go_run, code, leaves_out = [], ...schedule } = { ...(value as Partial<SavedRun>) };
   const check = (field: string, found: unknown, holds: boolean, expected: string): void => {
     const text = (JSON.stringify(found) ?? 'missing').slice(0, 40);
     if (!holds) throw refuse(RangeError, ENGINE.errors.invalid({ field, found: text, expected }));
   };
   check('raft_go_run', raft_go_run, raft_go_run === 1 || raft_go_run === 2, '1 | 2');
   check('code', code, typeof code === 'string', 'a text');
-  check('ignores_saves', ignores_saves, ignores_saves === undefined || ignores_saves === true, 'true');
+  const parts: readonly unknown[] = ['saves', 'snapshots', 'vote', 'state'] satisfies Part[];
+  check(
+    'leaves_out',
+    leaves_out,
+    Array.isArray(leaves_out) && leaves_out.every((part) => parts.includes(part)),
+    `[${parts.join(' | ')}]`,
+  );
   new glue.HostedWiring(JSON.stringify(clusterOf(true)), schedule).free();
   return value as SavedRun;
 }

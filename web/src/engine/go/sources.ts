@@ -1,5 +1,8 @@
 /** Selects the user's Raft among the dropped files, and resolves its imports. */
 
+import { declarationsOf, importsOf, masked, packageOf, withoutComments } from './go-text';
+import { reportingSaves } from './instrument';
+
 /** Texts by path. */
 export type Sources = Readonly<Record<string, string>>;
 
@@ -27,26 +30,36 @@ export interface BuildPlan {
   readonly packages: readonly Package[];
   /** The minor version in go.mod. It decides whether the iterations of a loop share their variables. */
   readonly language: number | undefined;
+  /** The dropped path of each of the user's files, by the name that places have. */
+  readonly paths: Readonly<Record<string, string>>;
+}
+
+export interface Available {
+  /** Whether a compiled package has this path. */
+  has(path: string): boolean;
+  /** The text of a file in web/go/tester1. */
+  text(name: 'persister.go' | 'annotate.go'): string;
 }
 
 export const RAFT_PACKAGE = 'user/raft';
-/** The packages in web/go, by the last part of the import paths that they replace. */
-const REPLACED = new Map([
-  ...['labrpc', 'labgob', 'raftapi', 'tester1'].map((name) => [name, `6.5840/${name}`] as const),
-  ['go-deadlock', '6.5840/deadlock'],
-]);
+/** The packages in web/go, with the import paths that they replace. */
+const REPLACED = Object.entries({
+  labrpc: /(^|\/)labrpc$/,
+  labgob: /(^|\/)labgob$/,
+  deadlock: /^github\.com\/[\w-]+\/(go-)?deadlock$/,
+  logrus: /^github\.com\/sirupsen\/logrus$/i,
+  color: /^github\.com\/fatih\/color$/,
+  zap: /^go\.uber\.org\/zap$/,
+  'zap/zapcore': /^go\.uber\.org\/zap\/zapcore$/,
+});
 
 const folderOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
-const withoutComments = (text: string): string =>
-  text.replace(/("(?:[^"\\\n]|\\.)*"|`[^`]*`|'(?:[^'\\\n]|\\.)*')|\/\/.*|\/\*[^]*?(?:\*\/|$)/g, '$1');
+/** The page fills and reads the two fields that the lab's Persister has had in all years. */
+const isLabPersister = (text: string): boolean =>
+  /^type Persister struct \{(?=[^}]*\braftstate\b)(?=[^}]*\bsnapshot\b)/m.test(text);
 
-function importsOf(text: string): string[] {
-  const [head = ''] = withoutComments(text).split(/^(?:func|type|var|const)\b/m, 1);
-  return [...head.matchAll(/"([^"\s]+)"/g)].map(([, path = '']) => path);
-}
-
-/** Tests, the lab's tester and Persister, and files that `go build` would skip. */
+/** Tests, the lab's tester, a Persister of another shape, and files that `go build` would skip. */
 function isLeftOut(name: string, text: string): boolean {
   if (
     !name.endsWith('.go') ||
@@ -54,7 +67,7 @@ function isLeftOut(name: string, text: string): boolean {
     /^\/\/(go:build| \+build) (?!unix|linux|go1)\w+\s*$/m.test(text)
   )
     return true;
-  if (name === 'persister.go') return /^type Persister struct/m.test(text);
+  if (name === 'persister.go') return /^type Persister struct/m.test(text) && !isLabPersister(text);
   return (
     /^(config|test|server|proxy)\.go$/.test(name) &&
     /"testing"|\/tester1"|\bItester\b/.test(text) &&
@@ -65,19 +78,35 @@ function isLeftOut(name: string, text: string): boolean {
 /** Adds the declarations of the lab's persister.go that the code uses. */
 function addPersister(files: Record<string, string>, persister: string): void {
   const code = Object.values(files).map(withoutComments).join('\n');
-  if (!/\*\s*Persister\b/.test(code)) return;
+  if (!/\*\s*Persister\b/.test(code) || /^type Persister\b/m.test(code)) return;
   const needsClone = /[^.\w]clone\(/.test(code) && !/^func clone\b/m.test(code);
   const clone = '\nfunc clone(data []byte) []byte { return append([]byte{}, data...) }\n';
   files['playground_persister.go'] =
     persister.replace(/^package \w+/m, /^package \w+/m.exec(code)?.[0] ?? '$&') + (needsClone ? clone : '');
 }
 
-export function planBuild(sources: Sources, available: { has(path: string): boolean }, persister: string): BuildPlan {
+/** Copies declarations from files that are left out, because the user's code needs them. */
+function borrowed(names: readonly string[], donors: readonly string[]): Record<string, string> {
+  const files = donors.flatMap((text, i) => {
+    const parts = declarationsOf(text).filter((one) => !one.receiver && one.names.some((name) => names.includes(name)));
+    const code = parts.map(({ start, end }) => text.slice(start, end)).join('\n');
+    const used = importsOf(text).filter(({ name }) =>
+      new RegExp(`\\b${name.replace(/\W/g, '')}\\.`).test(masked(code)),
+    );
+    const imports = used.map(({ name, path }) => `import ${name} "${path}"\n`).join('');
+    return code ? [[`playground_borrowed${i}.go`, `${packageOf(text)}\n${imports}${code}`] as const] : [];
+  });
+  return Object.fromEntries(files);
+}
+
+/** `undefinedNames` are those that an earlier attempt to compile has missed. */
+export function planBuild(sources: Sources, available: Available, undefinedNames: readonly string[] = []): BuildPlan {
   const folders = new Map<string, Record<string, string>>();
+  const leftOut: [path: string, text: string][] = [];
   for (const path of Object.keys(sources).sort()) {
-    const text = (sources[path] as string).replaceAll('\r\n', '\n');
-    if (!isLeftOut(nameOf(path), text))
-      folders.set(folderOf(path), { ...folders.get(folderOf(path)), [nameOf(path)]: text });
+    const text = (sources[path] as string).replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
+    if (isLeftOut(nameOf(path), text)) leftOut.push([path, text]);
+    else folders.set(folderOf(path), { ...folders.get(folderOf(path)), [nameOf(path)]: text });
   }
   const withMake = [...folders].filter(([, files]) => Object.values(files).some((text) => /^func Make\(/m.test(text)));
   const candidates = withMake.length > 1 ? withMake.filter(([folder]) => /^raft1?$/.test(nameOf(folder))) : withMake;
@@ -86,38 +115,60 @@ export function planBuild(sources: Sources, available: { has(path: string): bool
     throw new BuildError(
       withMake.length > 0 ? { kind: 'several', folders: withMake.map(([folder]) => folder) } : { kind: 'no_raft' },
     );
-  addPersister(raft[1], persister);
+  const tester = leftOut.filter(([path]) => folderOf(path) === raft[0] && path.endsWith('.go')).map(([, text]) => text);
+  Object.assign(raft[1], borrowed(undefinedNames, tester));
+  addPersister(raft[1], available.text('persister.go'));
 
   const packages: Package[] = [];
-  const paths = new Map<string, string>();
-  const resolve = (name: string, file: string): string => {
-    const known = available.has(name) ? name : REPLACED.get(nameOf(name));
-    if (known ?? name === 'unsafe') return known ?? name;
-    // The module's name is unknown without go.mod, so the folder with the longest matching end is taken.
+  const paths: Record<string, string> = {};
+  const added = new Map<string, string>();
+  // The module's name is unknown without go.mod, so the folder with the longest matching end is taken.
+  const findFolder = (name: string): string | undefined => {
     for (const parts = name.split('/'); parts.length > 0; parts.shift()) {
       const folder = [...folders.keys()].find((one) => one !== raft[0] && `/${one}`.endsWith(`/${parts.join('/')}`));
-      if (folder !== undefined) return paths.get(folder) ?? add(folder, `user/${paths.size}/${nameOf(name)}`);
+      if (folder !== undefined) return folder;
     }
+    return undefined;
+  };
+  const resolve = (name: string, alias: string, file: string): string => {
+    if ((available.has(name) && !name.startsWith('6.5840/')) || name === 'unsafe') return name;
+    const [replaced] = REPLACED.find(([, pattern]) => pattern.test(name)) ?? [];
+    if (replaced) return `6.5840/${replaced}`;
+    const folder = findFolder(name);
+    if (nameOf(name) === 'tester1') {
+      const own = folders.get(folder ?? '?')?.['persister.go'];
+      const persister = own ? { 'persister.go': own } : { 'playground_persister.go': available.text('persister.go') };
+      return add(folder ?? 'tester1', { ...persister, 'playground_annotate.go': available.text('annotate.go') });
+    }
+    if (folder !== undefined) return add(folder, folders.get(folder) ?? {});
+    if (nameOf(name) === 'raftapi') return '6.5840/raftapi';
+    // A package such as net/http/pprof is imported only for its side effects.
+    if (alias === '_') return 'errors';
     throw new BuildError({ kind: 'package', name, file });
   };
-  const add = (folder: string, path: string): string => {
-    paths.set(folder, path);
-    const files = Object.entries(folders.get(folder) ?? {}).map(
-      ([name, text]) => [path === RAFT_PACKAGE ? name : `${nameOf(folder)}/${name}`, text] as const,
-    );
+  const add = (folder: string, texts: Sources): string => {
+    const known = added.get(folder);
+    if (known) return known;
+    const path = folder === raft[0] ? RAFT_PACKAGE : `user/${added.size}/${nameOf(folder)}`;
+    added.set(folder, path);
+    const files = Object.entries(texts).map(([name, text]) => {
+      const shown = path === RAFT_PACKAGE ? name : `${nameOf(folder)}/${name}`;
+      if (!name.startsWith('playground_')) paths[shown] = folder ? `${folder}/${name}` : name;
+      return [shown, reportingSaves(text)] as const;
+    });
     const imports = files.flatMap(([file, text]) =>
-      importsOf(text).map((name) => [name, resolve(name, file)] as const),
+      importsOf(text).map(({ path: name, name: alias }) => [name, resolve(name, alias, file)] as const),
     );
     packages.push({ path, files: Object.fromEntries(files), imports: Object.fromEntries(imports) });
     return path;
   };
-  add(raft[0], RAFT_PACKAGE);
+  add(...raft);
 
   const modules = Object.keys(sources).filter(
     (path) => nameOf(path) === 'go.mod' && `${raft[0]}/`.startsWith(path.slice(0, -'go.mod'.length)),
   );
   const language = /^go 1\.(\d+)/m.exec(sources[modules.sort((a, b) => b.length - a.length)[0] ?? ''] ?? '')?.[1];
-  return { packages, language: language === undefined ? undefined : Number(language) };
+  return { packages, paths, language: language === undefined ? undefined : Number(language) };
 }
 
 /** 16 hexadecimal digits. Pages without HTTPS have no `crypto.subtle`, and this only has to detect accidents. */

@@ -1,119 +1,104 @@
-/** A fixed run before anything is judged. It tests the reading of the state, and finds the parts of Raft that the code has. */
+/** Fixed runs before anything is judged. They find the state and the parts of Raft that the code has, and test that reading. */
 
 import { Host } from '../hosted/host';
-import type { HostedGlue, Line, SearchSettings, TimedAction } from '../hosted/types';
-import type { Input } from '../types';
+import type { HostedGlue, SearchSettings } from '../hosted/types';
 import { type Entering, GoProgram } from './go-program';
-import type { Observed } from './observer';
-import { type Abilities, type Build, clusterOf, DEFAULT_LINK, type Problem, problemOf, SERVER_IDS } from './protocol';
+import { type Binary, clusterOf, type Problem, SERVER_IDS } from './protocol';
+import { runSurvey, type Surveyed } from './survey';
+import { doubtsVote, NO_ABILITIES, type TrialResult, withoutVote } from './trial-result';
+import { TrialRun } from './trial-run';
 
-const POLL_US = 50_000;
-/** The lab allows five seconds for an election. */
-const WAIT_US_MAX = 5_000_000;
+/** With this timeout, progress may take as long as the lab allows. Code that repeats its requests seems to have a shorter one. */
+const TIMEOUT_US_MIN = 300_000;
 
-export interface TrialResult {
-  readonly abilities: Abilities;
-  readonly elects: boolean;
-  readonly commits: boolean;
-  readonly doubt: Problem | undefined;
-  readonly settings: SearchSettings;
-}
-
-/** A run that only goes forward, and so needs no images. */
-class TrialRun extends GoProgram {
-  private readonly linesOf: ReturnType<Host['replayer']>;
-  private readonly inputs: TimedAction[] = [];
-  private readonly lines: Line[] = [];
-  private nowUs = 0;
-
-  constructor(glue: HostedGlue, build: Build, entering?: Entering) {
-    super(build, entering);
-    this.linesOf = new Host(glue, this).replayer(clusterOf(true));
-    this.pass(0);
+export function runTrial(glue: HostedGlue, binary: Binary, entering?: Entering): TrialResult {
+  const surveyed = runSurvey(glue, binary, entering);
+  let { layout } = surveyed;
+  const validated = (): ReturnType<typeof validate> =>
+    layout ? validate(glue, binary, { ...surveyed, layout }, entering) : { abilities: NO_ABILITIES, doubt: undefined };
+  let { abilities, doubt } = validated();
+  if (doubtsVote(doubt)) {
+    layout = withoutVote(layout);
+    ({ abilities, doubt } = validated());
   }
-
-  override save(): undefined {}
-
-  server(id: number): Observed {
-    return this.machine(id).observed;
-  }
-
-  /** The servers that consider themselves leader, highest term first. */
-  get leaders(): number[] {
-    const leading = this.state.machines
-      .map(({ observed }) => observed)
-      .filter((it) => it.phase === 'up' && it.role === 'leader');
-    return leading.sort((a, b) => b.term - a.term).map(({ id }) => id);
-  }
-
-  get doubt(): Problem | undefined {
-    return this.lines.map(problemOf).find((problem) => problem?.kind === 'doubt');
-  }
-
-  apply(input: Input): void {
-    this.inputs.push({ at_us: this.nowUs, input });
-    this.pass(0);
-  }
-
-  waitFor(condition: () => boolean): boolean {
-    for (let us = 0; us < WAIT_US_MAX && !condition(); us += POLL_US) this.pass(POLL_US);
-    return condition();
-  }
-
-  private pass(us: number): void {
-    const schedule = { seed: 1, link: DEFAULT_LINK, inputs: this.inputs, time_us: (this.nowUs += us) };
-    for (const line of this.linesOf(schedule, this.lines.length)) this.lines.push(line);
-  }
-}
-
-export function runTrial(glue: HostedGlue, module: WebAssembly.Module, entering?: Entering): TrialResult {
-  const world = new TrialRun(
-    glue,
-    { module, abilities: { saves: true, restoresVote: true, snapshots: true } },
-    entering,
+  if (abilities === NO_ABILITIES) layout = undefined;
+  const { elects, commits } = surveyed;
+  const measured = new Host(glue, new GoProgram({ ...binary, layout, abilities }, { entering })).measure(
+    clusterOf(abilities.saves),
   );
-  const server = (id: number): Observed => world.server(id);
-  const waitFor = (condition: () => boolean): boolean => world.waitFor(condition);
-  const commit = (value: string, at: readonly number[]): boolean => {
-    world.apply({ kind: 'propose', value });
-    return waitFor(() =>
-      at.every((id) =>
-        server(id)
-          .log.slice(0, server(id).applied)
-          .some(([, command]) => command === value),
-      ),
-    );
+  // Code that commits nothing yet would fail every schedule in the same way.
+  const settings = {
+    ...measured,
+    timeout_us: Math.max(TIMEOUT_US_MIN, measured.timeout_us),
+    checks_progress: commits && layout !== undefined,
   };
+  return { layout, abilities, elects, commits, doubt, settings };
+}
 
-  const elects = waitFor(() => world.leaders.length > 0);
-  const [first = 1] = world.leaders;
+/** Reads the state after a conflict, a restart and a snapshot. */
+function validate(
+  glue: HostedGlue,
+  binary: Binary,
+  { layout, commits, saves, snapshotMethod }: Surveyed,
+  entering?: Entering,
+): Pick<TrialResult, 'abilities' | 'doubt'> {
+  const shortens = layout === 'method' ? snapshotMethod !== undefined : (layout?.bases.length ?? 0) > 0;
+  const build = { ...binary, layout, abilities: { saves, restoresVote: true, snapshots: shortens } };
+  const run = new TrialRun(glue, build, entering);
+  const firstDoubt = (): Problem | undefined => run.problems.find(({ kind }) => kind === 'doubt');
+  run.pass(0);
+  run.waitFor(() => run.leaders.length > 0);
+  const [first = 1] = run.leaders;
   const others = SERVER_IDS.filter((id) => id !== first);
-  const commits = elects && commit('x=1', SERVER_IDS);
-  if (commits) {
+  if (run.commit(['x=1'], SERVER_IDS)) {
     // The first leader's log grows and is then shortened. As a candidate, it finally states where the log ends.
-    world.apply({ kind: 'partition', groups: [[first]] });
-    for (const value of ['x=2', 'x=3', 'x=4', 'x=5']) world.apply({ kind: 'propose', value });
-    waitFor(() => others.includes(world.leaders[0] ?? 0));
-    world.apply({ kind: 'heal' });
-    commit('x=6', SERVER_IDS);
-    world.apply({ kind: 'partition', groups: [[first]] });
-    const { term } = server(first);
-    waitFor(() => server(first).term > term);
-    commit('x=7', others);
+    run.apply({ kind: 'partition', groups: [[first]] });
+    for (const value of ['x=2', 'x=3', 'x=4', 'x=5']) run.apply({ kind: 'propose', value });
+    run.waitFor(() => others.includes(run.leaders[0] ?? 0));
+    run.apply({ kind: 'heal' });
+    run.commit(['x=6'], SERVER_IDS);
+    run.apply({ kind: 'partition', groups: [[first]] });
+    const { term } = run.server(first);
+    run.commit(['x=7', 'x=8'], others);
+    run.waitFor(() => run.server(first).term > term);
   }
 
   // A leader has saved its latest entry after its own vote, so that vote is on its disk unless votes are never restored.
-  const [leader = 1] = world.leaders;
-  const saves = world.state.machines.some(({ stateBytes }) => stateBytes > 0);
-  const { term, vote } = server(leader);
-  if (saves) for (const kind of ['crash', 'restart'] as const) world.apply({ kind, server: leader });
-  const restoresVote = !(commits && vote === leader && server(leader).term === term && server(leader).vote === 0);
-  const { doubt } = world;
+  const [leader = 1] = run.leaders;
+  const restart = (server: number): void => {
+    if (saves) for (const kind of ['crash', 'restart'] as const) run.apply({ kind, server });
+  };
+  const { term, vote } = run.server(leader);
+  restart(leader);
+  const restoresVote = !(
+    commits &&
+    vote === leader &&
+    run.server(leader).term === term &&
+    run.server(leader).vote === 0
+  );
+  const doubt = firstDoubt();
+  if (doubt) return { abilities: NO_ABILITIES, doubt };
+  if (!shortens) return { abilities: { saves, restoresVote, snapshots: false }, doubt };
 
-  for (const id of others) world.apply({ kind: 'compact', server: id });
-  const snapshots = !doubt && !world.doubt && others.some((id) => server(id).base > 0);
-  const abilities = { saves, restoresVote, snapshots };
-  const measured = new Host(glue, new GoProgram({ module, abilities }, entering)).measure(clusterOf(saves));
-  // Code that commits nothing yet would fail every schedule in the same way.
-  return { abilities, elects, commits, doubt, settings: { ...measured, checks_progress: commits } };
+  const beganUs = run.schedule.time_us;
+  for (const server of others) run.apply({ kind: 'compact', server });
+  run.commit(['x=9'], others);
+  let snapshots = others.some((id) => run.server(id).base > 0) && !firstDoubt();
+  if (snapshots && snapshotMethod === 'own') {
+    // This method may expect more of its service than ours does, so it is used only if nothing goes wrong with it.
+    restart(others.find((id) => id !== run.leaders[0]) ?? 1);
+    run.apply({ kind: 'heal' });
+    const catchesUp = run.commit(['x=10'], SERVER_IDS) || run.commit(['x=11'], SERVER_IDS);
+    const { failure } = new Host(glue, new GoProgram(build, { entering })).judge(plainSettings(saves), run.schedule);
+    snapshots = catchesUp && !firstDoubt() && (failure?.schedule.time_us ?? 0) < beganUs;
+  }
+  return { abilities: { saves, restoresVote, snapshots }, doubt: firstDoubt() };
 }
+
+const plainSettings = (saves: boolean): SearchSettings => ({
+  ...clusterOf(saves),
+  timeout_us: 1_000_000,
+  ignored: [],
+  checks_progress: false,
+  stretch: 1,
+});

@@ -2,9 +2,9 @@
 
 import type { Cluster, Failure, Line, Outcome, Schedule, SearchSettings } from '../hosted/types';
 import type { Manifest } from './compiler';
-import type { Build } from './protocol';
+import type { Binary, Build } from './protocol';
 import type { BuildFailure, Sources } from './sources';
-import type { TrialResult } from './trial';
+import type { TrialResult } from './trial-result';
 
 /** The address of the folder go/, and its manifest. */
 export interface Site {
@@ -14,8 +14,8 @@ export interface Site {
 
 /** `engine` is the wasm module with the hosted world. */
 export interface Jobs {
-  build(site: Site, sources: Sources): Promise<{ module: WebAssembly.Module; code: string }>;
-  trial(engine: WebAssembly.Module, module: WebAssembly.Module): TrialResult;
+  build(site: Site, sources: Sources): Promise<{ binary: Binary; code: string; paths: Sources }>;
+  trial(engine: WebAssembly.Module, binary: Binary): TrialResult;
   /** A worker serves one run, so it uses `build` and `cluster` only the first time. */
   lines(engine: WebAssembly.Module, build: Build, cluster: Cluster, schedule: Schedule, known: number): Line[];
   /** Runs the random schedule of a seed, or a given schedule. */

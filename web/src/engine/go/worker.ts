@@ -40,33 +40,21 @@ const jobs: Jobs = {
   async build({ folder, manifest }, sources) {
     toolchain ??= await fetchToolchain(folder, manifest, (share) => report({ share }));
     report({ share: 1 });
-    const { wasm, code } = await build(toolchain, sources);
-    return { module: await WebAssembly.compile(wasm), code };
+    const { wasm, code, paths, ...rest } = await build(toolchain, sources);
+    return { binary: { module: await WebAssembly.compile(wasm), ...rest }, code, paths };
   },
-  trial: (engine, module) => runTrial(glueOf(engine), module, everyStep),
+  trial: (engine, binary) => runTrial(glueOf(engine), binary, everyStep),
   lines(engine, built, cluster, schedule, known) {
-    replayer ??= new Host(glueOf(engine), new GoProgram(built, everyStep)).replayer(cluster);
+    replayer ??= new Host(glueOf(engine), new GoProgram(built, { entering: everyStep, marks: true })).replayer(cluster);
     return replayer(schedule, known);
   },
   judge(engine, built, settings, what) {
-    const host = new Host(
-      glueOf(engine),
-      new GoProgram(
-        built,
-        nowAndThen(() => empty),
-      ),
-    );
+    const host = new Host(glueOf(engine), new GoProgram(built, { entering: nowAndThen(() => empty) }));
     const empty: Schedule = typeof what === 'number' ? host.emptySchedule(settings, what) : what;
     return host.judge(settings, what);
   },
   shorten(engine, built, settings, failure) {
-    const host = new Host(
-      glueOf(engine),
-      new GoProgram(
-        built,
-        nowAndThen(() => failure.schedule),
-      ),
-    );
+    const host = new Host(glueOf(engine), new GoProgram(built, { entering: nowAndThen(() => failure.schedule) }));
     return host.shorten(settings, failure, (shorter) => report({ shorter }));
   },
 };

@@ -10,7 +10,7 @@ import type { Frame } from '../frame';
 import { FLAG } from '../frame-layout';
 import type { Capabilities, Feature } from '../recording/capabilities';
 import { RecordedRun } from '../recording/recorded-run';
-import type { Cause, Recording } from '../recording/types';
+import type { Cause, Recording, RecordingInfo, Source, Verdict } from '../recording/types';
 import { Refusal, refuse } from '../refusal';
 import { EVENTS_A_CALL, type Standing } from '../run';
 import type { Branch, ClusterState, Input, Moment, WorldOptions } from '../types';
@@ -21,6 +21,7 @@ const AHEAD_US = 5_000_000;
 const STRETCH_US = { min: 100_000, max: 1_000_000 };
 const BRANCHES_MAX = 100;
 const INPUTS_MAX = 5_000;
+const ELECTION_PROPERTIES = ['election_safety', 'one_vote_per_term', 'terms_never_fall'];
 const encoder = new TextEncoder();
 
 /** The source has ended at this line, and cannot compute the lines from its time on. */
@@ -32,6 +33,8 @@ export class SourceEnded extends Error {
 
 export interface RunSource {
   capabilities(): Capabilities;
+  /** False if the trace has only terms, roles and messages. */
+  readonly knowsLogs: boolean;
   /** The lines of a schedule up to its end, without the first `known`. It may reject with `SourceEnded`. */
   lines(schedule: Schedule, known: number): Promise<Line[]>;
   /** New lines have arrived. With `atPosition`, some are results of an input at the current moment. */
@@ -109,6 +112,30 @@ export class StreamedRun extends RecordedRun {
   /** The first step up to the end of the recording that departs from Raft's rules. */
   get firstDeparture(): Cause | null {
     return this.engine.first_departure();
+  }
+
+  /** The server of the event at a line of the trace. */
+  serverAt({ line }: Source): number {
+    return this.current.lines[this.traced[line - 2] ?? -1]?.server ?? 0;
+  }
+
+  /** The lines with a server's notes up to a time, newest first. */
+  *notes(server: number, untilUs: number): Generator<Line> {
+    for (let index = this.shown - 1; index >= 0; index -= 1) {
+      const line = this.current.lines[index] as Line;
+      if (line.note && line.server === server && line.us <= untilUs) yield line;
+    }
+  }
+
+  override info(): RecordingInfo {
+    return { ...super.info(), ...(!this.origin.knowsLogs && { content: 'elections' }) };
+  }
+
+  override verdicts(): Verdict[] {
+    const isChecked = ({ id }: Verdict): boolean => this.origin.knowsLogs || ELECTION_PROPERTIES.includes(id);
+    return super
+      .verdicts()
+      .map((one) => (isChecked(one) ? one : { ...one, verdict: 'not_checked', gaps: [{ kind: 'no_logs' }] }));
   }
 
   /** The latest printed lines up to the current moment, newest first. */

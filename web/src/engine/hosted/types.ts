@@ -1,9 +1,11 @@
 /** The data of raft-sim's hosted world (raft-sim/src/hosted/), and the wasm classes that run it. */
 
-import type { Pattern, Stall } from '../../i18n/stall';
+import type { Cluster, Coverage, Pattern, Stall } from '../../engine-data';
 import type { LinkConfig, LinkSetting } from '../fault-settings';
 import type { Standing } from '../run';
 import type { Input } from '../types';
+
+export type { Cluster, Coverage };
 
 /** All servers of one implementation. Commands and reports are the JSON of docs/any-language.md. */
 export interface Program {
@@ -59,12 +61,6 @@ export interface Report {
   output?: string;
   note?: unknown;
   trouble?: { readonly ends: 'nothing' | 'server' | 'run'; readonly text: string; readonly detail: object };
-}
-
-export interface Cluster {
-  readonly servers: number;
-  readonly profile: 'general' | 'lab';
-  readonly checks_disks: boolean;
 }
 
 export interface SearchSettings extends Cluster {
@@ -124,13 +120,6 @@ export interface Failure {
   readonly schedule: Schedule;
   readonly symptom: Symptom;
   readonly cause: { readonly kind: string; readonly server: number } | null;
-}
-
-export interface Coverage {
-  readonly elections: number;
-  readonly committed: number;
-  readonly restarts: number;
-  readonly snapshots: number;
 }
 
 export interface Outcome {

@@ -2,7 +2,7 @@
 
 import { timeText } from '../format';
 import { spoken } from '../registry';
-import type { Pattern, Stall } from '../stall';
+import type { Pattern, Stall } from '../../engine-data';
 
 function stallText(stall: Stall): string {
   if (stall.kind !== 'behind')
@@ -36,6 +36,7 @@ export const OWN = spoken('own', {
   askForRun: 'This run needs the code that it was made with. Drop the folder with that raft.go onto the page.',
   pickFolder: 'Choose a folder',
   pickFiles: 'Choose files',
+  watchFolder: 'Watch a folder',
   notInPackage:
     'The npm package has no Go compiler. Use the playground’s full site, or run “cargo xtask play” in its repository.',
   noToolchain: 'This site was built without the Go compiler. Ask its owner to build it with Go installed.',
@@ -55,10 +56,39 @@ export const OWN = spoken('own', {
   saveTrace: 'Save trace',
   newRun: 'New run',
   replay: 'Replay schedule',
-  otherCode: 'Open code',
+  otherCode: 'Load another folder',
   filter: 'Filter printed lines by text or server',
   output: (max: number) => `Printed by your servers, newest first (at most ${max} lines).`,
   noOutput: 'No printed lines to show at this moment. Your debug output appears here.',
+  views: { source: 'Source', output: 'Output', run: 'Run' },
+  source: {
+    file: 'Source file',
+    rerun: 'Run again',
+    download: 'Download file',
+    edited: 'Your edits exist only on this page. Download the file to keep them.',
+  },
+  lines: {
+    cause: 'Likely cause',
+    failure: 'Failure',
+    server: (server: number, me: number) => `S${server} (me = ${me})`,
+    roles: {
+      term: 'currentTerm was changed by',
+      vote: 'votedFor was set by',
+      cleared: 'votedFor was cleared by',
+      log: 'The log was changed by',
+      commit: 'commitIndex was changed by',
+      snapshot: 'The snapshot’s index was changed by',
+      assigned: 'The role was changed by',
+      saved: 'The latest save was at',
+      sent: 'The request was sent by',
+      replied: 'The reply arrived at',
+      handler: 'The request was handled at',
+      stopped: 'The code stopped at',
+    },
+    within: (name: string) => `in ${name}`,
+    calledFrom: ', called from',
+    caution: 'These lines ran at that moment. The bug may be elsewhere, such as in a line that is missing.',
+  },
   search: {
     start: 'Find a bug',
     stop: 'Stop',
@@ -74,12 +104,14 @@ export const OWN = spoken('own', {
     fixed: 'The run that failed now passes',
     fixedAdvice: 'A change can also alter the timing, so press “Find a bug” again.',
     stillFails: 'The run that failed still fails',
-    stillFailsAdvice: 'To see it, press “Replay schedule” in the tab “Code”.',
+    stillFailsAdvice: 'To see it, press “Replay schedule” in the tab “Code”, under “Run”.',
     passed: (count: number) => `No bug found in ${count} random schedules`,
     noOtherKind: (count: number) => `No other kind of bug found in ${count} random schedules`,
     nothingCommitted: (count: number) => `Only elections were tested: nothing was committed in ${count} schedules`,
     coverage: (elections: number, committed: number, restarts: number, snapshots: number) =>
       `Elections: ${elections}. Committed entries: ${committed}. Restarts: ${restarts}. Snapshots: ${snapshots}.`,
+    passedOutside: (count: number) => `Nothing failed from outside in ${count} random schedules`,
+    elections: (count: number) => `Elections: ${count}.`,
     noProof: 'This does not prove the code correct.',
   },
   stall: {
@@ -99,6 +131,11 @@ export const OWN = spoken('own', {
     otherCode: 'This schedule was made with other code or another compiler, so the run may differ.',
     noLeader: 'In a trial run without faults, your servers elected no leader within five seconds.',
     noCommit: 'In a trial run without faults, a command was not applied on all servers within five seconds.',
+    rerun: 'This is the same schedule with your changed code.',
+    fromOutside:
+      'The page cannot read your log, so it checks only elections and the order of applied commands. Restarts, snapshots and progress are not tested.',
+    noVote: 'No field behaves like votedFor, so single votes are not checked.',
+    testMore: 'Let the page read your state',
     noSaves: 'Your code saves no state yet, so restarts and durability are not tested.',
   },
   refusals: {
@@ -107,6 +144,7 @@ export const OWN = spoken('own', {
       'For your own servers, only “Find a bug” pauses them and changes their clocks. Disk faults and flapping links exist only in the simulation.',
     simulation: 'Rules, Pre-Vote and comparisons belong to the simulation; your servers run only your code.',
     inTab: 'For your own servers, use “Find a bug” or the buttons in the tab “Code”.',
+    unread: 'This is not tested, because the page cannot read your servers’ state.',
     restart: 'Your code saves no state yet, so a server cannot restart.',
     snapshot: 'Snapshots are not tested: the page could not see Snapshot() shorten your log correctly.',
     leader: (seconds: number) => `No server wins an election in the next ${seconds} seconds.`,
@@ -127,6 +165,10 @@ export const OWN = spoken('own', {
       `Limit reached: a run has at most ${lines} events and printed lines, and ${seconds} seconds.`,
     panic: (server: number, us: number) => `S${server} stopped with an error at ${timeText(us)}.`,
     stuck: (server: number, us: number) => `S${server} has not answered since ${timeText(us)}; its lock is held.`,
+    diverged: (server: number, other: number, index: number) =>
+      `S${server} and S${other} applied different commands at index ${index}.`,
+    skipped: (server: number, index: number, before: number) =>
+      `S${server} applied index ${index} directly after index ${before}.`,
     doubt: 'The page cannot read your servers’ state reliably, so it gives no verdict.',
   },
   advice: {
@@ -137,6 +179,8 @@ export const OWN = spoken('own', {
     memory: 'Close other tabs or use a larger device. Also check your code for data that grows without limit.',
     loop: (seconds: number) =>
       `It was stopped after ${seconds} seconds. Every long-running loop must sleep, or wait for a channel or a condition.`,
+    diverged: 'All servers must apply the same command at each index.',
+    skipped: 'Each index must be sent on applyCh once, and in order.',
     flood: 'Look for a loop that sends without waiting.',
     panic: 'It counts as crashed. Its output is in the tab “Code”.',
     stuck: (places: string) => `Its goroutines are waiting at ${places}.`,
@@ -145,7 +189,6 @@ export const OWN = spoken('own', {
     ownMethod: 'Check your method PlaygroundState(). If it is right, this is a bug in your Raft.',
   },
   doubts: {
-    missing: (name: string) => `No field looks like ${name}.`,
     field: (name: string) => `The value read as ${name} does not match the server’s behaviour.`,
     start: (server: number, index: number) =>
       `Start() on S${server} returned index ${index}, but its log does not seem to end there.`,

@@ -2,7 +2,7 @@
 
 import type { Catalogue } from '../catalogue';
 import { timeText } from '../format';
-import type { Pattern, Stall } from '../stall';
+import type { Pattern, Stall } from '../../engine-data';
 
 function stallText(stall: Stall): string {
   if (stall.kind !== 'behind') return stall.kind === 'no_leader' ? '选不出领导者。' : '新命令无法提交。';
@@ -35,6 +35,7 @@ export const own: Catalogue['own'] = {
   askForRun: '这次运行需要当时所用的代码。请把含有该 raft.go 的文件夹拖到页面上。',
   pickFolder: '选择文件夹',
   pickFiles: '选择文件',
+  watchFolder: '监视文件夹',
   notInPackage: 'npm 包不含 Go 编译器。请使用 Playground 的完整站点，或按源码仓库的 README 在本机启动。',
   noToolchain: '本站构建时未包含 Go 编译器。请站点维护者安装 Go 后重新构建。',
   beingBuilt: '正在构建 Go 编译器，仅首次需要几分钟。完成后你的代码会自动运行。',
@@ -53,10 +54,39 @@ export const own: Catalogue['own'] = {
   saveTrace: '保存轨迹',
   newRun: '重新运行',
   replay: '重放操作序列',
-  otherCode: '打开代码',
+  otherCode: '载入其他文件夹',
   filter: '按文字或服务器筛选输出',
   output: (max) => `你的服务器的输出，最新的在前（最多 ${max} 行）。`,
   noOutput: '此刻没有可显示的输出。你的调试输出会显示在这里。',
+  views: { source: '源码', output: '输出', run: '运行' },
+  source: {
+    file: '源文件',
+    rerun: '再次运行',
+    download: '下载文件',
+    edited: '你的修改只存在于这个页面中。要保留，请下载文件。',
+  },
+  lines: {
+    cause: '可能的原因',
+    failure: '出错',
+    server: (server, me) => `S${server}（me = ${me}）`,
+    roles: {
+      term: 'currentTerm 修改于',
+      vote: 'votedFor 设置于',
+      cleared: 'votedFor 清除于',
+      log: '日志修改于',
+      commit: 'commitIndex 修改于',
+      snapshot: '快照的索引修改于',
+      assigned: '角色修改于',
+      saved: '最近一次保存于',
+      sent: '请求发送于',
+      replied: '回复到达于',
+      handler: '请求处理于',
+      stopped: '代码停止于',
+    },
+    within: (name) => `（函数 ${name}）`,
+    calledFrom: '，调用自',
+    caution: '这些行在那个时刻运行过。缺陷可能在别处，比如少写了一行。',
+  },
   search: {
     start: '查找缺陷',
     stop: '停止',
@@ -72,12 +102,14 @@ export const own: Catalogue['own'] = {
     fixed: '先前失败的运行现在通过了',
     fixedAdvice: '修改也可能改变时序，所以请再按一次“查找缺陷”。',
     stillFails: '先前失败的运行仍然失败',
-    stillFailsAdvice: '要查看它，请在“代码”标签页中按“重放操作序列”。',
+    stillFailsAdvice: '要查看它，请在“代码”标签页的“运行”中按“重放操作序列”。',
     passed: (count) => `在 ${count} 个随机操作序列中未发现缺陷`,
     noOtherKind: (count) => `在 ${count} 个随机操作序列中未发现其他类型的缺陷`,
     nothingCommitted: (count) => `只测试了选举：${count} 个操作序列中没有任何提交`,
     coverage: (elections, committed, restarts, snapshots) =>
       `选举 ${elections} 次，提交条目 ${committed} 个，重启 ${restarts} 次，快照 ${snapshots} 次。`,
+    passedOutside: (count) => `从外部看，${count} 个随机操作序列中没有出错`,
+    elections: (count) => `选举 ${count} 次。`,
     noProof: '这不能证明代码正确。',
   },
   stall: {
@@ -95,6 +127,10 @@ export const own: Catalogue['own'] = {
     otherCode: '这个操作序列来自不同的代码或编译器，运行结果可能不同。',
     noLeader: '在没有故障的试运行中，你的服务器五秒内没有选出领导者。',
     noCommit: '在没有故障的试运行中，一条命令五秒内没有在所有服务器上应用。',
+    rerun: '这是用你修改后的代码运行的同一个操作序列。',
+    fromOutside: '页面无法读取你的日志，因此只检查选举和命令的应用顺序，不测试重启、快照和进展。',
+    noVote: '没有哪个字段的行为像 votedFor，因此不检查单张选票。',
+    testMore: '让页面读取你的状态',
     noSaves: '你的代码还没有保存状态，因此不测试重启和持久性。',
   },
   refusals: {
@@ -103,6 +139,7 @@ export const own: Catalogue['own'] = {
       '对于你自己的服务器，只有“查找缺陷”会暂停它们或改变它们的时钟。磁盘故障和时断时续的链路只能在模拟中使用。',
     simulation: '规则、预投票和对比属于模拟；你的服务器只运行你的代码。',
     inTab: '对于你自己的服务器，请使用“查找缺陷”或“代码”标签页中的按钮。',
+    unread: '页面无法读取你的服务器的状态，因此不测试这一项。',
     restart: '你的代码还没有保存状态，因此服务器无法重启。',
     snapshot: '不测试快照：页面无法确认 Snapshot() 正确地缩短了日志。',
     leader: (seconds) => `接下来 ${seconds} 秒内没有服务器当选。`,
@@ -122,6 +159,8 @@ export const own: Catalogue['own'] = {
     limit: (lines, seconds) => `已达上限：一次运行最多 ${lines} 条事件和输出，最长 ${seconds} 秒。`,
     panic: (server, us) => `S${server} 在 ${timeText(us)} 因错误而停止。`,
     stuck: (server, us) => `S${server} 从 ${timeText(us)} 起没有响应，它的锁一直被占用。`,
+    diverged: (server, other, index) => `S${server} 和 S${other} 在索引 ${index} 应用了不同的命令。`,
+    skipped: (server, index, before) => `S${server} 在索引 ${before} 之后直接应用了索引 ${index}。`,
     doubt: '页面无法可靠地读取你的服务器的状态，因此不下结论。',
   },
   advice: {
@@ -131,6 +170,8 @@ export const own: Catalogue['own'] = {
     download: '请检查网络连接，然后重新拖入代码。',
     memory: '请关闭其他标签页或换用内存更大的设备，并检查代码中是否有无限增长的数据。',
     loop: (seconds) => `它已在 ${seconds} 秒后被终止。长期运行的循环必须休眠，或等待通道或条件变量。`,
+    diverged: '所有服务器必须在每个索引应用同一条命令。',
+    skipped: '每个索引都必须按顺序向 applyCh 发送，且只发送一次。',
     flood: '请检查是否有不等待就不断发送的循环。',
     panic: '它被视为已崩溃。它的输出在“代码”标签页中。',
     stuck: (places) => `它的协程正在这些位置等待：${places}。`,
@@ -138,7 +179,6 @@ export const own: Catalogue['own'] = {
     ownMethod: '请检查你的 PlaygroundState() 方法。如果它没有问题，这就是你的 Raft 的缺陷。',
   },
   doubts: {
-    missing: (name) => `没有找到像 ${name} 的字段。`,
     field: (name) => `当作 ${name} 读到的值与服务器的行为不符。`,
     start: (server, index) => `S${server} 的 Start() 返回索引 ${index}，但它的日志似乎并不在那里结束。`,
     apply: (server, index) => `S${server} 应用了索引 ${index} 的命令，但它的日志在那里似乎没有这条命令。`,

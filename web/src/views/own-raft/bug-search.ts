@@ -1,6 +1,7 @@
 /** Distributes seeds or schedules among workers until one fails, and shortens that one. */
 
 import { GoWorker } from '../../engine/go/go-worker';
+import type { Build } from '../../engine/go/protocol';
 import { JobError } from '../../engine/go/worker-messages';
 import type { Coverage, Failure, Outcome, Schedule, SearchSettings } from '../../engine/hosted/types';
 import type { Compiled } from './compiled';
@@ -28,7 +29,8 @@ export class BugSearch {
   /** A case is the seed of a random schedule, or a schedule. */
   constructor(
     private readonly compiled: Compiled,
-    readonly settings: SearchSettings,
+    private readonly build: Build,
+    private readonly settings: SearchSettings,
     readonly cases: readonly (number | Schedule)[],
     private readonly changed: () => void,
   ) {
@@ -68,11 +70,11 @@ export class BugSearch {
     try {
       await Promise.all(this.workers.map(work));
       const failure = this.failed?.failure;
-      this.shortening = shortens && !!failure && kindOf(failure) !== 'loop' && !this.stopped;
+      this.shortening = shortens && !!failure && !['loop', 'doubt'].includes(kindOf(failure)) && !this.stopped;
       if (failure && this.shortening) {
         this.changed();
         setTimeout(() => this.stop(), SHORTENING_MS_MAX);
-        const { engine, build } = this.compiled;
+        const [{ engine }, { build }] = [this.compiled, this];
         await this.workers[0]?.run(
           'shorten',
           [engine, build, this.settings, failure],
@@ -93,7 +95,7 @@ export class BugSearch {
   }
 
   private async judge(worker: GoWorker, index: number): Promise<void> {
-    const { engine, build } = this.compiled;
+    const [{ engine }, { build }] = [this.compiled, this];
     const outcome = await worker
       .run('judge', [engine, build, this.settings, this.cases[index] ?? 0])
       .catch(loopOutcome);

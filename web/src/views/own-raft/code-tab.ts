@@ -1,29 +1,36 @@
-/** The tab "Code": notes on the run, sharing, and the lines that the servers have printed. */
+/** The tab "Code": the source with the lines of a failure, what the servers have printed, and the run's files. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { UiController } from '../../controller/ui-controller';
 import type { SavedRun } from '../../engine/go/saved-run';
-import type { StreamedRun } from '../../engine/hosted/streamed-run';
 import { OWN } from '../../i18n/en/own-raft';
 import { timeText } from '../../i18n/format';
 import { fileName, saveAs } from '../../storage/file';
 import { LINK_CHARACTERS_MAX } from '../../storage/parse-link';
 import { copyLater, type CopyText } from '../../ui/clipboard';
+import type { CodeMoment } from './code-lines';
 import { button } from './panel';
 import { writeRunLink } from './run-link';
+import type { SourceView } from './source-view';
+import { lineText, serverText, type Shown } from './summary';
 
 const LINES_MAX = 100;
+const VIEWS = ['source', 'output', 'run'] as const;
+
+export interface TabParts {
+  readonly source: SourceView;
+  readonly envelope: Pick<SavedRun, 'code' | 'leaves_out'>;
+  note(): string;
+  /** The buttons that start another run. */
+  controls(): TemplateResult;
+}
 
 export class CodeTab {
+  view: (typeof VIEWS)[number] = 'source';
   private filter = '';
 
-  /** `controls` renders the buttons that start another run. */
   constructor(
-    private readonly ui: UiController,
-    private readonly run: StreamedRun,
-    private readonly envelope: Pick<SavedRun, 'code' | 'ignores_saves'>,
-    private readonly notes: () => readonly string[],
-    private readonly controls: () => TemplateResult,
+    private readonly shown: Shown,
+    private readonly parts: TabParts,
   ) {}
 
   get name(): string {
@@ -31,7 +38,32 @@ export class CodeTab {
   }
 
   render(): TemplateResult {
-    const { ui, run } = this;
+    const choice = (view: CodeTab['view']): TemplateResult => {
+      const choose = (): void => {
+        this.view = view;
+        this.shown.ui.invalidate();
+      };
+      return html`<button type="button" data-part=${`own-view-${view}`} aria-pressed=${view === this.view} @click=${choose}>${OWN.views[view]}</button>`;
+    };
+    return html`<div class="recording-file own-code" data-view=${this.view}>
+      <div class="recording-row own-views">${VIEWS.map(choice)}</div>
+      ${this[this.view]()}
+    </div>`;
+  }
+
+  private source(): TemplateResult {
+    const { ui, compiled, goTo } = this.shown;
+    const moments = this.shown.moments();
+    const moment = ({ kind, server, us, lines }: CodeMoment): TemplateResult =>
+      html`<p><b>${OWN.lines[kind]}</b> ${serverText(server)}<button type="button" class="to-line" @click=${() => ui.goToTime(us)}>${timeText(us)}</button></p>
+        ${lines.map((line) => html`<p class="own-line">${lineText(line, goTo)}</p>`)}`;
+    const marked = moments.flatMap(({ lines }) => lines.flatMap(({ places }) => places));
+    return html`${moments.length > 0 ? html`<div class="own-moments" tabindex="0">${moments.map(moment)}<p class="quiet">${OWN.lines.caution}</p></div>` : nothing}
+    ${this.parts.source.render(compiled, marked)}`;
+  }
+
+  private output(): TemplateResult {
+    const { ui, run } = this.shown;
     const lines = run.output(LINES_MAX, (server, text) =>
       `s${server} ${text.toLowerCase()}`.includes(this.filter.toLowerCase()),
     );
@@ -39,28 +71,30 @@ export class CodeTab {
       this.filter = (event.target as HTMLInputElement).value;
       ui.invalidate();
     };
+    return html`<input type="text" aria-label=${OWN.filter} placeholder=${OWN.filter} .value=${this.filter} @input=${setFilter} />
+      <ul>
+        ${lines.map(({ us, server = 1, output }) => html`<li><button type="button" class="to-line" @click=${() => ui.goToTime(us)}>${timeText(us)}</button><code><b>${serverText(server)}</b> ${output}</code></li>`)}
+      </ul>
+      <p class="quiet">${lines.length > 0 ? OWN.output(LINES_MAX) : OWN.noOutput}</p>`;
+  }
+
+  private run(): TemplateResult {
+    const { ui, run } = this.shown;
     const save = (text: string, ending: string): void =>
       saveAs(new Blob([text]), fileName(undefined, run.schedule.seed, ending));
-    return html`<div class="recording-file own-code">
-      ${this.notes().map((note) => html`<p>${note}</p>`)}
+    return html`<p>${this.parts.note()}</p>
       <div class="recording-row">
         ${ui.ownsPage ? button('own-link', OWN.copyLink, () => copyLater((copy) => this.copyLink(copy))) : nothing} ${button('own-save', OWN.saveRun, () => save(JSON.stringify(this.saved()), 'go-run.json'))}
-        ${button('own-trace', OWN.saveTrace, () => save(run.trace(), 'jsonl'))} ${this.controls()}
-      </div>
-      <input type="text" aria-label=${OWN.filter} placeholder=${OWN.filter} .value=${this.filter} @input=${setFilter} />
-      <ul>
-        ${lines.map(({ us, server, output }) => html`<li><button type="button" class="to-line" @click=${() => ui.goToTime(us)}>${timeText(us)}</button><code><b>S${server}</b> ${output}</code></li>`)}
-      </ul>
-      <p class="quiet">${lines.length > 0 ? OWN.output(LINES_MAX) : OWN.noOutput}</p>
-    </div>`;
+        ${button('own-trace', OWN.saveTrace, () => save(run.trace(), 'jsonl'))} ${this.parts.controls()}
+      </div>`;
   }
 
   private saved(): SavedRun {
-    return { raft_go_run: 2, ...this.envelope, ...this.run.schedule };
+    return { raft_go_run: 2, ...this.parts.envelope, ...this.shown.run.schedule };
   }
 
   private async copyLink(copy: CopyText): Promise<void> {
-    const { ui } = this;
+    const { ui } = this.shown;
     const fragment = await writeRunLink(this.saved());
     if (fragment.length > LINK_CHARACTERS_MAX) return ui.tell(OWN.linkTooLong);
     history.replaceState(history.state, '', fragment);

@@ -1,7 +1,8 @@
 /** The user's code after its build and trial run, with what the searches have found out about it. */
 
-import type { Build } from '../../engine/go/protocol';
-import type { TrialResult } from '../../engine/go/trial';
+import type { Binary, Problem } from '../../engine/go/protocol';
+import type { Sources } from '../../engine/go/sources';
+import type { Part, TrialResult } from '../../engine/go/trial-result';
 import type { Site } from '../../engine/go/worker-messages';
 import type { Coverage, SearchSettings } from '../../engine/hosted/types';
 
@@ -12,11 +13,17 @@ export interface Compiled {
   readonly code: string;
   /** The wasm module with the hosted world. */
   readonly engine: WebAssembly.Module;
-  readonly build: Build;
+  readonly sources: Sources;
+  /** The dropped path of each compiled file, by the name that places have. */
+  readonly paths: Readonly<Record<string, string>>;
+  readonly binary: Binary;
   readonly trial: TrialResult;
   /** The settings of the next search, and its first seed. */
   settings: SearchSettings;
   nextSeed: number;
+  /** The parts whose reading a search has contradicted, and the latest such contradiction. */
+  doubted: readonly Part[];
+  doubt?: Problem | undefined;
   /** The latest finding's seed, with the settings that pass over its kind of failure. */
   onward?: { readonly settings: SearchSettings; readonly seed: number } | undefined;
   /** The latest search, if it found nothing. */

@@ -6,6 +6,7 @@ import { OWN } from '../../i18n/en/own-raft';
 import { RECORDING } from '../../i18n/en/recording';
 import { copyText } from '../../ui/clipboard';
 import { pickFiles } from '../../ui/pick-files';
+import { canWatch } from './folder-watch';
 import { type Explained, STATE_METHOD } from './problem-text';
 
 export const button = (part: string, text: string, click: () => void): TemplateResult =>
@@ -18,15 +19,15 @@ export function problemCard(ui: UiController, { headline, advice, code }: Explai
       () => ui.tell(OWN.notCopied),
     );
   return html`<div class="own-problem" role="alert">
-    <h2>${headline}</h2>
+    ${headline ? html`<h2>${headline}</h2>` : nothing}
     <p>${advice}</p>
     ${code ? html`<pre tabindex="0">${code}</pre>` : nothing} ${code === STATE_METHOD ? button('copy-method', OWN.copyMethod, copy) : nothing}
   </div>`;
 }
 
-export function pickButtons(ui: UiController): TemplateResult {
+function pickButtons(ui: UiController, watch: () => void): TemplateResult {
   const pick = (folder: boolean): void => pickFiles((files) => ui.emit('openFiles', files), folder);
-  return html`${button('pick-folder', OWN.pickFolder, () => pick(true))}${button('pick-files', OWN.pickFiles, () => pick(false))}`;
+  return html`${button('pick-folder', OWN.pickFolder, () => pick(true))}${button('pick-files', OWN.pickFiles, () => pick(false))}${canWatch() ? button('watch-folder', OWN.watchFolder, watch) : nothing}`;
 }
 
 export class Panel {
@@ -35,10 +36,11 @@ export class Panel {
   constructor(
     private readonly ui: UiController,
     private readonly cancel: () => void,
+    private readonly watch: () => void,
   ) {}
 
   ask(text: string): void {
-    this.show(html`<p role="status">${text}</p>`, pickButtons(this.ui));
+    this.show(html`<p role="status">${text}</p>`, pickButtons(this.ui, this.watch));
   }
 
   progress(text: string, share?: number): void {
@@ -49,7 +51,7 @@ export class Panel {
   }
 
   fail(explained: Explained): void {
-    this.show(problemCard(this.ui, explained), pickButtons(this.ui));
+    this.show(problemCard(this.ui, explained), pickButtons(this.ui, this.watch));
   }
 
   hide(): void {

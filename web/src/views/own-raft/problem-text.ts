@@ -20,7 +20,7 @@ export interface Explained {
   readonly code?: string;
 }
 
-const doubtText = (server: number, doubt: Doubt): string =>
+export const doubtText = (server: number, doubt: Doubt): string =>
   'index' in doubt ? OWN.doubts[doubt.kind](server, doubt.index) : OWN.doubts[doubt.kind](doubt.name);
 
 export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelled' }>): Explained {
@@ -55,6 +55,10 @@ export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelle
         headline: words.stuck(problem.server, problem.sinceUs),
         advice: problem.places.length > 0 ? advice.stuck(WORDS.list([...problem.places])) : '',
       };
+    case 'diverged':
+      return { headline: words.diverged(problem.server, problem.other, problem.index), advice: advice.diverged };
+    case 'skipped':
+      return { headline: words.skipped(problem.server, problem.index, problem.other), advice: advice.skipped };
     case 'stall': {
       const repeats = problem.pattern ? WORDS.sign.gap + OWN.stall.pattern(problem.pattern) : '';
       return { headline: OWN.stall.what(problem.stall), advice: OWN.stall.waited(problem.waited_us) + repeats };

@@ -8,28 +8,44 @@ import { OWN } from '../../i18n/en/own-raft';
 import { RECORDING } from '../../i18n/en/recording';
 import { timeText, WORDS } from '../../i18n/format';
 import type { BugSearch } from './bug-search';
+import type { CodeLine, CodeMoment, Place } from './code-lines';
 import type { Compiled } from './compiled';
 import { button, problemCard } from './panel';
-import { explain } from './problem-text';
+import { doubtText, explain, STATE_METHOD } from './problem-text';
+
+export interface Shown {
+  readonly ui: UiController;
+  readonly run: StreamedRun;
+  readonly compiled: Compiled;
+  /** The cause and the failure of the run, with their lines. */
+  moments(): readonly CodeMoment[];
+  goTo(place: Place): void;
+}
 
 /** `violations` renders the verdict of the recording. */
-export function summary(
-  ui: UiController,
-  run: StreamedRun,
-  compiled: Compiled,
-  violations: () => TemplateResult,
-): TemplateResult {
+export function summary(shown: Shown, violations: () => TemplateResult): TemplateResult {
+  const { ui, run, compiled } = shown;
   const problem = run.problem && problemOf(run.problem);
-  const gaps = gapsOf(compiled);
-  const untested = gaps.length > 0 ? html`<p class="own-gaps">${gaps.join(WORDS.sign.gap)}</p>` : nothing;
-  if (run.violations().length > 0) {
-    // A state that makes no sense is an expected result of a violation.
-    const ended = problem?.kind === 'doubt' ? html`<p>${OWN.refusals.ended}</p>` : nothing;
-    return html`${violations()}${problem && problem.kind !== 'doubt' ? problemCard(ui, explain(problem)) : ended}`;
-  }
-  if (problem)
-    return html`${problemCard(ui, explain(problem))}${problem.kind === 'stall' ? stallCause(ui, run) : nothing}`;
-  return html`${noFailure(compiled)}${untested}`;
+  const isViolated = run.violations().length > 0;
+  if (!isViolated && !problem) return html`${noFailure(compiled)}${gaps(ui, compiled)}`;
+  // A state that makes no sense is an expected result of a violation.
+  const card =
+    problem &&
+    (isViolated && problem.kind === 'doubt' ? html`<p>${OWN.refusals.ended}</p>` : problemCard(ui, explain(problem)));
+  const [moment] = shown.moments();
+  const line =
+    moment?.lines[0] &&
+    html`<p class="own-line">${serverText(moment.server)}${WORDS.sign.colon}${lineText(moment.lines[0], shown.goTo)}</p>`;
+  return html`${isViolated ? violations() : nothing}${card}${!isViolated && problem?.kind === 'stall' ? stallCause(ui, run) : nothing}${line}`;
+}
+
+export const serverText = (server: number): string => OWN.lines.server(server, server - 1);
+
+/** Such as "votedFor was cleared by raft.go:756, in becomeLeader". Each place leads to its line. */
+export function lineText({ role, places }: CodeLine, goTo: (place: Place) => void): TemplateResult {
+  const link = (place: Place, i: number): TemplateResult =>
+    html`${i > 0 ? OWN.lines.calledFrom : OWN.lines.roles[role]}<button type="button" class="to-line" @click=${() => goTo(place)}>${place.file}:${place.line}</button>${OWN.lines.within(place.function)}`;
+  return html`${places.map(link)}`;
 }
 
 export function searchStatus(search: BugSearch): TemplateResult {
@@ -51,24 +67,38 @@ function noFailure(compiled: Compiled): TemplateResult {
     return stillFails ? show(words.stillFails, words.stillFailsAdvice, 'bad') : show(words.fixed, words.fixedAdvice);
   }
   const { elections, committed, restarts, snapshots } = passed.coverage;
-  const counts = words.coverage(elections, committed, restarts, snapshots);
-  const isGood = committed > 0 && settings === trial.settings;
+  const counts = committed > 0 ? words.coverage(elections, committed, restarts, snapshots) : words.elections(elections);
+  const isGood = committed > 0 && compiled.doubted.length === 0 && settings === trial.settings;
   return show(passedText(compiled, passed), counts + WORDS.sign.gap + words.noProof, isGood ? 'good' : '');
 }
 
 export function passedText(
-  { settings, trial }: Compiled,
+  { settings, trial, doubted }: Compiled,
   { schedules, coverage }: NonNullable<Compiled['passed']>,
 ): string {
   const words = OWN.verdict;
+  if (!trial.layout || doubted.includes('state')) return words.passedOutside(schedules);
   if (coverage.committed === 0) return words.nothingCommitted(schedules);
   return settings === trial.settings ? words.passed(schedules) : words.noOtherKind(schedules);
 }
 
-function gapsOf({ trial: { elects, commits, abilities } }: Compiled): string[] {
+/** What is not tested, and why. */
+function gaps(ui: UiController, { trial, doubted, doubt = trial.doubt }: Compiled): TemplateResult {
   const { notes } = OWN;
-  if (!elects || !commits) return [elects ? notes.noCommit : notes.noLeader];
-  return [...(abilities.saves ? [] : [notes.noSaves]), ...(abilities.snapshots ? [] : [OWN.refusals.snapshot])];
+  const { elects, commits, abilities, layout } = trial;
+  const isUnread = !layout || doubted.includes('state');
+  const texts = [
+    ...(commits ? [] : [elects ? notes.noCommit : notes.noLeader]),
+    ...(isUnread ? [notes.fromOutside] : []),
+    ...(!isUnread && typeof layout === 'object' && (!layout.vote || doubted.includes('vote')) ? [notes.noVote] : []),
+    ...(isUnread || abilities.saves ? [] : [notes.noSaves]),
+    ...(isUnread || (abilities.snapshots && !doubted.includes('snapshots')) ? [] : [OWN.refusals.snapshot]),
+    ...(doubt?.kind === 'doubt' ? [doubtText(doubt.server, doubt.doubt)] : []),
+  ];
+  const offersMethod = commits && layout !== 'method' && (isUnread || doubt !== undefined);
+  const method = problemCard(ui, { headline: '', advice: OWN.advice.method, code: STATE_METHOD });
+  return html`${texts.length > 0 ? html`<p class="own-gaps">${texts.join(WORDS.sign.gap)}</p>` : nothing}
+  ${offersMethod ? html`<details class="own-method"><summary>${notes.testMore}</summary>${method}</details>` : nothing}`;
 }
 
 function stallCause(ui: UiController, run: StreamedRun): TemplateResult | undefined {

@@ -2,16 +2,14 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
-import { beside } from '../../engine/compile';
-import { newGoRun } from '../../engine/go/go-run';
-import { GoWorker } from '../../engine/go/go-worker';
-import { clusterOf, DEFAULT_LINK } from '../../engine/go/protocol';
+import { DEFAULT_LINK, problemOf } from '../../engine/go/protocol';
 import { checkSavedRun, migrated, migrationCandidates, type SavedRun, scheduleOf } from '../../engine/go/saved-run';
 import type { Sources } from '../../engine/go/sources';
+import { buildOf, type Part, partInDoubt, settingsWithout } from '../../engine/go/trial-result';
 import { JobError } from '../../engine/go/worker-messages';
-import { SourceEnded, StreamedRun } from '../../engine/hosted/streamed-run';
+import { StreamedRun } from '../../engine/hosted/streamed-run';
 import type { Failure, Schedule, SearchSettings } from '../../engine/hosted/types';
-import { recordingInstance, recordingModule } from '../../engine/recording/instance';
+import { recordingInstance } from '../../engine/recording/instance';
 import { refuse } from '../../engine/refusal';
 import { WRONG } from '../../i18n/en/argument-errors';
 import { FILES } from '../../i18n/en/links';
@@ -22,19 +20,17 @@ import style from '../../styles/own-raft.css';
 import recordingStyle from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
 import { isExpected, messageOf } from '../../ui/errors';
-import { showRecording } from '../recording/show';
-import { BugSearch } from './bug-search';
-import { CodeTab } from './code-tab';
+import { BugSearch, kindOf } from './bug-search';
+import { Builder } from './builder';
 import type { Compiled } from './compiled';
-import { findManifest } from './find-manifest';
+import { watchFolder } from './folder-watch';
 import { button, Panel } from './panel';
 import { explain } from './problem-text';
 import { readRunLink } from './run-link';
-import { passedText, searchStatus, summary } from './summary';
+import { showRun } from './show-run';
+import { SourceView } from './source-view';
+import { passedText, searchStatus, type Shown } from './summary';
 
-const SPEED = 0.2;
-/** A loaded compiler makes the next build faster, but holds hundreds of megabytes. A phone may close the tab for that. */
-const keepCompilerMs = (): number => (matchMedia('(pointer: coarse)').matches ? 0 : 600_000);
 /** Playback of a finding starts this long before its failure. */
 const LEAD_IN_US = 500_000;
 const SCHEDULES_PER_SEARCH = 1_000;
@@ -47,35 +43,30 @@ async function readSources(files: readonly File[]): Promise<Sources> {
   return Object.fromEntries(await Promise.all(files.map(async (file) => [pathOf(file), await file.text()] as const)));
 }
 
-/** A worker that hangs or has no memory left is ended, and the run with it. */
-function endOfWorker(error: unknown): never {
-  const failure = error instanceof JobError ? error.failure : undefined;
-  if (failure?.kind !== 'loop' && failure?.kind !== 'memory') throw error;
-  const { kind, server, us } = { server: 0, us: 0, ...failure };
-  throw new SourceEnded({ us, symptom: { kind: 'error', server, text: kind, detail: { kind } }, ends: true });
-}
-
 export class Workbench {
   private readonly panel: Panel;
+  private readonly builder: Builder;
+  private readonly source: SourceView;
   private task = new AbortController();
-  /** It keeps the toolchain loaded between builds. */
-  private compiler: GoWorker | undefined;
-  private compilerTimer: ReturnType<typeof setTimeout> | undefined;
   private compiled: Compiled | undefined;
-  /** The latest finding or opened run. It can be replayed after the code has changed. */
+  /** The latest finding or opened run, and whether it failed. It can be replayed after the code has changed. */
   private saved: SavedRun | undefined;
+  private savedFails = false;
   private awaitsCode = false;
   private search: BugSearch | undefined;
-  /** Whether `saved` failed when it was last shown. */
-  private savedFails = false;
+  /** Identifies the watch on a folder. Dropped code ends it. */
+  private watch: symbol | undefined;
 
   constructor(private readonly ui: UiController) {
     for (const sheet of [recordingStyle, style]) adopt(ui.renderRoot, sheet);
-    this.panel = new Panel(ui, () => {
+    const cancel = (): void => {
       this.task.abort();
       this.awaitsCode = false;
       this.panel.hide();
-    });
+    };
+    this.panel = new Panel(ui, cancel, () => this.watchFolder());
+    this.builder = new Builder(this.panel, () => ui.disposed);
+    this.source = new SourceView(ui, (sources) => this.begin((signal) => this.rerun(sources, signal)));
   }
 
   open(what: readonly File[] | string): void {
@@ -88,20 +79,18 @@ export class Workbench {
       const data = typeof what === 'string' ? await readRunLink(what) : runFile && (await readScenario(runFile));
       const saved = data === undefined ? undefined : checkSavedRun((await recordingInstance()).glue, data);
       if (saved) [this.saved, this.awaitsCode] = [saved, true];
-      const compiled = sources.length > 0 ? await this.compile(sources, signal) : saved && this.compiled;
-      if (!compiled) return this.panel.ask(saved ? OWN.askForRun : OWN.ask);
-      if (compiled.trial.doubt) return this.panel.fail(explain(compiled.trial.doubt));
-      this.compiled = compiled;
-      const { awaitsCode } = this;
-      this.awaitsCode = false;
-      if (awaitsCode && this.saved) return this.openSaved(compiled, this.saved, signal);
-      await this.startAnew(compiled, 1, signal);
-      if (this.saved && this.savedFails) await this.checkFix(compiled, this.saved, signal);
+      if (sources.length > 0) {
+        this.watch = undefined;
+        return this.load(await readSources(sources), signal);
+      }
+      return saved && this.compiled
+        ? this.start(this.compiled, signal)
+        : this.panel.ask(saved ? OWN.askForRun : OWN.ask);
     });
   }
 
   /** Runs one task at a time, and shows its failure. */
-  private begin(work: (signal: AbortSignal) => Promise<void>): void {
+  private begin(work: (signal: AbortSignal) => Promise<unknown>): void {
     this.task.abort();
     const { signal } = (this.task = new AbortController());
     work(signal).catch((error: unknown) => signal.aborted || this.fail(error));
@@ -116,155 +105,123 @@ export class Workbench {
     else this.ui.reportBug(error);
   }
 
-  private async compile(files: readonly File[], signal: AbortSignal): Promise<Compiled> {
-    const { panel } = this;
-    panel.progress(OWN.compiling);
-    const folder = beside('go/').href;
-    const onWait = (): void => {
-      signal.throwIfAborted();
-      panel.progress(OWN.beingBuilt);
+  private watchFolder(): void {
+    const watch = (this.watch = Symbol());
+    const changed = (sources: Sources, isFirst: boolean): void => {
+      // Edits in the tab "Code" must not be lost to a change on the disk.
+      const edited = { ...sources, ...Object.fromEntries(this.source.edits) };
+      this.begin((signal) => (isFirst ? this.load(sources, signal) : this.rerun(edited, signal)));
     };
-    const [sources, manifest] = await Promise.all([
-      readSources(files),
-      this.compiler?.site.manifest ?? findManifest(folder, onWait),
-    ]);
-    signal.throwIfAborted();
-    panel.progress(OWN.compiling);
-    clearTimeout(this.compilerTimer);
-    const compiler = (this.compiler ??= new GoWorker({ folder, manifest }));
-    const { site } = compiler;
-    signal.onabort = () => compiler.end();
-    try {
-      const { module, code } = await compiler.run('build', [site, sources], ({ share = 1 }) =>
-        share < 1
-          ? panel.progress(OWN.loading(Math.round(manifest.bytes / 1e6)), share)
-          : panel.progress(OWN.compiling),
-      );
-      panel.progress(OWN.starting);
-      const engine = await recordingModule();
-      const trial = await compiler.run('trial', [engine, module]);
-      const paths = Object.keys(sources);
-      const name = paths.find((path) => /(^|\/)raft\.go$/.test(path)) ?? paths[0] ?? '';
-      const build = { module, abilities: trial.abilities };
-      return { site, name, code, engine, build, trial, settings: trial.settings, nextSeed: 1 };
-    } finally {
-      signal.onabort = null;
-      const keepMs = this.ui.disposed ? 0 : keepCompilerMs();
-      if (keepMs === 0) compiler.end();
-      else this.compilerTimer = setTimeout(() => compiler.end(), keepMs);
-    }
+    watchFolder(readSources, changed, () => this.watch === watch && !this.ui.disposed).catch((error: unknown) =>
+      this.fail(error),
+    );
+  }
+
+  private async load(sources: Sources, signal: AbortSignal): Promise<void> {
+    this.compiled = await this.builder.compile(sources, signal);
+    this.source.edits.clear();
+    await this.start(this.compiled, signal);
+  }
+
+  private async start(compiled: Compiled, signal: AbortSignal): Promise<void> {
+    const { awaitsCode, saved } = this;
+    this.awaitsCode = false;
+    if (awaitsCode && saved) return this.openSaved(compiled, saved, signal);
+    await this.startAnew(compiled, 1, signal);
+    await this.checkFix(compiled, signal);
+  }
+
+  /** Runs changed code with the schedule that failed, or else with the one on the stage. */
+  private async rerun(sources: Sources, signal: AbortSignal): Promise<void> {
+    const onStage = this.ui.live?.cluster;
+    const schedule = onStage instanceof StreamedRun ? onStage.schedule : undefined;
+    const compiled = (this.compiled = await this.builder.compile(sources, signal));
+    await this.checkFix(compiled, signal);
+    const note = (): string => OWN.notes.rerun;
+    if (this.saved && compiled.stillFails !== undefined)
+      this.pointAtLine(await this.replay(compiled, this.saved, signal, note));
+    else if (schedule) await this.replay(compiled, { raft_go_run: 2, code: compiled.code, ...schedule }, signal, note);
+    else await this.startAnew(compiled, 1, signal);
   }
 
   private async startAnew(compiled: Compiled, seed: number, signal: AbortSignal): Promise<void> {
-    await this.show(compiled, { seed, link: DEFAULT_LINK, inputs: [], time_us: 0 }, signal, () => OWN.notes.seed(seed));
+    const schedule = { seed, link: DEFAULT_LINK, inputs: [], time_us: 0, leaves_out: compiled.doubted };
+    await this.show(compiled, schedule, signal, () => OWN.notes.seed(seed));
     leaveAddress(this.ui.ownsPage);
     this.ui.play();
   }
 
   /** A run of version 1 is shown at once, and again with the seed that suits its inputs best. */
   private async openSaved(compiled: Compiled, saved: SavedRun, signal: AbortSignal): Promise<void> {
-    await this.replay(compiled, saved, signal);
-    if (saved.raft_go_run !== 1) return;
-    const [{ outcomes, tried }, failure] = await this.runSearch(
-      compiled,
-      compiled.trial.settings,
-      migrationCandidates(saved),
-      signal,
-    );
-    const current = (this.saved = migrated(saved, outcomes));
-    const note = (): string => (failure ? OWN.notes.migrated(current.seed) : OWN.notes.migratedHolds(tried));
-    await this.replay(compiled, current, signal, { note, failure });
-    this.ui.tell(note(), true);
+    let { run } = await this.replay(compiled, saved, signal);
+    if (saved.raft_go_run === 1) {
+      const [{ outcomes, tried }, failure] = await this.runSearch(compiled, migrationCandidates(saved), signal);
+      const current = (this.saved = migrated(saved, outcomes));
+      const note = (): string => (failure ? OWN.notes.migrated(current.seed) : OWN.notes.migratedHolds(tried));
+      ({ run } = await this.replay(compiled, current, signal, note));
+      this.ui.tell(note(), true);
+    }
+    this.savedFails = run.violations().length > 0 || run.problem !== undefined;
   }
 
-  private async checkFix(compiled: Compiled, saved: SavedRun, signal: AbortSignal): Promise<void> {
-    const { settings } = compiled.trial;
+  /** Finds out whether the schedule that failed with the previous code fails with this code too. */
+  private async checkFix(compiled: Compiled, signal: AbortSignal): Promise<void> {
+    const { saved } = this;
+    if (!saved || !this.savedFails) return;
     // The failure may only have moved a little.
-    const schedule = { ...scheduleOf(saved), time_us: saved.time_us + 2 * settings.timeout_us };
-    const [{ tried }, failure] = await this.runSearch(compiled, settings, [schedule], signal);
+    const schedule = { ...scheduleOf(saved), time_us: saved.time_us + 2 * compiled.trial.settings.timeout_us };
+    const [{ tried }, failure] = await this.runSearch(compiled, [schedule], signal, saved.leaves_out);
     if (tried > 0) compiled.stillFails = this.savedFails = failure !== undefined;
-    if (failure) this.saved = { ...saved, ...failure.schedule };
+    if (failure) this.saved = { ...saved, code: compiled.code, ...failure.schedule };
   }
 
-  private async replay(
-    compiled: Compiled,
-    saved: SavedRun,
-    signal: AbortSignal,
-    { note, failure }: { note?: () => string; failure?: Failure | undefined } = {},
-  ): Promise<StreamedRun> {
+  private async replay(compiled: Compiled, saved: SavedRun, signal: AbortSignal, note?: () => string): Promise<Shown> {
     const isOtherCode = saved.code !== compiled.code && !note && saved.raft_go_run !== 1;
     const usualNote = (): string => (isOtherCode ? OWN.notes.otherCode : OWN.notes.seed(saved.seed));
-    const run = await this.show(compiled, saved, signal, note ?? usualNote);
-    // A search may have passed over an earlier violation.
-    if (failure || !this.ui.violation) this.ui.running().seek(failure?.schedule.time_us ?? run.livedUs);
+    const shown = await this.show(compiled, saved, signal, note ?? usualNote);
+    if (!this.ui.violation) this.ui.running().seek(shown.run.livedUs);
     if (isOtherCode) this.ui.tell(OWN.notes.otherCode, true);
-    this.savedFails = run.violations().length > 0 || run.problem !== undefined;
-    return run;
+    return shown;
   }
 
-  private async show(
-    compiled: Compiled,
-    schedule: Schedule & Pick<SavedRun, 'ignores_saves'>,
-    signal: AbortSignal,
-    note: () => string,
-  ): Promise<StreamedRun> {
+  private async show(compiled: Compiled, schedule: Schedule, signal: AbortSignal, note: () => string): Promise<Shown> {
     const { ui } = this;
-    const { site, engine, build, name, code } = compiled;
-    const { abilities } = build;
-    const cluster = clusterOf(abilities.saves && !schedule.ignores_saves);
     this.panel.progress(OWN.starting);
-    const instance = await recordingInstance();
-    signal.throwIfAborted();
-    const worker = new GoWorker(site);
-    const run = newGoRun(instance, { abilities, cluster }, schedule, {
-      lines: (wanted, known) => worker.run('lines', [engine, build, cluster, wanted, known]).catch(endOfWorker),
-      grown: (atPosition) => {
-        if (atPosition) ui.running().pass(0);
-        ui.invalidate();
-      },
-      reachedProblem: () => ui.pause(),
-      failed: (error) => this.fail(error),
+    const surroundings = {
+      source: this.source,
+      note,
+      controls: () => this.runButtons(compiled, schedule.seed),
+      searchButtons: () => this.searchButtons(compiled),
+      searchStatus: () => this.search && searchStatus(this.search),
+      failed: (error: unknown) => this.fail(error),
       disposed: () => {
-        worker.end();
         if (this.search) this.task.abort();
         // Unless another run of the user's code replaces this one, the compiler's memory is freed too.
-        queueMicrotask(() => ui.live?.cluster instanceof StreamedRun || this.compiler?.end());
+        queueMicrotask(() => {
+          if (ui.live?.cluster instanceof StreamedRun) return;
+          this.builder.release();
+          this.watch = undefined;
+        });
       },
-    });
-    signal.onabort = () => worker.end();
-    await run.load(schedule.time_us);
-    if (ui.disposed) this.task.abort();
-    signal.throwIfAborted();
-    signal.onabort = null;
+    };
+    const shown = await showRun(ui, compiled, schedule, surroundings, signal);
     this.panel.hide();
-    const envelope = { code, ...(schedule.ignores_saves && { ignores_saves: schedule.ignores_saves }) };
-    showRecording(ui, run, {
-      name,
-      label: () => OWN.label,
-      tab: new CodeTab(
-        ui,
-        run,
-        envelope,
-        () => [note()],
-        () => this.runButtons(compiled, schedule.seed),
-      ),
-      summary: (violations) =>
-        html`${summary(ui, run, compiled, violations)}${this.search && searchStatus(this.search)}`,
-      extra: () => this.searchButtons(compiled),
-    });
-    ui.speed = SPEED;
-    return run;
+    return shown;
   }
 
   /** Random schedules are shortened if they fail. */
   private async runSearch(
     compiled: Compiled,
-    settings: SearchSettings,
     cases: BugSearch['cases'],
     signal: AbortSignal,
+    leavesOut: readonly Part[] = [],
+    settings: SearchSettings = compiled.trial.settings,
   ): Promise<[BugSearch, Failure | undefined]> {
     const { ui } = this;
-    const search = (this.search = new BugSearch(compiled, settings, cases, () => ui.invalidate()));
+    const build = buildOf(compiled.binary, compiled.trial, leavesOut);
+    const search = (this.search = new BugSearch(compiled, build, settingsWithout(settings, leavesOut), cases, () =>
+      ui.invalidate(),
+    ));
     signal.onabort = () => search.stop();
     ui.invalidate();
     const failure = await search.run(typeof cases[0] === 'number').finally(() => {
@@ -277,46 +234,64 @@ export class Workbench {
 
   private async findBug(compiled: Compiled, signal: AbortSignal): Promise<void> {
     const { ui } = this;
-    const { settings, nextSeed, code, build } = compiled;
+    const { settings, nextSeed, code, trial, doubted } = compiled;
     ui.pause();
     this.panel.hide();
     const seeds = Array.from({ length: SCHEDULES_PER_SEARCH }, (_, i) => nextSeed + i);
-    const [{ tried, coverage, failed }, failure] = await this.runSearch(compiled, settings, seeds, signal);
+    const [{ tried, coverage, failed }, failure] = await this.runSearch(compiled, seeds, signal, doubted, settings);
+    const build = buildOf(compiled.binary, trial, doubted);
+    if (failure && kindOf(failure) === 'doubt' && typeof build.layout === 'object') {
+      // The fields may have been misread, so the same schedule is judged by less.
+      const doubt = problemOf({ us: failure.schedule.time_us, symptom: failure.symptom });
+      const part = partInDoubt(build, doubt, failed?.coverage.snapshots ?? 0);
+      Object.assign(compiled, { doubt, doubted: [...doubted, part], nextSeed: failure.schedule.seed });
+      return this.findBug(compiled, signal);
+    }
     compiled.nextSeed = failure ? failure.schedule.seed + 1 : nextSeed + tried;
     compiled.passed = failure || tried === 0 ? undefined : { schedules: tried, coverage };
     if (!failure) return compiled.passed && ui.tell(passedText(compiled, compiled.passed), true);
-    const { seed, inputs } = failure.schedule;
+
+    const { seed, inputs, time_us } = failure.schedule;
     compiled.onward = failed?.onward ? { settings: failed.onward, seed } : undefined;
-    const ignoresSaves = build.abilities.saves && !settings.checks_disks;
-    this.saved = { raft_go_run: 2, code, ...(ignoresSaves && { ignores_saves: true }), ...failure.schedule };
+    const leaves_out: Part[] = [
+      ...doubted,
+      ...(trial.settings.checks_disks && !settings.checks_disks ? ['saves' as const] : []),
+    ];
+    [this.saved, this.savedFails] = [{ raft_go_run: 2, code, leaves_out, ...failure.schedule }, true];
+    const before = failed?.failure?.schedule.inputs.length ?? 0;
     const note = (): string =>
-      inputs.length > 0
-        ? OWN.notes.found(seed, failed?.failure?.schedule.inputs.length ?? 0, inputs.length)
-        : OWN.notes.foundPlain(seed);
-    const run = await this.replay(compiled, this.saved, signal, { note, failure });
-    ui.emit('focusTab', 'file');
+      inputs.length > 0 ? OWN.notes.found(seed, before, inputs.length) : OWN.notes.foundPlain(seed);
+    const shown = await this.replay(compiled, this.saved, signal, note);
+    // The search may have passed over an earlier violation.
+    ui.running().seek(time_us);
+    this.pointAtLine(shown);
     // A stall is a time in which nothing happens, so there is nothing to play.
     if (failure.symptom.kind === 'stall' || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
-    ui.running().seek(Math.max(0, run.timeUs - LEAD_IN_US));
+    ui.running().seek(Math.max(0, time_us - LEAD_IN_US));
     ui.play();
+  }
+
+  private pointAtLine(shown: Shown): void {
+    const place = shown.moments()[0]?.lines[0]?.places[0];
+    if (place) shown.goTo(place);
+    else this.ui.emit('focusTab', 'file');
   }
 
   private searchButtons(compiled: Compiled): TemplateResult {
     const [{ search }, { onward }] = [this, compiled];
-    if (search) return button('find-bug', OWN.search.stop, () => search.stop());
-    const find = (): void => this.begin((signal) => this.findBug(compiled, signal));
+    const find = (): void => (search ? search.stop() : this.begin((signal) => this.findBug(compiled, signal)));
     // The finding's own schedule runs again, because it may hide another one.
     const findOther = (): void => {
       Object.assign(compiled, { settings: onward?.settings, nextSeed: onward?.seed, onward: undefined });
       find();
     };
-    return html`${onward ? button('find-other', OWN.search.onward, findOther) : nothing}${button('find-bug', OWN.search.start, find)}`;
+    return html`${onward && !search ? button('find-other', OWN.search.onward, findOther) : nothing}${button('find-bug', search ? OWN.search.stop : OWN.search.start, find)}`;
   }
 
   private runButtons(compiled: Compiled, seed: number): TemplateResult {
     const { saved } = this;
     return html`${button('own-new', OWN.newRun, () => this.begin((signal) => this.startAnew(compiled, (seed + 1) >>> 0, signal)))}
-      ${saved ? button('own-replay', OWN.replay, () => this.begin(async (signal) => void (await this.replay(compiled, saved, signal)))) : nothing}
+      ${saved ? button('own-replay', OWN.replay, () => this.begin((signal) => this.replay(compiled, saved, signal))) : nothing}
       ${button('own-open', OWN.otherCode, () => this.open([]))}`;
   }
 }

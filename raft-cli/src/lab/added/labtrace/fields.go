@@ -72,19 +72,31 @@ func (p path) in(v reflect.Value) reflect.Value {
 	if p == nil {
 		return reflect.Value{}
 	}
-	for _, i := range p {
-		if v = dereference(v); !v.IsValid() {
-			return v
-		}
-		v = v.Field(i)
-	}
-	return dereference(v)
+	return p.cell(v).Value
 }
 
-// number reads an integer, a bool as 0 or 1, or the length of a slice.
+// cell is like in, but an empty path is the row itself.
+func (p path) cell(row reflect.Value) cell {
+	for _, i := range p {
+		// An interface may hold another type than it did when the path was found.
+		if row = dereference(row); row.Kind() != reflect.Struct || i < 0 || i >= row.NumField() {
+			return cell{}
+		}
+		row = row.Field(i)
+	}
+	return cell{dereference(row)}
+}
+
 func (p path) number(root reflect.Value, otherwise int) int {
-	v := p.in(root)
-	if v.Kind() == reflect.Struct {
+	return cell{p.in(root)}.number(otherwise)
+}
+
+type cell struct{ reflect.Value }
+
+// number reads an integer, a bool as 0 or 1, or the length of a slice.
+func (f cell) number(otherwise int) int {
+	v := f.Value
+	if v.Kind() == reflect.Struct && isNumber(v.Type()) {
 		v = v.Field(v.NumField() - 1) // The value of an atomic integer.
 	}
 	switch {

@@ -1,0 +1,176 @@
+// Variants of the Raft in lab/, with constructs that published solutions have. Each is correct unless it has a `finding`.
+// The test command runs those that are `quick`, and own-raft-check.mjs runs all.
+import assert from 'node:assert/strict';
+import { raftFiles, replaced } from './fixture.mjs';
+import { compile, firstFinding, kindOf } from './own-raft.mjs';
+
+const ALL = { saves: true, restoresVote: true, snapshots: true };
+const imports = (...paths) => ['\t"log"\n', `\t"log"\n${paths.map((path) => `\t"${path}"\n`).join('')}`];
+const APPLY = '\t\trf.mu.Unlock()\n\t\tapplyCh <- message\n\t\trf.mu.Lock()\n';
+const WINS = 'rf.state = Leader\n';
+const SAVES = '\tvar buffer bytes.Buffer\n';
+
+/** `renames` replace every occurrence, after the `edits`. */
+function files(edits, renames = [], more = {}, layout = 'raft') {
+  const all = raftFiles({ layout });
+  const text = renames.reduce((result, [from, to]) => result.replaceAll(from, to), replaced(all['raft.go'], edits));
+  return { ...all, 'raft.go': text, ...more };
+}
+
+/** Moves the real log out of the struct. A server is a process of its own, so it can be a global variable. */
+const withLogIn = (fields, mirror) =>
+  files(
+    [
+      ['\tlog               []LogEntry', `\t${fields}\n\t//`],
+      [', log: []LogEntry{{}}}', '}'],
+      ['\tgo rf.ticker', '\trf.mirror()\n\tgo rf.ticker'],
+      [SAVES, `\trf.mirror()\n${SAVES}`],
+      ['func Make(', `var hidden = []LogEntry{{}}\n\nfunc (rf *Raft) mirror() {\n${mirror}\n}\n\nfunc Make(`],
+    ],
+    [['rf.log', 'hidden']],
+  );
+
+const EDITED_PERSISTER = `package raft
+
+type Persister struct {
+	raftstate []byte
+	snapshot  []byte
+}
+
+func (ps *Persister) ReadRaftState() []byte { return ps.raftstate }
+func (ps *Persister) ReadSnapshot() []byte  { return ps.snapshot }
+func (ps *Persister) RaftStateSize() int    { return len(ps.raftstate) }
+
+func (ps *Persister) SaveBoth(state, snapshot []byte) {
+	ps.raftstate, ps.snapshot = state, snapshot
+}
+`;
+
+export const VARIANTS = [
+  {
+    name: 'unusual names, the interface of 2020, and an edited Persister',
+    quick: true,
+    files: files(
+      [
+        ['Snapshot(index int, snapshot []byte)', 'CreateSnapshot(snapshot []byte, index int)'],
+        ['ApplyMsg{SnapshotValid: true, Snapshot: rf.snapshot, SnapshotIndex: rf.lastApplied, SnapshotTerm: rf.termAt(rf.lastApplied)}', 'ApplyMsg{}'],
+        ['\tTerm    int\n', '\tEpoch int\n'],
+        ['[]LogEntry{{Term: term}}', '[]LogEntry{{Epoch: term}}'],
+        ['(index)].Term }', '(index)].Epoch }'],
+        ['entry.Term', 'entry.Epoch'],
+        ['persister.Save(', 'persister.SaveBoth('],
+        ['len(data) == 0', 'data == nil'],
+        ['applyCh chan ApplyMsg) *Raft {', 'applyCh chan ApplyMsg, extra ...int) *Raft {'],
+      ],
+      [['lastIncludedIndex', 'origin'], ['commitIndex', 'safeLength'], ['votedFor', 'choice'], ['currentTerm', 'round']],
+      {
+        'persister.go': EDITED_PERSISTER,
+        'apply_msg.go': 'package raft\n\ntype ApplyMsg struct {\n\tCommandValid bool\n\tCommand interface{}\n\tCommandIndex int\n}\n',
+        'dump.go': 'package raft\n\nfunc dump(c *cluster) {}\n',
+        'config.go': 'package raft\n\nimport "testing"\n\ntype cluster struct{ t *testing.T }\n',
+      },
+    ),
+  },
+  {
+    name: 'only elections, with a polling loop, loggers and a log file',
+    quick: true,
+    abilities: { saves: false, restoresVote: false, snapshots: false },
+    files: files([
+      imports('os', 'go.uber.org/zap', 'github.com/sirupsen/logrus'),
+      ['\tif rf.state != Leader {\n\t\treturn -1', '\tif true {\n\t\treturn -1'],
+      [
+        '\tgo rf.ticker',
+        `\tfile, err := os.OpenFile("raft.log", os.O_CREATE|os.O_WRONLY, 0o644)
+	if err != nil {
+		log.Fatal(err)
+	}
+	file.WriteString("started\\n")
+	zap.NewExample().Info("started", zap.Int("me", me))
+	logrus.WithField("me", me).Info("started")
+	go func() {
+		for rf.currentTerm == 0 {
+			select {
+			default:
+			}
+		}
+	}()
+	go rf.ticker`,
+      ],
+    ]),
+  },
+  {
+    name: 'a log in a map',
+    files: withLogIn('byIndex map[int]LogEntry', 'rf.byIndex = map[int]LogEntry{}\nfor i, e := range hidden {\nrf.byIndex[rf.lastIncludedIndex+i] = e\n}'),
+  },
+  {
+    name: 'a log in two slices',
+    files: withLogIn('terms []int\ncommands []interface{}', 'rf.terms, rf.commands = nil, nil\nfor _, e := range hidden {\nrf.terms, rf.commands = append(rf.terms, e.Term), append(rf.commands, e.Command)\n}'),
+  },
+  {
+    name: 'a placeholder only until the first snapshot',
+    files: withLogIn('entries []LogEntry', 'rf.entries = hidden\nif rf.lastIncludedIndex > 0 {\nrf.entries = hidden[1:]\n}'),
+  },
+  {
+    name: 'no-ops that Start and applyCh do not count',
+    abilities: { ...ALL, snapshots: false },
+    files: files([
+      [WINS, `${WINS}rf.log = append(rf.log, LogEntry{rf.currentTerm, nil})\nrf.persist()\n`],
+      ['return rf.lastIndex(), rf.currentTerm, true', 'return rf.commands(rf.lastIndex()), rf.currentTerm, true'],
+      ['CommandIndex: rf.lastApplied}', 'CommandIndex: rf.commands(rf.lastApplied)}\nif message.Command == nil {\ncontinue\n}'],
+      ['if index > rf.lastIncludedIndex && index <= rf.lastIndex() {', 'if false {'],
+      ['func Make(', 'func (rf *Raft) commands(last int) (count int) {\nfor _, e := range rf.log[:last+1] {\nif e.Command != nil {\ncount++\n}\n}\nreturn count\n}\n\nfunc Make('],
+    ]),
+  },
+  {
+    name: 'an applier that sleeps with the lock',
+    files: files([['rf.applyReady.Wait()', 'time.Sleep(10 * time.Millisecond)\nrf.mu.Unlock()\nrf.mu.Lock()']]),
+  },
+  {
+    name: 'a field added to raftapi, which is dropped too',
+    files: files([['ApplyMsg{CommandValid: true,', 'ApplyMsg{Origin: rf.me, CommandValid: true,']], [[') raftapi.Raft {', ') *Raft {']], {
+      'raftapi/raftapi.go': replaced(raftFiles()['apply_msg.go'], [['package raft', 'package raftapi'], ['struct {', 'struct {\nOrigin int']]),
+    }, 'raft1'),
+  },
+  {
+    name: 'a vote that is saved before it is assigned, and a commit index that falls',
+    files: files([
+      ['rf.votedFor, reply.VoteGranted = args.CandidateId, true\n\t\trf.persist()', 'newVote = &args.CandidateId\nrf.persist()\nrf.votedFor, reply.VoteGranted, newVote = args.CandidateId, true, nil'],
+      [SAVES, `vote := rf.votedFor\nif newVote != nil {\nvote = *newVote\n}\n${SAVES}`],
+      ['savedState{rf.currentTerm, rf.votedFor,', 'savedState{rf.currentTerm, vote,'],
+      ['\t\trf.commitUpTo(last)\n', '\t\trf.commitIndex = last\nrf.applyReady.Signal()\n'],
+      ['args.LastIncludedIndex > rf.commitIndex', 'args.LastIncludedIndex > rf.commitIndex && args.LastIncludedIndex > rf.lastApplied'],
+      ['func Make(', 'var newVote *int\n\nfunc Make('],
+    ]),
+  },
+  {
+    name: 'a vote request that is given up after 28 ms',
+    files: files([['if rf.peers[peer].Call("Raft.RequestVote", &e.args, &reply) {', 'if began := time.Now(); rf.peers[peer].Call("Raft.RequestVote", &e.args, &reply) && time.Since(began) < 28*time.Millisecond {']]),
+  },
+  {
+    name: 'a send on applyCh under the lock',
+    finding: 'stuck',
+    files: files([[APPLY, '\t\tapplyCh <- message\n']]),
+  },
+  {
+    name: 'one AppendEntries at a time for all followers',
+    finding: 'stall',
+    files: files([
+      ['\tapplyReady  *sync.Cond\n', '\tapplyReady  *sync.Cond\n\tlane sync.Mutex\n'],
+      ['\t\tvar reply AppendEntriesReply\n', '\t\tvar reply AppendEntriesReply\n\t\trf.lane.Lock()\n\t\tdefer rf.lane.Unlock()\n'],
+    ]),
+  },
+  {
+    name: 'a vote that is saved after the reply',
+    finding: 'durable_before_sent',
+    files: files([['args.CandidateId, true\n\t\trf.persist()\n', 'args.CandidateId, true\n\t\tgo func() { rf.mu.Lock(); rf.persist(); rf.mu.Unlock() }()\n']]),
+  },
+];
+
+/** A variant with a finding may take 30 schedules to show it. */
+export async function checkVariant({ files: sources, abilities = ALL, finding }, schedules) {
+  const compiled = await compile(sources);
+  const { elects, doubt } = compiled.trial;
+  assert.deepEqual({ elects, doubt, abilities: compiled.trial.abilities }, { elects: true, doubt: undefined, abilities });
+  const failure = firstFinding(compiled, finding ? 30 : schedules);
+  assert.equal(kindOf(failure), finding, JSON.stringify(failure?.symptom));
+}

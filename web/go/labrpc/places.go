@@ -1,0 +1,93 @@
+package labrpc
+
+import (
+	"encoding/binary"
+	"runtime"
+	"strconv"
+	"strings"
+	"time"
+)
+
+// The page inserts calls of At and Turn into the user's code (web/src/engine/go/instrument.ts).
+const (
+	sitesMax = 4096
+	// A loop that turns this often within one step is polling. Once that is known, fewer turns are enough.
+	turnsMax        = 5000
+	pollingTurnsMax = 20
+	pollingPause    = 5 * time.Millisecond
+)
+
+// What reportCallers reports on. CALLERS in protocol.ts has the same list.
+const (
+	callersOfSave = iota
+	callersOfRequest
+	callersOfReply
+	handlerName
+)
+
+var (
+	// wakes counts the steps, and assignments the calls of At.
+	wakes, assignments int
+	// The latest sites of this step, in order.
+	sites []byte
+	loops [sitesMax]struct {
+		wake, turns int
+		polls       bool
+	}
+	places = map[callers][]byte{}
+)
+
+type callers [6]uintptr
+
+// At notes that an assignment to a field follows.
+func At(site int) {
+	assignments++
+	if len(sites) >= 256 {
+		sites = append(sites[:0], sites[128:]...)
+	}
+	sites = binary.LittleEndian.AppendUint16(sites, uint16(site))
+}
+
+// Turn lets a polling loop sleep. A step ends only when all goroutines wait, and nothing preempts one.
+func Turn(site int) {
+	loop := &loops[site]
+	if loop.wake != wakes {
+		loop.wake, loop.turns = wakes, 0
+	}
+	if loop.turns++; loop.turns > turnsMax || loop.polls && loop.turns > pollingTurnsMax {
+		loop.polls = true
+		time.Sleep(pollingPause)
+	}
+}
+
+func reportAssignments() {
+	if len(sites) > 0 {
+		report(reportSites, sites)
+		sites = sites[:0]
+	}
+}
+
+// reportCallers reports the lines of the user's code that led here, innermost first, as "file:line" and line breaks.
+func reportCallers(what int) []byte {
+	var counters callers
+	count := runtime.Callers(3, counters[:])
+	text, isKnown := places[counters]
+	if !isKnown {
+		text = placesOf(append([]uintptr{}, counters[:count]...))
+		places[counters] = text
+	}
+	report(reportPlaces, text, what)
+	return text
+}
+
+func placesOf(counters []uintptr) (text []byte) {
+	frames := runtime.CallersFrames(counters)
+	for more := len(counters) > 0; more; {
+		var frame runtime.Frame
+		frame, more = frames.Next()
+		if file, isUsers := strings.CutPrefix(frame.File, "/src/"); isUsers && !strings.Contains(frame.Function, "Persister") && !strings.Contains(file, "playground_") {
+			text = append(text, file+":"+strconv.Itoa(frame.Line)+"\n"...)
+		}
+	}
+	return text
+}

@@ -1,0 +1,123 @@
+package labrpc
+
+import (
+	"bytes"
+	"reflect"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+)
+
+const (
+	// As in the lab, the service takes a snapshot from its apply loop after every tenth entry.
+	snapshotInterval = 10
+	snapshotPrefix   = "state at index "
+)
+
+// takesSnapshots is false if the host could not read the state after one.
+var takesSnapshots bool
+
+func hasLabSnapshot() bool {
+	_, has := server.(interface{ Snapshot(int, []byte) })
+	return has
+}
+
+// snapshotMethod finds Snapshot. Until 2020 the lab left its name and the order of its parameters to the student.
+func snapshotMethod() (found reflect.Value) {
+	if hasLabSnapshot() {
+		return raft.MethodByName("Snapshot")
+	}
+	for i := range raft.NumMethod() {
+		name, t := strings.ToLower(raft.Type().Method(i).Name), raft.Method(i).Type()
+		has := func(word string) bool { return strings.Contains(name, word) }
+		isNamed := slices.ContainsFunc([]string{"snap", "compact", "discard", "trunc", "trim"}, has)
+		numbers, texts := 0, 0
+		for j := range t.NumIn() {
+			numbers, texts = numbers+bit(t.In(j).Kind() == reflect.Int), texts+bit(isBytes(pointee(t.In(j))))
+		}
+		if isNamed && !has("install") && !has("send") && texts == 1 && numbers == t.NumIn()-1 && (numbers == 1 || numbers == 2) {
+			found = raft.Method(i)
+		}
+	}
+	return found
+}
+
+// takeSnapshot passes the index as the first number, and its term as a second one.
+func takeSnapshot(index int) {
+	method, data := snapshotMethod(), []byte(snapshotPrefix+strconv.Itoa(index)+".")
+	if !method.IsValid() {
+		return
+	}
+	args, number := make([]reflect.Value, method.Type().NumIn()), func() int { return index }
+	for i := range args {
+		switch t := method.Type().In(i); t.Kind() {
+		case reflect.Int:
+			args[i], number = reflect.ValueOf(number()).Convert(t), func() int { return termAt(index) }
+		case reflect.Pointer:
+			args[i] = reflect.ValueOf(&data).Convert(t)
+		default:
+			args[i] = reflect.ValueOf(data).Convert(t)
+		}
+	}
+	method.Call(args)
+}
+
+// termAt is the current term if the log is not read. In a survey, that is the right one.
+func termAt(index int) int {
+	if now := readState(); index > now.base && index <= now.base+len(now.log) {
+		return now.log[index-now.base-1].term
+	}
+	term, _ := server.GetState()
+	return term
+}
+
+// indexOfSnapshotIn finds the service's own snapshot in any field of a message; unknown without one.
+func indexOfSnapshotIn(message reflect.Value) int {
+	message = dereference(message)
+	for i := range message.NumField() {
+		if field := dereference(message.Field(i)); field.IsValid() && isBytes(field.Type()) {
+			_, rest, _ := bytes.Cut(field.Bytes(), []byte(snapshotPrefix))
+			digits, _, _ := bytes.Cut(rest, []byte("."))
+			if index, err := strconv.Atoi(string(digits)); err == nil {
+				return index
+			}
+		}
+	}
+	return unknown
+}
+
+// apply is the service above Raft.
+func apply(applyCh reflect.Value) {
+	field := func(names ...string) path { return findField(pointee(applyCh.Type().Elem()), isAny, names...) }
+	isCommand, command, index := field("commandvalid"), field("command"), field("commandindex", "index")
+	isSnapshot, snapshot := field("snapshotvalid", "usesnapshot"), field("snapshot")
+	snapshotIndex, snapshotTerm := field("snapshotindex"), field("snapshotterm")
+	applied := 0
+	for message, open := applyCh.Recv(); open; message, open = applyCh.Recv() {
+		if isSnapshot.number(message, 0) == 1 && snapshotIndex != nil {
+			last := snapshotIndex.number(message, 0)
+			// In the labs of 2021 and 2022, the service asks Raft before it installs a snapshot. Later code may still have the method.
+			installer, asks := server.(interface{ CondInstallSnapshot(int, int, []byte) bool })
+			isInstalled := readState != nil && readState().base == last && last > applied
+			if !asks || snapshot == nil || installer.CondInstallSnapshot(snapshotTerm.number(message, 0), last, snapshot.in(message).Bytes()) || isInstalled {
+				applied = last
+				report(reportRestore, nil, last)
+			}
+		} else if held := indexOfSnapshotIn(message); isSnapshot.number(message, 0) == 1 || isCommand.number(message, 1) == 0 || held != unknown && snapshotIndex == nil {
+			// Until 2020, any message that is no command could announce a snapshot.
+			if snapshotIndex == nil || !hasLabSnapshot() {
+				report(reportRestore, nil, held)
+			}
+		} else {
+			at := index.number(message, 0)
+			applied = at
+			report(reportApply, []byte(commandText(command.in(message))), at)
+			if takesSnapshots && (at+1)%snapshotInterval == 0 && hasLabSnapshot() {
+				// The pause ends the step, so that the host sees the entries before they leave the log.
+				time.Sleep(time.Millisecond)
+				takeSnapshot(at)
+			}
+		}
+	}
+}

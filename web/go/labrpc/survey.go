@@ -1,0 +1,76 @@
+package labrpc
+
+import (
+	"reflect"
+	"strconv"
+	"strings"
+)
+
+const (
+	surveyDepthMax = 4
+	surveyRowsMax  = 64
+	// The commands of a survey begin with this.
+	surveyCommand = "survey "
+)
+
+// survey lists the numbers and tables in a Raft as JSON, from which the host finds out which field is which.
+// A key is a path and its names, such as "5.0 log.entries". A table is a list of rows with keys of their own.
+type survey struct {
+	json    []byte
+	visited []uintptr
+}
+
+func reportSurvey() {
+	s := &survey{json: []byte("{")}
+	s.walk(raft, "", "", 0, false)
+	_, isDescribed := server.(described)
+	report(reportFields, s.end("}"), bit(isDescribed), bit(snapshotMethod().IsValid()), bit(hasLabSnapshot()))
+}
+
+func (s *survey) end(bracket string) []byte {
+	s.json = append([]byte(strings.TrimSuffix(string(s.json), ",")), bracket...)
+	return s.json
+}
+
+func (s *survey) put(indexes, names, value string) {
+	s.json = append(s.json, `"`+strings.TrimPrefix(indexes, ".")+" "+strings.TrimPrefix(names, ".")+`":`+value...)
+}
+
+// isUsers is true for the structs that can hold a part of the state.
+func isUsers(t reflect.Type) bool {
+	return t.Name() != "Persister" && (t.PkgPath() == "" || strings.HasPrefix(t.PkgPath(), "user/") || t.Name() == "ApplyMsg")
+}
+
+func (s *survey) walk(v reflect.Value, indexes, names string, depth int, inRow bool) {
+	if v.Kind() == reflect.Pointer && !inRow {
+		for _, address := range s.visited {
+			if address == v.Pointer() {
+				return
+			}
+		}
+		s.visited = append(s.visited, v.Pointer())
+	}
+	switch v = dereference(v); {
+	case !v.IsValid():
+	case isNumber(v.Type()):
+		s.put(indexes, names, strconv.Itoa(cell{v}.number(0))+",")
+	case v.Kind() == reflect.String && inRow && strings.HasPrefix(v.String(), surveyCommand):
+		s.put(indexes, names, strconv.Quote(v.String())+",")
+	case v.Kind() == reflect.Struct && depth < surveyDepthMax && isUsers(v.Type()):
+		for i := range v.NumField() {
+			s.walk(v.Field(i), indexes+"."+strconv.Itoa(i), names+"."+v.Type().Field(i).Name, depth+1, inRow)
+		}
+	case !inRow && isTable(v.Type()):
+		s.put(indexes, names, "[")
+		rows := tableOf(v)
+		for i := range min(rows.count, surveyRowsMax) {
+			s.json = append(s.json, '{')
+			if rows.keys != nil {
+				s.walk(rows.keys[i], strconv.Itoa(mapKey), "key", 0, true)
+			}
+			s.walk(rows.row(i), "", "", 1, true)
+			s.end("},")
+		}
+		s.end("],")
+	}
+}

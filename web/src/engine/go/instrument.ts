@@ -1,0 +1,68 @@
+/** Inserts calls of web/go/labrpc/places.go into the user's code. No line moves, so stack traces stay right. */
+
+import { declarationsOf, masked } from './go-text';
+import type { Site } from './protocol';
+
+/** As in places.go. */
+const SITES_MAX = 4096;
+const KEYWORD = /^(if|for|switch|case|return|var|const|type|func|go|defer|else|select)\b/;
+const ASSIGNMENT = /^([\w.[\]*()+\-, ]+?)\s*(=(?!=)|[-+|&]=|\+\+|--)/;
+const ATOMIC_ASSIGNMENT = /^atomic\.(?:Store|Add|Swap)\w+\(([^,]+)|^([\w.]+)\.(?:Store|Swap)\(/;
+/** A loop without a counter or a range. */
+const LOOP = /^\s*for\b(?![^{]*(;|\brange\b))[^{}]*\{/;
+/** A line that ends like this is continued by the next. */
+const CONTINUED = /([,(&|=.*/]|[^+]\+|[^-]-)$/;
+const MESSAGE = /^(args?|reply|req|request|resp|response|msg)\b/i;
+
+/** The file that a package needs for the inserted calls. */
+export const helpersFor = (packageClause: string): string => `${packageClause}
+import playgroundHost "6.5840/labrpc"
+func playgroundAt(site int) { playgroundHost.At(site) }
+func playgroundTurn(site int) { playgroundHost.Turn(site) }
+func playgroundSaved(state, snapshot []byte) { playgroundHost.Saved(state, snapshot) }
+`;
+
+/** Makes each method of the Persister that assigns its content report that. */
+export function reportingSaves(text: string): string {
+  const code = masked(text);
+  return declarationsOf(text).reduceRight((result, { receiver, start, end }) => {
+    const [name, type] = receiver ?? ['', ''];
+    const method = code.slice(start, end);
+    const assigns = new RegExp(`\\b${name}\\.(raftstate|snapshot)\\b[\\w., ]*=(?!=)`);
+    if (type !== 'Persister' || !assigns.test(method)) return result;
+    const body = start + (/(?<!interface|struct)\{/.exec(method)?.index ?? 0) + 1;
+    const call = ` defer func() { playgroundSaved(${name}.raftstate, ${name}.snapshot) }();`;
+    return result.slice(0, body) + call + result.slice(body);
+  }, text);
+}
+
+/** Marks assignments to fields, and loops that may poll. Appends them to `sites`, whose positions are their numbers. */
+export function instrumented(name: string, text: string, sites: Site[]): string {
+  const lines = text.split('\n');
+  let [isInFunction, previous] = [false, ''];
+  masked(text)
+    .split('\n')
+    .forEach((line, i) => {
+      const statement = line.trim();
+      const insert = (at: number, call: string, fields: string[]): void => {
+        const site = sites.push({ place: `${name}:${i + 1}`, fields }) - 1;
+        lines[i] = `${lines[i]?.slice(0, at)}${call}(${site}); ${lines[i]?.slice(at)}`;
+      };
+      if (/^(func|type|var|const)\b/.test(line)) isInFunction = line.startsWith('func');
+      else if (isInFunction && sites.length < SITES_MAX && !CONTINUED.test(previous)) {
+        const [loop] = LOOP.exec(line) ?? [];
+        const fields = assignedFields(statement);
+        if (loop) insert(loop.length, 'playgroundTurn', []);
+        else if (fields.length > 0)
+          insert(line.indexOf(statement), 'playgroundAt', MESSAGE.test(statement) ? [] : fields);
+      }
+      previous = statement || previous;
+    });
+  return lines.join('\n');
+}
+
+function assignedFields(statement: string): string[] {
+  if (KEYWORD.test(statement)) return [];
+  const [, left = '', other = ''] = ATOMIC_ASSIGNMENT.exec(statement) ?? ASSIGNMENT.exec(statement)?.slice(0, 2) ?? [];
+  return (left + other).replace(/\[[^\]]*\]/g, '').match(/(?<=\.)\w+/g) ?? [];
+}

@@ -1,0 +1,60 @@
+/** The lines of the user's code that ran in a step: its handler, and what changed the state, saved or sent. */
+
+import { namesOf } from './layout';
+import { type Build, CALLERS, type GoReport, REPORT, textOf } from './protocol';
+
+export type Field = 'term' | 'vote' | 'log' | 'commit' | 'snapshot';
+
+/** `places` are `file:line`, innermost first. A handler has only its name. */
+export type Mark =
+  | {
+      readonly role: Field | 'cleared' | 'assigned' | 'saved' | 'sent' | 'replied' | 'stopped';
+      readonly places: readonly string[];
+    }
+  | { readonly role: 'handler'; readonly name: string };
+
+const USUAL_NAMES: Readonly<Record<Field, RegExp>> = {
+  term: /^(cur\w*)?term$/i,
+  vote: /^voted?_?for$/i,
+  log: /^(logs?|entries)$/i,
+  commit: /commit/i,
+  snapshot: /includ\w*index|snapshot\w*index/i,
+};
+
+const ROLE_NAME = /^(cur\w*|server|peer|node|my)?_?(state|role|status|identity)$|^is_?leader$/i;
+
+function isNameOf(field: Field, name: string, { layout }: Build): boolean {
+  if (typeof layout !== 'object') return USUAL_NAMES[field].test(name);
+  if (field === 'log') return namesOf(layout.commands.table).includes(name);
+  if (field !== 'snapshot') return namesOf(layout[field]?.key ?? '').at(-1) === name;
+  return layout.bases.some(({ key, row }) => namesOf(row === undefined ? key : layout.commands.table).at(-1) === name);
+}
+
+/** `changed` are the fields that have new values after the step. `hasVote` is false if there is no vote then. */
+export function marksOf(
+  build: Build,
+  reports: readonly GoReport[],
+  changed: readonly Field[],
+  hasVote: boolean,
+): Mark[] {
+  const sites = reports
+    .filter(({ kind }) => kind === REPORT.sites)
+    .flatMap(({ data }) => [...new Uint16Array(data.buffer)].flatMap((site) => build.sites[site] ?? []))
+    .filter(({ fields }) => fields.length > 0)
+    .reverse();
+  const marks = changed.flatMap((field): Mark[] => {
+    const site = sites.find(({ fields }) => fields.some((name) => isNameOf(field, name, build)));
+    return site ? [{ role: field === 'vote' && !hasVote ? 'cleared' : field, places: [site.place] }] : [];
+  });
+  const role = sites.find(({ fields }) => ROLE_NAME.test(fields.at(-1) ?? ''));
+  if (role) marks.push({ role: 'assigned', places: [role.place] });
+  for (const report of reports.filter(({ kind }) => kind === REPORT.places)) {
+    const [[what], text] = [report.numbers, textOf(report)];
+    const role = what === CALLERS.save ? 'saved' : what === CALLERS.request ? 'sent' : 'replied';
+    marks.push(
+      what === CALLERS.handler ? { role: 'handler', name: text } : { role, places: text.split('\n').filter(Boolean) },
+    );
+  }
+  // The last save holds what is on the disk.
+  return marks.filter((mark, i) => marks.findLastIndex(({ role }) => role === mark.role) === i);
+}
