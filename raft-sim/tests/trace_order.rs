@@ -144,6 +144,22 @@ fn each_finding_gets_its_cause_from_the_events_up_to_it() {
 }
 
 #[test]
+fn a_second_vote_is_not_explained_by_another_server_or_another_kind() {
+    let events = r#"1 term "term":1
+        1 save "term":1,"vote":2
+        1 save "term":1
+        3 term "term":1
+        3 save "term":1,"vote":1
+        3 vote "term":1,"for":1
+        3 save "term":1,"vote":2
+        3 vote "term":1,"for":2
+        1 term "term":0"#;
+    let causes = load(&[handwritten("\"vote\",\"save\"", events)]).likely_causes();
+    let servers: Vec<_> = causes.iter().map(|cause| cause.map(|cause| cause.server)).collect();
+    assert_eq!(servers, [Some(ServerId(3)), None]);
+}
+
+#[test]
 fn every_violated_property_is_reported_at_its_first_occurrence() {
     use Property::{ElectionSafety, LogMatching, OneVotePerTerm, StateMachineSafety, TermsNeverFall};
     let text = handwritten("\"vote\"", SPLIT_BRAIN);

@@ -69,7 +69,11 @@ impl Symptom {
     /// The violated property.
     #[must_use]
     pub fn property(&self) -> Option<Property> {
-        if let Self::Violation { violation } = self { Some(violation.property) } else { None }
+        self.violation().map(|violation| violation.property)
+    }
+
+    pub(super) fn violation(&self) -> Option<&Violation> {
+        if let Self::Violation { violation } = self { Some(violation) } else { None }
     }
 
     /// Whether both are the same kind of failure, whatever their servers and numbers.

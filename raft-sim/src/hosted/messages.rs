@@ -47,7 +47,8 @@ impl HostedWorld<'_> {
             (call, None) => call.map(|number| Leg::Request(Call { caller: from, start, number })),
         };
         // A Pre-Vote carries a term that its sender has not reached.
-        let term = content.term.filter(|_| !content.kind.contains("PreVote")).unwrap_or(own_term);
+        let term =
+            content.term.filter(|&term| term < own_term || !content.kind.contains("PreVote")).unwrap_or(own_term);
         if let Some(watch) = &mut state.watch {
             watch.sent(state.now, (from, content.to), content.refuses);
         }

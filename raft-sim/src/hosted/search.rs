@@ -206,7 +206,7 @@ impl Search {
         let Journal::Judged(judge) = &world.journal else { return Ok(outcome) };
         if judge.symptom.is_some() || self.explains_passes {
             outcome.departure =
-                likely_cause(judge.header(), events, judge.symptom.as_ref().and_then(Symptom::property));
+                likely_cause(judge.header(), events, judge.symptom.as_ref().and_then(Symptom::violation));
         }
         outcome.failure = judge.symptom.clone().map(|symptom| {
             (schedule.inputs, schedule.time_us) = (world.state.actions.clone(), at.0);

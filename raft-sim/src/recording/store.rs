@@ -100,7 +100,7 @@ impl Recording {
         let cause = self.find_back(self.total, &|event| !matches!(event.kind, Kind::Violated(_))).unwrap_or(0);
         self.focus.get_or_insert(self.total + 1);
         self.add(Event { at, source, server: NO_SERVER, cause, kind: Kind::Violated(self.violations.len()) });
-        let departure = self.departures.as_ref().and_then(|found| found.likely_cause(Some(violation.property)));
+        let departure = self.departures.as_ref().and_then(|found| found.likely_cause(Some(&violation)));
         let cause = departure.map(|departure| Departure { at: Time(departure.at.since(origin)), ..departure });
         self.violations.push(RecordedViolation { violation, event: self.total, source, doubt: finding.doubt, cause });
     }

@@ -10,7 +10,7 @@ use raft_core::{EntryId, Index, ServerId, Term, Time};
 use serde::Serialize;
 
 use super::{Event, Finding, Header, Trace};
-use crate::checkers::Property;
+use crate::checkers::{Property, Violation, ViolationKind};
 
 /// A step that Raft's rules do not allow.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -65,19 +65,19 @@ pub enum DepartureKind {
     SnapshotWentBack { from: Index, to: Index },
 }
 
-/// The first departure in `events` that can explain a violation of `property`, or else the first of any kind.
+/// The first departure in `events` that can explain a violation.
 ///
-/// Pass the events up to the failure, in causal order. For a lack of progress, `property` is `None`.
+/// Pass the events up to the failure, in causal order. Without a violation, as for a lack of progress, any kind counts.
 pub fn likely_cause<'a>(
     header: &Header,
     events: impl IntoIterator<Item = &'a Event>,
-    property: Option<Property>,
+    violation: Option<&Violation>,
 ) -> Option<Departure> {
     let mut departures = Departures::new(header);
     for (position, event) in events.into_iter().enumerate() {
         departures.take(position, event);
     }
-    departures.likely_cause(property)
+    departures.likely_cause(violation)
 }
 
 impl Trace {
@@ -89,13 +89,12 @@ impl Trace {
         for (position, event) in self.events().take(count).enumerate() {
             departures.take(position, event);
         }
-        let cause =
-            |finding: &Finding| departures.likely_cause_until(finding.position, Some(finding.violation.property));
+        let cause = |finding: &Finding| departures.likely_cause_until(finding.position, Some(&finding.violation));
         self.findings.iter().map(cause).collect()
     }
 }
 
-/// Collects the first departure of each kind from events in causal order.
+/// Collects the first departure of each kind and server from events in causal order.
 pub(crate) struct Departures {
     rules: rules::Rules,
     firsts: Vec<Departure>,
@@ -109,19 +108,35 @@ impl Departures {
     /// Takes the next event. A departure at this event gets `position` as its own.
     pub(crate) fn take(&mut self, position: usize, event: &Event) {
         let found = self.rules.take(position, event);
-        self.firsts.extend(found.filter(|new| self.firsts.iter().all(|old| !old.kind.is_like(new.kind))));
+        let is_new =
+            |new: &Departure| self.firsts.iter().all(|old| old.server != new.server || !old.kind.is_like(new.kind));
+        self.firsts.extend(found.filter(is_new));
     }
 
     /// The result of [`likely_cause`] for the events so far.
-    pub(crate) fn likely_cause(&self, property: Option<Property>) -> Option<Departure> {
-        self.likely_cause_until(usize::MAX, property)
+    pub(crate) fn likely_cause(&self, violation: Option<&Violation>) -> Option<Departure> {
+        self.likely_cause_until(usize::MAX, violation)
     }
 
     /// The same for the events up to and including `position`.
-    fn likely_cause_until(&self, position: usize, property: Option<Property>) -> Option<Departure> {
+    fn likely_cause_until(&self, position: usize, violation: Option<&Violation>) -> Option<Departure> {
         let firsts = || self.firsts.iter().filter(|departure| departure.position <= position);
-        let explains = |departure: &&Departure| property.is_some_and(|property| departure.kind.explains(property));
-        firsts().find(explains).or_else(|| firsts().next()).copied()
+        let Some(violation) = violation else { return firsts().next().copied() };
+        let property = violation.property;
+        let is_own = |departure: &&Departure| violation.servers.contains(&departure.server);
+        let mut explaining = firsts().filter(|departure| departure.kind.explains(property));
+        let found = match property {
+            Property::OneVotePerTerm
+            | Property::TermsNeverFall
+            | Property::DurableBeforeSent
+            | Property::OwnTermCommit => explaining.find(is_own),
+            _ if matches!(violation.kind(), Some(ViolationKind::AppliedOutOfOrder { .. })) => firsts()
+                .filter(is_own)
+                .find(|departure| matches!(departure.kind, DepartureKind::SnapshotWentBack { .. })),
+            // Any departure can lead to two leaders, or to logs that differ.
+            _ => explaining.next().or_else(|| firsts().next()),
+        };
+        found.copied()
     }
 }
 
@@ -145,11 +160,21 @@ impl DepartureKind {
         let is_about_votes = match self {
             Self::NotSaved { part } | Self::RestoredDifferently { part } => !matches!(part, Saved::Log),
             Self::VoteChanged { .. } | Self::OldVoteCounted { .. } | Self::TooFewVotes { .. } => true,
-            Self::OlderTermAdopted { .. } => return true,
+            Self::OlderTermAdopted { .. } => return !matches!(property, Property::OwnTermCommit),
             _ => false,
         };
         match property {
-            Property::ElectionSafety | Property::OneVotePerTerm | Property::TermsNeverFall => is_about_votes,
+            Property::ElectionSafety | Property::OneVotePerTerm => is_about_votes,
+            // The terms within a log may fall too.
+            Property::TermsNeverFall => matches!(
+                self,
+                Self::NotSaved { part: Saved::Term }
+                    | Self::RestoredDifferently { .. }
+                    | Self::SnapshotKeptConflict { .. }
+                    | Self::AppendedWithoutMatch { .. }
+                    | Self::OlderTermAccepted { .. }
+            ),
+            Property::OwnTermCommit => matches!(self, Self::OldTermCommitted { .. } | Self::TooFewCopies { .. }),
             Property::DurableBeforeSent => self.is_about_saving() || matches!(self, Self::VoteChanged { .. }),
             _ => !is_about_votes,
         }
