@@ -69,10 +69,10 @@ export const firstFinding = (compiled, last, first) => firstFailed(compiled, see
 export const replayerOf = (compiled) => hostOf(compiled).replayer(page.clusterOf(compiled.build.abilities.saves));
 export const linesOf = (compiled, schedule, time_us) => replayerOf(compiled)({ ...schedule, time_us }, 0);
 
-/** What the page makes of a run of version 1. */
-export function migrate(compiled, saved) {
+/** What the page makes of a run of version 1, if its search is stopped after some seeds. */
+export function migrate(compiled, saved, seedsMax = Infinity) {
   const outcomes = [];
-  for (const schedule of page.migrationCandidates(saved)) {
+  for (const schedule of page.migrationCandidates(saved).slice(0, seedsMax)) {
     outcomes.push(hostOf(compiled).judge(compiled.settings, schedule));
     if (outcomes.at(-1).failure) break;
   }

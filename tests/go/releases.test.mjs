@@ -23,7 +23,7 @@ for (const release of releases) {
       assert.deepEqual(await page.readRunLink(fragment), saved, 'the link and the file are the same run');
 
       const compiled = await compile({ 'raft.go': raftWith(edits), 'apply_msg.go': read('lab/raft/apply_msg.go') });
-      const shown = await openRun(compiled, migrate(compiled, saved));
+      const shown = await openRun(compiled, migrate(compiled, saved, 25));
       shown.dispose();
       assert.deepEqual(shown.schedule.inputs, written.inputs);
       assert.equal(shown.problem, undefined);

@@ -143,6 +143,15 @@ export const VARIANTS = [
     ]),
   },
   {
+    name: 'a candidate that saves only when it wins',
+    files: files([
+      ['rf.me, Candidate\n\trf.persist()\n', 'rf.me, Candidate\n'],
+      [WINS, `${WINS}rf.persist()\n`],
+      ['\treply.Term = rf.currentTerm\n\tlastTerm', '\trf.persist()\n\treply.Term = rf.currentTerm\n\tlastTerm'],
+      ['\trf.observeTerm(term)\n\tif term <', '\trf.observeTerm(term)\n\trf.persist()\n\tif term <'],
+    ]),
+  },
+  {
     name: 'a vote request that is given up after 28 ms',
     files: files([['if rf.peers[peer].Call("Raft.RequestVote", &e.args, &reply) {', 'if began := time.Now(); rf.peers[peer].Call("Raft.RequestVote", &e.args, &reply) && time.Since(began) < 28*time.Millisecond {']]),
   },

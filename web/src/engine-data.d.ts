@@ -405,6 +405,47 @@ export type DepartureKind =
   | { readonly kind: 'snapshot_went_back'; readonly from: number; readonly to: number };
 
 // prettier-ignore
+/** The first thing that a connected majority did not achieve. */
+export type Stall =
+  | { readonly kind: 'no_leader' }
+  | { readonly kind: 'no_commit' }
+  | { readonly kind: 'behind'; readonly server: number; readonly applied: number; readonly committed: number };
+
+// prettier-ignore
+/** What repeats during a stall. */
+export type Pattern =
+  | { readonly kind: 'silence' }
+  | { readonly kind: 'refusals'; readonly server: number; readonly index: number; readonly count: number }
+  | { readonly kind: 'leaders_replaced'; readonly leaders: number }
+  | { readonly kind: 'terms_without_winner'; readonly terms: number }
+  | { readonly kind: 'nothing_sent_to'; readonly leader: number; readonly server: number }
+  | { readonly kind: 'not_applied'; readonly server: number; readonly commit: number }
+  | { readonly kind: 'copies_not_counted'; readonly leader: number; readonly index: number };
+
+// prettier-ignore
+/** The size of a cluster, and what is checked in it. */
+export type Cluster = {
+  /** From 1 to `SERVERS_MAX`. */
+  readonly servers: number;
+  /** The faults and rules. */
+  readonly profile: 'general' | 'lab';
+  /** Whether servers crash, and must save before they send. False if the program never saves. */
+  readonly checks_disks: boolean;
+};
+
+// prettier-ignore
+/** How much happened in one or more runs. */
+export type Coverage = {
+  /** The elections that were won. */
+  readonly elections: number;
+  /** The entries that were committed. */
+  readonly committed: number;
+  readonly restarts: number;
+  /** The snapshots that were taken or installed. */
+  readonly snapshots: number;
+};
+
+// prettier-ignore
 /** A comparison that has to become true. */
 export type Unmet = {
   /** The left side. */

@@ -23,7 +23,7 @@ function survey(fields: (truth: Truth) => Sample['fields']): Survey {
     fields: fields({ term, vote, applied, snapshot, entries: all.slice(snapshot, last) }),
     ...{ me: 0, term, applied, snapshot },
   });
-  const voting = [sample(2, 0, 0, 0), sample(5, 3, 1, 3)].map((one, i) => ({ ...one, vote: 3 * i }));
+  const voting = [sample(2, 0, 0, 0), sample(5, 3, 1, 2)].map((one, i) => ({ ...one, vote: 3 * i }));
   const resting = [
     sample(2, 0, 1, 3),
     sample(5, 3, 6, 6),

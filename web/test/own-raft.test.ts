@@ -39,8 +39,8 @@ test('a whole module gives its Raft, the packages that it imports, and the langu
 });
 
 test('a missing package, a missing Make and two Rafts are named', () => {
-  assert.throws(() => plan({ 'raft.go': raft('"go.uber.org/zap"') }), {
-    failure: { kind: 'package', name: 'go.uber.org/zap', file: 'raft.go' },
+  assert.throws(() => plan({ 'raft.go': raft('"github.com/rs/zerolog"') }), {
+    failure: { kind: 'package', name: 'github.com/rs/zerolog', file: 'raft.go' },
   });
   assert.throws(() => plan({ 'util.go': 'package raft' }), { failure: { kind: 'no_raft' } });
   assert.throws(() => plan({ 'a/raft.go': raft(), 'b/raft.go': raft() }), {
@@ -49,9 +49,9 @@ test('a missing package, a missing Make and two Rafts are named', () => {
 });
 
 test('the code hash ignores the folder’s name and line endings', () => {
-  const hash = hashOf(plan({ 'raft.go': raft() }));
-  assert.equal(hashOf(plan({ 'lab/raft.go': raft().replaceAll('\n', '\r\n') })), hash);
-  assert.notEqual(hashOf(plan({ 'raft.go': `${raft()} ` })), hash);
+  const hash = hashOf(plan({ 'raft.go': raft() }).packages);
+  assert.equal(hashOf(plan({ 'lab/raft.go': raft().replaceAll('\n', '\r\n') }).packages), hash);
+  assert.notEqual(hashOf(plan({ 'raft.go': `${raft()} ` }).packages), hash);
 });
 
 const SAVED: SavedRun = {
@@ -92,7 +92,7 @@ const report = (kind: keyof typeof REPORT, numbers: number[], text = ''): GoRepo
 
 /** Observes one step of S1, which is a follower in term 1 with the entries a and b. */
 function observe(...reports: GoReport[]): Observation {
-  const layout = { commit: { key: '0 commitIndex' } } as FieldLayout;
+  const layout = { vote: { key: '1 votedFor' }, commit: { key: '0 commitIndex' } } as FieldLayout;
   const build = { layout, abilities: { saves: true, restoresVote: true, snapshots: true } };
   const context = { shared: { ...newShared(), indexOffset: 0 }, build, compacted: false, readDisk: () => [] };
   const server = newObserved(1);

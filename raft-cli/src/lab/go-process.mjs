@@ -79,10 +79,14 @@ export class GoProcess {
   resume() {
     this.go._resume();
   }
+  /** The same memory, for small accesses. Go renews it when the memory grows. */
+  get view() {
+    return this.go.mem;
+  }
   get memory() {
     return (this.go._inst?.exports).mem.buffer;
   }
-  /** Needs a module with exported globals (export-globals.ts). Unchanged memory is shared with the previous image. */
+  /** Needs a module with exported globals (prepare-module.ts). Unchanged memory is shared with the previous image. */
   save() {
     const { memory } = this;
     this.lastBlocks = Array.from({ length: memory.byteLength / PAGE_BYTES }, (_, page) => {

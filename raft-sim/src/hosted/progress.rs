@@ -55,8 +55,9 @@ pub(super) struct Watch {
     began: Time,
     timeout_us: u64,
     allowed_us: u64,
-    /// The term in which a command was last proposed, and the index that it got.
+    /// The term in which a command was last proposed, and the lowest index that it can get.
     probe: Option<(Term, Index)>,
+    proposed_at: Time,
     /// What has happened since the beginning: elections won, the lowest and highest new term, and messages.
     leaders: u64,
     terms: Option<(Term, Term)>,
@@ -134,11 +135,15 @@ impl HostedWorld<'_> {
     fn propose_to_new_leader(&mut self) -> bool {
         let leader = self.leaders().first().map(|leader| (leader.id, leader.term, leader.last().index));
         let Some((id, term, last)) = leader else { return false };
-        if self.state.watch.as_ref().is_some_and(|watch| watch.probe.is_none_or(|probe| probe.0 < term)) {
+        let now = self.state.now;
+        let Some(Watch { probe, proposed_at, timeout_us, .. }) = self.state.watch else { return true };
+        // A leader may append a command later than it gets it, or drop it.
+        let is_dropped = |index| last < index && now.since(proposed_at) >= timeout_us;
+        if probe.is_none_or(|(proposed_in, index)| proposed_in < term || is_dropped(index)) {
             self.act_openly(&Input::Propose { value: format!("after the faults, term {term}"), server: Some(id) });
-            let index = self.host(id).seen.last().index;
-            if let Some(watch) = self.state.watch.as_mut().filter(|_| index > last) {
-                watch.probe = Some((term, index));
+            let index = self.host(id).seen.last().index.max(last.plus(1));
+            if let Some(watch) = &mut self.state.watch {
+                (watch.probe, watch.proposed_at) = (Some((term, index)), now);
             }
         }
         true

@@ -18,6 +18,17 @@ function drop(playground: Playground, files: Record<string, string>): Promise<vo
   }, files);
 }
 
+function write(playground: Playground, files: Record<string, string>): Promise<void> {
+  return playground.page.evaluate(async (texts) => {
+    const folder = await navigator.storage.getDirectory();
+    for (const [name, text] of Object.entries(texts)) {
+      const file = await (await folder.getFileHandle(name, { create: true })).createWritable();
+      await file.write(text);
+      await file.close();
+    }
+  }, files);
+}
+
 async function start(playground: Playground, files: Record<string, string>): Promise<void> {
   await drop(playground, files);
   await expect(playground.host.locator('.own-opening progress')).toBeVisible();
@@ -128,16 +139,18 @@ test('"Find a bug" names the property and its line, its link shows it again, and
   await part(playground, 'own-rerun').click();
   await expect(host.locator('.recording-verdict')).toContainText('The run that failed now passes', BUILD);
 
-  await drop(playground, { ...files, 'util.go': 'package raft\n\nfunc f() { unused := 1 }\n' });
+  // The browser's private folder stands in for one on the disk.
+  await page.evaluate(() => Object.assign(window, { showDirectoryPicker: () => navigator.storage.getDirectory() }));
+  await write(playground, { ...files, 'util.go': 'package raft\n\nfunc f() { unused := 1 }\n' });
+  await part(playground, 'own-view-run').click();
+  await part(playground, 'own-open').click();
+  await part(playground, 'watch-folder').click();
   await expect(host.locator('.own-problem')).toContainText(/util.go:3:12: .*not used/, BUILD);
 
-  await start(playground, {
-    ...files,
-    'raft.go': String(files['raft.go']).replace(
-      '\trf.log = append(rf.log, ',
-      '\tfor i := 0; command == "loop"; i++ {}\n$&',
-    ),
-  });
+  const loop = '\tfor i := 0; command == "loop"; i++ {}\n$&';
+  const looping = String(files['raft.go']).replace('true || ', '').replace('\trf.log = append(rf.log, ', loop);
+  await write(playground, { 'raft.go': looping, 'util.go': 'package raft\n' });
+  await expect(host.locator('.own-source textarea')).toHaveValue(looping, BUILD);
   const leader = leaderOf(await runUntil(playground, leaderOf));
   await playground.call((element) => element.propose('loop'));
   await expect(host.locator('.own-problem')).toContainText(`S${leader?.id} entered a loop that never waits`, BUILD);

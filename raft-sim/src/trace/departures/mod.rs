@@ -123,7 +123,7 @@ impl Departures {
         let firsts = || self.firsts.iter().filter(|departure| departure.position <= position);
         let Some(violation) = violation else { return firsts().next().copied() };
         let property = violation.property;
-        let is_own = |departure: &&Departure| violation.servers.contains(&departure.server);
+        let is_own = |departure: &&Departure| violation.servers.first() == Some(&departure.server);
         let mut explaining = firsts().filter(|departure| departure.kind.explains(property));
         let found = match property {
             Property::OneVotePerTerm

@@ -1,10 +1,10 @@
 /** Builds the user's code with Go's own compiler and linker, which run as WebAssembly. */
 
-import { exportGlobals } from './export-globals';
 import { GoProcess } from './go-process';
 import { packageOf } from './go-text';
 import { helpersFor, instrumented } from './instrument';
 import { MemoryFiles } from './memory-files';
+import { prepareModule } from './prepare-module';
 import type { Site } from './protocol';
 import {
   type Available,
@@ -171,5 +171,5 @@ async function compileAndLink(
     '-w',
     '/pkg/main',
   ]);
-  return exportGlobals(files.get('/raft.wasm'));
+  return prepareModule(files.get('/raft.wasm'));
 }

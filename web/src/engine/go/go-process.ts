@@ -146,11 +146,16 @@ export class GoProcess {
     this.go._resume();
   }
 
+  /** The same memory, for small accesses. Go renews it when the memory grows. */
+  get view(): DataView {
+    return this.go.mem;
+  }
+
   get memory(): ArrayBuffer {
     return (this.go._inst?.exports as unknown as GoExports).mem.buffer;
   }
 
-  /** Needs a module with exported globals (export-globals.ts). Unchanged memory is shared with the previous image. */
+  /** Needs a module with exported globals (prepare-module.ts). Unchanged memory is shared with the previous image. */
   save(): ProcessImage {
     const { memory } = this;
     this.lastBlocks = Array.from({ length: memory.byteLength / PAGE_BYTES }, (_, page) => {

@@ -223,4 +223,4 @@ const troubled = (ends: 'server' | 'run', detail: GoTrouble): Report => ({
 const failed = ({ failure = '', output }: Step): Report =>
   failure.includes('out of memory')
     ? troubled('run', { kind: 'memory' })
-    : troubled('server', { kind: 'panic', text: failure, places: placesIn([output]) });
+    : troubled('server', { kind: 'panic', text: failure, places: placesIn([output], 3) });

@@ -20,11 +20,11 @@ export interface Step {
   failure?: string;
 }
 
-/** The innermost line of the user's code in each goroutine of a stack dump. */
-export function placesIn(goroutines: readonly string[]): string[] {
-  return [
-    ...new Set(goroutines.flatMap((stack) => /^\t\/src\/(?!.*playground_)(.+\.go:\d+)/m.exec(stack)?.[1] ?? [])),
-  ].slice(0, PLACES_MAX);
+/** The innermost lines of the user's code in each goroutine of a stack dump. */
+export function placesIn(goroutines: readonly string[], depth = 1): string[] {
+  const placesOf = (stack: string): string[] =>
+    stack.match(/(?<=^\t\/src\/)(?!.*playground_).+\.go:\d+/gm)?.slice(0, depth) ?? [];
+  return [...new Set(goroutines.flatMap(placesOf))].slice(0, PLACES_MAX);
 }
 
 export class GoServer {
@@ -40,19 +40,21 @@ export class GoServer {
         this.reason = REASON.callback;
         return reason;
       },
-      command: (at: number): void =>
-        new Int32Array(this.process.memory, at >>> 0).set([
-          this.command.kind,
-          this.command.data.length,
-          ...this.command.numbers,
-        ]),
+      command: (at: number): void => {
+        const { kind, data, numbers } = this.command;
+        [kind, data.length, ...numbers].forEach((number, i) =>
+          this.process.view.setInt32((at >>> 0) + 4 * i, number, true),
+        );
+      },
       data: (at: number): void => new Uint8Array(this.process.memory, at >>> 0).set(this.command.data),
       report: (kind: number, numbersAt: number, count: number, dataAt: number, size: number): void => {
-        const { memory } = this.process;
+        const { view } = this.process;
+        const numbers: number[] = [];
+        for (let i = 0; i < count; i += 1) numbers.push(view.getInt32((numbersAt >>> 0) + 4 * i, true));
         const report = {
           kind,
-          numbers: Array.from(new Int32Array(memory, numbersAt >>> 0, count)),
-          data: size > 0 ? new Uint8Array(memory, dataAt >>> 0, size).slice() : NO_DATA,
+          numbers,
+          data: size > 0 ? new Uint8Array(view.buffer, dataAt >>> 0, size).slice() : NO_DATA,
         };
         if (kind === REPORT.output) this.print(textOf(report));
         else if (this.step.reports.length < REPORTS_MAX) this.step.reports.push(report);

@@ -8,6 +8,7 @@ const SITES_MAX = 4096;
 const KEYWORD = /^(if|for|switch|case|return|var|const|type|func|go|defer|else|select)\b/;
 const ASSIGNMENT = /^([\w.[\]*()+\-, ]+?)\s*(=(?!=)|[-+|&]=|\+\+|--)/;
 const ATOMIC_ASSIGNMENT = /^atomic\.(?:Store|Add|Swap)\w+\(([^,]+)|^([\w.]+)\.(?:Store|Swap)\(/;
+const APPLY = /^[\w.]*(apply|commit)\w*\s*<-/i;
 /** A loop without a counter or a range. */
 const LOOP = /^\s*for\b(?![^{]*(;|\brange\b))[^{}]*\{/;
 /** A line that ends like this is continued by the next. */
@@ -36,7 +37,7 @@ export function reportingSaves(text: string): string {
   }, text);
 }
 
-/** Marks assignments to fields, and loops that may poll. Appends them to `sites`, whose positions are their numbers. */
+/** Marks assignments to fields, sends on applyCh, and loops that may poll. Appends them to `sites`, whose positions are their numbers. */
 export function instrumented(name: string, text: string, sites: Site[]): string {
   const lines = text.split('\n');
   let [isInFunction, previous] = [false, ''];
@@ -63,6 +64,7 @@ export function instrumented(name: string, text: string, sites: Site[]): string 
 
 function assignedFields(statement: string): string[] {
   if (KEYWORD.test(statement)) return [];
+  if (APPLY.test(statement)) return ['<-'];
   const [, left = '', other = ''] = ATOMIC_ASSIGNMENT.exec(statement) ?? ASSIGNMENT.exec(statement)?.slice(0, 2) ?? [];
   return (left + other).replace(/\[[^\]]*\]/g, '').match(/(?<=\.)\w+/g) ?? [];
 }

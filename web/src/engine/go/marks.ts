@@ -3,7 +3,7 @@
 import { namesOf } from './layout';
 import { type Build, CALLERS, type GoReport, REPORT, textOf } from './protocol';
 
-export type Field = 'term' | 'vote' | 'log' | 'commit' | 'snapshot';
+export type Field = 'term' | 'vote' | 'log' | 'commit' | 'snapshot' | 'applied';
 
 /** `places` are `file:line`, innermost first. A handler has only its name. */
 export type Mark =
@@ -18,13 +18,14 @@ const USUAL_NAMES: Readonly<Record<Field, RegExp>> = {
   vote: /^voted?_?for$/i,
   log: /^(logs?|entries)$/i,
   commit: /commit/i,
+  applied: /^<-$/,
   snapshot: /includ\w*index|snapshot\w*index/i,
 };
 
 const ROLE_NAME = /^(cur\w*|server|peer|node|my)?_?(state|role|status|identity)$|^is_?leader$/i;
 
 function isNameOf(field: Field, name: string, { layout }: Build): boolean {
-  if (typeof layout !== 'object') return USUAL_NAMES[field].test(name);
+  if (typeof layout !== 'object' || field === 'applied') return USUAL_NAMES[field].test(name);
   if (field === 'log') return namesOf(layout.commands.table).includes(name);
   if (field !== 'snapshot') return namesOf(layout[field]?.key ?? '').at(-1) === name;
   return layout.bases.some(({ key, row }) => namesOf(row === undefined ? key : layout.commands.table).at(-1) === name);
@@ -44,7 +45,9 @@ export function marksOf(
     .reverse();
   const marks = changed.flatMap((field): Mark[] => {
     const site = sites.find(({ fields }) => fields.some((name) => isNameOf(field, name, build)));
-    return site ? [{ role: field === 'vote' && !hasVote ? 'cleared' : field, places: [site.place] }] : [];
+    return site
+      ? [{ role: field === 'vote' && !hasVote && build.layout ? 'cleared' : field, places: [site.place] }]
+      : [];
   });
   const role = sites.find(({ fields }) => ROLE_NAME.test(fields.at(-1) ?? ''));
   if (role) marks.push({ role: 'assigned', places: [role.place] });

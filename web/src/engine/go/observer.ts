@@ -36,6 +36,10 @@ export interface Observed extends Reading {
   applied: number;
   cursor: number;
   lastCommand: string;
+  savedTerm: number;
+  savedVote: number;
+  /** The latest term in which a message named its vote for itself. */
+  claimedTerm: number;
   /** The highest index that it applied before its restart, until it applies the next one. */
   appliedBefore: number;
 }
@@ -64,6 +68,9 @@ export const newObserved = (id: number): Observed => ({
   applied: 0,
   cursor: 0,
   lastCommand: '',
+  savedTerm: 0,
+  savedVote: 0,
+  claimedTerm: 0,
   appliedBefore: 0,
 });
 export const newShared = (): Shared => ({ committed: [], applied: new Map(), termsLed: new Set() });
@@ -151,6 +158,9 @@ export class Observation {
     });
     for (const field of ['term', 'vote', 'commit'] as const)
       if (server[field] !== before[field]) this.changed.push(field);
+    // From outside, any assignment to a field with such a name may have changed the vote.
+    if (!context.build.layout && this.last(REPORT.sites)) this.changed.push('vote');
+    if (this.last(REPORT.apply)) this.changed.push('applied');
     if (server.base !== before.base) this.changed.push('snapshot');
     this.report = this.takeState();
     if (this.earlier.length > 0) this.report.earlier = this.earlier;
@@ -239,6 +249,7 @@ export class Observation {
     const appliedBefore = Math.max(server.appliedBefore, server.applied);
     const indexes = { base, commit: base, applied: base, cursor: base, appliedBefore };
     Object.assign(server, { phase: 'up', term, vote, role: 'follower', log: restored, savedLog: restored, ...indexes });
+    [server.savedTerm, server.savedVote] = [term, vote];
     this.changed.push('term', 'vote', 'log');
     this.endPart();
   }
@@ -276,7 +287,11 @@ export class Observation {
         saved = { ...saved, term: disk.term, vote: disk.vote };
       if (disk && disk.base + disk.tail.length === server.log.length) saved.length = server.log.length;
     }
-    server.savedLog = server.log.slice(0, saved.length);
+    Object.assign(server, {
+      savedLog: server.log.slice(0, saved.length),
+      savedTerm: saved.term,
+      savedVote: saved.vote,
+    });
     this.done.saved = {
       term: saved.term,
       vote: (restoresVote && saved.vote) || undefined,
@@ -355,15 +370,16 @@ export class Observation {
       accepted,
     ] = numbers;
     const [kind, isReply] = [MESSAGE_KINDS[kindNumber], reply === 1];
-    const stated = isReply && accepted !== 1 ? replyTerm : requestTerm;
-    // A request without a term is taken to be current. A reply without one tells its receiver nothing.
-    const term = stated === UNKNOWN && !isReply ? server.term : Math.max(0, Math.min(server.term, stated));
+    const term = this.termOf(kind, isReply && accepted !== 1 ? replyTerm : requestTerm, isReply);
     const send: Outgoing = { to: peer + 1, kind: `${kind}${isReply ? 'Reply' : ''}`, term, data: base64Of(data) };
-    if (kind === 'RequestVote' && term === requestTerm && term > 0) {
-      // Without the vote's field, the disk would seem to lack every vote.
-      const isRead = !this.guess || this.guess.vote;
-      if (isRead && (!isReply || accepted === 1)) send.vote = isReply ? send.to : server.id;
-      if (!isReply && term === server.term && term > this.before.term) this.checkCandidate(index);
+    // Without the vote's field, the disk would seem to lack every vote.
+    const readsVote = !this.guess || this.guess.vote !== undefined;
+    if (!isReply && readsVote && server.vote === server.id && requestTerm === server.term)
+      this.claimOwnVote(kind, send);
+    if (kind === 'RequestVote' && isReply) {
+      if (readsVote && accepted === 1 && term === requestTerm && term > 0) send.vote = send.to;
+    } else if (kind === 'RequestVote') {
+      if (requestTerm === server.term && requestTerm > this.before.term) this.checkCandidate(index);
     } else if (
       kind === 'AppendEntries' &&
       accepted === 1 &&
@@ -378,6 +394,25 @@ export class Observation {
     if (isReply) send.replies_to = call;
     else Object.assign(send, { call, entries });
     (this.done.send ??= []).push(send);
+  }
+
+  /** The term that a message shows its sender to have reached. */
+  private termOf(kind: string | undefined, stated: number, isReply: boolean): number {
+    const { server, before } = this;
+    if (kind === 'PreVote' || (stated === UNKNOWN && !isReply)) return Math.min(before.term, server.term);
+    // Figure 2 requires a save before a reply. A candidate may ask for votes first, if it saves before it leads.
+    const asksForVotes = kind === 'RequestVote' && !isReply && this.context.build.abilities.saves;
+    return Math.max(0, Math.min(stated, asksForVotes ? server.savedTerm : Infinity, server.term));
+  }
+
+  /** A server relies on its own vote when it leads. Its requests for votes name that vote only if it is saved. */
+  private claimOwnVote(kind: string | undefined, send: Outgoing): void {
+    const { server } = this;
+    const isSaved =
+      !this.context.build.abilities.saves || (server.savedTerm === server.term && server.savedVote === server.id);
+    const isLate = kind === 'AppendEntries' && server.role === 'leader' && server.claimedTerm < server.term;
+    if (!(isLate || (kind === 'RequestVote' && isSaved))) return;
+    [send.vote, server.claimedTerm] = [server.id, server.term];
   }
 
   /** A new candidate has voted for itself, and its requests state where its log ends. */

@@ -119,12 +119,14 @@ export class StreamedRun extends RecordedRun {
     return this.current.lines[this.traced[line - 2] ?? -1]?.server ?? 0;
   }
 
-  /** The lines with a server's notes up to a time, newest first. */
-  *notes(server: number, untilUs: number): Generator<Line> {
-    for (let index = this.shown - 1; index >= 0; index -= 1) {
-      const line = this.current.lines[index] as Line;
-      if (line.note && line.server === server && line.us <= untilUs) yield line;
-    }
+  /** The lines with a server's notes, newest first, from the step of an event or else from the end. */
+  *notes(server: number, source?: Source | null): Generator<Line> {
+    const { lines } = this.current;
+    let index = source ? (this.traced[source.line - 2] ?? -1) : this.shown - 1;
+    // The arrival of a message comes before the note of the step that it causes.
+    if (lines[index]?.event === 'receive') while (lines[index + 1] && !lines[index + 1]?.trace) index += 1;
+    for (; index >= 0; index -= 1)
+      if (lines[index]?.note && lines[index]?.server === server) yield lines[index] as Line;
   }
 
   override info(): RecordingInfo {

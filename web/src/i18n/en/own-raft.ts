@@ -78,6 +78,7 @@ export const OWN = spoken('own', {
       log: 'The log was changed by',
       commit: 'commitIndex was changed by',
       snapshot: 'The snapshot’s index was changed by',
+      applied: 'The command was applied by',
       assigned: 'The role was changed by',
       saved: 'The latest save was at',
       sent: 'The request was sent by',
@@ -127,7 +128,7 @@ export const OWN = spoken('own', {
     migrated: (seed: number) =>
       `This run was saved by an earlier version, whose random delays differ. Its actions fail here with seed ${seed}.`,
     migratedHolds: (seeds: number) =>
-      `This run was saved by an earlier version, whose random delays differ. Its actions did not fail with any of ${seeds} seeds. If it showed a bug, press “Find a bug”.`,
+      `This run was saved by an earlier version, whose random delays differ. Its actions did not fail with any of ${seeds} seeds. If it showed a bug, search for that again.`,
     otherCode: 'This schedule was made with other code or another compiler, so the run may differ.',
     noLeader: 'In a trial run without faults, your servers elected no leader within five seconds.',
     noCommit: 'In a trial run without faults, a command was not applied on all servers within five seconds.',
@@ -135,6 +136,8 @@ export const OWN = spoken('own', {
     fromOutside:
       'The page cannot read your log, so it checks only elections and the order of applied commands. Restarts, snapshots and progress are not tested.',
     noVote: 'No field behaves like votedFor, so single votes are not checked.',
+    lostVote:
+      'In a trial run, a vote did not survive a restart. Either it is not saved, or it is reset after it has been read.',
     testMore: 'Let the page read your state',
     noSaves: 'Your code saves no state yet, so restarts and durability are not tested.',
   },

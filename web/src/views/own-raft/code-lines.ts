@@ -3,7 +3,7 @@
 import { functionAt, declarationsOf, lineAt } from '../../engine/go/go-text';
 import type { Field, Mark } from '../../engine/go/marks';
 import type { StreamedRun } from '../../engine/hosted/streamed-run';
-import type { Cause } from '../../engine/recording/types';
+import type { Cause, Source } from '../../engine/recording/types';
 import type { Compiled } from './compiled';
 
 export interface Place {
@@ -26,7 +26,7 @@ export interface CodeMoment {
 }
 
 type Role = Mark['role'];
-type Code = Pick<Compiled, 'sources' | 'paths'>;
+type Code = Pick<Compiled, 'sources' | 'paths' | 'trial'>;
 
 /** The marks that say most about each kind of cause. Their latest occurrence counts, also in an earlier step. */
 const TELLING: Readonly<Record<Cause['kind'], readonly Role[]>> = {
@@ -48,9 +48,16 @@ const TELLING: Readonly<Record<Cause['kind'], readonly Role[]>> = {
   snapshot_kept_conflict: ['log'],
   snapshot_went_back: ['snapshot'],
 };
-const FIELDS: readonly Role[] = ['cleared', 'vote', 'log', 'commit', 'snapshot', 'term', 'assigned'] satisfies (
-  Field | Role
-)[];
+const FIELDS: readonly Role[] = [
+  'cleared',
+  'vote',
+  'log',
+  'commit',
+  'snapshot',
+  'term',
+  'assigned',
+  'applied',
+] satisfies (Field | Role)[];
 const CALLERS_MAX = 3;
 
 export const textOfFile = ({ sources, paths }: Code, file: string): string =>
@@ -66,59 +73,68 @@ export function codeMoments(run: StreamedRun, code: Code): CodeMoment[] {
     const lines = marks.map((mark) => lineOf(mark, code)).filter(({ places }) => places.length > 0);
     if (lines.length > 0) moments.push({ kind, server, us: at, lines });
   };
-  if (cause) add('cause', cause.server, cause.time_us, causeMarks(run, cause));
+  if (cause) {
+    // If a vote is never restored, the server's first step shows where Make resets it.
+    const isReset = 'part' in cause && cause.part === 'vote' && !code.trial.abilities.restoresVote;
+    const first = isReset ? (([...run.notes(cause.server)].at(-1)?.note ?? []) as Mark[]) : [];
+    add('cause', cause.server, cause.time_us, [
+      ...causeMarks(run, cause),
+      ...first.filter(({ role }) => role === 'cleared'),
+    ]);
+  }
   if (violation) {
     const [server, at] = [run.serverAt(violation.source), Math.round(violation.time_ms * 1000)];
-    if (server !== cause?.server || at !== cause.time_us) add('failure', server, at, stepMarks(run, server, at));
+    const marks = stepMarks(run, server, at, violation.source);
+    // After its first violation, a step may have done more.
+    const telling = marks.filter(({ role }) => role === 'applied' && violation.id === 'state_machine_safety');
+    if (server !== cause?.server || at !== cause.time_us)
+      add('failure', server, at, [...new Set([...telling, ...marks])]);
   } else if (symptom?.kind === 'stall' && symptom.pattern?.kind === 'refusals') {
     const leader = run.standing().servers.find(({ role }) => role === 'leader')?.id ?? 0;
-    add('failure', symptom.pattern.server, us, latest(run, symptom.pattern.server, us, ['handler']));
-    add('failure', leader, us, latest(run, leader, us, ['replied']));
+    add('failure', symptom.pattern.server, us, latest(run, symptom.pattern.server, ['handler']));
+    add('failure', leader, us, latest(run, leader, ['replied']));
   } else if (symptom?.kind === 'error') {
-    const { places = [] } = (symptom.detail ?? {}) as { places?: string[] };
-    add(
-      'failure',
-      symptom.server,
-      us,
-      places.map((place) => ({ role: 'stopped', places: [place] })),
-    );
+    const { kind, places = [] } = (symptom.detail ?? {}) as { kind?: string; places?: string[] };
+    const stacks = kind === 'panic' ? [places] : places.map((place) => [place]);
+    const marks = stacks.map((stack): Mark => ({ role: 'stopped', places: stack }));
+    add('failure', symptom.server, us, places.length > 0 ? marks : stepMarks(run, symptom.server, us));
   }
   return moments;
 }
 
 function causeMarks(run: StreamedRun, cause: Cause): Mark[] {
-  const { server, time_us } = cause;
-  const telling = [...('part' in cause ? [cause.part] : []), ...TELLING[cause.kind]];
-  const step = stepMarks(run, server, time_us);
+  const { server, time_us, source } = cause;
+  const origins = (marks: readonly Mark[]): Mark[] =>
+    marks.filter(({ role }) => role === 'handler' || role === 'replied');
+  const step = stepMarks(run, server, time_us, source);
   if (cause.kind === 'vote_changed') {
     // The vote may have been cleared long before the second one was given.
-    for (const { note } of run.notes(server, time_us)) {
+    const earlier: Mark[] = [];
+    for (const { note } of run.notes(server, source)) {
       const marks = note as Mark[];
-      const cleared = marks.filter(({ role }) => role === 'cleared' || role === 'handler' || role === 'replied');
+      const cleared = marks.filter(({ role }) => role === 'cleared');
+      if (cleared.length > 0 && !marks.some(({ role }) => role === 'term')) return [...cleared, ...origins(marks)];
+      earlier.push(...marks.filter(({ role }) => role === 'vote'));
       if (marks.some(({ role }) => role === 'term')) break;
-      if (cleared.some(({ role }) => role === 'cleared')) return cleared;
     }
+    const different = new Map(earlier.map((mark) => [JSON.stringify(mark), mark]));
+    return [...[...different.values()].slice(0, CALLERS_MAX), ...origins(step)];
   }
-  const found = latest(run, server, time_us, telling);
-  return [
-    ...found,
-    ...step.filter(
-      ({ role }) => role === 'handler' || role === 'replied' || (found.length === 0 && role === 'assigned'),
-    ),
-  ];
+  const found = latest(run, server, [...('part' in cause ? [cause.part] : []), ...TELLING[cause.kind]], source);
+  return [...found, ...step.filter(({ role }) => found.length === 0 && role === 'assigned'), ...origins(step)];
 }
 
-/** What a server changed at a moment, and the function in which it did so. */
-function stepMarks(run: StreamedRun, server: number, us: number): Mark[] {
-  const [line] = run.notes(server, us);
+/** What a server changed in a step, and the function in which it did so. */
+function stepMarks(run: StreamedRun, server: number, us: number, source?: Source | null): Mark[] {
+  const [line] = run.notes(server, source);
   const marks = line?.us === us ? (line.note as Mark[]) : [];
   const origin =
     marks.find(({ role }) => role === 'handler' || role === 'replied') ?? marks.find(({ role }) => role === 'sent');
   return [...FIELDS.flatMap((role) => marks.filter((mark) => mark.role === role)), ...(origin ? [origin] : [])];
 }
 
-function latest(run: StreamedRun, server: number, us: number, roles: readonly Role[]): Mark[] {
-  const marks = [...run.notes(server, us)].flatMap(({ note }) => note as Mark[]);
+function latest(run: StreamedRun, server: number, roles: readonly Role[], source?: Source | null): Mark[] {
+  const marks = [...run.notes(server, source)].flatMap(({ note }) => note as Mark[]);
   return roles.flatMap((role) => marks.find((mark) => mark.role === role) ?? []);
 }
 

@@ -48,7 +48,7 @@ export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelle
       return {
         headline: words.panic(problem.server, problem.us),
         advice: advice.panic,
-        code: [...problem.places, problem.text].join(': '),
+        code: [...problem.places.slice(0, 1), problem.text].join(': '),
       };
     case 'stuck':
       return {

@@ -33,10 +33,12 @@ export function summary(shown: Shown, violations: () => TemplateResult): Templat
     problem &&
     (isViolated && problem.kind === 'doubt' ? html`<p>${OWN.refusals.ended}</p>` : problemCard(ui, explain(problem)));
   const [moment] = shown.moments();
+  const { saves, restoresVote } = compiled.trial.abilities;
+  const lostVote = saves && !restoresVote ? html`<p>${OWN.notes.lostVote}</p>` : nothing;
   const line =
     moment?.lines[0] &&
     html`<p class="own-line">${serverText(moment.server)}${WORDS.sign.colon}${lineText(moment.lines[0], shown.goTo)}</p>`;
-  return html`${isViolated ? violations() : nothing}${card}${!isViolated && problem?.kind === 'stall' ? stallCause(ui, run) : nothing}${line}`;
+  return html`${isViolated ? violations() : nothing}${card}${!isViolated && problem?.kind === 'stall' ? stallCause(ui, run) : nothing}${line}${lostVote}`;
 }
 
 export const serverText = (server: number): string => OWN.lines.server(server, server - 1);

@@ -108,6 +108,7 @@ export class Workbench {
   private watchFolder(): void {
     const watch = (this.watch = Symbol());
     const changed = (sources: Sources, isFirst: boolean): void => {
+      if (isFirst) this.source.edits.clear();
       // Edits in the tab "Code" must not be lost to a change on the disk.
       const edited = { ...sources, ...Object.fromEntries(this.source.edits) };
       this.begin((signal) => (isFirst ? this.load(sources, signal) : this.rerun(edited, signal)));
@@ -118,8 +119,11 @@ export class Workbench {
   }
 
   private async load(sources: Sources, signal: AbortSignal): Promise<void> {
+    const before = this.compiled?.name;
     this.compiled = await this.builder.compile(sources, signal);
     this.source.edits.clear();
+    // Code from another folder is no fix of the old code.
+    this.savedFails &&= this.compiled.name === before;
     await this.start(this.compiled, signal);
   }
 
@@ -168,6 +172,7 @@ export class Workbench {
   private async checkFix(compiled: Compiled, signal: AbortSignal): Promise<void> {
     const { saved } = this;
     if (!saved || !this.savedFails) return;
+    if (!compiled.trial.abilities.saves && saved.inputs.some(({ input }) => input.kind === 'restart')) return;
     // The failure may only have moved a little.
     const schedule = { ...scheduleOf(saved), time_us: saved.time_us + 2 * compiled.trial.settings.timeout_us };
     const [{ tried }, failure] = await this.runSearch(compiled, [schedule], signal, saved.leaves_out);
