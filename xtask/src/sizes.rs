@@ -17,7 +17,7 @@ const CLASSIC_SCRIPT: &str = "raft-playground.iife.js";
 const CLASSIC_SCRIPT_GZIP_BYTES_MAX: u64 = 268_000;
 /// The page that is one file travels by mail and lies in folders, where nobody packs it.
 const ONE_FILE: &str = "raft-playground.html";
-const ONE_FILE_BYTES_MAX: u64 = 605_000;
+const ONE_FILE_BYTES_MAX: u64 = 600_000;
 
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Weight {

@@ -13,8 +13,10 @@ export const canWatch = (): boolean => picker.showDirectoryPicker !== undefined;
 async function goFilesIn(folder: Folder, path: string, files: Map<string, File>): Promise<Map<string, File>> {
   for await (const entry of folder.values()) {
     if (entry.name.startsWith('.') || files.size >= FILES_MAX) continue;
-    if (entry.kind === 'directory') await goFilesIn(entry as Folder, `${path}/${entry.name}`, files);
-    else if (/\.go$|^go\.mod$/.test(entry.name)) files.set(`${path}/${entry.name}`, await entry.getFile());
+    // The root of a file system has no name.
+    const inner = path ? `${path}/${entry.name}` : entry.name;
+    if (entry.kind === 'directory') await goFilesIn(entry as Folder, inner, files);
+    else if (/\.go$|^go\.mod$/.test(entry.name)) files.set(inner, await entry.getFile());
   }
   return files;
 }
