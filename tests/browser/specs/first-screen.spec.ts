@@ -86,7 +86,8 @@ for (const device of [{}, PHONE]) {
             };
             return [...text.data].filter((_, at) => at + 1 < text.length && topOf(at + 1) > topOf(at) + 5);
           });
-        expect(lineEnds.join('')).toMatch(/^[ ，]+$/);
+        // Without a Chinese font, the characters are narrow boxes, and the heading may fit into one line.
+        expect(lineEnds.join('')).toMatch(locale === 'zh-CN' ? /^[ ，]*$/ : /^[ ，]+$/);
       });
     });
   }
