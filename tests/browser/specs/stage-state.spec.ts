@@ -143,6 +143,7 @@ test('Shift and a digit add a server to the selection, on any keyboard layout', 
   await type('4', 'Digit4', true); // French
   await expect(selected).toHaveCount(4);
   await type('é', 'Digit2', false);
+  await expect(selected).toHaveCount(1);
   await expect(selected).toHaveAttribute('data-server', '2');
 });
 
