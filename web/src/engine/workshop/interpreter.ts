@@ -1,0 +1,18 @@
+/** A confined interpreter with the user's class. It speaks the handler protocol of docs/handlers.md. */
+
+import type { CodeProblem } from './types';
+
+export interface Interpreter {
+  /** Answers one line. A failure of the user's code is an answer too. */
+  step(line: string): string;
+  close(): void;
+}
+
+/** Loads a source. With `hooks`, steps that are watched report their lines. Throws a `CodeError`. */
+export type Load = (source: string, hooks: boolean) => Interpreter;
+
+export class CodeError extends Error {
+  constructor(readonly problem: CodeProblem) {
+    super(problem.text);
+  }
+}
