@@ -46,6 +46,12 @@ import { RULES } from '../src/i18n/en/rules';
 import { DEFINITIONS, EDIT, STATE } from '../src/i18n/en/state';
 import { SWITCHES, VIOLATION } from '../src/i18n/en/switches';
 import { VIOLATIONS } from '../src/i18n/en/violations';
+import { WORKSHOP } from '../src/i18n/en/workshop';
+import { EDITOR } from '../src/i18n/en/workshop-editor';
+import { HINTS } from '../src/i18n/en/workshop-help';
+import { INTERFACE } from '../src/i18n/en/workshop-interface';
+import { SAVING } from '../src/i18n/en/workshop-saving';
+import { STAGES } from '../src/i18n/en/workshop-stages';
 import { WRONG } from '../src/i18n/en/argument-errors';
 
 export const english: Catalogue = {
@@ -104,6 +110,12 @@ export const english: Catalogue = {
   teaching: TEACHING,
   embed: EMBED,
   bar: BAR,
+  workshop: WORKSHOP,
+  workshopEditor: EDITOR,
+  workshopHelp: HINTS,
+  workshopInterface: INTERFACE,
+  workshopSaving: SAVING,
+  workshopStages: STAGES,
   print: PRINT,
 };
 
@@ -122,6 +134,6 @@ export function leaves({ glossary: _, ...texts }: Catalogue): Map<string, Leaf> 
 
 /**
  * English that stands in Chinese all the same: names of keys, of the page and of programs, and what the paper calls so. What
- * stands in braces is a form.
+ * stands in braces is a form, and what stands in backticks is code.
  */
-export const ENGLISH_IN_CHINESE = /Raft Playground|raft\.go|Page (?:Up|Down)|Shift (?:F\d+|[A-Z])|Ctrl [A-Z]|Command K|In Search of an Understandable Consensus Algorithm|Lease Read|raft-sim (?:check|run --trace)|raft-sim lesson check|raft-playground\.lessons\.[\w.]+|\*\.iife\.js|\.lesson\.md|await element\.ready|raft-playground\.iife\.js/g;
+export const ENGLISH_IN_CHINESE = /`[^`]*`|Raft Playground|raft\.go|Page (?:Up|Down)|Shift (?:F\d+|[A-Z])|Ctrl [A-Z]|Command K|In Search of an Understandable Consensus Algorithm|Lease Read|raft-sim (?:check|run --trace)|raft-sim lesson check|raft-playground\.lessons\.[\w.]+|\*\.iife\.js|\.lesson\.md|await element\.ready|raft-playground\.iife\.js/g;

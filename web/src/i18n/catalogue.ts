@@ -45,6 +45,12 @@ import type { DEFINITIONS, EDIT, STATE } from './en/state';
 import type { SWITCHES, VIOLATION } from './en/switches';
 import type { VIOLATIONS } from './en/violations';
 import type { TWIN } from './en/compare';
+import type { WORKSHOP } from './en/workshop';
+import type { EDITOR } from './en/workshop-editor';
+import type { HINTS } from './en/workshop-help';
+import type { INTERFACE } from './en/workshop-interface';
+import type { SAVING } from './en/workshop-saving';
+import type { STAGES } from './en/workshop-stages';
 import type { WRONG } from './en/argument-errors';
 
 export interface Catalogue {
@@ -104,5 +110,11 @@ export interface Catalogue {
   readonly teaching: typeof TEACHING;
   readonly embed: typeof EMBED;
   readonly bar: typeof BAR;
+  readonly workshop: typeof WORKSHOP;
+  readonly workshopEditor: typeof EDITOR;
+  readonly workshopHelp: typeof HINTS;
+  readonly workshopInterface: typeof INTERFACE;
+  readonly workshopSaving: typeof SAVING;
+  readonly workshopStages: typeof STAGES;
   readonly print: typeof PRINT;
 }

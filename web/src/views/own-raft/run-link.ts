@@ -2,21 +2,17 @@
 
 import type { SavedRun } from '../../engine/go/saved-run';
 import { LINKS } from '../../i18n/en/links';
-import { toText } from '../../storage/format-link';
-import { BadLink, LINK_CHARACTERS_MAX, toBytes } from '../../storage/parse-link';
+import { packJson, unpackJson } from '../../storage/packed-json';
+import { BadLink, LINK_CHARACTERS_MAX } from '../../storage/parse-link';
 
 const PREFIX = '#go=';
 
 export async function writeRunLink(run: SavedRun): Promise<string> {
-  const packed = new Response(JSON.stringify(run)).body?.pipeThrough(new CompressionStream('deflate'));
-  return PREFIX + toText(new Uint8Array(await new Response(packed).arrayBuffer()));
+  return PREFIX + (await packJson(run));
 }
 
 /** The result still has to be validated. */
 export async function readRunLink(hash: string): Promise<unknown> {
   if (hash.length > LINK_CHARACTERS_MAX) throw new BadLink(LINKS.tooLong(hash.length, LINK_CHARACTERS_MAX));
-  const text = new Response(toBytes('go', hash.slice(PREFIX.length)).slice()).body?.pipeThrough(
-    new DecompressionStream('deflate'),
-  );
-  return new Response(text).json().catch(() => Promise.reject(new BadLink(LINKS.cutShort('go'))));
+  return unpackJson('go', hash.slice(PREFIX.length));
 }
