@@ -236,15 +236,15 @@ impl HostedWiring {
     }
 }
 
-fn read_schedule(schedule: &JsValue, servers: u32) -> Result<Schedule, JsValue> {
+pub(crate) fn read_schedule(schedule: &JsValue, servers: u32) -> Result<Schedule, JsValue> {
     tree(schedule).and_then(|schedule| Schedule::read_from(schedule, servers)).map_err(type_error)
 }
 
-fn parse<T: DeserializeOwned>(json: &str) -> Result<T, JsValue> {
+pub(crate) fn parse<T: DeserializeOwned>(json: &str) -> Result<T, JsValue> {
     serde_json::from_str(json).map_err(range_error)
 }
 
 /// All these types can be written.
-fn text(value: &(impl Serialize + ?Sized)) -> String {
+pub(crate) fn text(value: &(impl Serialize + ?Sized)) -> String {
     serde_json::to_string(value).unwrap_or_default()
 }

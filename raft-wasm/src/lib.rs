@@ -31,6 +31,8 @@ mod tests_explore;
 mod tests_settings;
 #[cfg(feature = "trace")]
 mod trace;
+#[cfg(feature = "hosted")]
+mod workshop;
 mod write;
 
 use js_sys::{Object, RangeError, Reflect, TypeError};

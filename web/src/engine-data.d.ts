@@ -405,11 +405,16 @@ export type DepartureKind =
   | { readonly kind: 'snapshot_went_back'; readonly from: number; readonly to: number };
 
 // prettier-ignore
-/** The first thing that a connected majority did not achieve. */
+/** The first thing that the servers did not achieve. */
 export type Stall =
   | { readonly kind: 'no_leader' }
   | { readonly kind: 'no_commit' }
-  | { readonly kind: 'behind'; readonly server: number; readonly applied: number; readonly committed: number };
+  | { readonly kind: 'behind'; readonly server: number; readonly applied: number; readonly committed: number }
+  | { readonly kind: 'no_campaign'; readonly server: number; readonly times: number }
+  | { readonly kind: 'unstable'; readonly leaders: number }
+  | { readonly kind: 'rival'; readonly server: number; readonly leader: number }
+  | { readonly kind: 'not_replicated'; readonly server: number }
+  | { readonly kind: 'no_snapshot'; readonly server: number };
 
 // prettier-ignore
 /** What repeats during a stall. */

@@ -18,6 +18,8 @@ pub enum Profile {
     /// MIT's lab: a fast network that never duplicates, calls that may take seconds to fail, and Figure 2's commit rule
     /// to the letter. Runs are limited to what a page can show.
     Lab,
+    /// The stages of "Build your own Raft": short runs with forced timeouts. Until disks are checked, memory counts as saved.
+    Workshop,
 }
 
 /// The size of a cluster, and what is checked in it.
@@ -31,11 +33,28 @@ pub struct Cluster {
     pub checks_disks: bool,
 }
 
+/// The source of a trace's saves.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Saves {
+    Unseen,
+    Reported,
+    /// Every change counts as saved, so that the checks know which servers hold an entry or a vote.
+    Memory,
+}
+
 impl Cluster {
+    pub(super) const fn saves(&self) -> Saves {
+        match self.profile {
+            _ if self.checks_disks => Saves::Reported,
+            Profile::Workshop => Saves::Memory,
+            Profile::General | Profile::Lab => Saves::Unseen,
+        }
+    }
+
     /// The header of a run's trace.
     #[must_use]
     pub fn header(&self) -> Header {
-        let saves = self.checks_disks.then_some(Observed::Save);
+        let saves = (self.saves() != Saves::Unseen).then_some(Observed::Save);
         Header {
             servers: self.servers,
             configuration: None,
@@ -53,6 +72,7 @@ impl Profile {
         match self {
             Self::General => 3_000_000,
             Self::Lab => 150_000,
+            Self::Workshop => 50_000,
         }
     }
 
@@ -60,7 +80,7 @@ impl Profile {
     pub(super) const fn in_flight_max(self) -> u32 {
         match self {
             Self::General => u32::MAX,
-            Self::Lab => 2_000,
+            Self::Lab | Self::Workshop => 2_000,
         }
     }
 }

@@ -7,8 +7,10 @@ use raft_core::{ServerId, Time};
 use serde::Serialize;
 use serde_json::Value;
 
-use super::progress::{Pattern, Stall};
+use super::goal::Stall;
+use super::progress::Pattern;
 use super::schedule::Schedule;
+use super::suspects::Suspect;
 use crate::checkers::{Property, Violation};
 use crate::trace::Departure;
 
@@ -28,6 +30,8 @@ pub struct Failure {
     /// The lines of the run's trace, header first.
     #[serde(skip)]
     pub trace: Vec<String>,
+    #[serde(skip)]
+    pub(super) suspects: Vec<Suspect>,
 }
 
 /// The observation that ends a run.

@@ -6,6 +6,7 @@ use raft_core::{ServerId, Time};
 use super::cluster::{Cluster, Profile};
 use super::program::ProgramError;
 use super::schedule::{LinkSetting, Schedule};
+use super::search::Search;
 use super::world::{HostedWorld, Phase};
 use crate::net::Fate;
 use crate::scenario::MILLION;
@@ -16,6 +17,8 @@ use crate::util::draw_domains;
 /// The longest election timeout for which the times below are meant.
 const USUAL_TIMEOUT_MS: u64 = 300;
 const LENGTH_MS: u64 = 6_000;
+/// A learner waits for these runs. Forced timeouts give them as many elections.
+const WORKSHOP_LENGTH_MS: u64 = 2_400;
 /// In the lab, a call to a server that is cut off fails within this time.
 const LAB_LOST_CALL_US_MAX: u64 = 7_000_000;
 
@@ -61,14 +64,21 @@ pub(super) struct Faults {
     draws: u64,
     proposals: u64,
     crashes: bool,
+    /// Whether servers get commands, and whether they are asked for snapshots.
+    proposes: bool,
+    compacts: bool,
 }
 
 impl Faults {
-    pub(super) fn new(&Schedule { seed, link, .. }: &Schedule, cluster: Cluster, timeout_us: u64) -> Self {
+    pub(super) fn new(
+        &Schedule { seed, link, .. }: &Schedule,
+        &Search { cluster, timeout_us, goal, compacts, .. }: &Search,
+    ) -> Self {
         // The lab's timeouts are long compared with its delays, so less time has as many messages.
         let lab_us = (timeout_us / 2).max(USUAL_TIMEOUT_MS * 1_000);
         let timeout_us = if cluster.profile == Profile::Lab { lab_us } else { timeout_us };
-        let mut faults = Self { seed, link, timeout_us, draws: 0, proposals: 0, crashes: false };
+        let proposes = goal.needs_commands();
+        let mut faults = Self { seed, link, timeout_us, draws: 0, proposals: 0, crashes: false, proposes, compacts };
         faults.crashes = faults.chance(60) && cluster.checks_disks;
         faults
     }
@@ -76,9 +86,10 @@ impl Faults {
     /// Runs the faults. `stretch` multiplies their duration.
     pub(super) fn run(mut self, world: &mut HostedWorld<'_>, stretch: u64) -> Result<(), ProgramError> {
         let times = if self.seed.is_multiple_of(8) { 3 * stretch } else { stretch };
-        let until_us = scaled(LENGTH_MS * times, self.timeout_us);
+        let is_workshop = world.cluster.profile == Profile::Workshop;
+        let until_us = scaled(if is_workshop { WORKSHOP_LENGTH_MS } else { LENGTH_MS } * times, self.timeout_us);
         // Each schedule omits some kinds of fault, so that the others can go further.
-        let (holds, compacts, is_storm) = (self.chance(50), self.chance(50), self.chance(20));
+        let (holds, compacts, is_storm) = (self.chance(50), self.chance(50) && self.compacts, self.chance(20));
         let mut storm = if is_storm { self.storm(world.cluster, until_us) } else { Vec::new() };
         storm.reverse();
         while !world.state.has_ended && world.state.now.0 < until_us {
@@ -90,6 +101,9 @@ impl Faults {
             }
             if !is_storm {
                 self.aim_at_servers(world, &mut inputs);
+            }
+            if is_workshop && self.chance(5) {
+                inputs.push(Input::TimeOut { server: self.any(world) });
             }
             if holds {
                 self.aim_at_messages(world, &mut inputs);
@@ -136,7 +150,7 @@ impl Faults {
     fn client_inputs(&mut self, world: &HostedWorld<'_>, compacts: bool) -> Vec<Input> {
         let mut inputs = Vec::new();
         for leader in world.leaders() {
-            if self.chance(15) {
+            if self.chance(15) && self.proposes {
                 self.proposals += 1;
                 inputs.push(Input::Propose { value: format!("x={}", self.proposals), server: Some(leader.id) });
             }

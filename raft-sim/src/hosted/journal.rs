@@ -21,6 +21,8 @@ pub(super) struct Judge {
     check: OrderedCheck,
     ignored: Vec<Property>,
     pub(super) events: Vec<Event>,
+    /// For each event, the number of the step that it belongs to.
+    pub(super) steps: Vec<u64>,
     pub(super) symptom: Option<Symptom>,
 }
 
@@ -74,7 +76,7 @@ impl Judge {
     pub(super) fn new(cluster: Cluster, ignored: &[Property]) -> Result<Self, ProgramError> {
         let check = OrderedCheck::new(cluster.header().to_json().as_bytes());
         let check = check.map_err(|error| ProgramError::Broken(error.to_string()))?;
-        Ok(Self { check, ignored: ignored.to_vec(), events: Vec::new(), symptom: None })
+        Ok(Self { check, ignored: ignored.to_vec(), events: Vec::new(), steps: Vec::new(), symptom: None })
     }
 
     pub(super) const fn header(&self) -> &Header {

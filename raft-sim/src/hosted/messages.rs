@@ -39,6 +39,7 @@ impl HostedWorld<'_> {
     pub(super) fn send(&mut self, from: ServerId, own_term: Term, content: Outgoing) {
         let start = self.host(from).starts;
         let state = &mut self.state;
+        state.hosts[index_of(from)].sent += 1;
         let leg = match (content.call, content.replies_to) {
             (_, Some(request)) => match state.calls.reply(from, request) {
                 Some(call) => Some(Leg::Reply(call)),

@@ -6,11 +6,16 @@
 //! A [`Search`] measures the program's timeouts, runs random [`Schedule`]s of faults, and requires progress after each.
 //! It shortens a [`Failure`] by replaying the schedule with fewer inputs, so a program must be deterministic.
 //! A [`Replayer`] produces the lines from which the page shows a schedule, and goes back in time.
+//!
+//! A [`Workshop`] runs the staged tests of "Build your own Raft" on any program. [`Handlers`] makes a program of a class
+//! with one method per message.
 
 mod calls;
 mod cluster;
 mod failure;
 mod faults;
+mod goal;
+mod handlers;
 mod journal;
 mod messages;
 mod observer;
@@ -19,15 +24,21 @@ mod progress;
 mod replayer;
 mod schedule;
 mod search;
+mod suspects;
 mod wiring;
+mod workshop;
 mod world;
 
 pub use cluster::{Cluster, Profile, SERVERS_MAX};
 pub use failure::{Failure, Symptom};
+pub use goal::{Goal, Stall};
+pub use handlers::{Change, Guest, Handlers, Mark, StepNote};
 pub use journal::ShownLine;
 pub use program::{Command, Ends, LogChange, Outgoing, Program, ProgramError, Report, Role, SavedState, Trouble};
-pub use progress::{Pattern, Stall};
+pub use progress::Pattern;
 pub use replayer::Replayer;
 pub use schedule::{Action, LinkSetting, Schedule, TimedAction};
 pub use search::{Coverage, Outcome, Search};
+pub use suspects::MarkKind;
 pub use wiring::Wiring;
+pub use workshop::{STAGES, Situation, Stage, Test, Workshop};

@@ -2,6 +2,7 @@
 
 use raft_core::{Entry, EntryId, Index, Payload, ServerId, Term};
 
+use super::cluster::Saves;
 use super::program::{LogChange, Report, Role};
 use crate::trace::{OnDisk, TraceEvent, command_of, text_of};
 
@@ -16,6 +17,9 @@ pub(super) struct Observed {
     base: EntryId,
     /// The entries after `base`.
     entries: Vec<Entry>,
+    /// For [`Saves::Memory`]: the term, vote and last entry of the latest save, and whether reports have a vote.
+    remembered: (Term, Option<ServerId>, EntryId),
+    reports_votes: bool,
 }
 
 /// The text says what in a report cannot be true.
@@ -27,8 +31,8 @@ const fn entry_id((index, term): (Index, Term)) -> EntryId {
 
 impl Observed {
     pub(super) fn new(id: ServerId) -> Self {
-        let (term, role, commit, applied, base, entries) = Default::default();
-        Self { id, term, role, commit, applied, base, entries }
+        let (term, role, commit, applied, base, entries, remembered, reports_votes) = Default::default();
+        Self { id, term, role, commit, applied, base, entries, remembered, reports_votes }
     }
 
     pub(super) fn last(&self) -> EntryId {
@@ -40,7 +44,13 @@ impl Observed {
         self.base.index
     }
 
-    fn get(&self, index: Index) -> Option<&Entry> {
+    /// Whether the log holds this command.
+    pub(super) fn has_command(&self, command: &str) -> bool {
+        let command = Payload::Command(command_of(command));
+        self.entries.iter().any(|entry| entry.payload == command)
+    }
+
+    pub(super) fn get(&self, index: Index) -> Option<&Entry> {
         self.entries.get(usize::try_from(index.0.checked_sub(self.base.index.0 + 1)?).ok()?)
     }
 
@@ -54,7 +64,7 @@ impl Observed {
     }
 
     /// Appends the events of a step, apart from its messages. They are in the order in which they depend on each other.
-    pub(super) fn step(&mut self, report: &Report, sees_saves: bool, events: &mut Vec<TraceEvent>) -> Result {
+    pub(super) fn step(&mut self, report: &Report, saves: Saves, events: &mut Vec<TraceEvent>) -> Result {
         let id = self.id;
         self.follow_role(report, events);
         let base = entry_id(report.snapshot);
@@ -65,9 +75,12 @@ impl Observed {
         if let Some(change) = &report.log {
             events.extend(self.write(change)?);
         }
-        if let Some(saved) = report.saved.filter(|_| sees_saves) {
+        if let Some(saved) = report.saved.filter(|_| saves == Saves::Reported) {
             let disk = OnDisk { term: Some((saved.term, saved.vote)), last: Some(entry_id(saved.last)) };
             events.push(TraceEvent::Save(id, disk));
+        } else if saves == Saves::Memory {
+            let has_appended = matches!(events.last(), Some(TraceEvent::Append(..)));
+            events.extend(self.save_memory(report, has_appended));
         }
         // Many servers restart with commit index 0 although they have a snapshot.
         let commit = report.commit.max(base.index);
@@ -80,6 +93,17 @@ impl Observed {
             events.push(TraceEvent::Restore(id, index, None));
         }
         report.apply.iter().try_for_each(|(index, command)| self.apply(*index, command.as_deref(), events))
+    }
+
+    /// A save of the state in memory, if that has changed.
+    fn save_memory(&mut self, report: &Report, has_appended: bool) -> Option<TraceEvent> {
+        self.reports_votes |= report.vote.is_some();
+        let sent = report.send.iter().filter(|it| it.term.is_none_or(|term| term == self.term)).find_map(|it| it.vote);
+        let kept = self.remembered.1.filter(|_| !self.reports_votes && self.remembered.0 == self.term);
+        let (term, vote, last) = (self.term, sent.or(report.vote).or(kept), self.last());
+        let differs = std::mem::replace(&mut self.remembered, (term, vote, last)) != self.remembered;
+        let disk = OnDisk { term: Some((term, vote)), last: Some(last) };
+        (differs || has_appended).then_some(TraceEvent::Save(self.id, disk))
     }
 
     fn follow_role(&mut self, &Report { term, role, .. }: &Report, events: &mut Vec<TraceEvent>) {

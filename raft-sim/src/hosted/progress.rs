@@ -1,4 +1,4 @@
-//! Ends the faults of a run, and requires a leader, a new commit and agreement (P§5.6).
+//! Ends the faults of a run, watches for progress (P§5.6), and finds what repeats without it.
 
 use std::collections::BTreeMap;
 use std::fmt;
@@ -9,29 +9,16 @@ use serde::Serialize;
 use super::cluster::Cluster;
 use super::failure::Symptom;
 use super::faults::calm_link;
+use super::goal::{Goal, Stall};
 use super::observer::Observed;
-use super::program::Ends;
+use super::program::{Ends, Role};
 use super::world::{HostedWorld, Phase, input_line};
 use crate::scenario::MILLION;
 use crate::scenario::input::Input;
 use crate::trace::TraceEvent;
 
-/// The time allowed, in the program's election timeouts. Repairs may take one round trip or heartbeat per entry.
-const TIMEOUTS: u64 = 40;
-const TIMEOUTS_PER_ENTRY: u64 = 2;
 /// From this many repetitions on, something is a pattern.
 const REPEATS_MIN: u64 = 8;
-
-/// The first thing that a connected majority did not achieve.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
-#[serde(tag = "kind", rename_all = "snake_case")]
-#[non_exhaustive]
-#[allow(missing_docs)] // The sentences below document the variants and their fields.
-pub enum Stall {
-    NoLeader,
-    NoCommit,
-    Behind { server: ServerId, applied: Index, committed: Index },
-}
 
 /// What repeats during a stall.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -53,13 +40,20 @@ pub enum Pattern {
 pub(super) struct Watch {
     pub(super) looks_at: Time,
     began: Time,
-    timeout_us: u64,
+    pub(super) timeout_us: u64,
     allowed_us: u64,
+    pub(super) goal: Goal,
+    /// The servers that must reach the goal; all if it is empty.
+    pub(super) among: Vec<ServerId>,
     /// The term in which a command was last proposed, and the lowest index that it can get.
-    probe: Option<(Term, Index)>,
+    pub(super) probe: Option<(Term, Index)>,
     proposed_at: Time,
+    /// The term of the present leader, and the time at which it was first seen.
+    pub(super) reign: Option<(Term, Time)>,
+    /// For each server, the number of moments at which it has sent, and the latest.
+    pub(super) rounds: BTreeMap<ServerId, (u64, Time)>,
     /// What has happened since the beginning: elections won, the lowest and highest new term, and messages.
-    leaders: u64,
+    pub(super) leaders: u64,
     terms: Option<(Term, Term)>,
     latest: BTreeMap<(ServerId, ServerId), Time>,
     refusals: BTreeMap<(ServerId, Index), u64>,
@@ -68,6 +62,8 @@ pub(super) struct Watch {
 impl Watch {
     pub(super) fn sent(&mut self, now: Time, route: (ServerId, ServerId), refuses: Option<Index>) {
         self.latest.insert(route, now);
+        let (count, at) = self.rounds.entry(route.0).or_insert((1, now));
+        *count += u64::from(std::mem::replace(at, now) != now);
         if let Some(index) = refuses {
             *self.refusals.entry((route.0, index)).or_default() += 1;
         }
@@ -75,6 +71,7 @@ impl Watch {
 
     pub(super) fn saw(&mut self, fact: &TraceEvent) {
         match *fact {
+            _ if !self.among.is_empty() && fact.server().is_some_and(|id| !self.among.contains(&id)) => {}
             TraceEvent::Leader(..) => self.leaders += 1,
             TraceEvent::Term(_, term) => {
                 let (lowest, highest) = self.terms.unwrap_or((term, term));
@@ -85,11 +82,11 @@ impl Watch {
     }
 }
 
-/// The inputs that end all faults except crashes.
-pub(super) fn calming_inputs(cluster: Cluster, timeout_us: u64) -> Vec<Input> {
+/// The inputs that end all faults except crashes. Unless it `heals`, cuts and walls stay.
+pub(super) fn calming_inputs(cluster: Cluster, timeout_us: u64, heals: bool) -> Vec<Input> {
     let ids = || (1..=cluster.servers).map(ServerId);
     let link = calm_link(cluster.profile, timeout_us);
-    let mut inputs = vec![Input::Heal {}];
+    let mut inputs = Vec::from_iter(heals.then_some(Input::Heal {}));
     for server in ids() {
         inputs.extend(ids().filter(|&to| to != server).map(|to| link.on(server, to)));
         inputs.push(Input::SetClock { server, rate_ppm: MILLION, ahead_us: 0 });
@@ -100,8 +97,14 @@ pub(super) fn calming_inputs(cluster: Cluster, timeout_us: u64) -> Vec<Input> {
 
 impl HostedWorld<'_> {
     /// Ends all faults, and begins to watch.
-    pub(super) fn require_progress(&mut self, timeout_us: u64, leaves_minority_down: bool) {
-        for input in calming_inputs(self.cluster, timeout_us) {
+    pub(super) fn require_progress(
+        &mut self,
+        timeout_us: u64,
+        leaves_minority_down: bool,
+        goal: Goal,
+        among: Vec<ServerId>,
+    ) {
+        for input in calming_inputs(self.cluster, timeout_us, among.is_empty()) {
             self.act(&input);
         }
         for server in (1..=self.cluster.servers).map(ServerId) {
@@ -111,18 +114,33 @@ impl HostedWorld<'_> {
             }
         }
         let entries = self.running().map(|seen| seen.last().index.0).max().unwrap_or(0);
-        let allowed_us = timeout_us.saturating_mul(TIMEOUTS + TIMEOUTS_PER_ENTRY * entries);
+        let allowed_us = timeout_us.saturating_mul(goal.timeouts(entries));
         // A server may wait for a call that was lost before the faults ended.
         let allowed_us = allowed_us.saturating_add(self.lost_call_us_max - self.lost_call_us_max % timeout_us);
         let now = self.state.now;
-        self.state.watch = Some(Watch { looks_at: now, began: now, timeout_us, allowed_us, ..Watch::default() });
+        let watch = Watch { looks_at: now, began: now, timeout_us, allowed_us, goal, among, ..Watch::default() };
+        self.state.watch = Some(watch);
+    }
+
+    /// The running servers that must reach the goal.
+    pub(super) fn members<'a>(&'a self, among: &'a [ServerId]) -> impl Iterator<Item = &'a Observed> {
+        self.running().filter(move |seen| among.is_empty() || among.contains(&seen.id))
+    }
+
+    /// The leader of the highest term among them.
+    pub(super) fn leader_among<'a>(&'a self, among: &'a [ServerId]) -> Option<&'a Observed> {
+        self.members(among).filter(|seen| seen.role == Role::Leader).min_by_key(|seen| std::cmp::Reverse(seen.term))
     }
 
     /// Ends the watch if there is progress, or if the time is over.
     pub(super) fn look_for_progress(&mut self) {
-        let has_leader = self.propose_to_new_leader();
+        self.propose_to_new_leader();
         let Some(mut watch) = self.state.watch.take() else { return };
-        let Some(stall) = self.stall(watch.probe.map(|(_, index)| index), has_leader) else { return };
+        let term = self.leader_among(&watch.among).map(|leader| leader.term);
+        if term != watch.reign.map(|(term, _)| term) {
+            watch.reign = term.map(|term| (term, self.state.now));
+        }
+        let Some(stall) = self.stall(&watch) else { return };
         if self.state.now.since(watch.began) >= watch.allowed_us {
             let pattern = self.pattern(stall, &watch);
             return self.report(Symptom::Stall { stall, pattern, waited_us: watch.allowed_us }, Ends::Nothing);
@@ -131,12 +149,13 @@ impl HostedWorld<'_> {
         self.state.watch = Some(watch);
     }
 
-    /// Gives each term's leader one command. Returns whether there is a leader.
-    fn propose_to_new_leader(&mut self) -> bool {
-        let leader = self.leaders().first().map(|leader| (leader.id, leader.term, leader.last().index));
-        let Some((id, term, last)) = leader else { return false };
+    /// Gives each term's leader one command.
+    fn propose_to_new_leader(&mut self) {
+        let watch = self.state.watch.as_ref().filter(|watch| watch.goal.needs_commands());
+        let Some(&Watch { probe, proposed_at, timeout_us, ref among, .. }) = watch else { return };
+        let leader = self.leader_among(among).map(|leader| (leader.id, leader.term, leader.last().index));
+        let Some((id, term, last)) = leader else { return };
         let now = self.state.now;
-        let Some(Watch { probe, proposed_at, timeout_us, .. }) = self.state.watch else { return true };
         // A leader may append a command later than it gets it, or drop it.
         let is_dropped = |index| last < index && now.since(proposed_at) >= timeout_us;
         if probe.is_none_or(|(proposed_in, index)| proposed_in < term || is_dropped(index)) {
@@ -146,7 +165,6 @@ impl HostedWorld<'_> {
                 (watch.probe, watch.proposed_at) = (Some((term, index)), now);
             }
         }
-        true
     }
 
     /// Applies an input that is not in the schedule, and lists it on the page.
@@ -155,25 +173,17 @@ impl HostedWorld<'_> {
         self.act(input);
     }
 
-    /// What is still missing. `probe` is the index of the latest new command.
-    fn stall(&self, probe: Option<Index>, has_leader: bool) -> Option<Stall> {
-        let committed = self.running().map(|seen| seen.commit).max().unwrap_or_default();
-        let Some(probe) = probe.filter(|&probe| probe <= committed) else {
-            return Some(if has_leader || probe.is_some() { Stall::NoCommit } else { Stall::NoLeader });
-        };
-        let &Observed { id: server, applied, .. } = self.running().find(|seen| seen.applied < probe)?;
-        Some(Stall::Behind { server, applied, committed })
-    }
-
     fn pattern(&self, stall: Stall, watch: &Watch) -> Option<Pattern> {
         let &Watch { leaders, ref latest, ref refusals, .. } = watch;
         let late = watch.began.plus(watch.allowed_us / 2);
         let terms = watch.terms.map_or(0, |(lowest, highest)| highest.0 + 1 - lowest.0).saturating_sub(leaders);
-        let is_about = |refuser| !matches!(stall, Stall::Behind { server, .. } if server != refuser);
+        let is_about = |refuser| stall.server().is_none_or(|server| server == refuser);
         let most_refused =
             refusals.iter().filter(|((server, _), _)| is_about(*server)).max_by_key(|&(_, &count)| count);
 
-        if leaders >= REPEATS_MIN {
+        if matches!(watch.goal, Goal::Campaigns | Goal::Snapshot) || matches!(stall, Stall::Unstable { .. }) {
+            return None;
+        } else if leaders >= REPEATS_MIN {
             return Some(Pattern::LeadersReplaced { leaders });
         } else if let Some((&(server, index), &count)) = most_refused.filter(|&(_, &count)| count >= REPEATS_MIN) {
             return Some(Pattern::Refusals { server, index, count });
@@ -182,7 +192,7 @@ impl HostedWorld<'_> {
         } else if latest.values().all(|&at| at < late) && self.state.hosts.len() > 1 {
             return Some(Pattern::Silence);
         }
-        let leader = *self.leaders().first()?;
+        let leader = self.leader_among(&watch.among).filter(|_| watch.goal == Goal::Applied)?;
         let Stall::Behind { server, committed, .. } = stall else {
             let copies = self.running().filter(|seen| seen.last() == leader.last()).count();
             let pattern = Pattern::CopiesNotCounted { leader: leader.id, index: leader.last().index };
@@ -194,18 +204,6 @@ impl HostedWorld<'_> {
         }
         let is_ignored = latest.get(&(leader.id, server)).is_none_or(|&at| at < late);
         is_ignored.then_some(Pattern::NothingSentTo { leader: leader.id, server })
-    }
-}
-
-impl fmt::Display for Stall {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        match self {
-            Self::NoLeader => f.write_str("no leader was elected"),
-            Self::NoCommit => f.write_str("no new command was committed"),
-            Self::Behind { server, applied, committed } => {
-                write!(f, "{server} had applied only {applied} of {committed} committed entries")
-            }
-        }
     }
 }
 

@@ -3,20 +3,22 @@
 use raft_core::ServerId;
 use serde::Serialize;
 
+use super::goal::Goal;
 use crate::format::value::{Blank, FieldError, Object, Read, ValueTree, check_range, fill_record, invalid_field, read};
 use crate::scenario::input::Input;
-use crate::scenario::{MINUTE_US, WorldOptions};
+use crate::scenario::{MILLION, MINUTE_US, WorldOptions};
 
 /// The time in which a lost call fails, unless the schedule sets another for unreachable servers.
 pub(super) const LOST_CALL_US_MAX: u64 = 100_000;
 const TIME_US_MAX: u64 = 3_600_000_000;
 const END_FAULTS: &str = "end_faults";
-const INPUT_KINDS: [&str; 24] = [
+const INPUT_KINDS: [&str; 25] = [
     "crash",
     "restart",
     "pause",
     "resume",
     "set_clock",
+    "time_out",
     "compact",
     "propose",
     "cut",
@@ -89,8 +91,15 @@ pub enum Action {
         timeout_us: u64,
         /// Whether only as many crashed servers restart as a majority needs.
         leaves_minority_down: bool,
+        /// What the servers must achieve.
+        #[serde(skip_serializing_if = "Goal::is_default")]
+        goal: Goal,
+        /// The servers that must achieve it while the cuts stay. If it is empty, the network heals, and all servers must.
+        #[serde(skip_serializing_if = "Vec::is_empty")]
+        among: Vec<ServerId>,
     },
-    /// An input on the network, or `crash`, `restart`, `pause`, `resume`, `set_clock`, `compact` or `propose`.
+    /// An input on the network, or `crash`, `restart`, `pause`, `resume`, `set_clock`, `time_out`, `compact` or `propose`.
+    /// A clock's rate may be 0. `time_out` moves a clock from timer to timer until the server sends.
     #[serde(untagged)]
     Input(Input),
 }
@@ -158,6 +167,11 @@ impl Action {
         action.check(servers).map(|()| action)
     }
 
+    /// Heals the network, restarts all servers and requires a goal of them.
+    pub(super) const fn end_faults(timeout_us: u64, goal: Goal) -> Self {
+        Self::EndFaults { timeout_us, leaves_minority_down: false, goal, among: Vec::new() }
+    }
+
     /// Its `kind` in JSON.
     #[must_use]
     pub const fn kind(&self) -> &'static str {
@@ -169,7 +183,13 @@ impl Action {
 
     pub(super) fn check(&self, servers: u32) -> Checked {
         match self {
-            Self::EndFaults { timeout_us, .. } => check_range("timeout_us", *timeout_us, 1_000, MINUTE_US),
+            Self::EndFaults { timeout_us, among, .. } => {
+                among.iter().try_for_each(|server| check_range("among", server.0.into(), 1, servers.into()))?;
+                check_range("timeout_us", *timeout_us, 1_000, MINUTE_US)
+            }
+            &Self::Input(Input::SetClock { server, rate_ppm: 0, ahead_us }) => {
+                Input::SetClock { server, rate_ppm: MILLION, ahead_us }.check(servers)
+            }
             Self::Input(input) if INPUT_KINDS.contains(&input.kind()) => input.check(servers),
             Self::Input(input) => Err(invalid_field("kind", input.kind(), &INPUT_KINDS.join(", "))),
         }
@@ -192,7 +212,10 @@ impl Read for Action {
         object.take::<String>("kind");
         let timeout_us = object.need("timeout_us");
         let leaves_minority_down = object.take("leaves_minority_down").unwrap_or(false);
-        object.finish().map(|()| Self::EndFaults { timeout_us, leaves_minority_down })
+        let (goal, among) = (object.take::<String>("goal"), object.take("among").unwrap_or_default());
+        object.finish()?;
+        let goal = goal.map_or(Ok(Goal::default()), |name| Goal::named(&name))?;
+        Ok(Self::EndFaults { timeout_us, leaves_minority_down, goal, among })
     }
 }
 

@@ -8,9 +8,11 @@ use serde::{Deserialize, Serialize};
 use super::cluster::{Cluster, Profile};
 use super::failure::{Failure, Symptom};
 use super::faults::{Faults, calm_link, empty_schedule};
+use super::goal::Goal;
 use super::journal::{Journal, Judge};
 use super::program::{Program, ProgramError};
 use super::schedule::{Action, Schedule, TimedAction};
+use super::suspects::suspects;
 use super::world::HostedWorld;
 use crate::checkers::Property;
 use crate::scenario::input::Input;
@@ -31,7 +33,7 @@ const REPLAYS_MAX: u32 = 400;
 const INPUT_GROUPS: [&[&str]; 7] = [
     &["hold_latest", "release_all"],
     &["compact"],
-    &["pause", "resume", "set_clock"],
+    &["pause", "resume", "set_clock", "time_out"],
     &["crash", "restart"],
     &["cut", "uncut", "set_link", "wall", "set_wall", "remove_wall"],
     &["partition", "heal"],
@@ -51,11 +53,21 @@ pub struct Search {
     pub ignored: Vec<Property>,
     /// Whether each run must make progress after its faults.
     pub checks_progress: bool,
+    /// The progress that is required.
+    #[serde(skip)]
+    pub goal: Goal,
+    /// Whether servers are asked to take snapshots.
+    #[serde(skip, default = "yes")]
+    pub compacts: bool,
     /// A multiplier of the time with faults.
     pub stretch: u64,
     /// Whether runs that pass are searched for departures from Raft's rules too.
     #[serde(skip)]
     pub explains_passes: bool,
+}
+
+const fn yes() -> bool {
+    true
 }
 
 /// How much happened in one or more runs.
@@ -78,6 +90,8 @@ pub struct Coverage {
 pub struct Outcome {
     /// What happened in it.
     pub coverage: Coverage,
+    /// The schedule that repeats it.
+    pub schedule: Schedule,
     /// The number of its inputs that had an effect.
     pub took_effect: usize,
     /// The likely cause of its failure. With [`Search::explains_passes`], also a departure that did no harm.
@@ -93,23 +107,32 @@ impl Search {
     /// If the program is broken. The same holds for all other methods.
     pub fn measure(program: &mut dyn Program, servers: u32, profile: Profile) -> Result<Self, ProgramError> {
         let cluster = Cluster { servers, profile, checks_disks: false };
-        let (ignored, timeout_us) = (Vec::new(), TIMEOUT_US_DEFAULT);
-        let mut search =
-            Self { cluster, timeout_us, ignored, checks_progress: true, stretch: 1, explains_passes: false };
-        let mut world = search.world(program, &Schedule::new(0, calm_link(profile, timeout_us)))?;
-        world.apply(Input::Partition { groups: (1..=servers).map(|id| vec![ServerId(id)]).collect() })?;
-        let longest_us = longest_silence_us(&mut world)?;
-        search.timeout_us = if longest_us == 0 { TIMEOUT_US_DEFAULT } else { longest_us.max(TIMEOUT_US_MIN) };
-        let mut has_saved = world.state.has_saved;
+        let (timeout_us, mut has_saved) = Self::isolate(program, cluster)?;
+        let mut search = Self::new(cluster, timeout_us);
         if !has_saved {
             // With Pre-Vote, an isolated server has nothing to save.
             let mut world = search.world(program, &search.empty_schedule(1))?;
-            world.apply(Action::EndFaults { timeout_us: search.timeout_us, leaves_minority_down: false })?;
+            world.apply(Action::end_faults(timeout_us, search.goal))?;
             await_progress(&mut world)?;
             has_saved = world.state.has_saved;
         }
         search.cluster.checks_disks = has_saved;
         Ok(search)
+    }
+
+    pub(super) fn new(cluster: Cluster, timeout_us: u64) -> Self {
+        let (ignored, goal, explains_passes) = Default::default();
+        Self { cluster, timeout_us, ignored, checks_progress: true, goal, compacts: true, stretch: 1, explains_passes }
+    }
+
+    /// Returns the election timeout of isolated servers, and whether one of them has saved.
+    pub(super) fn isolate(program: &mut dyn Program, cluster: Cluster) -> Result<(u64, bool), ProgramError> {
+        let schedule = Schedule::new(0, calm_link(cluster.profile, TIMEOUT_US_DEFAULT));
+        let mut world = Self::new(cluster, TIMEOUT_US_DEFAULT).world(program, &schedule)?;
+        world.apply(Input::Partition { groups: (1..=cluster.servers).map(|id| vec![ServerId(id)]).collect() })?;
+        let longest_us = longest_silence_us(&mut world)?;
+        let timeout_us = if longest_us == 0 { TIMEOUT_US_DEFAULT } else { longest_us.max(TIMEOUT_US_MIN) };
+        Ok((timeout_us, world.state.has_saved))
     }
 
     /// A seed's schedule without its inputs, which are chosen while it runs.
@@ -120,13 +143,18 @@ impl Search {
 
     /// Runs the random schedule of a seed.
     pub fn run(&self, program: &mut dyn Program, seed: u64) -> Result<Outcome, ProgramError> {
-        let mut schedule = self.empty_schedule(seed);
+        let schedule = self.empty_schedule(seed);
         let mut world = self.world(program, &schedule)?;
-        Faults::new(&schedule, self.cluster, self.timeout_us).run(&mut world, self.stretch)?;
+        Faults::new(&schedule, self).run(&mut world, self.stretch)?;
         if self.checks_progress {
-            world.apply(Action::EndFaults { timeout_us: self.timeout_us, leaves_minority_down: seed % 2 == 1 })?;
+            let &Self { timeout_us, goal, .. } = self;
+            world.apply(Action::EndFaults {
+                timeout_us,
+                leaves_minority_down: seed % 2 == 1,
+                goal,
+                among: Vec::new(),
+            })?;
         }
-        schedule.time_us = world.state.now.0;
         self.finish(world, schedule)
     }
 
@@ -193,24 +221,30 @@ impl Search {
         true
     }
 
-    fn world<'a>(&self, program: &'a mut dyn Program, schedule: &Schedule) -> Result<HostedWorld<'a>, ProgramError> {
+    pub(super) fn world<'a>(
+        &self,
+        program: &'a mut dyn Program,
+        schedule: &Schedule,
+    ) -> Result<HostedWorld<'a>, ProgramError> {
         let judge = Judge::new(self.cluster, &self.ignored)?;
         HostedWorld::new(program, self.cluster, schedule, Journal::Judged(Box::new(judge)))
     }
 
-    fn finish(&self, mut world: HostedWorld<'_>, mut schedule: Schedule) -> Result<Outcome, ProgramError> {
+    pub(super) fn finish(&self, mut world: HostedWorld<'_>, mut schedule: Schedule) -> Result<Outcome, ProgramError> {
         await_progress(&mut world)?;
         let (at, events) = (world.state.now, events_of(&world));
         let (coverage, took_effect) = (Coverage::of(events), world.state.actions.len());
-        let mut outcome = Outcome { coverage, took_effect, departure: None, failure: None };
+        (schedule.inputs, schedule.time_us) = (world.state.actions.clone(), at.0);
+        let mut outcome = Outcome { coverage, schedule, took_effect, departure: None, failure: None };
         let Journal::Judged(judge) = &world.journal else { return Ok(outcome) };
         if judge.symptom.is_some() || self.explains_passes {
             outcome.departure =
                 likely_cause(judge.header(), events, judge.symptom.as_ref().and_then(Symptom::violation));
         }
         outcome.failure = judge.symptom.clone().map(|symptom| {
-            (schedule.inputs, schedule.time_us) = (world.state.actions.clone(), at.0);
-            Box::new(Failure { schedule, at, symptom, cause: outcome.departure, trace: judge.trace() })
+            let (schedule, cause) = (outcome.schedule.clone(), outcome.departure);
+            let suspects = suspects(&world.state, judge, &symptom, cause);
+            Box::new(Failure { schedule, at, symptom, cause, trace: judge.trace(), suspects })
         });
         Ok(outcome)
     }
@@ -221,7 +255,7 @@ fn events_of<'a>(world: &'a HostedWorld<'_>) -> &'a [Event] {
 }
 
 /// Runs on until the check of progress has its result.
-fn await_progress(world: &mut HostedWorld<'_>) -> Result<(), ProgramError> {
+pub(super) fn await_progress(world: &mut HostedWorld<'_>) -> Result<(), ProgramError> {
     while let Some(watch) = world.state.watch.as_ref().filter(|_| !world.state.has_ended) {
         world.run_until(watch.looks_at)?;
     }

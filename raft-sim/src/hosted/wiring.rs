@@ -43,8 +43,8 @@ impl Wiring {
     pub fn apply(&mut self, action: &Action) {
         match *action {
             _ if action.check(self.cluster.servers).is_err() => {}
-            Action::EndFaults { timeout_us, .. } => {
-                calming_inputs(self.cluster, timeout_us).iter().for_each(|input| self.act(input));
+            Action::EndFaults { timeout_us, ref among, .. } => {
+                calming_inputs(self.cluster, timeout_us, among.is_empty()).iter().for_each(|input| self.act(input));
             }
             Action::Input(ref input) => self.act(input),
         }

@@ -26,6 +26,8 @@ use crate::util::{draw_domains, index_of};
 
 /// A timer that is already due fires after this time, so that a program cannot stop the clock.
 const TIMER_US_MIN: u64 = 100;
+/// The most timers that fire for one forced timeout. A server that polls needs many.
+const TIME_OUT_STEPS_MAX: u32 = 10_000;
 /// The length of a shown run.
 const SHOWN_US_MAX: u64 = 600_000_000;
 const OUTPUT_LINES_PER_STEP_MAX: usize = 200;
@@ -46,8 +48,10 @@ pub(super) struct Host {
     /// What waits while the server is paused.
     pub(super) paused: Option<VecDeque<Arrival>>,
     pub(super) starts: u64,
+    /// The number of its messages.
+    pub(super) sent: u64,
     is_down_in_trace: bool,
-    clock: Clock,
+    pub(super) clock: Clock,
     /// The time on its own clock at which it wants to be woken, and the number of the latest such wish.
     timer: Option<Time>,
     generation: u32,
@@ -67,6 +71,8 @@ pub(super) struct State {
     pub(super) actions: Vec<TimedAction>,
     /// The number of events or lines in the journal so far.
     pub(super) written: usize,
+    /// The number of commands that the program has got.
+    pub(super) steps: u64,
     pub(super) has_saved: bool,
     pub(super) has_ended: bool,
 }
@@ -152,7 +158,11 @@ impl<'a> HostedWorld<'a> {
         let action = action.into();
         self.state.actions.push(TimedAction { at_us: self.state.now.0, input: action.clone() });
         // The end of the faults is shown as its first effect.
-        let shown = if let Action::Input(input) = &action { input } else { &Input::Heal {} };
+        let shown = match &action {
+            Action::Input(input) => input,
+            Action::EndFaults { among, .. } if among.is_empty() => &Input::Heal {},
+            Action::EndFaults { .. } => &Input::ReleaseAll {},
+        };
         self.show(|now| ShownLine { event: Some("input"), ..input_line(now, shown) });
         if !matches!(shown, Input::Move { .. }) {
             self.state.watch = None;
@@ -160,8 +170,8 @@ impl<'a> HostedWorld<'a> {
         let has_effect = action.check(self.cluster.servers).is_ok()
             && match action {
                 Action::Input(input) => self.act(&input),
-                Action::EndFaults { timeout_us, leaves_minority_down } => {
-                    self.require_progress(timeout_us, leaves_minority_down);
+                Action::EndFaults { timeout_us, leaves_minority_down, goal, among } => {
+                    self.require_progress(timeout_us, leaves_minority_down, goal, among);
                     true
                 }
             };
@@ -223,6 +233,8 @@ impl<'a> HostedWorld<'a> {
             return self.show(|now| ShownLine::fact(now, server, fact));
         };
         self.state.written += 1;
+        // An arrival is recorded before the step that it causes.
+        judge.steps.push(self.state.steps + u64::from(matches!(fact, TraceEvent::Receive(..))));
         if let Some(symptom) = judge.take(self.state.now, server, fact) {
             self.report(symptom, Ends::Run);
         }
@@ -247,7 +259,7 @@ impl<'a> HostedWorld<'a> {
         self.state.written > self.cluster.profile.events_max() || self.is_shown() && self.state.now.0 > SHOWN_US_MAX
     }
 
-    fn result(&self) -> Result<(), ProgramError> {
+    pub(super) fn result(&self) -> Result<(), ProgramError> {
         self.broken.clone().map_or(Ok(()), Err)
     }
 
@@ -258,6 +270,7 @@ impl<'a> HostedWorld<'a> {
             | Input::Pause { server }
             | Input::Resume { server }
             | Input::SetClock { server, .. }
+            | Input::TimeOut { server }
             | Input::Compact { server } => Some(server),
             Input::Propose { server, .. } => server.or_else(|| Some(self.leaders().first()?.id)),
             _ => None,
@@ -273,6 +286,7 @@ impl<'a> HostedWorld<'a> {
                 host.paused.take().into_iter().flatten().for_each(|arrival| self.arrive(arrival));
             }
             Input::SetClock { rate_ppm, ahead_us, .. } => host.clock.set(self.state.now, rate_ppm, ahead_us),
+            Input::TimeOut { .. } if is_awake && host.timer.is_some() => self.time_out(server),
             Input::Compact { .. } if is_awake && index > host.seen.snapshot_index() => {
                 self.step(server, Command::Compact { index });
             }
@@ -281,6 +295,17 @@ impl<'a> HostedWorld<'a> {
         }
         self.schedule_timer(server);
         true
+    }
+
+    /// Moves a clock from timer to timer until its server sends. No timer's name or length is assumed.
+    fn time_out(&mut self, server: ServerId) {
+        let (now, sent) = (self.state.now, self.host(server).sent);
+        for _ in 0..TIME_OUT_STEPS_MAX {
+            let host = &mut self.state.hosts[index_of(server)];
+            let Some(timer) = host.timer.take_if(|_| host.sent == sent) else { return };
+            host.clock.set(now, host.clock.rate_ppm(), timer.since(host.clock.shows(now)));
+            self.step(server, Command::Timer);
+        }
     }
 
     fn dispatch(&mut self) {
@@ -325,6 +350,7 @@ impl<'a> HostedWorld<'a> {
         if self.state.has_ended {
             return;
         }
+        self.state.steps += 1;
         self.program.before_step(self.state.now, &self.state.actions);
         match self.program.step(server, self.host(server).clock.shows(self.state.now), command) {
             Ok(report) => self.take_step(server, report),
@@ -360,7 +386,7 @@ impl<'a> HostedWorld<'a> {
         host.phase = Phase::Running;
         let restarts = std::mem::take(&mut host.is_down_in_trace);
         let mut events = if restarts { vec![host.seen.restart(&report)?] } else { Vec::new() };
-        let taken = host.seen.step(&report, self.cluster.checks_disks, &mut events);
+        let taken = host.seen.step(&report, self.cluster.saves(), &mut events);
         self.state.has_saved |= report.saved.is_some();
         events.into_iter().for_each(|event| self.record(server, event));
         report.send.into_iter().for_each(|message| self.send(server, report.term, message));
@@ -378,7 +404,7 @@ impl<'a> HostedWorld<'a> {
         let State { now, hosts, queue, .. } = &mut self.state;
         let host = &mut hosts[index_of(server)];
         host.generation = host.generation.wrapping_add(1);
-        if let Some(timer) = host.timer {
+        if let Some(timer) = host.timer.filter(|_| host.clock.rate_ppm() > 0) {
             let at = Some(host.clock.shows_at(timer)).filter(|at| at > now);
             let due = Due::WakeUp { server: server.0 - 1, generation: host.generation };
             queue.schedule(at.unwrap_or(now.plus(TIMER_US_MIN)), due);
@@ -392,18 +418,19 @@ pub(super) fn input_line(now: Time, input: &Input) -> ShownLine {
 
 impl State {
     fn new(servers: u32, schedule: &Schedule) -> Self {
-        let (now, queue, calls, watch, actions, written, has_saved, has_ended) = Default::default();
+        let (now, queue, calls, watch, actions, written, steps, has_saved, has_ended) = Default::default();
         let hosts = (1..=servers).map(|id| Host::new(ServerId(id))).collect();
         let network = Network::new(schedule.seed, servers, &schedule.link.options());
         let stage = Stage::with_servers(servers);
-        Self { now, hosts, network, stage, queue, calls, watch, actions, written, has_saved, has_ended }
+        Self { now, hosts, network, stage, queue, calls, watch, actions, written, steps, has_saved, has_ended }
     }
 }
 
 impl Host {
     fn new(id: ServerId) -> Self {
-        let (paused, starts, is_down_in_trace, clock, timer, generation) = Default::default();
-        Self { seen: Observed::new(id), phase: Phase::Down, paused, starts, is_down_in_trace, clock, timer, generation }
+        let (paused, starts, sent, is_down_in_trace, clock, timer, generation) = Default::default();
+        let seen = Observed::new(id);
+        Self { seen, phase: Phase::Down, paused, starts, sent, is_down_in_trace, clock, timer, generation }
     }
 
     pub(super) fn is_running(&self) -> bool {

@@ -3,6 +3,7 @@
 mod calls;
 mod lab;
 mod replay;
+mod workshop;
 
 use lab::{Bug, Lab};
 use raft_sim::hosted::{Failure, Pattern, Profile, Search, Symptom};

@@ -206,6 +206,7 @@ export class StreamedRun extends RecordedRun {
   override apply(requested: Input): void {
     const input = this.validated(requested);
     const { current, timeUs, inputCount } = this;
+    const added = [...this.before(), input].map((each) => ({ at_us: timeUs, input: each }));
     // A step of a server cannot be divided, so its remaining events come first.
     const later = current.lines.findIndex(({ us }) => us > timeUs);
     const kept = Math.min(later < 0 ? current.lines.length : later, this.inputLines[inputCount] ?? Infinity);
@@ -226,7 +227,7 @@ export class StreamedRun extends RecordedRun {
       name,
       parent,
       forkedAt,
-      inputs: [...current.inputs.slice(0, inputCount), { at_us: timeUs, input }],
+      inputs: [...current.inputs.slice(0, inputCount), ...added],
       lines: current.lines.slice(0, kept),
       knownUs: timeUs - 1,
       shownUs: timeUs,
@@ -293,6 +294,11 @@ export class StreamedRun extends RecordedRun {
     this.stopped = true;
     this.origin.disposed();
     super.dispose();
+  }
+
+  /** The inputs that precede one of the user's. */
+  protected before(): Input[] {
+    return [];
   }
 
   private get current(): StreamedBranch {

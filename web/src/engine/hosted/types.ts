@@ -71,8 +71,16 @@ export interface SearchSettings extends Cluster {
   readonly stretch: number;
 }
 
-export type Action =
-  Input | { readonly kind: 'end_faults'; readonly timeout_us: number; readonly leaves_minority_down: boolean };
+export interface EndFaults {
+  readonly kind: 'end_faults';
+  readonly timeout_us: number;
+  readonly leaves_minority_down: boolean;
+  readonly goal?: string;
+  /** The servers that must reach the goal while the cuts stay. */
+  readonly among?: readonly number[];
+}
+
+export type Action = Input | EndFaults;
 
 /** It applies after all events of its microsecond. */
 export interface TimedAction {

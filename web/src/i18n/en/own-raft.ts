@@ -5,9 +5,24 @@ import { spoken } from '../registry';
 import type { Pattern, Stall } from '../../engine-data';
 
 function stallText(stall: Stall): string {
-  if (stall.kind !== 'behind')
-    return stall.kind === 'no_leader' ? 'No leader is elected.' : 'No new command is committed.';
-  return `S${stall.server} does not catch up: it has applied ${stall.applied} of ${stall.committed} committed entries.`;
+  switch (stall.kind) {
+    case 'no_leader':
+      return 'No leader is elected.';
+    case 'no_commit':
+      return 'No new command is committed.';
+    case 'behind':
+      return `S${stall.server} does not catch up: it has applied ${stall.applied} of ${stall.committed} committed entries.`;
+    case 'no_campaign':
+      return `S${stall.server} hears nothing, but ${stall.times ? 'asks for votes only once' : 'never asks for votes'}.`;
+    case 'unstable':
+      return `${stall.leaders} leaders are elected, and none of them lasts.`;
+    case 'rival':
+      return `S${stall.leader} leads, but S${stall.server} does not follow it.`;
+    case 'not_replicated':
+      return `A new command does not reach the log of S${stall.server}.`;
+    case 'no_snapshot':
+      return `S${stall.server} is asked for a snapshot, but its log does not get shorter.`;
+  }
 }
 
 function patternText(it: Pattern): string {
@@ -154,6 +169,13 @@ export const OWN = spoken('own', {
     commit: (seconds: number) => `Nothing is committed in the next ${seconds} seconds.`,
     branches: (max: number) => `Limit reached: at most ${max} branches.`,
     ended: 'The run ends here. Go back in time, or start a new run.',
+  },
+  stageRefusals: {
+    restart: 'Servers restart from stage 10 on, when they have disks.',
+    snapshot: 'Snapshots begin in stage 11.',
+    noMethod: 'Your class has no method for this.',
+    onlyTests: 'Only the tests pause your servers and change their clocks.',
+    rerun: 'To run a test again, click its name.',
   },
   problems: {
     no_raft: 'None of these files has the lab’s function Make().',

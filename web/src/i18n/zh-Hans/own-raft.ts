@@ -5,8 +5,24 @@ import { timeText } from '../format';
 import type { Pattern, Stall } from '../../engine-data';
 
 function stallText(stall: Stall): string {
-  if (stall.kind !== 'behind') return stall.kind === 'no_leader' ? '选不出领导者。' : '新命令无法提交。';
-  return `S${stall.server} 一直没有追上：已提交 ${stall.committed} 个条目，它只应用了 ${stall.applied} 个。`;
+  switch (stall.kind) {
+    case 'no_leader':
+      return '选不出领导者。';
+    case 'no_commit':
+      return '新命令无法提交。';
+    case 'behind':
+      return `S${stall.server} 一直没有追上：已提交 ${stall.committed} 个条目，它只应用了 ${stall.applied} 个。`;
+    case 'no_campaign':
+      return `S${stall.server} 收不到任何消息，却${stall.times ? '只请求了一次投票' : '从不请求投票'}。`;
+    case 'unstable':
+      return `先后选出了 ${stall.leaders} 个领导者，没有一个能维持下去。`;
+    case 'rival':
+      return `S${stall.leader} 是领导者，但 S${stall.server} 没有跟随它。`;
+    case 'not_replicated':
+      return `新命令没有进入 S${stall.server} 的日志。`;
+    case 'no_snapshot':
+      return `S${stall.server} 被要求生成快照，但它的日志没有变短。`;
+  }
 }
 
 function patternText(it: Pattern): string {
@@ -148,6 +164,13 @@ export const own: Catalogue['own'] = {
     commit: (seconds) => `接下来 ${seconds} 秒内没有提交。`,
     branches: (max) => `已达上限：最多 ${max} 个分支。`,
     ended: '运行到此结束。请回到更早的时刻，或重新运行。',
+  },
+  stageRefusals: {
+    restart: '从第 10 关起服务器才有磁盘，才能重启。',
+    snapshot: '快照从第 11 关开始。',
+    noMethod: '你的类没有对应的方法。',
+    onlyTests: '只有测试会暂停你的服务器或改变它们的时钟。',
+    rerun: '要再次运行某个测试，请点击它的名称。',
   },
   problems: {
     no_raft: '这些文件中都没有实验的 Make() 函数。',

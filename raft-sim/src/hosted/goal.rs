@@ -1,0 +1,164 @@
+//! What servers must achieve after the faults, and what they failed to achieve.
+
+use std::fmt;
+
+use raft_core::{Index, ServerId};
+use serde::Serialize;
+
+use super::observer::Observed;
+use super::program::Role;
+use super::progress::Watch;
+use super::world::HostedWorld;
+use crate::format::value::{FieldError, invalid_field};
+
+/// The time allowed, in the program's election timeouts. Repairs may take one round trip or heartbeat per entry.
+const TIMEOUTS: u64 = 40;
+const TIMEOUTS_PER_ENTRY: u64 = 2;
+/// The time allowed for what a server does without the others.
+const TIMEOUTS_ALONE: u64 = 5;
+/// A leader is stable once it has lasted this many timeouts.
+const TIMEOUTS_STABLE: u64 = 2;
+
+/// The progress that is required. A Raft that is not finished owes less.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Goal {
+    /// Each server sends requests at two different moments.
+    Campaigns,
+    /// A server wins an election.
+    Leader,
+    /// A leader lasts, and all others follow.
+    StableLeader,
+    /// A new command reaches every log.
+    Logs,
+    /// Every server applies a new command.
+    #[default]
+    Applied,
+    /// Each server has a snapshot.
+    Snapshot,
+}
+
+const GOALS: [(&str, Goal); 6] = [
+    ("campaigns", Goal::Campaigns),
+    ("leader", Goal::Leader),
+    ("stable_leader", Goal::StableLeader),
+    ("logs", Goal::Logs),
+    ("applied", Goal::Applied),
+    ("snapshot", Goal::Snapshot),
+];
+
+/// The first thing that the servers did not achieve.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[non_exhaustive]
+#[allow(missing_docs)] // The sentences below document the variants and their fields.
+pub enum Stall {
+    NoLeader,
+    NoCommit,
+    Behind { server: ServerId, applied: Index, committed: Index },
+    NoCampaign { server: ServerId, times: u64 },
+    Unstable { leaders: u64 },
+    Rival { server: ServerId, leader: ServerId },
+    NotReplicated { server: ServerId },
+    NoSnapshot { server: ServerId },
+}
+
+impl Goal {
+    pub(super) fn named(name: &str) -> Result<Self, Box<FieldError>> {
+        let found = GOALS.iter().find_map(|&(known, goal)| (known == name).then_some(goal));
+        found.ok_or_else(|| invalid_field("goal", name, &GOALS.map(|(name, _)| name).join(", ")))
+    }
+
+    #[allow(clippy::trivially_copy_pass_by_ref)] // Serde passes a reference.
+    pub(super) fn is_default(&self) -> bool {
+        *self == Self::default()
+    }
+
+    pub(super) const fn needs_commands(self) -> bool {
+        matches!(self, Self::Logs | Self::Applied)
+    }
+
+    /// The time allowed, in election timeouts, if the longest log has this many entries.
+    pub(super) const fn timeouts(self, entries: u64) -> u64 {
+        match self {
+            Self::Campaigns | Self::Snapshot => TIMEOUTS_ALONE,
+            _ => TIMEOUTS + TIMEOUTS_PER_ENTRY * entries,
+        }
+    }
+}
+
+impl Stall {
+    /// The server that falls short, if it is a single one.
+    pub(super) const fn server(self) -> Option<ServerId> {
+        match self {
+            Self::NoLeader | Self::NoCommit | Self::Unstable { .. } => None,
+            Self::Behind { server, .. }
+            | Self::NoCampaign { server, .. }
+            | Self::Rival { server, .. }
+            | Self::NotReplicated { server }
+            | Self::NoSnapshot { server } => Some(server),
+        }
+    }
+}
+
+impl HostedWorld<'_> {
+    /// What is still missing.
+    pub(super) fn stall(&self, watch: &Watch) -> Option<Stall> {
+        let (mut members, leader) = (self.members(&watch.among), self.leader_among(&watch.among));
+        match watch.goal {
+            Goal::Campaigns => members.find_map(|&Observed { id: server, .. }| {
+                let times = watch.rounds.get(&server).map_or(0, |&(count, _)| count);
+                (times < 2).then_some(Stall::NoCampaign { server, times })
+            }),
+            Goal::Leader => (leader.is_none() && watch.leaders == 0).then_some(Stall::NoLeader),
+            Goal::StableLeader => self.unstable(watch),
+            Goal::Logs => {
+                let Some((term, index)) = watch.probe else { return Some(Stall::NoLeader) };
+                let lacks = |seen: &&Observed| seen.get(index).is_none_or(|entry| entry.term != term);
+                let first = leader.filter(lacks).or_else(|| members.find(lacks))?;
+                Some(Stall::NotReplicated { server: first.id })
+            }
+            Goal::Applied => {
+                let committed = self.members(&watch.among).map(|seen| seen.commit).max().unwrap_or_default();
+                let Some((_, probe)) = watch.probe.filter(|&(_, probe)| probe <= committed) else {
+                    return Some(if watch.probe.is_some() { Stall::NoCommit } else { Stall::NoLeader });
+                };
+                let &Observed { id: server, applied, .. } = members.find(|seen| seen.applied < probe)?;
+                Some(Stall::Behind { server, applied, committed })
+            }
+            Goal::Snapshot => {
+                let first = members.find(|seen| seen.snapshot_index() == Index::ZERO)?;
+                Some(Stall::NoSnapshot { server: first.id })
+            }
+        }
+    }
+
+    fn unstable(&self, watch: &Watch) -> Option<Stall> {
+        let has_lasted = |(_, since)| self.state.now.since(since) >= TIMEOUTS_STABLE * watch.timeout_us;
+        let Some(leader) = self.leader_among(&watch.among).filter(|_| watch.reign.is_some_and(has_lasted)) else {
+            return Some(if watch.leaders > 1 { Stall::Unstable { leaders: watch.leaders } } else { Stall::NoLeader });
+        };
+        let follows = |seen: &Observed| seen.role == Role::Follower && seen.term <= leader.term;
+        let rival = self.members(&watch.among).find(|seen| seen.id != leader.id && !follows(seen))?;
+        Some(Stall::Rival { server: rival.id, leader: leader.id })
+    }
+}
+
+impl fmt::Display for Stall {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NoLeader => f.write_str("no leader was elected"),
+            Self::NoCommit => f.write_str("no new command was committed"),
+            Self::Behind { server, applied, committed } => {
+                write!(f, "{server} had applied only {applied} of {committed} committed entries")
+            }
+            Self::NoCampaign { server, times: 0 } => write!(f, "{server} had heard nothing, and never asked for votes"),
+            Self::NoCampaign { server, .. } => write!(f, "{server} had heard nothing, and asked for votes only once"),
+            Self::Unstable { leaders } => write!(f, "{leaders} leaders were elected, and none of them lasted"),
+            Self::Rival { server, leader } => write!(f, "{server} still did not follow the leader {leader}"),
+            Self::NotReplicated { server } => write!(f, "a new command was not in the log of {server}"),
+            Self::NoSnapshot { server } => write!(f, "{server} had not taken the snapshot that it was asked for"),
+        }
+    }
+}

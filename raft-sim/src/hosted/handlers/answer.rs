@@ -1,0 +1,151 @@
+//! Reads a guest's answer. All of it comes from the user's code, so every value is checked.
+
+use raft_core::{Index, ServerId, Term};
+use serde::Deserialize;
+use serde_json::{Map, Value, json};
+
+use super::lines::Lines;
+use crate::hosted::program::Role;
+
+const ANSWER_BYTES_MAX: usize = 4_000_000;
+const QUOTED_CHARS: usize = 60;
+const ERROR_CHARS: usize = 500;
+const ERROR_KINDS: [&str; 7] = ["syntax", "exception", "loop", "recursion", "memory", "flood", "interface"];
+
+/// A failure of the user's code.
+pub(super) struct Fault {
+    pub(super) text: String,
+    pub(super) detail: Value,
+}
+
+pub(super) type Checked<T = ()> = Result<T, Fault>;
+/// The term and the command of each entry, beginning with the placeholder.
+pub(super) type Log = Vec<(Term, Option<String>)>;
+
+#[derive(Deserialize)]
+pub(super) struct Answer {
+    #[serde(default)]
+    state: Map<String, Value>,
+    #[serde(default)]
+    pub(super) effects: Vec<Vec<Value>>,
+    #[serde(default)]
+    pub(super) lines: Lines,
+    error: Option<GuestError>,
+}
+
+#[derive(Deserialize)]
+struct GuestError {
+    kind: String,
+    text: String,
+    line: Option<u32>,
+}
+
+pub(super) struct State {
+    pub(super) term: Term,
+    pub(super) vote: Option<ServerId>,
+    pub(super) role: Role,
+    pub(super) commit: Index,
+    pub(super) base: Index,
+    /// `None` if it has not changed.
+    pub(super) log: Option<Log>,
+}
+
+impl Fault {
+    /// `subject` is the field or the effect whose line should be shown.
+    pub(super) fn interface(subject: &str, text: String) -> Self {
+        Self { text, detail: json!({"kind": "interface", "subject": subject}) }
+    }
+
+    pub(super) fn found(subject: &str, name: &str, value: &Value, expected: &str) -> Self {
+        Self::interface(
+            subject,
+            format!("{name} is {}; expected {expected}", shortened(&value.to_string(), QUOTED_CHARS)),
+        )
+    }
+}
+
+impl Answer {
+    pub(super) fn read(text: &str) -> Checked<Self> {
+        if text.len() > ANSWER_BYTES_MAX {
+            let text = format!("one step produced {} bytes; expected at most {ANSWER_BYTES_MAX}", text.len());
+            return Err(Fault { text, detail: json!({"kind": "flood"}) });
+        }
+        serde_json::from_str(text).map_err(|why| {
+            Fault::interface("", format!("the answer {} is invalid: {why}", shortened(text, QUOTED_CHARS)))
+        })
+    }
+
+    pub(super) fn printed(&self) -> String {
+        let texts = self.effects.iter().filter(|effect| effect.first().is_some_and(|kind| kind == "print"));
+        texts.filter_map(|effect| effect.get(1)?.as_str()).collect::<Vec<_>>().join("\n")
+    }
+
+    /// The server's state, unless its code has failed.
+    pub(super) fn state(&self, servers: u32) -> Checked<State> {
+        if let Some(GuestError { kind, text, line }) = &self.error {
+            let kind = if ERROR_KINDS.contains(&kind.as_str()) { kind } else { "exception" };
+            let detail = line.map_or_else(|| json!({ "kind": kind }), |line| json!({"kind": kind, "line": line}));
+            return Err(Fault { text: shortened(text, ERROR_CHARS), detail });
+        }
+        let field = |name| self.state.get(name).unwrap_or(&Value::Null);
+        let number = |name| whole_number(name, name, field(name));
+        let role = Role::deserialize(field("role"))
+            .map_err(|_| Fault::found("role", "role", field("role"), r#""follower", "candidate" or "leader""#))?;
+        Ok(State {
+            term: Term(number("currentTerm")?),
+            vote: vote(field("votedFor"), servers)?,
+            role,
+            commit: Index(number("commitIndex")?),
+            base: Index(number("snapshotIndex")?),
+            log: Some(field("log")).filter(|log| !log.is_null()).map(|log| read_log("log", log)).transpose()?,
+        })
+    }
+}
+
+/// Some languages write 3 as 3.0.
+#[allow(clippy::cast_possible_truncation, clippy::cast_sign_loss, clippy::float_cmp)]
+pub(super) fn as_whole(value: &Value) -> Option<u64> {
+    let from_float = || value.as_f64().filter(|&it| it >= 0.0 && it == it.trunc()).map(|it| it as u64);
+    value.as_u64().or_else(from_float).filter(|&number| number <= Index::LIMIT.0 / 2)
+}
+
+pub(super) fn whole_number(subject: &str, name: &str, value: &Value) -> Checked<u64> {
+    as_whole(value).ok_or_else(|| Fault::found(subject, name, value, "a whole number from 0"))
+}
+
+/// Ports of MIT's lab write "no vote" as -1.
+pub(super) fn vote(value: &Value, servers: u32) -> Checked<Option<ServerId>> {
+    match as_whole(value) {
+        Some(id) if (1..=servers.into()).contains(&id) => Ok(Some(ServerId(id as u32))),
+        _ if value.is_null() || value == 0 || value == -1 => Ok(None),
+        _ => Err(Fault::found("votedFor", "votedFor", value, &format!("null or a server from 1 to {servers}"))),
+    }
+}
+
+/// An entry is `[term, command]` in a state, and an object on a disk.
+pub(super) fn read_log(subject: &str, value: &Value) -> Checked<Log> {
+    let entries = value.as_array().filter(|entries| !entries.is_empty());
+    let entries =
+        entries.ok_or_else(|| Fault::found(subject, "log", value, "a list that begins with the placeholder"))?;
+    let entry = |(at, entry): (usize, &Value)| {
+        let (term, command) =
+            if entry.is_array() { (&entry[0], &entry[1]) } else { (&entry["term"], &entry["command"]) };
+        let term = as_whole(term)
+            .ok_or_else(|| Fault::found(subject, &format!("log[{at}].term"), term, "a whole number from 0"))?;
+        Ok((Term(term), command_of(command)))
+    };
+    entries.iter().enumerate().map(entry).collect()
+}
+
+/// A no-op has none.
+pub(super) fn command_of(value: &Value) -> Option<String> {
+    match value {
+        Value::Null => None,
+        Value::String(text) => Some(text.clone()),
+        other => Some(other.to_string()),
+    }
+}
+
+pub(super) fn shortened(text: &str, chars: usize) -> String {
+    text.char_indices().nth(chars).map_or_else(|| text.to_owned(), |(end, _)| format!("{}…", &text[..end]))
+}

@@ -1,0 +1,98 @@
+//! Requests and replies as messages of the hosted world, with the facts that the checks read from Figure 2's fields.
+
+use raft_core::{Index, ServerId, Term};
+use serde_json::{Value, json};
+
+use super::answer::{Checked, Fault, as_whole};
+use crate::hosted::program::{Outgoing, Report, Role};
+
+const TYPE_CHARS_MAX: usize = 40;
+
+/// What a message carries. A reply brings its request back, and names the start of the server that sent that.
+pub(super) struct Envelope<'a> {
+    pub(super) start: u64,
+    pub(super) request: &'a Value,
+    pub(super) reply: Option<&'a Value>,
+}
+
+impl<'a> Envelope<'a> {
+    pub(super) fn open(data: &'a Value) -> Self {
+        Self { start: data[0].as_u64().unwrap_or(0), request: &data[1], reply: data.get(2) }
+    }
+}
+
+pub(super) fn type_of(request: &Value) -> &str {
+    request["type"].as_str().unwrap_or_default()
+}
+
+/// The sender of a message, after its step.
+pub(super) struct Sender<'a> {
+    pub(super) id: ServerId,
+    pub(super) start: u64,
+    pub(super) servers: u32,
+    pub(super) last: Index,
+    pub(super) report: &'a Report,
+}
+
+impl Sender<'_> {
+    pub(super) fn request(&self, to: &Value, request: Value) -> Checked<Outgoing> {
+        let peer = as_whole(to).filter(|&id| (1..=self.servers.into()).contains(&id) && id != u64::from(self.id.0));
+        let peer = peer.ok_or_else(|| Fault::found("send", "the receiver of send", to, "one of peers"))?;
+        let name = type_of(&request);
+        if !(1..=TYPE_CHARS_MAX).contains(&name.len()) || !name.chars().all(|it| it.is_ascii_alphanumeric()) {
+            return Err(Fault::found(
+                "send",
+                "the request's type",
+                &request["type"],
+                r#"a name such as "RequestVote""#,
+            ));
+        }
+        let kind = kind_of(&request);
+        let is_current = term_of(&request) == Some(self.report.term);
+        let asks_for_votes = kind == "RequestVote" && is_current && self.report.role == Role::Candidate;
+        Ok(Outgoing {
+            term: self.term_in(&request),
+            vote: asks_for_votes.then_some(self.id),
+            entries: request["entries"].as_array().map(|entries| entries.len() as u32),
+            ..Outgoing::new(ServerId(peer as u32), kind, Value::Array(vec![json!(self.start), request]))
+        })
+    }
+
+    pub(super) fn reply(
+        &self,
+        to: ServerId,
+        &Envelope { start, request, .. }: &Envelope<'_>,
+        reply: Value,
+    ) -> Outgoing {
+        let (kind, term) = (kind_of(request), self.report.term);
+        let (granted, success) = (reply["voteGranted"].as_bool(), reply["success"].as_bool());
+        let is_current = term_of(request) == Some(term);
+        // A vote for a term that the server has not entered is a Pre-Vote.
+        let votes = kind == "RequestVote" && granted == Some(true) && term_of(request) <= Some(term);
+        let previous = as_whole(&request["prevLogIndex"]).filter(|_| is_current).map(Index);
+        let entries = request["entries"].as_array().map_or(0, Vec::len) as u64;
+        let matched = previous.filter(|_| success == Some(true) && entries > 0);
+        Outgoing {
+            term: self.term_in(&reply),
+            vote: votes.then_some(to),
+            matched: matched.map(|previous| previous.plus(entries).min(self.last)),
+            refuses: previous.filter(|_| success == Some(false)),
+            accepts: granted.or(success),
+            ..Outgoing::new(to, format!("{kind}Reply"), Value::Array(vec![json!(start), request.clone(), reply]))
+        }
+    }
+
+    /// A term that the sender has not reached promises nothing.
+    fn term_in(&self, body: &Value) -> Option<Term> {
+        term_of(body).map(|term| term.min(self.report.term))
+    }
+}
+
+fn term_of(body: &Value) -> Option<Term> {
+    as_whole(&body["term"]).map(Term)
+}
+
+/// Some send a Pre-Vote as a RequestVote with a flag.
+fn kind_of(request: &Value) -> String {
+    if request["preVote"] == true { "PreVote" } else { type_of(request) }.to_owned()
+}

@@ -1,0 +1,133 @@
+//! Makes a [`Program`] of a class with one method per message (docs/handlers.md).
+//!
+//! The guest only calls methods. Timers, disks, the pairing of replies and every check of its answers are here, once for
+//! all languages.
+
+mod answer;
+mod lines;
+mod message;
+mod server;
+
+use raft_core::random::draw_between;
+use raft_core::{ServerId, Time};
+use serde_json::{Value, json};
+
+pub use lines::{Change, Mark, StepNote};
+
+use super::failure::{Failure, Symptom};
+use super::program::{Command, Ends, Program, ProgramError, Report, Trouble};
+use super::search::Search;
+use crate::util::index_of;
+use answer::{Answer, Fault};
+use server::{Call, Server};
+
+/// The most steps of a run. Timers that do nothing write no events, so the world's own limit would not end them.
+const STEPS_MAX: u64 = 300_000;
+/// The largest seed of a Lehmer generator with the modulus 2^31 - 1.
+const RANDOM_MAX: u64 = (1 << 31) - 2;
+
+/// An interpreter or a process with the user's class.
+pub trait Guest {
+    /// Returns the answer to one line of JSON.
+    ///
+    /// # Errors
+    /// If the guest can no longer be reached.
+    fn exchange(&mut self, line: &str) -> Result<String, ProgramError>;
+}
+
+/// The steps whose lines the guest is asked for.
+enum Watch {
+    None,
+    All,
+    Steps(Vec<(u64, Option<StepNote>)>),
+}
+
+/// All servers of a [`Guest`].
+pub struct Handlers<G> {
+    guest: G,
+    servers: Vec<Server>,
+    /// The number of steps of this run.
+    steps: u64,
+    watch: Watch,
+}
+
+impl<G: Guest> Handlers<G> {
+    /// No server runs yet.
+    pub const fn new(guest: G) -> Self {
+        Self { guest, servers: Vec::new(), steps: 0, watch: Watch::None }
+    }
+
+    /// Like [`new`](Self::new), and each report has a [`StepNote`] as its note.
+    pub const fn watched(guest: G) -> Self {
+        Self { guest, servers: Vec::new(), steps: 0, watch: Watch::All }
+    }
+
+    /// Repeats a failure, to get the lines of its cause and of its last step.
+    ///
+    /// # Errors
+    /// If the guest is broken.
+    pub fn marks(&mut self, search: &Search, failure: &Failure) -> Result<Vec<Mark>, ProgramError> {
+        let wanted = failure.suspects.iter().filter_map(|suspect| Some((suspect.step?, None)));
+        let before = std::mem::replace(&mut self.watch, Watch::Steps(wanted.collect()));
+        let replayed = search.replay(self, &failure.schedule);
+        let Watch::Steps(notes) = std::mem::replace(&mut self.watch, before) else { return Ok(Vec::new()) };
+        replayed?;
+        let detail = if let Symptom::Error { detail, .. } = &failure.symptom { detail } else { &Value::Null };
+        let note_of = |step| notes.iter().find(|(number, _)| Some(*number) == step)?.1.clone();
+        Ok(failure.suspects.iter().map(|suspect| Mark::new(suspect, note_of(suspect.step), detail)).collect())
+    }
+
+    /// Passes a call to the guest, and reports what the server did.
+    fn call(&mut self, id: ServerId, now: Time, call: &Call<'_>) -> Result<Report, ProgramError> {
+        let is_watched = match &self.watch {
+            Watch::None => false,
+            Watch::All => true,
+            Watch::Steps(notes) => notes.iter().any(|&(step, _)| step == self.steps),
+        };
+        let servers = self.servers.len() as u32;
+        let server = &mut self.servers[index_of(id)];
+        let random = draw_between(1, RANDOM_MAX, &server.address(now));
+        let text = self.guest.exchange(&call.line(id, now, random, is_watched))?;
+        let answer = match Answer::read(&text) {
+            Ok(answer) => answer,
+            Err(fault) => return Ok(failed(fault, String::new())),
+        };
+        let note = is_watched.then(|| StepNote::new(call, &answer));
+        if let Watch::Steps(notes) = &mut self.watch {
+            notes.iter_mut().filter(|(step, _)| *step == self.steps).for_each(|(_, kept)| kept.clone_from(&note));
+        }
+        let output = answer.printed();
+        Ok(match server.take(answer, call, now, servers) {
+            Ok(report) => Report { output, note: note.and_then(|note| serde_json::to_value(note).ok()), ..report },
+            Err(fault) => failed(fault, output),
+        })
+    }
+}
+
+impl<G: Guest> Program for Handlers<G> {
+    fn step(&mut self, id: ServerId, now: Time, command: Command<'_>) -> Result<Report, ProgramError> {
+        if let Command::Start { servers, fresh: true, .. } = command
+            && id == ServerId(1)
+        {
+            (self.servers, self.steps) = ((1..=servers).map(|id| Server::new(ServerId(id))).collect(), 0);
+        }
+        self.steps += 1;
+        if self.steps > STEPS_MAX {
+            let text = format!("the run has more than {STEPS_MAX} steps");
+            let trouble = Trouble { ends: Ends::Run, text, detail: json!({"kind": "limit"}) };
+            return Ok(Report { unread: true, trouble: Some(trouble), ..Report::default() });
+        }
+        let Some(server) = self.servers.get_mut(index_of(id)) else {
+            return Err(ProgramError::Broken(format!("{id} got a command before the start of the run")));
+        };
+        match server.call_for(command) {
+            Some(call) => self.call(id, now, &call),
+            None => Ok(server.unchanged()),
+        }
+    }
+}
+
+/// The state after a failure is unknown, so the server counts as crashed.
+fn failed(Fault { text, detail }: Fault, output: String) -> Report {
+    Report { unread: true, output, trouble: Some(Trouble { ends: Ends::Server, text, detail }), ..Report::default() }
+}

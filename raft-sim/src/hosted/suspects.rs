@@ -1,0 +1,196 @@
+//! The steps of a failed run that a person should look at: that of the likely cause, and that of the failure.
+
+use std::collections::BTreeMap;
+
+use raft_core::{Index, ServerId, Term, Time};
+use serde::Serialize;
+
+use super::failure::Symptom;
+use super::goal::Stall;
+use super::journal::Judge;
+use super::progress::Pattern;
+use super::world::State;
+use crate::trace::{Departure, DepartureKind, Event, Saved, TraceEvent};
+
+/// The two moments of a failure.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum MarkKind {
+    /// A step that departs from Raft's rules, or one that is typical of a stall.
+    Cause,
+    /// The step at which a check failed.
+    Failure,
+}
+
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Suspect {
+    pub(super) kind: MarkKind,
+    pub(super) at: Time,
+    pub(super) server: ServerId,
+    /// Its number, from 1. A stall happens in no step.
+    pub(super) step: Option<u64>,
+    /// The field, by its name in Figure 2, or the kind of effect that matters in this step.
+    pub(super) subject: &'static str,
+}
+
+pub(super) fn suspects(state: &State, judge: &Judge, symptom: &Symptom, cause: Option<Departure>) -> Vec<Suspect> {
+    let of_event = |kind, position: usize, subject| {
+        let (event, step) = (judge.events.get(position)?, judge.steps.get(position).copied());
+        Some(Suspect { kind, at: event.at, server: event.server?, step, subject })
+    };
+    let failure = |server, step, subject| Suspect { kind: MarkKind::Failure, at: state.now, server, step, subject };
+    let departure = cause.and_then(|cause| of_event(MarkKind::Cause, origin(judge, cause), subject_of(cause.kind)));
+    let (cause, failure) = match *symptom {
+        Symptom::Violation { .. } => {
+            let last = judge.events.len().saturating_sub(1);
+            let subject = judge.events.last().and_then(|event| event.fact.as_ref()).map_or("", subject_of_event);
+            (departure, of_event(MarkKind::Failure, last, subject))
+        }
+        Symptom::Error { server, ref detail, .. } => {
+            // A state machine that is still empty was not restored at the start.
+            let start = last_event(judge, |fact| matches!(*fact, TraceEvent::Restart(id, Some(_), _) if id == server));
+            let start = start.filter(|_| detail["kind"] == "apply" && detail["applied"] == 0);
+            let cause = start.and_then(|position| of_event(MarkKind::Cause, position, "")).or(departure);
+            (cause, Some(failure(server, Some(state.steps), "")))
+        }
+        Symptom::Stall { stall, pattern, .. } => {
+            let typical = typical_event(judge, stall, pattern);
+            let cause = departure.or_else(|| typical.and_then(|(at, subject)| of_event(MarkKind::Cause, at, subject)));
+            let server = stall.server().or(cause.map(|cause| cause.server)).unwrap_or(ServerId(1));
+            (cause, Some(failure(server, None, "")))
+        }
+    };
+    cause.into_iter().chain(failure).collect()
+}
+
+/// The position of a departure. For entries that were not saved, that is where they were appended.
+fn origin(judge: &Judge, Departure { position, server, kind, .. }: Departure) -> usize {
+    let appends = |event: &Event| matches!(event.fact, Some(TraceEvent::Append(id, ..)) if id == server);
+    let appended = judge.events.iter().take(position + 1).rposition(appends);
+    appended.filter(|_| kind == DepartureKind::NotSaved { part: Saved::Log }).unwrap_or(position)
+}
+
+fn last_event(judge: &Judge, fits: impl Fn(&TraceEvent) -> bool) -> Option<usize> {
+    judge.events.iter().rposition(|event| event.fact.as_ref().is_some_and(&fits))
+}
+
+const fn subject_of(kind: DepartureKind) -> &'static str {
+    use DepartureKind as Kind;
+    match kind {
+        Kind::NotSaved { part } | Kind::RestoredDifferently { part } => match part {
+            Saved::Term => "currentTerm",
+            Saved::Vote => "votedFor",
+            Saved::Log => "log",
+        },
+        Kind::VoteChanged { .. } | Kind::VoteForOlderLog { .. } => "votedFor",
+        Kind::OldVoteCounted { .. } | Kind::TooFewVotes { .. } => "role",
+        Kind::HigherTermIgnored { .. } => "",
+        Kind::OlderTermAdopted { .. } => "currentTerm",
+        Kind::OlderTermAccepted { .. }
+        | Kind::TruncatedWithoutConflict { .. }
+        | Kind::AppendedWithoutMatch { .. }
+        | Kind::SnapshotKeptConflict { .. } => "log",
+        Kind::OldAcknowledgementCounted { .. }
+        | Kind::TooFewCopies { .. }
+        | Kind::OldTermCommitted { .. }
+        | Kind::CommitBeyondMatch { .. } => "commitIndex",
+        Kind::SnapshotWentBack { .. } => "snapshotIndex",
+    }
+}
+
+const fn subject_of_event(fact: &TraceEvent) -> &'static str {
+    match fact {
+        TraceEvent::Term(..) => "currentTerm",
+        TraceEvent::Leader(..) | TraceEvent::Candidate(_) | TraceEvent::StepDown(_) => "role",
+        TraceEvent::Append(..) => "log",
+        TraceEvent::Commit(..) => "commitIndex",
+        TraceEvent::Snapshot(..) => "snapshotIndex",
+        TraceEvent::Save(..) => "votedFor",
+        TraceEvent::Apply { .. } => "apply",
+        TraceEvent::Restore(..) => "restore",
+        _ => "",
+    }
+}
+
+/// The arrival of a message, with the terms and roles at that time.
+struct Arrival {
+    position: usize,
+    from: ServerId,
+    to: ServerId,
+    is_old: bool,
+    is_from_leader: bool,
+    /// It asks for a vote that Figure 2 grants, and none was sent.
+    is_refused: bool,
+}
+
+/// A stall has no wrong step. This is the position of an event that repeats during it, with its subject.
+fn typical_event(judge: &Judge, stall: Stall, pattern: Option<Pattern>) -> Option<(usize, &'static str)> {
+    let arrivals = arrivals(judge);
+    let latest = |fits: &dyn Fn(&Arrival) -> bool| arrivals.iter().rfind(|it| fits(it)).map(|it| it.position);
+    let last_of = |server| last_event(judge, |fact| fact.server() == Some(server));
+    let (position, subject) = match (stall, pattern) {
+        (_, Some(Pattern::Refusals { server, .. })) => (latest(&|it| it.from == server), ""),
+        (_, Some(Pattern::NothingSentTo { leader, .. } | Pattern::CopiesNotCounted { leader, .. })) => {
+            (latest(&|it| it.to == leader).or_else(|| last_of(leader)), "")
+        }
+        (_, Some(Pattern::NotApplied { server, .. })) => {
+            (last_event(judge, |fact| matches!(*fact, TraceEvent::Commit(id, _) if id == server)), "commitIndex")
+        }
+        (Stall::Unstable { .. }, _) | (_, Some(Pattern::LeadersReplaced { .. })) => {
+            let heartbeat = latest(&|it| it.is_from_leader && !it.is_old);
+            (heartbeat.or_else(|| last_event(judge, |fact| matches!(fact, TraceEvent::Leader(..)))), "")
+        }
+        (_, Some(Pattern::TermsWithoutWinner { .. })) => {
+            let campaign = || (last_event(judge, |fact| matches!(fact, TraceEvent::Candidate(_))), "timer");
+            latest(&|it| it.is_refused).map_or_else(campaign, |refusal| (Some(refusal), ""))
+        }
+        (Stall::NoLeader, _) => (latest(&|it| it.is_old && it.is_from_leader), "timer"),
+        (Stall::NoCampaign { server, .. }, _) => {
+            let steps_down = |fact: &TraceEvent| matches!(*fact, TraceEvent::Term(id, _) if id == server);
+            (last_event(judge, steps_down), "role")
+        }
+        (Stall::Rival { server, .. } | Stall::NotReplicated { server } | Stall::Behind { server, .. }, _) => {
+            (latest(&|it| it.to == server && it.is_from_leader), "")
+        }
+        _ => (None, ""),
+    };
+    Some((position?, subject))
+}
+
+/// A server, as far as arrivals depend on it.
+#[derive(Clone, Copy, Default)]
+struct Known {
+    term: Term,
+    leads: bool,
+    /// The end of its log, in the order in which voters compare it.
+    last: (Term, Index),
+}
+
+fn arrivals(judge: &Judge) -> Vec<Arrival> {
+    let mut servers = BTreeMap::<ServerId, Known>::new();
+    let (mut messages, mut arrivals) = (BTreeMap::new(), Vec::<Arrival>::new());
+    for (position, fact) in judge.events.iter().enumerate().filter_map(|(at, event)| Some((at, event.fact.as_ref()?))) {
+        let Some(id) = fact.server() else { continue };
+        let own = servers.entry(id).or_default();
+        match *fact {
+            TraceEvent::Term(_, term) => (own.term, own.leads) = (term, false),
+            TraceEvent::Leader(..) => own.leads = true,
+            TraceEvent::StepDown(_) | TraceEvent::Crash(..) => own.leads = false,
+            TraceEvent::Save(_, disk) => own.last = disk.last.map_or(own.last, |last| (last.term, last.index)),
+            TraceEvent::Send { to, term, vote, message: Some(message), .. } => {
+                messages.insert(message, (id, Known { term, ..*own }, vote == Some(id)));
+                if let Some(request) = arrivals.last_mut().filter(|it| it.to == id && vote == Some(to)) {
+                    request.is_refused = false;
+                }
+            }
+            TraceEvent::Receive(_, message) => {
+                let Some(&(from, sender, asks_for_vote)) = messages.get(&message) else { continue };
+                let (is_old, is_from_leader) = (sender.term < own.term, sender.leads);
+                let is_refused = asks_for_vote && sender.term > own.term && sender.last >= own.last;
+                arrivals.push(Arrival { position, from, to: id, is_old, is_from_leader, is_refused });
+            }
+            _ => {}
+        }
+    }
+    arrivals
+}

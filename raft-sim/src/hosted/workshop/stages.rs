@@ -1,0 +1,125 @@
+//! The twelve stages. The page has their texts, by these names.
+
+use super::Test;
+use super::director::Director;
+use super::situations as script;
+use crate::hosted::goal::Goal;
+
+/// One step of building a Raft. It is passed when its tests and those of all earlier stages pass.
+#[derive(Debug)]
+#[non_exhaustive]
+pub struct Stage {
+    /// Such as `figure_8`.
+    pub name: &'static str,
+    /// Its scripted tests.
+    pub situations: &'static [Situation],
+    /// The number of its random schedules.
+    pub schedules: u64,
+    /// The progress that is required at the end of each run.
+    pub goal: Goal,
+    /// Whether servers crash, and must save.
+    pub has_crashes: bool,
+    /// Whether servers are asked for snapshots.
+    pub has_snapshots: bool,
+}
+
+/// A script of faults and commands.
+#[derive(Debug)]
+pub struct Situation {
+    /// Such as `late_votes`.
+    pub name: &'static str,
+    pub(super) script: fn(&mut Director<'_>),
+    /// Whether every message arrives twice.
+    pub(super) duplicates: bool,
+}
+
+macro_rules! situation {
+    ($name:ident) => {
+        situation!($name as $name)
+    };
+    ($name:ident as $script:ident) => {
+        Situation { name: stringify!($name), script: script::$script, duplicates: false }
+    };
+}
+
+const fn stage(name: &'static str, goal: Goal, schedules: u64, situations: &'static [Situation]) -> Stage {
+    Stage { name, situations, schedules, goal, has_crashes: false, has_snapshots: false }
+}
+
+/// Stage 1 comes first.
+#[rustfmt::skip]
+pub static STAGES: [Stage; 12] = [
+    stage("time_out", Goal::Campaigns, 0, &[situation!(alone)]),
+    stage("win", Goal::Leader, 0, &[
+        situation!(equal_start as nothing),
+        situation!(two_candidates),
+        Situation { duplicates: true, ..situation!(vote_twice) },
+        situation!(late_votes),
+    ]),
+    stage("stay_leader", Goal::StableLeader, 0, &[
+        situation!(quiet as nothing),
+        situation!(loser),
+        situation!(late_candidate),
+    ]),
+    stage("step_down", Goal::StableLeader, 50, &[
+        situation!(old_leader_returns),
+        situation!(deaf_leader),
+        situation!(deposed_must_win),
+    ]),
+    stage("replicate", Goal::Logs, 0, &[
+        situation!(three_commands),
+        situation!(ask_follower),
+        Situation { duplicates: true, ..situation!(duplicates as three_commands) },
+    ]),
+    stage("commit", Goal::Applied, 0, &[situation!(two_away), situation!(three_away), situation!(late_replies)]),
+    stage("repair", Goal::Applied, 0, &[
+        situation!(behind),
+        situation!(other_entries),
+        situation!(different_end),
+        situation!(late_request),
+    ]),
+    stage("who_may_lead", Goal::Applied, 0, &[
+        situation!(missed_entries),
+        situation!(longer_but_older),
+        situation!(only_deposed),
+        situation!(shorter_but_newer),
+    ]),
+    stage("figure_8", Goal::Applied, 50, &[situation!(old_entry), situation!(leads_again), situation!(old_replies)]),
+    Stage {
+        has_crashes: true,
+        ..stage("crash", Goal::Applied, 50, &[situation!(all_restart), situation!(voter_restarts)])
+    },
+    Stage {
+        has_crashes: true,
+        has_snapshots: true,
+        ..stage("snapshots", Goal::Applied, 50, &[
+            situation!(compaction),
+            situation!(needs_snapshot),
+            situation!(restart_from_snapshot),
+            situation!(late_snapshot),
+        ])
+    },
+    Stage { has_crashes: true, has_snapshots: true, ..stage("storm", Goal::Applied, 500, &[]) },
+];
+
+impl Stage {
+    /// The stage with this number, from 1.
+    #[must_use]
+    pub fn numbered(number: u32) -> Option<&'static Self> {
+        STAGES.get((number as usize).checked_sub(1)?)
+    }
+
+    /// Its situation with this name.
+    #[must_use]
+    pub fn situation(&self, name: &str) -> Option<&'static Situation> {
+        self.situations.iter().find(|situation| situation.name == name)
+    }
+
+    /// Its situations with `seed`, and then its random schedules from `seed` on. `schedules` replaces their number,
+    /// if the stage has any.
+    pub fn tests(&self, seed: u64, schedules: Option<u64>) -> impl Iterator<Item = Test> + use<> {
+        let count = schedules.filter(|_| self.schedules > 0).unwrap_or(self.schedules);
+        let situations = self.situations.iter().map(move |situation| Test::Situation(situation, seed));
+        situations.chain((seed..seed.saturating_add(count)).map(Test::Random))
+    }
+}

@@ -1,0 +1,124 @@
+//! The stages of "Build your own Raft" for a class that runs in an interpreter. Results cross as JSON texts.
+
+use raft_sim::hosted::{Cluster, Guest, Handlers, Outcome, ProgramError, Replayer, STAGES, Stage, Test, Workshop};
+use serde_json::json;
+use wasm_bindgen::prelude::*;
+
+use crate::hosted::{parse, read_schedule, text};
+use crate::{range_error, small_number, whole_number};
+
+#[wasm_bindgen]
+extern "C" {
+    /// `Interpreter` of web/src/engine/workshop/interpreter.ts.
+    pub type Interpreter;
+    #[wasm_bindgen(method, catch)]
+    fn step(this: &Interpreter, line: &str) -> Result<String, JsValue>;
+    #[wasm_bindgen(js_name = String)]
+    fn to_text(value: &JsValue) -> String;
+}
+
+impl Guest for Interpreter {
+    fn exchange(&mut self, line: &str) -> Result<String, ProgramError> {
+        self.step(line).map_err(|thrown| ProgramError::Broken(to_text(&thrown)))
+    }
+}
+
+/// The tests of one version of the code.
+#[wasm_bindgen]
+pub struct WorkshopTests {
+    workshop: Workshop,
+    plain: Handlers<Interpreter>,
+    hooked: Handlers<Interpreter>,
+}
+
+#[wasm_bindgen]
+impl WorkshopTests {
+    /// The names of the stages and their tests.
+    pub fn outline() -> String {
+        let outline = |stage: &Stage| {
+            let situations = Vec::from_iter(stage.situations.iter().map(|situation| situation.name));
+            json!({"name": stage.name, "situations": situations, "schedules": stage.schedules})
+        };
+        text(&Vec::from_iter(STAGES.iter().map(outline)))
+    }
+
+    /// Measures the code's timeout. `hooked` has the same code and reports its lines; only failures use it.
+    #[wasm_bindgen(constructor)]
+    pub fn new(plain: Interpreter, hooked: Interpreter) -> Result<Self, JsValue> {
+        let mut plain = Handlers::new(plain);
+        let workshop = Workshop::measure(&mut plain).map_err(broken)?;
+        Ok(Self { workshop, plain, hooked: Handlers::new(hooked) })
+    }
+
+    /// The result of a situation, or without a name, of the random schedule of a seed.
+    pub fn run(&mut self, stage: f64, situation: Option<String>, seed: f64) -> Result<String, JsValue> {
+        let (stage, seed) = (stage_numbered(stage)?, whole_number(seed, "seed")?);
+        let unknown = |name| range_error(format!("stage {} has no situation {name:?}", stage.name));
+        let test = match situation {
+            Some(name) => Test::Situation(stage.situation(&name).ok_or_else(|| unknown(&name))?, seed),
+            None => Test::Random(seed),
+        };
+        let outcome = self.workshop.run(&mut self.plain, stage, &test).map_err(broken)?;
+        self.result(stage, &outcome)
+    }
+
+    /// The result of a recorded schedule. With `shortens`, that of the fewest inputs that fail alike.
+    pub fn replay(&mut self, stage: f64, schedule: &JsValue, shortens: bool) -> Result<String, JsValue> {
+        let stage = stage_numbered(stage)?;
+        let search = self.workshop.search(stage);
+        let schedule = read_schedule(schedule, search.cluster.servers)?;
+        let mut outcome = search.replay(&mut self.plain, &schedule).map_err(broken)?;
+        if let Some(failure) = outcome.failure.as_mut().filter(|_| shortens)
+            && let Some(shorter) = self.workshop.shorten(&mut self.plain, stage, failure).map_err(broken)?
+        {
+            outcome.schedule.clone_from(&shorter.schedule);
+            **failure = shorter;
+        }
+        self.result(stage, &outcome)
+    }
+}
+
+impl WorkshopTests {
+    fn result(&mut self, stage: &Stage, Outcome { schedule, failure, .. }: &Outcome) -> Result<String, JsValue> {
+        let search = self.workshop.search(stage);
+        let marks = failure.as_ref().map(|failure| self.hooked.marks(&search, failure)).transpose().map_err(broken)?;
+        Ok(text(&json!({
+            "cluster": search.cluster, "timeout_us": search.timeout_us,
+            "schedule": schedule, "failure": failure, "marks": marks.unwrap_or_default(),
+        })))
+    }
+}
+
+/// A run for the page, in which each step has a note with its lines.
+#[wasm_bindgen]
+pub struct WorkshopRun {
+    servers: u32,
+    replayer: Replayer,
+    program: Handlers<Interpreter>,
+}
+
+#[wasm_bindgen]
+impl WorkshopRun {
+    /// Nothing runs before the first call of `lines`.
+    #[wasm_bindgen(constructor)]
+    pub fn new(hooked: Interpreter, cluster: &str) -> Result<Self, JsValue> {
+        let cluster: Cluster = parse(cluster)?;
+        Ok(Self { servers: cluster.servers, replayer: Replayer::new(cluster), program: Handlers::watched(hooked) })
+    }
+
+    /// The lines of a schedule without the first `known`.
+    pub fn lines(&mut self, schedule: &JsValue, known: f64) -> Result<String, JsValue> {
+        let (schedule, known) = (read_schedule(schedule, self.servers)?, small_number(known, "known")? as usize);
+        self.replayer.lines(&mut self.program, &schedule, known).map(|lines| text(&lines)).map_err(broken)
+    }
+}
+
+fn stage_numbered(number: f64) -> Result<&'static Stage, JsValue> {
+    let number = small_number(number, "stage")?;
+    Stage::numbered(number).ok_or_else(|| range_error(format!("stage is {number}; expected 1 to {}", STAGES.len())))
+}
+
+#[allow(clippy::needless_pass_by_value)] // For `map_err`.
+fn broken(error: ProgramError) -> JsValue {
+    js_sys::Error::new(&error.to_string()).into()
+}
