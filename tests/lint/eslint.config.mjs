@@ -19,4 +19,10 @@ export default defineConfig(
     // Scripts for Node also contain functions that they run in a page.
     languageOptions: { globals: { ...globals.node, ...globals.browser } },
   },
+  {
+    // The page gives `Server` to these scripts, and takes `Raft` from them.
+    files: ['tests/workshop/solutions/*.js'],
+    languageOptions: { globals: { Server: 'readonly' } },
+    rules: { 'no-unused-vars': ['error', { varsIgnorePattern: '^Raft$' }] },
+  },
 );

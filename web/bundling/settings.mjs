@@ -36,7 +36,7 @@ export const workers = (pkg) => ({
   setup(plugin) {
     plugin.onResolve({ filter: /^worker:/ }, ({ path }) => ({ path: join(web, 'src', `${path.slice('worker:'.length)}.js`), namespace: 'worker' }));
     plugin.onLoad({ filter: /.*/, namespace: 'worker' }, async ({ path }) => {
-      const script = await build({ ...shared, inject: [], entryPoints: [path.replace(/\.js$/, '.ts')], format: 'esm', write: false, plugins: [enginePlugin(pkg)] });
+      const script = await build({ ...shared, inject: [], entryPoints: [path.replace(/\.js$/, '.ts')], format: 'esm', write: false, loader: { '.py': 'text' }, plugins: [enginePlugin(pkg)] });
       return { contents: script.outputFiles[0].contents, loader: 'file' };
     });
   },

@@ -79,13 +79,13 @@ impl Go {
 
 /// The test files of the check `go`. Node 20 expands no patterns.
 pub(crate) fn test_files(workspace: &Workspace) -> Result<Vec<PathBuf>, Error> {
-    let folder = workspace.root().join("tests").join("go");
-    let entries = folder.read_dir().map_err(|cause| Error::file("list", &folder, cause))?;
-    Ok(entries
-        .flatten()
-        .map(|entry| entry.path())
-        .filter(|path| path.to_string_lossy().ends_with(".test.mjs"))
-        .collect())
+    let mut files = Vec::new();
+    for folder in ["go", "workshop"].map(|name| workspace.root().join("tests").join(name)) {
+        let entries = folder.read_dir().map_err(|cause| Error::file("list", &folder, cause))?;
+        let paths = entries.flatten().map(|entry| entry.path());
+        files.extend(paths.filter(|path| path.to_string_lossy().ends_with(".test.mjs")));
+    }
+    Ok(files)
 }
 
 fn installation() -> Result<PathBuf, Error> {

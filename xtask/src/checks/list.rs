@@ -110,7 +110,7 @@ pub(super) static CHECKS: [Check; 14] = [
     },
     Check {
         name: "go",
-        about: "Tracing and running Go labs (node --test)",
+        about: "Users' code: Go labs, and the stages of \"Build your own Raft\" (node --test)",
         unread: &[PAGE_TESTS, RUST_TESTS],
         prepare: command_and_site,
         run: |tools, step| {

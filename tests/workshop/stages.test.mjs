@@ -1,0 +1,84 @@
+// The stages with the page's interpreters. check.mjs has the long versions.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { describe, firstFailure, glue, javascript, jobsFor, memory, page, STAGES } from './engine.mjs';
+import { methodAt, MUTANTS } from './mutants.mjs';
+import { atStage, solution, SOLUTIONS } from './solutions.mjs';
+
+const LAST = STAGES.length;
+const REFERENCE = atStage(solution('reference.js'), LAST);
+const mutant = (name) => MUTANTS.find((each) => each.name === name);
+
+for (const name of SOLUTIONS) {
+  test(`${name} passes all stages`, () => {
+    const failed = firstFailure(jobsFor(name), atStage(solution(name), LAST), [1, LAST], { schedules: 3 });
+    assert.equal(failed && describe(failed), undefined);
+  });
+}
+
+test('the reference, cut down to a stage, passes up to it and fails the next', () => {
+  for (let stage = 1; stage < LAST - 1; stage += 1) {
+    const failed = firstFailure(javascript, atStage(solution('reference.js'), stage), [1, stage + 1], { schedules: 2 });
+    assert.equal(failed?.test.stage, stage + 1, failed && describe(failed));
+  }
+});
+
+test('every mutant fails in its own stage, and 8 of 10 marked steps run the mutated method', () => {
+  const harmful = MUTANTS.filter(({ stage }) => stage);
+  const marked = harmful.filter(({ stage, name, line, source }) => {
+    const failed = firstFailure(javascript, source, [stage, stage]);
+    assert.ok(failed, `"${name}" passes stage ${stage}`);
+    return failed.marks[0].step?.ran.some((ran) => methodAt(source, ran) === methodAt(source, line));
+  });
+  assert.ok(marked.length >= 0.8 * harmful.length, `${marked.length} of ${harmful.length}`);
+});
+
+test('Figure 8 has the commit as its cause and a later election as its failure', () => {
+  const { source } = mutant('commits an old term (Figure 8)');
+  const { failure, marks } = javascript.test(source, { stage: 9, situation: 'old_entry' });
+  const [cause, end] = marks;
+  assert.equal(failure.cause.kind, 'old_term_committed');
+  assert.match(source.split('\n')[cause.line - 1], /this\.commitIndex = index/);
+  assert.deepEqual(cause.step.did.find(({ name }) => name === 'commitIndex'), { line: cause.line, what: 'set', name: 'commitIndex', before: '1', after: '2' });
+  assert.deepEqual([cause.server, end.server, end.step.handler], [1, 5, 'onRequestVoteReply']);
+  assert.ok(cause.time_us < end.time_us);
+});
+
+test('a random schedule that fails gets shorter, and passes once the code is mended', () => {
+  const { source } = mutant('votes twice in a term');
+  const failed = [1, 2, 3, 4, 5].map((seed) => javascript.test(source, { stage: 9, seed })).findLast((it) => it.failure);
+  const { schedule, failure } = javascript.shorten(source, failed.test, failed.schedule);
+  assert.ok(failure && schedule.inputs.length < failed.schedule.inputs.length);
+  assert.equal(javascript.test(REFERENCE, { stage: 9, schedule }).failure, null);
+});
+
+let runs = 0;
+async function shown(source, { test: { stage }, cluster, schedule }, untilUs) {
+  const number = (runs += 1);
+  const lines = async (wanted, known) => javascript.lines(source, number, cluster, wanted, known);
+  const origin = { lines, grown() {}, reachedProblem() {}, failed: assert.ifError, disposed() {} };
+  const run = new page.WorkshopRun({ glue, memory }, stage, cluster, schedule, origin);
+  await run.load(untilUs);
+  run.seek(untilUs);
+  return run;
+}
+
+test('the page’s run, with hooks, has the violation of the test at the same time', async () => {
+  for (const name of ['counts votes of an old term', 'commits with two of five', 'uses replies of an old term']) {
+    const { source, stage } = mutant(name);
+    const failed = firstFailure(javascript, source, [stage, stage]);
+    const run = await shown(source, failed, failed.schedule.time_us);
+    const [{ property, time_ms }] = run.violations();
+    assert.deepEqual([property, Math.round(time_ms * 1000)], [failed.failure.symptom.violation.property, failed.marks.at(-1).time_us]);
+    run.dispose();
+  }
+});
+
+test('somebody who takes over a situation gets running clocks', async () => {
+  const run = await shown(REFERENCE, javascript.test(REFERENCE, { stage: 6, situation: 'three_away' }), 50_000);
+  run.apply({ kind: 'crash', server: 1 });
+  const { failure, schedule } = javascript.test(REFERENCE, { stage: 6, schedule: run.schedule });
+  const added = schedule.inputs.filter(({ at_us }) => at_us === 50_000).map(({ input }) => input.rate_ppm ?? input.kind);
+  assert.deepEqual([failure, added], [null, [1e6, 1e6, 1e6, 1e6, 'crash']]);
+  run.dispose();
+});

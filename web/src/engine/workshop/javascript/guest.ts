@@ -1,0 +1,248 @@
+/**
+ * The half that runs inside the interpreter: it turns one line of docs/handlers.md into one call of the user's class.
+ * The function is passed as its source text, so it must not use anything else of this module.
+ */
+
+type Fields = Record<string, unknown>;
+type Entry = { readonly term?: unknown; readonly command?: unknown } | undefined;
+type Raft = Fields & { log: Entry[] };
+
+interface Input {
+  readonly server: number;
+  readonly now_ms: number;
+  readonly random: number;
+  readonly watch?: true;
+  /** `create` only tries the class's constructor. */
+  readonly do: 'create' | 'start' | 'timer' | 'request' | 'reply' | 'propose' | 'compact';
+  readonly peers: number[];
+  readonly disk: Fields;
+  readonly name: string;
+  readonly from: number;
+  readonly request: { readonly type: string };
+  readonly reply: unknown;
+  readonly command: string;
+  readonly index: number;
+  readonly data: string;
+}
+
+/** The lines of a watched step. `fields` has the latest text of each field. */
+interface Watch {
+  readonly raft: Raft;
+  readonly fields: Map<string, string>;
+  readonly ran: number[];
+  readonly tests: [number, boolean][];
+  readonly set: [number, string, string, string][];
+  readonly effects: number[];
+  line: number;
+}
+
+/** The user's source as a function. It runs anew for each start, so its top-level variables belong to one server. */
+type Source = (server: unknown, hooks: unknown) => (new () => Raft) | undefined;
+
+/** Replaces the clock and the random numbers. The result takes the user's source, and returns the function for a step. */
+export function guest(): (source: Source) => (line: string) => string {
+  'use strict';
+  const ITEMS_MAX = 1000;
+  const EFFECTS_LENGTH_MAX = 3_000_000;
+  const TERMS_SHOWN = 6;
+  const { parse, stringify } = JSON;
+  const servers: { readonly raft: Raft; log: string }[] = [];
+  let source: Source;
+  let input: Input;
+  let effects: string[] = [];
+  let effectsLength = 0;
+  let random = 1;
+  let watch: Watch | undefined;
+
+  const fault = (kind: string, text: string): Error => Object.assign(new Error(text), { faultKind: kind });
+  const lineIn = (error: unknown): number | undefined =>
+    Number(/raft\.js:(\d+)/.exec((error as Error | undefined)?.stack ?? '')?.[1]) || undefined;
+  /** JSON would turn these into null, which has a meaning of its own. */
+  const visible = (value: unknown): unknown =>
+    value === undefined || (typeof value === 'number' && !Number.isFinite(value)) ? String(value) : value;
+
+  function textOf(value: unknown): string {
+    if (typeof value !== 'object' || value === null) return typeof value === 'function' ? 'function' : String(value);
+    try {
+      return stringify(value instanceof Set ? [...value] : value instanceof Map ? Object.fromEntries(value) : value);
+    } catch {
+      return '{…}';
+    }
+  }
+
+  /** An effect is written at once, so that later changes of the user's objects do not reach it. */
+  function emit(...effect: unknown[]): void {
+    const text = stringify(effect);
+    effectsLength += text.length;
+    if (effects.length === ITEMS_MAX || effectsLength > EFFECTS_LENGTH_MAX)
+      throw fault('flood', `One step has more than ${ITEMS_MAX} effects, or more than 3 MB in them.`);
+    effects.push(text);
+    watch?.effects.push(lineIn(new Error()) ?? watch.line);
+  }
+
+  class Server {
+    constructor() {
+      const log = [{ term: 0, command: null }];
+      const state = { currentTerm: 0, votedFor: null, role: 'follower', log, commitIndex: 0, snapshotIndex: 0 };
+      Object.assign(this, { id: input.server, peers: input.peers }, state);
+    }
+    send(to: unknown, request: unknown): void {
+      emit('send', visible(to), request);
+    }
+    setTimer(name: unknown, ms: unknown): void {
+      emit('timer', name, visible(ms ?? undefined));
+    }
+    clearTimer(name: unknown): void {
+      emit('timer', name, null);
+    }
+    save(fields: unknown): void {
+      emit('save', fields);
+    }
+    apply(index: unknown, command: unknown): void {
+      emit('apply', visible(index), command);
+    }
+    restore(index: unknown, data: unknown): void {
+      emit('restore', visible(index), data);
+    }
+  }
+
+  const print = (...parts: unknown[]): void => emit('print', parts.map(textOf).join(' '));
+  const noTimer = (): never => {
+    throw fault('interface', 'Time is simulated here. Use this.setTimer(name, ms).');
+  };
+  Math.random = () => (random = (random * 48271) % 2147483647) / 2147483647;
+  Object.assign(globalThis, {
+    Date: Object.freeze({ now: () => input.now_ms }),
+    console: Object.freeze({ log: print, info: print, warn: print, error: print, debug: print }),
+    setTimeout: noTimer,
+    setInterval: noTimer,
+  });
+  // Servers share no memory.
+  for (const shared of [globalThis, Math, JSON, Server, Server.prototype]) Object.freeze(shared);
+
+  /** The log as the terms of its entries. */
+  function fieldText(name: string, value: unknown): string {
+    if (name !== 'log' || !Array.isArray(value)) return textOf(value);
+    const terms = (value as Entry[]).slice(Math.max(1, value.length - TERMS_SHOWN)).map((entry) => entry?.term);
+    return `[${value.length > TERMS_SHOWN + 1 ? `+${value.length - 1 - TERMS_SHOWN}: ` : ''}${terms.join(' ')}]`;
+  }
+
+  /** A change of one item of a table, such as nextIndex, is shown as that item. */
+  function changeOf(name: string, before: string, after: string): [string, string, string] {
+    if (!before.startsWith('{"') || !after.startsWith('{"')) return [name, before, after];
+    const [old, now] = [parse(before) as Fields, parse(after) as Fields];
+    const [key, other] = Object.keys({ ...old, ...now }).filter((it) => textOf(old[it]) !== textOf(now[it]));
+    if (key === undefined || other !== undefined) return [name, before, after];
+    return [`${name}[${key}]`, textOf(old[key]), textOf(now[key])];
+  }
+
+  /** The calls that instrument.ts inserts. */
+  const hooks = {
+    at(line: number): void {
+      if (!watch) return;
+      watch.line = line;
+      if (watch.ran.length < ITEMS_MAX) watch.ran.push(line);
+    },
+    test<T>(line: number, value: T): T {
+      hooks.at(line);
+      if (watch && watch.tests.length < ITEMS_MAX) watch.tests.push([line, Boolean(value)]);
+      return value;
+    },
+    did(line: number): void {
+      if (!watch || watch.ran.length === ITEMS_MAX) return;
+      const { raft, fields, set } = watch;
+      for (const name in raft) {
+        const [before, after] = [fields.get(name) ?? 'undefined', fieldText(name, raft[name])];
+        if (before === after) continue;
+        fields.set(name, after);
+        if (line > 0) set.push([line, ...changeOf(name, before, after)]);
+      }
+    },
+  };
+
+  function create(): Raft {
+    const Class = source(Server, hooks);
+    if (typeof Class !== 'function' || !(Class.prototype instanceof Server))
+      throw fault('no_class', 'Expected "class Raft extends Server".');
+    return Object.assign(new Class(), input.disk);
+  }
+
+  function call(raft: Raft, name: string, ...args: unknown[]): unknown {
+    const result: unknown = (raft[name] as ((...args: unknown[]) => unknown) | undefined)?.apply(raft, args);
+    if (result instanceof Promise) throw fault('interface', `${name} is async; expected a plain method.`);
+    return result;
+  }
+
+  function handle(raft: Raft): unknown {
+    switch (input.do) {
+      case 'create':
+        return undefined;
+      case 'start':
+        return call(raft, 'onStart');
+      case 'timer':
+        return call(raft, 'onTimer', input.name);
+      case 'propose':
+        return call(raft, 'onPropose', input.command);
+      case 'compact':
+        return call(raft, 'onCompact', input.index, input.data);
+      case 'reply':
+        return call(raft, `on${input.request.type}Reply`, input.from, input.reply, input.request);
+      case 'request': {
+        const reply = call(raft, `on${input.request.type}`, input.from, input.request);
+        return reply === undefined || reply === null || emit('reply', reply);
+      }
+    }
+  }
+
+  function stateOf(server: (typeof servers)[number]): string {
+    const { currentTerm, votedFor, role, commitIndex, snapshotIndex, log } = server.raft;
+    const text = stringify(Array.isArray(log) ? log : textOf(log));
+    const changed = text === server.log ? '' : `,"log":${text}`;
+    server.log = text;
+    const fields = {
+      currentTerm: visible(currentTerm),
+      votedFor,
+      role: visible(role),
+      commitIndex: visible(commitIndex),
+      snapshotIndex: visible(snapshotIndex),
+    };
+    return `${stringify(fields).slice(0, -1)}${changed}}`;
+  }
+
+  function errorOf(thrown: unknown): string {
+    const { faultKind, message = '' } = (thrown ?? { message: 'out of memory' }) as Error & { faultKind?: string };
+    const limit = { 'stack overflow': 'recursion', 'out of memory': 'memory', 'string too long': 'memory' }[message];
+    const text = faultKind ? message : thrown instanceof Error ? String(thrown) : textOf(thrown);
+    return stringify({ kind: faultKind ?? limit ?? 'exception', text, line: lineIn(thrown) });
+  }
+
+  function run(): string {
+    if (input.do === 'start' || input.do === 'create') servers[input.server] = { raft: create(), log: '' };
+    const server = servers[input.server] as (typeof servers)[number];
+    if (input.watch)
+      watch = { raft: server.raft, fields: new Map(), ran: [], tests: [], set: [], effects: [], line: 0 };
+    hooks.did(0);
+    handle(server.raft);
+    if (watch) hooks.did(watch.line);
+    return stateOf(server);
+  }
+
+  function step(line: string): string {
+    input = parse(line) as Input;
+    [effects, effectsLength, random, watch] = [[], 0, input.random, undefined];
+    let result: string;
+    try {
+      result = `"state":${run()}`;
+    } catch (thrown) {
+      result = `"error":${errorOf(thrown)}`;
+    }
+    const seen = watch as Watch | undefined;
+    const lines = seen && stringify({ ran: seen.ran, tests: seen.tests, set: seen.set, effects: seen.effects });
+    return `{${result},"effects":[${effects.join()}]${lines ? `,"lines":${lines}` : ''}}`;
+  }
+
+  return (compiled) => {
+    source = compiled;
+    return step;
+  };
+}
