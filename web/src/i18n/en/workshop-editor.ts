@@ -19,9 +19,10 @@ export const EDITOR = spoken('workshopEditor', {
   },
   skeleton: {
     head: 'Five servers run this class. Every edit runs the tests.',
-    term: (field: string, vote: string) => `Add 1 to ${field}. Vote: ${vote}`,
-    timer: (call: string) => `Prepare the next attempt: ${call}`,
-    send: (call: string) => `Ask for a vote: ${call}`,
+    term: (field: string) => `Start a new term: add 1 to ${field}`,
+    vote: (field: string, id: string) => `Vote: set ${field} to ${id}`,
+    timer: (call: string) => `Retry later: call ${call}`,
+    send: (call: string) => `Ask it: call ${call}`,
   },
   /** CodeMirror's own texts, by its keys. It replaces `$` by a number. */
   phrases: {

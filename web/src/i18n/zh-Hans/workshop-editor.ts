@@ -18,9 +18,10 @@ export const workshopEditor: Catalogue['workshopEditor'] = {
   },
   skeleton: {
     head: '五台服务器都运行这个类。每次修改都会重新运行测试。',
-    term: (field, vote) => `把 ${field} 加 1，投票：${vote}`,
-    timer: (call) => `为下一次选举做准备：${call}`,
-    send: (call) => `请求投票：${call}`,
+    term: (field) => `进入新任期：把 ${field} 加 1`,
+    vote: (field, id) => `投票：把 ${field} 设为 ${id}`,
+    timer: (call) => `稍后重试：调用 ${call}`,
+    send: (call) => `请求投票：调用 ${call}`,
   },
   phrases: {
     Find: '查找',

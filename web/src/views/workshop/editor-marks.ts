@@ -65,6 +65,16 @@ class NumberMark extends GutterMarker {
   }
 }
 
+/**
+ * The box is attached to the next line. With a block attached after a line, CodeMirror 6.44 deletes the line break when
+ * a character is typed at that line's end.
+ */
+function boxBelow(content: HTMLElement | string, lineEnd: number, doc: Text): Range<Decoration> {
+  const isLast = lineEnd === doc.length;
+  const box = Decoration.widget({ widget: new Below(content), block: true, side: isLast ? 1 : -1 });
+  return box.range(isLast ? lineEnd : lineEnd + 1);
+}
+
 function marksOf(list: readonly LineMark[], doc: Text): Marks {
   const lines: Range<Decoration>[] = [];
   const gutter: Range<GutterMarker>[] = [];
@@ -73,15 +83,16 @@ function marksOf(list: readonly LineMark[], doc: Text): Marks {
     const { from, to } = doc.line(line);
     lines.push(Decoration.line({ class: className, attributes: note ? { 'data-note': note } : {} }).range(from));
     gutter.push(new NumberMark(`${className}-number`).range(from));
-    if (below) lines.push(Decoration.widget({ widget: new Below(below), block: true, side: 1 }).range(to));
+    if (below) lines.push(boxBelow(below, to, doc));
   }
   return { lines: Decoration.set(lines, true), gutter: RangeSet.of(gutter, true) };
 }
 
 /** Moves marks through an edit. `doc` is the text before it. */
 function following<Value extends RangeValue>(set: RangeSet<Value>, changes: ChangeSet, doc: Text): RangeSet<Value> {
-  const isUntouched = (position: number): boolean => {
-    const { from, to } = doc.lineAt(position);
+  const isUntouched = (position: number, _: number, mark: Value): boolean => {
+    const isBox = mark instanceof Decoration && 'widget' in mark.spec;
+    const { from, to } = doc.lineAt(isBox && mark.startSide < 0 ? position - 1 : position);
     return changes.touchesRange(from, to) === false;
   };
   return set.update({ filter: isUntouched }).map(changes);

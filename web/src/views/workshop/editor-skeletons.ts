@@ -1,16 +1,15 @@
-/** The code with which a learner starts. It loads, and fails stage 1 until its three gaps are filled. */
+/** The code with which a learner starts. It loads, and fails stage 1 until its gaps are filled. */
 
 import type { Language } from '../../engine/workshop/types';
 import { EDITOR } from '../../i18n/en/workshop-editor';
 
-const javascript = (): string => `// ${EDITOR.skeleton.head}
+/** An empty line that is already indented. */
+const gap = (spaces: number): string => ' '.repeat(spaces);
+
+const javascript = ({ skeleton: words } = EDITOR): string => `// ${words.head}
 class Raft extends Server {
   onStart() {
     this.resetElectionTimer();
-  }
-
-  resetElectionTimer() {
-    this.setTimer('election', 150 + Math.random() * 150);
   }
 
   onTimer(name) {
@@ -19,26 +18,32 @@ class Raft extends Server {
 
   startElection() {
     this.role = 'candidate';
-    // 1. ${EDITOR.skeleton.term('this.currentTerm', 'this.votedFor = this.id')}
-
-    // 2. ${EDITOR.skeleton.timer('this.resetElectionTimer()')}
-
-    const request = { type: 'RequestVote', term: this.currentTerm };
+    // 1. ${words.term('this.currentTerm')}
+${gap(4)}
+    // 2. ${words.vote('this.votedFor', 'this.id')}
+${gap(4)}
+    // 3. ${words.timer('this.resetElectionTimer()')}
+${gap(4)}
+    const request = {
+      type: 'RequestVote',
+      term: this.currentTerm,
+    };
     for (const peer of this.peers) {
-      // 3. ${EDITOR.skeleton.send('this.send(peer, request)')}
-
+      // 4. ${words.send('this.send(peer, request)')}
+${gap(6)}
     }
+  }
+
+  resetElectionTimer() {
+    this.setTimer('election', 150 + Math.random() * 150);
   }
 }
 `;
 
-const python = (): string => `# ${EDITOR.skeleton.head}
+const python = ({ skeleton: words } = EDITOR): string => `# ${words.head}
 class Raft(Server):
     def onStart(self):
         self.resetElectionTimer()
-
-    def resetElectionTimer(self):
-        self.setTimer('election', 150 + random() * 150)
 
     def onTimer(self, name):
         if name == 'election':
@@ -46,14 +51,22 @@ class Raft(Server):
 
     def startElection(self):
         self.role = 'candidate'
-        # 1. ${EDITOR.skeleton.term('self.currentTerm', 'self.votedFor = self.id')}
-
-        # 2. ${EDITOR.skeleton.timer('self.resetElectionTimer()')}
-
-        request = {'type': 'RequestVote', 'term': self.currentTerm}
+        # 1. ${words.term('self.currentTerm')}
+${gap(8)}
+        # 2. ${words.vote('self.votedFor', 'self.id')}
+${gap(8)}
+        # 3. ${words.timer('self.resetElectionTimer()')}
+${gap(8)}
+        request = {
+            'type': 'RequestVote',
+            'term': self.currentTerm,
+        }
         for peer in self.peers:
-            # 3. ${EDITOR.skeleton.send('self.send(peer, request)')}
+            # 4. ${words.send('self.send(peer, request)')}
             pass
+
+    def resetElectionTimer(self):
+        self.setTimer('election', 150 + random() * 150)
 `;
 
 /** Its comments are in the page's language. */

@@ -1,6 +1,6 @@
 /** The code editor of "Build your own Raft", on CodeMirror. */
 
-import { acceptCompletion, autocompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
+import { acceptCompletion, closeBrackets, closeBracketsKeymap } from '@codemirror/autocomplete';
 import { defaultKeymap, history, historyKeymap, indentWithTab } from '@codemirror/commands';
 import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-javascript';
 import { bracketMatching, indentOnInput, indentUnit } from '@codemirror/language';
@@ -10,7 +10,7 @@ import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { type Code, type Language, SOURCE_LENGTH_MAX, type StepNote } from '../../engine/workshop/types';
 import { EDITOR } from '../../i18n/en/workshop-editor';
 import { whenSpoken } from '../../i18n/languages';
-import { interfaceCompletion } from './editor-completion';
+import { completion } from './editor-completion';
 import { marks, problemEffect, stepEffect } from './editor-marks';
 import { look } from './editor-theme';
 
@@ -120,7 +120,7 @@ export class Editor {
       this.texts.of(this.spokenTexts()),
       indentUnit.of(INDENT[language]),
       [lineNumbers(), history(), indentOnInput(), bracketMatching(), closeBrackets(), search({ top: true })],
-      [autocompletion({ icons: false }), interfaceCompletion(language)],
+      completion(language),
       [KEYS, FILE_DROPS, EditorView.lineWrapping, marks, look],
       EditorState.transactionFilter.of((transaction) => (this.admits(transaction) ? transaction : [])),
       EditorView.updateListener.of((update) => {
