@@ -21,12 +21,12 @@ test('a link without code is the number of its stage', async () => {
 });
 
 test('code, test and moment survive a link', async () => {
-  const schedule = { seed: 3, link: {}, inputs: [{ at_us: 5, input: { kind: 'heal' } }], time_us: 9 } as Schedule;
+  const schedule = { seed: 3, link: {}, inputs: [{ at_us: 5, input: { kind: 'heal' } }], time_us: 9 };
   const tests: Test[] = [
     { stage: 9, situation: 'old_entry' },
     { stage: 2, situation: 'late_votes', seed: 4 },
     { stage: 4, seed: 0 },
-    { stage: 9, schedule },
+    { stage: 9, schedule: schedule as unknown as Schedule },
   ];
   for (const one of tests) {
     const link = { stage: 9, code, test: one, time_us: 437_100 };

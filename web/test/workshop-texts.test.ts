@@ -119,6 +119,8 @@ test('the rule comes from the cause, else the pattern, else the stall or the pro
   const stall = { kind: 'stall', stall: { kind: 'no_leader' }, pattern: null };
   assert.equal(help(2, stall)?.rule?.id, 'majority');
   assert.equal(help(2, { ...stall, pattern: { kind: 'terms_without_winner', terms: 9 } })?.rule?.id, 'random_timeout');
+  const deaf = { test: { stage: 4, situation: 'deaf_leader' }, failure: { symptom: stall, cause: null } as Failure };
+  assert.equal(helpFor(deaf)?.rule?.id, 'older_term');
   assert.equal(helpFor({ test: { stage: 1, seed: 1 }, failure: null }), null);
 });
 

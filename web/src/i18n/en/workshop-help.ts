@@ -37,7 +37,7 @@ const instead: InsteadTexts = {
   old_acknowledgement_counted: (server, { index }) =>
     `${server} would count only replies to requests of its current term, and would not commit entry ${index} yet.`,
   too_few_copies: (server, { index, copies }) =>
-    `${server} would not commit entry ${index} yet: it needs 3 copies, and there are only ${copies}.`,
+    `${server} would not commit entry ${index} yet: it needs 3 copies, not ${copies}.`,
   old_term_committed: (server, { term, entry }) =>
     `${server} would leave entry ${entry.index} of term ${entry.term} uncommitted until a later entry of term ${term} is on a majority.`,
   commit_beyond_match: (server, { index }) =>

@@ -148,7 +148,7 @@ const list = {
 
 /** The name and the description of each situation. */
 const tests = {
-  alone: ['A server is alone', 'No message arrives, so each server must ask for votes in one term after another.'],
+  alone: ['A server is alone', 'No message arrives, so each server must ask for votes again and again.'],
   equal_start: ['All start together', 'All messages take equally long, so only random timeouts can avoid a tie.'],
   two_candidates: ['Two candidates', 'Two servers ask for votes in the same term, and at most one may win.'],
   vote_twice: ['A vote arrives twice', 'A candidate reaches only one voter, whose reply is duplicated.'],

@@ -2,15 +2,22 @@
 
 import type { Departure, DepartureKind, Pattern, Property, Stall } from '../../engine-data';
 import type { Failure, StallFacts, Symptom } from '../../engine/hosted/types';
-import { type CodeProblem, type ErrorDetail, SOURCE_LENGTH_MAX, type TestResult } from '../../engine/workshop/types';
+import {
+  type CodeProblem,
+  type ErrorDetail,
+  SOURCE_LENGTH_MAX,
+  type Test,
+  type TestResult,
+} from '../../engine/workshop/types';
 import { OWN } from '../../i18n/en/own-raft';
 import { PROPERTIES } from '../../i18n/en/properties';
 import { RECORDING } from '../../i18n/en/recording';
 import { HINTS } from '../../i18n/en/workshop-help';
 import { INTERFACE, type RuleId } from '../../i18n/en/workshop-interface';
+import type { STAGES } from '../../i18n/en/workshop-stages';
 import { WORDS } from '../../i18n/format';
 import { violationText } from '../../i18n/violation-text';
-import { RULES } from './reference-items';
+import { entriesOf, RULES } from './reference-items';
 
 export interface Explained {
   readonly headline: string;
@@ -71,6 +78,15 @@ const RULES_OF_STALL: Record<Stall['kind'], Candidates> = {
   rival: ['follow'],
   not_replicated: ['replicate'],
   no_snapshot: ['compact'],
+};
+
+/** In these situations, the pattern of a stall says less than the purpose of the test. */
+const RULES_OF_SITUATION: { readonly [Name in keyof typeof STAGES.tests]?: Partial<Record<Stall['kind'], RuleId>> } = {
+  equal_start: { no_leader: 'majority' },
+  late_votes: { no_leader: 'higher_term' },
+  deaf_leader: { no_leader: 'older_term' },
+  two_away: { no_commit: 'commit' },
+  shorter_but_newer: { no_leader: 'up_to_date', no_commit: 'up_to_date' },
 };
 
 /** The stages have no clients and no membership changes. */
@@ -166,15 +182,17 @@ function explain(symptom: Symptom): Explained {
   return symptom.kind === 'stall' ? explainStall(symptom) : explainViolation(symptom);
 }
 
-function candidatesOf(symptom: Symptom): Candidates {
+function candidatesOf(symptom: Symptom, test: Test): Candidates {
   switch (symptom.kind) {
     case 'violation':
       return RULES_OF_PROPERTY[symptom.violation.property as Property];
-    case 'stall':
-      return [
-        ...(symptom.pattern ? RULES_OF_PATTERN[symptom.pattern.kind] : []),
-        ...RULES_OF_STALL[symptom.stall.kind],
-      ];
+    case 'stall': {
+      const { stall, pattern } = symptom;
+      const situation = 'situation' in test ? test.situation : undefined;
+      const ofSituation = entriesOf(RULES_OF_SITUATION).find(([name]) => name === situation)?.[1][stall.kind];
+      if (ofSituation) return [ofSituation];
+      return [...(pattern ? RULES_OF_PATTERN[pattern.kind] : []), ...RULES_OF_STALL[stall.kind]];
+    }
     case 'error': {
       const detail = detailOf(symptom);
       return detail ? RULES_OF_ERROR[detail.kind] : [];
@@ -182,9 +200,9 @@ function candidatesOf(symptom: Symptom): Candidates {
   }
 }
 
-function ruleOf({ symptom }: Failure, cause: Departure | null, stage: number): Help['rule'] {
-  const candidates = cause ? [RULE_OF_CAUSE[cause.kind]] : candidatesOf(symptom);
-  const id = candidates.find((rule) => RULES[rule][1] <= stage) ?? candidates[0];
+function ruleOf({ symptom }: Failure, cause: Departure | null, test: Test): Help['rule'] {
+  const candidates = cause ? [RULE_OF_CAUSE[cause.kind]] : candidatesOf(symptom, test);
+  const id = candidates.find((rule) => RULES[rule][1] <= test.stage) ?? candidates[0];
   return id ? { id, text: INTERFACE.rules[id], section: RULES[id][2] } : null;
 }
 
@@ -196,7 +214,7 @@ export function helpFor({ failure, test }: Pick<TestResult, 'failure' | 'test'>)
     ...explain(failure.symptom),
     // The English sentence is the engine's.
     cause: (cause && RECORDING.verdict.causeText({ ...cause, text: cause.text ?? '' })) || null,
-    rule: ruleOf(failure, cause, test.stage),
+    rule: ruleOf(failure, cause, test),
     instead: cause && HINTS.instead[cause.kind](`S${cause.server}`, cause as never),
   };
 }
