@@ -17,6 +17,7 @@ try {
     bundle: true,
     // Imported lazily, and needs a browser.
     external: ['*/recording/opener', '*/lessons/requests'],
+    loader: { '.py': 'text' },
     format: 'esm',
     platform: 'node',
     target: 'node20',
