@@ -12,6 +12,7 @@ import { packedQuickly } from './bundling/minify.mjs';
 import { serviceWorker } from './bundling/offline.mjs';
 import { oneFile } from './bundling/one-file.mjs';
 import { classicScripts } from './bundling/classic-chunks.mjs';
+import { buildRunner } from './bundling/runner.mjs';
 import { scenes, web } from './bundling/settings.mjs';
 import { buildSite } from './bundling/site.mjs';
 
@@ -49,7 +50,8 @@ async function writeSelfContained() {
 await mkdir(out, { recursive: true });
 // go-toolchain.mjs writes the folder go/, possibly at the same time.
 for (const name of await readdir(out)) if (name !== 'go') await rm(join(out, name), { recursive: true });
-const { page, frame, wasm } = await buildSite(pkg, out, { preview });
+const { page, frame, workshop, wasm } = await buildSite(pkg, out, { preview });
+await buildRunner(out);
 if (!preview) await writeSelfContained();
 for (const types of ['raft-playground.d.ts', 'raft-playground.widget.d.ts']) await copyFile(join(web, 'src', types), join(out, types));
 // One file, fetched when somebody opens the list of scenes or names one.
@@ -61,4 +63,4 @@ await writePage('index.html', '  </head>', links.map((link) => `    ${link}\n`).
 // In a frame nobody may ever come near, and pay for the engine; and its script knows whether the frame may fetch modules at all.
 await writePage('embed.html', 'src="embed.js"', `src="embed.js" data-ahead="${frame.join(' ')}"`);
 // Last, as it knows all that is there.
-await writeFile(join(out, 'service-worker.js'), await serviceWorker(out));
+await writeFile(join(out, 'service-worker.js'), await serviceWorker(out, workshop));

@@ -57,8 +57,10 @@ pub(crate) enum Task {
     Open(Open),
     /// Run the tests of a Go lab in virtual time, with repeatable seeds.
     Lab(crate::lab::Lab),
-    /// Search for bugs in a Raft of any language, through JSON lines on its standard streams.
+    /// Search for bugs in a Raft of any language, or run the stages of "Build your own Raft" on it.
     Test(crate::test::Test),
+    /// Write the skeleton of a Raft in Rust, Python or Go, for `test --stage`.
+    New(crate::new::New),
     /// Check lesson files, or grade completion codes.
     #[command(subcommand)]
     Lesson(crate::lesson::Task),

@@ -5,7 +5,7 @@
 //! - [`trace_input`] reads traces, [`convert`] rewrites them, and [`open`] shows them in the page with [`serve`].
 //! - [`diagnosis`] reports what a run did not do, and why. [`output`] escapes all output and handles closed pipes.
 //! - [`expect`] reports the results of a scenario's expectations.
-//! - [`test`] searches for bugs in a program of any language.
+//! - [`test`] searches for bugs in a program of any language, or runs the stages on it. [`new`] writes its skeleton.
 //! - [`lab`] runs the tests of a Go lab in virtual time. [`lesson`] checks lessons and grades completion codes.
 //! - `schema` prints [`raft_sim::Scenario::schema`].
 //! - [`soak`] lives many, drawn from seeds; [`outcome`] is what each and all of them came to, [`parallel`] how threads share them, [`progress`] how far they are.
@@ -30,11 +30,13 @@ mod explore_rules;
 mod lab;
 mod lesson;
 mod load;
+mod new;
 mod open;
 mod outcome;
 mod output;
 mod parallel;
 mod progress;
+mod require;
 mod rules;
 mod run;
 mod serve;
@@ -86,6 +88,7 @@ fn main() -> ExitCode {
         Task::Open(args) => open::open(&args, &mut out).map(|()| Verdict::Holds),
         Task::Lab(args) => lab::lab(&args, &mut out),
         Task::Test(args) => test::test(&args, &mut out),
+        Task::New(args) => new::new(&args, &mut out).map(|()| Verdict::Holds),
         Task::Lesson(task) => lesson::lesson(&task, &mut out),
         Task::Soak(args) => soak::soak(&args, &mut out),
         Task::Merge(args) => soak::merge(&args, &mut out),

@@ -17,7 +17,7 @@ pub(crate) fn open(args: &Open, out: &mut impl Write) -> Result<(), Error> {
     let files: Vec<_> =
         args.files.iter().enumerate().map(|(number, path)| (target(number, path), path.clone())).collect();
     let query: Vec<String> = files.iter().map(|(target, _)| format!("trace={}", &target[1..])).collect();
-    let site = Site { root: page(args)?, files };
+    let site = Site { root: page(args.page.as_deref(), ". Or drop the trace onto a hosted copy of the page")?, files };
     let (listener, address) = serve::listen(args.port).map_err(Error::Scenario)?;
     let url = format!("http://{address}/?{}", query.join("&"));
     writeln!(out, "Serving the trace at {url} (Ctrl+C ends it)")?;
@@ -50,9 +50,9 @@ fn target(number: usize, path: &Path) -> String {
     )
 }
 
-/// The directory of the built page.
-fn page(args: &Open) -> Result<PathBuf, Error> {
-    let chosen = args.page.clone().or_else(|| std::env::var_os(PAGE_VARIABLE).map(PathBuf::from));
+/// The directory of the built page. `otherwise` ends the error's text.
+pub(crate) fn page(chosen: Option<&Path>, otherwise: &str) -> Result<PathBuf, Error> {
+    let chosen = chosen.map(Path::to_path_buf).or_else(|| std::env::var_os(PAGE_VARIABLE).map(PathBuf::from));
     let (found, searched) = match chosen {
         Some(directory) => (page_in(&directory), directory.display().to_string()),
         None => (page_near(&std::env::current_exe().unwrap_or_default()), "`dist` near this program".to_owned()),
@@ -60,8 +60,7 @@ fn page(args: &Open) -> Result<PathBuf, Error> {
     found.ok_or_else(|| {
         Error::Scenario(format!(
             "no built page in {searched}. Unpack raft-playground-site.zip of a release or run `cargo xtask build` in \
-             a clone, then pass its `dist` directory with --page or {PAGE_VARIABLE}. Or drop the trace onto a hosted \
-             copy of the page"
+             a clone, then pass its `dist` directory with --page or {PAGE_VARIABLE}{otherwise}"
         ))
     })
 }

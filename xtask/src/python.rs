@@ -8,8 +8,12 @@ use std::path::PathBuf;
 use std::process::Command;
 
 const PACKAGES: [&str; 2] = ["ruff==0.17.8", "mypy==2.5.0"];
-/// The project's Python programs. Their settings are in this folder too.
-const SOURCES: &str = "examples/any-language";
+const SETTINGS: &str = "tests/lint/ruff.toml";
+/// The project's Python programs. Both groups have a module `raft`, so mypy checks them apart.
+const SOURCES: [&[&str]; 2] = [
+    &["examples/any-language"],
+    &["raft-cli/src/new/python", "tests/workshop/solutions", "web/src/engine/workshop/python"],
+];
 
 /// Debian's Python may lack pip, and `python3` on Windows may be a stub that opens the Store.
 pub(crate) fn with_pip() -> Option<PathBuf> {
@@ -20,7 +24,7 @@ pub(crate) fn with_pip() -> Option<PathBuf> {
 }
 
 /// The commands that check format, rules and types. Installs their packages into the tool cache if needed.
-pub(crate) fn checks(workspace: &Workspace) -> Result<[Command; 3], Error> {
+pub(crate) fn checks(workspace: &Workspace) -> Result<[Command; 4], Error> {
     let python = with_pip().ok_or_else(|| Error::missing("Python 3 with pip", "Install it and put it on PATH."))?;
     let folder = cache_directory()?.join(PACKAGES.join("-").replace("==", "-"));
     if !folder.join("mypy").is_dir() {
@@ -30,10 +34,16 @@ pub(crate) fn checks(workspace: &Workspace) -> Result<[Command; 3], Error> {
             .args(PACKAGES);
         step("Install Ruff and mypy (pip install, once)", |step| step.run(&mut pip)?.ok())?;
     }
-    let words: [&[&str]; 3] = [&["ruff", "format", "--check"], &["ruff", "check"], &["mypy", "--strict"]];
-    Ok(words.map(|words| {
+    let all = SOURCES.concat();
+    let runs: [(&[&str], &[&str]); 4] = [
+        (&["ruff", "format", "--check", "--config", SETTINGS], &all),
+        (&["ruff", "check", "--config", SETTINGS], &all),
+        (&["mypy", "--strict"], SOURCES[0]),
+        (&["mypy", "--strict"], SOURCES[1]),
+    ];
+    Ok(runs.map(|(words, sources)| {
         let mut command = Command::new(&python);
-        command.arg("-m").args(words).arg(".").current_dir(workspace.root().join(SOURCES)).env("PYTHONPATH", &folder);
+        command.arg("-m").args(words).args(sources).current_dir(workspace.root()).env("PYTHONPATH", &folder);
         command.env("RUFF_NO_CACHE", "true").env("MYPY_CACHE_DIR", workspace.scratch().join("mypy"));
         command
     }))

@@ -9,6 +9,7 @@ use super::embedded::FILES;
 use super::program::in_file;
 use crate::error::Error;
 use crate::output::{note, stderr};
+use crate::require::require;
 
 /// The levels of the overlay, each with what is lost if the tests do not compile at that level.
 const LEVELS: [(&str, &str); 3] = [
@@ -26,7 +27,7 @@ pub(super) struct Go {
 
 impl Go {
     pub(super) fn find() -> Result<Self, Error> {
-        let found = require("Go 1.22", &["go", "env", "GOVERSION", "GOROOT", "GOMOD"], "go1.", 22)?;
+        let found = require("lab", "Go 1.22", &["go", "env", "GOVERSION", "GOROOT", "GOMOD"], "go1.", 22)?;
         let line = |number| found.lines().nth(number).unwrap_or_default();
         Ok(Self { root: line(1).into(), go_mod: line(2).to_owned() })
     }
@@ -104,20 +105,4 @@ fn succeed(command: &mut Command, failure: &str) -> Result<(), Error> {
         return Ok(());
     }
     Err(Error::Program(format!("{failure}: {}", String::from_utf8_lossy(&output.stderr).trim_end())))
-}
-
-/// Returns the output of a command that prints a version of at least `minimum` after `prefix`.
-pub(super) fn require(name: &str, command: &[&str], prefix: &str, minimum: u32) -> Result<String, Error> {
-    let found = match Command::new(command[0]).args(&command[1..]).output() {
-        Ok(output) => {
-            String::from_utf8_lossy(if output.status.success() { &output.stdout } else { &output.stderr }).into_owned()
-        }
-        Err(_) => format!("no `{}`", command[0]),
-    };
-    let digits = found.strip_prefix(prefix).and_then(|rest| rest.split(|c: char| !c.is_ascii_digit()).next());
-    if digits.and_then(|digits| digits.parse().ok()) >= Some(minimum) {
-        return Ok(found);
-    }
-    let found = found.lines().next().unwrap_or("no version");
-    Err(Error::Scenario(format!("`raft-sim lab` needs {name} or later on the PATH; found {found}")))
 }

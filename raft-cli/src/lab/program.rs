@@ -9,8 +9,9 @@ use std::time::{Duration, UNIX_EPOCH};
 
 use serde::Deserialize;
 
-use super::compile::{Go, require};
+use super::compile::Go;
 use crate::error::Error;
+use crate::require::require;
 
 /// The name of the trace in the program (files.mjs).
 const TRACE_VARIABLE: &str = "RAFT_TRACE=/raft-trace.jsonl";
@@ -43,7 +44,7 @@ impl Program {
             return Err(Error::Scenario("WebAssembly has no race detector; remove `-race`".to_owned()));
         }
         let go = Go::find()?;
-        require("Node.js 20", &["node", "--version"], "v", 20)?;
+        require("lab", "Node.js 20", &["node", "--version"], "v", 20)?;
 
         let unique = UNIX_EPOCH.elapsed().unwrap_or_default().as_nanos();
         let folder = std::env::temp_dir().join(format!("raft-sim-lab-{}-{unique}", std::process::id()));

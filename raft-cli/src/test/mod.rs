@@ -1,39 +1,46 @@
-//! `raft-sim test`: searches for bugs in a Raft of any language (docs/any-language.md).
+//! `raft-sim test`: searches for bugs in a Raft of any language, or runs the stages on it (docs/any-language.md).
 
+mod file;
+mod grade;
+mod pool;
 mod process;
+mod protocol;
 mod report;
+mod search;
+mod stages;
 
 use std::ffi::OsString;
 use std::io::Write;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
-use std::sync::{Mutex, PoisonError};
-use std::time::Duration;
 
 use clap::value_parser;
-use raft_sim::hosted::{Coverage, Failure, Outcome, Profile, ProgramError, SERVERS_MAX, Search};
+use raft_sim::hosted::{Failure, SERVERS_MAX, STAGES};
 
 use crate::args::Open;
 use crate::error::Error;
-use crate::parallel::in_parallel;
-use crate::progress::progress;
-use crate::{Verdict, open, write_line};
-use process::Process;
-use report::{Finding, Summary};
+use crate::{Verdict, open};
+use pool::Pool;
 
 const SCHEDULES_MAX: u64 = 10_000_000;
 
+const GENERAL_ONLY: [&str; 3] = ["servers", "stretch", "keep_going"];
+
 #[derive(clap::Args, Debug)]
+#[command(override_usage = "raft-sim test [OPTIONS] -- <PROGRAM>...\n       raft-sim test [OPTIONS] <FILE>")]
 pub(crate) struct Test {
+    /// Run the stages of "Build your own Raft", from the first to this one. A file gets all by default.
+    #[arg(long, conflicts_with_all = GENERAL_ONLY, value_parser = value_parser!(u32).range(1..=STAGES.len() as i64))]
+    stage: Option<u32>,
     /// Number of servers.
     #[arg(long, default_value_t = 5, value_parser = value_parser!(u32).range(1..=i64::from(SERVERS_MAX)))]
     servers: u32,
-    /// Number of random schedules.
-    #[arg(long, default_value_t = 500, value_parser = value_parser!(u64).range(1..=SCHEDULES_MAX))]
-    schedules: u64,
-    /// Seed of the first schedule.
-    #[arg(long, default_value_t = 0)]
-    seed: u32,
+    /// Number of random schedules. The default is 500, or each stage's own number.
+    #[arg(long, value_parser = value_parser!(u64).range(1..=SCHEDULES_MAX))]
+    schedules: Option<u64>,
+    /// Seed of the first schedule, and of the situations. The default is 0; for stages with --json, a fresh one.
+    #[arg(long)]
+    seed: Option<u32>,
     /// Make the time with faults this many times as long.
     #[arg(long, default_value_t = 1, value_name = "TIMES", value_parser = value_parser!(u64).range(1..=20))]
     stretch: u64,
@@ -55,85 +62,23 @@ pub(crate) struct Test {
     /// Print the result as one line of JSON.
     #[arg(long)]
     json: bool,
-    /// The program and its arguments, after `--`.
-    #[arg(required = true, last = true, value_name = "PROGRAM")]
+    /// Directory of the built page, for a file and for --open. The default is that of `raft-sim open`.
+    #[arg(long, value_name = "DIR")]
+    page: Option<PathBuf>,
+    /// A class in JavaScript (.js) or Python (.py). It runs confined, as on the page. Needs Node.js 20.
+    #[arg(conflicts_with = "program", conflicts_with_all = GENERAL_ONLY)]
+    file: Option<PathBuf>,
+    /// The program and its arguments, after `--`. Nothing confines it.
+    #[arg(required_unless_present = "file", last = true, value_name = "PROGRAM")]
     program: Vec<OsString>,
 }
 
-/// Running copies of the program that no thread is using.
-struct Pool<'a> {
-    args: &'a Test,
-    idle: Mutex<Vec<Process>>,
-}
-
-impl Pool<'_> {
-    fn with<T>(&self, work: impl FnOnce(&mut Process) -> Result<T, ProgramError>) -> Result<T, Error> {
-        let idle = || self.idle.lock().unwrap_or_else(PoisonError::into_inner);
-        let start = || Process::start(&self.args.program, Duration::from_millis(self.args.step_timeout));
-        let waiting = idle().pop();
-        let done = waiting.map_or_else(start, Ok).and_then(|mut process| Ok((work(&mut process)?, process)));
-        let (result, process) = done.map_err(|error| Error::Program(error.to_string()))?;
-        idle().push(process);
-        Ok(result)
-    }
-}
-
-/// Why the schedules end early.
-enum Stop {
-    Found(Box<Failure>),
-    Error(Error),
-}
-
 pub(crate) fn test(args: &Test, out: &mut impl Write) -> Result<Verdict, Error> {
-    let pool = Pool { args, idle: Mutex::default() };
-    let mut search = pool.with(|program| Search::measure(program, args.servers, Profile::General))?;
-    search.stretch = args.stretch;
-    let mut summary = Summary::new(&search);
-    let seeds: Vec<u64> = (u64::from(args.seed)..).take(args.schedules as usize).collect();
-    // After a finding, its schedule runs again, because it may hide another one.
-    while let Some(failure) = first_failure(&pool, &search, &seeds[summary.passed as usize..], &mut summary)? {
-        let shorter = pool.with(|program| search.shorten(program, &failure, &mut |_| {}))?;
-        let finding = Finding { repeats: shorter.is_some(), failure: shorter.unwrap_or(*failure) };
-        let goes_on = args.keep_going && search.pass_over(&finding.failure);
-        if !args.json {
-            finding.write(out)?;
-            out.flush()?;
-        }
-        summary.findings.push(finding);
-        if !goes_on {
-            break;
-        }
-    }
+    let pool = Pool::new(args)?;
+    let is_staged = args.stage.is_some() || args.file.is_some();
+    let (verdict, failure) = if is_staged { stages::run(args, &pool, out)? } else { search::run(args, &pool, out)? };
     drop(pool);
-    if args.json { write_line(out, &summary) } else { summary.write(out) }?;
-    let Some(first) = summary.findings.first() else { return Ok(Verdict::Holds) };
-    keep_trace(args, &first.failure, out).map(|()| Verdict::Fails)
-}
-
-/// Runs the seeds on all threads, and returns the failure of the first one that has one.
-fn first_failure(
-    pool: &Pool<'_>,
-    search: &Search,
-    seeds: &[u64],
-    summary: &mut Summary,
-) -> Result<Option<Box<Failure>>, Error> {
-    let bar = progress(seeds.len(), "{pos} of {len} schedules");
-    let mut count = |coverage: Coverage| {
-        bar.inc(1);
-        summary.passed += 1;
-        summary.coverage += coverage;
-    };
-    let run = |&seed: &u64| pool.with(|program| search.run(program, seed));
-    let ended = in_parallel(pool.args.jobs, seeds, run, |outcome| {
-        let Outcome { coverage, failure, .. } = outcome.map_err(Stop::Error)?;
-        failure.map(Stop::Found).map_or(Ok(()), Err).map(|()| count(coverage))
-    });
-    bar.finish_and_clear();
-    match ended {
-        Ok(()) => Ok(None),
-        Err(Stop::Found(failure)) => Ok(Some(failure)),
-        Err(Stop::Error(error)) => Err(error),
-    }
+    failure.map_or(Ok(()), |failure| keep_trace(args, &failure, out)).map(|()| verdict)
 }
 
 fn keep_trace(args: &Test, failure: &Failure, out: &mut impl Write) -> Result<(), Error> {
@@ -142,7 +87,7 @@ fn keep_trace(args: &Test, failure: &Failure, out: &mut impl Write) -> Result<()
     std::fs::write(&path, failure.trace.join("\n") + "\n")
         .map_err(|error| Error::File { path: path.clone(), error })?;
     if args.open {
-        open::open(&Open { files: vec![path], page: None, port: None, no_open: false }, out)
+        open::open(&Open { files: vec![path], page: args.page.clone(), port: None, no_open: false }, out)
     } else {
         Ok(())
     }

@@ -9,12 +9,8 @@ use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 use std::time::{Duration, Instant};
 
-use raft_core::{ServerId, Time};
-use raft_sim::hosted::{Command, Program, ProgramError, Report};
-use serde::{Deserialize, Serialize};
+use raft_sim::hosted::{Guest, ProgramError};
 
-/// The version of the protocol in docs/any-language.md.
-const VERSION: u32 = 1;
 const LINE_BYTES_MAX: u64 = 16_000_000;
 /// The first answer may wait for a compiler.
 const FIRST_ANSWER_TIMES: u32 = 12;
@@ -23,24 +19,6 @@ const QUOTED_CHARS: usize = 200;
 const QUOTED_LINES: usize = 12;
 /// How long an ended program's last error lines are awaited.
 const LAST_WORDS: Duration = Duration::from_millis(500);
-
-#[derive(Serialize)]
-struct Request<'a> {
-    raft_protocol: u32,
-    step: u64,
-    server: ServerId,
-    now_us: Time,
-    #[serde(flatten)]
-    command: Command<'a>,
-}
-
-#[derive(Deserialize)]
-#[serde(deny_unknown_fields)]
-struct Response {
-    step: u64,
-    report: Option<Report>,
-    error: Option<String>,
-}
 
 type Lines = Arc<Mutex<VecDeque<String>>>;
 
@@ -103,39 +81,34 @@ impl Process {
         }
     }
 
-    fn exchange(&mut self, request: &Request<'_>) -> Result<Response, String> {
-        let mut line = serde_json::to_vec(request).map_err(|error| error.to_string())?;
-        line.push(b'\n');
-        // If the other thread has ended, the missing response says why.
-        let _ = self.requests.send(line.clone());
-        let answer = self.receive(&line)?;
-        let wrong = |why: &str| format!("line {} of the program's output {why}: {}", request.step, quoted(&answer));
-        let json = answer.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&answer);
-        if !json.trim_ascii_start().starts_with(b"{") {
-            return Err(wrong("is no answer; print other text to the standard error"));
-        }
-        let response: Response =
-            serde_json::from_slice(json).map_err(|error| wrong(&format!("is invalid ({error})")))?;
-        if response.step != request.step {
-            return Err(wrong(&format!("has `step` {}; expected one answer per line of input", response.step)));
-        }
-        Ok(response)
+    /// The number of lines that were sent.
+    pub(super) const fn steps(&self) -> u64 {
+        self.steps
+    }
+
+    /// The error for an answer that breaks the protocol.
+    pub(super) fn wrong(&self, why: &str, answer: &[u8]) -> ProgramError {
+        self.broken(format!("line {} of the program's output {why}: {}", self.steps, quoted(answer)))
+    }
+
+    fn broken(&self, why: String) -> ProgramError {
+        let lines = self.errors.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let title = if lines.is_empty() { "" } else { "\nThe end of its standard error:" };
+        ProgramError::Broken(lines.iter().fold(why + title, |text, line| text + "\n  " + line))
     }
 }
 
-impl Program for Process {
-    fn step(&mut self, server: ServerId, now_us: Time, command: Command<'_>) -> Result<Report, ProgramError> {
+impl Guest for Process {
+    fn exchange(&mut self, line: &str) -> Result<String, ProgramError> {
         self.steps += 1;
-        let request = Request { raft_protocol: VERSION, step: self.steps, server, now_us, command };
-        let why = match self.exchange(&request) {
-            Ok(Response { error: Some(text), .. }) => return Err(ProgramError::Failed(text)),
-            Ok(Response { report: Some(report), .. }) => return Ok(report),
-            Ok(_) => format!("line {} of the program's output has neither `report` nor `error`", self.steps),
-            Err(why) => why,
-        };
-        let lines = self.errors.0.lock().unwrap_or_else(PoisonError::into_inner);
-        let title = if lines.is_empty() { "" } else { "\nThe end of its standard error:" };
-        Err(ProgramError::Broken(lines.iter().fold(why + title, |text, line| text + "\n  " + line)))
+        // If the other thread has ended, the missing response says why.
+        let _ = self.requests.send([line.as_bytes(), b"\n"].concat());
+        let answer = self.receive(line.as_bytes()).map_err(|why| self.broken(why))?;
+        let json = answer.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&answer);
+        if !json.trim_ascii_start().starts_with(b"{") {
+            return Err(self.wrong("is no answer; print other text to the standard error", &answer));
+        }
+        str::from_utf8(json).map(str::to_owned).map_err(|_| self.wrong("is not UTF-8", &answer))
     }
 }
 

@@ -2,7 +2,7 @@
 
 use std::io::Write;
 
-use raft_sim::hosted::{Cluster, Coverage, Failure, Search, TimedAction};
+use raft_sim::hosted::{Cluster, Coverage, Failure, MarkKind, Schedule, Search, TimedAction};
 use serde::Serialize;
 use serde_json::Value;
 
@@ -32,13 +32,15 @@ pub(super) struct Summary {
 
 impl Finding {
     pub(super) fn write(&self, out: &mut impl Write) -> Result<(), Error> {
+        let Schedule { seed, inputs, .. } = &self.failure.schedule;
+        writeln!(out, "Schedule {seed} fails. The faults and commands that it needs: {}", inputs.len())?;
+        self.write_run(|_| String::new(), out)?;
+        Ok(writeln!(out)?)
+    }
+
+    /// Writes the inputs and the two moments. `place` gives the text after the time of each moment.
+    pub(super) fn write_run(&self, place: impl Fn(MarkKind) -> String, out: &mut impl Write) -> Result<(), Error> {
         let Failure { schedule, at, symptom, cause, .. } = &self.failure;
-        writeln!(
-            out,
-            "Schedule {} fails. The faults and commands that it needs: {}",
-            schedule.seed,
-            schedule.inputs.len()
-        )?;
         for timed in schedule.inputs.iter().take(INPUTS_SHOWN) {
             writeln!(out, "{:>12} ms  {}", milliseconds(timed.at_us), describe(timed))?;
         }
@@ -46,15 +48,15 @@ impl Finding {
             writeln!(out, "{:>15}  and {} more", "", schedule.inputs.len() - INPUTS_SHOWN)?;
         }
         if let Some(cause) = cause {
-            writeln!(out, "Likely cause, at {} ms: {cause}", milliseconds(cause.at.0))?;
+            writeln!(out, "Likely cause, at {} ms{}: {cause}", milliseconds(cause.at.0), place(MarkKind::Cause))?;
         }
         let lines: Vec<_> = symptom.to_string().lines().map(escape).collect();
-        writeln!(out, "Failure, at {} ms: {}", milliseconds(at.0), lines.join("\n  "))?;
+        writeln!(out, "Failure, at {} ms{}: {}", milliseconds(at.0), place(MarkKind::Failure), lines.join("\n  "))?;
         if !self.repeats {
             writeln!(out, "The same schedule did not fail again, so it was not shortened.")?;
-            writeln!(out, "Take all time from `now_us`, and all random numbers from `seed`.")?;
+            writeln!(out, "Take all time and all random numbers from the simulator.")?;
         }
-        Ok(writeln!(out)?)
+        Ok(())
     }
 }
 

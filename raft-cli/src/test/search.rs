@@ -1,0 +1,73 @@
+//! Searches random schedules for bugs.
+
+use std::io::Write;
+
+use raft_sim::hosted::{Coverage, Failure, Outcome, Profile, Search};
+
+use super::Test;
+use super::pool::Pool;
+use super::report::{Finding, Summary};
+use crate::error::Error;
+use crate::parallel::in_parallel;
+use crate::progress::progress;
+use crate::{Verdict, write_line};
+
+const SCHEDULES: u64 = 500;
+
+/// Why the schedules end early.
+enum Stop {
+    Found(Box<Failure>),
+    Error(Error),
+}
+
+/// Returns the first finding too.
+pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<(Verdict, Option<Failure>), Error> {
+    let mut search = pool.with(|program| Search::measure(program, args.servers, Profile::General))?;
+    search.stretch = args.stretch;
+    let mut summary = Summary::new(&search);
+    let first_seed = u64::from(args.seed.unwrap_or(0));
+    let seeds: Vec<u64> = (first_seed..first_seed + args.schedules.unwrap_or(SCHEDULES)).collect();
+    // After a finding, its schedule runs again, because it may hide another one.
+    while let Some(failure) = first_failure(pool, &search, &seeds[summary.passed as usize..], &mut summary)? {
+        let shorter = pool.with(|program| search.shorten(program, &failure, &mut |_| {}))?;
+        let finding = Finding { repeats: shorter.is_some(), failure: shorter.unwrap_or(*failure) };
+        let goes_on = args.keep_going && search.pass_over(&finding.failure);
+        if !args.json {
+            finding.write(out)?;
+            out.flush()?;
+        }
+        summary.findings.push(finding);
+        if !goes_on {
+            break;
+        }
+    }
+    if args.json { write_line(out, &summary) } else { summary.write(out) }?;
+    let first = summary.findings.into_iter().next().map(|finding| finding.failure);
+    Ok((if first.is_some() { Verdict::Fails } else { Verdict::Holds }, first))
+}
+
+/// Runs the seeds on all threads, and returns the failure of the first one that has one.
+fn first_failure(
+    pool: &Pool<'_>,
+    search: &Search,
+    seeds: &[u64],
+    summary: &mut Summary,
+) -> Result<Option<Box<Failure>>, Error> {
+    let bar = progress(seeds.len(), "{pos} of {len} schedules");
+    let mut count = |coverage: Coverage| {
+        bar.inc(1);
+        summary.passed += 1;
+        summary.coverage += coverage;
+    };
+    let run = |&seed: &u64| pool.with(|program| search.run(program, seed));
+    let ended = in_parallel(pool.args.jobs, seeds, run, |outcome| {
+        let Outcome { coverage, failure, .. } = outcome.map_err(|error| Stop::Error(error.into()))?;
+        failure.map(Stop::Found).map_or(Ok(()), Err).map(|()| count(coverage))
+    });
+    bar.finish_and_clear();
+    match ended {
+        Ok(()) => Ok(None),
+        Err(Stop::Found(failure)) => Ok(Some(failure)),
+        Err(Stop::Error(error)) => Err(error),
+    }
+}

@@ -1,0 +1,112 @@
+//! Runs the stages of "Build your own Raft" up to the first failure.
+
+use std::collections::VecDeque;
+use std::hash::{BuildHasher, RandomState};
+use std::io::Write;
+
+use raft_core::{ServerId, Time};
+use raft_sim::hosted::{self, Command, Failure, Program, ProgramError, Report, STAGES, Stage, Workshop};
+
+use super::Test;
+use super::grade::{FailedTest, Grade, Printed, StageResult};
+use super::pool::{NoResult, Pool};
+use super::protocol::Connection;
+use super::report::Finding;
+use crate::error::Error;
+use crate::parallel::in_parallel;
+use crate::progress::progress;
+use crate::{Verdict, write_line};
+
+const PRINTED_LINES_MAX: usize = 20;
+const PRINTED_CHARS_MAX: usize = 500;
+
+/// Returns the failed run too, if there is one.
+pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<(Verdict, Option<Failure>), Error> {
+    // A submission cannot be tuned to seeds that nobody knows.
+    let seed = args.seed.unwrap_or_else(|| if args.json { RandomState::new().hash_one(0) as u32 } else { 0 });
+    let stages = &STAGES[..args.stage.map_or(STAGES.len(), |last| last as usize)];
+    let mut grade = Grade::new(pool.file.as_ref().map(|file| file.name.clone()), seed, stages, args.schedules);
+    let mut workshop = None;
+    for (at, stage) in stages.iter().enumerate() {
+        let tests: Vec<_> = stage.tests(seed.into(), args.schedules).collect();
+        match first_failure(pool, &mut workshop, stage, &tests) {
+            Ok(failure) => grade.failure = failure,
+            Err(NoResult::Code(problem)) => grade.problem = Some(problem),
+            Err(error) => return Err(error.into()),
+        }
+        let result = grade.end_stage(at);
+        if !args.json {
+            grade.stages[at].write(out)?;
+            out.flush()?;
+        }
+        if result == StageResult::Failed {
+            break;
+        }
+    }
+    if args.json { write_line(out, &grade) } else { grade.write_end(out) }?;
+    let verdict = if grade.highest_passed == stages.len() { Verdict::Holds } else { Verdict::Fails };
+    Ok((verdict, grade.failure.map(|failed| failed.finding.failure)))
+}
+
+/// Runs a stage's tests on all threads. The program is measured before its first stage.
+fn first_failure(
+    pool: &Pool<'_>,
+    measured: &mut Option<Workshop>,
+    stage: &Stage,
+    tests: &[hosted::Test],
+) -> Result<Option<FailedTest>, NoResult> {
+    let workshop = *measured.insert(measured.map_or_else(|| pool.with(|program| Workshop::measure(program)), Ok)?);
+    let bar = progress(tests.len(), "{pos} of {len} tests");
+    let run = |test: &hosted::Test| {
+        let outcome = pool.with(|program| workshop.run(program, stage, test))?;
+        Ok(outcome.failure.map(|failure| (test.clone(), failure)))
+    };
+    let ended = in_parallel(pool.args.jobs, tests, run, |result: Result<_, NoResult>| {
+        bar.inc(1);
+        result.transpose().map_or(Ok(()), Err)
+    });
+    bar.finish_and_clear();
+    let Some((test, failure)) = ended.err().transpose()? else { return Ok(None) };
+    explain(pool, workshop, stage, &test, *failure).map(Some)
+}
+
+/// Shortens a failure, and repeats it for its output and its lines.
+fn explain(
+    pool: &Pool<'_>,
+    workshop: Workshop,
+    stage: &Stage,
+    test: &hosted::Test,
+    failure: Failure,
+) -> Result<FailedTest, NoResult> {
+    let (situation, failure) = match test {
+        hosted::Test::Situation(situation, _) => (Some(situation.name), failure),
+        _ => (None, pool.with(|program| workshop.shorten(program, stage, &failure))?.unwrap_or(failure)),
+    };
+    let search = workshop.search(stage);
+    let mut printed = VecDeque::new();
+    let replay =
+        pool.with(|program| search.replay(&mut Listened { program, printed: &mut printed }, &failure.schedule))?;
+    let repeats = replay.failure.is_some_and(|again| again.symptom.is_like(&failure.symptom));
+    let marks = match pool.start(true)? {
+        // The failure stands without its lines.
+        Connection::Handlers(mut handlers) => handlers.marks(&search, &failure).unwrap_or_default(),
+        Connection::General(_) => Vec::new(),
+    };
+    Ok(FailedTest::new(situation, Finding { failure, repeats }, marks, printed.into()))
+}
+
+/// Keeps the last lines that a program's servers print.
+struct Listened<'a> {
+    program: &'a mut Connection,
+    printed: &'a mut VecDeque<Printed>,
+}
+
+impl Program for Listened<'_> {
+    fn step(&mut self, server: ServerId, now_us: Time, command: Command<'_>) -> Result<Report, ProgramError> {
+        let report = self.program.step(server, now_us, command)?;
+        let lines = report.output.lines().map(|line| line.chars().take(PRINTED_CHARS_MAX).collect());
+        self.printed.extend(lines.map(|text| Printed { server, now_us, text }));
+        self.printed.drain(..self.printed.len().saturating_sub(PRINTED_LINES_MAX));
+        Ok(report)
+    }
+}

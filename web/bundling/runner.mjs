@@ -1,0 +1,18 @@
+// The script with which `raft-sim test` runs a JavaScript or Python file in Node.js.
+import { build } from 'esbuild';
+import { join } from 'node:path';
+import { shared, web } from './settings.mjs';
+
+/** The interpreters get the same names as in the page's build, so the site has each of them once. */
+export const buildRunner = (out) =>
+  build({
+    ...shared,
+    inject: [],
+    entryPoints: [join(web, 'src/build/runner.ts')],
+    outfile: join(out, 'raft-runner.mjs'),
+    platform: 'node',
+    target: 'node20',
+    format: 'esm',
+    loader: { '.wasm': 'file', '.py': 'text' },
+    assetNames: '[name]-[hash]',
+  });
