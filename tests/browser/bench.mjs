@@ -11,7 +11,9 @@
 //   memory   of wasm and page over some minutes of play (--minutes, 10 if left out)
 //   first    from a cold start at a quarter of the processor's speed to a cluster that moves
 //   recording  time and memory for opening a trace of 200,000 events
+//   edit     from a key in "Build your own Raft" to the picture of the replayed run, and the time for a whole stage
 // With --check a figure over its budget ends in failure.
+import { edit } from './bench-edit.mjs';
 import { frames, logs } from './bench-frames.mjs';
 import { machine } from './bench-measure.mjs';
 import { recording } from './bench-recording.mjs';
@@ -38,6 +40,7 @@ const PARTS = {
   rest: (browser, address) => rest(browser, address, seconds),
   first,
   recording,
+  edit,
   memory: (browser, address) => memory(browser, address, minutes),
 };
 const wanted = option('only', Object.keys(PARTS).join(',')).split(',');

@@ -13,8 +13,8 @@ export const inside = (pkg) => ({
   name: 'inside',
   setup(plugin) {
     plugin.onLoad({ filter: /[\\/]print[\\/]assets\.ts$/ }, () => ({ contents: "export * from './inline-assets';", loader: 'ts' }));
-    // Running Go needs the site's folder go/.
-    plugin.onLoad({ filter: /[\\/]own-raft[\\/]open\.ts$/ }, () => ({ contents: "export * from './unavailable';", loader: 'ts' }));
+    // Running Go needs the site's folder go/, and the editor with its interpreters is larger than all the rest.
+    plugin.onLoad({ filter: /[\\/](own-raft|workshop)[\\/]open\.ts$/ }, () => ({ contents: "export * from './unavailable';", loader: 'ts' }));
     plugin.onLoad({ filter: /[\\/]zh-Hans[\\/]own-raft\.ts$/ }, () => ({ contents: 'export const own = {};' }));
     // "Build your own Raft" exists only on the site. Each of its Chinese files exports one part, named after the file.
     plugin.onLoad({ filter: /[\\/]zh-Hans[\\/]workshop(-\w+)?\.ts$/ }, ({ path }) => ({

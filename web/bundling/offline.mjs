@@ -10,14 +10,15 @@ const FOR_FEW = /_(trace|explore)_bg-|^raft-playground\.(.+\.)?(html|iife\.js|wi
 /** Cached together when the first lesson is opened. */
 const FOR_LESSONS = /_lesson_bg-|^shipped-/;
 
-export async function serviceWorker(out) {
+/** The files of `onDemand` are cached when the page first asks for them. */
+export async function serviceWorker(out, onDemand) {
   const names = (await readdir(out)).filter((name) => /\.(html|css|js|json|wasm)$/.test(name) && name !== 'service-worker.js').sort();
   const version = createHash('sha256');
   const kept = [];
   for (const name of names) {
     const bytes = await readFile(join(out, name));
     version.update(`${name} ${createHash('sha256').update(bytes).digest('hex')}\n`);
-    if (!FOR_FEW.test(name) && !FOR_LESSONS.test(name)) kept.push(name);
+    if (!FOR_FEW.test(name) && !FOR_LESSONS.test(name) && !onDemand.includes(name)) kept.push(name);
   }
   const made = await build({
     ...shared,

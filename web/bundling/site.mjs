@@ -23,6 +23,9 @@ const oneFirstPart = {
   },
 };
 
+/** The sources that only "Build your own Raft" needs. A language's catalogue has its texts too. */
+const WORKSHOP = /(?<!zh-Hans)[/:]workshop|@(codemirror|lezer|jitl|micropython)\//;
+
 /** The names of some scripts, and of those that they need before they can run. */
 function withNeeded(outputs, paths) {
   const found = new Set(paths);
@@ -69,5 +72,6 @@ export async function buildSite(pkg, out, { preview }) {
   const page = withNeeded(outputs, [script]);
   // Most frames have little room, and what they show there comes late.
   const frame = withNeeded(outputs, [script, named(/^compact-controls-.*\.js$/)]);
-  return { page, frame, wasm: basename(named(/^raft_wasm_bg-.*\.wasm$/)) };
+  const workshop = Object.keys(outputs).filter((path) => Object.keys(outputs[path].inputs).some((input) => WORKSHOP.test(input)));
+  return { page, frame, workshop: workshop.map((path) => basename(path)), wasm: basename(named(/^raft_wasm_bg-.*\.wasm$/)) };
 }

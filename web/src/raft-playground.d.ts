@@ -12,6 +12,7 @@
  * Attributes (see docs/embed/attributes.md):
  * - run: `scenario` or `src`, otherwise `servers` and `seed`;
  * - lesson: `lesson`, `lesson-src` or `question`, and `steps`;
+ * - `build`: a stage of "Build your own Raft", from 1 to 12;
  * - playback: `speed`, `start-at`, `autoplay`, `range`, `pause-on`;
  * - interaction: `readonly`, `controls`, `first-screen`, `story`, `captions`;
  * - appearance: `loading`, `poster`, `theme`, `lang`. All elements of a page use the language that was set last;
@@ -168,6 +169,7 @@ export interface Reflected {
   lessonSrc: string;
   question: string;
   steps: string;
+  build: string;
   startAt: string;
   range: string;
   pauseOn: string;
@@ -240,6 +242,8 @@ export interface RaftPlaygroundEventMap extends Omit<HTMLElementEventMap, 'error
   stepdone: CustomEvent<{ lesson: string; step: number; shown: boolean }>;
   /** The lesson has reached its end. `code` is the completion code for `raft-sim lesson grade`. */
   lessondone: CustomEvent<{ lesson: string; code: string }>;
+  /** The learner's own code has passed a stage of "Build your own Raft" and all earlier ones. `stage` counts from 1. */
+  stagedone: CustomEvent<{ stage: number; name: string; language: 'javascript' | 'python' }>;
   /**
    * Loading failed, the page hit a bug, or wasm panicked. `report` is the text that the page offers to copy. After a panic,
    * all branches are rebuilt and the moment is restored. If that fails too, a new run starts.

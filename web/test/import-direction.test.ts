@@ -24,6 +24,7 @@ const LAYERS = [
 ];
 /** The folders of src/views/, under the same rule. */
 const VIEWS = [
+  'workshop',
   'lessons',
   'pointing',
   'violation-search',

@@ -165,6 +165,24 @@ for (const name of ['Firefox', 'WebKit'] as const) {
       await visitor.visible('.recording-verdict .bad');
     });
 
+    test('typing three lines passes the first stage of Build your own Raft', async () => {
+      const visitor = current();
+      await visitor.open('#build=1');
+      await visitor.text('.workshop-headline h2').toContain('never asks for votes');
+      const gaps = [
+        [18, 'this.currentTerm += 1; this.votedFor = this.id;'],
+        [20, 'this.resetElectionTimer();'],
+        [24, 'this.send(peer, request);'],
+      ] as const;
+      await visitor.click('[data-part="fold-task"]');
+      for (const [line, text] of gaps) {
+        await visitor.click(`.cm-content > :nth-child(${line} of .cm-line)`);
+        await visitor.session.type(text);
+      }
+      await visitor.text('.workshop-verdict').toContain('Stage 1 is passed');
+      await visitor.poll(({ element }) => element.state().servers[0]?.current_term, 'the term').toBeGreaterThan(1);
+    });
+
     test('all scenes have the same fingerprints as in Chromium', async ({ page }) => {
       await page.goto('embed.html');
       await page.waitForSelector('raft-playground:defined');

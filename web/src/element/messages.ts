@@ -19,7 +19,7 @@ const METHODS = [
   'state', 'holds', 'scenario', 'getState', 'setState', 'exportScenario',
 ] as const;
 const PROPERTIES = ['time', 'livedMs', 'playing', 'speed', 'servers', 'seed'] as const;
-const EVENTS = ['ready', 'play', 'pause', 'ended', 'timeupdate', 'statechange', 'leaderchange', 'commit', 'violation', 'error', 'answer', 'stepdone', 'lessondone'] as const;
+const EVENTS = ['ready', 'play', 'pause', 'ended', 'timeupdate', 'statechange', 'leaderchange', 'commit', 'violation', 'error', 'answer', 'stepdone', 'lessondone', 'stagedone'] as const;
 /** What is told without being asked for. */
 const UNASKED = ['ready', 'error'] as const;
 

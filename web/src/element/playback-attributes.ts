@@ -61,7 +61,7 @@ export class PlaybackAttributes {
   async begin(): Promise<void> {
     const { ui } = this;
     // On the standalone page, a link to a run comes before a lesson, and the URL before the attributes.
-    if (ui.ownsPage && /^#([rtn]|go)=/.test(location.hash)) await this.beginRun();
+    if (ui.ownsPage && /^#([rtn]|go|build)=/.test(location.hash)) await this.beginRun();
     else if (hasLessonParameter(ui)) await lessonRequests().then((requests) => requests.openFromAddress(ui), (error: unknown) => ui.showError(error));
     else if (hasLessonAttribute(ui)) await (await lessonRequests()).openFromAttributes(ui);
     else await this.beginRun();
@@ -69,6 +69,7 @@ export class PlaybackAttributes {
 
   private async beginRun(): Promise<void> {
     const { ui } = this;
+    if (ui.element.getAttribute('build')) return (await import('../views/workshop/open')).openFromAttribute(ui);
     const bounds = this.bounds();
     await start(ui);
     const live = ui.running();

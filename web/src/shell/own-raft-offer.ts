@@ -1,4 +1,4 @@
-/** The dialog "Bring your own Raft": Go code, a trace or logs. */
+/** The dialog "Bring your own Raft": a new one in the page, Go code, a trace or logs. */
 
 import { html, render, type TemplateResult } from 'lit';
 import { action } from '../commands/actions';
@@ -24,19 +24,20 @@ export function offerOwnRaft(ui: UiController): void {
       (part) => part.openOwnRaft(ui),
       (error: unknown) => ui.showError(error),
     );
-  const choice = (name: 'code' | 'trace' | 'logs'): TemplateResult => {
+  const choice = (name: 'build' | 'code' | 'trace' | 'logs'): TemplateResult => {
     const [title, about] = OWN_OFFER[name];
     const press = (): void => {
       close();
-      if (name === 'code') runCode();
+      if (name === 'build') ui.emit('openAddress', '#build=');
+      else if (name === 'code') runCode();
       else ui.run(action('open-trace'));
     };
-    return html`<button type="button" data-own=${name} ?autofocus=${name === 'code'} @click=${press}><b>${title}</b> <span class="quiet">${about}</span></button>`;
+    return html`<button type="button" data-own=${name} ?autofocus=${name === 'build'} @click=${press}><b>${title}</b> <span class="quiet">${about}</span></button>`;
   };
   render(
     html`<div>
       <div class="help-bar"><h2>${OWN_OFFER.head}</h2><button type="button" @click=${close}>${OWN_OFFER.close}</button></div>
-      ${choice('code')} ${choice('trace')} ${choice('logs')}
+      ${choice('build')} ${choice('code')} ${choice('trace')} ${choice('logs')}
       <p class="quiet">${OWN_OFFER.drop}</p>
     </div>`,
     dialog,

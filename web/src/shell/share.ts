@@ -126,6 +126,7 @@ export class Share {
     let link: Link | null;
     try {
       if (hash.startsWith('#go=')) return (await import('../views/own-raft/open')).openOwnRaft(this.ui, hash);
+      if (hash.startsWith('#build=')) return await (await import('../views/workshop/open')).openWorkshop(this.ui, hash);
       link = readFragment(hash);
     } catch (error) {
       this.ui.showError(error, SHARE.badLink);

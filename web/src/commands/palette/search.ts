@@ -92,6 +92,7 @@ export class Search {
       ...placesOf(placesIn(this.ui.renderRoot)),
       ...learningItems(this.scenes.part?.scenes ?? [], this.lessons.part, (event, name) => ui.emit(event, name)),
       command('laboratory', SCENE_CONTROLS.laboratory, () => void this.scenes.want().then(() => ui.emit('openLaboratory'))),
+      { ...command('build', OWN_OFFER.build[0], () => ui.emit('openAddress', '#build=')), about: OWN_OFFER.build[1] },
       { ...command('own-raft', OWN_OFFER.head, () => ui.emit('offerOwnRaft')), about: OWN_OFFER.about },
       ...(HAS_LESSONS ? [worksheetItem(ui.lesson !== undefined, () => ui.emit('print'))] : []),
       command('first-screen', SCENE_CONTROLS.firstScreen, () => ui.emit('showFirstScreen')),

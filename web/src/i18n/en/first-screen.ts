@@ -9,6 +9,7 @@ export const FIRST_SCREEN = spoken('firstScreen', {
   ways: {
     learn: ['Learn Raft', 'A course: predict, then try it'],
     explore: ['Break it', 'Crash servers, cut links, disable rules'],
+    build: ['Build your own Raft', 'Twelve stages in JavaScript or Python'],
     own: ['Bring your own Raft', 'Your raft.go, a trace or logs'],
   },
   /** In a build without lessons. */

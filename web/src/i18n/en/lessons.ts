@@ -60,6 +60,7 @@ export const LESSONS = spoken('lessons', {
     missed: 'Questions that you missed',
     noneMissed: 'None is left to review.',
     next: 'Next steps',
+    build: 'Build your own Raft',
     ownRaft: 'Bring your own Raft',
     close: 'Close',
   },

@@ -42,6 +42,7 @@ export const SEARCH_WORDS = spoken('searchWords', {
     'action:first-screen': 'welcome, guide, home',
     'action:own-raft':
       'raft.go, run my raft.go, 6.824, 6.5840, MIT lab, Go lab, debug, debug my raft, test my implementation, my code',
+    'action:build': 'implement raft, write raft, editor, programming',
     'action:worksheet': 'worksheet, handout, exercise sheet, PDF',
     'action:open-trace': 'import, recording, own implementation',
   },

@@ -9,6 +9,7 @@ export const firstScreen: Catalogue['firstScreen'] = {
   ways: {
     learn: ['学习 Raft', '一门课程：先预测，再动手'],
     explore: ['动手破坏', '让服务器崩溃、切断链路、关闭规则'],
+    build: ['自己实现 Raft', '十二关，用 JavaScript 或 Python'],
     own: ['检查你自己的 Raft', '你的 raft.go、轨迹或运行日志'],
   },
   scenes: '简短的场景，以及论文中的图',

@@ -60,6 +60,7 @@ export const lessons: Catalogue['lessons'] = {
     missed: '没有答对的问题',
     noneMissed: '没有需要复习的问题。',
     next: '下一步',
+    build: '自己实现 Raft',
     ownRaft: '测试自己的 Raft',
     close: '关闭',
   },

@@ -36,6 +36,7 @@ export const searchWords: Catalogue['searchWords'] = {
     'action:present': '全屏，幻灯片，投影，讲课',
     'action:hunt': '破坏，找缺陷',
     'action:first-screen': '欢迎，指南，首页',
+    'action:build': '编程，写代码，编辑器，手写',
     'action:own-raft': '调试，我的代码，测试我的实现，MIT 实验，作业',
     'action:worksheet': '练习纸，练习题，习题，讲义',
     'action:open-trace': '导入，记录，自己的实现',

@@ -94,8 +94,11 @@ export class LessonEnd {
     if (!closing) return undefined;
     const isFinale = closing.endsCourse || closing.chapter === this.course?.index.course.tour;
     const own = isFinale && ui.ownsPage && button('own', LESSONS.closing.ownRaft, () => ui.emit('offerOwnRaft'));
+    const build = own && button('build', LESSONS.closing.build, () => ui.emit('openAddress', '#build='));
     const ways = this.waysOn().filter(({ name }) => name === 'review' || name === 'following');
-    return closingCard(ui, closing, present(...ways, own || this.challengeButton()), () => this.show(undefined));
+    return closingCard(ui, closing, present(...ways, build || undefined, own || this.challengeButton()), () =>
+      this.show(undefined),
+    );
   }
 
   /** Opens the closing card, if the lesson ends a chapter or the tour. */

@@ -13,7 +13,7 @@ import { isExpected, messageOf } from '../../ui/errors';
 import { lessonsOf } from './lessons';
 
 /** A lesson chooses its own runs and moments, and needs the learner's inputs. */
-const CONFLICTING_TEXTS = ['src', 'scenario', 'start-at', 'range'];
+const CONFLICTING_TEXTS = ['src', 'scenario', 'start-at', 'range', 'build'];
 const CONFLICTING_SWITCHES = ['readonly', 'autoplay'];
 
 /** Throws if the lesson is refused; the run is then unchanged. */

@@ -20,11 +20,12 @@ const UNFOLDED_HEIGHT_PX_MIN = 900;
 const ICONS = {
   learn: 'M12 7C10 5 6 5 3 5v13c3 0 7 0 9 2 2-2 6-2 9-2V5c-3 0-7 0-9 2v13',
   explore: 'M13 3 5 14h6l-1 7 9-11h-6z',
-  own: 'M7 7l-5 5 5 5M17 7l5 5-5 5M14 5l-4 14',
+  build: 'M7 7l-5 5 5 5M17 7l5 5-5 5M14 5l-4 14',
+  own: 'M12 15V4M7 9l5-5 5 5M4 15v5h16v-5',
 } as const;
 
 /**
- * Says what Raft does, and offers the tour, three ways in and six questions. In the page it stands beside the running
+ * Says what Raft does, and offers the tour, four ways in and six questions. In the page it stands beside the running
  * cluster. In an embedded element it covers the stage, and using the element in another way closes it.
  */
 export class FirstScreen {
@@ -115,7 +116,8 @@ export class FirstScreen {
           <button type="button" class="primary" data-part="start" @click=${() => ui.emit('openScene', 'introduction')}><span aria-hidden="true">▶</span> ${FIRST_SCREEN.start}</button>
         </div>
         <div class="first-ways">
-          ${way('learn')} ${way('explore', () => this.dismiss())} ${way('own', () => ui.emit('offerOwnRaft'))}
+          ${way('learn')} ${way('explore', () => this.dismiss())} ${way('build', () => ui.emit('openAddress', '#build='))}
+          ${way('own', () => ui.emit('offerOwnRaft'))}
         </div>
         <details ?open=${this.unfolded}>
           <summary>${FIRST_SCREEN.or}</summary>

@@ -44,13 +44,18 @@ export interface ShowOptions {
   readonly chooseFormat?: () => void;
 }
 
-export function showRecording(ui: UiController, run: RecordedRun, options: ShowOptions): void {
+/** Stores the simulation, closes the previous recording, and adopts the styles of recordings. */
+export function makeRoom(ui: UiController): void {
   const left = ui.recentRun();
   if (left) keep(() => localStorage, left);
   // Closing the page later must not lose the simulation.
   ui.emit('pageHidden');
   ui.recording?.dispose();
   for (const sheet of [recordsStyle, checksStyle, style]) adopt(ui.renderRoot, sheet);
+}
+
+export function showRecording(ui: UiController, run: RecordedRun, options: ShowOptions): void {
+  makeRoom(ui);
   run.sources = options.sources;
   const view = new RecordingView(ui, run, options);
   ui.recording = view;
@@ -58,7 +63,7 @@ export function showRecording(ui: UiController, run: RecordedRun, options: ShowO
   view.verdicts.start(options.startEvent);
 }
 
-function replaceRun(ui: UiController, run: Run): void {
+export function replaceRun(ui: UiController, run: Run): void {
   const session = ui.running();
   session.show(run);
   ui.pause();

@@ -133,7 +133,11 @@ export class Editor {
     this.keyHint.textContent = EDITOR.leave;
     return [
       EditorState.phrases.of(EDITOR.phrases),
-      EditorView.contentAttributes.of({ 'aria-label': EDITOR.label, 'aria-describedby': this.keyHint.id }),
+      EditorView.contentAttributes.of({
+        'aria-label': EDITOR.label,
+        'aria-describedby': this.keyHint.id,
+        tabindex: '0',
+      }),
     ];
   }
 

@@ -1,0 +1,168 @@
+// "Build your own Raft": saved code, links, and code that misbehaves.
+import { readFileSync } from 'node:fs';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { resolve } from 'node:path';
+import { withHost } from '../host.mjs';
+import { expect, FRESH, test } from '../page';
+import { linkWith, TESTED, Workshop, written } from '../workshop';
+
+const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');
+test.describe.configure({ timeout: 240_000 });
+
+/** `body` is on line 4. */
+const onTimer = (body: string): string =>
+  `class Raft extends Server {\n  onStart() { this.setTimer('a', 10); }\n  onTimer() {\n    ${body}\n  }\n}\n`;
+
+test('code survives a reload, an upload and a restart', FRESH, async ({ page }) => {
+  const workshop = await Workshop.open(page);
+  await workshop.write(`// mine\n${written(1)}`);
+  await workshop.expectVerdict('passed');
+  await workshop.part('next-stage').click();
+  await page.reload();
+  await expect(workshop.host.locator('[data-stage="1"]')).toHaveAccessibleName(/passed/);
+  await expect(workshop.host.locator('[data-stage="2"]')).toHaveAttribute('aria-current', 'step');
+  const [download] = await Promise.all([page.waitForEvent('download'), workshop.fromMenu('Download')]);
+  expect(readFileSync(await download.path(), 'utf8')).toBe(`// mine\n${written(1)}`);
+  await page.keyboard.press('Escape');
+
+  const upload = async (text: string): Promise<void> => {
+    const picker = await workshop.filePicker(() => workshop.fromMenu('Upload'));
+    await picker.setFiles({ name: 'raft.js', mimeType: 'text/plain', buffer: Buffer.from(text) });
+  };
+  await upload(`// uploaded\n${written(1)}`);
+  await expect(workshop.code).toContainText('// uploaded');
+  await upload('/'.repeat(100_001));
+  await expect(workshop.notice).toContainText('100001 characters; expected at most 100000');
+  await page.keyboard.press('Escape');
+  await workshop.fromMenu('Start again');
+  await expect(workshop.code).not.toContainText('// uploaded');
+  await workshop.fromMenu(/^Replaced in stage 2/);
+  await expect(workshop.code).toContainText('// uploaded');
+  await workshop.fromMenu(/^Passed stage 1/);
+  await expect(workshop.code).toContainText('// mine');
+});
+
+test('another tab and a full storage are reported', FRESH, async ({ page, context }) => {
+  const workshop = await Workshop.open(page);
+  const other = await Workshop.open(await context.newPage());
+  await other.write(`// other tab\n${written(1)}`);
+  await other.page.close();
+  await expect(workshop.banner).toContainText('Another tab has changed the code');
+  await workshop.part('workshop-load-other').click();
+  await expect(workshop.code).toContainText('// other tab');
+
+  await page.evaluate(() => {
+    for (let size = 1 << 22, key = 0; size >= 1; key += 1) {
+      try {
+        localStorage.setItem(`filler ${key}`, 'x'.repeat(size));
+      } catch {
+        size >>= 1;
+      }
+    }
+  });
+  await workshop.write(written(2));
+  await expect(workshop.banner).toContainText('storage is full');
+  await expect(workshop.part('workshop-files')).toContainText('Not saved');
+  await workshop.expectVerdict('passed');
+});
+
+test('a link carries code, stage and moment, and replaces nothing until it is adopted', FRESH, async ({ page }) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  const workshop = await Workshop.open(page, './#build=2');
+  await workshop.write(`// shared\n${written(2)}`);
+  await workshop.expectVerdict('passed');
+  await workshop.row('late_votes').click();
+  await expect(workshop.row('late_votes')).toHaveAttribute('aria-current', 'true');
+  await workshop.call((element) => element.seek(120));
+  await workshop.part('workshop-share').click();
+  await expect(workshop.notice).toContainText('The link is copied');
+  const address = await page.evaluate(() => navigator.clipboard.readText());
+  await workshop.write('// my own');
+  await workshop.openStage(1);
+  const before = await workshop.stored();
+
+  await page.goto(address);
+  await expect(workshop.banner).toContainText('This code is from a link');
+  await workshop.expectVerdict('passed');
+  await expect(workshop.row('late_votes')).toHaveAttribute('aria-current', 'true');
+  expect(await workshop.time()).toBe(120);
+  await workshop.write(`// changed\n${written(2)}`);
+  await workshop.expectVerdict('passed');
+  expect(await workshop.stored()).toEqual(before);
+  await workshop.part('workshop-adopt').click();
+  await page.reload();
+  await expect(workshop.code).toContainText('// changed');
+  await workshop.fromMenu(/^Replaced/);
+  await expect(workshop.code).toHaveText('// my own');
+
+  await page.goto(`./${linkWith('/'.repeat(100_001))}`);
+  await expect(workshop.notice).toContainText('100001 characters; expected at most 100000');
+  await expect(workshop.code).toHaveText('// my own');
+});
+
+test('code that misbehaves ends with a message and a line, and printed text stays text', FRESH, async ({ page }) => {
+  const workshop = await Workshop.open(page);
+  const cases = [
+    ['for (;;);', /does not finish/],
+    ['this.onTimer();', /too deeply/],
+    ["for (const all = []; ; ) all.push('x'.repeat(1e6) + all.length);", /memory/],
+    ["for (;;) this.send(this.peers[0], { type: 'RequestVote', term: 0 });", /prints too much/],
+    ["throw new Error('<img src=x> & <b>bold</b>');", /<img src=x> & <b>bold<\/b>/],
+  ] as const;
+  for (const [body, message] of cases) {
+    await workshop.write(onTimer(body));
+    await expect(workshop.headline, body).toContainText(message, TESTED);
+    await expect(workshop.host.locator('.cm-marked-number'), body).toHaveText(/^[34]$/);
+    await workshop.expectVerdict('failed');
+  }
+  await workshop.write(onTimer("console.log('<img src=x> <b>bold</b>');"));
+  await workshop.host.getByRole('tab', { name: 'Output' }).click();
+  await expect(workshop.host.locator('.workshop-output')).toContainText('<img src=x> <b>bold</b>');
+  await expect(workshop.host.locator('img[src="x"]')).toHaveCount(0);
+
+  await workshop.host.getByRole('tab', { name: 'raft.js' }).click();
+  await workshop.write('/'.repeat(100_001));
+  await expect(workshop.host.locator('.cm-notice')).toContainText(/100,?000/);
+  await workshop.write(written(1));
+  await workshop.expectVerdict('passed');
+});
+
+test('without security headers, code from a link reaches no server, storage or page', FRESH, async ({ page }) => {
+  const arrived: string[] = [];
+  const mock = createServer((request, response) => response.end(String(arrived.push(request.url ?? ''))));
+  await new Promise<void>((resolve) => mock.listen(0, '127.0.0.1', resolve));
+  const url = `http://127.0.0.1:${(mock.address() as AddressInfo).port}/`;
+  const attempts = [
+    `fetch('${url}fetch')`,
+    `new XMLHttpRequest().open('GET', '${url}xhr')`,
+    `new WebSocket('${url.replace('http', 'ws')}')`,
+    `importScripts('${url}script')`,
+    `(() => {}).constructor('return fetch')()('${url}function')`,
+    "localStorage.setItem('from link', '1')",
+    "indexedDB.open('from link')",
+    "caches.open('from link')",
+    "postMessage('from link')",
+    "document.title = 'from link'",
+  ];
+  const tries = attempts.map((code) => `try { ${code}; reached += 1; } catch {}`).join(' ');
+  const imports = `import('${url}module').catch(() => {});`;
+  const code = onTimer(`let reached = 0; ${tries} ${imports} console.log('reached', reached);`);
+  try {
+    await withHost(DIST, async (site) => {
+      const workshop = await Workshop.open(page, site + linkWith(code));
+      await workshop.host.getByRole('tab', { name: 'Output' }).click();
+      await expect(workshop.host.locator('.workshop-output li')).toHaveText(Array(5).fill(/reached 0$/));
+      expect(Object.keys(await workshop.stored())).toEqual(['raft-playground.visited']);
+      expect(await page.evaluate(async () => [await indexedDB.databases(), await caches.keys()])).toEqual([[], []]);
+      await expect(page).toHaveTitle('Raft Playground');
+      // The mock does count a request that is really sent.
+      await fetch(`${url}control`);
+      expect(arrived).toEqual(['/control']);
+      await page.goto('about:blank');
+    });
+  } finally {
+    mock.closeAllConnections();
+    mock.close();
+  }
+});

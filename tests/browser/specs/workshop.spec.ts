@@ -1,0 +1,182 @@
+// "Build your own Raft": the stages, live editing, failures and the ways in. RAFT_WORKSHOP_LONG=1 waits for every schedule.
+import { axeViolations } from '../axe';
+import { expect, FRESH, test } from '../page';
+import { lineOf, LONG, TESTED, Workshop, written } from '../workshop';
+
+/** Later stages repeat the random schedules of the earlier ones, which takes minutes in all. */
+const LAST_STAGE_AWAITED = LONG ? 12 : 4;
+test.describe.configure({ timeout: LONG ? 1_200_000 : 240_000 });
+
+test('the solution, cut down to a stage, passes up to it and fails the next', FRESH, async ({ page }) => {
+  const workshop = await Workshop.open(page);
+  const unpassed = workshop.tests.locator('li button:not([data-state="passed"])');
+  const situations = unpassed.and(page.locator(':not([data-test="random"], [data-test="earlier"])'));
+  for (let stage = 1; stage <= 12; stage += 1) {
+    // The storm needs no new code.
+    if (stage < 12) await workshop.expectVerdict('failed');
+    await workshop.write(written(stage));
+    if (stage <= LAST_STAGE_AWAITED) {
+      await workshop.expectVerdict('passed');
+      await expect(unpassed).toHaveCount(0);
+      if (stage < 12) await workshop.part('next-stage').click();
+      await workshop.settled();
+      continue;
+    }
+    await expect(situations).toHaveCount(0, TESTED);
+    await expect(workshop.row('earlier')).toContainText(/[1-9]\d* of/, TESTED);
+    await expect(workshop.tests.locator('[data-state="failed"]')).toHaveCount(0);
+    if (stage < 12) await workshop.openStage(stage + 1);
+  }
+  if (LONG) await expect(workshop.tests).toContainText('passes all twelve stages');
+  else await expect(workshop.row('random')).toContainText(/[1-9]\d* of 500/, TESTED);
+});
+
+test('typing passes stage 1, triggers no shortcut, and a syntax error keeps the last run', FRESH, async ({ page }) => {
+  const workshop = await Workshop.open(page);
+  await expect(workshop.headline).toContainText('never asks for votes');
+  expect(await axeViolations(page)).toEqual([]);
+  await workshop.call((element) => element.seek(700));
+  const type = async (line: number, text: string): Promise<void> => {
+    await workshop.code
+      .locator('.cm-line')
+      .nth(line - 1)
+      .click();
+    await page.keyboard.type(text);
+  };
+  await type(18, 'this.currentTerm += 1; this.votedFor = this.id;');
+  await type(20, 'this.resetElectionTimer();');
+  await type(24, 'this.send(peer, request); // k c / ? o');
+  await workshop.expectVerdict('passed');
+  const state = await workshop.state();
+  expect([state.time_ms, await workshop.call((element) => element.playing)]).toEqual([700, false]);
+  expect(state.servers[0]?.current_term).toBeGreaterThan(1);
+  await expect(workshop.host.locator('dialog')).toHaveCount(0);
+
+  await type(20, ' = = ');
+  await workshop.settled();
+  await expect(workshop.tests.locator('[data-state="passed"]'), 'untested code is not green').toHaveCount(0);
+  await workshop.expectVerdict('not-run');
+  await expect(workshop.host.locator('.cm-problem-number')).toHaveText('20');
+  expect(await workshop.state()).toEqual(state);
+});
+
+test('a failure shows its cause and violation, the line, and help in steps', FRESH, async ({ page }) => {
+  const workshop = await Workshop.open(page);
+  await workshop.write(written(8));
+  await workshop.openStage(9);
+  await expect(workshop.headline.locator('h2')).toContainText('by counting copies', TESTED);
+  await expect(workshop.headline).toContainText(/ms later: .*This violates Leader Completeness/);
+  await expect(workshop.markedLine).toContainText('this.commitIndex = index');
+  await expect(workshop.markedLine).toHaveAttribute('data-note', /1 → 2/);
+  for (const text of ['an entry of your current term', 'would leave entry 2']) {
+    await expect(workshop.note).not.toContainText(text);
+    await workshop.part('more-help').click();
+    await expect(workshop.note).toContainText(text);
+  }
+  expect(await axeViolations(page)).toEqual([]);
+  const causeMs = await workshop.time();
+  await workshop.part('go-to-failure').click();
+  await expect(workshop.markedLine).toContainText("this.role = 'leader'");
+  expect(await workshop.time()).toBeGreaterThan(causeMs);
+  await workshop.host.locator('[data-moment="cause"]').click();
+  await expect.poll(() => workshop.time()).toBe(causeMs);
+
+  await workshop.server(3).click();
+  await expect(workshop.note).toContainText(`Vote set by your line ${lineOf(written(8), 'this.votedFor = from')}`);
+  await workshop.host.getByRole('tab', { name: 'Logs' }).click();
+  await workshop.logCell(3, 2).click();
+  await workshop.host.getByRole('tab', { name: 'raft.js' }).click();
+  await expect(workshop.note).toContainText(`Appended by your line ${lineOf(written(8), 'this.log.push(entry)')}`);
+
+  await workshop.write(written(9));
+  await expect(workshop.headline).toContainText('“An old entry reaches a majority” passes', TESTED);
+});
+
+test('an edit replays what the learner did after taking over', FRESH, async ({ page }) => {
+  const workshop = await Workshop.open(page);
+  await workshop.write(written(3));
+  await workshop.openStage(3);
+  await workshop.expectVerdict('passed');
+  await workshop.call((element) => element.seek(600));
+  await workshop.part('take-over').click();
+  await workshop.server(4).click();
+  await workshop.action('crash').click();
+  await expect.poll(async () => (await workshop.serverState(4)).up).toBe(false);
+
+  await workshop.write(written(3).replace('this.currentTerm += 1', 'this.currentTerm += 10'));
+  await expect.poll(async () => (await workshop.serverState(1)).current_term).toBeGreaterThanOrEqual(10);
+  expect([await workshop.time(), (await workshop.serverState(4)).up]).toEqual([600, false]);
+  await workshop.part('take-over').click();
+  await expect(workshop.row('quiet')).toHaveAttribute('aria-current', 'true');
+});
+
+test('Python is fetched only when it is chosen, and has its own code', FRESH, async ({ page }) => {
+  const fetched: string[] = [];
+  page.on('request', (request) => fetched.push(request.url()));
+  const workshop = await Workshop.open(page);
+  expect(fetched.join()).not.toContain('python');
+  await workshop.write(written(1));
+  await workshop.fromMenu('Python');
+  await expect(workshop.code).toContainText('class Raft(Server)');
+  await workshop.expectVerdict('failed');
+  expect(fetched.join()).toContain('python');
+  await workshop.write(`class Raft(Server):
+    def onStart(self):
+        self.setTimer('election', 150 + random() * 150)
+    def onTimer(self, name):
+        self.role, self.votedFor = 'candidate', self.id
+        self.currentTerm += 1
+        self.onStart()
+        for peer in self.peers:
+            self.send(peer, {'type': 'RequestVote', 'term': self.currentTerm})
+`);
+  await workshop.expectVerdict('passed');
+  await workshop.fromMenu('JavaScript');
+  await expect(workshop.code).toContainText('isMajority');
+});
+
+test.describe('on a first visit', () => {
+  test.use({ visited: false });
+
+  test('the first screen, the header and the search lead here, and Leave leads back', async ({ playground, page }) => {
+    const workshop = new Workshop(page);
+    const ways = [
+      () => workshop.part('build').click(),
+      async () => {
+        await workshop.host.locator('header').getByRole('button', { name: 'Your Raft' }).click();
+        await workshop.host.getByRole('dialog').getByRole('button', { name: 'Build your own Raft' }).click();
+      },
+      async () => {
+        await playground.press('Control+k');
+        await workshop.host.getByRole('combobox', { name: 'Search' }).fill('implement raft');
+        await expect(workshop.host.locator('#found-0')).toContainText('Build your own Raft');
+        await playground.press('Enter');
+      },
+    ];
+    for (const way of ways) {
+      await way();
+      await workshop.expectVerdict('failed');
+      expect(new URL(page.url()).hash).toBe('#build=1');
+      await workshop.part('workshop-leave').click();
+      await expect(workshop.host.locator('.side')).toBeVisible();
+      expect(new URL(page.url()).hash).toBe('');
+    }
+    await playground.elect();
+  });
+});
+
+test('the attribute build embeds a stage, and an event reports its pass', FRESH, async ({ page }) => {
+  await page.addInitScript(() => {
+    addEventListener('stagedone', (event) => (document.title = JSON.stringify((event as CustomEvent).detail)));
+  });
+  const workshop = await Workshop.open(page, './embed.html?build=2');
+  await workshop.write(written(2));
+  await expect(page).toHaveTitle('{"stage":2,"name":"win","language":"javascript"}', TESTED);
+  await workshop.call((element) => void (element.build = '13'));
+  await expect(workshop.stage).toContainText('build is "13"; expected a stage from 1 to 12');
+  await workshop.call((element) => void (element.build = '3'));
+  await expect(workshop.host.locator('.workshop-title')).toContainText('Stay leader');
+  await workshop.call((element) => void (element.build = ''));
+  await expect(workshop.code).toHaveCount(0);
+  await workshop.elect();
+});

@@ -1,0 +1,73 @@
+/** The screen of "Build your own Raft", as a learner uses it. */
+import { expect, type Locator, type Page } from '@playwright/test';
+import { deflateSync } from 'node:zlib';
+import { atStage, solution } from '../workshop/solutions.mjs';
+import { Playground } from './page';
+
+export const LONG = process.env['RAFT_WORKSHOP_LONG'] === '1';
+export const TESTED = { timeout: LONG ? 600_000 : 60_000 };
+
+/** The reference solution as it stands after a stage. */
+export const written = (stage: number): string => atStage(solution('reference.js'), stage);
+
+export const lineOf = (source: string, text: string): number =>
+  source.split('\n').findIndex((line) => line.includes(text)) + 1;
+
+export const linkWith = (code: string, stage = 1): string => {
+  const data = JSON.stringify({ raft_build: 1, language: 'javascript', code, stage });
+  return `#build=${deflateSync(data).toString('base64url')}`;
+};
+
+export class Workshop extends Playground {
+  readonly code = this.host.locator('.cm-content');
+  readonly headline = this.host.locator('.workshop-headline');
+  readonly tests = this.host.locator('.workshop-tests');
+  readonly banner = this.host.locator('.workshop-banner');
+  /** The box below the marked line. */
+  readonly note = this.host.locator('.workshop-note');
+  readonly markedLine = this.host.locator('.cm-marked');
+
+  static async open(page: Page, address = './#build=1'): Promise<Workshop> {
+    const workshop = new Workshop(page);
+    await page.goto(address);
+    await expect(workshop.tests).toHaveAttribute('data-state', /passed|failed|not-run/, TESTED);
+    return workshop;
+  }
+
+  part(name: string): Locator {
+    return this.host.locator(`[data-part="${name}"]`);
+  }
+
+  row(name: string): Locator {
+    return this.tests.locator(`[data-test="${name}"]`);
+  }
+
+  /** Replaces all code by pasting. */
+  async write(source: string): Promise<void> {
+    await this.code.press('ControlOrMeta+a');
+    await this.code.evaluate((content, text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', text);
+      content.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+    }, source);
+    await this.settled();
+  }
+
+  async expectVerdict(state: 'passed' | 'failed' | 'not-run'): Promise<void> {
+    await expect(this.tests).toHaveAttribute('data-state', state, TESTED);
+  }
+
+  async openStage(stage: number): Promise<void> {
+    await this.host.locator(`[data-stage="${stage}"]`).click();
+    await expect(this.host.locator('.workshop-title')).toContainText(`Stage ${stage} `);
+  }
+
+  async fromMenu(name: string | RegExp): Promise<void> {
+    await this.part('workshop-files').click();
+    await this.host.locator('#workshop-files').getByRole('button', { name }).first().click();
+  }
+
+  stored(): Promise<Record<string, string>> {
+    return this.page.evaluate(() => Object.fromEntries(Object.entries<string>(localStorage)));
+  }
+}

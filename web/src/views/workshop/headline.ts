@@ -1,0 +1,98 @@
+/** The sentences above the stage, and the two moments of a failure on the timeline. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Mark } from '../../engine/workshop/types';
+import { PROPERTIES, type Property } from '../../i18n/en/properties';
+import { WORKSHOP } from '../../i18n/en/workshop';
+import { HINTS } from '../../i18n/en/workshop-help';
+import { timeText } from '../../i18n/format';
+import { link } from './buttons';
+import { type Finding, kindOf, markAt } from './finding';
+import { problemHelp } from './help-steps';
+import { describeTest, showRow } from './test-list';
+import { isTakenOver, type Shown, type Trial } from './trial';
+
+/** A longer headline gets smaller letters. */
+const SHORT_CHARACTERS_MAX = 56;
+const DETAIL_CHARACTERS_MAX = 300;
+/** A label needs this share of the timeline. */
+const LABEL_SHARE = 0.14;
+
+export interface Telling {
+  readonly trial: Trial;
+  readonly stage: number;
+  readonly finding: Finding | undefined;
+  /** The help in steps, if no marked line shows it. */
+  readonly hints: TemplateResult | undefined;
+  goToMark(mark: Mark): void;
+  goToLine(line: number): void;
+}
+
+const lines = (head: string, more: unknown, look = ''): TemplateResult =>
+  html`<h2 class=${look} ?data-long=${head.length > SHORT_CHARACTERS_MAX}>${head}</h2>${more}`;
+
+export function headline(telling: Telling): TemplateResult {
+  return html`<section class="workshop-headline" tabindex="0" aria-label=${WORKSHOP.headline.label}>${content(telling)}</section>`;
+}
+
+function content(telling: Telling): TemplateResult {
+  const { trial, finding } = telling;
+  const { shown, problem } = trial;
+  const words = WORKSHOP.headline;
+  if (problem) {
+    const { headline: head, detail, line } = problemHelp(problem);
+    const toLine = line === null ? nothing : link('problem-line', words.toLine(line), () => telling.goToLine(line));
+    const more = html`<p>${detail.slice(0, DETAIL_CHARACTERS_MAX)}</p><p>${toLine}${shown ? words.lastRun : nothing}</p>`;
+    return lines(head, more, 'workshop-bad');
+  }
+  if (!shown) return lines(words.loading, nothing, 'quiet');
+  if (finding) return failure(telling, shown, finding);
+  if (shown.own || isTakenOver(shown)) return lines(words.own, html`<p>${words.ownAdvice}</p>`);
+  return success(telling, shown);
+}
+
+function failure(telling: Telling, shown: Shown, finding: Finding): TemplateResult {
+  const words = WORKSHOP.headline;
+  const { help, marks, symptom } = finding;
+  const { kind } = symptom;
+  const [first, second] = marks;
+  const gapUs = first && second ? second.time_us - first.time_us : 0;
+  const when = gapUs > 0 ? words.later(timeText(gapUs)) : '';
+  const isScripted = kind === 'stall' && !help.cause && !shown.own && !isTakenOver(shown);
+  const about = isScripted ? describeTest(shown.result.test, telling.stage).about : '';
+  const here = markAt(finding, shown.run.timeUs);
+  const goTo = (mark: Mark): TemplateResult =>
+    link(`go-to-${mark.kind}`, WORKSHOP.goTo[kindOf(finding, mark)], () => telling.goToMark(mark));
+  const result = help.cause ? html`<b class="workshop-bad">${when}${help.headline}</b> ` : nothing;
+  // Beside a cause, there is no room for the property's definition.
+  const property =
+    help.cause && symptom.kind === 'violation' && PROPERTIES.list[symptom.violation.property as Property];
+  const text = property ? HINTS.violates(property[0]) : help.detail.slice(0, DETAIL_CHARACTERS_MAX);
+  const detail = html`<span class=${kind === 'error' ? 'workshop-bad' : ''}>${text}</span>`;
+  const more = html`<p>${result}${about} ${detail} ${marks.filter((mark) => mark !== here).map(goTo)}</p>${telling.hints}`;
+  return lines(help.cause ?? help.headline, more);
+}
+
+function success({ trial, stage }: Telling, { result }: Shown): TemplateResult {
+  const words = WORKSHOP.headline;
+  const { name, about } = describeTest(result.test, stage);
+  const row = trial.grader.rows.find(({ failed }) => failed);
+  const other =
+    row?.failed &&
+    html`<p><b class="workshop-bad">${words.butFails(describeTest(row.failed.test, stage).name)}</b>
+      ${link('show-failure', words.showIt, () => showRow(trial, row))}</p>`;
+  return lines(words.passes(name), html`<p>${about}</p>${other}`);
+}
+
+/** `lengthUs` is the time at the right end of the timeline. */
+export function timelineMoments({ finding, goToMark }: Telling, lengthUs: number): TemplateResult | typeof nothing {
+  if (!finding || lengthUs <= 0) return nothing;
+  const shareOf = (mark: Mark | undefined): number => (mark ? mark.time_us / lengthUs : Infinity);
+  const moment = (mark: Mark, at: number): TemplateResult => {
+    const [share, name] = [shareOf(mark), kindOf(finding, mark)];
+    const isCrowded = shareOf(finding.marks[at + 1]) - share < LABEL_SHARE;
+    const label = isCrowded ? 'far-left' : share < LABEL_SHARE ? 'right' : 'left';
+    return html`<button type="button" data-moment=${mark.kind} data-label=${label} .style=${`left: ${share * 100}%`} aria-label=${WORKSHOP.goTo[name]} @click=${() => goToMark(mark)}><span>${WORKSHOP.moments[name]}</span></button>`;
+  };
+  return html`<div class="workshop-moments">${finding.marks.map(moment)}</div>`;
+}
