@@ -16,7 +16,7 @@ try {
     outExtension: { '.js': '.mjs' },
     bundle: true,
     // Imported lazily, and needs a browser.
-    external: ['*/recording/opener', '*/lessons/requests'],
+    external: ['*/recording/opener', '*/lessons/requests', '*/workshop/open'],
     loader: { '.py': 'text' },
     format: 'esm',
     platform: 'node',
