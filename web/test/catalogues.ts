@@ -13,6 +13,7 @@ import { DECISIONS } from '../src/i18n/en/decisions';
 import { CLUSTER_DECISIONS } from '../src/i18n/en/membership-events';
 import { DIAGRAM } from '../src/i18n/en/diagram';
 import { BAR, EMBED } from '../src/i18n/en/embed';
+import { HOLDS } from '../src/i18n/en/holds';
 import { COUNTEREXAMPLE } from '../src/i18n/en/counterexample';
 import { ENGINE } from '../src/i18n/en/engine';
 import { EVENT_LIST } from '../src/i18n/en/event-list';
@@ -109,6 +110,7 @@ export const english: Catalogue = {
   exports: EXPORTS,
   teaching: TEACHING,
   embed: EMBED,
+  holds: HOLDS,
   bar: BAR,
   workshop: WORKSHOP,
   workshopEditor: EDITOR,

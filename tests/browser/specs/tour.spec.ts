@@ -165,14 +165,15 @@ for (const name of ['Firefox', 'WebKit'] as const) {
       await visitor.visible('.recording-verdict .bad');
     });
 
-    test('typing three lines passes the first stage of Build your own Raft', async () => {
+    test('typing four lines passes the first stage of Build your own Raft', async () => {
       const visitor = current();
       await visitor.open('#build=1');
       await visitor.text('.workshop-headline h2').toContain('never asks for votes');
       const gaps = [
-        [18, 'this.currentTerm += 1; this.votedFor = this.id;'],
-        [20, 'this.resetElectionTimer();'],
-        [24, 'this.send(peer, request);'],
+        [14, 'this.currentTerm += 1;'],
+        [16, 'this.votedFor = this.id;'],
+        [18, 'this.resetElectionTimer();'],
+        [25, 'this.send(peer, request);'],
       ] as const;
       await visitor.click('[data-part="fold-task"]');
       for (const [line, text] of gaps) {

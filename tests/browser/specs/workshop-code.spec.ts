@@ -99,6 +99,9 @@ test('a link carries code, stage and moment, and replaces nothing until it is ad
   await page.goto(`./${linkWith('/'.repeat(100_001))}`);
   await expect(workshop.notice).toContainText('100001 characters; expected at most 100000');
   await expect(workshop.code).toHaveText('// my own');
+  await page.goto(`./${linkWith(written(1), { stage: 1, situation: 'unknown' })}`);
+  await expect(workshop.notice).toContainText('The test of this link cannot be replayed');
+  await workshop.expectVerdict('passed');
 });
 
 test('code that misbehaves ends with a message and a line, and printed text stays text', FRESH, async ({ page }) => {

@@ -35,7 +35,13 @@ test('typing passes stage 1, triggers no shortcut, and a syntax error keeps the 
   const workshop = await Workshop.open(page);
   await expect(workshop.headline).toContainText('never asks for votes');
   expect(await axeViolations(page)).toEqual([]);
-  await workshop.call((element) => element.seek(700));
+  const timeAfterPlay = await workshop.call((element) => {
+    element.play();
+    const { time } = element;
+    element.seek(700);
+    return time;
+  });
+  expect(timeAfterPlay, 'playing at the end starts the test again').toBe(0);
   const type = async (line: number, text: string): Promise<void> => {
     await workshop.code
       .locator('.cm-line')
@@ -43,20 +49,21 @@ test('typing passes stage 1, triggers no shortcut, and a syntax error keeps the 
       .click();
     await page.keyboard.type(text);
   };
-  await type(18, 'this.currentTerm += 1; this.votedFor = this.id;');
-  await type(20, 'this.resetElectionTimer();');
-  await type(24, 'this.send(peer, request); // k c / ? o');
+  await type(14, 'this.currentTerm += 1;');
+  await type(16, 'this.votedFor = this.id;');
+  await type(18, 'this.resetElectionTimer();');
+  await type(25, 'this.send(peer, request); // k c / ? o');
   await workshop.expectVerdict('passed');
   const state = await workshop.state();
   expect([state.time_ms, await workshop.call((element) => element.playing)]).toEqual([700, false]);
   expect(state.servers[0]?.current_term).toBeGreaterThan(1);
   await expect(workshop.host.locator('dialog')).toHaveCount(0);
 
-  await type(20, ' = = ');
+  await type(18, ' = = ');
   await workshop.settled();
   await expect(workshop.tests.locator('[data-state="passed"]'), 'untested code is not green').toHaveCount(0);
   await workshop.expectVerdict('not-run');
-  await expect(workshop.host.locator('.cm-problem-number')).toHaveText('20');
+  await expect(workshop.host.locator('.cm-problem-number')).toHaveText('18');
   expect(await workshop.state()).toEqual(state);
 });
 

@@ -5,7 +5,7 @@ import wasmAddress from 'wasm-engine-trace/wasm';
 import { compile } from '../engine/compile';
 import { type AnyGlue, instanceOf } from '../engine/instance';
 import type { Scenario } from '../engine/types';
-import { EMBED } from '../i18n/en/embed';
+import { HOLDS } from '../i18n/en/holds';
 import { refuse } from '../engine/refusal';
 
 /** See raft-wasm/src/evaluate.rs. */
@@ -38,7 +38,7 @@ async function instantiate(): Promise<Glue> {
   try {
     compiled ??= await compile(wasmAddress);
   } catch (error) {
-    throw refuse(Error, EMBED.noEvaluator(error instanceof Error ? error.message : String(error)));
+    throw refuse(Error, HOLDS.noEvaluator(error instanceof Error ? error.message : String(error)));
   }
   return instanceOf<Glue>(freshGlue, compiled).glue;
 }
@@ -65,7 +65,7 @@ async function evaluate(expression: string, { scenario, timeUs, events }: RunMom
 
 /** Whether the expression is true at that moment. Rejects if it is invalid or the module cannot be fetched. */
 export async function holdsAt(expression: unknown, moment: RunMoment): Promise<boolean> {
-  if (typeof expression !== 'string') throw refuse(TypeError, EMBED.expressionType(typeof expression));
+  if (typeof expression !== 'string') throw refuse(TypeError, HOLDS.expressionType(typeof expression));
   const run = (): Promise<boolean> => evaluate(expression, moment);
   const result = queue.then(run, run);
   queue = result;

@@ -1,9 +1,10 @@
 /** Attributes that are properties as well, by the same names in the manner of JavaScript. */
 
 /** What a run begins with and what may become of it, beside servers and seed: most elements have none of them. */
-export const SETTINGS = ['src', 'scenario', 'lesson', 'lesson-src', 'question', 'steps', 'start-at', 'range', 'pause-on', 'build', 'readonly'] as const;
+const RUN_TEXTS = ['src', 'scenario', 'lesson', 'lesson-src', 'question', 'steps', 'start-at', 'range', 'pause-on', 'build'] as const;
+export const SETTINGS = [...RUN_TEXTS, 'readonly'] as const;
 
-const TEXTS = ['src', 'scenario', 'lesson', 'lesson-src', 'question', 'steps', 'start-at', 'range', 'pause-on', 'build', 'loading', 'controls', 'captions', 'theme', 'poster', 'full-page'] as const;
+const TEXTS = [...RUN_TEXTS, 'loading', 'controls', 'captions', 'theme', 'poster', 'full-page'] as const;
 const SWITCHES = ['autoplay', 'readonly'] as const;
 
 const propertyOf = (attribute: string): string => attribute.replace(/-./g, (sign) => sign.slice(1).toUpperCase());

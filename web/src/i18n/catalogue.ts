@@ -12,6 +12,7 @@ import type { DECISIONS } from './en/decisions';
 import type { CLUSTER_DECISIONS } from './en/membership-events';
 import type { DIAGRAM } from './en/diagram';
 import type { BAR, EMBED } from './en/embed';
+import type { HOLDS } from './en/holds';
 import type { COUNTEREXAMPLE } from './en/counterexample';
 import type { ENGINE } from './en/engine';
 import type { EVENT_LIST } from './en/event-list';
@@ -109,6 +110,7 @@ export interface Catalogue {
   readonly exports: typeof EXPORTS;
   readonly teaching: typeof TEACHING;
   readonly embed: typeof EMBED;
+  readonly holds: typeof HOLDS;
   readonly bar: typeof BAR;
   readonly workshop: typeof WORKSHOP;
   readonly workshopEditor: typeof EDITOR;

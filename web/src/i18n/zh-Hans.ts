@@ -16,7 +16,7 @@ import { clients } from './zh-Hans/clients';
 import { decisions } from './zh-Hans/decisions';
 import { clusterDecisions } from './zh-Hans/membership-events';
 import { diagram } from './zh-Hans/diagram';
-import { bar, embed } from './zh-Hans/embed';
+import { bar, embed, holds } from './zh-Hans/embed';
 import { teaching } from './zh-Hans/teaching';
 import { exports } from './zh-Hans/exports';
 import { faults, menu } from './zh-Hans/faults';
@@ -219,6 +219,7 @@ export const catalogue: Catalogue = {
   exports,
   teaching,
   embed,
+  holds,
   bar,
   workshop,
   workshopEditor,

@@ -2,6 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { matchingSections, type Section, sections, type Topic } from './help-topics';
 import { WORDS } from '../i18n/format';
 import { HELP } from '../i18n/en/help';
+import barStyles from '../styles/dialog-bar.css';
 import styles from '../styles/help.css';
 import { adopt } from '../ui/adopt-styles';
 import type { UiController } from '../controller/ui-controller';
@@ -12,7 +13,7 @@ export class Help {
   private readonly all = sections(matchMedia('(pointer: coarse)').matches);
 
   constructor(private readonly ui: UiController) {
-    adopt(ui.renderRoot, styles);
+    adopt(ui.renderRoot, barStyles + styles);
   }
 
   sheet(close: () => void): TemplateResult {

@@ -4,12 +4,13 @@ import { html, render, type TemplateResult } from 'lit';
 import { action } from '../commands/actions';
 import type { UiController } from '../controller/ui-controller';
 import { OWN_OFFER } from '../i18n/en/own-raft-offer';
+import barStyles from '../styles/dialog-bar.css';
 import styles from '../styles/own-raft-offer.css';
 import { adopt } from '../ui/adopt-styles';
 
 export function offerOwnRaft(ui: UiController): void {
   if (ui.renderRoot.querySelector('.own-offer')) return;
-  adopt(ui.renderRoot, styles);
+  adopt(ui.renderRoot, barStyles + styles);
   const dialog = Object.assign(document.createElement('dialog'), { ariaLabel: OWN_OFFER.head });
   dialog.classList.add('own-offer');
   // The element opens every dialog that it finds, so this one must be gone before the next render.

@@ -11,6 +11,7 @@ import { forgetAll, recall } from '../storage/read-recent-runs';
 import type { Kept } from '../storage/recent-runs';
 import { refuse } from '../engine/refusal';
 import type { Session } from '../engine/session';
+import barStyles from '../styles/dialog-bar.css';
 import styles from '../styles/share.css';
 import { SHARE } from '../i18n/en/share';
 import { spokenLanguage } from '../i18n/languages';
@@ -34,7 +35,7 @@ export class Share {
     private readonly ui: UiController,
     diagram: () => Sight | undefined,
   ) {
-    adopt(ui.renderRoot, styles);
+    adopt(ui.renderRoot, barStyles + styles);
     this.notesHtml = new ShareHtml(ui);
     this.exports = new Lazy(
       async () => new (await import('../export/exports')).Exports(ui, diagram),

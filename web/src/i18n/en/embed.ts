@@ -12,8 +12,6 @@ export const EMBED = spoken('embed', {
   range: (found: string) => `range is ${found}; expected the first and the last moment in milliseconds, such as 0 5000, or * for one of them`,
   pauses: (found: string, known: string) => `pause-on names ${found}; expected some of ${known}`,
   state: (found: string) => `state is ${found}; expected a result of getState()`,
-  expressionType: (type: string) => `expression has the type ${type}; expected a text such as leaders = 1`,
-  noEvaluator: (why: string) => `holds() could not load the WebAssembly module that evaluates expressions: ${why}`,
   /** Of a host that does not have the file. */
   status: (status: number) => `the host answers with HTTP ${status}`,
 });

@@ -11,8 +11,6 @@ export const embed: Catalogue['embed'] = {
   range: (found) => `range 是 ${found}；应为以毫秒表示的最早和最晚时刻，例如 0 5000，其中一个可写作 *`,
   pauses: (found, known) => `pause-on 中有 ${found}；应为 ${known} 中的若干个`,
   state: (found) => `state 是 ${found}；应为 getState() 返回的值`,
-  expressionType: (type) => `expression 的类型是 ${type}；应为文本，例如 leaders = 1`,
-  noEvaluator: (why) => `holds() 无法加载用于计算表达式的 WebAssembly 模块：${why}`,
   status: (status) => `主机的响应是 HTTP ${status}`,
 };
 
@@ -21,4 +19,9 @@ export const bar: Catalogue['bar'] = {
   remixTells: '在单独的页面中打开此刻的这次运行，从那里继续',
   at: (name, at, all) => `第 ${at} 个，共 ${all} 个：${name}`,
   between: (all) => `共 ${all} 个书签`,
+};
+
+export const holds: Catalogue['holds'] = {
+  expressionType: (type) => `expression 的类型是 ${type}；应为文本，例如 leaders = 1`,
+  noEvaluator: (why) => `holds() 无法加载用于计算表达式的 WebAssembly 模块：${why}`,
 };

@@ -152,7 +152,7 @@ export class CodeMarks {
     const content = html`<p>${texts[kind]?.slice(0, TEXT_CHARACTERS_MAX)}</p>
       ${mark === marks[0] ? this.hints.render(help, code.language) : nothing}`;
     const warns = kind !== 'step';
-    if (warns) this.callout = calloutOf(mark, line);
+    if (warns) this.callout = calloutOf(mark, line, kind === 'error' && help.line !== null ? 'stopped' : 'ran');
     return this.show(mark.step, line, mark.server, content, warns);
   }
 
@@ -166,10 +166,10 @@ export class CodeMarks {
 }
 
 /** Names what the marked line did, and never calls it the bug. */
-function calloutOf({ server, step }: Mark, line: number): Callout {
+function calloutOf({ server, step }: Mark, line: number, otherwise: 'ran' | 'stopped'): Callout {
   const change = (name: string): string | undefined =>
     step?.did.find((one) => one.line === line && one.what === 'set' && one.name === name)?.after;
   const commit = change('commitIndex');
-  const what = commit ? 'committed' : change('votedFor') ? 'vote' : change('role') ? 'role' : 'ran';
+  const what = commit ? 'committed' : change('votedFor') ? 'vote' : change('role') ? 'role' : otherwise;
   return { server, index: Number(commit) || undefined, text: WORKSHOP.origins[what](line), warns: true };
 }

@@ -32,13 +32,17 @@ const lines = (head: string, more: unknown, look = ''): TemplateResult =>
   html`<h2 class=${look} ?data-long=${head.length > SHORT_CHARACTERS_MAX}>${head}</h2>${more}`;
 
 export function headline(telling: Telling): TemplateResult {
-  return html`<section class="workshop-headline" tabindex="0" aria-label=${WORKSHOP.headline.label}>${content(telling)}</section>`;
+  return html`<section class="workshop-headline" tabindex="0" aria-live="polite" aria-label=${WORKSHOP.headline.label}>${content(telling)}</section>`;
 }
 
 function content(telling: Telling): TemplateResult {
   const { trial, finding } = telling;
   const { shown, problem } = trial;
   const words = WORKSHOP.headline;
+  if (trial.obstacle) {
+    const again = link('retry', words.retry, () => trial.retry());
+    return lines(words.obstacle, html`<p>${trial.obstacle.slice(0, DETAIL_CHARACTERS_MAX)}</p><p>${again}</p>`);
+  }
   if (problem) {
     const { headline: head, detail, line } = problemHelp(problem);
     const toLine = line === null ? nothing : link('problem-line', words.toLine(line), () => telling.goToLine(line));

@@ -20,6 +20,8 @@ const SPEED = 0.05;
 export class Projection {
   /** The page's selection after the latest replay, which is no choice by the learner. */
   choice = 0;
+  /** It is shown with the next run, because replacing a run clears the notice. */
+  notice = '';
   private readonly restore: () => void;
 
   constructor(
@@ -57,8 +59,21 @@ export class Projection {
     if (target) this.marks.reveal();
     else for (const server of chosen) ui.choose(server, true);
     this.choice = ui.choice;
+    if (this.notice) ui.tell(this.notice);
+    this.notice = '';
     const startsOver = us === undefined && !first && !matchMedia('(prefers-reduced-motion: reduce)').matches;
-    if (target ? startsOver : playing) ui.play();
+    const goesOn = playing && (shown.own || shown.run.timeUs < shown.result.schedule.time_us);
+    if (target ? startsOver : goesOn) ui.play();
+  }
+
+  /** Pauses when playback passes the end of a test. Call it with each render. */
+  stopAtEnd({ run, result }: Shown): void {
+    if (this.ui.playing && run.timeUs >= result.schedule.time_us) this.ui.pause();
+  }
+
+  /** As with a film, playing at the end of a test starts it again. */
+  rewindAtEnd({ run, result }: Shown): void {
+    if (run.timeUs >= result.schedule.time_us) this.ui.running().seek(0);
   }
 
   goTo({ time_us }: Mark): void {

@@ -30,7 +30,7 @@ import { pageAddress, shareLink } from './share';
 import { stagePicker, task } from './stages';
 import { Tabs } from './tabs';
 import { testList } from './test-list';
-import { isTakenOver, Trial } from './trial';
+import { isTakenOver, type Shown, Trial } from './trial';
 import { Work } from './work';
 
 /** These need no run. */
@@ -67,9 +67,10 @@ export class Screen implements ShownRecording {
     this.layout = new PageLayout(root);
     this.projection = new Projection(ui, this, this.marks);
     this.trial = new Trial(ui, work.code, {
-      show: (shown, target) => this.projection.show(shown, this.trial.shown, target),
+      show: (shown, previous, target) => this.projection.show(shown, previous, target),
       problemChanged: () => this.showProblem(),
       passed: () => this.pass(),
+      refusedLink: () => (this.projection.notice = WORKSHOP.link.badTest),
     });
     for (const sheet of [columnStyle, referenceStyle, style]) adopt(root, sheet);
     this.listen(this.closing.signal);
@@ -87,6 +88,10 @@ export class Screen implements ShownRecording {
   open(link: WorkshopLink | undefined): void {
     if (link) this.work.open(link);
     this.start(link);
+  }
+
+  leave(): void {
+    this.projection.leave();
   }
 
   /** A command has opened one of the page's panels. */
@@ -113,15 +118,16 @@ export class Screen implements ShownRecording {
   bar(): TemplateResult {
     const { shown } = this.trial;
     const finding = shown && findingOf(shown);
-    const takenOver = shown !== undefined && isTakenOver(shown);
+    const takenOver = shown !== undefined && (shown.own || isTakenOver(shown));
     this.hints.follow(finding?.help);
     this.followChoice();
     if (shown) this.marks.update(shown, finding, shown.code.source === this.work.code.source);
     this.layout.set({ tab: this.tabs.open, taken: this.showsInputs || takenOver, empty: !shown });
     const telling = this.telling(finding);
-    const hasMoments = shown && !this.showsInputs && !takenOver;
+    const { scripted } = this;
+    if (scripted) this.projection.stopAtEnd(scripted);
     return html`${this.top()}${this.column(finding)}${headline(telling)}
-    ${hasMoments ? timelineMoments(telling, shown.run.livedUs) : nothing}${this.runButtons(takenOver)}`;
+    ${scripted ? timelineMoments(telling, scripted.run.livedUs) : nothing}${this.runButtons(takenOver)}`;
   }
 
   dispose(): void {
@@ -131,6 +137,12 @@ export class Screen implements ShownRecording {
     this.layout.dispose();
     this.editor.destroy();
     if (location.hash.startsWith(BUILD_PREFIX)) leaveAddress(this.ui.ownsPage);
+  }
+
+  /** The run on the stage, while it only follows its test. */
+  private get scripted(): Shown | undefined {
+    const { shown } = this.trial;
+    return shown && !this.showsInputs && !shown.own && !isTakenOver(shown) ? shown : undefined;
   }
 
   private top(): TemplateResult {
@@ -144,7 +156,7 @@ export class Screen implements ShownRecording {
     return html`<div class="workshop-top">
       ${stagePicker(work, trial.grader.passed, this.openStage)}
       ${page ? button('workshop-share', WORKSHOP.share, () => share(page), 'plain') : nothing}
-      ${ui.element.getAttribute('build') ? nothing : button('workshop-leave', WORKSHOP.leave, () => this.projection.leave(), 'plain')}
+      ${ui.element.getAttribute('build') ? nothing : button('workshop-leave', WORKSHOP.leave, () => this.leave(), 'plain')}
     </div>`;
   }
 
@@ -154,6 +166,11 @@ export class Screen implements ShownRecording {
       this.isTaskFolded = !this.isTaskFolded;
       ui.invalidate();
     };
+    // The button that was pressed disappears.
+    const openNext = (stage: number): void => {
+      this.openStage(stage);
+      ui.renderRoot.querySelector<HTMLElement>(`[data-stage="${stage}"]`)?.focus();
+    };
     const rule = this.hints.revealed > 0 ? finding?.help.rule?.id : undefined;
     return html`<section class="workshop-column" aria-label=${WORKSHOP.title}>
       ${task(ui, work, this.isTaskFolded, fold)}
@@ -162,7 +179,7 @@ export class Screen implements ShownRecording {
       <div class="workshop-body" data-tab=${tabs.open} ${ref(this.layout.follow)}>
         ${this.editor.dom}${tabs.sheet(trial.shown, rule)}
       </div>
-      ${testList(trial, work.stage, this.openStage)}
+      ${testList(trial, work.stage, openNext)}
     </section>`;
   }
 
@@ -174,9 +191,8 @@ export class Screen implements ShownRecording {
     };
     const toggle = (): void => {
       this.showsInputs = !this.showsInputs && !takenOver;
-      const { shown } = this.trial;
       if (this.showsInputs) ui.pause();
-      else if (takenOver && shown) this.trial.choose({ test: shown.result.test, own: shown.own });
+      else if (takenOver) this.trial.backToTest();
       ui.invalidate();
     };
     return html`<div class="workshop-take" ?hidden=${!this.trial.shown}>
@@ -207,6 +223,7 @@ export class Screen implements ShownRecording {
   private listen(signal: AbortSignal): void {
     const { ui, work } = this;
     watchClicks(ui, signal, (subject) => this.pick(subject, true));
+    ui.element.addEventListener('play', () => this.scripted && this.projection.rewindAtEnd(this.scripted), { signal });
     const drop = (event: Event): void => {
       const file = (event as DragEvent).dataTransfer?.files[0];
       if (!file || !languageOfFile(file.name)) return;
@@ -238,7 +255,7 @@ export class Screen implements ShownRecording {
     this.showsInputs = false;
     this.tabs.show('code');
     this.editor.load(work.code);
-    this.trial.start(work.code, work.stage, test && { test, us: time_us, own: 'schedule' in test });
+    this.trial.start(work.code, work.stage, test && { test, us: time_us, own: 'schedule' in test, fromLink: true });
     if (ui.ownsPage && !work.borrowed) history.replaceState(history.state, '', BUILD_PREFIX + work.stage);
   }
 
@@ -252,7 +269,6 @@ export class Screen implements ShownRecording {
     const { problem } = this.trial;
     const help = problem && problemHelp(problem);
     this.editor.showProblem(help && help.line !== null ? { text: help.detail, line: help.line } : null);
-    if (help) this.ui.say(help.headline);
     this.ui.invalidate();
   }
 

@@ -38,10 +38,13 @@ export function testList(trial: Trial, stage: number, openStage: (stage: number)
   </section>`;
 }
 
-function verdict({ grader: { rows, passed }, problem }: Trial, stage: number): readonly [state: string, text: string] {
+function verdict(
+  { grader: { rows, passed }, problem, obstacle }: Trial,
+  stage: number,
+): readonly [state: string, text: string] {
   const words = WORKSHOP.tests;
   const failed = rows.filter((row) => row.failed).length;
-  if (problem) return ['not-run', words.notRun];
+  if (problem || obstacle) return ['not-run', words.notRun];
   if (passed) return ['passed', stage < STAGE_COUNT ? words.passed(stage) : words.allPassed];
   return failed > 0 ? ['failed', words.failing(failed, rows.length)] : ['running', words.running];
 }

@@ -2,15 +2,19 @@
 
 import type { UiController } from '../../controller/ui-controller';
 import type { StreamedRun } from '../../engine/hosted/streamed-run';
+import { WorkerError } from '../../engine/worker';
 import { WorkshopClient } from '../../engine/workshop/client';
 import { CodeError } from '../../engine/workshop/interpreter';
 import type { Code, CodeProblem, StageOutline, Test, TestResult } from '../../engine/workshop/types';
+import { isExpected, messageOf } from '../../ui/errors';
 import { Grader, type Row } from './grader';
 
 /** Keys that follow each other within this time are tested together. */
 const DEBOUNCE_MS = 60;
 /** Half-typed code rarely loads, so its problem is shown only after a pause. */
 const PROBLEM_DELAY_MS = 500;
+/** A link's moment is reached only up to this time after its test's end. */
+const BEYOND_TEST_US_MAX = 60_000_000;
 
 export interface Shown {
   readonly code: Code;
@@ -25,13 +29,16 @@ export interface Target {
   readonly test: Test;
   readonly own?: boolean;
   readonly us?: number | undefined;
+  /** The simulator may refuse the test of a link. */
+  readonly fromLink?: boolean;
 }
 
 export interface TrialListener {
   /** Puts a run on the stage. Without a target, it is the previous test with new code. */
-  show(shown: Shown, target: Target | undefined): void;
+  show(shown: Shown, previous: Shown | undefined, target: Target | undefined): void;
   problemChanged(): void;
   passed(): void;
+  refusedLink(): void;
 }
 
 /** Whether the learner has given inputs of their own up to the current moment. */
@@ -42,12 +49,16 @@ export class Trial {
   outline: readonly StageOutline[] = [];
   shown: Shown | undefined;
   problem: CodeProblem | null = null;
+  /** Why the tests could not run, such as a failed download; otherwise empty. */
+  obstacle = '';
   private readonly player = new WorkshopClient();
   private readonly tester = new WorkshopClient();
   readonly grader = new Grader(this.tester, (row) => this.graded(row));
   private stage = 1;
   /** It stays until its run is on the stage. */
   private target: Target | undefined;
+  /** The latest test that was not the learner's own. */
+  private given: Test | undefined;
   /** Until the learner edits or chooses a test, the stage turns to the first failure. */
   private seeksFailure = false;
   private isDue = false;
@@ -67,10 +78,22 @@ export class Trial {
   /** Starts a stage, by default with its first test. */
   start(code: Code, stage: number, target?: Target): void {
     this.stage = stage;
-    this.target = target;
+    this.given = undefined;
     this.seeksFailure = !target;
     this.takeCode(code);
+    this.target = target ?? this.firstTest;
     this.request();
+  }
+
+  retry(): void {
+    this.takeCode(this.code);
+    this.request();
+  }
+
+  /** Discards the learner's inputs. */
+  backToTest(): void {
+    const target = this.given ? { test: this.given } : this.firstTest;
+    if (target) this.choose(target);
   }
 
   edit(code: Code): void {
@@ -104,10 +127,17 @@ export class Trial {
     for (const client of [this.player, this.tester]) client.end();
   }
 
+  /** Undefined until the stages are known. */
+  private get firstTest(): Target | undefined {
+    const test = this.grader.rows[0]?.tests[0];
+    return test && { test };
+  }
+
   private takeCode(code: Code): void {
     clearTimeout(this.debounce);
     clearTimeout(this.problemDelay);
     this.code = code;
+    this.obstacle = '';
     this.isGradingDue = true;
     this.grader.reset(this.outline, this.stage);
     this.ui.invalidate();
@@ -140,20 +170,20 @@ export class Trial {
       this.grader.reset(this.outline, this.stage);
       this.ui.invalidate();
     }
-    const first = this.grader.rows[0]?.tests[0];
-    if (first && (!this.shown || this.seeksFailure)) this.target ??= { test: first };
+    if (!this.shown) this.target ??= this.firstTest;
     const { target, stage } = this;
     const { test, own = false } = target ?? (this.current as Target);
     const result = await this.player.test(code, test);
     if (code !== this.code || this.isDue || this.ended) return;
-    const untilUs = Math.max(result.schedule.time_us, target ? 0 : (this.shown?.run.timeUs ?? 0));
-    const run = await this.open(code, result, result.failure ? result.schedule.time_us : untilUs);
+    const endUs = result.schedule.time_us;
+    const beyondUs = result.failure ? 0 : ((target ? target.us : this.shown?.run.timeUs) ?? 0) - endUs;
+    const run = await this.open(code, result, endUs + Math.max(0, Math.min(beyondUs, BEYOND_TEST_US_MAX)));
     if (this.ended) return run.dispose();
     if (target === this.target && stage === this.stage) this.target = undefined;
+    if (!own && stage === this.stage) this.given = test;
     const previous = this.shown;
-    const shown = { code, result, run, own };
-    this.listener.show(shown, target);
-    this.shown = shown;
+    this.shown = { code, result, run, own };
+    this.listener.show(this.shown, previous, target);
     previous?.run.dispose();
     if (code !== this.code) return;
     this.grader.remember(code, result);
@@ -199,11 +229,24 @@ export class Trial {
 
   private fail(code: Code, error: unknown): void {
     if (this.ended || code !== this.code) return;
-    if (!(error instanceof CodeError)) return this.ui.showError(error);
     this.grader.cancel();
+    if (!(error instanceof CodeError)) return this.obstruct(error);
     clearTimeout(this.problemDelay);
     const delayMs = Math.max(0, this.editedAtMs + PROBLEM_DELAY_MS - performance.now());
     this.problemDelay = setTimeout(() => this.setProblem(error.problem), delayMs);
+  }
+
+  private obstruct(error: unknown): void {
+    const { ui } = this;
+    if (isExpected(error) || error instanceof WorkerError) this.obstacle = messageOf(error);
+    else if (this.target?.fromLink) {
+      this.start(this.code, this.stage);
+      this.listener.refusedLink();
+    } else {
+      this.obstacle = messageOf(error);
+      ui.reportBug(error);
+    }
+    ui.invalidate();
   }
 
   private setProblem(problem: CodeProblem | null): void {
