@@ -82,9 +82,13 @@ impl WorkshopTests {
     fn result(&mut self, stage: &Stage, Outcome { schedule, failure, .. }: &Outcome) -> Result<String, JsValue> {
         let search = self.workshop.search(stage);
         let marks = failure.as_ref().map(|failure| self.hooked.marks(&search, failure)).transpose().map_err(broken)?;
+        let mut described = json!(failure);
+        if let Some(cause) = failure.as_ref().and_then(|failure| failure.cause) {
+            described["cause"]["text"] = cause.to_string().into();
+        }
         Ok(text(&json!({
             "cluster": search.cluster, "timeout_us": search.timeout_us,
-            "schedule": schedule, "failure": failure, "marks": marks.unwrap_or_default(),
+            "schedule": schedule, "failure": described, "marks": marks.unwrap_or_default(),
         })))
     }
 }

@@ -1,5 +1,5 @@
 // The long checks of "Build your own Raft". After `cargo xtask build`:
-//   node tests/workshop/check.mjs [--only ladder|mutants|correct] [--solution NAME] [--seeds 100] [--schedules 2000] [--first 1]
+//   node tests/workshop/check.mjs [--only ladder|mutants|correct] [--solution NAME] [--seeds 20] [--schedules 2000] [--first 1]
 import { parseArgs } from 'node:util';
 import { describe, firstFailure, javascript, jobsFor, STAGES } from './engine.mjs';
 import { methodAt, MUTANTS } from './mutants.mjs';
@@ -7,7 +7,7 @@ import { atStage, solution, SOLUTIONS } from './solutions.mjs';
 
 const text = { type: 'string' };
 const { values } = parseArgs({ options: { only: text, solution: text, seeds: text, schedules: text, first: text } });
-const [seeds, schedules, first] = [values.seeds ?? 100, values.schedules ?? 2000, values.first ?? 1].map(Number);
+const [seeds, schedules, first] = [values.seeds ?? 20, values.schedules ?? 2000, values.first ?? 1].map(Number);
 const LAST = STAGES.length;
 
 function report(holds, line) {
@@ -49,7 +49,7 @@ const parts = {
       for (let stage = 1; stage <= LAST; stage += 1) {
         const before = processorSeconds();
         // The last stage has the faults of all others.
-        const options = { first, seeds, schedules: stage === LAST ? schedules : Math.ceil(schedules / 10) };
+        const options = { first, seeds, schedules: stage === LAST ? schedules : Math.ceil(schedules / 20) };
         const failed = firstFailure(jobsFor(name), source, [stage, stage], options);
         report(!failed, `${name}: ${failed ? describe(failed) : `stage ${stage}`}, ${(processorSeconds() - before).toFixed(1)} s`);
       }

@@ -3,6 +3,8 @@
 import { atStage, solution } from './solutions.mjs';
 
 const ROWS = [
+  [1, 'asks for votes in the same term', 'this.currentTerm += 1;', ''],
+  [1, 'asks for votes once', 'this.resetElectionTimer();\n    const lastLogIndex', '\n    const lastLogIndex'],
   [2, 'fixed timeout', '150 + Math.random() * 150', '200'],
   [2, 'votes twice in a term', 'if (this.votedFor !== null && this.votedFor !== from) return no;', ''],
   [2, 'counts a duplicated vote', 'this.votes.add(from);', 'this.votes.add(10 + this.votes.size);'],

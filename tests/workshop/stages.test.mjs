@@ -45,11 +45,11 @@ test('Figure 8 has the commit as its cause and a later election as its failure',
 });
 
 test('a random schedule that fails gets shorter, and passes once the code is mended', () => {
-  const { source } = mutant('votes twice in a term');
-  const failed = [1, 2, 3, 4, 5].map((seed) => javascript.test(source, { stage: 9, seed })).findLast((it) => it.failure);
+  const { source } = mutant('leader does not save entries');
+  const failed = javascript.test(source, { stage: 10, seed: 1 });
   const { schedule, failure } = javascript.shorten(source, failed.test, failed.schedule);
   assert.ok(failure && schedule.inputs.length < failed.schedule.inputs.length);
-  assert.equal(javascript.test(REFERENCE, { stage: 9, schedule }).failure, null);
+  assert.equal(javascript.test(REFERENCE, { stage: 10, schedule }).failure, null);
 });
 
 let runs = 0;
@@ -69,7 +69,7 @@ test('the page’s run, with hooks, has the violation of the test at the same ti
     const failed = firstFailure(javascript, source, [stage, stage]);
     const run = await shown(source, failed, failed.schedule.time_us);
     const [{ property, time_ms }] = run.violations();
-    assert.deepEqual([property, Math.round(time_ms * 1000)], [failed.failure.symptom.violation.property, failed.marks.at(-1).time_us]);
+    assert.deepEqual([property.toLowerCase().replaceAll(' ', '_'), Math.round(time_ms * 1000)], [failed.failure.symptom.violation.property, failed.marks.at(-1).time_us]);
     run.dispose();
   }
 });

@@ -411,6 +411,7 @@ export type Stall =
   | { readonly kind: 'no_commit' }
   | { readonly kind: 'behind'; readonly server: number; readonly applied: number; readonly committed: number }
   | { readonly kind: 'no_campaign'; readonly server: number; readonly times: number }
+  | { readonly kind: 'same_term'; readonly server: number }
   | { readonly kind: 'unstable'; readonly leaders: number }
   | { readonly kind: 'rival'; readonly server: number; readonly leader: number }
   | { readonly kind: 'not_replicated'; readonly server: number }
@@ -433,7 +434,7 @@ export type Cluster = {
   /** From 1 to `SERVERS_MAX`. */
   readonly servers: number;
   /** The faults and rules. */
-  readonly profile: 'general' | 'lab';
+  readonly profile: 'general' | 'lab' | 'workshop';
   /** Whether servers crash, and must save before they send. False if the program never saves. */
   readonly checks_disks: boolean;
 };

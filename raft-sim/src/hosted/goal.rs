@@ -7,7 +7,7 @@ use serde::Serialize;
 
 use super::observer::Observed;
 use super::program::Role;
-use super::progress::Watch;
+use super::progress::{Rounds, Watch};
 use super::world::HostedWorld;
 use crate::format::value::{FieldError, invalid_field};
 
@@ -24,7 +24,7 @@ const TIMEOUTS_STABLE: u64 = 2;
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Goal {
-    /// Each server sends requests at two different moments.
+    /// Each server starts two elections.
     Campaigns,
     /// A server wins an election.
     Leader,
@@ -58,6 +58,7 @@ pub enum Stall {
     NoCommit,
     Behind { server: ServerId, applied: Index, committed: Index },
     NoCampaign { server: ServerId, times: u64 },
+    SameTerm { server: ServerId },
     Unstable { leaders: u64 },
     Rival { server: ServerId, leader: ServerId },
     NotReplicated { server: ServerId },
@@ -95,6 +96,7 @@ impl Stall {
             Self::NoLeader | Self::NoCommit | Self::Unstable { .. } => None,
             Self::Behind { server, .. }
             | Self::NoCampaign { server, .. }
+            | Self::SameTerm { server }
             | Self::Rival { server, .. }
             | Self::NotReplicated { server }
             | Self::NoSnapshot { server } => Some(server),
@@ -108,8 +110,12 @@ impl HostedWorld<'_> {
         let (mut members, leader) = (self.members(&watch.among), self.leader_among(&watch.among));
         match watch.goal {
             Goal::Campaigns => members.find_map(|&Observed { id: server, .. }| {
-                let times = watch.rounds.get(&server).map_or(0, |&(count, _)| count);
-                (times < 2).then_some(Stall::NoCampaign { server, times })
+                let Rounds { count: times, repeats_term, .. } = watch.rounds.get(&server).copied().unwrap_or_default();
+                (times < 2).then_some(if repeats_term {
+                    Stall::SameTerm { server }
+                } else {
+                    Stall::NoCampaign { server, times }
+                })
             }),
             Goal::Leader => (leader.is_none() && watch.leaders == 0).then_some(Stall::NoLeader),
             Goal::StableLeader => self.unstable(watch),
@@ -155,6 +161,7 @@ impl fmt::Display for Stall {
             }
             Self::NoCampaign { server, times: 0 } => write!(f, "{server} had heard nothing, and never asked for votes"),
             Self::NoCampaign { server, .. } => write!(f, "{server} had heard nothing, and asked for votes only once"),
+            Self::SameTerm { server } => write!(f, "{server} had asked for votes without starting a new term"),
             Self::Unstable { leaders } => write!(f, "{leaders} leaders were elected, and none of them lasted"),
             Self::Rival { server, leader } => write!(f, "{server} still did not follow the leader {leader}"),
             Self::NotReplicated { server } => write!(f, "a new command was not in the log of {server}"),

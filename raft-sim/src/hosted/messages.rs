@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::calls::{Call, Leg};
 use super::failure::Symptom;
 use super::journal::ShownLine;
-use super::program::{Command, Ends, Outgoing};
+use super::program::{Command, Ends, Outgoing, Role};
 use super::schedule::LOST_CALL_US_MAX;
 use super::world::HostedWorld;
 use crate::net::inputs::{Change, Net, NetworkInputs};
@@ -51,7 +51,9 @@ impl HostedWorld<'_> {
         let term =
             content.term.filter(|&term| term < own_term || !content.kind.contains("PreVote")).unwrap_or(own_term);
         if let Some(watch) = &mut state.watch {
-            watch.sent(state.now, (from, content.to), content.refuses);
+            let is_election =
+                state.hosts[index_of(from)].seen.role != Role::Leader && !content.kind.contains("PreVote");
+            watch.sent(state.now, (from, content.to), content.refuses, is_election.then_some(term));
         }
         let (parcel, mut numbers) = (Parcel { from, term, leg, content: Arc::new(content) }, Numbers::default());
         state.network.send(state.now, parcel.clone(), &state.stage, &mut state.queue, &mut numbers);

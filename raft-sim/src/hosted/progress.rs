@@ -50,8 +50,7 @@ pub(super) struct Watch {
     proposed_at: Time,
     /// The term of the present leader, and the time at which it was first seen.
     pub(super) reign: Option<(Term, Time)>,
-    /// For each server, the number of moments at which it has sent, and the latest.
-    pub(super) rounds: BTreeMap<ServerId, (u64, Time)>,
+    pub(super) rounds: BTreeMap<ServerId, Rounds>,
     /// What has happened since the beginning: elections won, the lowest and highest new term, and messages.
     pub(super) leaders: u64,
     terms: Option<(Term, Term)>,
@@ -59,11 +58,32 @@ pub(super) struct Watch {
     refusals: BTreeMap<(ServerId, Index), u64>,
 }
 
+/// The moments at which a server has sent.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Rounds {
+    pub(super) count: u64,
+    latest: Option<Time>,
+    /// The term of its latest request for votes, and whether it has asked again without a new one.
+    term: Term,
+    pub(super) repeats_term: bool,
+}
+
 impl Watch {
-    pub(super) fn sent(&mut self, now: Time, route: (ServerId, ServerId), refuses: Option<Index>) {
+    /// `election` is the message's term, unless it is a Pre-Vote or comes from a leader.
+    pub(super) fn sent(
+        &mut self,
+        now: Time,
+        route: (ServerId, ServerId),
+        refuses: Option<Index>,
+        election: Option<Term>,
+    ) {
         self.latest.insert(route, now);
-        let (count, at) = self.rounds.entry(route.0).or_insert((1, now));
-        *count += u64::from(std::mem::replace(at, now) != now);
+        let rounds = self.rounds.entry(route.0).or_default();
+        if rounds.latest.replace(now) != Some(now) {
+            let is_new = election.is_none_or(|term| std::mem::replace(&mut rounds.term, term) < term);
+            rounds.count += u64::from(is_new);
+            rounds.repeats_term |= !is_new;
+        }
         if let Some(index) = refuses {
             *self.refusals.entry((route.0, index)).or_default() += 1;
         }

@@ -12,6 +12,9 @@ use super::progress::Pattern;
 use super::world::State;
 use crate::trace::{Departure, DepartureKind, Event, Saved, TraceEvent};
 
+/// The repetition of an event that stands for a stall.
+const REPEATS: usize = 12;
+
 /// The two moments of a failure.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
@@ -53,8 +56,8 @@ pub(super) fn suspects(state: &State, judge: &Judge, symptom: &Symptom, cause: O
             let cause = start.and_then(|position| of_event(MarkKind::Cause, position, "")).or(departure);
             (cause, Some(failure(server, Some(state.steps), "")))
         }
-        Symptom::Stall { stall, pattern, .. } => {
-            let typical = typical_event(judge, stall, pattern);
+        Symptom::Stall { stall, pattern, waited_us } => {
+            let typical = typical_event(judge, Time(state.now.0.saturating_sub(waited_us)), stall, pattern);
             let cause = departure.or_else(|| typical.and_then(|(at, subject)| of_event(MarkKind::Cause, at, subject)));
             let server = stall.server().or(cause.map(|cause| cause.server)).unwrap_or(ServerId(1));
             (cause, Some(failure(server, None, "")))
@@ -123,34 +126,49 @@ struct Arrival {
     is_refused: bool,
 }
 
-/// A stall has no wrong step. This is the position of an event that repeats during it, with its subject.
-fn typical_event(judge: &Judge, stall: Stall, pattern: Option<Pattern>) -> Option<(usize, &'static str)> {
-    let arrivals = arrivals(judge);
-    let latest = |fits: &dyn Fn(&Arrival) -> bool| arrivals.iter().rfind(|it| fits(it)).map(|it| it.position);
+/// One of some positions: an early one after the faults, when a stall has already set in. Without any, the last before.
+fn early(positions: impl Iterator<Item = usize>, calm_from: usize) -> Option<usize> {
+    let mut after_faults = 0;
+    let is_early = |position: &usize| {
+        after_faults += usize::from(*position >= calm_from);
+        after_faults <= REPEATS
+    };
+    positions.take_while(is_early).last()
+}
+
+/// A stall has no wrong step. This is the position of an event that repeats from `began` on, with its subject.
+fn typical_event(judge: &Judge, began: Time, stall: Stall, pattern: Option<Pattern>) -> Option<(usize, &'static str)> {
+    let (arrivals, calm_from) = (arrivals(judge), judge.events.partition_point(|event| event.at < began));
+    let arrival =
+        |fits: &dyn Fn(&Arrival) -> bool| early(arrivals.iter().filter(|it| fits(it)).map(|it| it.position), calm_from);
+    let event = |fits: fn(&TraceEvent) -> bool| {
+        early((0..judge.events.len()).filter(|&at| judge.events[at].fact.as_ref().is_some_and(fits)), calm_from)
+    };
     let last_of = |server| last_event(judge, |fact| fact.server() == Some(server));
     let (position, subject) = match (stall, pattern) {
-        (_, Some(Pattern::Refusals { server, .. })) => (latest(&|it| it.from == server), ""),
+        (_, Some(Pattern::Refusals { server, .. })) => (arrival(&|it| it.from == server), ""),
         (_, Some(Pattern::NothingSentTo { leader, .. } | Pattern::CopiesNotCounted { leader, .. })) => {
-            (latest(&|it| it.to == leader).or_else(|| last_of(leader)), "")
+            (arrival(&|it| it.to == leader).or_else(|| last_of(leader)), "")
         }
         (_, Some(Pattern::NotApplied { server, .. })) => {
             (last_event(judge, |fact| matches!(*fact, TraceEvent::Commit(id, _) if id == server)), "commitIndex")
         }
         (Stall::Unstable { .. }, _) | (_, Some(Pattern::LeadersReplaced { .. })) => {
-            let heartbeat = latest(&|it| it.is_from_leader && !it.is_old);
-            (heartbeat.or_else(|| last_event(judge, |fact| matches!(fact, TraceEvent::Leader(..)))), "")
+            let heartbeat = arrival(&|it| it.is_from_leader && !it.is_old);
+            (heartbeat.or_else(|| event(|fact| matches!(fact, TraceEvent::Leader(..)))), "")
         }
         (_, Some(Pattern::TermsWithoutWinner { .. })) => {
-            let campaign = || (last_event(judge, |fact| matches!(fact, TraceEvent::Candidate(_))), "timer");
-            latest(&|it| it.is_refused).map_or_else(campaign, |refusal| (Some(refusal), ""))
+            let campaign = || (event(|fact| matches!(fact, TraceEvent::Candidate(_))), "timer");
+            arrival(&|it| it.is_refused).map_or_else(campaign, |refusal| (Some(refusal), ""))
         }
-        (Stall::NoLeader, _) => (latest(&|it| it.is_old && it.is_from_leader), "timer"),
+        (Stall::NoLeader, _) => (arrival(&|it| it.is_old && it.is_from_leader), "timer"),
         (Stall::NoCampaign { server, .. }, _) => {
             let steps_down = |fact: &TraceEvent| matches!(*fact, TraceEvent::Term(id, _) if id == server);
             (last_event(judge, steps_down), "role")
         }
+        (Stall::SameTerm { server }, _) => (last_of(server), "send"),
         (Stall::Rival { server, .. } | Stall::NotReplicated { server } | Stall::Behind { server, .. }, _) => {
-            (latest(&|it| it.to == server && it.is_from_leader), "")
+            (arrival(&|it| it.to == server && it.is_from_leader), "")
         }
         _ => (None, ""),
     };

@@ -112,7 +112,9 @@ impl<G: Guest> Program for Handlers<G> {
             (self.servers, self.steps) = ((1..=servers).map(|id| Server::new(ServerId(id))).collect(), 0);
         }
         self.steps += 1;
-        if self.steps > STEPS_MAX {
+        // A replay for marks ends after its last watched step.
+        let is_done = matches!(&self.watch, Watch::Steps(notes) if notes.iter().all(|&(step, _)| step < self.steps));
+        if self.steps > STEPS_MAX || is_done {
             let text = format!("the run has more than {STEPS_MAX} steps");
             let trouble = Trouble { ends: Ends::Run, text, detail: json!({"kind": "limit"}) };
             return Ok(Report { unread: true, trouble: Some(trouble), ..Report::default() });

@@ -11,7 +11,7 @@ use super::message::{Envelope, Sender, type_of};
 use crate::hosted::program::{Command, LogChange, Report, SavedState};
 use crate::util::draw_domains;
 
-const TIMER_US_MIN: u64 = 1_000;
+const TIMER_MS_MIN: u64 = 1;
 const TIMER_MS_MAX: f64 = 3_600_000.0;
 const TIMERS_MAX: usize = 1_000;
 
@@ -184,8 +184,7 @@ impl Server {
         }
         let valid = ms.as_f64().filter(|ms| (0.0..=TIMER_MS_MAX).contains(ms));
         let ms = valid.ok_or_else(|| Fault::found("timer", "the timer's length", ms, "0 to 3,600,000 milliseconds"))?;
-        // One multiplication gives the same result on every machine.
-        self.timers.insert(name.to_owned(), now.plus(((ms * 1_000.0) as u64).max(TIMER_US_MIN)));
+        self.timers.insert(name.to_owned(), now.plus((ms as u64).max(TIMER_MS_MIN) * 1_000));
         if self.timers.len() > TIMERS_MAX {
             return Err(Fault::interface("timer", format!("more than {TIMERS_MAX} timers are set")));
         }

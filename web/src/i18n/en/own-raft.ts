@@ -14,6 +14,8 @@ function stallText(stall: Stall): string {
       return `S${stall.server} does not catch up: it has applied ${stall.applied} of ${stall.committed} committed entries.`;
     case 'no_campaign':
       return `S${stall.server} hears nothing, but ${stall.times ? 'asks for votes only once' : 'never asks for votes'}.`;
+    case 'same_term':
+      return `S${stall.server} asks for votes without starting a new term.`;
     case 'unstable':
       return `${stall.leaders} leaders are elected, and none of them lasts.`;
     case 'rival':

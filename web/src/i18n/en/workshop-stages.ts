@@ -148,8 +148,8 @@ const list = {
 
 /** The name and the description of each situation. */
 const tests = {
-  alone: ['A server is alone', 'No message arrives, so each server must ask for votes again and again.'],
-  equal_start: ['All start together', 'All messages take equally long, so only random timeouts can avoid a tie.'],
+  alone: ['A server is alone', 'No message arrives, so each server must ask for votes in one term after another.'],
+  equal_start: ['All start together', 'Nothing fails, but only random timeouts can avoid a tie in every term.'],
   two_candidates: ['Two candidates', 'Two servers ask for votes in the same term, and at most one may win.'],
   vote_twice: ['A vote arrives twice', 'A candidate reaches only one voter, whose reply is duplicated.'],
   late_votes: ['Votes arrive a term late', 'Votes are held back until their candidate has started another election.'],
@@ -160,12 +160,12 @@ const tests = {
   deaf_leader: ['An old leader hears nothing', 'Its heartbeats still arrive, and must not prevent an election.'],
   deposed_must_win: [
     'A deposed leader runs again',
-    'A leader learns of a higher term from refusals, and is then the only server that can time out.',
+    'A leader learns of a higher term from a refusal and is then cut off. It must time out again.',
   ],
   three_commands: ['Three commands', 'The leader gets three commands, which must reach every log.'],
   ask_follower: ['A follower gets a command', 'Only a leader may create an entry.'],
   duplicates: ['Every message arrives twice', 'Each entry must still be in each log once.'],
-  two_away: ['Two servers are away', 'Three servers get the entries, and the other two catch up later.'],
+  two_away: ['Two servers are away', 'The other three must commit and apply a command without them.'],
   three_away: ['Three servers are away', 'An entry reaches only two servers, which is too few to commit it.'],
   late_replies: ['Replies arrive after the next command', 'A reply confirms only the entries of its own request.'],
   behind: ['A follower is behind', 'A new leader must find out where that follower’s log ends.'],
@@ -181,7 +181,10 @@ const tests = {
   old_replies: ['Replies from an earlier term', 'They confirm entries that have been replaced since.'],
   all_restart: ['All servers restart', 'The committed entries must still be there.'],
   voter_restarts: ['A voter restarts', 'A second candidate then asks for its vote in the same term.'],
-  compaction: ['The log gets shorter', 'A server gets a snapshot, and must discard the entries that it covers.'],
+  compaction: [
+    'The log gets shorter',
+    'A server must discard the entries that a snapshot covers. Then an old request for them arrives.',
+  ],
   needs_snapshot: ['A follower needs the snapshot', 'The entries that it lacks are no longer in any log.'],
   restart_from_snapshot: ['A restart from a snapshot', 'All servers restart, and must restore their state machines.'],
   late_snapshot: ['An old snapshot arrives late', 'The follower is already further, and must not go back.'],

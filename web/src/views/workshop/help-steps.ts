@@ -74,6 +74,7 @@ const RULES_OF_STALL: Record<Stall['kind'], Candidates> = {
   no_commit: ['commit'],
   behind: ['follower_commit'],
   no_campaign: ['start_election'],
+  same_term: ['start_election'],
   unstable: ['heartbeat'],
   rival: ['follow'],
   not_replicated: ['replicate'],

@@ -46,7 +46,8 @@ export function guest(): (source: Source) => (line: string) => string {
   const EFFECTS_LENGTH_MAX = 3_000_000;
   const TERMS_SHOWN = 6;
   const { parse, stringify } = JSON;
-  const servers: { readonly raft: Raft; log: string }[] = [];
+  /** `log` has the term and the command of each entry as last reported. */
+  const servers: { readonly raft: Raft; log: unknown[][] }[] = [];
   let source: Source;
   let input: Input;
   let effects: string[] = [];
@@ -196,17 +197,22 @@ export function guest(): (source: Source) => (line: string) => string {
 
   function stateOf(server: (typeof servers)[number]): string {
     const { currentTerm, votedFor, role, commitIndex, snapshotIndex, log } = server.raft;
-    const text = stringify(Array.isArray(log) ? log : textOf(log));
-    const changed = text === server.log ? '' : `,"log":${text}`;
-    server.log = text;
+    const entries = Array.isArray(log) ? log : [];
+    let isSame = entries.length > 0 && entries.length === server.log.length;
+    for (let at = 0; isSame && at < entries.length; at += 1) {
+      const reported = server.log[at] as unknown[];
+      isSame = entries[at]?.term === reported[0] && entries[at]?.command === reported[1];
+    }
+    if (!isSame) server.log = Array.from(entries, (entry) => [entry?.term, entry?.command]);
     const fields = {
       currentTerm: visible(currentTerm),
       votedFor,
       role: visible(role),
       commitIndex: visible(commitIndex),
       snapshotIndex: visible(snapshotIndex),
+      log: isSame ? undefined : entries === log ? server.log : textOf(log),
     };
-    return `${stringify(fields).slice(0, -1)}${changed}}`;
+    return stringify(fields);
   }
 
   function errorOf(thrown: unknown): string {
@@ -217,7 +223,7 @@ export function guest(): (source: Source) => (line: string) => string {
   }
 
   function run(): string {
-    if (input.do === 'start' || input.do === 'create') servers[input.server] = { raft: create(), log: '' };
+    if (input.do === 'start' || input.do === 'create') servers[input.server] = { raft: create(), log: [] };
     const server = servers[input.server] as (typeof servers)[number];
     if (input.watch)
       watch = { raft: server.raft, fields: new Map(), ran: [], tests: [], set: [], effects: [], line: 0 };

@@ -16,7 +16,7 @@ import { HOOKS, instrument } from './instrument';
 /** QuickJS asks about every 10,000 jumps and calls whether to stop. A usual step needs less than one such poll. */
 const POLLS_MAX = 100;
 /** Hooks must not make a step fail that passes without them. */
-const POLLS_WITH_HOOKS_MAX = 10 * POLLS_MAX;
+const POLLS_WITH_HOOKS_MAX = 5 * POLLS_MAX;
 const HEAP_BYTES_MAX = 32 << 20;
 const STACK_BYTES_MAX = 128 << 10;
 /** In pages of 64 KiB. QuickJS counts only some of its allocations, so this is the real limit. */
