@@ -111,6 +111,7 @@ const FAILURES: [kind: string, line: number, lines: string[]][] = [
   ['flood', 4, ['while True:', '  print("again")']],
   ['flood', 3, ['for _ in range(500): self.save({"x": "x" * 3000})']],
   ['interface', 4, ['x = 1', 'self.save({"votes": {1, 2}})']],
+  ['interface', 3, ['self.setTimer(name, None)']],
   ['interface', 3, ['import time; time.sleep(1)']],
 ];
 
@@ -147,7 +148,7 @@ test('Python: a state that is no JSON is an error of the interface', () => {
 });
 
 test('Python: garbage does not exhaust the memory', () => {
-  const python = load(withTimer('self.kept = [bytes(100000) for _ in range(5)]'), false);
+  const python = load(`kept = []\n${withTimer('bytes(900000)', 'kept.append(bytes(20000))')}`, false);
   step(python, START);
   for (let count = 0; count < 150; count++) assert.equal(step(python, TIMER).error, undefined);
 });
@@ -160,6 +161,10 @@ test('Python: code that does not load has a kind and a line', () => {
   assert.deepEqual(place('x = 1\nwhile x: pass'), ['loop', 2]);
   assert.deepEqual(place('class Raft: pass'), ['no_class', undefined]);
   assert.deepEqual(place('#'.repeat(100_001)), ['too_long', undefined]);
+});
+
+test('Python: a field that cannot be shown does not fail a watched step', () => {
+  assert.deepEqual(printed(timeOut(['self.x = []', 'self.x.append(self.x)', 'print(1)'], true)), ['1']);
 });
 
 test('Python: a watched step reports its lines, conditions, changes and effects', () => {

@@ -11,7 +11,13 @@ export interface Instrumented {
 
 /** Statements that run to their end, and may change a field. */
 const PLAIN = new Set(['AssignStatement', 'UpdateStatement', 'ExpressionStatement', 'DeleteStatement']);
-const LEAVING = new Set(['ReturnStatement', 'BreakStatement', 'ContinueStatement', 'RaiseStatement']);
+const LEAVING = new Set([
+  'ReturnStatement',
+  'BreakStatement',
+  'ContinueStatement',
+  'RaiseStatement',
+  'AssertStatement',
+]);
 const BEFORE_CONDITION = new Set(['if', 'elif', 'while']);
 
 /** A source that does not parse is left to MicroPython, which words the error. */

@@ -77,8 +77,16 @@ def shown(name: str, value: "Any") -> "Any":
         hidden = len(value) - 1 - TERMS_SHOWN
         return f"[+{hidden}: {terms}]" if hidden > 0 else f"[{terms}]"
     if isinstance(value, dict):
-        return {repr(key): repr(item) for key, item in value.items()}
-    return value if isinstance(value, str) else repr(value)
+        return {text_of(key): text_of(item) for key, item in value.items()}
+    return value if isinstance(value, str) else text_of(value)
+
+
+def text_of(value: "Any") -> str:
+    """Watching must not make a step fail, such as for a list that contains itself."""
+    try:
+        return repr(value)
+    except Exception:
+        return "…"
 
 
 def change(name: str, before: "Any", after: "Any") -> "list[Any]":
@@ -208,7 +216,7 @@ def import_module(name: str, *context: "Any") -> "Any":
 
 builtins.__import__ = import_module  # type: ignore[assignment]
 builtins.input = no_input  # type: ignore[assignment]
-# Without this, the heap doubles whenever it is full.
+# The default, 16 kB, would collect garbage after almost every step.
 gc.threshold(1 << 20)  # type: ignore[attr-defined]
 
 
@@ -216,7 +224,9 @@ class Calls:
     def send(self, to: int, request: "Any") -> None:
         emit("send", to, request)
 
-    def setTimer(self, name: str, ms: float) -> None:
+    def setTimer(self, name: str, ms: "float | None") -> None:
+        if ms is None:
+            raise InterfaceError("The timer's length is None; expected milliseconds.")
         emit("timer", name, ms)
 
     def clearTimer(self, name: str) -> None:
