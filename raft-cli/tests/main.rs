@@ -11,5 +11,6 @@ mod output;
 mod programs;
 mod releases;
 mod saved_files;
+mod stages;
 mod support;
 mod traces;

@@ -1,4 +1,6 @@
 //! `raft-sim test` with real processes: raft-core through the Rust adapter, the Python example, and broken programs.
+//!
+//! Seed 0 has a schedule of three times the usual length, which is slow to run and to shorten.
 
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -10,15 +12,20 @@ use crate::support::{Finished, assert_contains};
 
 const COMMAND: &str = env!("CARGO_BIN_EXE_raft-sim");
 const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/any-language");
-const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
+pub(crate) const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
 
 /// The packages are those of the test command, so that the example shares its compiled dependencies.
-static CORE: LazyLock<String> = LazyLock::new(|| {
-    let build = ["build", "--quiet", "--workspace", "--exclude", "raft-wasm", "--example", "program"];
+static BUILT: LazyLock<PathBuf> = LazyLock::new(|| {
+    let build = "build --quiet --workspace --exclude raft-wasm --example program --example skeleton".split(' ');
     // The test command sets this variable for test programs. With it, cargo would compile everything again.
     assert!(Command::new(env!("CARGO")).args(build).env_remove("RUSTC_BOOTSTRAP").status().unwrap().success());
-    Path::new(COMMAND).with_file_name("examples").join("program").display().to_string()
+    Path::new(COMMAND).with_file_name("examples")
 });
+
+/// The path of a compiled example of this crate.
+pub(crate) fn example(name: &str) -> String {
+    BUILT.join(name).display().to_string()
+}
 
 fn run(arguments: &[&str]) -> Finished {
     let mut command = Command::new(COMMAND);
@@ -28,7 +35,7 @@ fn run(arguments: &[&str]) -> Finished {
     Finished { code: output.status.code(), out: text(output.stdout), err: text(output.stderr) }
 }
 
-fn test(options: &str, program: &[&str]) -> Finished {
+pub(crate) fn test(options: &str, program: &[&str]) -> Finished {
     run(&[&["test"], &*options.split_whitespace().collect::<Vec<_>>(), &["--"], program].concat())
 }
 
@@ -45,10 +52,10 @@ fn test_python(options: &str, edits: &[(&str, &str)]) -> Finished {
 #[test]
 fn raft_core_passes_with_and_without_pre_vote_and_with_long_timeouts() {
     for arguments in [&[][..], &["pre-vote"], &["slow"]] {
-        let finished = test("--schedules 6 --json", &[&[CORE.as_str()], arguments].concat());
+        let finished = test("--seed 1 --schedules 4 --json", &[&[example("program").as_str()], arguments].concat());
         assert_eq!(finished.code, Some(0), "{arguments:?}: {}{}", finished.out, finished.err);
         let summary: Value = serde_json::from_str(&finished.out).unwrap();
-        assert_eq!(summary["passed"], 6);
+        assert_eq!(summary["passed"], 4);
         assert_eq!(summary["search"]["checks_disks"], true);
         assert_eq!(summary["search"]["timeout_us"].as_u64() > Some(1_000_000), arguments == ["slow"]);
         assert!(summary["coverage"]["committed"].as_u64() > Some(6), "{summary}");
@@ -57,7 +64,7 @@ fn raft_core_passes_with_and_without_pre_vote_and_with_long_timeouts() {
 
 #[test]
 fn the_python_example_passes_and_says_what_was_not_checked() {
-    let finished = test_python("--schedules 3", &[]);
+    let finished = test_python("--seed 1 --schedules 3", &[]);
     assert_eq!(finished.code, Some(0), "{}{}", finished.out, finished.err);
     assert_contains(
         &finished.out,
@@ -87,7 +94,8 @@ fn a_finding_has_a_cause_and_a_trace_in_which_check_finds_both_again() {
 
 #[test]
 fn keep_going_finds_the_bug_behind_a_missing_save() {
-    let finished = test_python("--servers 3 --schedules 4 --keep-going --json", &[UNSAVED_VOTE, UNCOMPARED_LOGS]);
+    let finished =
+        test_python("--servers 3 --seed 4 --schedules 1 --keep-going --json", &[UNSAVED_VOTE, UNCOMPARED_LOGS]);
     let summary: Value = serde_json::from_str(&finished.out).unwrap();
     let cause = |at: usize| summary["findings"][at]["cause"]["kind"].as_str();
     assert_eq!([cause(0), cause(1)], [Some("not_saved"), Some("vote_for_older_log")]);
@@ -95,7 +103,8 @@ fn keep_going_finds_the_bug_behind_a_missing_save() {
 
 #[test]
 fn a_program_that_commits_nothing_never_passes() {
-    let finished = test_python("--servers 3 --schedules 1", &[("if self.term_at(index) == self.term:", "if False:")]);
+    let edits = [("if self.term_at(index) == self.term:", "if False:"), ("_US = 50_000", "_US = 100_000")];
+    let finished = test_python("--servers 2 --seed 1 --schedules 1", &edits);
     assert_eq!(finished.code, Some(1));
     assert_contains(&finished.out, "no new command was committed. A majority has entry 1, but the leader");
 }

@@ -39,7 +39,7 @@ struct Refusal {
 }
 
 impl Problem {
-    /// The interpreters cannot interrupt all built-in functions, such as that in `sum(range(10**12))`.
+    /// The interpreters cannot interrupt all built-in functions, such as that in `max(range(10**9))`.
     pub(super) fn stopped(error: &ProgramError) -> Self {
         let why = error.to_string();
         let text = format!("The interpreter hangs or has ended: {}", why.lines().next().unwrap_or_default());

@@ -91,7 +91,9 @@ impl Summary {
 fn describe(timed: &TimedAction) -> String {
     let Ok(Value::Object(fields)) = serde_json::to_value(&timed.input) else { return String::new() };
     let field = |(name, value): (&String, &Value)| match name.as_str() {
-        "kind" => None,
+        // The last two are settings of `end_faults`, which are the same in all runs.
+        "kind" | "goal" | "timeout_us" => None,
+        "leaves_minority_down" if value == false => None,
         "server" => Some(format!(" S{value}")),
         "from" | "to" => Some(format!(" {name} S{value}")),
         _ => Some(format!(" {name}={value}")),

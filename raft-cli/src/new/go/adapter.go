@@ -70,7 +70,7 @@ func (s *Server) Apply(index int, command any) { s.emit("apply", index, command)
 // Restore replaces the state machine by a snapshot.
 func (s *Server) Restore(index int, data any) { s.emit("restore", index, data) }
 
-// Printf adds a line to the run's trace.
+// Printf prints a line. `raft-sim test` shows the last lines of a failed run.
 func (s *Server) Printf(format string, values ...any) {
 	s.emit("print", fmt.Sprintf(format, values...))
 }
@@ -165,7 +165,7 @@ func answer(servers map[int]*Raft, given *step) (result object) {
 			if place := regexp.MustCompile(`/raft\.go:(\d+)`).FindSubmatch(debug.Stack()); place != nil {
 				failure["line"] = must(strconv.Atoi(string(place[1])))
 			}
-			result = object{"error": failure}
+			result = object{"error": failure, "effects": servers[given.Server].effects}
 		}
 	}()
 	if given.Do == "start" {

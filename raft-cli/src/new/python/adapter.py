@@ -108,7 +108,8 @@ def _answer(program: CodeType, servers: dict[int, Server]) -> str:
     except Exception as error:
         frames = [frame for frame in traceback.extract_tb(error.__traceback__) if frame.filename == program.co_filename]
         place = {"line": frames[-1].lineno} if frames else {}
-        return json.dumps({"error": {"kind": "exception", "text": f"{type(error).__name__}: {error}", **place}})
+        failure = {"kind": "exception", "text": f"{type(error).__name__}: {error}", **place}
+        return f'{{"error":{json.dumps(failure)},"effects":[{",".join(_effects)}]}}'
 
 
 def _serve(path: Path) -> None:

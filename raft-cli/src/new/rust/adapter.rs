@@ -72,7 +72,7 @@ impl Server {
         self.emit(json!(["restore", index, data]));
     }
 
-    /// Adds a line to the run's trace. Do not use `println!`: the standard output carries the protocol.
+    /// Prints a line. `raft-sim test` shows the last lines of a failed run. `println!` would break the protocol.
     pub(crate) fn print(&self, text: &str) {
         self.emit(json!(["print", text]));
     }

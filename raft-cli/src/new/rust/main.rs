@@ -59,7 +59,7 @@ fn main() -> Result<(), Box<dyn Error>> {
     let (panicked, panics) = mpsc::channel();
     panic::set_hook(Box::new(move |panic| {
         let line = panic.location().filter(|place| place.file().ends_with("raft.rs")).map(|place| place.line());
-        let _ = panicked.send(json!({"error": {"kind": "exception", "text": panic.to_string(), "line": line}}));
+        let _ = panicked.send(json!({"kind": "exception", "text": panic.to_string(), "line": line}));
     }));
     let (mut lines, mut servers) = (io::stdin().lines(), BTreeMap::new());
     lines.next();
@@ -68,7 +68,11 @@ fn main() -> Result<(), Box<dyn Error>> {
         let step = serde_json::from_str(&line?)?;
         let answer = match panic::catch_unwind(AssertUnwindSafe(|| answer(&mut servers, &step))) {
             Ok(answer) => answer?,
-            Err(_) => panics.recv()?,
+            Err(_) => {
+                let mut answer = servers[&get(&step, "server")?].server.end_step(Value::Null);
+                answer["error"] = panics.recv()?;
+                answer
+            }
         };
         io::stdout().write_all((answer.to_string() + "\n").as_bytes())?;
     }

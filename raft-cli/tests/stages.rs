@@ -1,0 +1,121 @@
+//! `raft-sim test --stage` and `raft-sim new`. Files need the built page, so tests/workshop/command.test.mjs tests them.
+
+use std::fs;
+use std::path::{Path, PathBuf};
+
+use serde_json::{Value, json};
+
+use crate::programs::{PYTHON, example, test};
+use crate::support::{Finished, assert_contains, raft_sim};
+
+const REFERENCE: &str = include_str!("../../tests/workshop/solutions/reference.py");
+
+/// The path of a folder that does not exist.
+fn fresh_folder(name: &str) -> PathBuf {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+    if folder.exists() {
+        fs::remove_dir_all(&folder).unwrap();
+    }
+    folder
+}
+
+/// Tests a class through the adapter of `raft-sim new python`. Without a source, the class is the skeleton.
+fn test_class(name: &str, options: &str, source: Option<&str>) -> Finished {
+    let folder = fresh_folder(name);
+    assert_eq!(raft_sim(&format!("new python {name}"), "").code, Some(0));
+    if let Some(source) = source {
+        fs::write(folder.join("raft.py"), source).unwrap();
+    }
+    test(options, &[PYTHON, folder.join("adapter.py").to_str().unwrap()])
+}
+
+fn reference_with(old: &str, new: &str) -> String {
+    assert_contains(REFERENCE, old);
+    REFERENCE.replace(old, new)
+}
+
+fn json_of(finished: &Finished) -> Value {
+    serde_json::from_str(&finished.out).unwrap_or_else(|_| panic!("{finished:?}"))
+}
+
+#[test]
+fn raft_core_passes_all_stages_through_the_general_protocol() {
+    let finished = test("--stage 12 --seed 1 --schedules 1", &[&example("program")]);
+    assert_eq!(finished.code, Some(0), "{finished:?}");
+    assert_contains(&finished.out, "Stage 12  storm         passed 1 test\n\nStages passed: 12 of 12.\n");
+}
+
+#[test]
+fn a_class_passes_all_stages_and_the_search_through_the_handler_protocol() {
+    let staged = test_class("reference", "--stage 12 --seed 1 --schedules 1", Some(REFERENCE));
+    assert_eq!(staged.code, Some(0), "{staged:?}");
+    let searched = test_class("reference", "--servers 3 --seed 1 --schedules 1", Some(REFERENCE));
+    assert_contains(&searched.out, "No bug was found in 1 schedules.");
+}
+
+#[test]
+fn the_skeletons_fail_stage_1() {
+    for finished in [test_class("skeleton", "--stage 3", None), test("--stage 3", &[&example("skeleton")])] {
+        assert_eq!(finished.code, Some(1), "{finished:?}");
+        assert_contains(&finished.out, "Stage  1  time_out      FAILED\n\nThe test alone fails.");
+        assert_contains(&finished.out, "never asked for votes");
+        assert_contains(&finished.out, "Stages passed: 0 of 3.");
+    }
+}
+
+#[test]
+fn an_exception_has_its_line_and_the_printed_text() {
+    let source = reference_with("self.votes.add(sender)", "print('vote\\x1b', sender); self.votes.push(sender)");
+    let line = 1 + source.lines().position(|line| line.contains("push")).unwrap();
+    let finished = test_class("exception", "--stage 2", Some(&source));
+    assert_contains(&finished.out, " ms, in onRequestVoteReply of S");
+    assert_contains(&finished.out, &format!("(line {line}): "));
+    assert_contains(&finished.out, "'set' object has no attribute 'push'");
+    assert_contains(&finished.out, ": vote\\u001b ");
+}
+
+#[test]
+fn a_grade_has_a_fresh_seed_that_repeats_it() {
+    let source = reference_with("self.votedFor in (None, sender)", "True");
+    let grade = |options: &str| json_of(&test_class("grade", &format!("--stage 3 --json {options}"), Some(&source)));
+    let (fixed, first, second) = (grade("--seed 0"), grade(""), grade(""));
+    assert_ne!(first["seed"], second["seed"]);
+    assert_eq!(grade(&format!("--seed {}", first["seed"])), first);
+
+    let summary = ["raft_stages", "confined", "highest_passed"].map(|name| &fixed[name]);
+    assert_eq!(json!(summary), json!([1, false, 1]));
+    let results = [0, 1, 2].map(|at| &fixed["stages"][at]["result"]);
+    assert_eq!(json!(results), json!(["passed", "failed", "not_run"]));
+    assert_eq!(fixed["failure"]["symptom"]["kind"], "violation");
+    assert_eq!(fixed["failure"]["repeats"], true);
+}
+
+#[test]
+fn wrong_arguments_give_no_verdict() {
+    fs::write(Path::new(env!("CARGO_TARGET_TMPDIR")).join("pageless.js"), "").unwrap();
+    for (arguments, message) in [
+        ("test --stage 13 -- x", "13 is not in 1..=12"),
+        ("test --stage 1 --servers 3 -- x", "cannot be used with"),
+        ("test ./my-raft", "expected a .js or .py file; to test a program, put `--` before it"),
+        ("test missing.py", "error: missing.py: "),
+        ("test --page nowhere pageless.js", "no built page in nowhere"),
+    ] {
+        let finished = raft_sim(arguments, "");
+        assert_eq!(finished.code, Some(2), "{arguments}");
+        assert_contains(&finished.err, message);
+    }
+    let newer = test("--stage 1", &[PYTHON, "-c", r#"print('{"raft_handlers": 2}')"#]);
+    assert_contains(&newer.err, "has another version than 1");
+}
+
+#[test]
+fn new_writes_nothing_if_a_file_exists() {
+    let folder = fresh_folder("occupied");
+    fs::create_dir(&folder).unwrap();
+    fs::write(folder.join("README.md"), "mine").unwrap();
+    let finished = raft_sim("new rust occupied", "");
+    assert_eq!(finished.code, Some(2));
+    assert_contains(&finished.err, "README.md: the file exists");
+    assert_eq!(fs::read_dir(&folder).unwrap().count(), 1);
+    assert_eq!(fs::read_to_string(folder.join("README.md")).unwrap(), "mine");
+}
