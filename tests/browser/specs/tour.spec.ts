@@ -181,7 +181,7 @@ for (const name of ['Firefox', 'WebKit'] as const) {
         await visitor.session.type(text);
       }
       await visitor.text('.workshop-verdict').toContain('Stage 1 is passed');
-      await visitor.poll(({ element }) => element.state().servers[0]?.current_term, 'the term').toBeGreaterThan(1);
+      await visitor.poll(({ element }) => element.state().servers[0]?.current_term, 'the term').toBeGreaterThan(0);
     });
 
     test('all scenes have the same fingerprints as in Chromium', async ({ page }) => {

@@ -99,6 +99,18 @@ test('a failure shows its cause and violation, the line, and help in steps', FRE
   await expect(workshop.headline).toContainText('“An old entry reaches a majority” passes', TESTED);
 });
 
+test('a random schedule that fails is offered, and shown with its line', FRESH, async ({ page }) => {
+  const workshop = await Workshop.open(page);
+  await workshop.openStage(4);
+  const win = "this.role = 'leader';";
+  await workshop.write(written(4).replace(win, `${win} if (this.id === 5 && this.currentTerm > 2) this.missing();`));
+  await expect(workshop.row('random')).toHaveAttribute('data-state', 'failed', TESTED);
+  await workshop.part('show-failure').click();
+  await expect(workshop.row('random')).not.toContainText('shortening', TESTED);
+  await expect(workshop.row('random')).toHaveAttribute('aria-current', 'true');
+  await expect(workshop.markedLine).toContainText('this.missing()');
+});
+
 test('an edit replays what the learner did after taking over', FRESH, async ({ page }) => {
   const workshop = await Workshop.open(page);
   await workshop.write(written(3));

@@ -32,7 +32,7 @@ const lines = (head: string, more: unknown, look = ''): TemplateResult =>
   html`<h2 class=${look} ?data-long=${head.length > SHORT_CHARACTERS_MAX}>${head}</h2>${more}`;
 
 export function headline(telling: Telling): TemplateResult {
-  return html`<section class="workshop-headline" tabindex="0" aria-live="polite" aria-label=${WORKSHOP.headline.label}>${content(telling)}</section>`;
+  return html`<section class="workshop-headline" tabindex="0" aria-live="polite" aria-busy=${telling.trial.isBehind} aria-label=${WORKSHOP.headline.label}>${content(telling)}</section>`;
 }
 
 function content(telling: Telling): TemplateResult {

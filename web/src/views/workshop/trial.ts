@@ -106,6 +106,7 @@ export class Trial {
   choose(target: Target): void {
     this.seeksFailure = false;
     this.target = target;
+    this.ui.invalidate();
     this.request();
   }
 
@@ -116,6 +117,12 @@ export class Trial {
     const { test } = shown.result;
     if (!isTakenOver(shown)) return { test, own: shown.own };
     return { test: { stage: test.stage, schedule: shown.run.schedule }, own: true };
+  }
+
+  /** Whether the stage still shows earlier code, or another test than the chosen one. */
+  get isBehind(): boolean {
+    const { shown, problem, obstacle } = this;
+    return shown !== undefined && !problem && !obstacle && (shown.code !== this.code || this.target !== undefined);
   }
 
   end(): void {
