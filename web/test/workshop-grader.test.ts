@@ -20,8 +20,7 @@ function graderOf(...failing: string[]): { grader: Grader; ran: string[] } {
       ran.push(nameOf(one));
       return Promise.resolve({ test: one, failure: failing.includes(nameOf(one)) ? {} : null } as TestResult);
     },
-    shorten: (_: Code, result: TestResult): Promise<TestResult> =>
-      Promise.resolve({ ...result, test: { stage: result.test.stage, schedule: result.schedule } }),
+    shorten: (_: Code, result: TestResult): Promise<TestResult> => Promise.resolve(result),
   };
   const grader = new Grader(tester, () => undefined);
   grader.reset(OUTLINE, 2);

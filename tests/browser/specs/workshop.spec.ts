@@ -103,7 +103,7 @@ test('a random schedule that fails is offered, and shown with its line', FRESH, 
   const workshop = await Workshop.open(page);
   await workshop.openStage(4);
   const win = "this.role = 'leader';";
-  await workshop.write(written(4).replace(win, `${win} if (this.id === 5 && this.currentTerm > 2) this.missing();`));
+  await workshop.write(written(4).replace(win, `${win} if (this.id === 3 && this.currentTerm === 3) this.missing();`));
   await expect(workshop.row('random')).toHaveAttribute('data-state', 'failed', TESTED);
   await workshop.part('show-failure').click();
   await expect(workshop.row('random')).not.toContainText('shortening', TESTED);

@@ -1,7 +1,7 @@
 /** The failure of the run on the stage: that of its test, or one that the learner's own inputs have caused. */
 
 import type { Symptom } from '../../engine/hosted/types';
-import type { Mark, TestResult } from '../../engine/workshop/types';
+import type { Mark } from '../../engine/workshop/types';
 import { type Help, helpFor } from './help-steps';
 import { isTakenOver, type Shown } from './trial';
 
@@ -14,17 +14,8 @@ export interface Finding {
 
 export function findingOf(shown: Shown): Finding | undefined {
   const { result } = shown;
-  const help = isTakenOver(shown) ? null : helpFor(withCauseText(shown));
+  const help = isTakenOver(shown) ? null : helpFor(result);
   return help && result.failure ? { symptom: result.failure.symptom, help, marks: result.marks } : liveFinding(shown);
-}
-
-/** The recording has the English sentence of a cause. */
-function withCauseText({ result: { test, failure }, run }: Shown): Pick<TestResult, 'test' | 'failure'> {
-  if (!failure?.cause) return { test, failure };
-  const { kind, server } = failure.cause;
-  const recorded = [...run.violations().map(({ cause }) => cause), run.firstDeparture];
-  const cause = recorded.find((one) => one?.kind === kind && one.server === server) ?? failure.cause;
-  return { test, failure: { ...failure, cause } };
 }
 
 function liveFinding({ run, result: { test, schedule } }: Shown): Finding | undefined {

@@ -122,7 +122,9 @@ export class Grader {
     if (!row.shortening) return;
     const shortened = await this.tester.shorten(code, result).finally(() => (row.shortening = false));
     if (round !== this.round) return;
-    [row.failed, row.longer] = [shortened, result];
+    // Its seed would give the long run again.
+    row.failed = { ...shortened, test: { stage: result.test.stage, schedule: shortened.schedule } };
+    row.longer = result;
     this.changed(row);
   }
 }
