@@ -128,7 +128,8 @@ impl HostedWorld<'_> {
             Goal::Applied => {
                 let committed = self.members(&watch.among).map(|seen| seen.commit).max().unwrap_or_default();
                 let Some((_, probe)) = watch.probe.filter(|&(_, probe)| probe <= committed) else {
-                    return Some(if watch.probe.is_some() { Stall::NoCommit } else { Stall::NoLeader });
+                    let had_leader = leader.is_some() || watch.leaders > 0;
+                    return Some(if had_leader { Stall::NoCommit } else { Stall::NoLeader });
                 };
                 let &Observed { id: server, applied, .. } = members.find(|seen| seen.applied < probe)?;
                 Some(Stall::Behind { server, applied, committed })

@@ -179,7 +179,7 @@ impl HostedWorld<'_> {
         // A leader may append a command later than it gets it, or drop it.
         let is_dropped = |index| last < index && now.since(proposed_at) >= timeout_us;
         if probe.is_none_or(|(proposed_in, index)| proposed_in < term || is_dropped(index)) {
-            self.act_openly(&Input::Propose { value: format!("after the faults, term {term}"), server: Some(id) });
+            self.act_openly(&Input::Propose { value: format!("y={term}"), server: Some(id) });
             let index = self.host(id).seen.last().index.max(last.plus(1));
             if let Some(watch) = &mut self.state.watch {
                 (watch.probe, watch.proposed_at) = (Some((term, index)), now);

@@ -243,7 +243,7 @@ impl Search {
         }
         outcome.failure = judge.symptom.clone().map(|symptom| {
             let (schedule, cause) = (outcome.schedule.clone(), outcome.departure);
-            let suspects = suspects(&world.state, judge, &symptom, cause);
+            let suspects = suspects(&world.state, judge, &symptom, cause, self.timeout_us);
             Box::new(Failure { schedule, at, symptom, cause, trace: judge.trace(), suspects })
         });
         Ok(outcome)

@@ -36,7 +36,13 @@ pub(super) struct Suspect {
     pub(super) subject: &'static str,
 }
 
-pub(super) fn suspects(state: &State, judge: &Judge, symptom: &Symptom, cause: Option<Departure>) -> Vec<Suspect> {
+pub(super) fn suspects(
+    state: &State,
+    judge: &Judge,
+    symptom: &Symptom,
+    cause: Option<Departure>,
+    timeout_us: u64,
+) -> Vec<Suspect> {
     let of_event = |kind, position: usize, subject| {
         let (event, step) = (judge.events.get(position)?, judge.steps.get(position).copied());
         Some(Suspect { kind, at: event.at, server: event.server?, step, subject })
@@ -57,7 +63,7 @@ pub(super) fn suspects(state: &State, judge: &Judge, symptom: &Symptom, cause: O
             (cause, Some(failure(server, Some(state.steps), "")))
         }
         Symptom::Stall { stall, pattern, waited_us } => {
-            let typical = typical_event(judge, Time(state.now.0.saturating_sub(waited_us)), stall, pattern);
+            let typical = typical_event(judge, Time(state.now.0.saturating_sub(waited_us)), timeout_us, stall, pattern);
             let cause = departure.or_else(|| typical.and_then(|(at, subject)| of_event(MarkKind::Cause, at, subject)));
             let server = stall.server().or(cause.map(|cause| cause.server)).unwrap_or(ServerId(1));
             (cause, Some(failure(server, None, "")))
@@ -118,6 +124,8 @@ const fn subject_of_event(fact: &TraceEvent) -> &'static str {
 /// The arrival of a message, with the terms and roles at that time.
 struct Arrival {
     position: usize,
+    /// The position of its sending.
+    sent_at: usize,
     from: ServerId,
     to: ServerId,
     is_old: bool,
@@ -137,7 +145,13 @@ fn early(positions: impl Iterator<Item = usize>, calm_from: usize) -> Option<usi
 }
 
 /// A stall has no wrong step. This is the position of an event that repeats from `began` on, with its subject.
-fn typical_event(judge: &Judge, began: Time, stall: Stall, pattern: Option<Pattern>) -> Option<(usize, &'static str)> {
+fn typical_event(
+    judge: &Judge,
+    began: Time,
+    timeout_us: u64,
+    stall: Stall,
+    pattern: Option<Pattern>,
+) -> Option<(usize, &'static str)> {
     let (arrivals, calm_from) = (arrivals(judge), judge.events.partition_point(|event| event.at < began));
     let arrival =
         |fits: &dyn Fn(&Arrival) -> bool| early(arrivals.iter().filter(|it| fits(it)).map(|it| it.position), calm_from);
@@ -154,8 +168,8 @@ fn typical_event(judge: &Judge, began: Time, stall: Stall, pattern: Option<Patte
             (last_event(judge, |fact| matches!(*fact, TraceEvent::Commit(id, _) if id == server)), "commitIndex")
         }
         (Stall::Unstable { .. }, _) | (_, Some(Pattern::LeadersReplaced { .. })) => {
-            let heartbeat = arrival(&|it| it.is_from_leader && !it.is_old);
-            (heartbeat.or_else(|| event(|fact| matches!(fact, TraceEvent::Leader(..)))), "")
+            let won = || event(|fact| matches!(fact, TraceEvent::Leader(..)));
+            (before_new_election(judge, &arrivals, calm_from, timeout_us).or_else(won), "send")
         }
         (_, Some(Pattern::TermsWithoutWinner { .. })) => {
             let campaign = || (event(|fact| matches!(fact, TraceEvent::Candidate(_))), "timer");
@@ -173,6 +187,18 @@ fn typical_event(judge: &Judge, began: Time, stall: Stall, pattern: Option<Patte
         _ => (None, ""),
     };
     Some((position?, subject))
+}
+
+/// Why a leader is replaced: a heartbeat after which its receiver soon timed out, or else the sending of a last heartbeat.
+fn before_new_election(judge: &Judge, arrivals: &[Arrival], calm_from: usize, timeout_us: u64) -> Option<usize> {
+    let campaigns = judge.events.iter().enumerate().skip(calm_from).filter_map(|(position, event)| {
+        let Some(TraceEvent::Candidate(server)) = event.fact else { return None };
+        let earlier = &arrivals[..arrivals.partition_point(|it| it.position < position)];
+        let heartbeat = earlier.iter().rfind(|it| it.to == server && it.is_from_leader && !it.is_old)?;
+        Some((event.at.since(judge.events[heartbeat.position].at), heartbeat))
+    });
+    let (gap_us, heartbeat) = campaigns.take(REPEATS).min_by_key(|&(gap_us, _)| gap_us)?;
+    Some(if gap_us < timeout_us / 4 { heartbeat.position } else { heartbeat.sent_at })
 }
 
 /// A server, as far as arrivals depend on it.
@@ -196,16 +222,16 @@ fn arrivals(judge: &Judge) -> Vec<Arrival> {
             TraceEvent::StepDown(_) | TraceEvent::Crash(..) => own.leads = false,
             TraceEvent::Save(_, disk) => own.last = disk.last.map_or(own.last, |last| (last.term, last.index)),
             TraceEvent::Send { to, term, vote, message: Some(message), .. } => {
-                messages.insert(message, (id, Known { term, ..*own }, vote == Some(id)));
+                messages.insert(message, (id, Known { term, ..*own }, vote == Some(id), position));
                 if let Some(request) = arrivals.last_mut().filter(|it| it.to == id && vote == Some(to)) {
                     request.is_refused = false;
                 }
             }
             TraceEvent::Receive(_, message) => {
-                let Some(&(from, sender, asks_for_vote)) = messages.get(&message) else { continue };
+                let Some(&(from, sender, asks_for_vote, sent_at)) = messages.get(&message) else { continue };
                 let (is_old, is_from_leader) = (sender.term < own.term, sender.leads);
                 let is_refused = asks_for_vote && sender.term > own.term && sender.last >= own.last;
-                arrivals.push(Arrival { position, from, to: id, is_old, is_from_leader, is_refused });
+                arrivals.push(Arrival { position, sent_at, from, to: id, is_old, is_from_leader, is_refused });
             }
             _ => {}
         }

@@ -158,10 +158,16 @@ impl Server {
         self.log = state.log.unwrap_or_else(|| std::mem::take(&mut self.log));
         let snapshot = (state.base, if state.base == Index::ZERO { Term(0) } else { self.log[0].0 });
         let (term, vote, role, commit) = (state.term, state.vote, state.role, state.commit);
-        self.state = Report { term, vote, role, commit, snapshot, ..Report::default() };
-        if commit > self.last() {
-            let text = format!("commitIndex is {commit}, but the log ends at index {}", self.last());
-            return Err(Fault::interface("commitIndex", text));
+        let before =
+            std::mem::replace(&mut self.state, Report { term, vote, role, commit, snapshot, ..Report::default() });
+        // If the log has lost committed entries instead, the checks name that deletion.
+        if commit > self.last() && commit > before.commit {
+            let (text, last) =
+                (format!("it committed entry {commit}, but its log ends at {}", self.last()), self.last());
+            return Err(Fault {
+                text,
+                detail: json!({"kind": "commit", "subject": "commitIndex", "index": commit, "last": last}),
+            });
         }
         let log = has_changed.then(|| LogChange { from: state.base.plus(1), entries: self.log[1..].to_vec() });
         Ok(Report { log, ..self.state.clone() })

@@ -124,8 +124,12 @@ pub(super) fn two_away(d: &mut Director<'_>) {
     d.require_among(&[1, 2, 3]);
 }
 
+/// The servers' last indexes have one and two digits, in case they are sorted as texts.
 pub(super) fn three_away(d: &mut Director<'_>) {
     d.elect(1, ALL);
+    d.copy(1, ALL, 2);
+    d.split(&[&[1, 2, 3]]);
+    d.copy(1, &[2, 3], 8);
     d.split(&[&[1, 2]]);
     d.copy(1, &[2], 1);
 }
@@ -290,8 +294,11 @@ pub(super) fn needs_snapshot(d: &mut Director<'_>) {
 
 pub(super) fn restart_from_snapshot(d: &mut Director<'_>) {
     three_commands(d);
-    d.compact(ALL);
-    d.copy(1, ALL, 1);
+    // Only a second snapshot has an offset.
+    for _ in 0..2 {
+        d.compact(ALL);
+        d.copy(1, ALL, 1);
+    }
     d.restart(ALL);
 }
 

@@ -66,6 +66,8 @@ export type ErrorDetail =
   /** A field or an argument has a value that the interface does not allow. The symptom's text is in English. */
   | { readonly kind: 'interface'; readonly line?: number }
   | { readonly kind: 'limit' }
+  /** commitIndex rose beyond the last entry. */
+  | { readonly kind: 'commit'; readonly index: number; readonly last: number }
   /** An entry was applied, although the state machine was at `applied`. */
   | { readonly kind: 'apply'; readonly index: number; readonly applied: number }
   /** The state machine went back from `applied` to a snapshot. */

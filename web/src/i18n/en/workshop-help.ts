@@ -69,6 +69,8 @@ export const HINTS = spoken('workshopHelp', {
     interface: (server: number) => `S${server} uses a value that the interface does not allow.`,
     impossible: (server: number) => `S${server} reaches a state that Raft does not allow.`,
     limit: 'The servers send far too many messages.',
+    commit: (server: number, index: number, last: number) =>
+      `S${server} commits entry ${index}, but its log ends at index ${last}.`,
     apply: (server: number, index: number, expected: number) =>
       `S${server} applies entry ${index}, but the next one must be entry ${expected}.`,
     restore_back: (server: number, index: number, applied: number) =>
@@ -83,6 +85,7 @@ export const HINTS = spoken('workshopHelp', {
     flood: 'Look for a loop that sends, a timer that is too short, or a request that every reply sends again.',
     no_class: 'Keep the class Raft, which extends Server.',
     too_long: (most: number) => `At most ${most} characters are allowed.`,
+    commit: 'Look for a request that was accepted although its entries do not follow the last one in the log.',
     apply: 'Count the applied entries in lastApplied. After a restart or a snapshot, continue from snapshotIndex.',
     restore_data: 'Pass on the data of onCompact unchanged, and save it together with snapshotIndex.',
   },

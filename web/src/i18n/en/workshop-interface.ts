@@ -43,7 +43,7 @@ export const INTERFACE = spoken('workshopInterface', {
     setTimer: 'Calls `onTimer(name)` once, after `ms` milliseconds. It replaces a running timer of that name.',
     clearTimer: 'Stops the timer with this name.',
     apply: 'Gives a committed command to the state machine. Apply each index once and in order, no-ops too.',
-    save: 'Writes copies of these fields to the disk, and leaves the others there. Use the names of your fields. It is in time anywhere in the step.',
+    save: 'Writes copies of these fields to the disk, and leaves the others there. Use the names of your fields. You may call it before or after `send` in the same handler.',
     restore: 'Replaces the state machine by the snapshot up to `index`. The next entry to apply is `index + 1`.',
   },
   functions: {
@@ -82,7 +82,7 @@ export const INTERFACE = spoken('workshopInterface', {
   },
   rules: {
     higher_term:
-      'If a request or a reply has a higher term than yours, take that term, clear your vote and become a follower. Then handle the message.',
+      'If a request or a reply has a higher term than yours, take that term, clear your vote and become a follower. A former leader sets its election timer again. Then handle the message.',
     older_term:
       'Refuse a request of a lower term, and reply with your own term. Change nothing else, not even a timer.',
     old_reply: 'Use a reply only if you sent its request in your current term, and still have the same role.',

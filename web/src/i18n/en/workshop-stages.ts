@@ -31,7 +31,8 @@ const list = {
     title: 'Time out',
     why: 'A cluster starts without a leader. A server that hears nothing for a while starts an election, and repeats it until somebody wins.',
     write: [
-      'In `startElection`, add 1 to `this.currentTerm`, and vote for yourself: `this.votedFor = this.id`.',
+      'In `startElection`, add 1 to `this.currentTerm`.',
+      'Vote for yourself: `this.votedFor = this.id`.',
       'Set the election timer again, because a timer fires only once.',
       'Send the request to each of `this.peers` with `this.send(peer, request)`.',
     ],
@@ -53,7 +54,7 @@ const list = {
     write: [
       "When you win, send `{ type: 'AppendEntries', term: this.currentTerm, entries: [] }` to each peer.",
       "Repeat this while you lead: call `this.setTimer('heartbeat', 50)`, and handle that name in `onTimer`.",
-      'Add `onAppendEntries(from, request)`. After the check for a higher term, become a follower and reset the election timer. Keep `this.votedFor` within a term.',
+      'Add `onAppendEntries(from, request)`. After the check for a higher term, become a follower and reset the election timer. Do not clear `this.votedFor` here.',
       'Return `{ term: this.currentTerm, success: true }`.',
     ],
   },
@@ -62,7 +63,7 @@ const list = {
     why: 'A leader that was cut off does not know that it has been replaced. The others must refuse its requests, and their replies must make it step down.',
     write: [
       'In `onAppendEntries`, refuse a request of a lower term: return `{ term: this.currentTerm, success: false }`. Do this before you change your role or reset the timer.',
-      'Add `onAppendEntriesReply(from, reply, request)`, and check `reply.term` for a higher term.',
+      'Add `onAppendEntriesReply(from, reply, request)`, and check `reply.term` for a higher term. Then ignore the reply unless you still lead and `request.term` is your term.',
       'A leader that steps down must set its election timer again. Otherwise it can never start another election.',
     ],
   },
@@ -110,7 +111,7 @@ const list = {
     why: 'A majority of copies does not always make an entry safe. If the entry is from an earlier term, a server with a newer last entry can still win and overwrite it.',
     write: [
       'Count copies only for an entry whose term is `this.currentTerm`. Committing it also commits all entries before it.',
-      'In `onAppendEntriesReply`, ignore the reply unless you lead and `request.term` is your term. Check for a higher term first.',
+      'Make sure that `onAppendEntriesReply` ignores a reply to a request of an earlier term.',
       'Reset `nextIndex` and `matchIndex` each time you win.',
     ],
   },
@@ -127,12 +128,12 @@ const list = {
     title: 'Snapshots',
     why: 'A log cannot grow forever. A snapshot of the state machine replaces its beginning, and a follower that needs those entries gets the snapshot instead.',
     write: [
-      'The entry with index `i` is now `this.log[i - this.snapshotIndex]`. Change every access to the log, and your last index, with two helpers.',
+      'The entry with index `i` is now `this.log[i - this.snapshotIndex]`. Write `entryAt(i)` and `lastIndex()`, and use them everywhere. Adjust each `slice` and each deletion too.',
       'Add `onCompact(index, data)`. Cut the log so that entry `index` becomes `this.log[0]`. Set `this.snapshotIndex = index` and `this.snapshot = data`, and save both with the log from now on.',
       'In `onStart`, if `this.snapshotIndex` is above 0, call `this.restore(this.snapshotIndex, this.snapshot)`. Start `commitIndex` and `lastApplied` at that index.',
-      'If a peer’s `prevLogIndex` would be below `this.snapshotIndex`, send `InstallSnapshot` with `term`, `lastIncludedIndex`, `lastIncludedTerm` and `data`. In `onInstallSnapshotReply`, treat `request.lastIncludedIndex` as matched.',
+      'If a peer’s `prevLogIndex` would be below `this.snapshotIndex`, send `InstallSnapshot` with `term`, `lastIncludedIndex`, `lastIncludedTerm` and `data`. In `onInstallSnapshotReply`, check the term and your role as for AppendEntries. Then raise `matchIndex` to `request.lastIncludedIndex`, and set `nextIndex` one higher.',
       'Add `onInstallSnapshot(from, request)`. Treat the term and the timer as for AppendEntries, and always return `{ term: this.currentTerm }`. Ignore a snapshot that does not go beyond your `commitIndex`.',
-      'Otherwise, if you have its last entry with the same term, cut the log there. If not, the log becomes `[{ term: request.lastIncludedTerm, command: null }]`. Then set and save the fields, and restore as in `onStart`.',
+      'Otherwise, if you have its last entry with the same term, cut the log there. If not, the log becomes `[{ term: request.lastIncludedTerm, command: null }]`. Then set and save `snapshotIndex`, `snapshot` and `log`, and restore as in `onStart`.',
       'A late AppendEntries can start below your snapshot. Skip the check of `prevLogTerm` then, and skip the entries that the snapshot covers.',
     ],
   },
@@ -140,7 +141,7 @@ const list = {
     title: 'The storm',
     why: 'Your Raft is complete. Now it meets all faults at once, in 500 random schedules: partitions, crashes, snapshots, and lost, late and duplicated messages.',
     write: [
-      'There is nothing new to write. If a schedule fails, it is shortened and shown on the stage.',
+      'There is nothing new to write. If a schedule fails, it is shortened and replayed.',
       'Compare the marked step with the rules. A reply that arrives after a change of term or role is a common cause.',
     ],
   },
@@ -149,11 +150,14 @@ const list = {
 /** The name and the description of each situation. */
 const tests = {
   alone: ['A server is alone', 'No message arrives, so each server must ask for votes in one term after another.'],
-  equal_start: ['All start together', 'Nothing fails, but only random timeouts can avoid a tie in every term.'],
+  equal_start: [
+    'All start together',
+    'The network loses nothing, but only random timeouts can avoid a tie in every term.',
+  ],
   two_candidates: ['Two candidates', 'Two servers ask for votes in the same term, and at most one may win.'],
   vote_twice: ['A vote arrives twice', 'A candidate reaches only one voter, whose reply is duplicated.'],
   late_votes: ['Votes arrive a term late', 'Votes are held back until their candidate has started another election.'],
-  quiet: ['A quiet cluster', 'Nothing fails, so the leader must remain leader.'],
+  quiet: ['A quiet cluster', 'The network loses nothing, so the leader must remain leader.'],
   loser: ['The loser hears the winner', 'A candidate gets a heartbeat of its own term, and must become a follower.'],
   late_candidate: ['A second candidate comes late', 'It asks servers that have already voted in this term.'],
   old_leader_returns: ['The old leader returns', 'A leader is cut off and replaced, and then the network heals.'],
@@ -175,7 +179,10 @@ const tests = {
   missed_entries: ['A server missed entries', 'It lacks a committed entry, and must lose the election.'],
   longer_but_older: ['A longer but older log', 'A former leader has more entries, but lacks a committed one.'],
   only_deposed: ['Only the deposed leader can win', 'In the connected majority, only it has all committed entries.'],
-  shorter_but_newer: ['A shorter but newer log', 'Its server must get the votes of servers with longer logs.'],
+  shorter_but_newer: [
+    'A shorter but newer log',
+    'The server with the shorter but newer log must get the votes of the others.',
+  ],
   old_entry: ['An old entry reaches a majority', 'Then a server with a newer last entry runs for leader.'],
   leads_again: ['A leader leads again', 'What it knew about its followers in the earlier term is no longer true.'],
   old_replies: ['Replies from an earlier term', 'They confirm entries that have been replaced since.'],
@@ -186,7 +193,10 @@ const tests = {
     'A server must discard the entries that a snapshot covers. Then an old request for them arrives.',
   ],
   needs_snapshot: ['A follower needs the snapshot', 'The entries that it lacks are no longer in any log.'],
-  restart_from_snapshot: ['A restart from a snapshot', 'All servers restart, and must restore their state machines.'],
+  restart_from_snapshot: [
+    'A restart from a snapshot',
+    'After two snapshots all servers restart, and must restore their state machines.',
+  ],
   late_snapshot: ['An old snapshot arrives late', 'The follower is already further, and must not go back.'],
 } as const;
 

@@ -11,6 +11,7 @@ export const WORKSHOP = spoken('workshop', {
   lesson: 'Lesson',
   fold: 'Hide the task',
   unfold: 'Show the task',
+  more: 'More ↓',
   share: 'Share',
   leave: 'Leave',
   hint: 'Click a server, an entry or a message to see the line that made it',
@@ -54,6 +55,9 @@ export const WORKSHOP = spoken('workshop', {
     passes: (name: string) => `“${name}” passes.`,
     butFails: (name: string) => `“${name}” fails.`,
     showIt: 'Show it',
+    randomPasses: 'This random schedule passes.',
+    finished: 'Take over and try to break it, or share it.',
+    noHandler: (name: string) => `Your class has no method ${name} yet.`,
     own: 'You are in control of your servers.',
     ownAdvice:
       'Drag across the stage to cut the network, or select a server and crash it. An edit replays what you did.',

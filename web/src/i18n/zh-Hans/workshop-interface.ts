@@ -79,7 +79,8 @@ export const workshopInterface: Catalogue['workshopInterface'] = {
     snapshots: '快照',
   },
   rules: {
-    higher_term: '如果请求或回复的任期高于自己的任期，就采用该任期，清除投票，转为跟随者，然后再处理消息。',
+    higher_term:
+      '如果请求或回复的任期高于自己的任期，就采用该任期，清除投票，转为跟随者；原来的领导者还要重新设置选举定时器。然后再处理消息。',
     older_term: '拒绝任期较低的请求，并在回复中带上自己的任期。其他一律不改，定时器也不例外。',
     old_reply: '只有请求是在当前任期发出的，且自己的角色没有变，才处理它的回复。',
     apply: '按日志的顺序，把 `commitIndex` 及之前的每个条目应用一次。`commitIndex` 绝不减小。',

@@ -9,7 +9,8 @@ const list: Stages['list'] = {
     title: '超时',
     why: '集群启动时没有领导者。服务器一段时间收不到消息，就发起选举，并不断重试，直到有服务器当选。',
     write: [
-      '在 `startElection` 中，把 `this.currentTerm` 加 1，并投票给自己：`this.votedFor = this.id`。',
+      '在 `startElection` 中，把 `this.currentTerm` 加 1。',
+      '投票给自己：`this.votedFor = this.id`。',
       '定时器只触发一次，所以要重新设置选举定时器。',
       '用 `this.send(peer, request)` 把请求发给 `this.peers` 中的每台服务器。',
     ],
@@ -31,7 +32,7 @@ const list: Stages['list'] = {
     write: [
       "当选后，向其他每台服务器发送 `{ type: 'AppendEntries', term: this.currentTerm, entries: [] }`。",
       "在任期间不断重复：调用 `this.setTimer('heartbeat', 50)`，并在 `onTimer` 中处理这个名称。",
-      '添加 `onAppendEntries(from, request)`。先检查是否有更高的任期，再转为跟随者，并重置选举定时器。同一任期内不要改动 `this.votedFor`。',
+      '添加 `onAppendEntries(from, request)`。先检查是否有更高的任期，再转为跟随者，并重置选举定时器。不要在这里清除 `this.votedFor`。',
       '返回 `{ term: this.currentTerm, success: true }`。',
     ],
   },
@@ -40,7 +41,7 @@ const list: Stages['list'] = {
     why: '被隔离的领导者不知道自己已被取代。其他服务器必须拒绝旧领导者的请求，并通过回复让它下台。',
     write: [
       '在 `onAppendEntries` 中拒绝任期较低的请求：返回 `{ term: this.currentTerm, success: false }`。这一步要放在改变角色、重置定时器之前。',
-      '添加 `onAppendEntriesReply(from, reply, request)`，检查 `reply.term` 是否更高。',
+      '添加 `onAppendEntriesReply(from, reply, request)`，检查 `reply.term` 是否更高。之后，只有自己仍是领导者，且 `request.term` 是当前任期，才处理这个回复。',
       '领导者下台时必须重新设置选举定时器，否则再也无法发起选举。',
     ],
   },
@@ -88,7 +89,7 @@ const list: Stages['list'] = {
     why: '条目到达多数派，并不一定就安全。如果条目来自先前的任期，日志末尾更新的服务器仍可能当选，并覆盖这个条目。',
     write: [
       '只为任期等于 `this.currentTerm` 的条目统计副本。提交这个条目时，之前的条目也随之提交。',
-      '在 `onAppendEntriesReply` 中先检查是否有更高的任期。只有自己是领导者，且 `request.term` 是当前任期，才处理这个回复。',
+      '确认 `onAppendEntriesReply` 会忽略针对较早任期请求的回复。',
       '每次当选都重置 `nextIndex` 和 `matchIndex`。',
     ],
   },
@@ -105,12 +106,12 @@ const list: Stages['list'] = {
     title: '快照',
     why: '日志不能无限增长。状态机的快照可以代替日志的开头；跟随者需要这些条目时，改为接收快照。',
     write: [
-      '索引为 `i` 的条目现在是 `this.log[i - this.snapshotIndex]`。写两个辅助方法，改掉所有访问日志和计算最后索引的地方。',
+      '索引为 `i` 的条目现在是 `this.log[i - this.snapshotIndex]`。写 `entryAt(i)` 和 `lastIndex()` 两个方法，并在各处使用。每处 `slice` 和删除也要相应调整。',
       '添加 `onCompact(index, data)`。截去日志的开头，使条目 `index` 成为 `this.log[0]`。设置 `this.snapshotIndex = index` 和 `this.snapshot = data`，此后两者都随日志一起写盘。',
       '在 `onStart` 中，如果 `this.snapshotIndex` 大于 0，就调用 `this.restore(this.snapshotIndex, this.snapshot)`。`commitIndex` 和 `lastApplied` 从该索引开始。',
-      '如果对方的 `prevLogIndex` 会低于 `this.snapshotIndex`，就改发 `InstallSnapshot`，带上 `term`、`lastIncludedIndex`、`lastIncludedTerm` 和 `data`。在 `onInstallSnapshotReply` 中，把 `request.lastIncludedIndex` 视为已匹配。',
+      '如果对方的 `prevLogIndex` 会低于 `this.snapshotIndex`，就改发 `InstallSnapshot`，带上 `term`、`lastIncludedIndex`、`lastIncludedTerm` 和 `data`。在 `onInstallSnapshotReply` 中，像处理 AppendEntries 的回复那样检查任期和角色，再把 `matchIndex` 提高到 `request.lastIncludedIndex`，`nextIndex` 比它大 1。',
       '添加 `onInstallSnapshot(from, request)`。任期和定时器的处理与 AppendEntries 相同，始终返回 `{ term: this.currentTerm }`。快照没有超过自己的 `commitIndex` 时，忽略它。',
-      '否则，如果自己有快照的最后一个条目，且任期相同，就从那里截去日志的开头；如果没有，日志变为 `[{ term: request.lastIncludedTerm, command: null }]`。然后设置各字段并写盘，再像 `onStart` 中那样恢复。',
+      '否则，如果自己有快照的最后一个条目，且任期相同，就从那里截去日志的开头；如果没有，日志变为 `[{ term: request.lastIncludedTerm, command: null }]`。然后设置 `snapshotIndex`、`snapshot` 和 `log` 并写盘，再像 `onStart` 中那样恢复。',
       '迟到的 AppendEntries 可能从快照之前开始。这时不检查 `prevLogTerm`，并跳过快照已覆盖的条目。',
     ],
   },
@@ -118,7 +119,7 @@ const list: Stages['list'] = {
     title: '风暴',
     why: '你的 Raft 已经完整。现在它要在 500 个随机调度中同时面对所有故障：网络分区、崩溃、快照，以及消息的丢失、迟到和重复。',
     write: [
-      '这一关不需要写新内容。如果某个调度失败，页面会把它缩短，并显示在舞台上。',
+      '这一关不需要写新内容。如果某个调度失败，页面会把它缩短，并重放出来。',
       '把标出的步骤与规则对照。常见的原因是：回复到达时，任期或角色已经变了。',
     ],
   },
@@ -126,11 +127,11 @@ const list: Stages['list'] = {
 
 const tests: Stages['tests'] = {
   alone: ['服务器孤立无援', '没有消息能到达，所以每台服务器都必须一个任期接一个任期地请求投票。'],
-  equal_start: ['同时启动', '没有任何故障，但只有随机的超时才能避免每个任期都选票瓜分。'],
+  equal_start: ['同时启动', '网络不丢消息，但只有随机的超时才能避免每个任期都选票瓜分。'],
   two_candidates: ['两个候选人', '两台服务器在同一任期请求投票，最多只能有一台当选。'],
   vote_twice: ['选票到达两次', '候选人只能联系到一个投票者，而对方的回复重复到达。'],
   late_votes: ['选票迟到一个任期', '选票被扣住，直到候选人发起下一次选举才放行。'],
-  quiet: ['平静的集群', '没有任何故障，领导者必须一直在任。'],
+  quiet: ['平静的集群', '网络不丢消息，领导者必须一直在任。'],
   loser: ['落选者收到心跳', '候选人收到同一任期的心跳，必须转为跟随者。'],
   late_candidate: ['第二个候选人迟到', '它请求投票时，其他服务器在该任期已经投过票。'],
   old_leader_returns: ['旧领导者归来', '领导者被隔离并被取代，随后网络恢复。'],
@@ -149,7 +150,7 @@ const tests: Stages['tests'] = {
   missed_entries: ['服务器错过了条目', '它缺少一个已提交的条目，必须落选。'],
   longer_but_older: ['更长但更旧的日志', '前任领导者的条目更多，却缺少一个已提交的条目。'],
   only_deposed: ['只有下台的领导者能当选', '在连通的多数派中，只有它拥有全部已提交的条目。'],
-  shorter_but_newer: ['更短但更新的日志', '日志更长的服务器必须投票给它。'],
+  shorter_but_newer: ['更短但更新的日志', '日志更短但更新的服务器必须得到其他服务器的选票。'],
   old_entry: ['旧条目到达多数派', '随后，日志末尾更新的服务器发起选举。'],
   leads_again: ['领导者再次当选', '它在先前任期记下的复制进度已经不再成立。'],
   old_replies: ['来自先前任期的回复', '这些回复所确认的条目后来已被替换。'],
@@ -157,7 +158,7 @@ const tests: Stages['tests'] = {
   voter_restarts: ['投票者重启', '随后，第二个候选人在同一任期向它请求投票。'],
   compaction: ['日志变短', '服务器必须丢弃快照所覆盖的条目。随后，一个带有这些条目的旧请求到达。'],
   needs_snapshot: ['跟随者需要快照', '它缺少的条目已经不在任何日志中。'],
-  restart_from_snapshot: ['从快照重启', '所有服务器重启，必须恢复各自的状态机。'],
+  restart_from_snapshot: ['从快照重启', '两次快照之后所有服务器重启，必须恢复各自的状态机。'],
   late_snapshot: ['旧快照迟到', '跟随者已经超过了这个快照，不能倒退。'],
 };
 

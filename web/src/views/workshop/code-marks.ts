@@ -170,6 +170,12 @@ function calloutOf({ server, step }: Mark, line: number, otherwise: 'ran' | 'sto
   const change = (name: string): string | undefined =>
     step?.did.find((one) => one.line === line && one.what === 'set' && one.name === name)?.after;
   const commit = change('commitIndex');
-  const what = commit ? 'committed' : change('votedFor') ? 'vote' : change('role') ? 'role' : otherwise;
+  const fields = [
+    ['commitIndex', 'committed'],
+    ['votedFor', 'vote'],
+    ['role', 'role'],
+    ['currentTerm', 'term'],
+  ] as const;
+  const what = fields.find(([name]) => change(name))?.[1] ?? otherwise;
   return { server, index: Number(commit) || undefined, text: WORKSHOP.origins[what](line), warns: true };
 }

@@ -44,7 +44,8 @@ const marks = {
   '.cm-line[data-note]::after': {
     content: 'attr(data-note)',
     float: 'right',
-    maxWidth: '70%',
+    // A percentage would let a long note widen the editor.
+    maxWidth: '40ch',
     marginLeft: '12px',
     overflow: 'hidden',
     color: 'var(--accent)',

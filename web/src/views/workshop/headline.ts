@@ -6,7 +6,9 @@ import { PROPERTIES, type Property } from '../../i18n/en/properties';
 import { WORKSHOP } from '../../i18n/en/workshop';
 import { HINTS } from '../../i18n/en/workshop-help';
 import { timeText } from '../../i18n/format';
+import { STAGE_COUNT } from '../../storage/workshop-store';
 import { link } from './buttons';
+import { lineOf } from './code-marks';
 import { type Finding, kindOf, markAt } from './finding';
 import { problemHelp } from './help-steps';
 import { describeTest, showRow } from './test-list';
@@ -63,17 +65,22 @@ function failure(telling: Telling, shown: Shown, finding: Finding): TemplateResu
   const gapUs = first && second ? second.time_us - first.time_us : 0;
   const when = gapUs > 0 ? words.later(timeText(gapUs)) : '';
   const isScripted = kind === 'stall' && !help.cause && !shown.own && !isTakenOver(shown);
-  const about = isScripted ? describeTest(shown.result.test, telling.stage).about : '';
+  const purpose = isScripted ? describeTest(shown.result.test, telling.stage).about : '';
+  const handler = first?.step?.ran.length === 0 && first.step.handler;
+  const about = handler && !shown.code.source.includes(handler) ? words.noHandler(handler) : purpose;
   const here = markAt(finding, shown.run.timeUs);
   const goTo = (mark: Mark): TemplateResult =>
     link(`go-to-${mark.kind}`, WORKSHOP.goTo[kindOf(finding, mark)], () => telling.goToMark(mark));
+  // After an edit, the editor stays at the cursor.
+  const line = here && lineOf(here);
+  const toLine = line ? link('marked-line', words.toLine(line), () => telling.goToLine(line)) : nothing;
   const result = help.cause ? html`<b class="workshop-bad">${when}${help.headline}</b> ` : nothing;
   // Beside a cause, there is no room for the property's definition.
   const property =
     help.cause && symptom.kind === 'violation' && PROPERTIES.list[symptom.violation.property as Property];
   const text = property ? HINTS.violates(property[0]) : help.detail.slice(0, DETAIL_CHARACTERS_MAX);
   const detail = html`<span class=${kind === 'error' ? 'workshop-bad' : ''}>${text}</span>`;
-  const more = html`<p>${result}${about} ${detail} ${marks.filter((mark) => mark !== here).map(goTo)}</p>${telling.hints}`;
+  const more = html`<p>${result}${about} ${detail} ${toLine} ${marks.filter((mark) => mark !== here).map(goTo)}</p>${telling.hints}`;
   return lines(help.cause ?? help.headline, more);
 }
 
@@ -81,17 +88,20 @@ function success({ trial, stage }: Telling, { result }: Shown): TemplateResult {
   const words = WORKSHOP.headline;
   const { name, about } = describeTest(result.test, stage);
   const row = trial.grader.rows.find(({ failed }) => failed);
-  const other =
-    row?.failed &&
-    html`<p><b class="workshop-bad">${words.butFails(describeTest(row.failed.test, stage).name)}</b>
-      ${link('show-failure', words.showIt, () => showRow(trial, row))}</p>`;
-  return lines(words.passes(name), html`<p>${about}</p>${other}`);
+  const passes = 'situation' in result.test ? words.passes(name) : words.randomPasses;
+  if (row?.failed) {
+    const show = link('show-failure', words.showIt, () => showRow(trial, row));
+    return lines(words.butFails(describeTest(row.failed.test, stage).name), html`<p>${passes} ${show}</p>`);
+  }
+  const isFinished = stage === STAGE_COUNT && trial.grader.passed;
+  if (isFinished) return lines(WORKSHOP.tests.allPassed, html`<p>${words.finished}</p>`, 'workshop-good');
+  return lines(passes, html`<p>${about}</p>`);
 }
 
 /** `lengthUs` is the time at the right end of the timeline. */
 export function timelineMoments({ finding, goToMark }: Telling, lengthUs: number): TemplateResult | typeof nothing {
   if (!finding || lengthUs <= 0) return nothing;
-  const shareOf = (mark: Mark | undefined): number => (mark ? mark.time_us / lengthUs : Infinity);
+  const shareOf = (mark: Mark | undefined): number => (mark ? Math.min(1, mark.time_us / lengthUs) : Infinity);
   const moment = (mark: Mark, at: number): TemplateResult => {
     const [share, name] = [shareOf(mark), kindOf(finding, mark)];
     const isCrowded = shareOf(finding.marks[at + 1]) - share < LABEL_SHARE;

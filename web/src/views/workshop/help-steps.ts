@@ -85,6 +85,7 @@ const RULES_OF_STALL: Record<Stall['kind'], Candidates> = {
 const RULES_OF_SITUATION: { readonly [Name in keyof typeof STAGES.tests]?: Partial<Record<Stall['kind'], RuleId>> } = {
   equal_start: { no_leader: 'majority' },
   late_votes: { no_leader: 'higher_term' },
+  deposed_must_win: { no_campaign: 'higher_term' },
   deaf_leader: { no_leader: 'older_term' },
   two_away: { no_commit: 'commit' },
   shorter_but_newer: { no_leader: 'up_to_date', no_commit: 'up_to_date' },
@@ -119,6 +120,7 @@ const RULES_OF_ERROR: Record<ErrorDetail['kind'], Candidates> = {
   flood: [],
   interface: [],
   limit: [],
+  commit: ['consistency', 'follower_commit'],
   apply: ['apply'],
   restore_back: ['old_snapshot'],
   restore_data: ['restore'],
@@ -153,6 +155,8 @@ function errorTexts(symptom: ErrorSymptom): readonly [headline: string, detail: 
       return [errors[detail.kind](server), advice[detail.kind]];
     case 'limit':
       return [errors.limit, advice.flood];
+    case 'commit':
+      return [errors.commit(server, detail.index, detail.last), advice.commit];
     case 'apply':
       return [errors.apply(server, detail.index, detail.applied + 1), advice.apply];
     case 'restore_back':

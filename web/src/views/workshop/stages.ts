@@ -39,5 +39,6 @@ export function task(ui: UiController, { stage, code }: Work, folded: boolean, t
     <section class="workshop-task" tabindex="0" aria-label=${WORKSHOP.task} ?hidden=${folded}>
       <p class="quiet">${richText(why, code.language)}</p>
       <ol>${write.map((text) => html`<li>${richText(text, code.language)}</li>`)}</ol>
+      <div class="workshop-more" aria-hidden="true">${WORKSHOP.more}</div>
     </section>`;
 }
