@@ -37,6 +37,8 @@ export async function edit(browser, address) {
     await verdict.waitFor({ timeout: 120_000 });
     const stageMs = performance.now() - start;
     await host.locator('.workshop-tests li button').first().click();
+    await host.locator('.workshop-headline[aria-busy="false"]').waitFor();
+    await host.evaluate((element) => /** @type {import('../../web/src/raft-playground').RaftPlayground} */ (element).pause());
     await host.locator('.cm-content').press('ControlOrMeta+End');
     await host.evaluate((element) => element.setAttribute('measure', ''));
     const times = await timeOfKeys(page);

@@ -99,6 +99,17 @@ test('a failure shows its cause and violation, the line, and help in steps', FRE
   await expect(workshop.headline).toContainText('“An old entry reaches a majority” passes', TESTED);
 });
 
+test('a stall opens at a typical step, and its end is one click away', FRESH, async ({ page }) => {
+  const workshop = await Workshop.open(page);
+  await workshop.write(written(1));
+  await workshop.openStage(2);
+  await expect(workshop.headline).toContainText('No leader is elected', TESTED);
+  const livedMs = await workshop.call((element) => element.livedMs);
+  await workshop.part('go-to-failure').click();
+  await expect.poll(() => workshop.time(), TESTED).toBeGreaterThan(livedMs);
+  await expect(workshop.part('go-to-failure')).toHaveCount(0);
+});
+
 test('a random schedule that fails is offered, and shown with its line', FRESH, async ({ page }) => {
   const workshop = await Workshop.open(page);
   await workshop.openStage(4);

@@ -16,7 +16,6 @@ import { EVENTS_A_CALL, type Standing } from '../run';
 import type { Branch, ClusterState, Input, Moment, WorldOptions } from '../types';
 import type { Line, Schedule, TimedAction, Wiring, WiringView } from './types';
 
-const AHEAD_US = 5_000_000;
 /** The first stretch after an input is short, so that its results appear soon. */
 const STRETCH_US = { min: 100_000, max: 1_000_000 };
 const BRANCHES_MAX = 100;
@@ -60,6 +59,8 @@ interface StreamedBranch {
 
 export class StreamedRun extends RecordedRun {
   override readonly endUs = Infinity;
+  /** How far the source computes ahead of the page. */
+  protected readonly aheadUs: number = 5_000_000;
   private readonly all: StreamedBranch[];
   private present = 0;
   /** The number of lines in the recording, and the indexes of its trace lines, inputs and problems among them. */
@@ -168,7 +169,7 @@ export class StreamedRun extends RecordedRun {
       const { lines } = this.current;
       for (let index = this.position + 1; index < lines.length; index += 1)
         if (lines[index]?.event === event) return null;
-      return OWN.refusals[event](AHEAD_US / 1e6);
+      return OWN.refusals[event](this.aheadUs / 1e6);
     }
     return super.refusal(what);
   }
@@ -439,7 +440,10 @@ export class StreamedRun extends RecordedRun {
     if (this.fetching) return;
     this.fetching = true;
     try {
-      for (let branch; !this.stopped && !(branch = this.current).end && branch.knownUs < branch.shownUs + AHEAD_US;) {
+      for (
+        let branch;
+        !this.stopped && !(branch = this.current).end && branch.knownUs < branch.shownUs + this.aheadUs;
+      ) {
         const isPending = branch.knownUs < branch.shownUs;
         await this.fetch(
           branch.knownUs +

@@ -25,6 +25,9 @@ function capabilitiesOf(stage: number, { checks_disks }: Cluster): Capabilities 
 }
 
 export class WorkshopRun extends StreamedRun {
+  /** Each edit discards the run, and waits for the work that is under way. */
+  protected override readonly aheadUs = 2_000_000;
+
   constructor(
     { glue, memory }: { glue: RecordingGlue; memory: { readonly buffer: ArrayBuffer } },
     stage: number,

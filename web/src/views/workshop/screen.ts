@@ -211,7 +211,9 @@ export class Screen implements ShownRecording {
       hints: finding && !(first && lineOf(first)) ? this.hints.render(finding.help, work.code.language) : undefined,
       goToMark: (mark: Mark) => {
         this.tabs.show('code');
-        this.projection.goTo(mark);
+        const { shown, current } = trial;
+        if (shown && current && mark.time_us > shown.run.livedUs) trial.choose({ ...current, us: mark.time_us });
+        else this.projection.goTo(mark);
       },
       goToLine: (line) => {
         this.tabs.show('code');

@@ -15,6 +15,7 @@ const DEBOUNCE_MS = 60;
 const PROBLEM_DELAY_MS = 500;
 /** A link's moment is reached only up to this time after its test's end. */
 const BEYOND_TEST_US_MAX = 60_000_000;
+const AFTER_TYPICAL_STEP_US = 1_000_000;
 
 export interface Shown {
   readonly code: Code;
@@ -44,6 +45,13 @@ export interface TrialListener {
 /** Whether the learner has given inputs of their own up to the current moment. */
 export const isTakenOver = ({ run, result }: Shown): boolean =>
   run.branch > 0 || run.inputCount > result.schedule.inputs.length;
+
+/** The time up to which a run is computed before it is shown. A stall repeats itself, so its start is enough. */
+function lengthToLoad({ schedule: { time_us: endUs }, failure, marks: [first] }: TestResult, momentUs: number): number {
+  if (!failure) return Math.max(endUs, Math.min(momentUs, endUs + BEYOND_TEST_US_MAX));
+  if (failure.symptom.kind !== 'stall' || !first) return endUs;
+  return Math.min(endUs, Math.max(momentUs, first.time_us + AFTER_TYPICAL_STEP_US));
+}
 
 export class Trial {
   outline: readonly StageOutline[] = [];
@@ -182,9 +190,8 @@ export class Trial {
     const { test, own = false } = target ?? (this.current as Target);
     const result = await this.player.test(code, test);
     if (code !== this.code || this.isDue || this.ended) return;
-    const endUs = result.schedule.time_us;
-    const beyondUs = result.failure ? 0 : ((target ? target.us : this.shown?.run.timeUs) ?? 0) - endUs;
-    const run = await this.open(code, result, endUs + Math.max(0, Math.min(beyondUs, BEYOND_TEST_US_MAX)));
+    const momentUs = (target ? target.us : this.shown?.run.timeUs) ?? 0;
+    const run = await this.open(code, result, lengthToLoad(result, momentUs));
     if (this.ended) return run.dispose();
     if (target === this.target && stage === this.stage) this.target = undefined;
     if (!own && stage === this.stage) this.given = test;
