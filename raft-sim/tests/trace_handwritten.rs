@@ -295,6 +295,17 @@ fn own_term_commit_unless_the_trace_says_that_the_rule_is_not_followed() {
 }
 
 #[test]
+fn a_leader_may_adopt_the_commit_index_of_a_follower() {
+    let holds = |sender: &str| {
+        let elected = ["3 append from=2 entries=[[1,\"x=1\"]]", "1 term term=2", "2 term term=2", "3 term term=2"];
+        let notes = ["3 leader term=2", sender, "3 commit index=2"];
+        checked("\"servers\":3,\"observed\":[\"send\"]", &[TWO_COMMITTED, &elected, &notes].concat()).holds()
+    };
+    assert!(holds("2 send to=3 term=2"));
+    assert!(!holds("2 send to=1 term=2"));
+}
+
+#[test]
 fn durable_before_sent() {
     let breaks = |observed, notes: &[&str], text| {
         breaks(Property::DurableBeforeSent, observed, TWO_SAVED, notes, text);

@@ -160,6 +160,17 @@ fn a_second_vote_is_not_explained_by_another_server_or_another_kind() {
 }
 
 #[test]
+fn an_unsaved_term_is_not_explained_by_a_vote_that_was_cleared_before() {
+    let events = r#"1 term "term":1
+        1 save "term":1,"vote":2
+        1 save "term":1
+        1 term "term":2
+        1 send "to":2,"term":2"#;
+    let causes = load(&[handwritten("\"send\",\"save\"", events)]).likely_causes();
+    assert!(matches!(causes[..], [Some(cause)] if cause.kind.is_about_saving()), "{causes:?}");
+}
+
+#[test]
 fn every_violated_property_is_reported_at_its_first_occurrence() {
     use Property::{ElectionSafety, LogMatching, OneVotePerTerm, StateMachineSafety, TermsNeverFall};
     let text = handwritten("\"vote\"", SPLIT_BRAIN);

@@ -45,6 +45,8 @@ pub(super) struct TraceChecker {
     won: SortedMap<Term, u64>,
     /// Up to where each leader knows each follower's log to match.
     progress: SortedMap<(ServerId, ServerId), Index>,
+    /// The highest commit index that a sender had when it sent each server a message.
+    heard_commit: SortedMap<ServerId, Index>,
     /// The latest number of each client's, and the lines by which its operations were asked for.
     clients: SortedMap<u32, u64>,
     asked: BTreeMap<Which, u64>,
@@ -90,6 +92,7 @@ impl TraceChecker {
             history: ClientHistory::default(),
             won: SortedMap::default(),
             progress: SortedMap::default(),
+            heard_commit: SortedMap::default(),
             clients: SortedMap::default(),
             asked: BTreeMap::new(),
             moments: ServerStates::default(),
@@ -347,6 +350,8 @@ impl TraceChecker {
             TraceEvent::Send { to, term, vote, matched, .. } => {
                 self.known("to", to)?;
                 vote.map_or(Ok(()), |candidate| self.known("vote", candidate))?;
+                let heard = self.heard_commit.get(&to).copied().unwrap_or_default();
+                self.heard_commit.insert(to, heard.max(state.commit));
                 let held = self.held(&state);
                 if let Some(candidate) = vote {
                     self.votes(id, term, candidate);

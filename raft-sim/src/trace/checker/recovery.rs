@@ -117,6 +117,8 @@ impl TraceChecker {
         };
         match violated(&check) {
             None => {}
+            // A leader may adopt the commit index of a follower. That is safe, and counts no copies.
+            Some(Property::OwnTermCommit) if self.heard_commit.get(&server) >= Some(&index) => check = Ok(()),
             Some(_) if !self.recovery.enabled => return check,
             Some(Property::OwnTermCommit) => {
                 self.look(line, check);

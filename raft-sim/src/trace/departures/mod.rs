@@ -126,10 +126,9 @@ impl Departures {
         let is_own = |departure: &&Departure| violation.servers.first() == Some(&departure.server);
         let mut explaining = firsts().filter(|departure| departure.kind.explains(property));
         let found = match property {
-            Property::OneVotePerTerm
-            | Property::TermsNeverFall
-            | Property::DurableBeforeSent
-            | Property::OwnTermCommit => explaining.find(is_own),
+            // A vote that was cleared long ago explains less than a missing save.
+            Property::DurableBeforeSent => explaining.filter(is_own).min_by_key(|one| !one.kind.is_about_saving()),
+            Property::OneVotePerTerm | Property::TermsNeverFall | Property::OwnTermCommit => explaining.find(is_own),
             _ if matches!(violation.kind(), Some(ViolationKind::AppliedOutOfOrder { .. })) => firsts()
                 .filter(is_own)
                 .find(|departure| matches!(departure.kind, DepartureKind::SnapshotWentBack { .. })),
