@@ -12,6 +12,9 @@ import { type Explained, STATE_METHOD } from './problem-text';
 export const button = (part: string, text: string, click: () => void): TemplateResult =>
   html`<button type="button" data-part=${part} @click=${click}>${text}</button>`;
 
+/** Keeps a time such as "1 238.4 ms" on one line. */
+const withWholeTimes = (text: string): string => text.replace(/(?<=\d) (?=\d{3}\b|ms\b)/g, '\u00a0');
+
 export function problemCard(ui: UiController, { headline, advice, code }: Explained): TemplateResult {
   const copy = (): void =>
     void copyText(STATE_METHOD).then(
@@ -19,8 +22,8 @@ export function problemCard(ui: UiController, { headline, advice, code }: Explai
       () => ui.tell(OWN.notCopied),
     );
   return html`<div class="own-problem" role="alert">
-    ${headline ? html`<h2>${headline}</h2>` : nothing}
-    <p>${advice}</p>
+    ${headline ? html`<h2>${withWholeTimes(headline)}</h2>` : nothing}
+    <p>${withWholeTimes(advice)}</p>
     ${code ? html`<pre tabindex="0">${code}</pre>` : nothing} ${code === STATE_METHOD ? button('copy-method', OWN.copyMethod, copy) : nothing}
   </div>`;
 }

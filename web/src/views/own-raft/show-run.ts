@@ -13,6 +13,7 @@ import type { Schedule } from '../../engine/hosted/types';
 import { recordingInstance } from '../../engine/recording/instance';
 import { OWN } from '../../i18n/en/own-raft';
 import { showRecording } from '../recording/show';
+import type { Verdicts } from '../recording/verdicts';
 import { type CodeMoment, codeMoments } from './code-lines';
 import { CodeTab, type TabParts } from './code-tab';
 import type { Compiled } from './compiled';
@@ -38,10 +39,10 @@ function endOfWorker(error: unknown): never {
 }
 
 /** The lines of a failure are looked up once, and not in every frame. */
-function momentsOf(run: StreamedRun, compiled: Compiled): () => readonly CodeMoment[] {
+function momentsOf(run: StreamedRun, compiled: Compiled, verdicts: () => Verdicts | undefined): Shown['moments'] {
   let [key, moments]: [string, readonly CodeMoment[]] = ['', []];
   return () => {
-    const now = [run.branch, run.violations()[0]?.time_ms, run.problem?.us].join();
+    const now = [run.branch, verdicts()?.violations[0]?.time_ms, run.problem?.us].join();
     if (now !== key) [key, moments] = [now, codeMoments(run, compiled)];
     return moments;
   };
@@ -86,13 +87,14 @@ export async function showRun(
     tab.view = 'source';
     surroundings.source.goTo(place);
   };
-  const shown: Shown = { ui, run, compiled, moments: momentsOf(run, compiled), goTo };
+  const recording: { verdicts?: Verdicts } = {};
+  const shown: Shown = { ui, run, compiled, moments: momentsOf(run, compiled, () => recording.verdicts), goTo };
   const tab = new CodeTab(shown, { ...surroundings, envelope: { code, ...(leaves_out.length > 0 && { leaves_out }) } });
-  showRecording(ui, run, {
+  recording.verdicts = showRecording(ui, run, {
     name,
     label: () => OWN.label,
     tab,
-    summary: (violations) => html`${summary(shown, violations)}${surroundings.searchStatus()}`,
+    summary: (verdicts) => html`${summary(shown, verdicts)}${surroundings.searchStatus()}`,
     extra: surroundings.searchButtons,
   });
   ui.speed = SPEED;

@@ -5,12 +5,12 @@ import type { UiController } from '../../controller/ui-controller';
 import { problemOf } from '../../engine/go/protocol';
 import type { StreamedRun } from '../../engine/hosted/streamed-run';
 import { OWN } from '../../i18n/en/own-raft';
-import { RECORDING } from '../../i18n/en/recording';
 import { timeText, WORDS } from '../../i18n/format';
+import { causeButton, causeLine, type Verdicts } from '../recording/verdicts';
 import type { BugSearch } from './bug-search';
 import type { CodeLine, CodeMoment, Place } from './code-lines';
 import type { Compiled } from './compiled';
-import { button, problemCard } from './panel';
+import { problemCard } from './panel';
 import { doubtText, explain, STATE_METHOD } from './problem-text';
 
 export interface Shown {
@@ -22,11 +22,10 @@ export interface Shown {
   goTo(place: Place): void;
 }
 
-/** `violations` renders the verdict of the recording. */
-export function summary(shown: Shown, violations: () => TemplateResult): TemplateResult {
+export function summary(shown: Shown, verdicts: Verdicts): TemplateResult {
   const { ui, run, compiled } = shown;
   const problem = run.problem && problemOf(run.problem);
-  const isViolated = run.violations().length > 0;
+  const isViolated = verdicts.violations.length > 0;
   if (!isViolated && !problem) return html`${noFailure(compiled)}${gaps(ui, compiled)}`;
   // A state that makes no sense is an expected result of a violation.
   const card =
@@ -38,7 +37,7 @@ export function summary(shown: Shown, violations: () => TemplateResult): Templat
   const line =
     moment?.lines[0] &&
     html`<p class="own-line">${serverText(moment.server)}${WORDS.sign.colon}${lineText(moment.lines[0], shown.goTo)}</p>`;
-  return html`${isViolated ? violations() : nothing}${card}${!isViolated && problem?.kind === 'stall' ? stallCause(ui, run) : nothing}${line}${lostVote}`;
+  return html`${isViolated ? verdicts.summary() : nothing}${card}${!isViolated && problem?.kind === 'stall' ? stallCause(shown) : nothing}${line}${lostVote}`;
 }
 
 export const serverText = (server: number): string => OWN.lines.server(server, server - 1);
@@ -103,16 +102,8 @@ function gaps(ui: UiController, { trial, doubted, doubt = trial.doubt }: Compile
   ${offersMethod ? html`<details class="own-method"><summary>${notes.testMore}</summary>${method}</details>` : nothing}`;
 }
 
-function stallCause(ui: UiController, run: StreamedRun): TemplateResult | undefined {
+function stallCause({ ui, run }: Shown): TemplateResult | undefined {
   const cause = run.firstDeparture;
   if (!cause?.moment) return undefined;
-  const words = RECORDING.verdict;
-  const { moment, server } = cause;
-  const go = (): void => {
-    ui.paused().seek(moment.time_us, moment.events);
-    ui.choose(server, false);
-  };
-  return html`<p data-part="cause"><b>${words.cause}${WORDS.sign.colon}</b>${words.causeText(cause)}
-      <span class="quiet">${timeText(cause.time_us)}</span></p>
-    <div class="recording-row">${button('go-to-cause', words.goToCause, go)}</div>`;
+  return html`${causeLine(cause, timeText(cause.time_us))}<div class="recording-row">${causeButton(ui, cause)}</div>`;
 }

@@ -34,7 +34,7 @@ export interface ShowOptions {
   /** These replace the word "Recording", the tab "File" and the verdict in the bar. */
   readonly label?: () => string;
   readonly tab?: { readonly name: string; render(): TemplateResult };
-  readonly summary?: (verdict: () => TemplateResult) => TemplateResult;
+  readonly summary?: (verdicts: Verdicts) => TemplateResult;
   /** More controls for the bar. */
   readonly extra?: () => TemplateResult;
   /** The event of the violation to open at; by default the first one. */
@@ -54,13 +54,14 @@ export function makeRoom(ui: UiController): void {
   for (const sheet of [recordsStyle, checksStyle, style]) adopt(ui.renderRoot, sheet);
 }
 
-export function showRecording(ui: UiController, run: RecordedRun, options: ShowOptions): void {
+export function showRecording(ui: UiController, run: RecordedRun, options: ShowOptions): Verdicts {
   makeRoom(ui);
   run.sources = options.sources;
   const view = new RecordingView(ui, run, options);
   ui.recording = view;
   replaceRun(ui, run);
   view.verdicts.start(options.startEvent);
+  return view.verdicts;
 }
 
 export function replaceRun(ui: UiController, run: Run): void {
@@ -140,7 +141,7 @@ class RecordingView implements ShownRecording {
       : html`<button type="button" class="plain" data-part="close-recording" @click=${() => this.close()}>${RECORDING.close}</button>`;
     return html`<section class="recording-bar" aria-label=${label}>
       <div class="recording-row"><p class="recording-name" title=${this.title}><span class="quiet">${label}</span> <b>${this.title}</b></p>${this.runChoice()}${this.shown.extra?.()}${back}</div>
-      ${this.shown.summary?.(() => this.verdicts.summary()) ?? this.verdicts.summary()}
+      ${this.shown.summary?.(this.verdicts) ?? this.verdicts.summary()}
     </section>`;
   }
 

@@ -34,6 +34,24 @@ interface Results {
   readonly verdicts: readonly Verdict[];
 }
 
+/** `where` is its time, and its place in a file. */
+export function causeLine(cause: Cause, where: string): TemplateResult {
+  const words = RECORDING.verdict;
+  return html`<p data-part="cause"><b>${words.cause}${WORDS.sign.colon}</b>${words.causeText(cause)}
+    <span class="quiet">${where}</span></p>`;
+}
+
+export function causeButton(ui: UiController, cause: Cause | null | undefined): TemplateResult | undefined {
+  if (!cause?.moment) return undefined;
+  const { moment, server } = cause;
+  const go = (): void => {
+    ui.paused().seek(moment.time_us, moment.events);
+    ui.chooseEntry(null);
+    ui.choose(server, false);
+  };
+  return html`<button type="button" data-part="go-to-cause" @click=${go}>${RECORDING.verdict.goToCause}</button>`;
+}
+
 export class Verdicts {
   private cached: Results | undefined;
   /** Of the violation that was reached last. It stays while the user steps back to its causes. */
@@ -47,6 +65,10 @@ export class Verdicts {
 
   get info(): RecordingInfo {
     return this.results.info;
+  }
+
+  get violations(): readonly RecordedViolation[] {
+    return this.results.violations;
   }
 
   start(event?: number): void {
@@ -89,7 +111,7 @@ export class Verdicts {
         ${current.doubt ? html`<p class="quiet">${words.doubt(gapText(current.doubt))}</p>` : nothing}
       </div>
       <div class="recording-row">
-        ${all} ${this.causeButton(current.cause)}
+        ${all} ${causeButton(ui, current.cause)}
         ${here && next === current ? nothing : html`<button type="button" data-part="next-violation" @click=${() => this.goTo(here ? next : current)}>${!here ? words.go : at + 1 < violations.length ? words.next : words.first}</button>`}
       </div>`;
   }
@@ -122,21 +144,7 @@ export class Verdicts {
   }
 
   private causeLine(cause: Cause | null | undefined): TemplateResult | undefined {
-    if (!cause) return undefined;
-    const words = RECORDING.verdict;
-    return html`<p data-part="cause"><b>${words.cause}${WORDS.sign.colon}</b>${words.causeText(cause)}
-      <span class="quiet">${this.where(cause.time_us, cause.source)}</span></p>`;
-  }
-
-  private causeButton(cause: Cause | null | undefined): TemplateResult | undefined {
-    if (!cause?.moment) return undefined;
-    const { moment, server } = cause;
-    const go = (): void => {
-      this.ui.paused().seek(moment.time_us, moment.events);
-      this.ui.chooseEntry(null);
-      this.ui.choose(server, false);
-    };
-    return html`<button type="button" data-part="go-to-cause" @click=${go}>${RECORDING.verdict.goToCause}</button>`;
+    return cause ? causeLine(cause, this.where(cause.time_us, cause.source)) : undefined;
   }
 
   private where(timeUs: number, source: Source | null): string {
