@@ -8,6 +8,7 @@ const ALL = { saves: true, restoresVote: true, snapshots: true };
 const imports = (...paths) => ['\t"log"\n', `\t"log"\n${paths.map((path) => `\t"${path}"\n`).join('')}`];
 const APPLY = '\t\trf.mu.Unlock()\n\t\tapplyCh <- message\n\t\trf.mu.Lock()\n';
 const WINS = 'rf.state = Leader\n';
+const PLAIN_APPLY_MSG = 'package raft\n\ntype ApplyMsg struct {\n\tCommandValid bool\n\tCommand interface{}\n\tCommandIndex int\n}\n';
 const SAVES = '\tvar buffer bytes.Buffer\n';
 
 /** `renames` replace every occurrence, after the `edits`. */
@@ -65,7 +66,7 @@ export const VARIANTS = [
       [['lastIncludedIndex', 'origin'], ['commitIndex', 'safeLength'], ['votedFor', 'choice'], ['currentTerm', 'round']],
       {
         'persister.go': EDITED_PERSISTER,
-        'apply_msg.go': 'package raft\n\ntype ApplyMsg struct {\n\tCommandValid bool\n\tCommand interface{}\n\tCommandIndex int\n}\n',
+        'apply_msg.go': PLAIN_APPLY_MSG,
         'dump.go': 'package raft\n\nfunc dump(c *cluster) {}\n',
         'config.go': 'package raft\n\nimport "testing"\n\ntype cluster struct{ t *testing.T }\n',
       },
@@ -111,6 +112,13 @@ export const VARIANTS = [
     files: withLogIn('entries []LogEntry', 'rf.entries = hidden\nif rf.lastIncludedIndex > 0 {\nrf.entries = hidden[1:]\n}'),
   },
   {
+    name: 'a log that keeps deleted entries after its end',
+    files: withLogIn(
+      'slots []LogEntry\nfrom, next int',
+      'rest := rf.slots[min(rf.lastIndex()+1-rf.from, len(rf.slots)):]\nrf.slots = append(append([]LogEntry{}, hidden...), rest...)\nrf.from, rf.next = rf.lastIncludedIndex, rf.lastIndex()+1',
+    ),
+  },
+  {
     name: 'no-ops that Start and applyCh do not count',
     abilities: { ...ALL, snapshots: false },
     files: files([
@@ -154,6 +162,32 @@ export const VARIANTS = [
   {
     name: 'a vote request that is given up after 28 ms',
     files: files([['if rf.peers[peer].Call("Raft.RequestVote", &e.args, &reply) {', 'if began := time.Now(); rf.peers[peer].Call("Raft.RequestVote", &e.args, &reply) && time.Since(began) < 28*time.Millisecond {']]),
+  },
+  {
+    name: 'a leader that adopts the commit index of a follower',
+    files: files([
+      ['\tTerm, ConflictIndex int\n', '\tTerm, ConflictIndex, Commit int\n'],
+      ['\tprevious := args.PrevLogIndex\n', '\treply.Commit = rf.commitIndex\n\tprevious := args.PrevLogIndex\n'],
+      ['\tif reply.Success && last >', '\trf.commitUpTo(reply.Commit)\n\tif reply.Success && last >'],
+    ]),
+  },
+  {
+    name: 'a snapshot method of any name, and a snapshot inside a command',
+    files: files(
+      [
+        ['Snapshot(index int, snapshot []byte)', 'Shrink(index int, snapshot []byte)'],
+        ['ApplyMsg{SnapshotValid: true, Snapshot: rf.snapshot, SnapshotIndex: rf.lastApplied, SnapshotTerm: rf.termAt(rf.lastApplied)}', 'ApplyMsg{CommandValid: true, Command: struct{ Data []byte }{rf.snapshot}}'],
+      ],
+      [],
+      { 'apply_msg.go': PLAIN_APPLY_MSG },
+    ),
+  },
+  {
+    name: 'a snapshot that is applied again, and a CondInstallSnapshot that only the labs of 2021 and 2022 call',
+    files: files([
+      ['\tif rf.follow(args.Term) &&', '\tif args.LastIncludedIndex == rf.lastIncludedIndex {\nrf.lastApplied = 0\nrf.applyReady.Signal()\n}\n\tif rf.follow(args.Term) &&'],
+      ['func Make(', 'func (rf *Raft) CondInstallSnapshot(int, int, []byte) bool { return false }\n\nfunc Make('],
+    ]),
   },
   {
     name: 'a send on applyCh under the lock',

@@ -5,7 +5,8 @@ import { test } from 'node:test';
 import { functionAt } from '../src/engine/go/go-text';
 import { instrumented, reportingSaves } from '../src/engine/go/instrument';
 import { encodeLayout, findLayout, type Sample, type Survey } from '../src/engine/go/layout';
-import type { Site } from '../src/engine/go/protocol';
+import { marksOf } from '../src/engine/go/marks';
+import { type Build, REPORT, type Site } from '../src/engine/go/protocol';
 
 interface Truth {
   readonly term: number;
@@ -86,6 +87,18 @@ test('`me` is not taken for a missing vote, nor lastApplied for a missing commit
   assert.deepEqual(encodeLayout(undefined), [0]);
 });
 
+test('a field is the end of the log only if rows remain after it', () => {
+  const { samples, started } = survey(plain);
+  const withRows = (applied: number, end: number, count: number): Sample => {
+    const entries = Array.from({ length: count }, (_, i) => ({ index: i + 1, term: 2, command: '' }));
+    const truth = { term: 5, vote: 3, applied, snapshot: 0, entries };
+    return { term: 5, applied, snapshot: 0, me: 0, fields: { ...plain(truth), '1 a': end } };
+  };
+  const endAfter = (...more: Sample[]): unknown => findLayout({ samples: [...samples, ...more], started })?.end;
+  assert.equal(endAfter(withRows(1, 7, 7)), undefined);
+  assert.deepEqual(endAfter(withRows(1, 7, 7), withRows(6, 6, 7)), { key: '1 a', offset: 0 });
+});
+
 const CODE = `package raft
 
 var names = map[int]string{
@@ -118,6 +131,19 @@ test('assignments to fields and open loops are marked, and no line moves', () =>
   assert.equal(marked.replace(/playground(At|Turn)\(\d\); /g, ''), CODE);
   assert.match(marked, /for rf\.waits\(\) \{playgroundTurn\(2\)/);
   assert.deepEqual([functionAt(CODE, 16), functionAt(CODE, 4)], [{ name: 'lead', line: 7 }, undefined]);
+});
+
+test('an assignment in a helper is marked with the call that led there, if that is known', () => {
+  const sites: Site[] = [];
+  const code = ['func (rf *Raft) set() {', 'rf.term = 1', '}', 'func (rf *Raft) run() {', 'rf.set()', 'log.set()', '}'];
+  instrumented('raft.go', code.join('\n'), sites);
+  const placesAfter = (...ran: number[]): unknown => {
+    const report = { kind: REPORT.sites, numbers: [], data: new Uint8Array(Uint16Array.from(ran).buffer) };
+    return marksOf({ sites, layout: undefined } as unknown as Build, [report], ['term'], false)[0];
+  };
+  assert.equal(sites.length, 2);
+  assert.deepEqual(placesAfter(1, 0), { role: 'term', places: ['raft.go:2', 'raft.go:5'] });
+  assert.deepEqual(placesAfter(1, 0, 0), { role: 'term', places: ['raft.go:2'] });
 });
 
 test('only the methods of the Persister that assign its content report a save', () => {

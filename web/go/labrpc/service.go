@@ -13,6 +13,8 @@ const (
 	// As in the lab, the service takes a snapshot from its apply loop after every tenth entry.
 	snapshotInterval = 10
 	snapshotPrefix   = "state at index "
+	// The second number of reportRestore, if CondInstallSnapshot has returned false.
+	refused = 1
 )
 
 // takesSnapshots is false if the host could not read the state after one.
@@ -28,19 +30,28 @@ func snapshotMethod() (found reflect.Value) {
 	if hasLabSnapshot() {
 		return raft.MethodByName("Snapshot")
 	}
+	best := 0
 	for i := range raft.NumMethod() {
-		name, t := strings.ToLower(raft.Type().Method(i).Name), raft.Method(i).Type()
-		has := func(word string) bool { return strings.Contains(name, word) }
-		isNamed := slices.ContainsFunc([]string{"snap", "compact", "discard", "trunc", "trim"}, has)
-		numbers, texts := 0, 0
-		for j := range t.NumIn() {
-			numbers, texts = numbers+bit(t.In(j).Kind() == reflect.Int), texts+bit(isBytes(pointee(t.In(j))))
-		}
-		if isNamed && !has("install") && !has("send") && texts == 1 && numbers == t.NumIn()-1 && (numbers == 1 || numbers == 2) {
-			found = raft.Method(i)
+		if rank := snapshotRank(raft.Type().Method(i).Name, raft.Method(i).Type()); rank > best {
+			found, best = raft.Method(i), rank
 		}
 	}
 	return found
+}
+
+// snapshotRank is 0 unless a method takes bytes and one or two numbers. Names only decide between such methods.
+func snapshotRank(name string, t reflect.Type) int {
+	numbers, texts := 0, 0
+	for i := range t.NumIn() {
+		numbers, texts = numbers+bit(t.In(i).Kind() == reflect.Int), texts+bit(isBytes(pointee(t.In(i))))
+	}
+	if texts != 1 || numbers != t.NumIn()-1 || numbers < 1 || numbers > 2 {
+		return 0
+	}
+	has := func(words ...string) int {
+		return bit(slices.ContainsFunc(words, func(word string) bool { return strings.Contains(strings.ToLower(name), word) }))
+	}
+	return 3 + has("snap", "compact", "discard", "trunc", "trim") - 2*has("install", "send")
 }
 
 // takeSnapshot passes the index as the first number, and its term as a second one.
@@ -72,14 +83,19 @@ func termAt(index int) int {
 	return term
 }
 
-// indexOfSnapshotIn finds the service's own snapshot in any field of a message; unknown without one.
-func indexOfSnapshotIn(message reflect.Value) int {
-	message = dereference(message)
-	for i := range message.NumField() {
-		if field := dereference(message.Field(i)); field.IsValid() && isBytes(field.Type()) {
-			_, rest, _ := bytes.Cut(field.Bytes(), []byte(snapshotPrefix))
-			digits, _, _ := bytes.Cut(rest, []byte("."))
-			if index, err := strconv.Atoi(string(digits)); err == nil {
+// indexOfSnapshotIn finds the service's own snapshot in a message, also inside its command; unknown without one.
+func indexOfSnapshotIn(v reflect.Value, depth int) int {
+	switch v = dereference(v); {
+	case !v.IsValid():
+	case isBytes(v.Type()):
+		_, rest, _ := bytes.Cut(v.Bytes(), []byte(snapshotPrefix))
+		digits, _, _ := bytes.Cut(rest, []byte("."))
+		if index, err := strconv.Atoi(string(digits)); err == nil {
+			return index
+		}
+	case v.Kind() == reflect.Struct && depth < depthMax:
+		for i := range v.NumField() {
+			if index := indexOfSnapshotIn(v.Field(i), depth+1); index != unknown {
 				return index
 			}
 		}
@@ -103,8 +119,10 @@ func apply(applyCh reflect.Value) {
 			if !asks || snapshot == nil || installer.CondInstallSnapshot(snapshotTerm.number(message, 0), last, snapshot.in(message).Bytes()) || isInstalled {
 				applied = last
 				report(reportRestore, nil, last)
+			} else {
+				report(reportRestore, nil, last, refused)
 			}
-		} else if held := indexOfSnapshotIn(message); isSnapshot.number(message, 0) == 1 || isCommand.number(message, 1) == 0 || held != unknown && snapshotIndex == nil {
+		} else if held := indexOfSnapshotIn(message, 0); isSnapshot.number(message, 0) == 1 || isCommand.number(message, 1) == 0 || held != unknown && snapshotIndex == nil {
 			// Until 2020, any message that is no command could announce a snapshot.
 			if snapshotIndex == nil || !hasLabSnapshot() {
 				report(reportRestore, nil, held)

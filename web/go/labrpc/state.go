@@ -62,7 +62,7 @@ type baseField struct {
 
 // layout says where the state is. web/src/engine/go/layout.ts finds it, and writes it in this order.
 type layout struct {
-	term, vote, commit         counter
+	term, vote, commit, end    counter
 	commands, command          path
 	terms, entryTerm           path
 	firstIndex, firstAfterBase int
@@ -99,7 +99,7 @@ func stateReader(data []byte) func() state {
 	case readMethod:
 		return func() state { return describedState(server.(described)) }
 	}
-	l := &layout{term: nextCounter(), vote: nextCounter(), commit: nextCounter()}
+	l := &layout{term: nextCounter(), vote: nextCounter(), commit: nextCounter(), end: nextCounter()}
 	l.commands, l.command, l.terms, l.entryTerm = nextPath(), nextPath(), nextPath(), nextPath()
 	l.firstIndex, l.firstAfterBase = number(), number()
 	for range number() {
@@ -115,11 +115,15 @@ func (c counter) in(v reflect.Value, otherwise int) int {
 func (l *layout) read() state {
 	commands := tableOf(l.commands.in(raft))
 	base := l.readBase(commands)
+	first := l.firstIndex
+	if base > 0 {
+		first = base + l.firstAfterBase
+	}
+	if l.end.path != nil {
+		commands.count = max(0, min(commands.count, l.end.in(raft, 0)-first+1))
+	}
 	if l.hasChanged(commands, base) {
-		terms, first := tableOf(l.terms.in(raft)), l.firstIndex
-		if base > 0 {
-			first = base + l.firstAfterBase
-		}
+		terms := tableOf(l.terms.in(raft))
 		l.entries = make([]entry, 0, commands.count)
 		for i := max(0, base+1-first); i < commands.count; i++ {
 			l.entries = append(l.entries, entry{l.entryTerm.cell(terms.row(i)).number(0), commandText(l.command.cell(commands.row(i)).Value)})

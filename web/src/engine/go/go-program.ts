@@ -24,8 +24,6 @@ export interface Machine {
   timerUs: number;
   /** For how long GetState has been blocked while the server was not paused; undefined if it has returned. */
   blockedUs: number | undefined;
-  /** Its role before the latest step. */
-  markedRole?: Report['role'];
 }
 
 /** Everything except the processes, as plain data. */
@@ -183,20 +181,14 @@ export class GoProgram implements Program {
     if (observed.phase !== 'up' && !reports.some(({ kind }) => kind === REPORT.state)) return { ...UNREAD };
     const all = machine.early.splice(0);
     const context = { shared, build, compacted: command.do === 'compact', readDisk: () => this.readDisk(id) };
+    const { role } = observed;
     const { report, doubt, trouble, changed } = new Observation(observed, all, context);
     if (doubt) return troubled('run', { kind: 'doubt', doubt, guessed: build.layout !== 'method' });
     if (all.length > MESSAGES_MAX && all.filter(({ kind }) => kind === REPORT.send).length > MESSAGES_MAX)
       return troubled('run', { kind: 'flood' });
     if (trouble) report.trouble = { ends: 'nothing', text: trouble.kind, detail: trouble };
-    const parts = [...(report.earlier ?? []), report];
-    const matters = (part: Report): unknown =>
-      part.saved ?? part.apply ?? part.send?.some(({ vote, match, refuses }) => vote ?? match ?? refuses);
-    if (
-      this.options.marks &&
-      (changed.length > 0 || command.do === 'start' || parts.some(matters) || observed.role !== machine.markedRole)
-    )
-      (parts[0] as Report).note = marksOf(build, all, changed, observed.vote > 0);
-    machine.markedRole = observed.role;
+    if (this.options.marks && (changed.length > 0 || command.do === 'start' || observed.role !== role || acts(report)))
+      (report.earlier?.[0] ?? report).note = marksOf(build, all, changed, observed.vote > 0);
     return report;
   }
 
@@ -213,6 +205,12 @@ export class GoProgram implements Program {
     if (machine.timerUs < Infinity) report.timer_us = machine.timerUs;
   }
 }
+
+/** Whether a step saves, applies, or sends a message that a verdict may refer to. */
+const acts = (report: Report): boolean =>
+  [...(report.earlier ?? []), report].some(
+    ({ saved, apply, send }) => saved ?? apply ?? send?.some(({ vote, match, refuses }) => vote ?? match ?? refuses),
+  );
 
 const troubled = (ends: 'server' | 'run', detail: GoTrouble): Report => ({
   ...UNREAD,

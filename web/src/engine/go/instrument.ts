@@ -13,6 +13,10 @@ const APPLY = /^[\w.]*(apply|commit)\w*\s*<-/i;
 const LOOP = /^\s*for\b(?![^{]*(;|\brange\b))[^{}]*\{/;
 /** A line that ends like this is continued by the next. */
 const CONTINUED = /([,(&|=.*/]|[^+]\+|[^-]-)$/;
+const METHOD = /^func \((\w+) [^)]*\) *(\w+)/;
+/** The lab's name of the Raft, which Make has too. */
+const USUAL_RECEIVER = 'rf';
+const CALL = /^(\w+)\.(\w+)\(/;
 const MESSAGE = /^(args?|reply|req|request|resp|response|msg)\b/i;
 
 /** The file that a package needs for the inserted calls. */
@@ -37,25 +41,32 @@ export function reportingSaves(text: string): string {
   }, text);
 }
 
-/** Marks assignments to fields, sends on applyCh, and loops that may poll. Appends them to `sites`, whose positions are their numbers. */
+/**
+ * Marks assignments to fields, sends on applyCh, calls of a method's own receiver, and loops that may poll.
+ * Appends them to `sites`, whose positions are their numbers.
+ */
 export function instrumented(name: string, text: string, sites: Site[]): string {
   const lines = text.split('\n');
-  let [isInFunction, previous] = [false, ''];
+  let [isInFunction, previous, receiver, method] = [false, '', '', ''];
   masked(text)
     .split('\n')
     .forEach((line, i) => {
       const statement = line.trim();
-      const insert = (at: number, call: string, fields: string[]): void => {
-        const site = sites.push({ place: `${name}:${i + 1}`, fields }) - 1;
+      const insert = (at: number, call: string, fields: string[], calls?: string): void => {
+        const site = sites.push({ place: `${name}:${i + 1}`, fields, method, ...(calls && { calls }) }) - 1;
         lines[i] = `${lines[i]?.slice(0, at)}${call}(${site}); ${lines[i]?.slice(at)}`;
       };
-      if (/^(func|type|var|const)\b/.test(line)) isInFunction = line.startsWith('func');
-      else if (isInFunction && sites.length < SITES_MAX && !CONTINUED.test(previous)) {
+      if (/^(func|type|var|const)\b/.test(line)) {
+        isInFunction = line.startsWith('func');
+        [, receiver = '', method = ''] = METHOD.exec(line) ?? [];
+      } else if (isInFunction && sites.length < SITES_MAX && !CONTINUED.test(previous)) {
         const [loop] = LOOP.exec(line) ?? [];
         const fields = assignedFields(statement);
+        const [, object, called] = CALL.exec(statement) ?? [];
         if (loop) insert(loop.length, 'playgroundTurn', []);
         else if (fields.length > 0)
           insert(line.indexOf(statement), 'playgroundAt', MESSAGE.test(statement) ? [] : fields);
+        else if (object === (receiver || USUAL_RECEIVER)) insert(line.indexOf(statement), 'playgroundAt', [], called);
       }
       previous = statement || previous;
     });

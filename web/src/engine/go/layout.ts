@@ -53,6 +53,8 @@ export interface FieldLayout {
   readonly firstAfterBase: number;
   /** Empty if Snapshot did not shorten the log. The first field that has changed counts. */
   readonly bases: readonly BaseField[];
+  /** The last index, if the log keeps deleted entries after it. */
+  readonly end?: Counter;
   /** Whether Start and applyCh count only commands, although the log also has no-ops. */
   readonly hidesNoops: boolean;
 }
@@ -62,6 +64,7 @@ export type Layout = FieldLayout | 'method';
 
 /** The share of samples in which a field must fit, because the code may have bugs or be in the middle of a change. */
 const SHARE_MIN = 0.7;
+const NO_FIELD: Counter = { key: ' ', offset: 0 };
 
 export const namesOf = (key: string): string[] => key.slice(key.indexOf(' ') + 1).split('.');
 const nameOf = (key: string): string => (namesOf(key).at(-1) ?? '').replaceAll('_', '').toLowerCase();
@@ -111,6 +114,8 @@ export function findLayout(survey: Survey): FieldLayout | undefined {
     const first = constantOf(firstOf(sample)) ?? firstIndex;
     return !hidesNoops && sample.snapshot > 0 && first > firstIndex ? [{ sample, first }] : [];
   });
+  const others = numbers.filter((key) => key !== commit.key);
+  const end = hidesNoops ? undefined : findEnd(others, whole, commands.table, firstIndex);
   return {
     term,
     vote,
@@ -119,6 +124,7 @@ export function findLayout(survey: Survey): FieldLayout | undefined {
     terms,
     firstIndex,
     hidesNoops,
+    ...(end && { end }),
     ...findBases(numbers, commands.table, whole, shortened),
   };
 }
@@ -200,6 +206,29 @@ function findTerms({ started }: Survey, resting: readonly Sample[], commands: Co
   });
 }
 
+/** Some code overwrites its log and never shortens it. Its end follows the last row, except after a conflict. */
+function findEnd(
+  numbers: readonly string[],
+  whole: readonly Sample[],
+  table: string,
+  firstIndex: number,
+): Counter | undefined {
+  const counters = [0, -1].flatMap((offset) => numbers.map((key) => ({ key, offset })));
+  return counters.find(({ key, offset }) => {
+    const readings = whole.map((sample) => ({
+      end: (numberIn(sample.fields, key) ?? NaN) + offset,
+      lastRow: firstIndex + rowsIn(sample, table).length - 1,
+      applied: sample.applied,
+    }));
+    return (
+      readings.every(({ end, lastRow, applied }) => end === lastRow || end === applied) &&
+      readings.some(({ end, lastRow }) => end < lastRow) &&
+      // Only the end grows by several entries on a leader that is cut off.
+      readings.some(({ end, applied }) => end > applied + 4)
+    );
+  });
+}
+
 /** An offset keeps its value until the first snapshot, and then moves with the log's first row. */
 function findBases(
   numbers: readonly string[],
@@ -252,7 +281,7 @@ export function encodeLayout(layout: Layout | undefined): number[] {
       ? [layout ? 2 : 0]
       : [
           1,
-          ...[layout.term, layout.vote ?? { key: ' ', offset: 0 }, layout.commit].flatMap(counter),
+          ...[layout.term, layout.vote ?? NO_FIELD, layout.commit, layout.end ?? NO_FIELD].flatMap(counter),
           ...[layout.commands, layout.terms].flatMap(({ table, column }) => [...path(table), ...path(column)]),
           layout.firstIndex,
           layout.firstAfterBase,

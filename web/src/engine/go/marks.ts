@@ -1,7 +1,7 @@
 /** The lines of the user's code that ran in a step: its handler, and what changed the state, saved or sent. */
 
 import { namesOf } from './layout';
-import { type Build, CALLERS, type GoReport, REPORT, textOf } from './protocol';
+import { type Build, CALLERS, type GoReport, REPORT, type Site, textOf } from './protocol';
 
 export type Field = 'term' | 'vote' | 'log' | 'commit' | 'snapshot' | 'applied';
 
@@ -31,6 +31,13 @@ function isNameOf(field: Field, name: string, { layout }: Build): boolean {
   return layout.bases.some(({ key, row }) => namesOf(row === undefined ? key : layout.commands.table).at(-1) === name);
 }
 
+/** The place of a site, and of the call that led there, because a setter alone says little. `sites` are newest first. */
+function withCaller(site: Site, sites: readonly Site[]): string[] {
+  // If the site ran before without a call in between, that call was of a form that is not marked.
+  const earlier = sites.slice(sites.indexOf(site) + 1).find((one) => one === site || one.calls === site.method);
+  return earlier && earlier !== site ? [site.place, earlier.place] : [site.place];
+}
+
 /** `changed` are the fields that have new values after the step. `hasVote` is false if there is no vote then. */
 export function marksOf(
   build: Build,
@@ -41,16 +48,15 @@ export function marksOf(
   const sites = reports
     .filter(({ kind }) => kind === REPORT.sites)
     .flatMap(({ data }) => [...new Uint16Array(data.buffer)].flatMap((site) => build.sites[site] ?? []))
-    .filter(({ fields }) => fields.length > 0)
     .reverse();
   const marks = changed.flatMap((field): Mark[] => {
     const site = sites.find(({ fields }) => fields.some((name) => isNameOf(field, name, build)));
     return site
-      ? [{ role: field === 'vote' && !hasVote && build.layout ? 'cleared' : field, places: [site.place] }]
+      ? [{ role: field === 'vote' && !hasVote && build.layout ? 'cleared' : field, places: withCaller(site, sites) }]
       : [];
   });
   const role = sites.find(({ fields }) => ROLE_NAME.test(fields.at(-1) ?? ''));
-  if (role) marks.push({ role: 'assigned', places: [role.place] });
+  if (role) marks.push({ role: 'assigned', places: withCaller(role, sites) });
   for (const report of reports.filter(({ kind }) => kind === REPORT.places)) {
     const [[what], text] = [report.numbers, textOf(report)];
     const role = what === CALLERS.save ? 'saved' : what === CALLERS.request ? 'sent' : 'replied';

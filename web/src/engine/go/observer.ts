@@ -42,6 +42,8 @@ export interface Observed extends Reading {
   claimedTerm: number;
   /** The highest index that it applied before its restart, until it applies the next one. */
   appliedBefore: number;
+  /** The index of a snapshot that CondInstallSnapshot has refused, until it applies the next entry. */
+  refused?: number | undefined;
 }
 
 /** Knowledge about the whole cluster. */
@@ -149,9 +151,10 @@ export class Observation {
     if (lastSave) this.save(lastSave, true);
     if (now) this.commit(now.commit);
     reports.forEach((report, position) => {
-      const [index = 0] = report.numbers;
+      const [index = 0, isRefused] = report.numbers;
       if (report.kind === REPORT.send && position >= unsaved.length) this.send(report);
       else if (report.kind === REPORT.apply) this.apply(index, textOf(report));
+      else if (report.kind === REPORT.restore && isRefused) server.refused = index;
       else if (report.kind === REPORT.restore)
         this.restore(index === UNKNOWN ? Math.max(server.base, server.cursor) : index);
       else if (report.kind === REPORT.proposed) this.checkStart(index, report);
@@ -198,6 +201,13 @@ export class Observation {
     return this.reports.findLast((report) => report.kind === kind);
   }
 
+  private answersSnapshot(): boolean {
+    return this.reports.some(
+      ({ kind, numbers: [, , message = 0, isReply] }) =>
+        kind === REPORT.send && MESSAGE_KINDS[message] === 'InstallSnapshot' && isReply === 1,
+    );
+  }
+
   private checkGuess(holds: boolean, doubt: Doubt): void {
     if (!holds && this.guess) this.doubt ??= doubt;
   }
@@ -218,7 +228,9 @@ export class Observation {
     const log = [...shared.committed.slice(0, now.base), ...now.tail];
     if (server.phase !== 'up') this.start(now, log);
     const changedByCompaction = compacted && commonLength(server.log, log) < Math.max(log.length, server.log.length);
-    if (now.base > shared.committed.length || now.base < server.base || changedByCompaction)
+    // To install a late snapshot over a newer one is a common bug, and no sign of misreading.
+    const wentBack = now.base < server.base && !(now.base > 0 && this.answersSnapshot());
+    if (now.base > shared.committed.length || wentBack || changedByCompaction)
       this.doubt ??= { kind: 'snapshot', index: now.base };
     if (now.term !== server.term) {
       // Only a leader can be the first to commit an entry, so that preceded the new term.
@@ -231,7 +243,7 @@ export class Observation {
     }
     Object.assign(server, { term: now.term, vote: now.vote, tail: now.tail });
     this.updateRole(log);
-    const kept = now.base > server.base ? now.base : commonLength(server.log, log);
+    const kept = now.base !== server.base ? now.base : commonLength(server.log, log);
     if (kept < Math.max(log.length, server.log.length)) {
       this.done.log = { from: kept + 1, entries: log.slice(kept) };
       this.changed.push('log');
@@ -247,7 +259,7 @@ export class Observation {
     // The initial term needs no save: an empty disk restores it.
     if (server.phase === 'new' && term > 0) this.done.saved = { term, vote: undefined, last: [0, 0] };
     const appliedBefore = Math.max(server.appliedBefore, server.applied);
-    const indexes = { base, commit: base, applied: base, cursor: base, appliedBefore };
+    const indexes = { base, commit: base, applied: base, cursor: base, appliedBefore, refused: undefined };
     Object.assign(server, { phase: 'up', term, vote, role: 'follower', log: restored, savedLog: restored, ...indexes });
     [server.savedTerm, server.savedVote] = [term, vote];
     this.changed.push('term', 'vote', 'log');
@@ -333,7 +345,9 @@ export class Observation {
     if (index === 0 && !command) return;
     // A server may save lastApplied, as if its state machine were on the disk too.
     if (index > server.cursor + 1 && index <= server.appliedBefore + 1) this.restore(index - 1);
-    server.appliedBefore = 0;
+    // Since 2023 the lab takes every snapshot, so code that still has CondInstallSnapshot may go on from a refused one.
+    if (index - 1 === server.refused) this.restore(index - 1);
+    [server.appliedBefore, server.refused] = [0, undefined];
     // Applying an index of the snapshot again is out of order, whatever the command is.
     const repeatsSnapshot = index >= 1 && index <= Math.min(server.base, server.cursor);
     if (!repeatsSnapshot && server.log[index - 1]?.[1] !== (command || null)) this.doubt ??= { kind: 'apply', index };

@@ -78,12 +78,16 @@ export interface Abilities {
   readonly snapshots: boolean;
 }
 
-/** An assignment in the user's code. */
+/** An assignment, call or loop in the user's code. */
 export interface Site {
   /** `file:line` */
   readonly place: string;
   /** The names of the fields on its left side. */
   readonly fields: readonly string[];
+  /** The method that contains it; empty in a plain function. */
+  readonly method: string;
+  /** The method that it calls. */
+  readonly calls?: string;
 }
 
 /** The compiled code. */

@@ -98,10 +98,10 @@ export function runSurvey(glue: HostedGlue, binary: Binary, entering?: Entering)
   };
   const commits = elects && commitAndRest(3, SERVER_IDS);
   if (commits) {
-    // The first leader's log grows beyond what is committed, and is then overwritten in another term.
+    // The first leader's log grows beyond what is committed, and is then overwritten by fewer entries of another term.
     const [first = 1] = run.leaders;
     run.apply({ kind: 'partition', groups: [[first]] });
-    for (const value of run.values(2)) run.apply({ kind: 'propose', server: first, value });
+    for (const value of run.values(6)) run.apply({ kind: 'propose', server: first, value });
     commitAndRest(
       4,
       SERVER_IDS.filter((id) => id !== first),

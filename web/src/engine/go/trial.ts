@@ -13,15 +13,16 @@ const TIMEOUT_US_MIN = 300_000;
 
 export function runTrial(glue: HostedGlue, binary: Binary, entering?: Entering): TrialResult {
   const surveyed = runSurvey(glue, binary, entering);
-  let { layout } = surveyed;
-  const validated = (): ReturnType<typeof validate> =>
-    layout ? validate(glue, binary, { ...surveyed, layout }, entering) : { abilities: NO_ABILITIES, doubt: undefined };
-  let { abilities, doubt } = validated();
-  if (doubtsVote(doubt)) {
-    layout = withoutVote(layout);
-    ({ abilities, doubt } = validated());
+  let validated = validate(glue, binary, surveyed, entering);
+  if (doubtsVote(validated.doubt))
+    validated = validate(glue, binary, { ...surveyed, layout: withoutVote(surveyed.layout) }, entering);
+  const read = validated.layout;
+  if (validated.doubt && typeof read === 'object' && read.bases.length > 1) {
+    // Of two fields with the snapshot's index, the code may keep only one up to date.
+    const other = validate(glue, binary, { ...surveyed, layout: { ...read, bases: read.bases.slice(1) } }, entering);
+    if (!other.doubt) validated = other;
   }
-  if (abilities === NO_ABILITIES) layout = undefined;
+  const { layout, abilities, doubt } = validated;
   const { elects, commits } = surveyed;
   const measured = new Host(glue, new GoProgram({ ...binary, layout, abilities }, { entering })).measure(
     clusterOf(abilities.saves),
@@ -35,14 +36,15 @@ export function runTrial(glue: HostedGlue, binary: Binary, entering?: Entering):
   return { layout, abilities, elects, commits, doubt, settings };
 }
 
-/** Reads the state after a conflict, a restart and a snapshot. */
+/** Reads the state after a conflict, a restart and a snapshot. The result has no layout if the reading was contradicted. */
 function validate(
   glue: HostedGlue,
   binary: Binary,
   { layout, commits, saves, snapshotMethod }: Surveyed,
   entering?: Entering,
-): Pick<TrialResult, 'abilities' | 'doubt'> {
-  const shortens = layout === 'method' ? snapshotMethod !== undefined : (layout?.bases.length ?? 0) > 0;
+): Pick<TrialResult, 'layout' | 'abilities' | 'doubt'> {
+  if (!layout) return { layout, abilities: NO_ABILITIES, doubt: undefined };
+  const shortens = layout === 'method' ? snapshotMethod !== undefined : layout.bases.length > 0;
   const build = { ...binary, layout, abilities: { saves, restoresVote: true, snapshots: shortens } };
   const run = new TrialRun(glue, build, entering);
   const firstDoubt = (): Problem | undefined => run.problems.find(({ kind }) => kind === 'doubt');
@@ -77,8 +79,8 @@ function validate(
     run.server(leader).vote === 0
   );
   const doubt = firstDoubt();
-  if (doubt) return { abilities: NO_ABILITIES, doubt };
-  if (!shortens) return { abilities: { saves, restoresVote, snapshots: false }, doubt };
+  if (doubt) return { layout: undefined, abilities: NO_ABILITIES, doubt };
+  if (!shortens) return { layout, abilities: { saves, restoresVote, snapshots: false }, doubt };
 
   const beganUs = run.schedule.time_us;
   for (const server of others) run.apply({ kind: 'compact', server });
@@ -92,7 +94,7 @@ function validate(
     const { failure } = new Host(glue, new GoProgram(build, { entering })).judge(plainSettings(saves), run.schedule);
     snapshots = catchesUp && !firstDoubt() && (failure?.schedule.time_us ?? 0) < beganUs;
   }
-  return { abilities: { saves, restoresVote, snapshots }, doubt: firstDoubt() };
+  return { layout, abilities: { saves, restoresVote, snapshots }, doubt: firstDoubt() };
 }
 
 const plainSettings = (saves: boolean): SearchSettings => ({
