@@ -64,9 +64,7 @@ for (const device of [{}, PHONE]) {
     test.describe(`${'isMobile' in device ? 'phone' : 'laptop'}, ${locale}`, () => {
       test.use({ ...device, locale });
 
-      test('the servers, Start, Pause and the four ways are in sight, and no word is split', async ({
-        playground,
-      }) => {
+      test('the servers, Start, Pause and the four ways are in sight, and no word is split', async ({ playground }) => {
         for (const it of [
           ...[1, 2, 3, 4, 5].map((id) => playground.server(id)),
           ...['start', 'learn', 'explore', 'build', 'own'].map((name) => part(playground, name)),
