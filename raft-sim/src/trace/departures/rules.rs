@@ -149,7 +149,7 @@ impl Rules {
             TraceEvent::Save(_, disk) => return server.save(disk),
             TraceEvent::Crash(_, disk) => drop(server.save(disk)),
             TraceEvent::Restart(_, base, disk) => {
-                return server.restart(base.unwrap_or_default(), disk, self.sees_saves);
+                return server.restart(id, base.unwrap_or_default(), disk, self.sees_saves);
             }
             TraceEvent::Vote(_, term, candidate) => return self.vote(id, term, candidate),
             TraceEvent::Send { term, vote, matched, ref kind, message, .. } => {
@@ -298,7 +298,7 @@ impl Server {
         Some(Kind::VoteChanged { term: before.term, voted_for })
     }
 
-    fn restart(&mut self, base: EntryId, restored: OnDisk, sees_saves: bool) -> Option<Kind> {
+    fn restart(&mut self, id: ServerId, base: EntryId, restored: OnDisk, sees_saves: bool) -> Option<Kind> {
         let saved = self.disk;
         let (term, vote) = restored.term.unwrap_or((saved.term, saved.vote));
         let last = restored.last.unwrap_or_else(|| if sees_saves { saved.last } else { self.log.last() });
@@ -311,6 +311,9 @@ impl Server {
         }
         (self.term, self.in_term, self.applied) = (term, InTerm { vote, ..InTerm::default() }, base.index);
         (self.disk, self.received) = (Disk { term, vote, last }, None);
+        // A server may start an election in the step in which it starts.
+        let (term, vote) =
+            if (term.0, vote) == (saved.term.0 + 1, Some(id)) { (saved.term, saved.vote) } else { (term, vote) };
         let lost =
             [(term != saved.term, Saved::Term), (vote != saved.vote, Saved::Vote), (last != saved.last, Saved::Log)];
         lost.into_iter().find(|&(differs, _)| differs && sees_saves).map(|(_, part)| Kind::RestoredDifferently { part })
