@@ -23,7 +23,11 @@ function processorSeconds() {
 const parts = {
   ladder() {
     for (let stage = 1; stage < LAST - 1; stage += 1) {
-      const failed = firstFailure(javascript, atStage(solution('reference.js'), stage), [1, stage + 1], { first });
+      const source = atStage(solution('reference.js'), stage);
+      // Grading uses fresh seeds, so an unfinished Raft must pass its own stage with all of them.
+      const failed =
+        firstFailure(javascript, source, [stage, stage], { first, seeds, schedules: seeds }) ??
+        firstFailure(javascript, source, [1, stage + 1], { first, schedules: 5 });
       report(failed?.test.stage === stage + 1, `cut to stage ${stage}: ${failed ? describe(failed) : 'passes the next'}`);
     }
   },

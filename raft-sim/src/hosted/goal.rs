@@ -128,8 +128,14 @@ impl HostedWorld<'_> {
             Goal::Applied => {
                 let committed = self.members(&watch.among).map(|seen| seen.commit).max().unwrap_or_default();
                 let Some((_, probe)) = watch.probe.filter(|&(_, probe)| probe <= committed) else {
-                    let had_leader = leader.is_some() || watch.leaders > 0;
-                    return Some(if had_leader { Stall::NoCommit } else { Stall::NoLeader });
+                    return Some(match watch.leaders {
+                        0 if leader.is_none() => Stall::NoLeader,
+                        // Earlier commands were committed, but no leader lasted until all had applied its own.
+                        leaders @ 2.. if watch.first_probe.is_some_and(|first| first <= committed) => {
+                            Stall::Unstable { leaders }
+                        }
+                        _ => Stall::NoCommit,
+                    });
                 };
                 let &Observed { id: server, applied, .. } = members.find(|seen| seen.applied < probe)?;
                 Some(Stall::Behind { server, applied, committed })

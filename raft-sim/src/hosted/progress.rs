@@ -48,6 +48,8 @@ pub(super) struct Watch {
     /// The term in which a command was last proposed, and the lowest index that it can get.
     pub(super) probe: Option<(Term, Index)>,
     proposed_at: Time,
+    /// The index of the first such command.
+    pub(super) first_probe: Option<Index>,
     /// The term of the present leader, and the time at which it was first seen.
     pub(super) reign: Option<(Term, Time)>,
     pub(super) rounds: BTreeMap<ServerId, Rounds>,
@@ -102,14 +104,15 @@ impl Watch {
     }
 }
 
-/// The inputs that end all faults except crashes. Unless it `heals`, cuts and walls stay.
-pub(super) fn calming_inputs(cluster: Cluster, timeout_us: u64, heals: bool) -> Vec<Input> {
+/// The inputs that end all faults except crashes. With a group, cuts, walls and the others' clocks stay.
+pub(super) fn calming_inputs(cluster: Cluster, timeout_us: u64, among: &[ServerId]) -> Vec<Input> {
     let ids = || (1..=cluster.servers).map(ServerId);
     let link = calm_link(cluster.profile, timeout_us);
-    let mut inputs = Vec::from_iter(heals.then_some(Input::Heal {}));
+    let mut inputs = Vec::from_iter(among.is_empty().then_some(Input::Heal {}));
     for server in ids() {
         inputs.extend(ids().filter(|&to| to != server).map(|to| link.on(server, to)));
-        inputs.push(Input::SetClock { server, rate_ppm: MILLION, ahead_us: 0 });
+        let is_member = among.is_empty() || among.contains(&server);
+        inputs.extend(is_member.then_some(Input::SetClock { server, rate_ppm: MILLION, ahead_us: 0 }));
     }
     inputs.extend(ids().map(|server| Input::Resume { server }).chain([Input::ReleaseAll {}]));
     inputs
@@ -124,7 +127,7 @@ impl HostedWorld<'_> {
         goal: Goal,
         among: Vec<ServerId>,
     ) {
-        for input in calming_inputs(self.cluster, timeout_us, among.is_empty()) {
+        for input in calming_inputs(self.cluster, timeout_us, &among) {
             self.act(&input);
         }
         for server in (1..=self.cluster.servers).map(ServerId) {
@@ -183,6 +186,7 @@ impl HostedWorld<'_> {
             let index = self.host(id).seen.last().index.max(last.plus(1));
             if let Some(watch) = &mut self.state.watch {
                 (watch.probe, watch.proposed_at) = (Some((term, index)), now);
+                watch.first_probe.get_or_insert(index);
             }
         }
     }

@@ -94,7 +94,8 @@ pub enum Action {
         /// What the servers must achieve.
         #[serde(skip_serializing_if = "Goal::is_default")]
         goal: Goal,
-        /// The servers that must achieve it while the cuts stay. If it is empty, the network heals, and all servers must.
+        /// The servers that must achieve it while the cuts and the others' clocks stay.
+        /// If it is empty, the network heals, and all servers must.
         #[serde(skip_serializing_if = "Vec::is_empty")]
         among: Vec<ServerId>,
     },

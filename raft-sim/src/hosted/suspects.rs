@@ -221,8 +221,10 @@ fn arrivals(judge: &Judge) -> Vec<Arrival> {
             TraceEvent::Leader(..) => own.leads = true,
             TraceEvent::StepDown(_) | TraceEvent::Crash(..) => own.leads = false,
             TraceEvent::Save(_, disk) => own.last = disk.last.map_or(own.last, |last| (last.term, last.index)),
-            TraceEvent::Send { to, term, vote, message: Some(message), .. } => {
-                messages.insert(message, (id, Known { term, ..*own }, vote == Some(id), position));
+            TraceEvent::Send { to, term, vote, ref kind, message: Some(message), .. } => {
+                // A leader's answer to a candidate is no heartbeat.
+                let leads = own.leads && !kind.as_ref().is_some_and(|kind| kind.contains("Vote"));
+                messages.insert(message, (id, Known { term, leads, ..*own }, vote == Some(id), position));
                 if let Some(request) = arrivals.last_mut().filter(|it| it.to == id && vote == Some(to)) {
                     request.is_refused = false;
                 }

@@ -44,7 +44,7 @@ impl Wiring {
         match *action {
             _ if action.check(self.cluster.servers).is_err() => {}
             Action::EndFaults { timeout_us, ref among, .. } => {
-                calming_inputs(self.cluster, timeout_us, among.is_empty()).iter().for_each(|input| self.act(input));
+                calming_inputs(self.cluster, timeout_us, among).iter().for_each(|input| self.act(input));
             }
             Action::Input(ref input) => self.act(input),
         }

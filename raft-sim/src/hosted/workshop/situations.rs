@@ -92,6 +92,7 @@ pub(super) fn deaf_leader(d: &mut Director<'_>) {
     for to in 3..=5 {
         d.act(Input::Uncut { from: ServerId(1), to: ServerId(to) });
     }
+    d.clocks(&[1]);
     d.require_among(&[3, 4, 5]);
 }
 
@@ -130,6 +131,8 @@ pub(super) fn three_away(d: &mut Director<'_>) {
     d.copy(1, ALL, 2);
     d.split(&[&[1, 2, 3]]);
     d.copy(1, &[2, 3], 8);
+    d.require_among(&[1, 2, 3]);
+    d.clocks(&[1]);
     d.split(&[&[1, 2]]);
     d.copy(1, &[2], 1);
 }

@@ -46,7 +46,7 @@ export class WorkshopRun extends StreamedRun {
     const rates = new Map<number, number>();
     for (const { input } of this.schedule.inputs) {
       if (input.kind === 'set_clock') rates.set(input.server, input.rate_ppm);
-      if (input.kind === 'end_faults') rates.clear();
+      if (input.kind === 'end_faults') for (const server of input.among ?? [...rates.keys()]) rates.delete(server);
     }
     const stopped = [...rates].filter(([, rate]) => rate === 0);
     return stopped.map(([server]) => ({ kind: 'set_clock', server, rate_ppm: FULL_RATE_PPM, ahead_us: 0 }));

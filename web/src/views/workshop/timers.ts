@@ -36,7 +36,8 @@ function clockOf(
   let [rate, passedUs, fromUs] = [1, 0, sinceUs];
   for (const { at_us, input } of inputs) {
     const isSet = input.kind === 'set_clock' && input.server === server;
-    if (!isSet && input.kind !== 'end_faults') continue;
+    const isResumed = input.kind === 'end_faults' && (input.among?.includes(server) ?? true);
+    if (!isSet && !isResumed) continue;
     passedUs += Math.max(0, at_us - fromUs) * rate;
     fromUs = Math.max(fromUs, at_us);
     rate = isSet ? input.rate_ppm / FULL_RATE_PPM : 1;
