@@ -175,7 +175,7 @@ fn an_election_in_the_step_of_a_restart_is_no_wrongly_restored_term() {
     let cause = |restored: &str| {
         let events = format!("1 term \"term\":1\n1 save \"term\":1\n1 crash \"term\":1\n1 restart {restored}");
         let trace = load(&[handwritten("\"save\"", &events)]);
-        raft_sim::trace::likely_cause(trace.header(), trace.events(), None)
+        raft_sim::trace::likely_cause(&trace.header, trace.events(), None)
     };
     assert_eq!(cause(r#""term":2,"vote":1"#), None);
     assert!(cause(r#""term":2,"vote":3"#).is_some());
