@@ -42,7 +42,7 @@ export const workshopInterface: Catalogue['workshopInterface'] = {
     setTimer: '在 `ms` 毫秒后调用一次 `onTimer(name)`。同名的定时器会被取代。',
     clearTimer: '停止这个名称的定时器。',
     apply: '把已提交的命令交给状态机。每个索引按顺序应用一次，空操作也不例外。',
-    save: '把这些字段的副本写入磁盘，磁盘上的其他字段不变。请使用字段本来的名称。在同一步骤中的任何位置调用都来得及。',
+    save: '把这些字段的副本写入磁盘，磁盘上的其他字段不变。请使用字段本来的名称。在同一个处理方法中，于 `send` 之前或之后调用都可以。',
     restore: '用截至 `index` 的快照替换状态机。下一个要应用的条目是 `index + 1`。',
   },
   functions: {
