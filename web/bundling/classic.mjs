@@ -2,7 +2,7 @@
 // it and is fetched from there: the modules that write traces and that search, and the worker that searches.
 import { build } from 'esbuild';
 import { readFile } from 'node:fs/promises';
-import { basename, join } from 'node:path';
+import { join } from 'node:path';
 import { enginePlugin } from './engine-plugin.mjs';
 import { withLessons, withoutLessons } from './lessons.mjs';
 import { main, scenes, shared, styleTexts, web, workers } from './settings.mjs';
@@ -16,10 +16,6 @@ export const inside = (pkg) => ({
     // Running Go needs the site's folder go/, and the editor with its interpreters is larger than all the rest.
     plugin.onLoad({ filter: /[\\/](own-raft|workshop)[\\/]open\.ts$/ }, () => ({ contents: "export * from './unavailable';", loader: 'ts' }));
     plugin.onLoad({ filter: /[\\/]zh-Hans[\\/]own-raft\.ts$/ }, () => ({ contents: 'export const own = {};' }));
-    // "Build your own Raft" exists only on the site. Each of its Chinese files exports one part, named after the file.
-    plugin.onLoad({ filter: /[\\/]zh-Hans[\\/]workshop(-\w+)?\.ts$/ }, ({ path }) => ({
-      contents: `export const ${basename(path, '.ts').replace(/-(\w)/, (_, letter) => letter.toUpperCase())} = {};`,
-    }));
     plugin.onLoad({ filter: /[\\/]workshop[\\/]editor-python\.ts$/ }, () => ({ contents: 'export {};' }));
     plugin.onLoad({ filter: /[\\/]src[\\/]engine[\\/]wasm-url\.ts$/ }, async ({ path }) => ({
       contents: `import { unpack } from './unpack';

@@ -23,8 +23,8 @@ const oneFirstPart = {
   },
 };
 
-/** The sources that only "Build your own Raft" needs. A language's catalogue has its texts too. */
-const WORKSHOP = /(?<!zh-Hans)[/:]workshop|@(codemirror|lezer|jitl|micropython)\//;
+/** The sources that only "Build your own Raft" needs. */
+const WORKSHOP = /[/:]workshop|@(codemirror|lezer|jitl|micropython)\//;
 
 /** The names of some scripts, and of those that they need before they can run. */
 function withNeeded(outputs, paths) {

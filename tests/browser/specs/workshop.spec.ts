@@ -210,3 +210,13 @@ test('the attribute build embeds a stage, and an event reports its pass', FRESH,
   await expect(workshop.code).toHaveCount(0);
   await workshop.elect();
 });
+
+test.describe('in Chinese', () => {
+  test.use({ locale: 'zh-CN' });
+
+  test('the texts that load with the editor are translated', FRESH, async ({ page }) => {
+    const workshop = await Workshop.open(page);
+    await expect(workshop.headline).toContainText('从不请求投票');
+    await expect(workshop.row('alone')).toContainText('服务器孤立无援');
+  });
+});

@@ -49,12 +49,7 @@ import { definitions, edit, state } from './zh-Hans/state';
 import { switches, violation } from './zh-Hans/switches';
 import { violations } from './zh-Hans/violations';
 import { twin } from './zh-Hans/compare';
-import { workshop } from './zh-Hans/workshop';
-import { workshopEditor } from './zh-Hans/workshop-editor';
-import { workshopHelp } from './zh-Hans/workshop-help';
-import { workshopInterface } from './zh-Hans/workshop-interface';
-import { workshopSaving } from './zh-Hans/workshop-saving';
-import { workshopStages } from './zh-Hans/workshop-stages';
+import { lateParts } from './zh-Hans/late-parts';
 import { wrong } from './zh-Hans/argument-errors';
 
 /** 每个词对应论文中的哪个词，以及中文读者还会用的别名。搜索时都能找到。 */
@@ -221,11 +216,6 @@ export const catalogue: Catalogue = {
   embed,
   holds,
   bar,
-  workshop,
-  workshopEditor,
-  workshopHelp,
-  workshopInterface,
-  workshopSaving,
-  workshopStages,
+  ...lateParts,
   print,
 };

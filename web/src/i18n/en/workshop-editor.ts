@@ -1,6 +1,7 @@
 /** The editor of "Build your own Raft", and the comments of its starting code. */
 
 import { spoken } from '../registry';
+import '../zh-Hans/workshop-parts';
 
 export const EDITOR = spoken('workshopEditor', {
   label: 'Code of your Raft',

@@ -2,6 +2,7 @@
 
 import type { DepartureKind, OfKind } from '../../engine-data';
 import { spoken } from '../registry';
+import '../zh-Hans/workshop-parts';
 
 const FIELDS = { term: '`currentTerm`', vote: '`votedFor`', log: '`log`' };
 

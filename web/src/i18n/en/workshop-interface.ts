@@ -1,6 +1,7 @@
 /** The learner's interface, and the rules of Figures 2 and 13. views/workshop/reference-items.ts has their order and stages. */
 
 import { spoken } from '../registry';
+import '../zh-Hans/workshop-parts';
 
 export const INTERFACE = spoken('workshopInterface', {
   intro:

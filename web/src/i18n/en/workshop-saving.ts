@@ -1,6 +1,7 @@
 /** Saved code, files and links of "Build your own Raft". */
 
 import { spoken } from '../registry';
+import '../zh-Hans/workshop-parts';
 
 export const SAVING = spoken('workshopSaving', {
   results: {

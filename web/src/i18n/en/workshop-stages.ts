@@ -1,6 +1,7 @@
 /** The stages of "Build your own Raft" and their tests. Code in backticks is JavaScript; the page converts it for Python. */
 
 import { spoken } from '../registry';
+import '../zh-Hans/workshop-parts';
 
 /** What is the same in all languages. `name` is that of raft-sim/src/hosted/workshop/, and `lesson` a folder of lessons/. */
 export const STAGE_FACTS = [

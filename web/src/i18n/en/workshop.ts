@@ -1,6 +1,7 @@
 /** The screen of "Build your own Raft". The stages, the reference and the help have files of their own. */
 
 import { spoken } from '../registry';
+import '../zh-Hans/workshop-parts';
 
 export const WORKSHOP = spoken('workshop', {
   title: 'Build your own Raft',
