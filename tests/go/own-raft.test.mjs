@@ -98,7 +98,7 @@ test('a damaged file is refused with its field', () => {
   assert.equal(page.checkSavedRun(glue, saved), saved);
   assert.throws(withInput({ kind: 'crash', server: 6 }), /inputs\[1\].input.server is 6; expected 1 to 5/);
   assert.throws(withInput({ kind: 'constructor' }), /kind is "constructor"/);
-  assert.throws(withInput({ kind: 'time_out', server: 1 }), /kind is time_out; expected crash, /);
+  assert.throws(withInput({ kind: 'heartbeat', server: 1 }), /kind is heartbeat; expected crash, /);
   assert.throws(withInput(null), /expected an object/);
   assert.throws(withInput({ kind: 'heal' }, 4), /at_us is 4; expected 5000 to 9000/);
   assert.throws(() => page.checkSavedRun(glue, { ...saved, raft_go_run: 3 }), /raft_go_run is 3/);

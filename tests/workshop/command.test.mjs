@@ -48,7 +48,7 @@ describe('raft-sim test', { concurrency: 2 }, () => {
   });
 
   test('code that hangs in a built-in function fails', async (t) => {
-    const result = await grade(t, 'raft.py', 'max(range(10**9))', '--step-timeout 1000');
+    const result = await grade(t, 'raft.py', '7**(10**7)', '--step-timeout 1000');
     assert.deepEqual([result.code, result.problem.kind], [1, 'stopped']);
   });
 

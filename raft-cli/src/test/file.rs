@@ -39,7 +39,7 @@ struct Refusal {
 }
 
 impl Problem {
-    /// The interpreters cannot interrupt all built-in functions, such as that in `max(range(10**9))`.
+    /// The interpreters cannot interrupt all built-in functions, such as that in `7**(10**7)`.
     pub(super) fn stopped(error: &ProgramError) -> Self {
         let why = error.to_string();
         let text = format!("The interpreter hangs or has ended: {}", why.lines().next().unwrap_or_default());
