@@ -4,7 +4,9 @@ use raft_core::ServerId;
 
 use super::events::{EventId, Events};
 use super::version_2::{Annotation, FullHeader};
-use super::{Content, Event, Finding, Format, Header, PropertyVerdict, Skipped, Source};
+use super::{
+    Clock, Content, Event, Finding, Format, Header, PropertyVerdict, RecordedFailure, Skipped, Source, Stated,
+};
 use crate::checkers::ConfigurationFrom;
 use crate::checkers::client_history::Linearizability;
 
@@ -41,6 +43,14 @@ pub struct Trace {
     pub findings: Vec<Finding>,
     /// The numbers of client operations.
     pub linearizability: Linearizability,
+    /// The meaning of the times.
+    pub clock: Clock,
+    /// What the lines of an ordinary log state, in order. Their [`text`](Self::text) is always kept.
+    pub statements: Vec<Stated>,
+    /// The panics and failures that the input itself records.
+    pub failures: Vec<RecordedFailure>,
+    /// What each run of the input is, such as the name of its Raft group. Empty unless the input is an ordinary log.
+    pub run_names: Vec<String>,
     pub(super) full_header: FullHeader,
     pub(super) verdicts: Vec<PropertyVerdict>,
     pub(super) events: Events,

@@ -12,10 +12,12 @@
 //! - [`OrderedCheck`] runs the same checks on a trace that is in order and still growing.
 
 mod checker;
+mod clock;
 mod convert;
 mod departures;
 mod events;
 mod format_line;
+mod leaderships;
 mod load;
 mod loaded;
 pub(crate) mod log_tree;
@@ -25,6 +27,7 @@ mod parse_line;
 mod reader;
 mod report;
 pub(crate) mod server_states;
+mod statement;
 mod syntax;
 mod verdicts;
 mod version_2;
@@ -33,11 +36,13 @@ use raft_core::Command;
 
 pub use crate::deprecated::trace_names::*;
 pub use crate::world::trace_event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
+pub use clock::{Clock, ClockKind};
 pub use convert::Format;
 pub(crate) use departures::Departures;
 pub use departures::{Departure, DepartureKind, Saved, likely_cause};
 pub use events::{Event, Source};
 pub use format_line::VERSION;
+pub use leaderships::{ChangeCause, Leadership, Leaderships, Outage, Place, Reason, ReasonKind};
 pub use load::{Decoder, LoadError, LoadErrorKind, LoadOptions, Loader, Skipped};
 pub use loaded::Trace;
 pub use order::TraceCheck;
@@ -45,6 +50,7 @@ pub use ordered_check::{Finding, OrderedCheck};
 pub use reader::{Limits, OnError, Reader, TraceError, read};
 pub use report::{Evidence, LeftOut, TraceReport, Verdict};
 pub use server_states::{LogEntry, ServerRole, ServerState, ServerStates};
+pub use statement::{Clue, RecordedFailure, Stated, Statement};
 pub use verdicts::{Gap, Outcome, PropertyVerdict};
 pub use version_2::Content;
 

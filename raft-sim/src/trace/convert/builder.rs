@@ -8,7 +8,8 @@ use crate::format::value::EXACT;
 use crate::trace::events::{EventId, Events};
 use crate::trace::version_2::{Annotation, FullHeader};
 use crate::trace::{
-    Content, Event, Header, Limits, LoadError, LoadErrorKind, LoadOptions, OnDisk, ServerRole, Source, TraceEvent,
+    Clock, Content, Event, Header, Limits, LoadError, LoadErrorKind, LoadOptions, OnDisk, RecordedFailure, ServerRole,
+    Source, TraceEvent,
 };
 use crate::util::index_of;
 use crate::util::limits::SERVERS_MAX;
@@ -29,6 +30,8 @@ pub(super) struct Server {
 pub(crate) struct Builder {
     pub(crate) events: Events,
     pub(crate) annotations: Vec<(Source, Annotation)>,
+    pub(crate) failures: Vec<RecordedFailure>,
+    pub(crate) clock: Clock,
     /// The header of the events so far, if the current line starts another run.
     pub(in crate::trace) ended_run: Option<FullHeader>,
     /// Whether the current line lacks its line ending.

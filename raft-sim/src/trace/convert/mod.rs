@@ -3,6 +3,7 @@
 //! A converter must not cause a violation: what a format leaves open is omitted or marked as assumed.
 
 mod builder;
+mod dialect;
 mod etcd_log;
 mod etcd_tla;
 mod faultline;
@@ -44,6 +45,10 @@ pub enum Format {
     Hashicorp,
     /// Lines with a time and a server.
     Text,
+    /// The log of a NATS server with JetStream.
+    Nats,
+    /// The log of Kafka in KRaft mode.
+    Kraft,
 }
 
 /// Turns the lines of one format into events.
@@ -68,6 +73,8 @@ impl Format {
         ("faultline", Self::Faultline),
         ("etcd_log", Self::EtcdLog),
         ("hashicorp", Self::Hashicorp),
+        ("nats", Self::Nats),
+        ("kraft", Self::Kraft),
         ("text", Self::Text),
     ];
 
@@ -78,7 +85,7 @@ impl Format {
     }
 
     pub(super) const fn is_json(self) -> bool {
-        !matches!(self, Self::EtcdLog | Self::Hashicorp | Self::Text)
+        !matches!(self, Self::EtcdLog | Self::Hashicorp | Self::Nats | Self::Kraft | Self::Text)
     }
 
     /// The format of `line`, if it replaces the `current` one. Logs often surround a trace, so only they are replaced.
@@ -96,8 +103,7 @@ impl Format {
             Self::EtcdTla => has(&["\"nid\"", "\"state\"", "\"role\""]),
             Self::Moirae => has(&["\"header\"", "\"kind\"", "\"seed\"", "\"nodes\""]),
             Self::Faultline => has(&["\"faultline_trace\""]),
-            Self::EtcdLog => etcd_log::recognizes(&line),
-            Self::Hashicorp => hashicorp::recognizes(&line),
+            Self::EtcdLog | Self::Hashicorp | Self::Nats | Self::Kraft => dialect::recognizes(*format, &line),
             Self::Text => text::split(&line).is_some(),
         })
     }
@@ -111,7 +117,7 @@ impl Format {
             Self::Faultline => Box::new(faultline::Faultline::default()),
             Self::EtcdLog => Box::new(etcd_log::EtcdLog::default()),
             Self::Hashicorp => Box::new(hashicorp::Hashicorp::default()),
-            Self::Text => Box::new(text::Text),
+            Self::Nats | Self::Kraft | Self::Text => Box::new(text::Text),
         }
     }
 }

@@ -128,6 +128,9 @@ impl Loader {
         if self.source.file >= FILES_MAX { Err(LoadError::limit(FILES_MAX.into(), "files")) } else { Ok(()) }
     }
 
+    /// Gives the name or path of the current file. A log that does not name its server is named after it.
+    pub fn name_file(&mut self, _name: &str) {}
+
     /// Reads the next bytes of the current file. A chunk may end anywhere.
     ///
     /// # Errors

@@ -1,0 +1,75 @@
+//! Shows the times of a trace as its lines wrote them.
+
+use raft_core::Time;
+use serde::Serialize;
+
+const SECOND_US: u64 = 1_000_000;
+const DAY_S: u64 = 86_400;
+const MONTHS: [&str; 12] = ["Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec"];
+
+/// How much of a date the times of a trace have.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Default, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum ClockKind {
+    /// Times count from some origin.
+    #[default]
+    Relative,
+    /// Times of day. They count from the midnight before the first line.
+    TimeOfDay,
+    /// Days without a year. They count from 1970, and the first line is in 1972, a leap year.
+    WithoutYear,
+    /// Full dates. They count from 1970, in UTC if the zone is known.
+    Dated,
+}
+
+/// The meaning of a trace's times.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
+pub struct Clock {
+    /// How much of a date they have.
+    pub kind: ClockKind,
+    /// The offset from UTC in which they are shown: that of the earliest line. `None` if it names no zone.
+    pub zone_minutes: Option<i32>,
+    /// The step between the times of changes of role: 1,000,000 for whole seconds. 0 if it is not known.
+    pub resolution_us: u64,
+}
+
+impl Clock {
+    /// A time as `2026-04-20 15:08:49.602`, `Apr 20 15:08:49`, `15:08:49.602` or `1500.250 ms`, without its zone.
+    #[must_use]
+    pub fn text(self, at: Time) -> String {
+        let local_us = at.0.saturating_add_signed(i64::from(self.zone_minutes.unwrap_or(0)) * 60_000_000);
+        let (days, second) = (local_us / SECOND_US / DAY_S, local_us / SECOND_US % DAY_S);
+        let mut of_day = format!("{:02}:{:02}:{:02}", second / 3_600, second / 60 % 60, second % 60);
+        if self.resolution_us < SECOND_US {
+            of_day += &format!(".{:03}", local_us % SECOND_US / 1_000);
+        }
+        let (year, month, day) = date(days);
+        match self.kind {
+            ClockKind::Relative => format!("{}.{:03} ms", at.0 / 1_000, at.0 % 1_000),
+            ClockKind::TimeOfDay if days == 0 => of_day,
+            ClockKind::TimeOfDay => format!("day {} {of_day}", days + 1),
+            ClockKind::WithoutYear => format!("{} {day} {of_day}", MONTHS[month as usize - 1]),
+            ClockKind::Dated => format!("{year}-{month:02}-{day:02} {of_day}"),
+        }
+    }
+
+    /// The zone of [`text`](Self::text), such as `UTC` or `UTC+08:00`.
+    #[must_use]
+    pub fn zone(self) -> Option<String> {
+        self.zone_minutes.map(|minutes| match (minutes.signum(), minutes.unsigned_abs()) {
+            (0, _) => "UTC".to_owned(),
+            (sign, size) => format!("UTC{}{:02}:{:02}", if sign < 0 { '-' } else { '+' }, size / 60, size % 60),
+        })
+    }
+}
+
+/// The year, month and day of a number of days since 1970. Years start in March here, so a leap day is their last.
+pub(super) const fn date(days: u64) -> (u64, u64, u64) {
+    const ERA_DAYS: u64 = 146_097;
+    let (era, of_era) = ((days + 719_468) / ERA_DAYS, (days + 719_468) % ERA_DAYS);
+    let year = (of_era - of_era / 1_460 + of_era / 36_524 - of_era / (ERA_DAYS - 1)) / 365;
+    let of_year = of_era - (365 * year + year / 4 - year / 100);
+    let month = (5 * of_year + 2) / 153;
+    let day = of_year - (153 * month + 2) / 5 + 1;
+    if month < 10 { (era * 400 + year, month + 3, day) } else { (era * 400 + year + 1, month - 9, day) }
+}

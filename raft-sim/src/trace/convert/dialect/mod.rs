@@ -1,0 +1,29 @@
+//! The wording of each system's log. A dialect reads one line, and keeps no state.
+
+use crate::trace::{Format, Statement};
+
+/// What a line says by itself.
+#[derive(Default, PartialEq, Eq, Debug)]
+pub(super) struct Parsed<'a> {
+    /// The name that the line gives to its writer.
+    pub(super) writer: Option<&'a str>,
+    /// The Raft group that it is about, if the system can have several in one log. Equal for all members of a group.
+    pub(super) group: Option<&'a str>,
+    pub(super) statement: Option<Statement<&'a str>>,
+    /// Pairs of names of one server, such as its address and its id. The first is the one to show.
+    pub(super) aliases: Vec<(&'a str, &'a str)>,
+}
+
+/// Reads a line without colours and without the prefix or JSON that a log collector has added.
+pub(super) fn parse(_format: Format, _line: &str) -> Parsed<'_> {
+    Parsed::default()
+}
+
+/// Whether only the log of `format` has such a line.
+pub(super) fn recognizes(format: Format, line: &str) -> bool {
+    match format {
+        Format::EtcdLog => super::etcd_log::recognizes(line),
+        Format::Hashicorp => super::hashicorp::recognizes(line),
+        _ => false,
+    }
+}

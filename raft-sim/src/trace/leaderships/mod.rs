@@ -1,0 +1,141 @@
+//! Who led when, why the leader changed, and how long there was none.
+
+use raft_core::{ServerId, Term, Time};
+use serde::Serialize;
+
+use super::{Source, Trace};
+
+/// The leaderships of a trace.
+#[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
+pub struct Leaderships {
+    /// In order of time.
+    pub rows: Vec<Leadership>,
+    /// The time without a leader at the end, if the trace ends without one.
+    pub ends_without_leader: Option<Outage>,
+}
+
+/// An event of the trace.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+pub struct Place {
+    /// Its position in the trace.
+    pub position: usize,
+    /// Its time. [`Trace::clock`] shows it.
+    pub at_us: Time,
+    /// Its line.
+    pub source: Source,
+}
+
+/// The time in which one server leads one term.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct Leadership {
+    /// The election, or the first line that shows this leader.
+    pub start: Place,
+    /// Whether the server was elected before `start`, at an unknown time.
+    pub began_earlier: bool,
+    /// The leader.
+    pub leader: ServerId,
+    /// Its term, if a line states it.
+    pub term: Option<Term>,
+    /// Whether only other servers' lines show this leadership.
+    pub inferred: bool,
+    /// The time without a leader before it. `None` if the trace does not show its start.
+    pub before: Option<Outage>,
+}
+
+/// A time without a leader, and its cause.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct Outage {
+    /// The first line that shows it.
+    pub start: Place,
+    /// The time from that line to the next leader, or to the end of the trace.
+    pub duration_us: u64,
+    /// The time since the old leader's last line, if it may have failed unnoticed before `start`.
+    pub at_most_us: Option<u64>,
+    /// The elections in it that had no winner.
+    pub failed_elections: u32,
+    /// Why the old leadership ended.
+    pub cause: ChangeCause,
+    /// Whether no line states that cause.
+    pub cause_inferred: bool,
+    /// The lines that state or explain the cause, the most direct first.
+    pub reasons: Vec<Reason>,
+}
+
+/// Why the leader changed.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ChangeCause {
+    /// The cluster started, so there was no leader before.
+    Start,
+    /// A follower did not hear from the leader in time.
+    Timeout,
+    /// The leader handed its role over.
+    Transfer,
+    /// The leader stepped down, because it did not hear from a majority.
+    LostQuorum,
+    /// The leader stepped down, because it saw a higher term.
+    HigherTerm,
+    /// The leader's process stopped or restarted.
+    Restart,
+    /// The lines do not show it.
+    Unknown,
+}
+
+/// A line that states or explains a cause.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct Reason {
+    /// The line.
+    pub place: Place,
+    /// The server that wrote it.
+    pub server: ServerId,
+    /// What it states.
+    pub kind: ReasonKind,
+    /// The other server that it concerns.
+    pub other: Option<ServerId>,
+    /// The number of such lines, of which this is the first.
+    pub count: u32,
+    /// The text of the line.
+    pub text: String,
+}
+
+/// What a [`Reason`] states.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum ReasonKind {
+    /// The server's election timer ran out.
+    Timeout,
+    /// The leadership is handed over.
+    Transfer,
+    /// The leader has not heard from a majority.
+    LostQuorum,
+    /// The server has seen a higher term.
+    HigherTerm,
+    /// A write to the disk was slow.
+    SlowDisk,
+    /// The server cannot reach another one.
+    FailedContact,
+    /// The leader sent a heartbeat late.
+    LateHeartbeat,
+    /// The process did not run for a while, or applied entries slowly.
+    Overload,
+    /// A server was removed from the cluster.
+    Removed,
+    /// The process shuts down.
+    Stopped,
+    /// The process panics.
+    Panicked,
+    /// The process starts again.
+    Restarted,
+    /// The old leader's last line before the change.
+    LastLine,
+}
+
+impl Trace {
+    /// The leaderships, with the causes of their changes.
+    #[must_use]
+    pub fn leaderships(&self) -> Leaderships {
+        Leaderships::default()
+    }
+}
