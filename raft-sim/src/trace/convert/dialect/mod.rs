@@ -1,5 +1,9 @@
 //! The wording of each system's log. A dialect reads one line, and keeps no state.
 
+mod etcd;
+mod hashicorp;
+mod phrases;
+
 use crate::trace::{Format, Statement};
 
 /// What a line says by itself.
@@ -15,15 +19,24 @@ pub(super) struct Parsed<'a> {
 }
 
 /// Reads a line without colours and without the prefix or JSON that a log collector has added.
-pub(super) fn parse(_format: Format, _line: &str) -> Parsed<'_> {
-    Parsed::default()
+pub(super) fn parse(format: Format, line: &str) -> Parsed<'_> {
+    match format {
+        Format::EtcdLog => etcd::parse(line),
+        Format::Hashicorp => hashicorp::parse(line),
+        _ => Parsed::default(),
+    }
+}
+
+/// The name to show for a [`Parsed::group`].
+pub(super) fn group_name(format: Format, group: &str) -> String {
+    if format == Format::EtcdLog { format!("region {group}") } else { group.to_owned() }
 }
 
 /// Whether only the log of `format` has such a line.
 pub(super) fn recognizes(format: Format, line: &str) -> bool {
     match format {
-        Format::EtcdLog => super::etcd_log::recognizes(line),
-        Format::Hashicorp => super::hashicorp::recognizes(line),
+        Format::EtcdLog => etcd::recognizes(line),
+        Format::Hashicorp => hashicorp::recognizes(line),
         _ => false,
     }
 }

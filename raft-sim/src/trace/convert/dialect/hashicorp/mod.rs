@@ -1,0 +1,159 @@
+//! hashicorp/raft (`raft.go`, `replication.go`, `api.go`) with Consul, Nomad and Vault, as text or JSON.
+//!
+//! Only the changes of role name the writer, and only as text. Other servers are named by address or by id.
+
+use super::Parsed;
+use super::phrases::{Found, Phrases, Reader, Reading, between, clue, go_panic};
+use crate::trace::convert::text::value_of;
+use crate::trace::{Clue, ServerRole, Statement};
+
+static PHRASES: Phrases<Reader> = Phrases::new(&[
+    ("initial configuration", started),
+    ("entering ", entered_role),
+    ("election won", |found| Some(Statement::Became(ServerRole::Leader, term(found)))),
+    ("vote granted", vote_granted),
+    ("heartbeat timeout ", heartbeat_timeout),
+    ("election timeout reached, restarting election", |_| clue(Clue::Campaign, None)),
+    ("pre-vote successful, starting election", |_| clue(Clue::Campaign, None)),
+    ("failed to contact quorum of nodes", |_| clue(Clue::LostQuorum, None)),
+    ("failed to contact", failed_contact),
+    ("failed to heartbeat to", failed_contact),
+    ("failed to appendEntries to", failed_contact),
+    ("failed to AppendEntries to", failed_contact),
+    ("failed to make requestVote RPC", failed_contact),
+    ("failed to make RequestVote RPC", failed_contact),
+    ("has newer term, stopping replication", |found| clue(Clue::HigherTerm, peer(found))),
+    ("newer term discovered", |_| clue(Clue::HigherTerm, None)),
+    ("new leader elected, stepping down", |_| clue(Clue::HigherTerm, None)),
+    ("lost leadership because received a requestVote with a newer term", |_| clue(Clue::HigherTerm, None)),
+    ("starting leadership transfer", |found| clue(Clue::Transfer, field(found.after, "address"))),
+    ("removed ourself, ", |_| clue(Clue::Removed, None)),
+    // Consul, Nomad and Vault.
+    ("found peers.json file, recovering Raft configuration", |_| clue(Clue::Restored, None)),
+    ("raft recovery initiated", |_| clue(Clue::Restored, None)),
+    ("gracefully shutting down agent", |_| Some(Statement::Stopping)),
+    ("shutting down server", |_| Some(Statement::Stopping)),
+    ("Vault shutdown triggered", |_| Some(Statement::Stopping)),
+    ("panic: ", go_panic),
+    ("fatal error: ", go_panic),
+]);
+
+/// The value of `key=value`, `key="value"` or `"key":"value"`, unless it is empty.
+fn field<'a>(text: &'a str, key: &str) -> Option<&'a str> {
+    let value = text.match_indices(key).find_map(|(start, _)| {
+        let rest = &text[start + key.len()..];
+        let value = rest.strip_prefix('=').or_else(|| Some(rest.strip_prefix("\":")?.trim_start()));
+        value.filter(|_| text[..start].ends_with([' ', '"']))
+    })?;
+    value.strip_prefix('"').unwrap_or(value).split([' ', '"', ',', '}']).next().filter(|value| !value.is_empty())
+}
+
+fn term(found: Found<'_>) -> Option<raft_core::Term> {
+    [" term", "\"term\""].into_iter().find_map(|key| found.term_in_sentence(key))
+}
+
+/// The other server of a line: an id or an address, alone or in a server's record.
+fn peer(found: Found<'_>) -> Option<&str> {
+    let of_record = || {
+        let record = ["{Voter ", "{Nonvoter "].into_iter().find_map(|start| between(found.after, start, "}"));
+        record?.rsplit(' ').next()
+    };
+    let of_field = || ["Address", "server-id", "peer"].into_iter().find_map(|key| field(found.after, key));
+    // Before 1.1, the name follows the message.
+    let of_sentence = || found.after.strip_prefix(' ')?.split(' ').next().map(|word| word.trim_end_matches(':'));
+    of_record().or_else(of_field).or_else(of_sentence).filter(|name| !name.is_empty() && !name.contains('{'))
+}
+
+/// Other programs also fail to contact things, so the line must name a server as the library does.
+fn failed_contact(found: Found<'_>) -> Reading<'_> {
+    clue(Clue::FailedContact, Some(peer(found)?)).filter(|_| is_of_library(found))
+}
+
+fn is_of_library(found: Found<'_>) -> bool {
+    found.before.ends_with("raft: ") || found.after.starts_with([':', '"'])
+}
+
+fn started(found: Found<'_>) -> Reading<'_> {
+    (found.after.contains("index") && is_of_library(found)).then_some(Statement::Started(None))
+}
+
+fn entered_role(found: Found<'_>) -> Reading<'_> {
+    let role = match found.after.split_once(" state")?.0 {
+        "follower" | "Follower" => ServerRole::Follower,
+        "candidate" | "Candidate" => ServerRole::Candidate,
+        "leader" | "Leader" => ServerRole::Leader,
+        _ => return None,
+    };
+    let has = |part: &str| found.before.contains(part) || found.after.contains(part);
+    let term = term(found).filter(|_| role == ServerRole::Candidate);
+    (has("Node at ") || has("\"@message\"")).then_some(Statement::Became(role, term))
+}
+
+fn vote_granted(found: Found<'_>) -> Reading<'_> {
+    let voter = field(found.after, "from").or_else(|| found.after.strip_prefix(" from ")?.split(' ').next())?;
+    let is_pre_vote = found.before.ends_with('-');
+    (!is_pre_vote).then(|| Statement::VoteFrom(voter.trim_end_matches('.'), term(found)))
+}
+
+fn heartbeat_timeout(found: Found<'_>) -> Reading<'_> {
+    let of_field = ["last-leader-addr", "last-leader"].into_iter().find_map(|key| field(found.after, key));
+    let leader = of_field.or_else(|| between(found.after, "from \"", "\"")).filter(|leader| !leader.is_empty());
+    clue(Clue::Timeout, leader).filter(|_| found.after.contains("reached, starting election"))
+}
+
+/// The name of the logger up to `.raft`. A plain `raft` does not tell programs apart.
+fn group(line: &str) -> Option<&str> {
+    if !line.contains(".raft") {
+        return None;
+    }
+    let after_level = || {
+        let levels = ["[INFO]", "[WARN]", "[ERROR]", "[DEBUG]", "[TRACE]"];
+        let (_, rest) = levels.into_iter().find_map(|level| line.split_once(level))?;
+        rest.trim_start().split(' ').next()?.strip_suffix(':')
+    };
+    let logger = value_of(line, "\"@module\"").or_else(after_level)?;
+    let (name, below) = logger.split_at(logger.find(".raft")? + ".raft".len());
+    // Vault's `core.raft` is about the same group as its `storage.raft`.
+    (name != "core.raft" && (below.is_empty() || below.starts_with('.'))).then_some(name)
+}
+
+fn aliases<'a>(line: &'a str, statement: Statement<&str>) -> Vec<(&'a str, &'a str)> {
+    let pair = |address: &str, id: &str| Some((field(line, address)?, field(line, id)?));
+    let of_record = |record: &'a str| Some((between(record, " Address:", "}")?, between(record, " ID:", " Address:")?));
+    let mut pairs: Vec<(&str, &str)> = match statement {
+        Statement::Started(_) => line.split("{Suffrage:").skip(1).filter_map(of_record).collect(),
+        Statement::Became(ServerRole::Follower, _) => pair("leader-address", "leader-id").into_iter().collect(),
+        Statement::Clue(Clue::Timeout, _) => pair("last-leader-addr", "last-leader-id").into_iter().collect(),
+        Statement::Clue(Clue::FailedContact | Clue::HigherTerm, _) => {
+            let of_text = || between(line, "{Voter ", "}")?.split_once(' ').map(|(id, address)| (address, id));
+            of_text().or_else(|| pair("Address", "ID")).into_iter().collect()
+        }
+        _ => Vec::new(),
+    };
+    pairs.retain(|(address, id)| address != id && !address.is_empty() && !id.is_empty());
+    pairs
+}
+
+fn statement(line: &str) -> Reading<'_> {
+    PHRASES.in_line(line).find_map(|(found, reader)| reader(found))
+}
+
+pub(super) fn parse(line: &str) -> Parsed<'_> {
+    let statement = statement(line);
+    let is_role = matches!(statement, Some(Statement::Became(..)));
+    Parsed {
+        writer: if is_role { between(line, "Node at ", " [").filter(|address| !address.is_empty()) } else { None },
+        group: group(line),
+        statement,
+        aliases: statement.map(|statement| aliases(line, statement)).unwrap_or_default(),
+    }
+}
+
+pub(super) fn recognizes(line: &str) -> bool {
+    let has_logger = || ["raft: ", "raft\""].iter().any(|logger| line.contains(logger));
+    match statement(line) {
+        None | Some(Statement::Stopping | Statement::Panicked) => false,
+        Some(Statement::Became(..)) if line.contains("Node at ") || line.contains("\"@message\"") => true,
+        Some(_) => has_logger(),
+    }
+}
