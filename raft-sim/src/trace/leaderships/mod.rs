@@ -1,9 +1,18 @@
 //! Who led when, why the leader changed, and how long there was none.
 
+mod causes;
+mod episode;
+mod reasons;
+mod signs;
+mod walk;
+
 use raft_core::{ServerId, Term, Time};
 use serde::Serialize;
 
 use super::{Source, Trace};
+use episode::Next;
+use reasons::Hints;
+use walk::Walk;
 
 /// The leaderships of a trace.
 #[derive(Clone, PartialEq, Eq, Debug, Default, Serialize)]
@@ -12,6 +21,10 @@ pub struct Leaderships {
     pub rows: Vec<Leadership>,
     /// The time without a leader at the end, if the trace ends without one.
     pub ends_without_leader: Option<Outage>,
+    /// Whether the trace ends with an orderly shutdown of every server that has lines.
+    pub ends_with_shutdown: bool,
+    /// The times without a leader after which no line names the next one. Each ends with its last election.
+    pub before_unnamed_leaders: Vec<Outage>,
 }
 
 /// An event of the trace.
@@ -136,6 +149,21 @@ impl Trace {
     /// The leaderships, with the causes of their changes.
     #[must_use]
     pub fn leaderships(&self) -> Leaderships {
-        Leaderships::default()
+        let (mut walk, mut hints) = (Walk::new(self), Hints::default());
+        signs::for_each(self, |place, server, sign| {
+            walk.take(place, server, sign);
+            hints.take(place, server, sign);
+        });
+        walk.finish();
+        let mut table = Leaderships { ends_with_shutdown: walk.is_shut_down(), ..Leaderships::default() };
+        for number in 0..walk.changes.len() {
+            let outage = causes::outage(self, &walk, &hints, number);
+            match walk.changes[number].next {
+                Next::Row(row) => walk.rows[row].before = Some(outage),
+                Next::Unnamed => table.before_unnamed_leaders.push(outage),
+                Next::End => table.ends_without_leader = Some(outage),
+            }
+        }
+        Leaderships { rows: walk.rows, ..table }
     }
 }

@@ -1,0 +1,53 @@
+//! Decides whether the trace ends without a leader.
+
+use raft_core::ServerId;
+
+use super::Walk;
+use crate::trace::Place;
+use crate::trace::leaderships::episode::{End, Next, Server};
+
+impl Walk {
+    pub(in crate::trace::leaderships) fn finish(&mut self) {
+        let Some(end) = self.servers.iter().filter_map(|server| server.last_line).max_by_key(|line| line.position)
+        else {
+            return;
+        };
+        if let Some((leader, stopping)) = self.leader.and_then(|leader| Some((leader.server, leader.stopping?))) {
+            self.end(stopping, leader, End::Stopped);
+        }
+        let has_leader = |(server, state): (u32, &Server)| {
+            state.last_line.is_some_and(|line| self.has_unnamed_leader(line.at_us, ServerId(server)))
+        };
+        if (1..).zip(&self.servers).any(has_leader) {
+            self.close_unnamed();
+        } else if self.has_ended() || self.still_searches(end) {
+            self.close(end, Next::End, None);
+        }
+    }
+
+    /// Whether servers have no leader at the end, and nothing shows that the others have one.
+    fn still_searches(&self, end: Place) -> bool {
+        let Some(episode) = &self.episode else { return false };
+        let searches = |server: &Server| server.search.is_some_and(|search| search.noticed && !search.rests);
+        if !self.servers.iter().any(searches) {
+            return false;
+        }
+        if self.has_lost_majority(end.at_us) || !self.is_log {
+            return self.leader.is_none() || self.has_lost_majority(end.at_us);
+        }
+        let is_later = |line: &Place| line.position > episode.start.position;
+        let leader_works = self.leader.is_some_and(|leader| leader.last_line.as_ref().is_some_and(is_later));
+        let is_content = |server: &Server| {
+            let was_running = server.started.is_none_or(|start| !is_later(&start)) && !server.stopping;
+            let outlasts = |line: Place| episode.third_round.is_some_and(|round| line.position > round);
+            server.search.is_none() && was_running && server.last_line.is_some_and(outlasts)
+        };
+        !leader_works && !self.servers.iter().any(is_content)
+    }
+
+    /// Whether every server with lines has begun an orderly shutdown.
+    pub(in crate::trace::leaderships) fn is_shut_down(&self) -> bool {
+        let mut writers = self.servers.iter().filter(|server| server.last_line.is_some()).peekable();
+        writers.peek().is_some() && writers.all(|server| server.stopping)
+    }
+}

@@ -1,0 +1,176 @@
+//! Decides whether a line shows a new leadership or a known one.
+
+use raft_core::{ServerId, Term};
+
+use super::{SKEW_US, Walk};
+use crate::trace::leaderships::episode::{Change, Episode, LONG_US, Leader, Next, since_us};
+use crate::trace::leaderships::{Leadership, Place};
+use crate::util::index_of;
+
+/// The number of rows in which a late line's leadership is looked up.
+const RECENT_ROWS: usize = 8;
+
+impl Walk {
+    /// The row of a leadership that is known already.
+    fn find(&self, place: Place, leader: ServerId, term: Option<Term>) -> Option<usize> {
+        let is_it = |&number: &usize| {
+            let row = &self.rows[number];
+            let is_current = self.leader.is_some_and(|current| current.row == number && current.end.is_none());
+            let is_recent = since_us(place.at_us, row.start.at_us) <= SKEW_US;
+            row.leader == leader
+                && match (row.term, term) {
+                    (Some(known), Some(term)) => known == term,
+                    (None, Some(_)) if row.began_earlier && self.episode.is_some() => false,
+                    _ => is_current || (row.inferred && is_recent && number + 1 == self.rows.len()),
+                }
+        };
+        (self.rows.len().saturating_sub(RECENT_ROWS)..self.rows.len()).rev().find(is_it)
+    }
+
+    pub(super) fn elected(&mut self, place: Place, server: ServerId, term: Option<Term>) {
+        let row =
+            Leadership { start: place, began_earlier: false, leader: server, term, inferred: false, before: None };
+        let is_superseded = !self.has_ended() && term.is_some() && term < self.leader.and_then(|leader| leader.term);
+        match self.find(place, server, term) {
+            Some(known) => {
+                self.confirm(known, term, true);
+                self.rows[known].began_earlier = false;
+            }
+            None if is_superseded => self.rows.push(row),
+            None => self.add(row),
+        }
+    }
+
+    fn confirm(&mut self, number: usize, term: Option<Term>, by_itself: bool) {
+        let row = &mut self.rows[number];
+        row.term = row.term.or(term);
+        row.inferred &= !by_itself;
+        self.leader.iter_mut().filter(|leader| leader.row == number).for_each(|leader| leader.term = row.term);
+    }
+
+    /// Takes a line in which `writer` names a leader.
+    pub(super) fn named(&mut self, place: Place, writer: Option<ServerId>, leader: ServerId, term: Option<Term>) {
+        let by_itself = writer == Some(leader);
+        if let Some(known) = self.find(place, leader, term) {
+            self.confirm(known, term, by_itself);
+            if let Some(writer) = writer.filter(|_| self.leads(leader)) {
+                self.found_leader(place, writer);
+            }
+        } else if !self.is_outdated(place, leader, term) {
+            let transfers =
+                self.transfer.is_some_and(|transfer| since_us(place.at_us, transfer.place.at_us) <= SKEW_US);
+            let began_earlier = !self.episode.as_ref().is_some_and(|episode| episode.shows_election || transfers);
+            self.add(Leadership { start: place, began_earlier, leader, term, inferred: !by_itself, before: None });
+        }
+    }
+
+    /// Whether a line names a leader that is known to have been replaced, or to have just stepped down.
+    fn is_outdated(&self, place: Place, leader: ServerId, term: Option<Term>) -> bool {
+        let Some(current) = self.leader else { return false };
+        if term.is_some() && current.term.is_some() {
+            return term < current.term;
+        }
+        let is_recent = |line: Place| since_us(place.at_us, line.at_us) <= SKEW_US;
+        let has_campaigned = self.episode.as_ref().is_some_and(|episode| episode.campaign.is_some());
+        let has_left = current.server == leader && current.end.is_some_and(|(end, _)| is_recent(end));
+        let previous = current.row.checked_sub(1).map(|row| &self.rows[row]);
+        let is_replaced = previous.is_some_and(|row| row.leader == leader) && is_recent(self.rows[current.row].start);
+        (has_left && !has_campaigned) || (is_replaced && self.episode.is_none() && self.transfer.is_none())
+    }
+
+    /// Takes a line in which `writer` follows the current leader.
+    fn found_leader(&mut self, place: Place, writer: ServerId) {
+        self.server(writer).search = None;
+        if self.servers.iter().all(|server| server.search.is_none_or(|search| search.alone)) {
+            self.episode = None;
+        } else if self.episode.as_ref().is_some_and(|episode| episode.opener == writer) {
+            self.discard(place.at_us);
+        }
+    }
+
+    /// Takes a line of `writer` which shows that `leader` has led until now, since an unknown time.
+    pub(super) fn has_led(&mut self, place: Place, leader: ServerId, writer: ServerId) {
+        let row = |start| Leadership {
+            start,
+            began_earlier: true,
+            leader,
+            term: None,
+            inferred: leader != writer,
+            before: None,
+        };
+        let Some(current) = self.leader else {
+            // The episode so far is about the end of this leadership.
+            let episode = self.episode.take().filter(|episode| since_us(place.at_us, episode.latest.at_us) <= LONG_US);
+            self.rows.push(row(episode.as_ref().map_or(place, |episode| episode.start)));
+            self.install();
+            self.episode = episode;
+            return;
+        };
+        // A server with lines of its own would have logged its election.
+        let is_silent = self.server(leader).last_line.is_none();
+        let latest = self.episode.as_ref().map_or(self.rows[current.row].start, |episode| episode.latest);
+        let is_late_line = self.rows.iter().rev().take(RECENT_ROWS).any(|row| row.leader == leader)
+            && (since_us(place.at_us, latest.at_us) <= LONG_US || self.is_behind(writer));
+        if current.server != leader && is_silent && !is_late_line {
+            self.close(latest, Next::Row(self.rows.len()), None);
+            self.rows.push(row(place));
+            self.install();
+        }
+    }
+
+    fn is_behind(&self, server: ServerId) -> bool {
+        self.servers[index_of(server)].term.is_some() || self.servers.iter().flat_map(|one| one.last_line).count() > 1
+    }
+
+    fn add(&mut self, row: Leadership) {
+        self.close(row.start, Next::Row(self.rows.len()), Some(&row));
+        self.rows.push(row);
+        self.install();
+    }
+
+    /// Makes the last row's server the leader.
+    fn install(&mut self) {
+        let Some(&Leadership { leader: server, term, .. }) = self.rows.last() else { return };
+        let state = self.server(server);
+        // Another server's line may show it while its own log has a gap.
+        let last_line = state.last_line.filter(|_| state.vanished.is_none());
+        state.down = false;
+        self.leader = Some(Leader { server, term, row: self.rows.len() - 1, last_line, stopping: None, end: None });
+    }
+
+    /// Ends the episode, if there is one, and discards what is known about the leader.
+    pub(super) fn close(&mut self, end: Place, next: Next, winner: Option<&Leadership>) {
+        let cluster_start = self.cluster_start(winner);
+        let (old, transfer) = (self.leader.take(), self.transfer.take());
+        self.servers.iter_mut().for_each(|server| server.search = None);
+        // Some logs show a stop or a transfer, and then only the next leader.
+        let stated = old.and_then(|old| Some(Episode::new(old.stopping?, old.server)));
+        let transferred = transfer.filter(|transfer| since_us(end.at_us, transfer.place.at_us) <= SKEW_US);
+        let transferred = transferred.map(|transfer| Episode::new(transfer.place, transfer.writer));
+        let started = cluster_start.zip(winner).map(|((start, _), winner)| Episode::new(start, winner.leader));
+        let Some(episode) = self.episode.take().or(transferred).or(stated).or(started) else { return };
+        let opener_start = self.server(episode.opener).started.map(|start| start.position);
+        let unwatched = opener_start > old.and_then(|old| old.last_line).map(|line| line.position);
+        self.changes.push(Change { episode, old, transfer, cluster_start, unwatched, end, next });
+    }
+
+    /// The line that starts the cluster, if the first election follows from it, and whether the terms prove that.
+    fn cluster_start(&self, winner: Option<&Leadership>) -> Option<(Place, bool)> {
+        let (first, fresh) = self.first_start.filter(|_| self.rows.is_empty() && self.changes.is_empty())?;
+        if winner.is_some_and(|row| row.began_earlier) {
+            return None;
+        }
+        let first_term = self.episode.as_ref().and_then(|episode| episode.terms.first().copied());
+        let first_term = first_term.or(winner.and_then(|row| row.term));
+        if first_term.map_or(fresh, |term| term.0 <= 2) {
+            return Some((first, true));
+        }
+        let (opener, at) = match &self.episode {
+            Some(episode) => (episode.opener, episode.start.at_us),
+            None => winner.map(|row| (row.leader, row.start.at_us))?,
+        };
+        let start = self.servers.get(index_of(opener))?.started?;
+        let is_recent = |start: &Place| since_us(at, start.at_us) <= LONG_US;
+        [first, start].into_iter().find(is_recent).filter(|_| is_recent(&start)).map(|start| (start, false))
+    }
+}
