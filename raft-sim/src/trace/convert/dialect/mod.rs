@@ -2,6 +2,8 @@
 
 mod etcd;
 mod hashicorp;
+mod kraft;
+mod nats;
 mod phrases;
 
 use crate::trace::{Format, Statement};
@@ -23,6 +25,8 @@ pub(super) fn parse(format: Format, line: &str) -> Parsed<'_> {
     match format {
         Format::EtcdLog => etcd::parse(line),
         Format::Hashicorp => hashicorp::parse(line),
+        Format::Nats => nats::parse(line),
+        Format::Kraft => kraft::parse(line),
         _ => Parsed::default(),
     }
 }
@@ -37,6 +41,8 @@ pub(super) fn recognizes(format: Format, line: &str) -> bool {
     match format {
         Format::EtcdLog => etcd::recognizes(line),
         Format::Hashicorp => hashicorp::recognizes(line),
+        Format::Nats => nats::recognizes(line),
+        Format::Kraft => kraft::recognizes(line),
         _ => false,
     }
 }

@@ -55,6 +55,13 @@ impl<T> Phrases<T> {
     }
 }
 
+impl Phrases<Reader> {
+    /// The first statement in `line`.
+    pub(super) fn statement<'a>(&self, line: &'a str) -> Reading<'a> {
+        self.in_line(line).find_map(|(found, reader)| reader(found))
+    }
+}
+
 /// What a line states, if anything.
 pub(super) type Reading<'a> = Option<Statement<&'a str>>;
 

@@ -70,6 +70,8 @@ static PHRASES: Phrases<Rule> = Phrases::new(&[
     ("peer became inactive", Server(unreachable_peer)),
     ("prober detected unhealthy status", Server(unreachable_peer)),
     ("dropped internal Raft message since sending buffer is full", Server(unreachable_peer)),
+    ("dropped internal raft message to ", Server(|found| about_next(Clue::FailedContact, found))),
+    ("A tick missed to fire", Raft(|_| clue(Clue::Overload, None))),
     ("lost the TCP streaming connection with peer ", Server(|found| about_next(Clue::FailedContact, found))),
     ("health check for peer ", Server(|found| about_next(Clue::FailedContact, found))),
     ("became inactive", Server(|found| clue(Clue::FailedContact, Some(id_before(found)?)))),
@@ -154,7 +156,8 @@ fn unreachable_peer(found: Found<'_>) -> Reading<'_> {
 }
 
 fn removed_member(found: Found<'_>) -> Reading<'_> {
-    clue(Clue::Removed, Some(id(found.value("removed-remote-peer-id")).or_else(|| id(found.word()))?))
+    let of_sentence = || id(found.word()).filter(|_| found.after.contains(" from cluster "));
+    clue(Clue::Removed, Some(id(found.value("removed-remote-peer-id")).or_else(of_sentence)?))
 }
 
 /// The level of a line, as zap (JSON and console) and TiKV write it.

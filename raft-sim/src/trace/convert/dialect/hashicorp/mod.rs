@@ -29,10 +29,11 @@ static PHRASES: Phrases<Reader> = Phrases::new(&[
     ("starting leadership transfer", |found| clue(Clue::Transfer, field(found.after, "address"))),
     ("removed ourself, ", |_| clue(Clue::Removed, None)),
     // Consul, Nomad and Vault.
+    ("successfully transferred leadership", |_| clue(Clue::Transfer, None)),
     ("found peers.json file, recovering Raft configuration", |_| clue(Clue::Restored, None)),
     ("raft recovery initiated", |_| clue(Clue::Restored, None)),
+    ("requesting shutdown", |_| Some(Statement::Stopping)),
     ("gracefully shutting down agent", |_| Some(Statement::Stopping)),
-    ("shutting down server", |_| Some(Statement::Stopping)),
     ("Vault shutdown triggered", |_| Some(Statement::Stopping)),
     ("panic: ", go_panic),
     ("fatal error: ", go_panic),
@@ -134,12 +135,8 @@ fn aliases<'a>(line: &'a str, statement: Statement<&str>) -> Vec<(&'a str, &'a s
     pairs
 }
 
-fn statement(line: &str) -> Reading<'_> {
-    PHRASES.in_line(line).find_map(|(found, reader)| reader(found))
-}
-
 pub(super) fn parse(line: &str) -> Parsed<'_> {
-    let statement = statement(line);
+    let statement = PHRASES.statement(line);
     let is_role = matches!(statement, Some(Statement::Became(..)));
     Parsed {
         writer: if is_role { between(line, "Node at ", " [").filter(|address| !address.is_empty()) } else { None },
@@ -151,7 +148,7 @@ pub(super) fn parse(line: &str) -> Parsed<'_> {
 
 pub(super) fn recognizes(line: &str) -> bool {
     let has_logger = || ["raft: ", "raft\""].iter().any(|logger| line.contains(logger));
-    match statement(line) {
+    match PHRASES.statement(line) {
         None | Some(Statement::Stopping | Statement::Panicked) => false,
         Some(Statement::Became(..)) if line.contains("Node at ") || line.contains("\"@message\"") => true,
         Some(_) => has_logger(),

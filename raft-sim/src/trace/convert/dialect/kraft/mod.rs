@@ -1,0 +1,130 @@
+//! Kafka's KRaft (`QuorumState`, `KafkaRaftClient`, `LeaderState`, `QuorumController`). Its epochs are terms.
+
+use raft_core::Term;
+
+use super::Parsed;
+use super::phrases::{Found, Phrases, Reader, Reading, clue, leading_digits};
+use crate::trace::{Clue, ServerRole, Statement};
+
+/// The prefixes that end in the writer's node id.
+static WRITERS: Phrases<()> = Phrases::new(&[
+    ("[RaftManager id=", ()),
+    ("[RaftManager nodeId=", ()),
+    ("[QuorumController id=", ()),
+    ("[ControllerServer id=", ()),
+    ("[BrokerServer id=", ()),
+    ("[SharedServer id=", ()),
+    ("[Controller ", ()),
+]);
+
+static PHRASES: Phrases<Reader> = Phrases::new(&[
+    ("Completed transition to ", completed),
+    ("Attempting durable transition to ", attempting),
+    ("due to fetch timeout", |_| clue(Clue::Timeout, None)),
+    ("Re-elect as candidate after election backoff", |_| clue(Clue::Campaign, None)),
+    ("Did not receive fetch request from the majority of the voters", |_| clue(Clue::LostQuorum, None)),
+    ("Received user request to resign", |_| clue(Clue::Transfer, None)),
+    ("Connection to node ", |found| failed_contact(found, "could not be established")),
+    ("Disconnecting from node ", |found| failed_contact(found, "timeout")),
+    ("Node ", |found| failed_contact(found, " disconnected")),
+    ("In the new epoch ", new_epoch),
+    ("Becoming the active controller at epoch ", |found| {
+        Some(Statement::LeaderIs(writer(found.before)?, Some(found.term_in_sentence("")?)))
+    }),
+    ("Beginning graceful shutdown", |found| is_of_raft(found).then_some(Statement::Stopping)),
+    ("Encountered fatal fault", |_| Some(Statement::Panicked)),
+    ("Exiting Kafka due to fatal exception", |_| Some(Statement::Panicked)),
+]);
+
+/// A state of `QuorumState`, such as `FollowerState(fetchTimeoutMs=2000, epoch=3, leader=1, ...)`.
+#[derive(Clone, Copy)]
+struct State<'a> {
+    /// Without the ending `State`, which differs between versions.
+    name: &'a str,
+    fields: &'a str,
+}
+
+impl<'a> State<'a> {
+    fn of(text: &'a str) -> Self {
+        let (name, fields) = text.split_at(text.find(['(', ' ', '"']).unwrap_or(text.len()));
+        Self { name: name.trim_end_matches("State"), fields }
+    }
+
+    fn number(self, keys: &[&str]) -> Option<&'a str> {
+        keys.iter().find_map(|key| leading_digits(self.fields.split_once(key)?.1))
+    }
+
+    fn epoch(self) -> Option<Term> {
+        Found { before: "", after: self.fields }.term_in_sentence("epoch=")
+    }
+
+    fn leader(self) -> Option<&'a str> {
+        self.number(&[" leader=", " leaderId="])
+    }
+
+    fn vote(self) -> Option<&'a str> {
+        self.number(&["votedId=", "votedKey=ReplicaKey(id=", "votedKey=Optional[ReplicaKey(id="])
+    }
+}
+
+/// The new state, and the old one, which the lines have since 3.5.
+fn states(found: Found<'_>) -> (State<'_>, State<'_>) {
+    let (new, old) = found.after.split_once(") from ").unwrap_or((found.after, ""));
+    (State::of(new), State::of(old))
+}
+
+fn completed(found: Found<'_>) -> Reading<'_> {
+    let (new, old) = states(found);
+    let epoch = new.epoch()?;
+    let became = |role: ServerRole| Some(Statement::Became(role, Some(epoch)));
+    match (new.name, old.name) {
+        (_, "null") => Some(Statement::Started(Some(epoch))),
+        ("Leader", _) => became(ServerRole::Leader),
+        ("Candidate", _) => became(ServerRole::Candidate),
+        // After a failed Pre-Vote, a server returns to its last leader without having heard from it.
+        ("Follower", "Prospective") if old.epoch() == Some(epoch) => became(ServerRole::Follower),
+        ("Follower", _) => Some(Statement::LeaderIs(new.leader()?, Some(epoch))),
+        ("Voted" | "Unattached", _) if new.vote().is_some() => Some(Statement::Voted(new.vote()?, epoch)),
+        ("Unattached", "Follower") => Some(Statement::LeaderLost(old.leader(), Some(epoch))),
+        ("Unattached" | "Prospective" | "Resigned", _) => became(ServerRole::Follower),
+        _ => None,
+    }
+}
+
+/// The line before the completed transition carries what that line cannot state as well.
+fn attempting(found: Found<'_>) -> Reading<'_> {
+    let (new, old) = states(found);
+    clue(Clue::HigherTerm, None).filter(|_| old.name == "Leader" && new.epoch() > old.epoch())
+}
+
+fn new_epoch(found: Found<'_>) -> Reading<'_> {
+    let epoch = Some(found.term_in_sentence("")?);
+    let leader = leading_digits(found.value("the leader is ")?);
+    Some(leader.map_or(Statement::LeaderLost(None, epoch), |leader| Statement::LeaderIs(leader, epoch)))
+}
+
+/// Every other client of the process logs the same words about its own connections.
+fn failed_contact<'a>(found: Found<'a>, words: &str) -> Reading<'a> {
+    let is_failure = is_of_raft(found) && found.after.contains(words);
+    clue(Clue::FailedContact, leading_digits(found.after)).filter(|_| is_failure)
+}
+
+fn is_of_raft(found: Found<'_>) -> bool {
+    found.before.contains("[RaftManager ")
+}
+
+fn writer(line: &str) -> Option<&str> {
+    let (found, ()) = WRITERS.in_line(line).next()?;
+    leading_digits(found.after).filter(|id| found.after[id.len()..].starts_with(']'))
+}
+
+pub(super) fn parse(line: &str) -> Parsed<'_> {
+    Parsed { writer: writer(line), statement: PHRASES.statement(line), ..Parsed::default() }
+}
+
+pub(super) fn recognizes(line: &str) -> bool {
+    (line.contains("[RaftManager ") || line.contains("Controller ")) && {
+        let parsed = parse(line);
+        parsed.writer.is_some() && parsed.statement.is_some()
+    }
+}

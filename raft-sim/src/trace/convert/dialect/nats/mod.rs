@@ -1,0 +1,108 @@
+//! nats-server with JetStream (`server/raft.go`, `server/jetstream_cluster.go`).
+//!
+//! Notices name servers by their names and have no terms. Debug lines start with `RAFT [node id - group]`.
+
+use super::Parsed;
+use super::phrases::{Found, Phrases, Reader, Reading, between, clue, go_panic};
+use crate::trace::{Clue, ServerRole, Statement};
+
+/// The group that assigns streams to servers.
+const META_GROUP: &str = "_meta_";
+
+const LEADS: Reading<'static> = Some(Statement::Became(ServerRole::Leader, None));
+const NO_LEADER: Reading<'static> = Some(Statement::LeaderLost(None, None));
+
+/// The lines of one Raft group.
+static OF_RAFT: Phrases<Reader> = Phrases::new(&[
+    ("Switching to follower", |_| Some(Statement::Became(ServerRole::Follower, None))),
+    // Only the requests that follow have the term.
+    ("Switching to candidate", |_| clue(Clue::Campaign, None)),
+    ("Sending out voteRequest ", |found| Some(Statement::Became(ServerRole::Candidate, Some(found.term("{term")?)))),
+    ("Switching to leader", |_| LEADS),
+    ("Received a voteResponse ", vote_response),
+    ("AppendEntry updating leader to ", |found| Some(Statement::LeaderIs(quoted(found)?, None))),
+    ("Being asked to stepdown", |_| clue(Clue::Transfer, None)),
+    ("Selected ", |found| clue(Clue::Transfer, quoted(found)).filter(|_| found.after.contains("for new leader"))),
+    ("Starting transfer campaign", |_| clue(Clue::Transfer, None)),
+    ("detected higher term", |_| clue(Clue::HigherTerm, None)),
+    ("Detected another leader with higher term", |_| clue(Clue::HigherTerm, None)),
+    ("Term higher than ours", |found| clue(Clue::HigherTerm, quoted(found))),
+    ("Received append entry from another leader", |found| clue(Clue::HigherTerm, quoted(found))),
+    ("Leader falling behind, stepping down", |_| clue(Clue::Overload, None)),
+    ("Falling behind in health check", |_| clue(Clue::Overload, None)),
+    ("Removing peer ", |found| clue(Clue::Removed, quoted(found))),
+]);
+
+/// The notices about the group `_meta_`.
+static OF_META: Phrases<Reader> = Phrases::new(&[
+    ("Self is new JetStream cluster metadata leader", |_| LEADS),
+    ("JetStream cluster new metadata leader: ", |found| {
+        let name = found.after.split(['/', '"']).next()?.trim();
+        (!name.is_empty()).then_some(Statement::LeaderIs(name, None))
+    }),
+    ("JetStream cluster no metadata leader", |_| NO_LEADER),
+]);
+
+/// The notices about a stream or a consumer, which they name in single quotes.
+static OF_STREAM: Phrases<Reader> = Phrases::new(&[
+    ("new stream leader for ", |_| LEADS),
+    ("new consumer leader for ", |_| LEADS),
+    ("has NO quorum, stalled", |_| NO_LEADER),
+    ("Transfer of stream leader for ", |found| clue(Clue::Transfer, between(found.after, " to '", "'"))),
+    ("Transfer of consumer leader for ", |found| clue(Clue::Transfer, between(found.after, " to '", "'"))),
+]);
+
+/// The lines about the whole process.
+static OF_SERVER: Phrases<Reader> = Phrases::new(&[
+    ("Starting nats-server", |_| Some(Statement::Started(None))),
+    ("Initiating Shutdown...", |_| Some(Statement::Stopping)),
+    ("Entering lame duck mode", |_| Some(Statement::Stopping)),
+    ("Router connection closed: ", route_closed),
+    ("Error trying to connect to route", |_| clue(Clue::FailedContact, None)),
+    ("Internal subscription on ", |found| clue(Clue::Overload, None).filter(|_| found.after.contains("too long"))),
+    ("Readloop processing time", |_| clue(Clue::Overload, None)),
+    ("[FTL] ", |_| Some(Statement::Panicked)),
+    ("panic: ", go_panic),
+    ("fatal error: ", go_panic),
+]);
+
+fn quoted(found: Found<'_>) -> Option<&str> {
+    between(found.after, "\"", "\"").map(|name| name.trim_end_matches('\\')).filter(|name| !name.is_empty())
+}
+
+/// The term of a response is left out: in 2.9 it is the voter's term before the request.
+fn vote_response(found: Found<'_>) -> Reading<'_> {
+    found.after.contains("granted:true").then_some(Statement::VoteFrom(found.value("peer:")?, None))
+}
+
+fn route_closed(found: Found<'_>) -> Reading<'_> {
+    let is_intended = ["Duplicate Route", "Server Shutdown"].iter().any(|reason| found.after.starts_with(reason));
+    clue(Clue::FailedContact, None).filter(|_| !is_intended)
+}
+
+/// The server's name and its node id, in the lines after its start.
+fn own_name(line: &str) -> Option<&str> {
+    let (_, field) = line.split_once("[INF]   N")?;
+    let name = field.strip_prefix("ame: ").or_else(|| field.strip_prefix("ode: "))?.trim();
+    (!name.is_empty()).then_some(name)
+}
+
+pub(super) fn parse(line: &str) -> Parsed<'_> {
+    if let Some((writer, group)) = between(line, "RAFT [", "] ").and_then(|names| names.split_once(" - ")) {
+        let statement = OF_RAFT.statement(line);
+        return Parsed { writer: Some(writer), group: Some(group), statement, ..Parsed::default() };
+    }
+    let of_meta = || Some((OF_META.statement(line)?, Some(META_GROUP)));
+    let of_stream = || Some((OF_STREAM.statement(line)?, Some(between(line, " '", "'")?)));
+    let of_group =
+        if line.contains(" leader") || line.contains(" quorum") { of_meta().or_else(of_stream) } else { None };
+    match of_group.or_else(|| Some((OF_SERVER.statement(line)?, None))) {
+        Some((statement, group)) => Parsed { group, statement: Some(statement), ..Parsed::default() },
+        None => Parsed { writer: own_name(line), ..Parsed::default() },
+    }
+}
+
+pub(super) fn recognizes(line: &str) -> bool {
+    let is_marked = ["RAFT [", "JetStream cluster ", "Starting nats-server"].iter().any(|mark| line.contains(mark));
+    is_marked && parse(line).statement.is_some()
+}
