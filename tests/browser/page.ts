@@ -6,7 +6,8 @@
 import { type Browser, type BrowserContextOptions, type CDPSession, expect, type FileChooser, type Locator, type Page, test as base } from '@playwright/test';
 import type { ClusterState, RaftPlayground, Scenario, ServerState } from '../../web/src/raft-playground';
 import { complaintsOf, logPolicyViolations } from './complaints';
-import { parting, type Point, type Segment } from './geometry';
+import { between, parting, type Point, type Segment } from './geometry';
+import { awaitLazyScripts, watchLazyScripts } from './lazy-scripts';
 import { canSharePage, FRESH, SharedPage, sharingKey } from './shared-page';
 
 export { expect, FRESH };
@@ -42,6 +43,7 @@ async function newPage(browser: Browser, visited: boolean): Promise<Page> {
       }
     });
   }
+  context.on('page', watchLazyScripts);
   const page = await context.newPage();
   complaintsOf(page);
   await page.addInitScript(logPolicyViolations);
@@ -122,7 +124,7 @@ export class Playground {
   // ---- by the element's own methods ----
 
   async ready(): Promise<void> {
-    await this.call((element) => element.ready);
+    await this.call((element) => customElements.whenDefined('raft-playground').then(() => element.ready));
     // The first look at the stage is after the next frame.
     await expect(this.server(1)).toBeVisible();
     await this.settled();
@@ -207,8 +209,14 @@ export class Playground {
     expect(after, 'the run lived again ends otherwise').toBe(before);
   }
 
-  /** Waits until what was last asked for is on the screen. */
+  /** Waits until what was last asked for is on the screen, with the scripts that it had to fetch. */
   async settled(): Promise<void> {
+    do await this.twoFrames();
+    while (await awaitLazyScripts(this.page));
+  }
+
+  /** Takes the place of `settled` while a test holds a script back. */
+  async twoFrames(): Promise<void> {
     await this.page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
   }
 
@@ -310,10 +318,10 @@ export class Playground {
     const fingers = ({ x, y }: Point): Point[] => [{ x, y }, ...(secondFinger ? [{ x: x + secondFinger.x, y: y + secondFinger.y }] : [])];
     const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', points: Point[]): Promise<unknown> =>
       (this.touchSession as CDPSession).send('Input.dispatchTouchEvent', { type, touchPoints: points.flatMap(fingers) });
-    await touch('touchStart', [from]);
-    for (let step = 1; step <= steps; step += 1) {
-      await touch('touchMove', [{ x: from.x + ((to.x - from.x) * step) / steps, y: from.y + ((to.y - from.y) * step) / steps }]);
-    }
+    // Sent without waiting for the page: on a busy machine, the finger would rest long enough to open a menu.
+    const stroke = [touch('touchStart', [from])];
+    for (let step = 1; step <= steps; step += 1) stroke.push(touch('touchMove', [between(from, to, step / steps)]));
+    await Promise.all(stroke);
     await this.settled();
     // Where a finger is lifted at full speed, Chromium takes the next tap for the one that stops a fling.
     await this.page.waitForTimeout(120);

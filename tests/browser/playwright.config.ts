@@ -15,8 +15,9 @@ export default defineConfig({
   retries: 0,
   // Tests wait for frames a quarter of their time, so three keep two cores busy.
   workers: 3,
-  timeout: 40_000,
-  expect: { timeout: 10_000 },
+  // These limits only end a test that has failed, so they allow for a very busy machine.
+  timeout: 300_000,
+  expect: { timeout: 60_000 },
   reporter: 'list',
   // The project's own server, so that the page is tested under the headers that it is served with.
   webServer: {
@@ -29,6 +30,7 @@ export default defineConfig({
     baseURL: `http://127.0.0.1:${port}/`,
     browserName: 'chromium',
     headless: true,
+    actionTimeout: 120_000,
     launchOptions: { executablePath: headlessShellPath(), args: CHROMIUM_ARGS },
     viewport: { width: 1280, height: 800 },
     colorScheme: 'light',

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { type BrowserContext, chromium } from '@playwright/test';
 import { CHROMIUM_ARGS, chromiumPath } from './browser.mjs';
 
-const START_MS_MAX = 20_000;
+const START_MS_MAX = 120_000;
 
 /** The port that the browser took, which it writes down once it listens. */
 async function portOf(profile: string): Promise<number> {

@@ -29,9 +29,18 @@ export class Panel {
     await this.part('none-off').dispatchEvent('click');
   }
 
+  /** Lifts the time limit, which a busy machine could reach. The focus stays where it is. */
+  async allowTime(): Promise<void> {
+    await this.root.locator('#hunt-seconds').evaluate((field: HTMLInputElement) => {
+      field.value = field.max;
+      field.dispatchEvent(new Event('input', { bubbles: true }));
+    });
+  }
+
   async find(): Promise<void> {
+    await this.allowTime();
     await this.part('start').click();
-    await expect(this.status).toHaveText(/^Found: /, { timeout: 30_000 });
+    await expect(this.status).toHaveText(/^Found: /);
   }
 
   steps(): Promise<string[]> {

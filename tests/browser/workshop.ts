@@ -5,7 +5,7 @@ import { atStage, solution } from '../workshop/solutions.mjs';
 import { Playground } from './page';
 
 export const LONG = process.env['RAFT_WORKSHOP_LONG'] === '1';
-export const TESTED = { timeout: LONG ? 600_000 : 60_000 };
+export const TESTED = { timeout: LONG ? 600_000 : 180_000 };
 
 /** The reference solution as it stands after a stage. */
 export const written = (stage: number): string => atStage(solution('reference.js'), stage);

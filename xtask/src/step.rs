@@ -13,7 +13,7 @@ use std::thread::JoinHandle;
 use std::time::{Duration, Instant};
 
 /// Longer than any single command here has ever taken on two cores; a hung browser must not hold a build for hours.
-pub(crate) const PATIENCE: Duration = Duration::from_secs(40 * 60);
+pub(crate) const PATIENCE: Duration = Duration::from_secs(90 * 60);
 
 /// How much of a failed child's output an error repeats.
 const REPEATED_LINES_MAX: usize = 200;

@@ -43,8 +43,6 @@ async function inABranch(playground: Playground): Promise<void> {
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`in the ${colorScheme}`, () => {
     test.use({ colorScheme });
-    // axe looks at every element, several times a test.
-    test.describe.configure({ timeout: 120_000 });
 
     test(`axe finds nothing at rest, with a leader behind a wall, and with the help open (${colorScheme})`, async ({ playground, page }) => {
       expect(await axeViolations(page), 'at rest').toEqual([]);

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, FRESH, openHostPage, Playground, type RaftPlayground, test } from '../page';
+import { restingValue } from '../watching';
 
 const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');
 const ONE_FILE = pathToFileURL(resolve(DIST, 'raft-playground.html')).href;
@@ -173,10 +174,8 @@ test('a frame of another host waits until somebody comes near, and stops when th
     await expect.poll(time).toBeGreaterThan(10);
     expect(asked).toHaveLength(1);
     await page.evaluate(() => scrollTo(0, 0));
-    await page.waitForTimeout(200);
-    const rested = await time();
-    await page.waitForTimeout(400);
-    expect(await time()).toBe(rested);
+    await restingValue(time);
+    expect(await element.evaluate((it: RaftPlayground) => it.playing), 'it rests, but is not paused').toBe(true);
   } finally {
     notes.close();
   }

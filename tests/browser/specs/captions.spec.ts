@@ -1,5 +1,6 @@
 import { axeViolations } from '../axe';
 import { expect, type RaftPlayground, test } from '../page';
+import { recordTexts } from '../watching';
 
 test('captions, logs and events name an election, a value and a partition, and the stage stays in place', async ({
   playground,
@@ -78,13 +79,20 @@ test('a presenter splits the vote and opens the logs, in type for the last row',
   await page.setViewportSize({ width: 1920, height: 1080 });
   await playground.elect();
   await playground.press('P');
-  await host.getByRole('button', { name: 'Split vote' }).click();
-  await expect(playground.notice).toHaveText('S4 crashes, and S1 and S2 time out together.');
-  await expect(playground.action('play')).toContainText('Pause');
-  await expect(host.locator('.caption-text')).toHaveText('Split vote: none of the 2 candidates gets 3 votes.', {
-    timeout: 20_000,
+  const notices = await recordTexts(host, '.notice');
+  const playLabels = await recordTexts(host, '.controls [data-action="play"]');
+  // Playback goes on to the next election, so the page itself pauses at the caption.
+  await playground.call((element) => {
+    const pauseAtSplit = (): void => {
+      if (element.shadowRoot?.querySelector('.caption-text')?.textContent.includes('Split vote:')) element.pause();
+      else requestAnimationFrame(pauseAtSplit);
+    };
+    pauseAtSplit();
   });
-  await playground.call((element) => element.pause());
+  await host.getByRole('button', { name: 'Split vote' }).click();
+  await expect.poll(notices).toContain('S4 crashes, and S1 and S2 time out together.');
+  await expect.poll(playLabels).toContainEqual(expect.stringContaining('Pause'));
+  await expect(host.locator('.caption-text')).toHaveText('Split vote: none of the 2 candidates gets 3 votes.');
   for (const id of [1, 2]) await expect(playground.server(id)).toHaveAccessibleName(/2 of 3 votes/);
   for (const [selector, px] of [
     ['.caption-text', 32],

@@ -77,7 +77,6 @@ test('keys go from operation to operation, and to the marked one', async ({ play
 for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`in the ${colorScheme}`, () => {
     test.use({ colorScheme });
-    test.describe.configure({ timeout: 90_000 });
 
     test(`a stale read is marked where it happens, and axe finds nothing (${colorScheme})`, async ({ playground, page }) => {
       await staleRead(playground);

@@ -73,6 +73,7 @@ test('copied HTML has the caption that its author saw', async ({ playground, pag
     await page.getByRole('radio', { name: form }).check();
     await page.getByRole('button', { name: 'Copy HTML for my notes' }).click();
     await expect(page.locator('dialog.share')).toHaveCount(0);
+    await expect(playground.notice).toContainText('HTML copied');
     copied.push(await page.evaluate(() => navigator.clipboard.readText()));
   }
   await writeFile(info.outputPath('index.html'), `<!doctype html>${copied.join('')}`);

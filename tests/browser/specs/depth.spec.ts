@@ -129,7 +129,7 @@ for (const [title, locale, everything] of [
     test.use({ locale });
 
     test(`the stage has 60 % of the width and half of the height in every step, ${title}`, async ({ playground }) => {
-      test.setTimeout(240_000);
+      test.setTimeout(600_000);
       await openTour(playground);
       if (everything) await toggle(playground).click();
       const { host } = playground;

@@ -1,12 +1,17 @@
+import type { Page } from '@playwright/test';
 import { expect, openHostPage, Playground, test } from '../page';
 
-test('the site works below any folder of a host', async ({ page, baseURL }) => {
-  // What is asked for below the folder is answered from the site itself.
-  await page.route('**/courses/raft/**', async (route) => {
-    const path = new URL(route.request().url()).pathname.replace('/courses/raft/', '');
-    // What the page fetches while it rests may still be on its way when it is left.
-    await route.fetch({ url: new URL(path, baseURL).href }).then((response) => route.fulfill({ response })).catch((error: Error) => expect(error.message).toMatch(/disposed|closed/));
+/** Answers the requests below a folder from the site itself. */
+async function serveBelow(page: Page, folder: string, baseURL: string | undefined): Promise<void> {
+  await page.route(`**${folder}**`, async (route) => {
+    const url = new URL(new URL(route.request().url()).pathname.replace(folder, '/'), baseURL).href;
+    // A script that the page fetches while it rests may still be on its way when the test ends.
+    await route.fetch({ url }).then((response) => route.fulfill({ response })).catch((error: Error) => expect(error.message).toMatch(/disposed|closed|Test ended/));
   });
+}
+
+test('the site works below any folder of a host', async ({ page, baseURL }) => {
+  await serveBelow(page, '/courses/raft/', baseURL);
   const outside: string[] = [];
   page.on('request', (request) => {
     const { pathname, protocol } = new URL(request.url());
@@ -20,10 +25,7 @@ test('the site works below any folder of a host', async ({ page, baseURL }) => {
 });
 
 test('the element runs in a page of course notes, as the README shows', async ({ page, baseURL }) => {
-  await page.route('**/dist/**', async (route) => {
-    const path = new URL(route.request().url()).pathname.replace('/dist/', '/');
-    await route.fulfill({ response: await route.fetch({ url: new URL(path, baseURL).href }) });
-  });
+  await serveBelow(page, '/dist/', baseURL);
   await openHostPage(
     page,
     `<h1>Week 7: consensus</h1>

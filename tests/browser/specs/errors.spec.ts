@@ -15,6 +15,8 @@ const plantBug = (playground: Playground, path: string): Promise<void> =>
     });
   }, path);
 
+const copied = (page: Playground['page']): Promise<string> => page.evaluate(() => navigator.clipboard.readText());
+
 async function embedded(page: Playground['page']): Promise<Playground> {
   await openHostPage(
     page,
@@ -46,13 +48,14 @@ for (const [where, path] of [
       await playground.elect();
       await expect(playground.host.locator('.events .ask').first()).toBeVisible();
     }
+    await page.evaluate(() => navigator.clipboard.writeText('no report yet'));
     await plantBug(playground, path);
     // A frame may have opened the dialog already.
     await playground.action('step').dispatchEvent('click');
     await expect(playground.panicSheet).toBeVisible();
     await playground.panicSheet.getByRole('button', { name: 'Copy the report' }).click();
-    const report = await page.evaluate(() => navigator.clipboard.readText());
-    expect(report).toContain('planted bug');
+    await expect.poll(() => copied(page)).toContain('planted bug');
+    const report = await copied(page);
     expect(JSON.parse(report)).toMatchObject({ scenario: { seed: 1 } });
     await playground.panicSheet.getByRole('button', { name: 'Continue' }).click();
     await playground.settled();
@@ -80,10 +83,11 @@ test('a bug while an attribute is applied offers a report, and a wrong attribute
   await playground.call((element) => element.setAttribute('scenario', 'no-such-scene'));
   await expect(alert).toContainText('no-such-scene');
   await expect(alert.getByRole('button')).toHaveCount(0);
+  await page.evaluate(() => navigator.clipboard.writeText('no report yet'));
   await plantBug(playground, 'ui.live.restart');
   await playground.call((element) => element.setAttribute('scenario', 'figure-8'));
   await alert.getByRole('button', { name: 'Copy the report' }).click();
-  expect(await page.evaluate(() => navigator.clipboard.readText())).toContain('TypeError: planted bug');
+  await expect.poll(() => copied(page)).toContain('TypeError: planted bug');
 });
 
 test('refusals of the engine reach callers as plain TypeError and RangeError, without a report', async ({

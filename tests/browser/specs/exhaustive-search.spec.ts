@@ -6,6 +6,7 @@ import { axeViolations } from '../axe';
 import { raftSim } from '../cli';
 import { Panel } from '../violation-search';
 import { expect, test } from '../page';
+import { restingValue } from '../watching';
 
 /** What the command prints, whatever its exit code says of what it found. */
 function exhaust(...words: string[]): string {
@@ -53,7 +54,7 @@ test('everything of up to eight steps comes to the same as by the command, and w
   await panel.open();
   await panel.write({ Steps: 8 });
   await panel.part('start').click();
-  await expect(panel.status).toHaveText('No violation: every run of up to 8 steps was tried.', { timeout: 60_000 });
+  await expect(panel.status).toHaveText('No violation: every run of up to 8 steps was tried.');
   await expect(panel.part('start')).toBeFocused();
   await expect.poll(() => page.workers().length, 'the one worker is gone').toBe(0);
   const levels = await panel.levels();
@@ -75,7 +76,6 @@ test('everything of up to eight steps comes to the same as by the command, and w
 });
 
 test('the shortest story is the command’s, to the letter of its file, and plays beside Raft whole: broken here, well there', async ({ playground, page }) => {
-  test.setTimeout(120_000);
   const panel = new Everything(playground);
   await panel.open('vote_only_for_up_to_date_log');
   await panel.write({ Terms: 2, Steps: 12 });
@@ -100,7 +100,6 @@ test('the shortest story is the command’s, to the letter of its file, and play
 });
 
 test('it is paused, goes on where it was, and is cancelled; what was tried until then is said, and the page lives meanwhile', async ({ playground, page }) => {
-  test.setTimeout(60_000);
   const panel = new Everything(playground);
   await panel.open();
   await panel.write({ Steps: 40, Seconds: 600 });
@@ -112,10 +111,7 @@ test('it is paused, goes on where it was, and is cancelled; what was tried until
   await playground.call((element) => element.advance(500));
   await panel.part('pause').click();
   await expect(panel.status).toHaveText('Paused.');
-  await page.waitForTimeout(500);
-  const paused = await panel.figure('States');
-  await page.waitForTimeout(700);
-  expect(await panel.figure('States')).toBe(paused);
+  const paused = await restingValue(() => panel.figure('States'), 700);
   await panel.part('pause').click();
   await expect.poll(() => panel.figure('States')).toBeGreaterThan(paused);
   await panel.part('cancel').click();
@@ -129,7 +125,6 @@ test('it is paused, goes on where it was, and is cancelled; what was tried until
 });
 
 test('it ends where nothing is left to try, where the memory is full and when the time is over, and says which', async ({ playground }) => {
-  test.setTimeout(60_000);
   const panel = new Everything(playground);
   await panel.open();
   await panel.write({ Servers: 1, Terms: 1 });
@@ -139,12 +134,12 @@ test('it ends where nothing is left to try, where the memory is full and when th
 
   await panel.write({ Servers: 3, Terms: 3, Memory: 1 });
   await panel.part('start').click();
-  await expect(panel.status).toHaveText(/^Memory limit reached\. No violation: every run of up to \d steps was tried\.$/, { timeout: 20_000 });
+  await expect(panel.status).toHaveText(/^Memory limit reached\. No violation: every run of up to \d steps was tried\.$/);
   await expect(panel.says.filter({ hasText: /^Of the [\d\u202f]+ states there, [\d\u202f]+ were tried one step further\.$/ })).toHaveCount(1);
 
   await panel.write({ Steps: 40, Crashes: 2, Memory: 160, Seconds: 1 });
   await panel.part('start').click();
-  await expect(panel.status).toHaveText(/^Time limit reached\. No violation: every run of up to \d steps was tried\.$/, { timeout: 20_000 });
+  await expect(panel.status).toHaveText(/^Time limit reached\. No violation: every run of up to \d steps was tried\.$/);
 });
 
 test('what cannot be tried is refused with its reason', async ({ playground, page }) => {
@@ -166,14 +161,14 @@ test('what cannot be tried is refused with its reason', async ({ playground, pag
   await expect(panel.stories.locator('h4')).toHaveText('One Vote per Term 3 steps');
 });
 
-/** The page's next worker is one that does as `how` says. */
+/** The page's next worker says nothing, or dies at the event `kill-worker`. */
 const replaceWorker = (page: Page, how: 'dies' | 'says nothing'): Promise<void> =>
   page.evaluate((how) => {
     const { Worker: Real } = window;
     window.Worker = class extends Real {
       constructor(address: string | URL, options?: WorkerOptions) {
         super(address, options);
-        if (how === 'dies') setTimeout(() => this.onerror?.call(this, new ErrorEvent('error', { message: 'out of memory', cancelable: true })), 2_000);
+        if (how === 'dies') addEventListener('kill-worker', () => this.onerror?.call(this, new ErrorEvent('error', { message: 'out of memory', cancelable: true })), { once: true });
         else this.postMessage = () => undefined;
       }
     };
@@ -183,8 +178,10 @@ test('a worker that dies is ended, and what it had tried before is said', async 
   const panel = new Everything(playground);
   await replaceWorker(page, 'dies');
   await panel.open();
-  await panel.write({ Steps: 40 });
+  await panel.write({ Steps: 40, Seconds: 600 });
   await panel.part('start').click();
+  await expect.poll(() => panel.figure('Depth')).toBeGreaterThan(1);
+  await page.evaluate(() => dispatchEvent(new Event('kill-worker')));
   await expect(panel.status).toHaveText(/^The search ended: out of memory\. Up to then no violation: every run of up to [1-9]\d* steps was tried\.$/);
   await expect(panel.says.first()).toHaveText(`No property is violated by any run of up to ${await panel.figure('Depth')} steps.`);
   await expect.poll(() => page.workers().length).toBe(0);
@@ -221,7 +218,7 @@ test('by keys alone it is chosen, bounded and started', async ({ playground, pag
     await page.keyboard.press('Shift+Tab');
   }
   await page.keyboard.press('Enter');
-  await expect(panel.status).toHaveText('Found: an example run of 2 steps. No shorter one exists.', { timeout: 20_000 });
+  await expect(panel.status).toHaveText('Found: an example run of 2 steps. No shorter one exists.');
   await expect(panel.part('play-story')).toBeFocused();
 });
 
@@ -240,13 +237,12 @@ for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`in the ${colorScheme}`, () => {
     test.use({ colorScheme });
     test(`axe finds nothing in the form, while it goes on, and at its end (${colorScheme})`, async ({ playground, page }) => {
-      test.setTimeout(90_000);
       const panel = new Everything(playground);
       await panel.open('match_starts_at_zero');
       await panel.root.locator('.hunt-more > summary').click();
       expect(await axeViolations(page), 'the form').toEqual([]);
       await panel.open();
-      await panel.write({ Steps: 40 });
+      await panel.write({ Steps: 40, Seconds: 600 });
       await panel.part('start').click();
       await expect.poll(() => panel.figure('Depth')).toBeGreaterThan(3);
       await panel.part('pause').click();

@@ -183,9 +183,6 @@ test.describe('a trace', () => {
 });
 
 test.describe('a film', () => {
-  // Some hundred pictures are painted one after the other.
-  test.describe.configure({ timeout: 120_000 });
-
   interface Film {
     readonly pictures: number;
     readonly loops: number;
@@ -277,11 +274,19 @@ test.describe('a film', () => {
     await playground.settled();
     const narrow = await saved(playground, 'Save as GIF');
     expect(narrow.bytes.equals(wide.bytes)).toBe(true);
+    // The export pauses by timers without a delay. Holding them keeps it from finishing before it is stopped.
+    const timers = await page.evaluateHandle(() => {
+      const { setTimeout: real } = window;
+      const held: (() => void)[] = [];
+      Object.assign(window, { setTimeout: (run: () => void, ms?: number) => (ms === undefined ? -held.push(run) : real(run, ms)) });
+      return { release: () => (Object.assign(window, { setTimeout: real }), held.forEach((run) => run())) };
+    });
     const sheet = await sheetOf(playground);
     await sheet.getByRole('button', { name: 'Save as GIF' }).click();
     await expect(playground.notice).toContainText('Creating the GIF');
     const again = await sheetOf(playground);
     await again.getByRole('button', { name: 'Stop export' }).click();
+    await timers.evaluate(({ release }) => release());
     await expect(again.getByRole('button', { name: 'Save as GIF' })).toBeVisible();
     await expect(playground.notice).toContainText('GIF export stopped.');
   });

@@ -146,7 +146,6 @@ test('each of the six questions is a lesson that gives its answer after one pred
 });
 
 test('without lessons, each of the six questions is answered on the stage after 20 to 60 seconds', async ({ page }) => {
-  test.slow();
   const playground = new Playground(page);
   await page.goto('raft-playground.html');
   await playground.ready();

@@ -138,13 +138,13 @@ test('a Tab that is pressed while the list of lessons loads ends up in the list'
   const held = new Promise<void>((resolve) => (release = resolve));
   await page.route('**/course-list-*.js', (route) => held.then(() => route.continue()));
   await part(playground, 'scenes').press('Enter');
-  await playground.press('Tab');
+  await page.keyboard.press('Tab');
+  await playground.twoFrames();
   release();
   await expect(playground.host.getByRole('tab', { name: 'Course' })).toBeFocused();
 });
 
 test('once the half hour is finished, the list offers the next lesson of the course', async ({ playground, page }) => {
-  test.slow();
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const strip = new LessonStrip(playground);
   for (let done = 0; done < 6; done += 1) {

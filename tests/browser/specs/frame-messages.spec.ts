@@ -79,13 +79,14 @@ test('another window than the one around the frame is heard only where its origi
     await ask(page, 'advance', 100);
     const other = page.frames().find((one) => one.url().endsWith('other.html'));
     const answer = await other?.evaluate(
-      () =>
+      (heard) =>
         new Promise<string>((done) => {
           addEventListener('message', ({ data }) => done(JSON.stringify(data)));
           const raft = parent.document.querySelector<HTMLIFrameElement>('#raft');
           raft?.contentWindow?.postMessage({ raftPlayground: 1, id: 1, command: 'advance', arguments: [50] }, '*');
-          setTimeout(() => done('nothing'), 500);
+          if (!heard) setTimeout(() => done('nothing'), 500);
         }),
+      heard,
     );
     expect(answer).toBe(heard ? '{"raftPlayground":1,"reply":1,"result":null}' : 'nothing');
     expect((await ask(page, 'get', 'time')).result).toBe(heard ? 150 : 100);
@@ -93,7 +94,6 @@ test('another window than the one around the frame is heard only where its origi
 });
 
 test('a burst of messages far above the rate limit leaves the frame answering', async ({ page }) => {
-  test.setTimeout(300_000);
   await openHostPage(page, frame('embed.html?seed=1'));
   await ask(page, 'advance', 100);
   await page.evaluate(async (total) => {

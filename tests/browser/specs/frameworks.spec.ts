@@ -10,7 +10,7 @@ import { freePort, withServer } from '../server-process';
 import { Panel } from '../violation-search';
 
 /** A development server compiles each part when it is first requested. */
-const expect = expectSoon.configure({ timeout: 60_000 });
+const expect = expectSoon.configure({ timeout: 180_000 });
 
 /** The element's JSX types must accept the first line and reject the others. */
 const JSX_CASES = `export const valid = <raft-playground start-at={5} autoplay ref={(element) => element?.pause()} />;
@@ -59,11 +59,9 @@ async function useEverything(page: Page, url: string): Promise<void> {
   await page.goto('about:blank');
 }
 
-test.use({ actionTimeout: 60_000 });
-
 for (const framework of FRAMEWORKS.filter(({ pinned }) => pinned || process.env['RAFT_TEST_FRAMEWORKS'])) {
   test(`${framework.name} runs the package in development and in production`, async ({ page }) => {
-    test.setTimeout(framework.pinned ? 240_000 : 900_000);
+    test.setTimeout(900_000);
     const folder = await realpath(await mkdtemp(join(tmpdir(), 'raft-playground-framework-')));
     try {
       const project = await createProject(framework, folder);

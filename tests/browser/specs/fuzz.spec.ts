@@ -4,8 +4,6 @@ import { expect, openHostPage, Playground, type RaftPlayground, test } from '../
 const INPUTS = 100_000;
 const SEED = 20_261_129;
 
-test.describe.configure({ timeout: 240_000 });
-
 test.beforeEach(async ({ page }) => {
   await openHostPage(page, '<script type="module" src="raft-playground.js"></script><raft-playground controls="none" style="height: 300px; min-height: 0"></raft-playground>');
   await new Playground(page).ready();

@@ -6,6 +6,7 @@ import { promisify } from 'node:util';
 import type { Page } from '@playwright/test';
 import { expect, openHostPage, Playground, type RaftPlayground, test } from '../page';
 import { withTabs } from '../tabs';
+import { restingValue } from '../watching';
 
 const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');
 const SCRIPT = '<script type="module" src="raft-playground.js"></script>';
@@ -49,10 +50,7 @@ test('out of sight time rests, and goes on when somebody looks again', async ({ 
   const playground = new Playground(page);
   await expect.poll(() => playground.time()).toBeGreaterThan(20);
   await page.evaluate(() => scrollTo(0, 3_000));
-  await page.waitForTimeout(150);
-  const rested = await playground.time();
-  await page.waitForTimeout(400);
-  expect(await playground.time()).toBe(rested);
+  const rested = await restingValue(() => playground.time());
   expect(await playground.call((element) => element.playing)).toBe(true);
   await page.evaluate(() => scrollTo(0, 0));
   await expect.poll(() => playground.time()).toBeGreaterThan(rested);
@@ -97,7 +95,7 @@ for (const [name, path] of [
         const before = await scriptTime();
         await new Promise((done) => setTimeout(done, HIDDEN_QUIET_MS));
         expect((await scriptTime()) - before, 'script time while hidden').toBe(0);
-      }).toPass({ intervals: [0], timeout: 4 * HIDDEN_QUIET_MS });
+      }).toPass({ intervals: [0], timeout: 30 * HIDDEN_QUIET_MS });
       expect(await time()).toBe(rested);
       expect(await element.evaluate((it: RaftPlayground) => it.playing), 'it rests, but is not paused').toBe(true);
       const back = Date.now();
@@ -142,7 +140,6 @@ test('those who print see what stands between the tags, or else the moment; on t
   );
   for (const id of ['#one', '#two']) await new Playground(page, id).ready();
   await expect(page.locator('#told')).toBeHidden();
-  await page.waitForTimeout(300);
   await page.emulateMedia({ media: 'print' });
   await expect(page.locator('#told')).toBeVisible();
   await expect(page.locator('#two .print-stage')).toBeVisible();

@@ -77,30 +77,35 @@ for (const [what, title] of [['turns its reading around', 'Figure \u202e8'], ['c
 }
 
 test('a hundred elements on one page leave it responsive, and only those in sight run', async ({ page }) => {
-  test.setTimeout(120_000);
   await openHostPage(page, `${SCRIPT}${'<raft-playground autoplay speed="0.5" style="height: 320px; min-height: 0"></raft-playground>'.repeat(100)}`);
   await new Playground(page, 'raft-playground:first-of-type').ready();
-  const counts = await page.evaluate(async () => {
+  await page.evaluate(async () => {
     // All the way down, as somebody scrolls who looks for something.
     for (let y = 0; y < document.documentElement.scrollHeight; y += 700) {
       scrollTo(0, y);
-      await new Promise((done) => setTimeout(done, 60));
+      await new Promise((done) => requestAnimationFrame(() => setTimeout(done, 30)));
     }
     scrollTo(0, 0);
-    const elements = [...document.querySelectorAll('raft-playground')];
-    await Promise.all(elements.map((element) => element.ready));
-    await new Promise((done) => setTimeout(done, 500));
-    const before = elements.map((element) => element.time);
-    let longest = 0;
-    for (let last = performance.now(), end = last + 2_000; last < end; ) {
-      await new Promise((done) => setTimeout(done));
-      longest = Math.max(longest, performance.now() - last);
-      last = performance.now();
-    }
-    return { ran: elements.filter((element, at) => element.time > (before[at] ?? 0)).length, longest };
+    await Promise.all([...document.querySelectorAll('raft-playground')].map((element) => element.ready));
   });
-  expect(counts.ran).toBeGreaterThan(0);
-  expect(counts.ran).toBeLessThan(8);
-  // Were all to run it would be far longer; on a busy machine a pause is several frames.
-  expect(counts.longest).toBeLessThan(1_000);
+  const watchTwoSeconds = (): Promise<{ ran: number; longest: number }> =>
+    page.evaluate(async () => {
+      const elements = [...document.querySelectorAll('raft-playground')];
+      const before = elements.map((element) => element.time);
+      let longest = 0;
+      for (let last = performance.now(), end = last + 2_000; last < end; ) {
+        await new Promise((done) => setTimeout(done));
+        longest = Math.max(longest, performance.now() - last);
+        last = performance.now();
+      }
+      return { ran: elements.filter((element, at) => element.time > (before[at] ?? 0)).length, longest };
+    });
+  // The elements that were passed take some frames to start and to stop.
+  await expect(async () => {
+    const { ran, longest } = await watchTwoSeconds();
+    expect(ran).toBeGreaterThan(0);
+    expect(ran).toBeLessThan(8);
+    // Were all to run it would be far longer; on a busy machine a pause is several frames.
+    expect(longest).toBeLessThan(1_000);
+  }).toPass({ intervals: [0], timeout: 60_000 });
 });

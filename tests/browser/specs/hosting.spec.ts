@@ -65,7 +65,7 @@ test.describe('without an origin', () => {
 
   test('index.html opened from disk links to the single file', async ({ page }) => {
     await page.goto(pathToFileURL(resolve(DIST, 'index.html')).href);
-    await page.getByRole('link', { name: 'raft-playground.html' }).first().click({ timeout: 10_000 });
+    await page.getByRole('link', { name: 'raft-playground.html' }).first().click();
     await expect(new Playground(page).server(1)).toBeVisible();
   });
 });

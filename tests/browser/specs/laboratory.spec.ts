@@ -21,12 +21,11 @@ test('the laboratory measures in workers, can be cancelled, and leads from a bar
   page,
   playground,
 }) => {
-  test.slow();
   await page.keyboard.press('Control+k');
   await page.locator('dialog.search input').fill('timeout laboratory');
   await page.keyboard.press('Enter');
   const wide = series(page, '150–300');
-  await expect(wide).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
+  await expect(wide).toHaveAttribute('data-state', 'done');
   await expect(wide).toContainText(MEDIAN);
   await expect(page.getByRole('row', { name: '150–155' })).toContainText(/median 287\sms\s+median \d+/);
 
@@ -61,7 +60,7 @@ test('without workers, the laboratory in the course list gets the same results',
   await page.evaluate(() => Reflect.deleteProperty(window, 'Worker'));
   await playground.host.locator('[data-part="scenes"]').click();
   await page.locator('[data-part="laboratory"]').click();
-  await expect(series(page, '150–300')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
+  await expect(series(page, '150–300')).toHaveAttribute('data-state', 'done');
   await expect(series(page, '150–300')).toContainText(MEDIAN);
   await page.keyboard.press('Escape');
   await expect(page.locator('.laboratory')).toHaveCount(0);
@@ -73,7 +72,7 @@ test('a lesson hides the form until the prediction, and accepts any range that m
   await expect(page.locator('.laboratory form, .laboratory-paper')).toHaveCount(0);
   await page.getByRole('button', { name: 'Much later' }).click();
   await page.locator('[data-part="lesson-show"]').click();
-  await expect(series(page, '150–151')).toHaveAttribute('data-state', 'done', { timeout: 30_000 });
+  await expect(series(page, '150–151')).toHaveAttribute('data-state', 'done');
   await page.locator('[data-part="lesson-next"]').click();
   await measure(page, 150, 155);
   await expect(page.locator('.lesson-help')).toContainText(/^The median is \d+ ms; the task needs less than 200 ms/);

@@ -74,7 +74,6 @@ test('a challenge is acknowledged part by part', async ({ page }) => {
 });
 
 test('the tour ends with what was learnt, the missed questions and the next step', async ({ page, playground }) => {
-  test.slow();
   const strip = new LessonStrip(playground);
   for (const part of ['scenes', 'tour']) await playground.host.locator(`[data-part="${part}"]`).click();
   for (let lesson = 1; lesson <= 6; lesson += 1) {

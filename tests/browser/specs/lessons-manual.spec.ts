@@ -127,7 +127,6 @@ for (const device of ['mouse', 'keyboard', 'touch'] as const) {
     });
     for (const [name, play] of Object.entries(LESSONS)) {
       test(`a learner completes ${name}`, async ({ page }) => {
-        test.slow();
         await page.goto(`./?lesson=${name}`);
         const learner = new Learner(new Playground(page), device);
         await learner.strip.expectAt(1, 'task');

@@ -16,7 +16,6 @@ for (const [title, names] of [
   ['Questions', questions] as const,
 ]) {
   test(`"Show me" reaches the end, and the strip keeps its height: ${title}`, async ({ playground }) => {
-    test.slow();
     const strip = new LessonStrip(playground);
     const list = playground.host.locator('[data-part="scenes"]');
     await list.click();

@@ -1,16 +1,23 @@
 /** After the first visit the page opens without a network; with one, it is what the host has now. */
+import type { Page } from '@playwright/test';
 import { expect, Playground, test } from '../page';
 
 test.use({ serviceWorkers: 'allow' });
 
-test('after the first visit the page opens without a network, with all that it needs to play', async ({ page, context }) => {
+/** Leaves the page of the first visit before that: it has no service worker, and may still be fetching scripts. */
+async function goOffline(page: Page): Promise<void> {
+  await page.goto('about:blank');
+  await page.context().setOffline(true);
+}
+
+test('after the first visit the page opens without a network, with all that it needs to play', async ({ page }) => {
   await page.goto('./');
   await new Playground(page).ready();
   await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
   const sets = await page.evaluate(() => caches.keys());
   expect(sets).toHaveLength(1);
   expect(sets[0]).toMatch(/^raft-playground [0-9a-f]{16}$/);
-  await context.setOffline(true);
+  await goOffline(page);
   await page.goto('./?seed=1#nothing');
   const playground = new Playground(page);
   await playground.ready();
@@ -41,7 +48,7 @@ test('an element in somebody else’s page leaves nothing behind', async ({ page
   expect(await page.evaluate(async () => [(await navigator.serviceWorker.getRegistrations()).length, (await caches.keys()).length])).toEqual([0, 0]);
 });
 
-test('lessons are cached once one is opened, even during the first visit', async ({ page, context, playground }) => {
+test('lessons are cached once one is opened, even during the first visit', async ({ page, playground }) => {
   const cached = (): Promise<number> =>
     page.evaluate(async () => {
       await navigator.serviceWorker.ready;
@@ -52,7 +59,7 @@ test('lessons are cached once one is opened, even during the first visit', async
   await playground.call((element) => (element.lesson = 'figure-8'));
   // Two languages, the WebAssembly and its loader.
   await expect.poll(cached).toBe(4);
-  await context.setOffline(true);
+  await goOffline(page);
   await page.goto('./?lesson=partition&lang=zh-Hans');
   await expect(page.locator('.lesson-title')).toContainText(/\p{Script=Han}/u);
 });

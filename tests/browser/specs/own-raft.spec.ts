@@ -4,9 +4,8 @@ import { BUGS, raftFiles } from '../../go/fixture.mjs';
 import { type ClusterState, committedOf, expect, leaderOf, type Playground, test } from '../page';
 
 const LONG = process.env['RAFT_GO_LONG'] === '1';
-const BUILD = { timeout: 120_000 };
-test.describe.configure({ timeout: 300_000 });
-test.use({ actionTimeout: 30_000 });
+const BUILD = { timeout: 400_000 };
+test.describe.configure({ timeout: 900_000 });
 
 const part = (playground: Playground, name: string) => playground.host.locator(`[data-part="${name}"]`);
 
@@ -41,7 +40,7 @@ async function runUntil(playground: Playground, wanted: (state: ClusterState) =>
   await expect
     .poll(async () => Boolean(wanted(await playground.advance(100).then(() => playground.state()))), {
       intervals: [10],
-      timeout: 30_000,
+      timeout: BUILD.timeout,
     })
     .toBe(true);
   return playground.state();
@@ -165,7 +164,7 @@ test('the single file says that it cannot run Go', async ({ playground, page }) 
 
 if (LONG) {
   test('each of the ten bugs is found within 30 seconds', async ({ playground }) => {
-    test.setTimeout(900_000);
+    test.setTimeout(1_800_000);
     for (const { name, properties } of BUGS) {
       const dropped = Date.now();
       await start(playground, raftFiles({ bug: name }));

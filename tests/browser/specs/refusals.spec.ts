@@ -99,7 +99,6 @@ const CALLS: readonly BadCall[] = [
 ];
 
 test('a call outside its limits names the argument and its range, and the run goes on unharmed', async ({ playground }) => {
-  test.setTimeout(60_000);
   await playground.elect();
   const [before, speed] = [await playground.fingerprint(), await playground.call((element) => element.speed)];
   for (const { call, run, error, names } of CALLS) {

@@ -104,7 +104,6 @@ test('a scene can be shared, and a change of the address is obeyed', async ({ pl
 });
 
 test('whatever stands in the address, the page names what is wrong and goes on with what it had', async ({ playground, page }) => {
-  test.setTimeout(180_000);
   await story(playground);
   await page.keyboard.press('y');
   await expect(playground.notice).toContainText('Link copied');
@@ -135,7 +134,7 @@ test('whatever stands in the address, the page names what is wrong and goes on w
     const letters = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_&=%#<☂';
     const notice = (): string => element.shadowRoot?.querySelector('.notice')?.textContent ?? '';
     const told = async (): Promise<string> => {
-      for (const end = performance.now() + 400 * 16; performance.now() < end; ) {
+      for (const end = performance.now() + 60_000; performance.now() < end; ) {
         await new Promise((done) => requestAnimationFrame(done));
         const text = notice();
         if (text !== '' && !text.includes('Replaying')) return text;

@@ -23,7 +23,7 @@ async function open(page: Page): Promise<void> {
 const go = (page: Page, slide: number): Promise<void> => page.evaluate((it) => window.Reveal.slide(it), slide);
 const times = (where: Page | Frame): Promise<[number, boolean]> => where.locator('raft-playground').evaluate((element: RaftPlayground) => [element.time, element.playing]);
 
-/** That time goes on, or stands still, over a third of a second. */
+/** Whether time goes on within a third of a second. */
 async function passes(where: Page | Frame): Promise<boolean> {
   const [before] = await times(where);
   await new Promise((done) => setTimeout(done, 350));
@@ -46,7 +46,7 @@ test('a frame that is loaded with its slide runs, and is gone with it', async ({
   await go(page, 1);
   const frame = await frameOf(page, 'anew');
   await expect.poll(() => times(frame).then(([, playing]) => playing)).toBe(true);
-  expect(await passes(frame)).toBe(true);
+  await expect.poll(() => passes(frame)).toBe(true);
   await go(page, 0);
   await expect(page.locator('#anew')).not.toHaveAttribute('src', /embed/);
 });
@@ -58,13 +58,13 @@ test('a frame that stays stands still until it is let run, rests while its slide
   await page.waitForTimeout(300);
   expect(await times(frame)).toEqual([0, false]);
   await frame.locator('raft-playground').evaluate((element: RaftPlayground) => element.play());
-  expect(await passes(frame)).toBe(true);
+  await expect.poll(() => passes(frame)).toBe(true);
   await go(page, 4);
   await expect.poll(() => times(frame).then(([, playing]) => playing)).toBe(false);
   expect(await passes(frame)).toBe(false);
   await go(page, 2);
   await expect.poll(() => times(frame).then(([, playing]) => playing)).toBe(true);
-  expect(await passes(frame)).toBe(true);
+  await expect.poll(() => passes(frame)).toBe(true);
   // What somebody has stopped by hand stays so.
   await frame.locator('raft-playground').evaluate((element: RaftPlayground) => element.pause());
   await go(page, 1);
@@ -88,7 +88,7 @@ test('an element runs while its slide is shown, and its keys do not turn the pag
   const element = page.locator('raft-playground');
   await element.evaluate((it: RaftPlayground) => it.ready);
   await expect.poll(() => times(page).then(([, playing]) => playing)).toBe(true);
-  expect(await passes(page)).toBe(true);
+  await expect.poll(() => passes(page)).toBe(true);
   await element.locator('.hit-server[data-server="1"]').click();
   await page.keyboard.press('Space');
   await expect.poll(() => times(page).then(([, playing]) => playing)).toBe(false);

@@ -9,7 +9,7 @@ async function play(playground: Playground, hands: Hands): Promise<void> {
   const state = () => playground.state();
   const playUntil = async (what: string, wanted: () => Promise<boolean>): Promise<void> => {
     await hands.act('play');
-    await expect.poll(wanted, { message: what, timeout: 15_000 }).toBe(true);
+    await expect.poll(wanted, { message: what }).toBe(true);
     await hands.act('play');
     expect(await playground.call((element) => element.playing)).toBe(false);
   };

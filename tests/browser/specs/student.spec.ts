@@ -69,7 +69,6 @@ class Student {
 const logs = async (playground: Playground): Promise<string[]> => (await playground.state()).servers.map(({ log }) => log.map(({ term }) => term).join(' '));
 
 test('Figure 8: an entry of an earlier term is on a majority, is not committed, and is overwritten', async ({ playground }) => {
-  test.setTimeout(90_000);
   const student = new Student(playground);
   await student.switchesRule(/^No-op at election/);
   // So long that nobody stands for election but when told to.
@@ -143,7 +142,6 @@ test('a split vote: all time out at once, nobody wins the term, and the events s
 });
 
 test('a leader that was deposed unknowingly answers no read; without the rule that keeps it from that its read is stale, and caught', async ({ playground }) => {
-  test.setTimeout(60_000);
   const student = new Student(playground);
   const toTheRead = async (): Promise<void> => {
     await student.letsStand(1);
@@ -179,7 +177,6 @@ test('a leader that was deposed unknowingly answers no read; without the rule th
 });
 
 test('the outage of 2020: a follower hears all but its leader, and terms rise until Pre-Vote and CheckQuorum keep them', async ({ playground }) => {
-  test.setTimeout(60_000);
   const student = new Student(playground);
   await student.sets('Servers', '3');
   const cut = async (): Promise<void> => {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect, FRESH, openHostPage, Playground, type Scenario, test } from '../page';
+import { restingValue } from '../watching';
 
 interface NativeRun {
   readonly fingerprint: string;
@@ -29,11 +30,18 @@ test('Play lets time run at the chosen speed, and Pause stops it', async ({ play
   await host.getByRole('button', { name: 'Play' }).click();
   await expect(host.getByRole('button', { name: 'Pause' })).toBeVisible();
   const [virtual, real] = await playground.call(async (element) => {
-    const nextFrame = () => new Promise((done) => requestAnimationFrame(done));
+    const nextFrame = () => new Promise<number>((done) => requestAnimationFrame(done));
     await nextFrame();
-    const [time, clock] = [element.time, performance.now()];
-    while (performance.now() - clock < 600) await nextFrame();
-    return [element.time - time, performance.now() - clock];
+    let last = await nextFrame();
+    const { time } = element;
+    let realMs = 0;
+    while (realMs < 600) {
+      const now = await nextFrame();
+      // Playback counts a late frame as 100 ms.
+      realMs += Math.min(now - last, 100);
+      last = now;
+    }
+    return [element.time - time, realMs];
   });
   expect((virtual as number) / (real as number), 'about 1/50').toBeGreaterThan(0.012);
   expect((virtual as number) / (real as number)).toBeLessThan(0.028);
@@ -80,6 +88,8 @@ test('a jump to a commit says what was committed, and of a new leader’s no-op 
 test('Next election gives up after ten virtual seconds of a healthy cluster, says so, and stays at its moment', async ({ playground }) => {
   await playground.elect();
   await playground.call((element) => element.propose('x=1'));
+  // A jump also gives up after 400 ms of real time.
+  await playground.call(() => void (performance.now = () => 0));
   const [before, fingerprint] = [await playground.time(), await playground.fingerprint()];
   for (let times = 0; times < 2; times += 1) {
     await playground.press('e');
@@ -241,10 +251,10 @@ test('at rest and out of sight the page asks for no animation frame, with whatev
   for (const view of ['events', 'diagram', 'checks', 'clients', 'faults']) {
     await playground.host.locator(`#tab-${view}`).click();
     // What came late is drawn, and what was said is taken away after a while.
-    await expect.poll(() => framesAskedFor(page, 1_500), { message: `at rest, with ${view}`, timeout: 15_000 }).toBe(0);
+    await expect.poll(() => framesAskedFor(page, 1_500), { message: `at rest, with ${view}` }).toBe(0);
   }
   await playground.call((element) => element.play());
-  expect(await framesAskedFor(page, 500), 'playing').toBeGreaterThan(0);
+  await expect.poll(() => framesAskedFor(page, 500), 'playing').toBeGreaterThan(0);
   await page.evaluate(() => {
     Object.defineProperty(document, 'hidden', { value: true, configurable: true });
     document.dispatchEvent(new Event('visibilitychange'));
@@ -268,11 +278,17 @@ test('time rests while the page is hidden, and goes on afterwards as though noth
   await page.waitForTimeout(300);
   expect(await playground.time()).toBe(hidden);
   expect(await playground.call((element) => element.playing), 'it rests, but is not paused').toBe(true);
+  const resumed = await page.evaluateHandle((hidden) => {
+    const element = document.querySelector('raft-playground');
+    const firstTime = async (): Promise<number | undefined> => {
+      while (element?.time === hidden) await new Promise(requestAnimationFrame);
+      return element?.time;
+    };
+    return { time: firstTime() };
+  }, hidden);
   await setHidden(false);
-  await expect.poll(() => playground.time()).toBeGreaterThan(hidden);
   // At 1/50 the 300 ms would have been 6.
-  const [time] = await playground.call(async (element) => [element.time]);
-  expect(time).toBeLessThan(hidden + 60);
+  expect(await resumed.evaluate(({ time }) => time)).toBeLessThan(hidden + 6);
 });
 
 test('time rests while the element is out of sight, and goes on when it is back', async ({ page }) => {
@@ -286,10 +302,7 @@ test('time rests while the element is out of sight, and goes on when it is back'
   await playground.call((element) => element.play());
   await expect.poll(() => playground.time()).toBeGreaterThan(1);
   await page.evaluate(() => scrollTo(0, 3_000));
-  await page.waitForTimeout(150);
-  const away = await playground.time();
-  await page.waitForTimeout(300);
-  expect(await playground.time()).toBe(away);
+  const away = await restingValue(() => playground.time());
   await page.evaluate(() => scrollTo(0, 0));
   await expect.poll(() => playground.time()).toBeGreaterThan(away);
 });

@@ -6,13 +6,11 @@ import { between, parting } from '../geometry';
 import { type BrowserName, MissingProgram } from '../tour/programs';
 import { Site } from '../tour/site';
 import { type InPage, Visitor } from '../tour/visitor';
+import { POLLING } from '../tour/webdriver';
 
 const TRACE = new URL('../../go/traces/vote-not-persisted.jsonl', import.meta.url);
 const PASTE = [process.platform === 'darwin' ? 'Meta' : 'Control', 'v'];
-/** Unlike a notice, the live region keeps its text. */
 const ANNOUNCEMENT = '.page ~ [role="status"]';
-
-test.describe.configure({ timeout: 240_000 });
 
 /** Opens one browser for the tests of the enclosing group, and fails each test in which the page has an error. */
 function visitorWith(name: BrowserName, args: readonly string[] = []): () => Visitor {
@@ -20,7 +18,6 @@ function visitorWith(name: BrowserName, args: readonly string[] = []): () => Vis
   // The tests of the group share a worker, and so the browser.
   test.describe.configure({ mode: 'default' });
   test.beforeAll(async ({ baseURL }) => {
-    test.setTimeout(240_000);
     visitor = new Visitor(baseURL ?? '');
     await visitor.start(name, args).catch((error: unknown) => {
       test.skip(error instanceof MissingProgram && process.platform !== 'linux', String(error));
@@ -31,7 +28,6 @@ function visitorWith(name: BrowserName, args: readonly string[] = []): () => Vis
     if (test.info().status !== 'skipped') expect(await visitor.takeErrors(), 'errors in the page').toEqual([]);
   });
   test.afterAll(async () => {
-    test.setTimeout(240_000);
     await visitor.stop();
   });
   return () => visitor;
@@ -117,11 +113,10 @@ for (const name of ['Firefox', 'WebKit'] as const) {
       const visitor = current();
       await openWithLeader(visitor);
       const before = await visitor.run(fingerprint);
+      const announced = await visitor.recordTexts(ANNOUNCEMENT);
       await visitor.session.press('y');
-      await visitor.text(ANNOUNCEMENT).toMatch(/Link copied|did not allow/);
-      expect(await visitor.run(({ root }, at) => root.querySelector(at)?.textContent, ANNOUNCEMENT)).toContain(
-        'copied',
-      );
+      await expect.poll(announced, POLLING).toMatch(/Link copied|did not allow/);
+      expect(await announced()).toContain('Link copied');
 
       await visitor.session.press('/');
       await visitor.visible('.search input:focus');

@@ -5,6 +5,7 @@ import { axeViolations } from '../axe';
 import { expect, FRESH, type Playground, test } from '../page';
 import { twoBranches, twoLeaders } from '../runs';
 import { replaceElement } from '../shared-page';
+import { Panel } from '../violation-search';
 
 /** A leader, two clients that write and read, and something on its way. */
 async function lively(playground: Playground): Promise<number> {
@@ -148,8 +149,8 @@ const VIEWS: Readonly<Record<string, (playground: Playground) => Promise<void>>>
   'a story on two stages': async (playground) => {
     await playground.call((element) => element.reset({ options: { rules_off: ['vote_only_for_up_to_date_log'] } }));
     await playground.press('B');
-    await playground.host.locator('.hunt [data-part="start"]').click();
-    await playground.host.locator('[data-part="play-pair"]').first().click({ timeout: 60_000 });
+    await new Panel(playground).find();
+    await playground.host.locator('[data-part="play-pair"]').first().click();
     await expect(playground.host.locator('.twin')).toBeVisible();
     await playground.call((element) => element.pause());
   },
@@ -173,8 +174,6 @@ async function each(playground: Playground, look: (name: string) => Promise<void
     });
   }
 }
-
-test.describe.configure({ timeout: 300_000 });
 
 const NOWHERE_ELSE = ['the search', 'a story on two stages', 'a server’s state, with its disk being edited', 'the menu of a message', 'the menu of a wall', 'the scenes', 'the presenter’s stage', 'two branches side by side', 'two branches on two stages', 'the bookmarks'];
 

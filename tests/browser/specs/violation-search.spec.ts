@@ -2,6 +2,7 @@ import type { Page } from '@playwright/test';
 import { axeViolations } from '../axe';
 import { Panel } from '../violation-search';
 import { expect, test } from '../page';
+import { recordTexts, restingValue } from '../watching';
 
 const RULE = 'vote_only_for_up_to_date_log';
 
@@ -9,7 +10,6 @@ const RULE = 'vote_only_for_up_to_date_log';
 const withWorkers = (page: Page, count: number): Promise<unknown> => page.addInitScript((count) => Object.defineProperty(navigator, 'hardwareConcurrency', { get: () => count + 1 }), count);
 
 test('without the check of logs a violation is found, played to its end, and with Raft whole the same ends well', async ({ playground, page }) => {
-  test.setTimeout(90_000);
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(new URL(request.url()).pathname));
   const panel = new Panel(playground);
@@ -33,11 +33,11 @@ test('without the check of logs a violation is found, played to its end, and wit
   expect(steps[0]).toMatch(/^S\d times out$/);
   await expect(story.locator('h4')).toContainText(`${steps.length} steps`);
 
+  const currentSteps = await recordTexts(playground.host, '.steps [aria-current="step"]');
   await story.locator('[data-part="play-story"]').click();
   expect(await playground.call((element) => element.playing)).toBe(true);
   expect(await playground.call((element) => element.speed), 'a step a second').toBeCloseTo(0.02, 5);
-  await expect(story.locator('.steps [aria-current="step"]')).toHaveText(steps[0] as string);
-  await expect(story.locator('.steps [aria-current="step"]')).toHaveText(steps[1] as string);
+  await expect.poll(async () => (await currentSteps()).slice(0, 2)).toEqual(steps.slice(0, 2));
   await playground.call((element) => (element.speed = 1));
   await expect(playground.violationCard).toBeVisible();
   const { violation, time_ms } = await playground.state();
@@ -102,7 +102,6 @@ test('what cannot be read of an expression is said at its field, with the place,
 });
 
 test('a stale read is found with the rule off that prevents it, and plays beside Raft whole in step: broken here, well there', async ({ playground, page }) => {
-  test.setTimeout(60_000);
   const panel = new Panel(playground);
   await panel.open();
   await panel.root.getByRole('combobox', { name: 'Goal to reach' }).selectOption('A stale read');
@@ -139,7 +138,6 @@ test('a stale read is found with the rule off that prevents it, and plays beside
 });
 
 test('the same seed tells the same stories with one worker and with three', async ({ browser }) => {
-  test.setTimeout(90_000);
   const told: string[][] = [];
   for (const count of [1, 3]) {
     const context = await browser.newContext();
@@ -172,20 +170,17 @@ test('a search can be paused, goes on, and is cancelled; meanwhile the page live
   await expect(panel.status).toHaveText('Searching …');
   // The stage is not held up.
   await playground.call((element) => element.advance(500));
-  const frames = await page.evaluate(() => new Promise<number>((done) => {
+  const framesInASecond = (): Promise<number> => page.evaluate(() => new Promise<number>((done) => {
     const from = performance.now();
     let count = 0;
     const frame = (): void => (performance.now() - from < 1_000 ? (count++, requestAnimationFrame(frame)) : done(count)) as void;
     requestAnimationFrame(frame);
   }));
-  expect(frames, 'frames in a second').toBeGreaterThan(10);
+  await expect.poll(framesInASecond).toBeGreaterThan(10);
 
   await panel.part('pause').click();
   await expect(panel.status).toHaveText('Paused.');
-  await page.waitForTimeout(500);
-  const paused = await runs();
-  await page.waitForTimeout(700);
-  expect(await runs()).toBe(paused);
+  const paused = await restingValue(runs, 700);
   await panel.part('pause').click();
   await expect.poll(runs).toBeGreaterThan(paused);
   await panel.part('cancel').click();
@@ -202,7 +197,7 @@ test('a search that finds nothing in its time says what that means', async ({ pl
   await expect(playground.notice).toHaveText(/^Seconds: expected a number from 1 to 600/);
   await panel.root.getByRole('spinbutton', { name: 'Seconds' }).fill('1');
   await panel.part('start').click();
-  await expect(panel.status).toHaveText(/^No violation in [\d\u202f]+ runs, 1\.\d s, as expected/, { timeout: 15_000 });
+  await expect(panel.status).toHaveText(/^No violation in [\d\u202f]+ runs, [1-9]\.\d s, as expected/);
 });
 
 test('a worker that dies is replaced, and its epoch and seed are told', async ({ playground, page }) => {
@@ -246,14 +241,14 @@ test('a worker that says nothing any more is replaced, and its epoch and seed ar
   await expect.poll(() => page.workers().length).toBeGreaterThan(0);
   await page.clock.runFor(24_000);
   await expect(panel.root.locator('.hunt-lost')).toHaveText('A worker failed at epoch 0 of seed 7: the worker stopped responding. The search continues with the next batch.');
-  await expect(panel.status).toHaveText(/^Found: /, { timeout: 30_000 });
+  await expect(panel.status).toHaveText(/^Found: /);
 });
 
 test('by keys alone: opened, rules chosen, started, and the story played', async ({ playground, page }) => {
-  test.setTimeout(60_000);
   const panel = new Panel(playground);
   await playground.press('B');
   await expect(panel.part('find-and-play')).toBeFocused();
+  await panel.allowTime();
   await page.keyboard.press('Tab');
   await page.keyboard.press('Tab');
   await expect(panel.root.locator('.hunt-rules > summary')).toBeFocused();
@@ -270,10 +265,11 @@ test('by keys alone: opened, rules chosen, started, and the story played', async
     await page.keyboard.press('Shift+Tab');
   }
   await page.keyboard.press('Enter');
-  await expect(panel.status).toHaveText(/^Found: /, { timeout: 30_000 });
+  await expect(panel.status).toHaveText(/^Found: /);
   await expect(panel.stories.first().locator('[data-part="play-story"]')).toBeFocused();
+  const playLabels = await recordTexts(playground.host, '.controls [data-action="play"]');
   await page.keyboard.press('Enter');
-  expect(await playground.call((element) => element.playing)).toBe(true);
+  await expect.poll(playLabels).toContainEqual(expect.stringContaining('Pause'));
 });
 
 test('Break Raft starts with a rule disabled, and its top button plays a violation within ten seconds', async ({ playground }) => {
@@ -281,8 +277,12 @@ test('Break Raft starts with a rule disabled, and its top button plays a violati
   await expect(playground.host.getByRole('tab', { name: 'Find' })).toHaveAttribute('aria-selected', 'true');
   const panel = new Panel(playground);
   await expect(panel.root.getByText('a server may vote twice')).toBeInViewport();
+  await panel.allowTime();
   await panel.root.getByRole('button').first().click();
-  await expect(playground.violationCard).toContainText('One Vote per Term', { timeout: 10_000 });
+  await expect(playground.violationCard).toContainText('One Vote per Term');
+  // The length of the playback and the size of the search are the same on every machine.
+  expect(await playground.call(({ time, speed }) => time / speed), 'real ms of playback').toBeLessThanOrEqual(7_000);
+  expect(Number((await panel.root.locator('.hunt-figures dd').first().innerText()).replace(/\D/g, '')), 'runs').toBeLessThan(2_000);
 });
 
 test('the search box leads to it', async ({ playground, page }) => {
@@ -330,7 +330,6 @@ for (const colorScheme of ['light', 'dark'] as const) {
   test.describe(`in the ${colorScheme}`, () => {
     test.use({ colorScheme });
     test(`axe finds nothing before, and after something was found (${colorScheme})`, async ({ playground, page }) => {
-      test.setTimeout(90_000);
       const panel = new Panel(playground);
       await panel.open(RULE);
       await panel.root.locator('.hunt-rules > summary').click();

@@ -8,7 +8,6 @@ import { expect, FRESH, test } from '../page';
 import { linkWith, TESTED, Workshop, written } from '../workshop';
 
 const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');
-test.describe.configure({ timeout: 240_000 });
 
 /** `body` is on line 4. */
 const onTimer = (body: string): string =>

@@ -2,8 +2,6 @@
 import { expect, FRESH, test } from '../page';
 import { TESTED, Workshop } from '../workshop';
 
-test.describe.configure({ timeout: 180_000 });
-
 test('the editor completes, keeps its lines under an error, and can be left by keyboard', FRESH, async ({ page }) => {
   const workshop = await Workshop.open(page);
   const { keyboard } = page;

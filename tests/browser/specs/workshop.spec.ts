@@ -5,7 +5,7 @@ import { lineOf, LONG, TESTED, Workshop, written } from '../workshop';
 
 /** Later stages repeat the random schedules of the earlier ones, which takes minutes in all. */
 const LAST_STAGE_AWAITED = LONG ? 12 : 4;
-test.describe.configure({ timeout: LONG ? 1_200_000 : 240_000 });
+test.describe.configure({ timeout: LONG ? 1_200_000 : 600_000 });
 
 test('the solution, cut down to a stage, passes up to it and fails the next', FRESH, async ({ page }) => {
   const workshop = await Workshop.open(page);

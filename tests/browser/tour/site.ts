@@ -10,6 +10,7 @@ import { PATIENCE_MS } from './webdriver';
 declare global {
   interface Window {
     tourErrors: string[];
+    tourTexts: string[];
   }
 }
 

@@ -2,6 +2,7 @@
 import { expect } from '@playwright/test';
 import type { RaftPlayground } from '../../../web/src/raft-playground';
 import type { Point } from '../geometry';
+import { observeTexts } from '../watching';
 import { type BrowserName, Programs } from './programs';
 import { Site } from './site';
 import { POLLING, Session } from './webdriver';
@@ -85,6 +86,13 @@ export class Visitor {
   text(selector: string): ReturnType<typeof expect.poll<string>> {
     const read = ({ root }: InPage, wanted: string): string => root?.querySelector(wanted)?.textContent ?? '';
     return expect.poll(() => this.run(read, selector), { ...POLLING, message: `the text of ${selector}` });
+  }
+
+  /** Records each text of the first match from now on. Returns a function that reads them, one per line. */
+  async recordTexts(selector: string): Promise<() => Promise<string>> {
+    const script = `window.tourTexts = (${observeTexts})(document.querySelector('raft-playground'), arguments[0]);`;
+    await this.session.post('execute/sync', { script, args: [selector] });
+    return () => this.run(() => window.tourTexts.join('\n'));
   }
 
   /** Waits until the first match is at rest and a click on its centre would hit it. Returns that point. */

@@ -3,7 +3,7 @@ import { expect } from '@playwright/test';
 import type { Point } from '../geometry';
 
 /** The limit of each wait. It only ends a test that has failed, so it allows for a very busy machine. */
-export const PATIENCE_MS = 60_000;
+export const PATIENCE_MS = 120_000;
 export const POLLING = { timeout: PATIENCE_MS, intervals: [50, 100, 200] };
 
 const KEY_CODES: Readonly<Record<string, string>> = {
