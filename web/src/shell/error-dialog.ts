@@ -21,5 +21,5 @@ export function panicSheet(panic: Panic | ErrorReport, close: () => void, copy: 
 /** What is shown in place of the stage when loading failed. */
 export function failure(message: string, copyReport?: () => void): TemplateResult {
   const copy = copyReport ? html`<button type="button" @click=${copyReport}>${WORDS.panic.copy}</button>` : nothing;
-  return html`<section class="alert failure" role="alert"><h2>${WORDS.failed}</h2><p>${message}</p>${copy}</section>`;
+  return html`<section class="alert failure" role="alert" data-control><h2>${WORDS.failed}</h2><p>${message}</p>${copy}</section>`;
 }
