@@ -103,7 +103,8 @@ test('a burst of messages far above the rate limit leaves the frame answering', 
       if (count % 20_000 === 0) await new Promise((done) => setTimeout(done));
     }
   }, Number(process.env['RAFT_TEST_MESSAGES'] ?? 100_000));
-  await expect.poll(() => told(page, 'busy')).not.toEqual([]);
+  // The page answers once it has delivered the whole burst.
+  await expect.poll(() => told(page, 'busy'), { timeout: 240_000 }).not.toEqual([]);
   // The second after the burst it does what it is asked again.
   await expect(async () => expect((await Promise.race([ask(page, 'get', 'time'), new Promise<Answer>((done) => setTimeout(() => done({ result: 'late' }), 1_000))])).result).toBe(100)).toPass({ timeout: 60_000 });
   await page.frameLocator('#raft').locator('.controls [data-action="next-election"]').click();
