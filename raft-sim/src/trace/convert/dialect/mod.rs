@@ -5,6 +5,8 @@ mod hashicorp;
 mod kraft;
 mod nats;
 mod phrases;
+#[cfg(test)]
+mod table;
 
 use crate::trace::{Format, Statement};
 
@@ -34,6 +36,11 @@ pub(super) fn parse(format: Format, line: &str) -> Parsed<'_> {
 /// The name to show for a [`Parsed::group`].
 pub(super) fn group_name(format: Format, group: &str) -> String {
     if format == Format::EtcdLog { format!("region {group}") } else { group.to_owned() }
+}
+
+/// The other name that the system derives from a server's name.
+pub(super) fn derived_name(format: Format, name: &str) -> Option<String> {
+    (format == Format::Nats).then(|| nats::node_id(name))
 }
 
 /// Whether only the log of `format` has such a line.

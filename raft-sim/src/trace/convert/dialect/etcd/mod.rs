@@ -204,3 +204,6 @@ pub(super) fn recognizes(line: &str) -> bool {
     let is_heading = line.trim().strip_prefix("raft_id: ") == parsed.writer;
     parsed.writer.is_some() && (is_of_library || is_heading || line.contains("\"local-member-id\""))
 }
+
+#[cfg(test)]
+mod tests;

@@ -154,3 +154,6 @@ pub(super) fn recognizes(line: &str) -> bool {
         Some(_) => has_logger(),
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -128,3 +128,6 @@ pub(super) fn recognizes(line: &str) -> bool {
         parsed.writer.is_some() && parsed.statement.is_some()
     }
 }
+
+#[cfg(test)]
+mod tests;

@@ -2,6 +2,10 @@
 //!
 //! Notices name servers by their names and have no terms. Debug lines start with `RAFT [node id - group]`.
 
+mod node_id;
+
+pub(super) use node_id::node_id;
+
 use super::Parsed;
 use super::phrases::{Found, Phrases, Reader, Reading, between, clue, go_panic};
 use crate::trace::{Clue, ServerRole, Statement};
@@ -80,10 +84,9 @@ fn route_closed(found: Found<'_>) -> Reading<'_> {
     clue(Clue::FailedContact, None).filter(|_| !is_intended)
 }
 
-/// The server's name and its node id, in the lines after its start.
+/// The server's name, in a line after its start.
 fn own_name(line: &str) -> Option<&str> {
-    let (_, field) = line.split_once("[INF]   N")?;
-    let name = field.strip_prefix("ame: ").or_else(|| field.strip_prefix("ode: "))?.trim();
+    let name = line.split_once("  Name: ")?.1.trim();
     (!name.is_empty()).then_some(name)
 }
 
@@ -106,3 +109,6 @@ pub(super) fn recognizes(line: &str) -> bool {
     let is_marked = ["RAFT [", "JetStream cluster ", "Starting nats-server"].iter().any(|mark| line.contains(mark));
     is_marked && parse(line).statement.is_some()
 }
+
+#[cfg(test)]
+mod tests;
