@@ -37,6 +37,23 @@ export class LessonStrip {
       .toBe(`${step} ${phase}`);
   }
 
+  /** Records the steps whose stage has less than 60 % of the window's width or half of its height, until they are read. */
+  async watchStageSize(): Promise<() => Promise<string[]>> {
+    const watcher = await this.playground.stage.evaluateHandle((stage) => {
+      const small = new Set<string>();
+      const observer = new ResizeObserver(() => {
+        const lesson = stage.parentElement?.querySelector<HTMLElement>('.lesson');
+        const { clientWidth, clientHeight } = stage;
+        // The laboratory replaces the stage.
+        if (clientWidth > 0 && (clientWidth < 0.6 * innerWidth || clientHeight < 0.5 * innerHeight))
+          small.add(`${lesson?.ariaLabel}, step ${lesson?.dataset['step']}: ${clientWidth} x ${clientHeight}`);
+      });
+      observer.observe(stage);
+      return { small, observer };
+    });
+    return () => watcher.evaluate(({ small, observer }) => (observer.disconnect(), [...small]));
+  }
+
   /** Plays to the end by the first answer and "Show me", within the page. Returns the distinct heights of the strip. */
   showAll(): Promise<number[]> {
     return this.root.evaluate(async (strip: HTMLElement) => {

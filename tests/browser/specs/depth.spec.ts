@@ -120,8 +120,8 @@ test('an embedded lesson keeps all its panels', async ({ page }) => {
   await expect(toggle(playground)).toHaveCount(0);
 });
 
+// lessons.spec.ts checks the same in English.
 for (const [title, locale, everything] of [
-  ['in English', 'en-GB', false],
   ['in Chinese', 'zh-CN', false],
   ['with everything shown', 'en-GB', true],
 ] as const) {
@@ -133,26 +133,14 @@ for (const [title, locale, everything] of [
       await openTour(playground);
       if (everything) await toggle(playground).click();
       const { host } = playground;
-      const watcher = await playground.stage.evaluateHandle((stage, { width, height }) => {
-        const small = new Set<string>();
-        const observer = new ResizeObserver(() => {
-          const lesson = stage.parentElement?.querySelector<HTMLElement>('.lesson');
-          const { clientWidth, clientHeight } = stage;
-          // The laboratory replaces the stage.
-          if (clientWidth > 0 && (clientWidth < 0.6 * width || clientHeight < 0.5 * height))
-            small.add(`${lesson?.ariaLabel}, step ${lesson?.dataset['step']}: ${clientWidth} x ${clientHeight}`);
-        });
-        observer.observe(stage);
-        return { small, observer };
-      }, WINDOW);
+      const smallStages = await new LessonStrip(playground).watchStageSize();
       await host.locator('[data-part="scenes"]').click();
       for (const name of LESSONS) {
         await host.locator(`[data-lesson="${name}"]`).dispatchEvent('click');
         await host.locator('.lesson[data-step="1"]').waitFor();
         await new LessonStrip(playground).showAll();
       }
-      const small = await watcher.evaluate(({ small, observer }) => (observer.disconnect(), [...small]));
-      expect(small).toEqual([]);
+      expect(await smallStages()).toEqual([]);
     });
   });
 }

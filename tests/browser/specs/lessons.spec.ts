@@ -15,9 +15,10 @@ for (const [title, names] of [
   ...chapters.map(({ title, lessons }) => [title.en, lessons] as const),
   ['Questions', questions] as const,
 ]) {
-  test(`"Show me" reaches the end, and the strip keeps its height: ${title}`, async ({ playground }) => {
+  test(`"Show me" reaches the end, and strip and stage keep their room: ${title}`, async ({ playground }) => {
     const strip = new LessonStrip(playground);
     const list = playground.host.locator('[data-part="scenes"]');
+    const smallStages = await strip.watchStageSize();
     await list.click();
     for (const name of names) {
       await playground.host.locator(`[data-lesson="${name}"]`).dispatchEvent('click');
@@ -25,6 +26,7 @@ for (const [title, names] of [
       expect.soft(await strip.showAll(), name).toHaveLength(1);
       await expect(playground.notice, name).toHaveCount(0);
     }
+    expect(await smallStages()).toEqual([]);
     if (title !== 'Questions') await playground.host.locator('[data-part="closing-close"]').click();
     await list.click();
     await expect(playground.host.locator('[data-lesson][data-state="done"]')).toHaveCount(names.length);
