@@ -172,3 +172,39 @@ fn elections_that_nobody_can_win_are_explained() {
     assert_contains(&text, " terms ended without a winner. A round trip takes about 115");
     assert_eq!(result["warnings"][0]["kind"], "no_progress");
 }
+
+#[test]
+fn a_connected_cluster_without_a_leader_reports_the_time_and_the_slow_saves() {
+    let options = json!({
+        "election_timeout_us_min": 100_000, "election_timeout_us_max": 110_000, "heartbeat_us": 50_000,
+        "delay_us_min": 10_000, "delay_us_max": 10_000, "disk_us_min": 120_000, "disk_us_max": 120_000
+    });
+    let (text, result) = run(&json!({"servers": 3, "options": options}).to_string());
+    assert_contains(&text, "A round trip and a save take about 140.000 ms, but a server may time out after 100.000");
+    assert_contains(&text, "no leader for 5000.000 ms, since 0.000 ms");
+    assert_eq!(result["warnings"][1]["kind"], "no_leader");
+}
+
+#[test]
+fn an_aborted_transfer_is_reported_and_a_completed_one_is_not() {
+    let transfer = (1_000, json!({"kind": "transfer", "server": 1, "to": 2}));
+    let (text, result) = run(&scenario(3, &[(500, to("crash", 2)), transfer.clone()]));
+    assert_contains(&text, "1 leadership transfer timed out; last: to S2, at 1");
+    assert_eq!(result["warnings"][0]["kind"], "transfer_aborted");
+    assert_eq!(run(&scenario(3, &[transfer])).1["warnings"], json!([]));
+}
+
+#[test]
+fn an_endless_snapshot_loop_is_reported_and_a_single_snapshot_is_not() {
+    let with_chunks_of = |bytes: u32, every: u32| {
+        let mut scenario: Value =
+            serde_json::from_str(&scenario(3, &[(100, to("crash", 3)), (1_500, to("restart", 3))])).unwrap();
+        scenario["options"] =
+            json!({"clients": 3, "client_pause_us": 0, "snapshot_every": every, "snapshot_chunk_bytes": bytes});
+        run(&scenario.to_string())
+    };
+    let (text, result) = with_chunks_of(16, 5);
+    assert_contains(&text, "snapshots in a row: the leader compacts its log again before each one arrives");
+    assert_eq!(result["warnings"][0]["kind"], "lagging_follower");
+    assert_eq!(with_chunks_of(4_096, 50).1["warnings"], json!([]));
+}

@@ -20,6 +20,7 @@ mod lifecycle;
 mod network_inputs;
 pub(crate) mod node;
 pub(crate) mod record;
+mod setbacks;
 pub(crate) mod start;
 mod step;
 #[cfg(feature = "trace")]
@@ -70,6 +71,7 @@ pub struct World {
     /// All inputs that were applied, planned or not, each with its exact place.
     pub(crate) applied: Arc<Vec<TimedInput>>,
     pub(crate) refusals: Refusals,
+    setbacks: setbacks::Setbacks,
 
     pub(crate) now: Time,
     /// How many events have happened at this very microsecond.
@@ -141,6 +143,7 @@ impl World {
             planned_done: 0,
             applied: Arc::default(),
             refusals: Refusals::default(),
+            setbacks: setbacks::Setbacks::default(),
             now: Time::ZERO,
             events_at_now: 0,
             events: 0,
