@@ -480,9 +480,18 @@ pub(crate) fn duration_us(text: &str) -> Result<u64, String> {
     const UNITS: [(&str, u64); 5] =
         [("us", 1), ("ms", 1_000), ("min", 60_000_000), ("h", 3_600_000_000), ("s", 1_000_000)];
     let found = UNITS.iter().find_map(|&(unit, us)| Some((text.strip_suffix(unit)?, us)));
-    let parsed = found.and_then(|(number, us)| number.trim_end().parse::<u64>().ok()?.checked_mul(us));
-    let expected = || "expected a whole number and a unit: us, ms, s, min or h, such as 90s; at most 285 years";
-    parsed.filter(|&us| us < 1 << 53).ok_or_else(|| expected().to_owned())
+    let parsed = found.and_then(|(number, us)| multiply(number.trim_end(), us));
+    let expected =
+        "expected a number and a unit: us, ms, s, min or h, such as 90s or 1.5s; whole microseconds, at most 285 years";
+    parsed.filter(|&us| us < 1 << 53).ok_or_else(|| expected.to_owned())
+}
+
+/// The product of a decimal number and a factor, if it is a whole number.
+fn multiply(number: &str, factor: u64) -> Option<u64> {
+    let (whole, fraction) = number.split_once('.').unwrap_or((number, "0"));
+    let divisor = 10_u64.checked_pow(u32::try_from(fraction.len()).ok()?)?;
+    let part = fraction.parse::<u64>().ok().filter(|_| !fraction.starts_with('+'))?.checked_mul(factor)?;
+    whole.parse::<u64>().ok()?.checked_mul(factor)?.checked_add(part / divisor).filter(|_| part.is_multiple_of(divisor))
 }
 
 #[cfg(test)]
@@ -530,13 +539,23 @@ mod tests {
     }
 
     #[test]
+    fn spans_may_have_a_fraction() {
+        for (text, us) in [("1.5s", 1_500_000), ("0.001ms", 1), ("1.05 min", 63_000_000)] {
+            assert_eq!(duration_us(text), Ok(us));
+        }
+        for text in ["1.5us", "1.s", ".s", "1.+5s", "1.2.3s", "1.00000000000000000000001s"] {
+            assert!(duration_us(text).unwrap_err().contains("such as 90s or 1.5s"), "{text}");
+        }
+    }
+
+    #[test]
     fn spans_have_units() {
         for (text, us) in
             [("7us", 7), ("250ms", 250_000), ("90s", 90_000_000), ("10 min", 600_000_000), ("2h", 7_200_000_000)]
         {
             assert_eq!(duration_us(text), Ok(us));
         }
-        for text in ["", "s", "5", "-1s", "1.5s", "5 days", "9007199254740992us", "99999999999999999999s"] {
+        for text in ["", "s", "5", "-1s", "5 days", "9007199254740992us", "99999999999999999999s"] {
             assert!(duration_us(text).unwrap_err().contains("a unit: us, ms, s"), "{text}");
         }
     }
