@@ -148,7 +148,7 @@ fn logs_and_simulator_traces_yield_their_elections() {
     for (text, expected) in [
         (RAFT_RS, "S2 term, S1 term, S1 candidate, S1 vote, S2 term, S2 vote, S1 leader"),
         (HASHICORP, "S1 term, S1 candidate, S2 term, S2 candidate, S1 leader, S2 step_down, S2 term, S2 candidate"),
-        (MOIRAE, "S1 send, S1 term, S1 vote, S1 candidate, S2 receive, S1 leader, S1 crash, S1 restart"),
+        (MOIRAE, "S1 term, S1 send, S1 vote, S1 candidate, S2 receive, S1 leader, S1 crash, S1 restart"),
         (FAULTLINE, "S1 term, S1 term, S1 candidate, S1 vote, S1 send, S2 receive, S1 crash, S1 restart"),
     ] {
         let trace = load(&[text]);

@@ -6,7 +6,7 @@ use super::builder::role_named;
 use super::json::{self, Field};
 use super::{Builder, Converter};
 use crate::trace::version_2::FullHeader;
-use crate::trace::{LoadError, LoadErrorKind, ServerRole, TraceEvent};
+use crate::trace::{LoadError, LoadErrorKind, RecordedFailure, ServerRole, TraceEvent};
 use crate::util::sorted_map::SortedMap;
 
 #[derive(Default)]
@@ -91,6 +91,12 @@ impl Converter for Faultline {
             return self.header(record, out).map(|()| true);
         }
         let server = record.get("node").number().ok().and_then(|node| self.nodes.get(&node));
+        if record.get("kind").text() == "check.violation" {
+            let parts = [record.any(&["text", "kind"]).text(), attribute(record, "error").text()];
+            let text = parts.join(": ").trim_end_matches(": ").to_owned();
+            out.failures.push(RecordedFailure { source: out.source, server: server.copied(), text });
+            return Ok(true);
+        }
         let Some(&server) = server.filter(|_| record.get("kind").text() != "kernel.event") else { return Ok(false) };
         out.set_time(Some(record.get("at").number()? / 1_000));
         self.apply(server, record, out)?;

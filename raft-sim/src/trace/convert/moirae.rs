@@ -8,7 +8,7 @@ use super::builder::role_named;
 use super::json::{self, Field};
 use super::{Builder, Converter, time};
 use crate::trace::version_2::FullHeader;
-use crate::trace::{LoadError, LoadErrorKind, ServerRole, TraceEvent};
+use crate::trace::{LoadError, LoadErrorKind, RecordedFailure, ServerRole, TraceEvent};
 use crate::util::index_of;
 use crate::util::sorted_map::SortedMap;
 
@@ -19,6 +19,15 @@ pub(super) struct Moirae {
     receivers: SortedMap<u64, ServerId>,
     /// Each node's role and vote. A patch omits them if only the term changes.
     states: Vec<(ServerRole, Option<ServerId>)>,
+    /// Whether the nodes' states have terms.
+    has_terms: bool,
+}
+
+/// The term of a message's sender. A Pre-Vote has a proposed term instead.
+fn sender_term(message: Field<'_>) -> Option<Term> {
+    let is_pre_vote =
+        message.get("type").text().to_ascii_lowercase().contains("pre") || message.get("preVote").is_true();
+    message.get("term").number().ok().filter(|_| !is_pre_vote).map(Term)
 }
 
 impl Moirae {
@@ -46,10 +55,11 @@ impl Moirae {
             *vote = out.find(&patch.get("votedFor").display());
         }
         if let Ok(term) = patch.any(&["currentTerm", "term"]).number() {
+            self.has_terms = true;
             out.set_term(server, Term(term));
         }
         // A protocol without terms may have several leaders.
-        if out.state(server).term > Term::ZERO {
+        if self.has_terms && out.state(server).term > Term::ZERO {
             vote.iter().for_each(|&candidate| out.set_vote(server, candidate));
             out.set_role(server, *role);
         }
@@ -65,6 +75,13 @@ impl Converter for Moirae {
             return self.header(record, out).map(|()| true);
         }
         let Some(unit) = self.unit else { return Ok(false) };
+        if kind == "violation" {
+            let parts = ["invariant", "detail"].map(|name| record.get(name).display());
+            let text = format!("violation of {}", parts.join(": ").trim_end_matches(": "));
+            let server = out.find(&record.get("node").display());
+            out.failures.push(RecordedFailure { source: out.source, server, text });
+            return Ok(true);
+        }
         let node = |field: Field<'_>| out.find(&field.display()).ok_or_else(|| field.error("a node of the header"));
         let (number, to) = (record.get("msgId"), node(record.get("to")));
         let server = match kind {
@@ -86,6 +103,10 @@ impl Converter for Moirae {
             "send" => {
                 let (number, to) = (number.number()?, to?);
                 self.receivers.insert(number, to);
+                // The patch with a new term follows the messages of that term.
+                if let Some(term) = sender_term(record.get("msg")).filter(|&term| term > out.state(server).term) {
+                    out.set_term(server, term);
+                }
                 out.send(server, to, record.get("msg").get("type").text(), number);
             }
             "deliver" => out.push(TraceEvent::Receive(server, number.number()?)),
