@@ -5,7 +5,7 @@ use raft_core::ServerId;
 use super::episode::{Change, End, LONG_US, Leader, Next, SECOND_US, since_us};
 use super::reasons::{Hints, Window};
 use super::walk::Walk;
-use super::{ChangeCause, Outage, Place, ReasonKind};
+use super::{ChangeCause, Leadership, Outage, Place, ReasonKind};
 use crate::trace::Trace;
 
 /// An election follows the transfer that causes it within this time.
@@ -19,7 +19,16 @@ pub(super) fn outage(trace: &Trace, walk: &Walk, hints: &Hints, number: usize) -
     let winner = if let Next::Row(row) = change.next { Some(&walk.rows[row]) } else { None };
     let failed_elections = change.episode.failed_elections(winner.and_then(|row| row.term));
     let window = Window::new(hints, walk, number, failed_elections > 0);
-    let (cause, cause_inferred) = cause(change, winner.map(|row| row.leader), &window);
+    let (cause, cause_inferred) = match cause(change, winner.map(|row| row.leader), &window) {
+        (ChangeCause::Timeout | ChangeCause::Restart, _) if is_unasked(walk, change) => (ChangeCause::Transfer, true),
+        (ChangeCause::Unknown | ChangeCause::Restart | ChangeCause::LostQuorum, inferred)
+            if is_prompt(walk, change, winner)
+                && (inferred || change.old.is_some_and(|old| old.stopping.is_some())) =>
+        {
+            (ChangeCause::Transfer, true)
+        }
+        found => found,
+    };
     let start = start(change, cause);
     let last_line = last_line(change, cause);
     let tells_something = |line: &Place| {
@@ -29,6 +38,7 @@ pub(super) fn outage(trace: &Trace, walk: &Walk, hints: &Hints, number: usize) -
     };
     Outage {
         start,
+        start_unknown: start == change.end && winner.is_some(),
         duration_us: since_us(change.end.at_us, start.at_us),
         at_most_us: last_line.filter(tells_something).map(|line| since_us(change.end.at_us, line.at_us)),
         failed_elections,
@@ -65,6 +75,7 @@ fn cause(change: &Change, winner: Option<ServerId>, window: &Window<'_>) -> (Cha
             End::LostQuorum => Some((ChangeCause::LostQuorum, false)),
             End::HigherTerm => Some((ChangeCause::HigherTerm, false)),
             End::SameTerm if !window.has(ReasonKind::Removed) => Some((ChangeCause::LostQuorum, true)),
+            End::Unexplained if window.cuts_off_old_leader() => Some((ChangeCause::LostQuorum, true)),
             End::SameTerm | End::Unexplained => None,
         },
         Some(_) => timeout,
@@ -74,6 +85,21 @@ fn cause(change: &Change, winner: Option<ServerId>, window: &Window<'_>) -> (Cha
         }
     }
     .unwrap_or((ChangeCause::Unknown, true))
+}
+
+/// Whether the first election starts without a timeout in a log that states each timeout. Only a transfer does that.
+fn is_unasked(walk: &Walk, change: &Change) -> bool {
+    let is_sudden = change.episode.campaign.is_some_and(|campaign| campaign.is_sudden);
+    walk.logs_timeouts && is_sudden && change.old.is_none_or(|old| old.end.is_none_or(|(_, end)| end != End::Restarted))
+}
+
+/// Whether another server is elected sooner after a step-down than any timeout, in a log that may omit transfers.
+fn is_prompt(walk: &Walk, change: &Change, winner: Option<&Leadership>) -> bool {
+    let Some(Leader { server, end: Some((line, End::SameTerm | End::Unexplained)), .. }) = change.old else {
+        return false;
+    };
+    let is_other = winner.is_some_and(|row| row.leader != server);
+    walk.is_log && !walk.logs_campaigns && is_other && since_us(change.end.at_us, line.at_us) < SECOND_US
 }
 
 fn is_transfer(change: &Change, winner: Option<ServerId>) -> bool {

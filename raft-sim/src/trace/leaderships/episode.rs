@@ -62,6 +62,8 @@ pub(super) struct Campaign {
     pub(super) server: ServerId,
     /// Whether the line states a timeout.
     pub(super) stated: bool,
+    /// Whether the server was a follower with a leader until this line made it a candidate.
+    pub(super) is_sudden: bool,
 }
 
 /// A time in which at least one server has no leader. It is an outage if it leads to another leadership.
@@ -164,6 +166,8 @@ impl Search {
 pub(super) struct Server {
     pub(super) term: Option<Term>,
     pub(super) search: Option<Search>,
+    /// Whether it has campaigned since it last became a follower.
+    pub(super) campaigns: bool,
     pub(super) last_line: Option<Place>,
     pub(super) started: Option<Place>,
     /// The position from which nothing is known about it.

@@ -60,6 +60,8 @@ pub struct Leadership {
 pub struct Outage {
     /// The first line that shows it.
     pub start: Place,
+    /// Whether no line before the next leader shows it. Its duration is then 0, and not a measurement.
+    pub start_unknown: bool,
     /// The time from that line to the next leader, or to the end of the trace.
     pub duration_us: u64,
     /// The time since the old leader's last line, if it may have failed unnoticed before `start`.

@@ -11,7 +11,7 @@ use crate::util::index_of;
 
 const REASONS_MAX: usize = 6;
 /// The time before an outage in which its reasons are looked for.
-const BEFORE_US: u64 = 15 * SECOND_US;
+const BEFORE_US: u64 = 25 * SECOND_US;
 /// The time before that, which shows the usual lines.
 const USUAL_US: u64 = 600 * SECOND_US;
 /// A line is usual if it has appeared this often, at no less than a third of its present rate.
@@ -95,7 +95,18 @@ impl<'a> Window<'a> {
     /// Whether a server cannot reach the old leader.
     pub(super) fn misses_old_leader(&self) -> bool {
         self.old.is_some()
-            && self.until_end().any(|hint| hint.kind == ReasonKind::FailedContact && hint.other == self.old)
+            && self.until_end().any(|hint| {
+                hint.kind == ReasonKind::FailedContact
+                    && (hint.other == self.old || hint.place == self.change.episode.start)
+            })
+    }
+
+    /// Whether the old leader has had several failed contacts, and no server has seen a higher term.
+    pub(super) fn cuts_off_old_leader(&self) -> bool {
+        let start = self.change.episode.start;
+        let is_miss = |hint: &&Hint| hint.kind == ReasonKind::FailedContact && Some(hint.server) == self.old;
+        let misses = self.until_end().filter(is_miss).filter(|hint| hint.place.position < start.position);
+        misses.count() >= 2 && !self.has(ReasonKind::HigherTerm)
     }
 
     /// Whether the first election is the old leader's.
@@ -133,15 +144,27 @@ impl<'a> Window<'a> {
         let group =
             |rank, place, server, kind| Group { rank, first: Hint { place, server, kind, other: None }, count: 1 };
         let (episode, mut groups) = (&self.change.episode, Vec::new());
-        if cause == ChangeCause::Timeout {
+        if cause == ChangeCause::Timeout && (episode.campaign.is_some() || !self.is_complaint(episode.start)) {
             let first = episode.campaign.map(|campaign| (campaign.place, campaign.server));
             let (place, server) = first.unwrap_or((episode.start, episode.opener));
             groups.push(group(0, place, server, ReasonKind::Timeout));
         }
+        if let Some(campaign) =
+            episode.campaign.filter(|_| cause == ChangeCause::Transfer && !self.has(ReasonKind::Transfer))
+        {
+            groups.push(group(0, campaign.place, campaign.server, ReasonKind::Transfer));
+        }
         let Some(old) = self.change.old else { return groups };
         let end = old.end.and_then(|(place, end)| match end {
             End::LostQuorum => Some((place, ReasonKind::LostQuorum)),
-            End::SameTerm if cause == ChangeCause::LostQuorum => Some((place, ReasonKind::LostQuorum)),
+            End::SameTerm | End::Unexplained if cause == ChangeCause::LostQuorum => {
+                Some((place, ReasonKind::LostQuorum))
+            }
+            End::SameTerm | End::Unexplained
+                if cause == ChangeCause::Transfer && groups.is_empty() && !self.has(ReasonKind::Transfer) =>
+            {
+                Some((place, ReasonKind::Transfer))
+            }
             End::HigherTerm if cause == ChangeCause::HigherTerm => Some((place, ReasonKind::HigherTerm)),
             End::Stopped if old.stopping.is_none() => Some((place, ReasonKind::Stopped)),
             End::Panicked => Some((place, ReasonKind::Panicked)),

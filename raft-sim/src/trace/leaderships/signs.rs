@@ -43,7 +43,7 @@ pub(super) fn for_each(trace: &Trace, mut take: impl FnMut(Place, ServerId, Sign
             take(place, server, Sign::Started { fresh: true });
         }
         while let Some(stated) = statements.next_if(|stated| stated.position <= position) {
-            of_statement(stated, event).into_iter().for_each(|sign| take(place, stated.writer, sign));
+            of_statement(trace, stated, event).into_iter().for_each(|sign| take(place, stated.writer, sign));
         }
         // Statements have the roles and terms, and also those that change no state.
         let sign = of_event(event).filter(|sign| !is_log || matches!(sign, Sign::Vanished | Sign::Stopped));
@@ -69,7 +69,8 @@ fn known(term: Term) -> Option<Term> {
     (term != Term::ZERO).then_some(term)
 }
 
-fn of_statement(stated: &Stated, event: &Event) -> Option<Sign> {
+fn of_statement(trace: &Trace, stated: &Stated, event: &Event) -> Option<Sign> {
+    let is_pre_candidate = || trace.text(stated.position).is_some_and(|text| text.contains("became pre-candidate"));
     Some(match stated.statement {
         Statement::Started(term) => Sign::Started { fresh: term.is_some_and(|term| term.0 <= 1) },
         Statement::Stopping => Sign::Stopping,
@@ -80,6 +81,8 @@ fn of_statement(stated: &Stated, event: &Event) -> Option<Sign> {
             _ => Sign::Elected(term),
         },
         Statement::Became(ServerRole::Candidate, term) => Sign::Candidate(term),
+        // A pre-candidate counts as a follower elsewhere.
+        Statement::Became(ServerRole::Follower, _) if is_pre_candidate() => Sign::Clue(Clue::Campaign, None),
         Statement::Became(ServerRole::Follower, term) => Sign::Follows(term),
         Statement::Became(ServerRole::Down, _) => Sign::Stopped,
         Statement::Voted(_, term) => Sign::Voted(term),

@@ -13,7 +13,7 @@ use super::episode::{
 };
 use super::signs::Sign;
 use super::{Leadership, Place};
-use crate::trace::{Clue, Content, Format, Trace};
+use crate::trace::{Clue, Content, Format, Stated, Statement, Trace};
 use crate::util::index_of;
 
 /// Lines of different servers about one election can be this far out of order.
@@ -29,21 +29,40 @@ pub(super) struct Walk {
     transfer: Option<Transfer>,
     /// The first start of a server, and whether one has started in a new cluster.
     first_start: Option<(Place, bool)>,
+    /// The first of the failed contacts that may concern the leader since its last line, with its writer, and the latest.
+    misses: Option<(Place, ServerId, Time)>,
+    /// The position of each server's last line in the trace.
+    last_positions: Vec<usize>,
     members: usize,
     /// Whether the lines are a log, in which a server can fail without a line.
-    is_log: bool,
+    pub(super) is_log: bool,
     /// Whether a follower without a leader logs each election that it starts.
-    logs_campaigns: bool,
+    pub(super) logs_campaigns: bool,
+    /// Whether a line states each timeout. hashicorp/raft does so, and logs transfers only at the debug level.
+    pub(super) logs_timeouts: bool,
+}
+
+fn last_positions(trace: &Trace) -> Vec<usize> {
+    let mut positions = vec![0; trace.header.servers as usize];
+    for (position, event) in trace.events().enumerate().filter(|(_, event)| !event.assumed) {
+        if let Some(last) = event.server.and_then(|server| positions.get_mut(index_of(server))) {
+            *last = position;
+        }
+    }
+    positions
 }
 
 impl Walk {
     pub(super) fn new(trace: &Trace) -> Self {
+        let is_timeout = |stated: &Stated| matches!(stated.statement, Statement::Clue(Clue::Timeout, _));
         Self {
             // A log may name only some of the members.
             members: (trace.header.servers as usize).max(3),
             is_log: !trace.statements.is_empty()
                 || (trace.content != Content::Full && trace.header.observed.len() <= 1),
             logs_campaigns: matches!(trace.format, Format::EtcdLog | Format::Hashicorp),
+            logs_timeouts: trace.format == Format::Hashicorp && trace.statements.iter().any(is_timeout),
+            last_positions: last_positions(trace),
             ..Self::default()
         }
     }
@@ -92,6 +111,7 @@ impl Walk {
         self.server(server).last_line = Some(place);
         if self.leads(server) && self.server(server).vanished.is_none() {
             self.leader.iter_mut().for_each(|leader| leader.last_line = Some(place));
+            self.misses = None;
             self.discard_if_old(place.at_us);
         }
     }
@@ -131,6 +151,11 @@ impl Walk {
                 self.has_led(place, server, server);
                 self.end(place, server, End::LostQuorum);
             }
+            Clue::FailedContact if other.is_none() || other == self.leader.map(|leader| leader.server) => {
+                let earlier = self.misses.filter(|&(.., latest)| since_us(place.at_us, latest) <= LONG_US);
+                let (first, writer, _) = earlier.unwrap_or((place, server, place.at_us));
+                self.misses = Some((first, writer, place.at_us));
+            }
             Clue::LateHeartbeat => self.has_led(place, server, server),
             Clue::HigherTerm if !self.is_unconfirmed(place) => self.end(place, server, End::HigherTerm),
             _ => {}
@@ -138,6 +163,7 @@ impl Walk {
     }
 
     fn follows(&mut self, place: Place, server: ServerId, term: Option<Term>) {
+        self.server(server).campaigns = false;
         let before = self.server(server).term;
         self.server(server).term = term.or(before);
         let is_higher = self.is_higher(term);
@@ -205,6 +231,9 @@ impl Walk {
         if self.has_unnamed_leader(place.at_us, server) {
             self.close_unnamed();
         }
+        let state = self.server(server);
+        let is_sudden = as_candidate && state.search.is_none() && state.last_line.is_some() && !state.campaigns;
+        state.campaigns = true;
         self.search(place, server, true);
         let Some(search) = &mut self.servers[index_of(server)].search else { return };
         let is_new_round = search.campaign(place.at_us, as_candidate);
@@ -214,7 +243,7 @@ impl Walk {
         }
         let says_less = |first: Campaign| stated && !first.stated && first.place.at_us == place.at_us;
         if episode.campaign.is_none_or(says_less) {
-            episode.campaign = Some(Campaign { place, server, stated });
+            episode.campaign = Some(Campaign { place, server, stated, is_sudden });
         }
     }
 

@@ -3,7 +3,7 @@
 use raft_core::{ServerId, Term};
 
 use super::{SKEW_US, Walk};
-use crate::trace::leaderships::episode::{Change, Episode, LONG_US, Leader, Next, since_us};
+use crate::trace::leaderships::episode::{Change, End, Episode, LONG_US, Leader, Next, Server, since_us};
 use crate::trace::leaderships::{Leadership, Place};
 use crate::util::index_of;
 
@@ -56,7 +56,7 @@ impl Walk {
             if let Some(writer) = writer.filter(|_| self.leads(leader)) {
                 self.found_leader(place, writer);
             }
-        } else if !self.is_outdated(place, leader, term) {
+        } else if !self.is_outdated(place, writer, leader, term) {
             let transfers =
                 self.transfer.is_some_and(|transfer| since_us(place.at_us, transfer.place.at_us) <= SKEW_US);
             let began_earlier = !self.episode.as_ref().is_some_and(|episode| episode.shows_election || transfers);
@@ -65,10 +65,16 @@ impl Walk {
     }
 
     /// Whether a line names a leader that is known to have been replaced, or to have just stepped down.
-    fn is_outdated(&self, place: Place, leader: ServerId, term: Option<Term>) -> bool {
+    fn is_outdated(&self, place: Place, writer: Option<ServerId>, leader: ServerId, term: Option<Term>) -> bool {
         let Some(current) = self.leader else { return false };
         if term.is_some() && current.term.is_some() {
             return term < current.term;
+        }
+        // Without terms, a late message of an old leader looks like news. A real leader logs its own election.
+        let is_logging = |state: &Server| state.last_line.is_some() && state.vanished.is_none();
+        let goes_on = self.last_positions.get(index_of(leader)).is_some_and(|&last| last > place.position);
+        if writer != Some(leader) && goes_on && self.servers.get(index_of(leader)).is_some_and(is_logging) {
+            return true;
         }
         let is_recent = |line: Place| since_us(place.at_us, line.at_us) <= SKEW_US;
         let has_campaigned = self.episode.as_ref().is_some_and(|episode| episode.campaign.is_some());
@@ -148,10 +154,32 @@ impl Walk {
         let transferred = transfer.filter(|transfer| since_us(end.at_us, transfer.place.at_us) <= SKEW_US);
         let transferred = transferred.map(|transfer| Episode::new(transfer.place, transfer.writer));
         let started = cluster_start.zip(winner).map(|((start, _), winner)| Episode::new(start, winner.leader));
-        let Some(episode) = self.episode.take().or(transferred).or(stated).or(started) else { return };
+        let shown = self.episode.take().or(transferred).or(stated).or(started);
+        // Some logs show only the result of an election.
+        let elected = winner.filter(|row| old.is_some() && !row.began_earlier);
+        let elected = elected.map(|row| Episode::new(row.start, row.leader));
+        let Some(episode) = self.since_failed_contact(shown, old, end).or(elected) else { return };
         let opener_start = self.server(episode.opener).started.map(|start| start.position);
         let unwatched = opener_start > old.and_then(|old| old.last_line).map(|line| line.position);
         self.changes.push(Change { episode, old, transfer, cluster_start, unwatched, end, next });
+    }
+
+    /// If a log has no campaigns, a failed contact with a silent leader is the first line that shows the outage.
+    fn since_failed_contact(&mut self, shown: Option<Episode>, old: Option<Leader>, end: Place) -> Option<Episode> {
+        let Some((first, writer, latest)) = self.misses.take().filter(|_| !self.logs_campaigns) else { return shown };
+        let is_silent =
+            old.is_some_and(|old| old.stopping.is_none() && matches!(old.end, None | Some((_, End::Restarted))));
+        let start = shown.as_ref().map_or(end, |episode| episode.start);
+        let is_before = first.position < start.position && since_us(start.at_us, latest) <= LONG_US;
+        if !is_silent || !is_before || shown.as_ref().is_some_and(|episode| episode.campaign.is_some()) {
+            return shown;
+        }
+        Some(Episode {
+            start: first,
+            opener: writer,
+            shows_election: true,
+            ..shown.unwrap_or(Episode::new(first, writer))
+        })
     }
 
     /// The line that starts the cluster, if the first election follows from it, and whether the terms prove that.
