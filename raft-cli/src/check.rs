@@ -3,15 +3,24 @@
 use std::io::Write;
 use std::path::PathBuf;
 
-use raft_sim::trace::{Content, Departure, Finding, Format, Gap, LoadOptions, Source, Trace, Verdict as Known};
+use raft_core::ServerId;
+use raft_sim::trace::{
+    Content, Departure, Finding, Format, Gap, Leaderships, LoadOptions, PropertyVerdict, Source, Trace,
+    Verdict as Known,
+};
 use raft_sim::{Linearizability, Property, Violation};
 use serde::Serialize;
 
 use crate::args::Check;
 use crate::error::Error;
+use crate::leaderships::{Table, quote};
+use crate::leaderships_json;
 use crate::output::escape;
 use crate::trace_input::{self, place};
 use crate::{Verdict, write_line};
+
+/// The number of recorded failures and of runs that are listed.
+const LISTED_MAX: usize = 20;
 
 /// The result as a line of JSON.
 #[derive(Serialize)]
@@ -32,6 +41,18 @@ struct Outcome<'a> {
     runs: u32,
     names: &'a [String],
     clock_corrections_us: &'a [i64],
+    run_names: &'a [String],
+    failures: Vec<Failure<'a>>,
+    #[serde(flatten)]
+    leaderships: leaderships_json::Fields<'a>,
+}
+
+#[derive(Serialize)]
+struct Failure<'a> {
+    #[serde(flatten)]
+    source: Source,
+    server: Option<ServerId>,
+    text: &'a str,
 }
 
 #[derive(Serialize)]
@@ -95,24 +116,37 @@ impl<'a> Evidence<'a> {
 pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error> {
     let options = LoadOptions { except: args.except.clone(), strict: true, ..LoadOptions::default() };
     let trace = trace_input::load(&args.input, options)?;
-    if trace.content == Content::Text {
+    if trace.content == Content::Text && !is_log(&trace) && trace.failures.is_empty() {
         let why = "expected terms and roles to check, found text only. View it with `raft-sim open`, or write a trace (docs/trace.md)";
         return Err(Error::unreadable(&args.input.files[0], why));
     }
     if args.json {
-        write_line(out, &outcome(&trace))?;
+        write_line(out, &outcome(&trace, &trace.leaderships()))?;
     } else {
+        if args.why || is_log(&trace) {
+            Table::new(&trace, &trace.leaderships(), &args.input.files).write(args.why, out)?;
+        }
         report(&trace, &args.input.files, out)?;
     }
-    Ok(if trace.findings.is_empty() { Verdict::Holds } else { Verdict::Fails })
+    Ok(if holds(&trace) { Verdict::Holds } else { Verdict::Fails })
 }
 
-fn outcome(trace: &Trace) -> Outcome<'_> {
+/// Whether the input is the ordinary log of a system.
+const fn is_log(trace: &Trace) -> bool {
+    !trace.statements.is_empty()
+}
+
+const fn holds(trace: &Trace) -> bool {
+    trace.findings.is_empty() && trace.failures.is_empty()
+}
+
+fn outcome<'a>(trace: &'a Trace, table: &'a Leaderships) -> Outcome<'a> {
+    let failures = trace.failures.iter().map(|one| Failure { source: one.source, server: one.server, text: &one.text });
     let violations = Evidence::all(trace);
     let rows =
         trace.verdicts().into_iter().map(|one| Row { property: one.property, known: one.in_words(), gaps: one.gaps });
     Outcome {
-        verdict: if trace.findings.is_empty() { "holds" } else { "violated" },
+        verdict: if holds(trace) { "holds" } else { "violated" },
         lines: trace.lines,
         facts: trace.len(),
         left_out_count: trace.skipped_count,
@@ -127,6 +161,9 @@ fn outcome(trace: &Trace) -> Outcome<'_> {
         runs: trace.runs,
         names: &trace.names,
         clock_corrections_us: &trace.clock_corrections_us,
+        run_names: &trace.run_names,
+        failures: failures.collect(),
+        leaderships: leaderships_json::Fields::new(trace, table),
     }
 }
 
@@ -137,7 +174,12 @@ pub(crate) fn describe_input(trace: &Trace, files: &[PathBuf]) -> Vec<String> {
     if trace.format != Format::RaftTrace || trace.lines_used != trace.lines {
         lines.push(format!("format: {}, {} lines used", trace.format.name(), trace.lines_used));
     }
-    if trace.runs > 1 {
+    if trace.run_names.len() > 1 {
+        lines.push(format!("run {} of {} is shown; --run N shows another:", trace.run, trace.runs));
+        let listed = (1..).zip(&trace.run_names).take(LISTED_MAX);
+        lines.extend(listed.map(|(run, name): (u32, _)| format!("  run {run}: {name}")));
+        lines.extend((trace.run_names.len() > LISTED_MAX).then(|| "  `check --json` lists all runs".to_owned()));
+    } else if trace.runs > 1 {
         let others = if trace.findings.is_empty() { "" } else { " (--run N checks another)" };
         lines.push(format!("run {} of {}: {}{others}", trace.run, trace.runs, trace.header.about));
     }
@@ -165,7 +207,8 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
         writeln!(out, "{}", escape(line))?;
     }
     let verdicts = trace.verdicts();
-    for verdict in &verdicts {
+    let is_folded = |verdict: &&PropertyVerdict| is_log(trace) && is_beyond_logs(verdict);
+    for verdict in verdicts.iter().filter(|verdict| !is_folded(verdict)) {
         let (word, rest) = match verdict.in_words() {
             Known::Holds { but } if but.is_empty() => ("holds", String::new()),
             Known::Holds { but } => ("holds", format!("; not checked: {}", but.join("; "))),
@@ -173,6 +216,10 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
             Known::NotChecked { because } => ("not checked", format!(": {because}")),
         };
         writeln!(out, "{:<28} {word}{rest}", verdict.property.name())?;
+    }
+    if let folded @ 1.. = verdicts.iter().filter(is_folded).count() {
+        let properties = format!("{folded} other properties");
+        writeln!(out, "{properties:<28} not checked: an ordinary log does not record what they need")?;
     }
     for gap in verdicts.iter().flat_map(|verdict| &verdict.gaps) {
         if let Gap::CommitOrder { source } = *gap {
@@ -187,8 +234,30 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
     for evidence in Evidence::all(trace) {
         write_evidence(&evidence, files, out)?;
     }
-    if trace.findings.is_empty() {
+    if holds(trace) {
         writeln!(out, "no checked property is violated")?;
+    }
+    write_failures(trace, files, out)
+}
+
+/// Whether a property is not checked for a reason that all ordinary logs share.
+fn is_beyond_logs(verdict: &PropertyVerdict) -> bool {
+    let is_special = verdict.property == Property::ElectionSafety || verdict.gaps.contains(&Gap::Excepted);
+    matches!(verdict.in_words(), Known::NotChecked { .. }) && !is_special
+}
+
+fn write_failures(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> Result<(), Error> {
+    match trace.failures.len() {
+        0 => {}
+        1 => writeln!(out, "the input itself records a failure:")?,
+        count => writeln!(out, "the input itself records {count} failures:")?,
+    }
+    for failure in trace.failures.iter().take(LISTED_MAX) {
+        let server = failure.server.map(|server| format!("{server}, ")).unwrap_or_default();
+        writeln!(out, "  {server}{}", quote(files, failure.source, &failure.text))?;
+    }
+    if trace.failures.len() > LISTED_MAX {
+        writeln!(out, "  --json lists all failures")?;
     }
     Ok(())
 }

@@ -28,6 +28,8 @@ mod expect;
 mod explore;
 mod explore_rules;
 mod lab;
+mod leaderships;
+mod leaderships_json;
 mod lesson;
 mod load;
 mod new;

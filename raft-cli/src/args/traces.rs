@@ -24,7 +24,7 @@ pub(crate) struct TraceInput {
     /// Declare that all servers share one clock. A commit before its saves is then a violation.
     #[arg(long)]
     pub(crate) one_clock: bool,
-    /// Which of several runs in one file to use, from 1. The default is the first with a violation, or else the last.
+    /// Which of several runs or Raft groups to use, from 1. The default is the first with a violation, or else the last.
     #[arg(long, value_name = "N")]
     pub(crate) run: Option<u32>,
 }
@@ -36,6 +36,9 @@ pub(crate) struct Check {
     /// Do not check this property, for example `durable_before_sent`. Can be repeated.
     #[arg(long, value_name = "PROPERTY", value_delimiter = ',', value_parser = property)]
     pub(crate) except: Vec<Property>,
+    /// Print the table of leaderships for any trace, with the reasons for every change (docs/logs.md).
+    #[arg(long)]
+    pub(crate) why: bool,
     /// Print the result as one line of JSON.
     #[arg(long)]
     pub(crate) json: bool,
