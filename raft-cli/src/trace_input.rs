@@ -25,6 +25,7 @@ pub(crate) fn load(input: &TraceInput, options: LoadOptions) -> Result<Trace, Er
         let mut file = crate::load::open(path).map_err(unreadable)?;
         let mut matcher = input.pattern.as_ref().map(Matcher::new);
         loader.start_file().map_err(|error| explain(input, path, &error))?;
+        loader.name_file(&path.to_string_lossy());
         let mut last = false;
         while !last && !loader.has_stopped() {
             let mut chunk = Vec::new();

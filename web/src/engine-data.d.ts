@@ -388,6 +388,7 @@ export type Departure = {
 export type DepartureKind =
   | { readonly kind: 'not_saved'; readonly part: 'term' | 'vote' | 'log' }
   | { readonly kind: 'restored_differently'; readonly part: 'term' | 'vote' | 'log' }
+  | { readonly kind: 'disk_lost' }
   | { readonly kind: 'vote_changed'; readonly term: number; readonly voted_for: number }
   | { readonly kind: 'vote_for_older_log'; readonly candidate: number; readonly candidate_last: EntryId; readonly own_last: EntryId }
   | { readonly kind: 'old_vote_counted'; readonly term: number }

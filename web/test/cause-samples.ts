@@ -4,6 +4,7 @@ import type { Departure } from '../src/i18n/departure';
 const DEPARTURES: readonly Departure[] = [
   { kind: 'not_saved', part: 'vote' },
   { kind: 'restored_differently', part: 'log' },
+  { kind: 'disk_lost' },
   { kind: 'vote_changed', term: 11, voted_for: 3 },
   {
     kind: 'vote_for_older_log',

@@ -99,6 +99,12 @@ impl Checkers {
         self.in_term(now, server, term)
     }
 
+    /// A server has saved this term, and others rely on it.
+    pub(crate) fn told_saved_term(&mut self, server: ServerId, term: Term) {
+        let spoke = &mut self.ghosts[index_of(server)].spoke;
+        *spoke = term.max(*spoke);
+    }
+
     pub(crate) fn told_leader(&mut self, now: Time, server: ServerId, term: Term) -> Check {
         self.won(now, server, term)
     }

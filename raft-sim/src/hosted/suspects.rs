@@ -94,7 +94,7 @@ const fn subject_of(kind: DepartureKind) -> &'static str {
         Kind::VoteChanged { .. } | Kind::VoteForOlderLog { .. } => "votedFor",
         Kind::OldVoteCounted { .. } | Kind::TooFewVotes { .. } => "role",
         Kind::HigherTermIgnored { .. } => "",
-        Kind::OlderTermAdopted { .. } => "currentTerm",
+        Kind::DiskLost | Kind::OlderTermAdopted { .. } => "currentTerm",
         Kind::OlderTermAccepted { .. }
         | Kind::TruncatedWithoutConflict { .. }
         | Kind::AppendedWithoutMatch { .. }

@@ -368,6 +368,10 @@ impl TraceChecker {
             }
             TraceEvent::Crash(_, disk) => {
                 self.write(id, disk)?;
+                // Without saves, only this shows that a restart in an earlier term has lost something.
+                if let Some((term, _)) = disk.term.filter(|_| !self.observes(Observed::Save)) {
+                    self.checkers.told_saved_term(id, term);
+                }
                 self.states[index_of(id)].role = ServerRole::Down;
                 self.progress.retain(|(leader, _), _| *leader != id);
                 self.ask(|checkers, disks| checkers.stopped(now, id, disks))

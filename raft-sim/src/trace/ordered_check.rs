@@ -1,6 +1,6 @@
 //! Checks events that are already in causal order.
 
-use raft_core::{ServerId, Time};
+use raft_core::{ServerId, Term, Time};
 use serde::Serialize;
 
 use super::checker::TraceChecker;
@@ -8,7 +8,8 @@ use super::convert::parse_json;
 use super::reader::check_begin;
 use super::version_2::FullHeader;
 use super::{
-    Begin, Event, Evidence, Gap, Header, Line, LoadError, LoadErrorKind, Outcome, PropertyVerdict, Source, TraceEvent,
+    Begin, Content, Event, Evidence, Gap, Header, Line, LoadError, LoadErrorKind, Outcome, PropertyVerdict, Source,
+    TraceEvent,
 };
 use crate::checkers::client_history::Linearizability;
 use crate::checkers::{ConfigurationFrom, Property, Violation};
@@ -100,6 +101,10 @@ impl OrderedCheck {
                 self.checker = TraceChecker::new(base, *configuration_from, self.begins.clone(), false)?;
                 self.checker.continue_after_violations();
                 self.findings.clear();
+            }
+            // In a log, this is a leader whose term is not known.
+            Some(TraceEvent::Leader(server, Term::ZERO)) if self.header.content == Content::Elections => {
+                check_range("server", server.0.into(), 1, self.checker.servers() as u64)?;
             }
             Some(fact) => self.checker.take(line, Line { at: event.at, fact })?,
             None => check_range("server", event.server.map_or(0, |id| id.0.into()), 1, self.checker.servers() as u64)?,

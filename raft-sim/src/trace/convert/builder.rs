@@ -3,13 +3,13 @@
 use raft_core::{EntryId, ServerId, Term, Time};
 
 use super::time::DAY_US;
-use crate::checkers::ConfigurationFrom;
+use crate::checkers::{ConfigurationFrom, Property};
 use crate::format::value::EXACT;
 use crate::trace::events::{EventId, Events};
 use crate::trace::version_2::{Annotation, FullHeader};
 use crate::trace::{
     Clock, Content, Event, Header, Limits, LoadError, LoadErrorKind, LoadOptions, OnDisk, RecordedFailure, ServerRole,
-    Source, TraceEvent,
+    Source, Statement, TraceEvent,
 };
 use crate::util::index_of;
 use crate::util::limits::SERVERS_MAX;
@@ -32,6 +32,17 @@ pub(crate) struct Builder {
     pub(crate) annotations: Vec<(Source, Annotation)>,
     pub(crate) failures: Vec<RecordedFailure>,
     pub(crate) clock: Clock,
+    /// Each with its writer and the first event of its line.
+    pub(in crate::trace) statements: Vec<(EventId, ServerId, Statement)>,
+    /// The name of each file, and the run to choose. Ordinary logs need them at their end.
+    pub(crate) file_names: Vec<String>,
+    pub(crate) selected_run: Option<u32>,
+    /// What only the end of ordinary logs shows: the chosen run with the names of all, the file of each line that
+    /// belongs to no server, the reasons for skipping lines, and an error that ended the conversion.
+    pub(crate) runs: Option<(u32, Vec<String>)>,
+    pub(crate) unused_lines: Vec<u32>,
+    pub(crate) skipped: Vec<(Source, String)>,
+    pub(crate) refusal: Option<LoadError>,
     /// The header of the events so far, if the current line starts another run.
     pub(in crate::trace) ended_run: Option<FullHeader>,
     /// Whether the current line lacks its line ending.
@@ -44,8 +55,9 @@ pub(crate) struct Builder {
     names: Vec<String>,
     servers: Vec<Server>,
     entries: u64,
-    limits: Limits,
-    keep_text: bool,
+    pub(super) limits: Limits,
+    pub(super) keep_text: bool,
+    pub(super) except: Vec<Property>,
 }
 
 /// The role in a name such as `Leader` or `StateCandidate`. A pre-candidate is a follower.
@@ -59,12 +71,12 @@ pub(super) fn role_named(name: &str) -> ServerRole {
 
 impl Builder {
     pub(crate) fn new(options: &LoadOptions) -> Self {
-        Self { limits: options.limits, keep_text: options.keep_text, ..Self::default() }
+        Self { limits: options.limits, keep_text: options.keep_text, except: options.except.clone(), ..Self::default() }
     }
 
-    /// A builder with the same limits and no events.
+    /// A builder with the same limits and exceptions, and no events.
     pub(super) fn empty_copy(&self) -> Self {
-        Self { limits: self.limits, ..Self::default() }
+        Self { limits: self.limits, except: self.except.clone(), ..Self::default() }
     }
 
     pub(crate) fn start_line(&mut self, source: Source) {
@@ -72,6 +84,11 @@ impl Builder {
             (self.time, self.days) = (Time::ZERO, 0);
         }
         (self.source, self.first_of_line) = (source, self.events.len());
+    }
+
+    /// Sets the line and the time of the next events.
+    pub(super) const fn move_to(&mut self, source: Source, time: Time) {
+        (self.source, self.time) = (source, Time(if time.0 < EXACT { time.0 } else { EXACT }));
     }
 
     pub(crate) fn check_limit(&self) -> Result<(), LoadError> {
@@ -99,11 +116,6 @@ impl Builder {
 
     pub(super) fn find(&self, name: &str) -> Option<ServerId> {
         self.names.iter().position(|known| known == name).map(|index| ServerId(index as u32 + 1))
-    }
-
-    /// Whether `name` is known and is not the start of another known name.
-    pub(super) fn is_whole_name(&self, name: &str) -> bool {
-        self.names.iter().filter(|known| known.starts_with(name)).eq([name])
     }
 
     /// The server with this name, which is added if it is new.
@@ -149,16 +161,20 @@ impl Builder {
         }
     }
 
+    pub(super) fn note(&mut self, server: ServerId) {
+        self.events.push(Event {
+            at: self.time,
+            server: Some(server),
+            fact: None,
+            source: self.source,
+            assumed: false,
+        });
+    }
+
     /// Ends the current line, which becomes a note if it caused no event.
     pub(super) fn end_line(&mut self, server: ServerId, text: &str) {
         if self.events.len() == self.first_of_line {
-            self.events.push(Event {
-                at: self.time,
-                server: Some(server),
-                fact: None,
-                source: self.source,
-                assumed: false,
-            });
+            self.note(server);
         }
         self.annotate(Annotation { source: None, text: self.keep_text.then(|| text.to_owned()) });
     }
@@ -179,6 +195,13 @@ impl Builder {
             ServerRole::Candidate => self.push(TraceEvent::Candidate(server)),
             ServerRole::Leader => self.push(TraceEvent::Leader(server, self.state(server).term)),
             ServerRole::Down => self.push(TraceEvent::Crash(server, OnDisk::default())),
+        }
+    }
+
+    /// Makes a server the leader of a term that may be later than its known one.
+    pub(super) fn lead_in_unknown_term(&mut self, server: ServerId) {
+        if std::mem::replace(&mut self.servers[index_of(server)].role, ServerRole::Leader) != ServerRole::Leader {
+            self.push(TraceEvent::Leader(server, Term::ZERO));
         }
     }
 
@@ -223,6 +246,11 @@ impl Builder {
             Some(TraceEvent::Vote(_, term, candidate)) => Some((term, candidate)),
             _ => None,
         });
+    }
+
+    /// Keeps a server's votes and messages so far, whatever a later restart shows.
+    pub(super) fn forget_sent(&mut self, server: ServerId) {
+        self.servers[index_of(server)].sent.clear();
     }
 
     /// Turns a server's votes and messages from the term `from` on into notes.

@@ -4,11 +4,10 @@
 
 mod builder;
 mod dialect;
-mod etcd_log;
 mod etcd_tla;
 mod faultline;
-mod hashicorp;
 mod json;
+mod log;
 mod moirae;
 mod raft_trace;
 mod state_lines;
@@ -56,7 +55,7 @@ pub(super) trait Converter {
     /// Converts a line that is not blank. Returns `false` for other output.
     fn line(&mut self, line: &[u8], out: &mut Builder) -> Result<bool, LoadError>;
 
-    /// Completes the events after the last file, and returns their header. The default suits ordinary logs.
+    /// Completes the events after the last file, and returns their header. The default suits text.
     fn finish(self: Box<Self>, out: &mut Builder) -> Result<FullHeader, LoadError> {
         out.sort_servers();
         out.header()
@@ -84,8 +83,15 @@ impl Format {
         Self::ALL.iter().find(|(_, known)| *known == self).map_or("", |(name, _)| name)
     }
 
-    pub(super) const fn is_json(self) -> bool {
-        !matches!(self, Self::EtcdLog | Self::Hashicorp | Self::Nats | Self::Kraft | Self::Text)
+    /// The ordinary logs, whose lines become [`Statement`](super::Statement)s.
+    const LOGS: [Self; 4] = [Self::EtcdLog, Self::Hashicorp, Self::Nats, Self::Kraft];
+
+    pub(super) fn is_log(self) -> bool {
+        Self::LOGS.contains(&self)
+    }
+
+    pub(super) fn is_json(self) -> bool {
+        !self.is_log() && self != Self::Text
     }
 
     /// The format of `line`, if it replaces the `current` one. Logs often surround a trace, so only they are replaced.
@@ -96,6 +102,8 @@ impl Format {
         let line = text::plain(line);
         let is_json = line.contains('"');
         let has = |parts: &[&str]| is_json && parts.iter().all(|part| line.contains(part));
+        // One log does not replace another.
+        let opened = current.is_none_or(|format| !format.is_log()).then(|| log::open(line.trim_ascii()).text);
         let mut preferred = Self::ALL.iter().map(|&(_, format)| format).take_while(|&format| Some(format) != current);
         preferred.find(|format| match format {
             Self::RaftTrace => has(&["\"raft_trace\""]) || has(&["\"time_us\"", "\"event\""]),
@@ -103,7 +111,9 @@ impl Format {
             Self::EtcdTla => has(&["\"nid\"", "\"state\"", "\"role\""]),
             Self::Moirae => has(&["\"header\"", "\"kind\"", "\"seed\"", "\"nodes\""]),
             Self::Faultline => has(&["\"faultline_trace\""]),
-            Self::EtcdLog | Self::Hashicorp | Self::Nats | Self::Kraft => dialect::recognizes(*format, &line),
+            Self::EtcdLog | Self::Hashicorp | Self::Nats | Self::Kraft => {
+                opened.as_ref().is_some_and(|text| dialect::recognizes(*format, text))
+            }
             Self::Text => text::split(&line).is_some(),
         })
     }
@@ -115,9 +125,8 @@ impl Format {
             Self::EtcdTla => Box::new(etcd_tla::EtcdTla::default()),
             Self::Moirae => Box::new(moirae::Moirae::default()),
             Self::Faultline => Box::new(faultline::Faultline::default()),
-            Self::EtcdLog => Box::new(etcd_log::EtcdLog::default()),
-            Self::Hashicorp => Box::new(hashicorp::Hashicorp::default()),
-            Self::Nats | Self::Kraft | Self::Text => Box::new(text::Text),
+            Self::EtcdLog | Self::Hashicorp | Self::Nats | Self::Kraft => Box::new(log::Log::new(self)),
+            Self::Text => Box::new(text::Text),
         }
     }
 }

@@ -1,17 +1,24 @@
 //! Lines with a time and a server, and helpers for all text logs.
 
+use std::borrow::Cow;
+
 use raft_core::Term;
 
 use super::{Builder, Converter, time};
 use crate::format::value::{EXACT, invalid_field, quoted};
 use crate::trace::LoadError;
 
-/// A line as text, without the escape sequences of terminal colors.
-pub(super) fn plain(line: &[u8]) -> String {
-    let text = String::from_utf8_lossy(line);
+/// A line as text, without a terminal's control sequences (ECMA-48, 5.4), such as the colours of `grep`.
+pub(super) fn plain(line: &[u8]) -> Cow<'_, str> {
+    let text = std::str::from_utf8(line).map_or_else(|_| String::from_utf8_lossy(line), Cow::Borrowed);
+    if !text.contains('\x1b') {
+        return text;
+    }
     let mut parts = text.split('\x1b');
     let first = parts.next().unwrap_or_default().to_owned();
-    parts.fold(first, |all, part| all + part.split_once('m').map_or(part, |(_, rest)| rest))
+    let is_final = |byte: char| ('@'..='~').contains(&byte);
+    let after_sequence = |part| str::strip_prefix(part, '[').and_then(|rest| rest.split_once(is_final));
+    Cow::Owned(parts.fold(first, |all, part| all + after_sequence(part).map_or(part, |(_, rest)| rest)))
 }
 
 /// The word after `key`, as in `key=1`, `key: 1`, `"key":"1"` and `key 1`.

@@ -1,10 +1,18 @@
 //! Reads the timestamps of logs as microseconds. The notation and its place in the line are not known in advance.
 
-use super::text::value_of;
+use std::ops::Range;
 
-const SECOND_US: u64 = 1_000_000;
+use super::text::value_of;
+use crate::trace::ClockKind;
+use crate::trace::clock::date;
+
+pub(super) const SECOND_US: u64 = 1_000_000;
 pub(super) const DAY_US: u64 = 86_400 * SECOND_US;
 const MONTHS: &[u8] = b"JanFebMarAprMayJunJulAugSepOctNovDec";
+/// The most bytes before a time at the start of a line, as in `raft2026/04/20` and `time="2026-04-20`.
+const MARK_BYTES_MAX: usize = 6;
+/// The most bytes before a line's own time.
+const PREFIX_BYTES_MAX: usize = 48;
 
 fn digits(bytes: &[u8]) -> Option<u64> {
     let add = |sum: u64, &byte: &u8| sum.checked_mul(10)?.checked_add(char::from(byte).to_digit(10)?.into());
@@ -40,50 +48,125 @@ pub(super) fn number_us(text: &str) -> Option<u64> {
     digits(whole)?.checked_mul(unit_us)?.checked_add(millionths * unit_us / SECOND_US)
 }
 
-/// The days from 1970 to a date that ends one character before the end: `2026-04-20T`, `2026/04/20 ` or `Apr 20 `.
-fn days(before: &[u8]) -> Option<u64> {
-    let (year, month, day) = match *before {
-        [.., a, b, c, d, b'-' | b'/', e, f, b'-' | b'/', g, h, _] => {
-            (digits(&[a, b, c, d])?, digits(&[e, f])?, digits(&[g, h])?)
-        }
-        // Any leap year will do.
-        [.., a, b, c, b' ', g, h, _] => {
-            (1972, MONTHS.chunks(3).position(|name| name == [a, b, c])? as u64 + 1, digits([g, h].trim_ascii())?)
-        }
-        _ => return None,
-    };
-    // Years start in March here, so that a leap day is their last day.
+/// The days from 1970 to a date. Years start in March here, so that a leap day is their last day.
+fn days_of(year: u64, month: u64, day: u64) -> Option<u64> {
     let (year, month) = if month > 2 { (year, month - 3) } else { (year.checked_sub(1)?, month + 9) };
     (year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + day).checked_sub(719_469)
 }
 
-/// The offset of a time zone at the start: `+0800` or `-05:00`.
-fn zone_us(after: &[u8]) -> Option<i64> {
-    let ([sign @ (b'+' | b'-'), a, b, b':', c, d, ..] | [sign @ (b'+' | b'-'), a, b, c, d, ..]) =
+/// A date that ends one character before the end, with its length: `2026-04-20T`, `2026/04/20 `, `Apr 20 ` or `I0420 `.
+fn date_before(before: &[u8]) -> Option<(u64, ClockKind, usize)> {
+    // Any leap year will do for a date without one.
+    let without_year = |month, day, length| Some((days_of(1972, month, day)?, ClockKind::WithoutYear, length));
+    match *before {
+        [.., a, b, c, d, b'-' | b'/', e, f, b'-' | b'/', g, h, _] => {
+            Some((days_of(digits(&[a, b, c, d])?, digits(&[e, f])?, digits(&[g, h])?)?, ClockKind::Dated, 11))
+        }
+        [b'I' | b'W' | b'E' | b'F', a, b, c, d, b' '] => without_year(digits(&[a, b])?, digits(&[c, d])?, 6),
+        [.., a, b, c, b' ', g, h, _] | [.., a, b, c, g @ b' ', h, _] => {
+            let month = MONTHS.chunks(3).position(|name| name == [a, b, c])? as u64 + 1;
+            without_year(month, digits([g, h].trim_ascii())?, if before[before.len() - 4] == b' ' { 7 } else { 6 })
+        }
+        _ => None,
+    }
+}
+
+/// Moves a time without a year into the year that brings it nearest to `reference_us`.
+pub(super) fn in_nearest_year(time_us: u64, reference_us: u64) -> u64 {
+    let ((_, month, day), (year, ..)) = (date(time_us / DAY_US), date(reference_us / DAY_US));
+    let in_year = |year| Some(days_of(year, month, day)? * DAY_US + time_us % DAY_US);
+    (year - 1..=year + 1).filter_map(in_year).min_by_key(|us| us.abs_diff(reference_us)).unwrap_or(time_us)
+}
+
+/// The minutes of a time zone at the start, and the rest: `Z`, ` UTC`, `+0800` or ` -05:00`.
+fn zone(after: &[u8]) -> Option<(i32, &[u8])> {
+    if let Some(rest) = after.strip_prefix(b"Z").or_else(|| after.strip_prefix(b" UTC")) {
+        return Some((0, rest));
+    }
+    let ([sign @ (b'+' | b'-'), a, b, b':', c, d, ref rest @ ..] | [sign @ (b'+' | b'-'), a, b, c, d, ref rest @ ..]) =
         *after.trim_ascii_start()
     else {
         return None;
     };
-    let offset = ((digits(&[a, b])? * 60 + digits(&[c, d])?) * 60 * SECOND_US) as i64;
-    Some(if sign == b'-' { -offset } else { offset })
+    let minutes = (digits(&[a, b])? * 60 + digits(&[c, d])?) as i32;
+    Some((if sign == b'-' { -minutes } else { minutes }, rest))
+}
+
+/// A time as a line writes it.
+#[derive(Clone, Copy, Default, PartialEq, Eq, Debug)]
+pub(super) struct Stamp {
+    /// In UTC if it has a zone.
+    pub(super) us: u64,
+    pub(super) kind: ClockKind,
+    pub(super) zone_minutes: Option<i32>,
+    pub(super) has_fraction: bool,
+}
+
+/// The first `hh:mm:ss` within `within` bytes, with the date, fraction and zone around it, and the bytes that all take.
+fn find(text: &str, within: usize) -> Option<(Stamp, Range<usize>)> {
+    let bytes = text.as_bytes();
+    (0..bytes.len().min(within)).find_map(|start| {
+        let [a, b, b':', c, d, b':', e, f, ref after @ ..] = bytes[start..] else { return None };
+        let (micros, rest) = fraction(after);
+        let of_day = ((digits(&[a, b])? * 60 + digits(&[c, d])?) * 60 + digits(&[e, f])?) * SECOND_US + micros;
+        let has_fraction = rest.len() < after.len();
+        let (days, kind, date_bytes) = date_before(&bytes[..start]).unwrap_or((0, ClockKind::TimeOfDay, 0));
+        let zone = zone(rest).filter(|_| kind != ClockKind::TimeOfDay);
+        let zone_us = i64::from(zone.map_or(0, |(minutes, _)| minutes)) * 60 * SECOND_US as i64;
+        let us = (days * DAY_US + of_day).saturating_add_signed(-zone_us);
+        let end = bytes.len() - zone.map_or(rest, |(_, rest)| rest).len();
+        Some((
+            Stamp { us, kind, zone_minutes: zone.map(|(minutes, _)| minutes), has_fraction },
+            start - date_bytes..end,
+        ))
+    })
 }
 
 /// The first `hh:mm:ss` in a text, with the date, fraction and time zone around it.
 pub(super) fn clock_us(text: &str) -> Option<u64> {
-    let bytes = text.as_bytes();
-    (0..bytes.len()).find_map(|start| {
-        let [a, b, b':', c, d, b':', e, f, ref rest @ ..] = bytes[start..] else { return None };
-        let (micros, rest) = fraction(rest);
-        let of_day = ((digits(&[a, b])? * 60 + digits(&[c, d])?) * 60 + digits(&[e, f])?) * SECOND_US + micros;
-        let in_utc = |days: u64| (days * DAY_US + of_day).saturating_add_signed(-zone_us(rest).unwrap_or_default());
-        Some(days(&bytes[..start]).map_or(of_day, in_utc))
-    })
+    find(text, usize::MAX).map(|(stamp, _)| stamp.us)
 }
 
-/// The time of a log line: zap's field `ts`, or else the first time of day.
-pub(super) fn of_line_us(line: &str) -> Option<u64> {
-    let from_field = line.split_once("\"ts\"").map_or(line, |(_, rest)| rest);
-    value_of(line, "\"ts\"").and_then(number_us).or_else(|| clock_us(from_field))
+/// Whether a line starts with its time. `[`, `raft` and the like may precede it.
+pub(super) fn at_start(line: &str) -> bool {
+    let is_mark = |mark: &str| mark.len() <= MARK_BYTES_MAX && !mark.contains([' ', ':', '-', '.']);
+    find(line, MARK_BYTES_MAX + 12).is_some_and(|(_, place)| line.get(..place.start).is_some_and(is_mark))
+}
+
+/// The time that is the first word of a line, and the rest after a space. `journalctl -o short-full` adds a weekday and a zone.
+pub(super) fn leading(line: &str) -> Option<(Stamp, &str)> {
+    let (stamp, place) = find(line, 16)?;
+    let rest = line.get(place.end..)?.strip_prefix(' ')?;
+    let is_capitals = |word: &str| word.bytes().all(|byte| byte.is_ascii_uppercase());
+    match line.as_bytes()[..place.start] {
+        [] => Some((stamp, rest)),
+        [b'A'..=b'Z', b'a'..=b'z', b'a'..=b'z', b' '] => {
+            Some((stamp, rest.split_once(' ').filter(|(word, _)| is_capitals(word)).map_or(rest, |(_, rest)| rest)))
+        }
+        _ => None,
+    }
+}
+
+/// The time in a field of JSON: a Unix time, or a date.
+pub(super) fn of_field(value: &str) -> Option<Stamp> {
+    let Some(us) = number_us(value) else { return find(value, usize::MAX).map(|(stamp, _)| stamp) };
+    Some(Stamp { us, kind: ClockKind::Dated, zone_minutes: Some(0), has_fraction: value.len() > 10 })
+}
+
+/// The time of a log line: a field for it, or else the first time of day. An unknown prefix may have a poorer one.
+///
+/// If a collector has dated the line, a time far into it belongs to the message.
+pub(super) fn of_line(line: &str, is_collected: bool) -> Option<Stamp> {
+    let of_key = |key: &&str| {
+        let (_, rest) = line.split_once(key)?;
+        value_of(rest, ":").filter(|value| number_us(value).is_some()).map_or_else(|| of_field(rest), of_field)
+    };
+    if let Some(stamp) = line.contains("{\"").then(|| ["\"ts\"", "\"@timestamp\""].iter().find_map(of_key)).flatten() {
+        return Some(stamp);
+    }
+    let (first, place) = find(line, if is_collected { PREFIX_BYTES_MAX } else { usize::MAX })?;
+    let dated = || find(line.get(place.end..)?, PREFIX_BYTES_MAX).filter(|(second, _)| second.kind == ClockKind::Dated);
+    Some(if first.kind == ClockKind::Dated { first } else { dated().map_or(first, |(second, _)| second) })
 }
 
 #[cfg(test)]
@@ -98,9 +181,10 @@ mod tests {
             r#"Apr  5 15:08:50 etcd[7]: {"ts":"2024-04-05T15:08:49.602Z"}"#,
             "2024-04-05T23:08:49.602+0800 [INFO]",
             "[2024/04/05 10:08:49.602 -05:00]",
+            "Apr  5 17:08:50 some prefix 2024-04-05T15:08:49.602Z [INFO]",
             "raft2024/04/05 15:08:49,602 - INFO",
         ] {
-            assert_eq!(of_line_us(line), Some(1_712_329_729_602_000), "{line}");
+            assert_eq!(of_line(line, false).map(|stamp| stamp.us), Some(1_712_329_729_602_000), "{line}");
         }
         assert_eq!(clock_us("Mar  1 00:00:00").unwrap() - clock_us("Feb 29 23:59:59").unwrap(), SECOND_US);
         for text in ["1500", "1.5", "1.5s", "1500 ms", "1500000µs", "1500000000ns"] {

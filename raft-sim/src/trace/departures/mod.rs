@@ -48,6 +48,7 @@ pub enum Saved {
 pub enum DepartureKind {
     NotSaved { part: Saved },
     RestoredDifferently { part: Saved },
+    DiskLost,
     VoteChanged { term: Term, voted_for: ServerId },
     VoteForOlderLog { candidate: ServerId, candidate_last: EntryId, own_last: EntryId },
     OldVoteCounted { term: Term },
@@ -158,7 +159,7 @@ impl DepartureKind {
     const fn explains(self, property: Property) -> bool {
         let is_about_votes = match self {
             Self::NotSaved { part } | Self::RestoredDifferently { part } => !matches!(part, Saved::Log),
-            Self::VoteChanged { .. } | Self::OldVoteCounted { .. } | Self::TooFewVotes { .. } => true,
+            Self::DiskLost | Self::VoteChanged { .. } | Self::OldVoteCounted { .. } | Self::TooFewVotes { .. } => true,
             Self::OlderTermAdopted { .. } => return !matches!(property, Property::OwnTermCommit),
             _ => false,
         };
@@ -168,6 +169,7 @@ impl DepartureKind {
             Property::TermsNeverFall => matches!(
                 self,
                 Self::NotSaved { part: Saved::Term }
+                    | Self::DiskLost
                     | Self::RestoredDifferently { .. }
                     | Self::SnapshotKeptConflict { .. }
                     | Self::AppendedWithoutMatch { .. }
@@ -201,6 +203,9 @@ impl fmt::Display for DepartureKind {
         match *self {
             Self::NotSaved { part } => write!(f, "changed its {part} and relied on it without saving it."),
             Self::RestoredDifferently { part } => write!(f, "restarted with another {part} than it had saved."),
+            Self::DiskLost => {
+                write!(f, "restarted without a term that it had saved: its disk was lost or rolled back.")
+            }
             Self::VoteChanged { term, voted_for } => {
                 write!(f, "had voted for {voted_for} in term {term}, and cleared or changed that vote within the term.")
             }

@@ -311,6 +311,9 @@ impl Server {
         }
         (self.term, self.in_term, self.applied) = (term, InTerm { vote, ..InTerm::default() }, base.index);
         (self.disk, self.received) = (Disk { term, vote, last }, None);
+        if !sees_saves && term < saved.term {
+            return Some(Kind::DiskLost);
+        }
         // A server may start an election in the step in which it starts.
         let (term, vote) =
             if (term.0, vote) == (saved.term.0 + 1, Some(id)) { (saved.term, saved.vote) } else { (term, vote) };

@@ -1,11 +1,14 @@
 //! Splits files into lines, detects their format and passes the lines to its converter.
 
 mod decode;
+mod early;
 mod error;
 
 pub use decode::Decoder;
 pub(super) use error::Problems;
 pub use error::{LoadError, LoadErrorKind, Skipped};
+
+use early::EarlyLines;
 
 use super::convert::{self, Builder, Converter};
 use super::version_2::FullHeader;
@@ -76,6 +79,8 @@ pub struct Loader {
     result: Option<Box<TraceCheck>>,
     converter: Option<(Format, Box<dyn Converter>)>,
     decoder: Decoder,
+    file_names: Vec<String>,
+    early: EarlyLines,
     /// The start of a line whose end has not been read yet.
     partial: Vec<u8>,
     source: Source,
@@ -101,6 +106,8 @@ impl Loader {
             lines_used: Vec::new(),
             converter: options.format.map(|format| (format, format.converter())),
             decoder: Decoder::default(),
+            file_names: Vec::new(),
+            early: EarlyLines::default(),
             partial: Vec::new(),
             source: Source::default(),
             bytes: 0,
@@ -124,12 +131,17 @@ impl Loader {
         self.end_file()?;
         self.source = Source { file: self.lines_used.len() as u32, line: 0 };
         self.lines_used.push(0);
+        self.file_names.push(format!("file {}", self.lines_used.len()));
         self.strict_file = false;
         if self.source.file >= FILES_MAX { Err(LoadError::limit(FILES_MAX.into(), "files")) } else { Ok(()) }
     }
 
     /// Gives the name or path of the current file. A log that does not name its server is named after it.
-    pub fn name_file(&mut self, _name: &str) {}
+    pub fn name_file(&mut self, name: &str) {
+        if let Some(current) = self.file_names.last_mut() {
+            name.clone_into(current);
+        }
+    }
 
     /// Reads the next bytes of the current file. A chunk may end anywhere.
     ///
@@ -182,7 +194,8 @@ impl Loader {
                 (self.run, self.lines, vec![self.lines_used.iter().sum()]);
             return Ok(*check);
         }
-        if let Some(run) = self.selected_run.filter(|&run| run != self.run) {
+        let is_log = self.converter.as_ref().is_some_and(|(format, _)| format.is_log());
+        if let Some(run) = self.selected_run.filter(|&run| run != self.run && !is_log) {
             let missing =
                 LoadError::new(LoadErrorKind::Empty, &format!("run {run}"), &format!("runs 1 to {}", self.run));
             return Err(self.problems.refusal.unwrap_or(missing));
@@ -192,12 +205,28 @@ impl Loader {
             let empty = || LoadError::new(LoadErrorKind::Empty, "a trace", "no line");
             return Err(self.problems.refusal.or(self.unknown).unwrap_or_else(empty));
         };
+        (self.builder.file_names, self.builder.selected_run) =
+            (std::mem::take(&mut self.file_names), self.selected_run);
+        let header = converter.finish(&mut self.builder)?;
+        self.take_late_problems();
         for (file, _) in (0..).zip(&self.lines_used).filter(|&(_, &used)| used == 0 && !self.stopped) {
             self.problems
                 .skip(Source { file, line: 1 }, format!("the file has no line in the format {}", format.name()));
         }
-        let header = converter.finish(&mut self.builder)?;
         TraceCheck::new(self, format, header)
+    }
+
+    /// Takes over what the converter has found only after the last line.
+    fn take_late_problems(&mut self) {
+        for file in std::mem::take(&mut self.builder.unused_lines) {
+            self.lines_used[file as usize] -= 1;
+        }
+        for (source, why) in std::mem::take(&mut self.builder.skipped) {
+            self.problems.skip(source, why);
+        }
+        if let Some(error) = self.builder.refusal.take() {
+            self.problems.add(error, self.options.on_error);
+        }
     }
 
     /// Checks a run that another one follows, and keeps it only if it is the result.
@@ -273,11 +302,14 @@ impl Loader {
             return Err(LoadError::new(LoadErrorKind::Encoding, "lines that end with LF", found));
         }
         if line.len() > limits.line_bytes {
-            return Err(LoadError::new(
-                LoadErrorKind::InvalidLine,
-                &format!("at most {} bytes", limits.line_bytes),
-                "more",
-            ));
+            let error =
+                LoadError::new(LoadErrorKind::InvalidLine, &format!("at most {} bytes", limits.line_bytes), "more");
+            if !self.converter.as_ref().is_some_and(|(format, _)| format.is_log()) {
+                return Err(error);
+            }
+            // No line of a log about Raft is that long.
+            self.problems.skip(self.source, error.message);
+            return Ok(false);
         }
         // Merged files can have a byte-order mark on any line.
         let line = line.strip_prefix("\u{feff}".as_bytes()).unwrap_or(line).trim_ascii();
@@ -285,6 +317,9 @@ impl Loader {
             return Ok(false);
         }
         self.detect(line);
+        if self.converter.as_ref().is_none_or(|&(format, _)| format == Format::Text) && self.options.format.is_none() {
+            self.early.keep(self.source, line);
+        }
         let Some((format, converter)) = &mut self.converter else { return Ok(false) };
         if !terminated && format.is_json() && convert::is_cut_off(line) && self.lines_used.iter().any(|&used| used > 0)
         {
@@ -302,7 +337,7 @@ impl Loader {
         Ok(used)
     }
 
-    /// Chooses the format. A line of a more informative format turns all earlier lines into other output.
+    /// Chooses the format. A line of a more informative format turns earlier lines into other output, except in a log.
     fn detect(&mut self, line: &[u8]) {
         if self.unknown.is_none() {
             let found = match std::str::from_utf8(line) {
@@ -316,9 +351,18 @@ impl Loader {
         if self.options.format.is_none()
             && let Some(format) = Format::detect(line, current)
         {
-            self.converter = Some((format, format.converter()));
+            let mut converter = format.converter();
             (self.builder, self.problems) = (Builder::new(&self.options), Problems::default());
             self.lines_used.fill(0);
+            if format != Format::Text {
+                // In a log, the lines before the first change of role may state its cause.
+                for (source, line) in self.early.take().filter(|_| format.is_log()) {
+                    self.builder.start_line(source);
+                    self.lines_used[source.file as usize] +=
+                        u64::from(converter.line(&line, &mut self.builder) == Ok(true));
+                }
+            }
+            self.converter = Some((format, converter));
         }
     }
 

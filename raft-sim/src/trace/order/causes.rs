@@ -76,7 +76,10 @@ impl Causes {
                 TraceEvent::Join(_) => add((Kind::Joined, server, 0, 0)),
                 TraceEvent::Term(_, term) => {
                     leads = leads.filter(|&led| led == term);
-                    add((Kind::EnteredTerm, server, term.0, 0));
+                    // An assumed term has the time of another server's line, which may follow the votes.
+                    if !events[id].assumed {
+                        add((Kind::EnteredTerm, server, term.0, 0));
+                    }
                 }
                 TraceEvent::Leader(_, term) => leads = Some(term),
                 TraceEvent::StepDown(_) | TraceEvent::Restart(..) => leads = None,

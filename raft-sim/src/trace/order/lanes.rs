@@ -29,7 +29,7 @@ pub(super) fn lane_of(event: &Event) -> usize {
 }
 
 /// Returns the lanes of at least `servers` servers, and the lanes of the clients.
-pub(super) fn split(events: &Events, servers: u32) -> Result<(Vec<Lane>, Vec<Lane>), LoadError> {
+pub(super) fn split(events: &Events, servers: u32) -> (Vec<Lane>, Vec<Lane>) {
     let (mut of_servers, mut of_clients) = (Vec::new(), Vec::new());
     of_servers.resize_with(servers as usize, Lane::default);
     for id in 0..events.len() {
@@ -43,7 +43,11 @@ pub(super) fn split(events: &Events, servers: u32) -> Result<(Vec<Lane>, Vec<Lan
         lanes[lane].events.push(id);
     }
     of_clients.retain(|lane| !lane.events.is_empty());
-    // A server's files must continue each other, as rotated logs do.
+    (of_servers, of_clients)
+}
+
+/// A server's files must continue each other.
+pub(super) fn check_files_continue(of_servers: &[Lane], events: &Events) -> Result<(), LoadError> {
     for pair in of_servers.iter().flat_map(|lane| lane.events.windows(2)) {
         let (before, after) = (&events[pair[0]], &events[pair[1]]);
         if before.source.file != after.source.file && after.at < before.at {
@@ -51,5 +55,5 @@ pub(super) fn split(events: &Events, servers: u32) -> Result<(Vec<Lane>, Vec<Lan
             return Err(LoadError::mixed(found).at(after.source));
         }
     }
-    Ok((of_servers, of_clients))
+    Ok(())
 }

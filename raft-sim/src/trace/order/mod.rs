@@ -17,7 +17,7 @@ use waits::Wait;
 
 use super::events::{EventId, Events};
 use super::version_2::FullHeader;
-use super::{Finding, Format, Gap, LoadError, Loader, OrderedCheck, Outcome, Source, Trace, TraceEvent};
+use super::{Finding, Format, Gap, LoadError, Loader, OrderedCheck, Outcome, Source, Stated, Trace, TraceEvent};
 use crate::checkers::Property;
 use crate::format::value::EXACT;
 
@@ -49,7 +49,11 @@ impl TraceCheck {
     pub(super) fn new(mut input: Loader, format: Format, mut header: FullHeader) -> Result<Self, LoadError> {
         header.one_clock |= input.options.one_clock;
         let events = std::mem::take(&mut input.builder.events);
-        let (mut lanes, clients) = lanes::split(&events, header.base.servers)?;
+        let (mut lanes, clients) = lanes::split(&events, header.base.servers);
+        // The converter of logs has put their files in order.
+        if !format.is_log() {
+            lanes::check_files_continue(&lanes, &events)?;
+        }
         let causes = Causes::new(&header.base, &events, lanes.iter().map(|lane| &lane.events[..]));
         let servers = lanes.len();
         lanes.extend(clients);
@@ -113,6 +117,10 @@ impl TraceCheck {
         self.check.assumed = (0..self.events.len()).any(|id| self.events[id].assumes_entries());
     }
 
+    const fn resolution_us(&self) -> i64 {
+        self.input.builder.clock.resolution_us as i64
+    }
+
     const fn has_several_files(&self) -> bool {
         self.input.lines_used.len() > 1
     }
@@ -129,6 +137,8 @@ impl TraceCheck {
             };
             let Some(cause) = cause.map(|id| &self.events[id]) else { continue };
             let (from, to, delay_us) = (lane_of(cause), lane_of(effect), effect.at.0 as i64 - cause.at.0 as i64);
+            // Times in whole seconds show no smaller difference between clocks.
+            let delay_us = if (-self.resolution_us()..0).contains(&delay_us) { 0 } else { delay_us };
             match cause.fact {
                 Some(TraceEvent::Begin(..)) => continue,
                 Some(TraceEvent::Send { matched, vote, .. }) => {
@@ -194,8 +204,9 @@ impl TraceCheck {
                 self.early_commit.get_or_insert(self.events[id].source);
             }
             self.lanes[lane].wait = None;
-            if !self.check.header.one_clock {
-                self.lanes[lane].offset_us += self.check.now().0.saturating_sub(time.0) as i64;
+            let waited_us = self.check.now().0.saturating_sub(time.0) as i64;
+            if !self.check.header.one_clock && waited_us >= self.resolution_us() {
+                self.lanes[lane].offset_us += waited_us;
                 self.update_head(lane);
             }
         }
@@ -247,6 +258,16 @@ impl TraceCheck {
         self.silent().first().map(|&server| Gap::SilentServer { server }).or(ends_early.then_some(Gap::MissingLines))
     }
 
+    /// The statements of a log, in the causal order of their events.
+    fn place_statements(&self) -> Vec<Stated> {
+        let known = &self.input.builder.statements;
+        let place = |(position, id): (usize, &EventId)| {
+            let (_, writer, statement) = known[known.binary_search_by_key(id, |&(id, ..)| id).ok()?];
+            Some(Stated { position, writer, statement })
+        };
+        self.order.iter().enumerate().filter_map(place).collect()
+    }
+
     /// Checks the remaining events.
     ///
     /// # Errors
@@ -268,14 +289,16 @@ impl TraceCheck {
         let lanes = &self.lanes[..self.check.checker.servers()];
         let offset = |lane: &Lane| (!lane.events.is_empty()).then_some(lane.offset_us);
         let middle = median(&lanes.iter().filter_map(offset).collect::<Vec<_>>());
+        let statements = self.place_statements();
+        let (run, run_names) = self.input.builder.runs.take().unwrap_or((self.input.run, Vec::new()));
         Ok(Trace {
             format: self.format,
             header: self.check.header.base.clone(),
             names: self.check.header.names.clone(),
             content: self.check.header.content,
             assumed: self.check.assumed,
-            run: self.input.run,
-            runs: self.runs,
+            run,
+            runs: self.runs.max(run_names.len() as u32),
             lines: self.input.lines,
             lines_used: self.input.lines_used.iter().sum(),
             clock_corrections_us: lanes.iter().map(|lane| offset(lane).map_or(0, |offset| offset - middle)).collect(),
@@ -285,9 +308,9 @@ impl TraceCheck {
             linearizability: self.check.linearizability(),
             findings: self.check.findings,
             clock: self.input.builder.clock,
-            statements: Vec::new(),
+            statements,
             failures: self.input.builder.failures,
-            run_names: Vec::new(),
+            run_names,
             full_header: self.check.header,
             verdicts,
             events: self.events,

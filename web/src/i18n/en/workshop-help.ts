@@ -15,6 +15,7 @@ const instead: InsteadTexts = {
   not_saved: (server, { part }) => `${server} would save ${FIELDS[part]} in the step that changes it.`,
   restored_differently: (server, { part }) =>
     `${server} would continue with the saved ${FIELDS[part]}, and leave it unchanged in \`onStart\`.`,
+  disk_lost: (server) => `${server} would continue with the saved ${FIELDS.term}.`,
   vote_changed: (server, { term, voted_for }) =>
     `${server} would keep its vote for S${voted_for} throughout term ${term}, and refuse every other candidate.`,
   vote_for_older_log: (server, { candidate, candidate_last: theirs, own_last: own }) =>

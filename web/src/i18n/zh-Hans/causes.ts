@@ -10,6 +10,8 @@ function predicate(it: Departure): string {
       return `更改了自己的${PARTS[it.part]}，尚未保存就使用了它`;
     case 'restored_differently':
       return `重启后的${PARTS[it.part]}与保存的不同`;
+    case 'disk_lost':
+      return '重启后丢失了已保存的任期：它的磁盘数据丢失或被回滚了';
     case 'vote_changed':
       return `已在任期 ${it.term} 投票给 S${it.voted_for}，却在同一任期内清除或更改了这一票`;
     case 'vote_for_older_log':

@@ -8,6 +8,7 @@ export const workshopHelp: Catalogue['workshopHelp'] = {
   instead: {
     not_saved: (server, { part }) => `${server} 会在更改 ${FIELDS[part]} 的同一步骤中把它写入磁盘。`,
     restored_differently: (server, { part }) => `${server} 会沿用已落盘的 ${FIELDS[part]}，不在 \`onStart\` 中改动。`,
+    disk_lost: (server) => `${server} 会沿用已落盘的 ${FIELDS.term}。`,
     vote_changed: (server, { term, voted_for }) =>
       `${server} 会在整个任期 ${term} 内保留投给 S${voted_for} 的票，并拒绝其他候选人。`,
     vote_for_older_log: (server, { candidate, candidate_last: theirs, own_last: own }) =>

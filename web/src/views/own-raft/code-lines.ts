@@ -32,6 +32,7 @@ type Code = Pick<Compiled, 'sources' | 'paths' | 'trial'>;
 const TELLING: Readonly<Record<Cause['kind'], readonly Role[]>> = {
   not_saved: ['saved'],
   restored_differently: ['saved'],
+  disk_lost: ['saved'],
   vote_changed: ['vote'],
   vote_for_older_log: ['vote'],
   old_vote_counted: [],

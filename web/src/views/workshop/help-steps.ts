@@ -39,6 +39,7 @@ export interface Help extends Explained {
 const RULE_OF_CAUSE: Record<DepartureKind['kind'], RuleId> = {
   not_saved: 'save',
   restored_differently: 'save',
+  disk_lost: 'save',
   vote_changed: 'one_vote',
   vote_for_older_log: 'up_to_date',
   old_vote_counted: 'old_reply',

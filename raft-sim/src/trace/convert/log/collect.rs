@@ -1,0 +1,186 @@
+//! Reads the lines of a log, and keeps what the later steps need of each.
+
+use std::collections::BTreeMap;
+use std::hash::Hasher;
+
+use raft_core::Time;
+
+use super::envelope::{self, Opened};
+use super::line::{Content, Line, NameId, Stream, Timed};
+use super::names::Names;
+use crate::trace::convert::dialect::{self, Parsed};
+use crate::trace::convert::time::{self, DAY_US, Stamp};
+use crate::trace::convert::{Builder, text};
+use crate::trace::{ClockKind, Format, Source};
+use crate::util::fingerprint::Fingerprint;
+
+/// A copy from syslog lacks the time and the level, so only this many bytes at the end are the same.
+const END_BYTES: usize = 24;
+/// A stream that shows no known wording in this many lines is no longer searched for another system's.
+const PROBED_LINES: u32 = 2_000;
+/// Time zones differ by multiples of this.
+const QUARTER_HOUR_US: i64 = 900_000_000;
+
+/// What earlier lines of the current file say about the next ones.
+#[derive(Default)]
+struct Context {
+    file: u32,
+    /// The file that the latest heading of `tail` names.
+    origin: String,
+    /// The writer that the latest heading of slog's compact format names.
+    writer: Option<NameId>,
+    /// The start of a line that a container runtime has split.
+    partial: String,
+    streams: BTreeMap<(String, Option<u64>), u32>,
+}
+
+pub(in crate::trace::convert) struct Log {
+    pub(super) format: Format,
+    pub(super) lines: Vec<Line>,
+    pub(super) streams: Vec<Stream>,
+    pub(super) names: Names,
+    /// The zone of the earliest time that has one.
+    pub(super) zone: Option<(Time, i32)>,
+    /// The first line of each other system that the input has.
+    pub(super) other_systems: Vec<(Format, Source)>,
+    context: Context,
+}
+
+fn hash(bytes: &[u8]) -> u32 {
+    let mut hasher = Fingerprint::new();
+    hasher.write(bytes);
+    hasher.finish() as u32
+}
+
+/// The difference between the zones of two clocks that show the same moment, from -12 to 12 hours.
+fn zone_shift_us(from: Stamp, to: Stamp) -> i64 {
+    const DAY: i64 = DAY_US as i64;
+    let shift_us = (to.us as i64 - from.us as i64 + QUARTER_HOUR_US / 2 + DAY / 2).rem_euclid(DAY);
+    shift_us - shift_us % QUARTER_HOUR_US - DAY / 2
+}
+
+impl Log {
+    pub(in crate::trace::convert) fn new(format: Format) -> Self {
+        let (lines, streams, names, other_systems, context) = Default::default();
+        Self { format, lines, streams, names, zone: None, other_systems, context }
+    }
+
+    /// Returns whether the line may belong to a server.
+    pub(super) fn collect(&mut self, line: &[u8], out: &Builder) -> bool {
+        if out.source.file != self.context.file {
+            self.context = Context { file: out.source.file, ..Context::default() };
+        }
+        let line = text::plain(line);
+        if let Some(origin) = envelope::heading(&line) {
+            origin.clone_into(&mut self.context.origin);
+            return true;
+        }
+        let mut opened = envelope::open(line.trim_ascii());
+        if opened.is_partial && self.context.partial.len() < out.limits.line_bytes {
+            self.context.partial.push_str(&opened.text);
+            return true;
+        }
+        if !self.context.partial.is_empty() {
+            opened.text = (std::mem::take(&mut self.context.partial) + &opened.text).into();
+        }
+        self.add(&opened, out)
+    }
+
+    fn add(&mut self, opened: &Opened<'_>, out: &Builder) -> bool {
+        let text = &*opened.text;
+        let mut parsed = dialect::parse(self.format, text);
+        if out.may_be_cut_off {
+            self.drop_partial_names(text, &mut parsed);
+        }
+        for (shown, other) in &parsed.aliases {
+            let (shown, other) = (self.names.id(shown), self.names.id(other));
+            self.names.add_alias(shown, other);
+        }
+        let writer = parsed.writer.map(|name| self.names.id(name));
+        let statement = parsed.statement.and_then(|statement| statement.rename(|name| Some(self.names.id(name))));
+        let own = time::of_line(text, opened.stamp.is_some());
+        if own.is_none() && statement.is_none() && writer.is_some() && text.starts_with("raft_id") {
+            self.context.writer = writer;
+            return true;
+        }
+        let place = self.stream(opened, own);
+        let announced = writer.filter(|_| self.format == Format::Nats && parsed.group.is_none());
+        if let (Some(name), Some(id)) =
+            (std::mem::replace(&mut self.streams[place as usize].announced, announced), announced)
+        {
+            self.names.add_alias(name, id);
+        }
+        self.probe(place, text, statement.is_some(), out.source);
+        let Some(stamp) = own.or(opened.stamp).or((statement.is_some() || writer.is_some()).then(Stamp::default))
+        else {
+            return false;
+        };
+        if let Some(minutes) = own.and_then(|own| own.zone_minutes) {
+            self.zone = Some(self.zone.map_or((Time(stamp.us), minutes), |first| first.min((Time(stamp.us), minutes))));
+        }
+        let content = Content {
+            statement,
+            group: parsed.group.map(|name| self.names.id(name)),
+            text: (out.keep_text || statement.is_some()).then(|| text.into()),
+        };
+        self.lines.push(Line {
+            source: out.source,
+            time_us: stamp.us,
+            timed: match (own, stamp.kind) {
+                (Some(_), _) => Timed::Own,
+                (None, ClockKind::Relative) => Timed::Not,
+                (None, _) => Timed::ByCollector,
+            },
+            clock: stamp.kind,
+            has_zone: stamp.zone_minutes.is_some(),
+            has_fraction: stamp.has_fraction,
+            may_be_cut_off: out.may_be_cut_off,
+            begins_process: false,
+            hash: hash(text.as_bytes()),
+            end_hash: hash(&text.as_bytes()[text.len().saturating_sub(END_BYTES)..]),
+            place,
+            rank: 0,
+            writer: writer.or(self.context.writer),
+            content: (content.text.is_some() || content.group.is_some()).then(|| Box::new(content)),
+        });
+        true
+    }
+
+    /// A name at the end of a line that was cut off may have lost its last characters.
+    fn drop_partial_names(&self, text: &str, parsed: &mut Parsed<'_>) {
+        let is_whole = |name: &&str| !text.ends_with(name) || self.names.is_whole(name);
+        if !parsed.writer.iter().chain(&parsed.group).all(is_whole) {
+            *parsed = Parsed::default();
+        }
+        parsed.aliases.retain(|(shown, other)| is_whole(shown) && is_whole(other));
+        parsed.statement = parsed.statement.and_then(|statement| statement.rename(|name| Some(name).filter(is_whole)));
+    }
+
+    /// The stream of a line, which learns how the collector's clock differs from the program's.
+    fn stream(&mut self, opened: &Opened<'_>, own: Option<Stamp>) -> u32 {
+        let origin = if opened.origin.is_empty() { &self.context.origin } else { &opened.origin };
+        let place = *self.context.streams.entry((origin.clone(), opened.process)).or_insert_with(|| {
+            let (file, origin) = (self.context.file, origin.clone());
+            self.streams.push(Stream { file, origin, lines_to_probe: PROBED_LINES, ..Stream::default() });
+            self.streams.len() as u32 - 1
+        });
+        if let (Some(collected), Some(own)) = (opened.stamp, own) {
+            let shift = (zone_shift_us(collected, own), own.zone_minutes.is_some());
+            self.streams[place as usize].collector_shift.get_or_insert(shift);
+        }
+        place
+    }
+
+    /// Notices the log of another system in a stream of its own.
+    fn probe(&mut self, place: u32, text: &str, is_understood: bool, source: Source) {
+        let left = &mut self.streams[place as usize].lines_to_probe;
+        *left = if is_understood { 0 } else { left.saturating_sub(1) };
+        let is_new =
+            |format: &Format| *format != self.format && self.other_systems.iter().all(|seen| seen.0 != *format);
+        if *left > 0
+            && let Some(format) = Format::LOGS.into_iter().filter(is_new).find(|&one| dialect::recognizes(one, text))
+        {
+            self.other_systems.push((format, source));
+        }
+    }
+}

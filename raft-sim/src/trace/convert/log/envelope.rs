@@ -1,0 +1,253 @@
+//! Removes what log collectors and shell tools put around a line: prefixes, and JSON that holds the line as a string.
+
+use std::borrow::Cow;
+
+use crate::format::value::ValueTree;
+use crate::trace::convert::json::{Field, parse_json};
+use crate::trace::convert::text::plain;
+use crate::trace::convert::time::{self, Stamp};
+
+/// The most layers that are removed, as in `grep` of a journal of Docker's JSON.
+const LAYERS_MAX: usize = 6;
+const LEVELS: [&str; 10] = ["trace", "debug", "debg", "info", "warn", "warning", "error", "erro", "fatal", "crit"];
+
+/// A line as its program wrote it.
+#[derive(Default, Debug)]
+pub(in crate::trace::convert) struct Opened<'a> {
+    pub(in crate::trace::convert) text: Cow<'a, str>,
+    /// Where the collector read it: a host with a unit, a container, a pod or a file.
+    pub(super) origin: String,
+    /// The id of the process that wrote it.
+    pub(super) process: Option<u64>,
+    /// When the collector read it.
+    pub(super) stamp: Option<Stamp>,
+    /// Whether the next line continues it.
+    pub(super) is_partial: bool,
+}
+
+pub(in crate::trace::convert) fn open(line: &str) -> Opened<'_> {
+    let mut opened = Opened { text: Cow::Borrowed(line), ..Opened::default() };
+    for _ in 0..LAYERS_MAX {
+        let text = std::mem::take(&mut opened.text);
+        let rest_bytes = opened.strip_prefix(&text).map(str::len);
+        opened.text = match (rest_bytes, text) {
+            (Some(rest), Cow::Borrowed(text)) => Cow::Borrowed(&text[text.len() - rest..]),
+            (Some(rest), Cow::Owned(text)) => Cow::Owned(text[text.len() - rest..].to_owned()),
+            (None, text) => match opened.inner_line(&text) {
+                Some(inner) => Cow::Owned(inner),
+                None => return Opened { text, ..opened },
+            },
+        };
+    }
+    opened
+}
+
+/// The file in a heading of `tail` or `head`: `==> n1.log <==`.
+pub(super) fn heading(line: &str) -> Option<&str> {
+    line.strip_prefix("==> ")?.strip_suffix(" <==")
+}
+
+fn is_digits(word: &str) -> bool {
+    !word.is_empty() && word.bytes().all(|byte| byte.is_ascii_digit())
+}
+
+/// Whether `word` can name a host, a container or a program.
+fn is_name(word: &str) -> bool {
+    word.len() > 1
+        && word.bytes().all(|byte| byte.is_ascii_alphanumeric() || b"-_./@".contains(&byte))
+        && !LEVELS.iter().any(|level| word.eq_ignore_ascii_case(level))
+}
+
+/// Whether `text` starts as a whole line of a log does.
+fn starts_line(text: &str) -> bool {
+    text.starts_with('{') || time::at_start(text)
+}
+
+impl Opened<'_> {
+    fn add_origin(&mut self, name: &str) {
+        if !self.origin.is_empty() && !name.is_empty() {
+            self.origin.push(' ');
+        }
+        self.origin.push_str(name);
+    }
+
+    /// The end of `line` after one prefix.
+    fn strip_prefix<'a>(&mut self, line: &'a str) -> Option<&'a str> {
+        if line.starts_with('{') {
+            return None;
+        }
+        let rest = match time::leading(line) {
+            Some((stamp, rest)) => self.after_time(rest).inspect(|_| self.stamp = Some(stamp)),
+            None => self
+                .bracket(line)
+                .or_else(|| self.compose(line))
+                .or_else(|| self.grep(line))
+                .or_else(|| self.words(line)),
+        };
+        rest.map(str::trim_ascii_start)
+    }
+
+    /// CRI, journald, syslog, goreman, or a time alone as from `kubectl logs --timestamps`.
+    fn after_time<'a>(&mut self, rest: &'a str) -> Option<&'a str> {
+        if let Some(tagged) = rest.strip_prefix("stdout ").or_else(|| rest.strip_prefix("stderr ")) {
+            self.is_partial = tagged.starts_with('P');
+            return tagged.strip_prefix(['F', 'P']);
+        }
+        // A program's own time can be followed by anything but a second time, JSON or a panic.
+        let is_whole = rest.starts_with("panic: ") || rest.starts_with("{\"") || time::at_start(rest);
+        self.syslog(rest).or_else(|| self.compose(rest)).or(is_whole.then_some(rest))
+    }
+
+    /// `host unit[pid]: `
+    fn syslog<'a>(&mut self, line: &'a str) -> Option<&'a str> {
+        let (host, rest) = line.split_once(' ').filter(|(host, _)| is_name(host))?;
+        let (tag, rest) = rest.split_once(' ').unwrap_or((rest, ""));
+        let tag = tag.strip_suffix(':')?;
+        let (unit, process) = tag.strip_suffix(']').and_then(|tag| tag.split_once('[')).unwrap_or((tag, ""));
+        is_name(unit).then(|| {
+            self.add_origin(host);
+            self.add_origin(unit);
+            self.process = process.parse().ok();
+            rest
+        })
+    }
+
+    /// `[pod/etcd-0/etcd] ` of `kubectl logs --prefix`, and the `[pid] ` of NATS.
+    fn bracket<'a>(&mut self, line: &'a str) -> Option<&'a str> {
+        let (name, rest) = line.strip_prefix('[')?.split_once("] ")?;
+        if is_digits(name) {
+            self.process = name.parse().ok();
+        } else {
+            let pod = name.strip_prefix("pod/")?;
+            self.add_origin(pod);
+        }
+        Some(rest)
+    }
+
+    /// `etcd-1  | `
+    fn compose<'a>(&mut self, line: &'a str) -> Option<&'a str> {
+        let (name, rest) = line.split_once(' ').filter(|(name, _)| is_name(name))?;
+        let rest = rest.trim_ascii_start().strip_prefix('|')?;
+        self.add_origin(name);
+        Some(rest)
+    }
+
+    /// `n1.log:`, `n1.log:12:` and `12:`, or with dashes for the lines around a match.
+    fn grep<'a>(&mut self, line: &'a str) -> Option<&'a str> {
+        let without_number = |text: &'a str| {
+            let rest = text.trim_start_matches(|digit: char| digit.is_ascii_digit());
+            rest.strip_prefix([':', '-'])
+                .filter(|after| rest.len() < text.len() && starts_line(after.trim_ascii_start()))
+        };
+        let word = line.split(' ').next()?;
+        let is_file = |path: &str| {
+            let is_log = [".log", ".txt", ".out", ".json"].iter().any(|extension| path.contains(extension));
+            is_name(path) && (is_log || path.starts_with(['/', '.']))
+        };
+        let of_match = word.find(':').filter(|&end| is_file(&word[..end]));
+        let of_context = word.find(".log-").map(|start| start + ".log".len()).filter(|&end| is_file(&word[..end]));
+        // In `n1.log-2026-04-20T10:00:00`, the colon belongs to the time.
+        let of_context = of_context.filter(|&end| {
+            starts_line(&line[end + 1..]) || without_number(&line[end + 1..]).is_some() || of_match.is_none()
+        });
+        let Some(end) = of_context.or(of_match) else {
+            return without_number(line).filter(|_| !time::at_start(line));
+        };
+        self.add_origin(&line[..end]);
+        let rest = &line[end + 1..];
+        Some(without_number(rest).filter(|_| !time::at_start(rest)).unwrap_or(rest))
+    }
+
+    /// `etcd-0 etcd ` of stern, and `host1: ` of pdsh.
+    fn words<'a>(&mut self, line: &'a str) -> Option<&'a str> {
+        let mut rest = line;
+        for _ in 0..3 {
+            let (word, after) = rest.split_once(' ')?;
+            let word = word.strip_suffix(':').unwrap_or(word);
+            if !is_name(word) || !word.starts_with(|first: char| first.is_ascii_lowercase()) || time::at_start(rest) {
+                return None;
+            }
+            rest = after.trim_ascii_start();
+            if rest.starts_with("{\"") || time::at_start(rest) {
+                self.add_origin(line[..line.len() - rest.len()].trim_end_matches([' ', ':']));
+                return Some(rest);
+            }
+        }
+        None
+    }
+
+    /// The line in the JSON of Docker, `journalctl -o json`, Fluent Bit, Loki or Cloud Logging.
+    fn inner_line(&mut self, line: &str) -> Option<String> {
+        const KEYS: [&str; 4] = ["\"log\"", "\"MESSAGE\"", "\"line\"", "\"textPayload\""];
+        let key = KEYS.iter().find(|key| line.starts_with('{') && line.contains(**key))?;
+        let tree = parse_json(line.as_bytes()).ok()?;
+        let record = Field::root(&tree);
+        let message = record.get(key.trim_matches('"'));
+        let bytes: Vec<u8> = match message.value? {
+            ValueTree::Text(text) => text.as_bytes().to_vec(),
+            // The journal writes a line with control characters, such as colours, as a list of bytes.
+            ValueTree::List(_) => {
+                message.items().map(|byte| u8::try_from(byte.number().ok()?).ok()).collect::<Option<_>>()?
+            }
+            _ => return None,
+        };
+        let labels = [record.get("kubernetes"), record.get("labels"), record.get("resource").get("labels"), record];
+        let places = labels.map(|labels| labels.any(&["pod_name", "pod", "_HOSTNAME", "instance", "host"]).text());
+        self.add_origin(places.into_iter().find(|place| !place.is_empty()).unwrap_or_default());
+        self.add_origin(record.any(&["CONTAINER_NAME", "container_name", "SYSLOG_IDENTIFIER"]).text());
+        self.process = record.get("_PID").number().ok();
+        self.stamp = time::of_field(&record.any(&["__REALTIME_TIMESTAMP", "time", "timestamp"]).display());
+        Some(plain(&bytes).trim_ascii().to_owned())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::open;
+
+    const LINES: [&str; 7] = [
+        r#"{"level":"info","ts":"2026-04-20T10:00:00.100Z","msg":"a1 became leader at term 2"}"#,
+        "2026-04-20T10:00:00.100+0800 [INFO]  agent.server.raft: election won: term=2",
+        "2026-04-20 10:00:00.101200 I | raft: a1 became leader at term 2",
+        "raft2026/04/20 10:00:00 INFO: a1 became leader at term 2",
+        "[2026-04-20 10:00:00,100] INFO [RaftManager id=1] Completed transition",
+        "Apr 20 10:00:00.100 INFO raft: became leader at term 2, raft_id: 1",
+        "10:00:00 INFO: a1 became leader at term 2",
+    ];
+
+    #[test]
+    fn each_prefix_is_removed_and_names_its_origin() {
+        for (prefix, origin) in [
+            ("", ""),
+            ("Apr  2 10:00:00 host-1 etcd[77]: ", "host-1 etcd"),
+            ("2026-04-20T10:00:00+0200 host-1 etcd: ", "host-1 etcd"),
+            ("Mon 2026-04-20 10:00:00 CEST host-1 etcd[77]: ", "host-1 etcd"),
+            ("n1-1  | ", "n1-1"),
+            ("n1-1  | 2026-04-20T10:00:00.123456789Z ", "n1-1"),
+            ("10:00:00 etcd1 | ", "etcd1"),
+            ("[pod/etcd-0/etcd] ", "etcd-0/etcd"),
+            ("2026-04-20T10:00:00.123456789Z stderr F ", ""),
+            ("logs/n1.log.2:", "logs/n1.log.2"),
+            ("n1.log:120:", "n1.log"),
+            ("n1.log-120-", "n1.log"),
+            ("n1.log-", "n1.log"),
+            ("1200:", ""),
+            ("etcd-0 etcd ", "etcd-0 etcd"),
+            ("host1: ", "host1"),
+        ] {
+            for line in LINES {
+                let whole = format!("{prefix}{line}");
+                let opened = open(&whole);
+                assert_eq!((&*opened.text, &*opened.origin), (line, origin), "{whole}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_line_in_json_is_taken_out_with_its_host() {
+        let opened = open(r#"{"_HOSTNAME":"n1","SYSLOG_IDENTIFIER":"etcd","MESSAGE":[27,91,49,109,104,105]}"#);
+        assert_eq!((&*opened.text, &*opened.origin), ("hi", "n1 etcd"));
+        let state = r#"{"me":0,"of":1,"log":[{"Term":1}]}"#;
+        assert_eq!(open(state).text, state);
+    }
+}

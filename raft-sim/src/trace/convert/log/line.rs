@@ -1,0 +1,93 @@
+//! A line of a log between its reading and its conversion to events.
+
+use raft_core::Term;
+
+use crate::trace::{ClockKind, Source, Statement};
+
+/// The number of a name in [`Names`](super::names::Names).
+pub(super) type NameId = u32;
+
+/// Where the time of a line comes from.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Timed {
+    Own,
+    ByCollector,
+    /// From the line before it.
+    Not,
+}
+
+/// Logs have millions of lines, so this is small. The steps of the conversion fill in its fields.
+#[derive(Clone, Debug)]
+pub(super) struct Line {
+    pub(super) source: Source,
+    pub(super) time_us: u64,
+    pub(super) timed: Timed,
+    pub(super) clock: ClockKind,
+    pub(super) has_zone: bool,
+    pub(super) has_fraction: bool,
+    /// Whether it ends its file without a line ending.
+    pub(super) may_be_cut_off: bool,
+    /// Whether it is the first line of a process that goes on to start Raft.
+    pub(super) begins_process: bool,
+    /// The hashes of its text, and of the end of its text.
+    pub(super) hash: u32,
+    pub(super) end_hash: u32,
+    /// First its stream, then its [`Segment`](super::times::Segment).
+    pub(super) place: u32,
+    /// Its position in the order that the latest step has given to the lines.
+    pub(super) rank: u32,
+    pub(super) writer: Option<NameId>,
+    pub(super) content: Option<Box<Content>>,
+}
+
+/// What most lines do not have.
+#[derive(Clone, Default, Debug)]
+pub(super) struct Content {
+    pub(super) statement: Option<Statement<NameId>>,
+    pub(super) group: Option<NameId>,
+    pub(super) text: Option<Box<str>>,
+}
+
+impl Line {
+    pub(super) fn statement(&self) -> Option<Statement<NameId>> {
+        self.content.as_ref()?.statement
+    }
+
+    pub(super) fn set_statement(&mut self, statement: Option<Statement<NameId>>) {
+        self.content.get_or_insert_default().statement = statement;
+    }
+
+    pub(super) fn group(&self) -> Option<NameId> {
+        self.content.as_ref()?.group
+    }
+
+    pub(super) fn is_start(&self) -> bool {
+        matches!(self.statement(), Some(Statement::Started(_)))
+    }
+
+    /// The term that its writer is in, if the line states it.
+    pub(super) fn term(&self) -> Option<Term> {
+        match self.statement()? {
+            Statement::Started(term)
+            | Statement::Became(_, term)
+            | Statement::LeaderIs(_, term)
+            | Statement::LeaderLost(_, term) => term,
+            Statement::Voted(_, term) => Some(term),
+            _ => None,
+        }
+    }
+}
+
+/// The lines of one file that have the same prefix.
+#[derive(Clone, Default, Debug)]
+pub(super) struct Stream {
+    pub(super) file: u32,
+    /// The origin that the prefix names; empty without one.
+    pub(super) origin: String,
+    /// What to add to the collector's times to get the program's, and whether those have a zone.
+    pub(super) collector_shift: Option<(i64, bool)>,
+    /// The name that its previous line has announced for its server. NATS follows it with the id.
+    pub(super) announced: Option<NameId>,
+    /// The number of its lines that may still be searched for another system's wording.
+    pub(super) lines_to_probe: u32,
+}

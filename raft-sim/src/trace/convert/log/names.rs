@@ -1,0 +1,73 @@
+//! The names in a log, and which of them belong to the same server.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use super::line::NameId;
+
+#[derive(Default)]
+pub(super) struct Names {
+    texts: Vec<String>,
+    ids: BTreeMap<String, NameId>,
+    /// For each name, another name of its server that is nearer to the one to show.
+    parents: Vec<NameId>,
+    /// Pairs of a name to show, such as an address, and another name, such as an id.
+    aliases: BTreeSet<(NameId, NameId)>,
+}
+
+impl Names {
+    pub(super) fn id(&mut self, name: &str) -> NameId {
+        if let Some(&id) = self.ids.get(name) {
+            return id;
+        }
+        let id = self.texts.len() as NameId;
+        self.texts.push(name.to_owned());
+        self.ids.insert(name.to_owned(), id);
+        self.parents.push(id);
+        id
+    }
+
+    pub(super) fn text(&self, id: NameId) -> &str {
+        &self.texts[id as usize]
+    }
+
+    /// Whether `name` is known and is not the start of another known name.
+    pub(super) fn is_whole(&self, name: &str) -> bool {
+        self.texts.iter().filter(|known| known.starts_with(name)).eq([name])
+    }
+
+    pub(super) fn add_alias(&mut self, shown: NameId, other: NameId) {
+        if shown != other {
+            self.aliases.insert((shown, other));
+        }
+    }
+
+    /// The name to show for the server that has this one.
+    pub(super) fn server(&mut self, mut id: NameId) -> NameId {
+        while self.parents[id as usize] != id {
+            self.parents[id as usize] = self.parents[self.parents[id as usize] as usize];
+            id = self.parents[id as usize];
+        }
+        id
+    }
+
+    /// Makes `other` a name of the server `shown`.
+    pub(super) fn unite(&mut self, shown: NameId, other: NameId) {
+        let (shown, other) = (self.server(shown), self.server(other));
+        self.parents[other as usize] = shown;
+    }
+
+    /// Unites the aliases. An address that has passed from one server to another identifies neither.
+    pub(super) fn apply_aliases(&mut self) {
+        let mut pairs: Vec<_> = std::mem::take(&mut self.aliases).into_iter().collect();
+        let mut partners = vec![0_u32; self.texts.len()];
+        for name in pairs.iter().flat_map(|&(shown, other)| [shown, other]) {
+            partners[name as usize] += 1;
+        }
+        pairs.retain(|&(shown, other)| partners[shown as usize] == 1 || partners[other as usize] == 1);
+        // The order of reading must not decide which name is shown.
+        pairs.sort_by(|one, other| self.text(other.0).cmp(self.text(one.0)));
+        for (shown, other) in pairs {
+            self.unite(shown, other);
+        }
+    }
+}

@@ -1,0 +1,100 @@
+//! Orders each server's lines across its files, and drops second copies.
+
+use std::collections::BTreeMap;
+
+use raft_core::Term;
+
+use super::line::{Line, Timed};
+use super::times::{DISORDER_US, Segment};
+
+/// A collector's copy of a line has a time that differs from the program's by at most this much.
+const COPY_DELAY_US: u64 = 2 * DISORDER_US;
+
+pub(super) fn by_server(lines: &mut [Line]) -> impl Iterator<Item = &mut [Line]> {
+    lines.chunk_by_mut(|one, other| one.writer == other.writer)
+}
+
+/// Afterwards the lines are grouped by their writer, and each writer's times rise.
+pub(super) fn within_servers(lines: &mut Vec<Line>, segments: &[Segment]) {
+    let starts = starts_of(segments);
+    let position = |line: &Line| (starts[line.place as usize], line.place, line.rank);
+    lines.sort_unstable_by_key(|line| (line.writer, line.time_us, line.hash, position(line)));
+    lines.dedup_by_key(|line| (line.writer, line.time_us, line.hash));
+    drop_collected_copies(lines);
+    lines.sort_unstable_by_key(|line| (line.writer, position(line)));
+    for own in by_server(lines) {
+        make_times_rise(own, segments);
+        (0..).zip(own.iter_mut()).for_each(|(rank, line)| line.rank = rank);
+        own.sort_unstable_by_key(|line| (line.time_us, line.rank));
+    }
+}
+
+/// Whether `later`, which follows `earlier` in its stream, continues it after the clock was set back.
+fn continues(earlier: &Segment, later: &Segment) -> bool {
+    earlier.stream == later.stream && later.start_us > earlier.start_us && !later.is_beside(earlier)
+}
+
+/// The keys that order the segments. Of two that start together, the shorter is the older file.
+fn starts_of(segments: &[Segment]) -> Vec<(u64, u64)> {
+    segments.iter().map(|segment| (segment.start_us, segment.end_us)).collect()
+}
+
+/// Drops lines that a program has written both to its output and, without a time, to syslog.
+fn drop_collected_copies(lines: &mut Vec<Line>) {
+    if lines.iter().all(|line| line.timed != Timed::ByCollector) {
+        return;
+    }
+    let mut is_copy = vec![false; lines.len()];
+    let mut mark = |positions: &mut dyn Iterator<Item = usize>| {
+        let mut originals = BTreeMap::new();
+        for at in positions {
+            let line = &lines[at];
+            let key = (line.writer, line.end_hash);
+            if line.timed == Timed::Own {
+                originals.insert(key, at);
+            } else if let Some(original) = originals.get(&key).map(|&at| &lines[at]) {
+                let is_same = original.statement() == line.statement();
+                is_copy[at] |= is_same && original.time_us.abs_diff(line.time_us) <= COPY_DELAY_US;
+            }
+        }
+    };
+    mark(&mut (0..lines.len()));
+    mark(&mut (0..lines.len()).rev());
+    let mut is_copy = is_copy.into_iter();
+    lines.retain(|_| is_copy.next() != Some(true));
+}
+
+/// Raises the times that are lower than the one before. Only segments that run side by side stay to be merged.
+fn make_times_rise(own: &mut [Line], segments: &[Segment]) {
+    let mut before: Option<(&Segment, u64)> = None;
+    for part in own.chunk_by_mut(|one, other| one.place == other.place) {
+        // A collector reads a line after it was written, so its time must not delay the program's next line.
+        let mut next_us = u64::MAX;
+        for line in part.iter_mut().rev() {
+            if line.timed == Timed::Own { next_us = line.time_us } else { line.time_us = line.time_us.min(next_us) }
+        }
+        let segment = &segments[part[0].place as usize];
+        let follows = |&(earlier, end_us): &(&Segment, u64)| {
+            part[0].time_us + DISORDER_US >= end_us || continues(earlier, segment)
+        };
+        let mut latest_us = before.filter(follows).map_or(0, |(_, end_us)| end_us);
+        for line in part {
+            latest_us = latest_us.max(line.time_us);
+            line.time_us = latest_us;
+        }
+        before = Some((segment, before.map_or(latest_us, |(_, end_us)| end_us.max(latest_us))));
+    }
+}
+
+/// Merges the servers' lines by time. At equal times, lower terms come first, and then lower `number`s of the writers.
+pub(super) fn across_servers(lines: &mut [Line], number: impl Fn(&Line) -> u32) {
+    for own in by_server(lines) {
+        let mut term = Term::ZERO;
+        for (rank, line) in (0..).zip(own) {
+            term = term.max(line.term().unwrap_or_default());
+            // The hashes and the place have served their purpose.
+            (line.hash, line.place, line.rank) = (u32::try_from(term.0).unwrap_or(u32::MAX), number(line), rank);
+        }
+    }
+    lines.sort_unstable_by_key(|line| (line.time_us, line.hash, line.place, line.rank));
+}

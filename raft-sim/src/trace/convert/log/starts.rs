@@ -1,0 +1,84 @@
+//! Finds where a server's processes begin. A process writes many lines before the one that starts its Raft.
+
+use raft_core::Term;
+
+use super::line::Line;
+use crate::trace::convert::time::SECOND_US;
+use crate::trace::{Clue, ServerRole, Statement};
+
+/// The longest time from a process's first line to the start of its Raft that is allowed for.
+const STARTUP_US: u64 = 30 * SECOND_US;
+
+/// Takes the lines of one server, in order. `resolution_us` is the step of their times.
+pub(super) fn mark(own: &mut [Line], resolution_us: u64) {
+    for at in 0..own.len() {
+        if let Some(Statement::Started(term)) = own[at].statement() {
+            silence_first_role(&mut own[..at], term);
+        }
+    }
+    add_implied(own, resolution_us);
+    for at in 0..own.len() {
+        if own[at].is_start() {
+            own[first_of_process(&own[..=at])].begins_process = true;
+        }
+    }
+}
+
+/// etcd/raft and raft-rs log `became follower` directly before `newRaft`. That is no change of role.
+fn silence_first_role(before: &mut [Line], term: Option<Term>) {
+    if let Some(line) = before.iter_mut().rev().find(|line| line.statement().is_some())
+        && term.is_some()
+        && line.statement() == Some(Statement::Became(ServerRole::Follower, term))
+    {
+        line.set_statement(None);
+    }
+}
+
+/// A term that falls shows a start whose line is missing, or the term of a start that does not state it.
+fn add_implied(own: &mut [Line], resolution_us: u64) {
+    let (mut latest, mut latest_us) = (Term::ZERO, 0);
+    let mut start_without_term = None;
+    for at in 0..own.len() {
+        let (statement, time_us) = (own[at].statement(), own[at].time_us);
+        if statement == Some(Statement::Started(None)) {
+            start_without_term = Some(at);
+        }
+        let Some(term) = own[at].term() else { continue };
+        if term < latest && !own[at].is_start() {
+            match (start_without_term, statement) {
+                // The end of a file can cut off digits, and `sort` can swap lines of equal times.
+                _ if own[at].may_be_cut_off || time_us < latest_us + resolution_us => {
+                    own[at].set_statement(None);
+                    continue;
+                }
+                (Some(start), _) => own[start].set_statement(Some(Statement::Started(Some(term_before(&own[at]))))),
+                (None, Some(Statement::Became(ServerRole::Follower, _))) => {
+                    own[at].set_statement(Some(Statement::Started(Some(term))));
+                }
+                _ => continue,
+            }
+        }
+        if term != latest {
+            (latest, latest_us) = (term, time_us);
+        }
+        start_without_term = None;
+    }
+}
+
+/// The highest term that a server can have had before a line with a term.
+pub(super) fn term_before(line: &Line) -> Term {
+    let raises = matches!(line.statement(), Some(Statement::Became(ServerRole::Candidate | ServerRole::Leader, _)));
+    Term(line.term().unwrap_or_default().0.saturating_sub(raises.into()))
+}
+
+/// The line after the longest silence among those that can belong to the start in the last line.
+fn first_of_process(lines: &[Line]) -> usize {
+    let start = lines.len() - 1;
+    let can_belong = |&at: &usize| {
+        let is_quiet = matches!(lines[at].statement(), None | Some(Statement::Clue(Clue::Restored, _)));
+        at == start || (is_quiet && lines[at].time_us + STARTUP_US >= lines[start].time_us)
+    };
+    let silence_us =
+        |&at: &usize| at.checked_sub(1).map_or(u64::MAX, |before| lines[at].time_us - lines[before].time_us);
+    (0..=start).rev().take_while(can_belong).max_by_key(silence_us).unwrap_or(start)
+}

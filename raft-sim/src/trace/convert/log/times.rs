@@ -1,0 +1,139 @@
+//! Puts all lines on one time scale, oldest first within each file, and cuts streams where their time jumps back.
+
+use std::collections::BTreeMap;
+
+use super::collect::Log;
+use super::line::{Line, Timed};
+use crate::trace::convert::time::{self, DAY_US, SECOND_US};
+use crate::trace::{Clock, ClockKind, Statement};
+
+/// Lines of one program can be out of order by this much: some have whole seconds, and threads race.
+pub(super) const DISORDER_US: u64 = SECOND_US;
+/// The time between lines in a file without times.
+const UNTIMED_STEP_US: u64 = 1_000;
+
+/// Lines of one stream whose times rise. Files that were joined with `cat` have several.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Segment {
+    pub(super) stream: u32,
+    pub(super) start_us: u64,
+    pub(super) end_us: u64,
+}
+
+impl Segment {
+    /// Whether the two ran side by side. A short overlap is a clock that was set back.
+    pub(super) fn is_beside(&self, other: &Self) -> bool {
+        let shared_us = self.end_us.min(other.end_us).checked_sub(self.start_us.max(other.start_us));
+        let shorter_us = (self.end_us - self.start_us).min(other.end_us - other.start_us);
+        let only_touch = self.end_us == other.start_us || other.end_us == self.start_us;
+        shared_us.is_some_and(|shared_us| 2 * shared_us >= shorter_us && !only_touch)
+    }
+}
+
+/// Returns the clock, and the segments that the lines' `place` now refers to.
+pub(super) fn normalize(log: &mut Log) -> (Clock, Vec<Segment>) {
+    let kind = log.lines.iter().map(|line| line.clock).max().unwrap_or_default();
+    let reference_us = log.lines.iter().find(|line| line.clock == kind).map_or(0, |line| line.time_us);
+    let zone_minutes = log.zone.map(|(_, minutes)| minutes);
+    let zone_us = i64::from(zone_minutes.unwrap_or_default()) * 60 * SECOND_US as i64;
+    for line in log.lines.iter_mut().filter(|line| line.timed != Timed::Not) {
+        line.time_us = match (line.clock, kind) {
+            (ClockKind::WithoutYear, _) => time::in_nearest_year(line.time_us, reference_us),
+            (ClockKind::TimeOfDay, ClockKind::WithoutYear | ClockKind::Dated) => {
+                nearest_day(line.time_us, reference_us)
+            }
+            _ => line.time_us,
+        };
+        let shift = log.streams[line.place as usize].collector_shift.filter(|_| line.timed == Timed::ByCollector);
+        let (shift_us, has_zone) = shift.unwrap_or((0, line.has_zone));
+        line.time_us = line.time_us.saturating_add_signed(shift_us - if has_zone { 0 } else { zone_us });
+    }
+    for file in log.lines.chunk_by_mut(|one, other| one.source.file == other.source.file) {
+        if is_newest_first(file) {
+            file.reverse();
+        }
+        pass_midnights(file);
+        fill_times(file);
+    }
+    (0..).zip(&mut log.lines).for_each(|(rank, line)| line.rank = rank);
+    (Clock { kind, zone_minutes, resolution_us: resolution_us(&log.lines) }, cut_segments(log))
+}
+
+fn nearest_day(of_day_us: u64, reference_us: u64) -> u64 {
+    (reference_us + DAY_US / 2).saturating_sub(of_day_us) / DAY_US * DAY_US + of_day_us
+}
+
+/// Compares neighbours within each stream by their times, and at equal times by their terms.
+fn is_newest_first(file: &[Line]) -> bool {
+    let (mut times, mut terms) = (BTreeMap::new(), BTreeMap::new());
+    let (mut rises, mut term_rises) = (0_i64, 0_i64);
+    for line in file {
+        let before = (line.timed != Timed::Not).then(|| times.insert((line.place, line.has_fraction), line.time_us));
+        if let Some(Some(before)) = before {
+            let passes_midnight = line.clock == ClockKind::TimeOfDay && line.time_us.abs_diff(before) > DAY_US / 2;
+            rises += line.time_us.cmp(&before) as i64 * if passes_midnight { -1 } else { 1 };
+        }
+        if let Some(term) = line.term()
+            && let Some(before) = terms.insert((line.place, line.writer, line.group()), term)
+        {
+            term_rises += term.cmp(&before) as i64;
+        }
+    }
+    // A few lines from several servers can be pasted in any order, so their terms count too.
+    !times.is_empty() && rises + term_rises < 0
+}
+
+fn pass_midnights(file: &mut [Line]) {
+    let mut before_us = None;
+    for line in file.iter_mut().filter(|line| line.clock == ClockKind::TimeOfDay) {
+        line.time_us = before_us.map_or(line.time_us, |before_us| nearest_day(line.time_us % DAY_US, before_us));
+        before_us = Some(line.time_us);
+    }
+}
+
+/// A line without a time, such as that of a panic, gets the time of the line before it in its stream.
+fn fill_times(file: &mut [Line]) {
+    let Some(mut latest_us) = file.iter().find(|line| line.timed != Timed::Not).map(|line| line.time_us) else {
+        return (1..).zip(file).for_each(|(number, line)| line.time_us = number * UNTIMED_STEP_US);
+    };
+    let mut of_streams = BTreeMap::new();
+    for line in file {
+        if line.timed == Timed::Not {
+            line.time_us = of_streams.get(&line.place).copied().unwrap_or(latest_us);
+        } else {
+            latest_us = line.time_us;
+            of_streams.insert(line.place, latest_us);
+        }
+    }
+}
+
+/// The coarsest step among the lines that state a role.
+fn resolution_us(lines: &[Line]) -> u64 {
+    let roles = |timed| {
+        let is_role = |line: &Line| matches!(line.statement(), Some(Statement::Became(..) | Statement::LeaderIs(..)));
+        lines.iter().filter(move |line| line.timed == timed && is_role(line))
+    };
+    let timed = if roles(Timed::Own).next().is_some() { Timed::Own } else { Timed::ByCollector };
+    match roles(timed).next() {
+        None => 0,
+        Some(_) if roles(timed).any(|line| !line.has_fraction) => SECOND_US,
+        Some(_) if roles(timed).all(|line| line.time_us % 1_000 == 0) => 1_000,
+        Some(_) => 1,
+    }
+}
+
+fn cut_segments(log: &mut Log) -> Vec<Segment> {
+    let mut segments: Vec<Segment> = Vec::new();
+    let mut latest: Vec<Option<usize>> = vec![None; log.streams.len()];
+    for line in &mut log.lines {
+        let (stream, time_us) = (line.place, line.time_us);
+        let continues = |&at: &usize| time_us + DISORDER_US >= segments[at].end_us;
+        let at = latest[stream as usize].filter(continues).unwrap_or_else(|| {
+            segments.push(Segment { stream, start_us: time_us, end_us: time_us });
+            segments.len() - 1
+        });
+        segments[at].end_us = segments[at].end_us.max(time_us);
+        (latest[stream as usize], line.place) = (Some(at), at as u32);
+    }
+    segments
+}

@@ -1,0 +1,33 @@
+//! The latest lines before the format is known.
+
+use std::collections::VecDeque;
+
+use crate::trace::Source;
+
+/// Older lines count as other output.
+const BYTES_MAX: usize = 16 << 20;
+
+#[derive(Default)]
+pub(super) struct EarlyLines {
+    lines: VecDeque<(Source, Box<[u8]>)>,
+    bytes: usize,
+}
+
+/// The memory that a kept line takes.
+const fn cost(line: &[u8]) -> usize {
+    line.len() + size_of::<(Source, Box<[u8]>)>()
+}
+
+impl EarlyLines {
+    pub(super) fn keep(&mut self, source: Source, line: &[u8]) {
+        self.bytes += cost(line);
+        self.lines.push_back((source, line.into()));
+        while self.bytes > BYTES_MAX {
+            self.bytes -= self.lines.pop_front().map_or(self.bytes, |(_, oldest)| cost(&oldest));
+        }
+    }
+
+    pub(super) fn take(&mut self) -> impl Iterator<Item = (Source, Box<[u8]>)> + use<> {
+        std::mem::take(self).lines.into_iter()
+    }
+}
