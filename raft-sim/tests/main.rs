@@ -29,6 +29,10 @@ mod initial_checks;
 mod lesson;
 mod linearizability;
 mod link_encoding;
+#[cfg(feature = "trace")]
+mod log_cases;
+#[cfg(feature = "trace")]
+mod log_forms;
 mod marks;
 mod members;
 mod origin;

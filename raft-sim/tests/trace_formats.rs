@@ -268,9 +268,9 @@ fn bad_input_is_refused_with_its_line_unless_a_violation_precedes_it() {
     assert_eq!(refusal(&[good.split_once('\n').unwrap().1]), (InvalidHeader, 1));
     assert_eq!(refusal(&[&good.replacen("\"event\":\"save\"", "\"event\":\"fsync\"", 1)]), (InvalidLine, 3));
     assert_eq!(refusal(&[&good, &good]), (MixedFiles, 1));
-    assert_eq!(refusal(&[&RAFT_RS.repeat(2)]), (MixedFiles, 8));
+    assert_eq!(refusal(&["a became leader at term 6\na became leader at term 4\n"]), (MixedFiles, 2));
     let region = |id| format!("[\"became leader at term 6\"] [term=6] [raft_id={id}] [region_id={id}0]\n");
-    assert_eq!(refusal(&[&(region(1) + &region(2))]), (MixedFiles, 2));
+    assert_eq!(load(&[region(1) + &region(2)]).run_names, ["region 10", "region 20"]);
 
     assert_eq!(load(&[format!("{bad}{{\"time_us\":\n")]).skipped_count, 1);
     let all = Limits::DEFAULT;

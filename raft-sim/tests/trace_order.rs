@@ -10,7 +10,7 @@ use raft_sim::{Property, World};
 
 use crate::trace_formats::{fixture, load, load_with, verdict, violated};
 
-fn seeds(default: u64) -> std::ops::Range<u64> {
+pub(crate) fn seeds(default: u64) -> std::ops::Range<u64> {
     let number = |name| std::env::var(name).ok().map(|number| number.parse().unwrap());
     number("RAFT_FIRST_SEED").unwrap_or(0)..number("RAFT_SEEDS").unwrap_or(default)
 }
