@@ -39,6 +39,8 @@ mod origin;
 mod reads;
 #[cfg(feature = "trace")]
 mod recording;
+#[cfg(feature = "trace")]
+mod recording_logs;
 mod scenario;
 mod scenes;
 mod snapshots;

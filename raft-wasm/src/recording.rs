@@ -61,6 +61,15 @@ impl Recording {
             .map_err(load_error)
     }
 
+    /// Gives the name of the current file, before its bytes.
+    pub fn name_file(&mut self, name: &str) -> Result<(), JsValue> {
+        let loader = self.recorder.loader().map_err(load_error)?;
+        // This starts the first file.
+        loader.push(&[]).map_err(load_error)?;
+        loader.name_file(name);
+        Ok(())
+    }
+
     /// Ends the input and does a slice of the remaining work. Call it until it returns true.
     pub fn finish(&mut self) -> Result<bool, JsValue> {
         self.recorder.finish().map_err(load_error)
@@ -92,6 +101,11 @@ impl Recording {
     /// The format, the skipped lines, the clock corrections and the viewable stretch.
     pub fn info(&self) -> Result<JsValue, JsValue> {
         write::value(&self.recorder.info())
+    }
+
+    /// The leaderships of an ordinary log; null for other input. A place's `position` is the number of its event.
+    pub fn leaderships(&self) -> Result<JsValue, JsValue> {
+        to_js(&self.view().leaderships())
     }
 
     /// The first violation of each property in the whole trace.

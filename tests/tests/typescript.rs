@@ -50,6 +50,10 @@ const TYPES: &[(&str, Part, &str)] = &[
     ("raft-sim/src/trace/version_2.rs", Part::Internal, "Content"),
     ("raft-sim/src/trace/verdicts.rs", Part::Internal, "PropertyVerdict Gap"),
     ("raft-sim/src/trace/departures/mod.rs", Part::Internal, "Departure DepartureKind"),
+    ("raft-sim/src/trace/clock.rs", Part::Internal, "Clock"),
+    ("raft-sim/src/trace/statement.rs", Part::Internal, "Clue RecordedFailure"),
+    ("raft-sim/src/trace/leaderships/mod.rs", Part::Internal, "Leaderships Leadership Outage Place"),
+    ("raft-sim/src/trace/leaderships/mod.rs", Part::Internal, "ChangeCause Reason=ChangeReason ReasonKind"),
     ("raft-sim/src/hosted/goal.rs", Part::Internal, "Stall"),
     ("raft-sim/src/hosted/progress.rs", Part::Internal, "Pattern"),
     ("raft-sim/src/hosted/cluster.rs", Part::Internal, "Cluster"),
@@ -67,7 +71,7 @@ const TYPES: &[(&str, Part, &str)] = &[
 
 /// Types whose serialized form does not follow from a declaration in those files.
 const KNOWN: &[(&str, &str)] = &[
-    ("u32 u64 i64 usize f64 ServerId Term Index Time ReadId Round SaveNumber", "number"),
+    ("u32 u64 i32 i64 usize f64 ServerId Term Index Time ReadId Round SaveNumber", "number"),
     ("bool", "boolean"),
     ("str String Section", "string"),
     ("Record", "EventRecord"),

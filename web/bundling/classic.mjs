@@ -42,7 +42,16 @@ const lessonEngineOnly = {
   },
 };
 
-const whole = async (pkg, out, lessons, settings) => {
+/** The single file cannot read traces, so it needs none of their views. */
+const withoutRecordings = {
+  name: 'without-recordings',
+  setup(plugin) {
+    plugin.onLoad({ filter: /[\\/]views[\\/]recording[\\/]read\.ts$/ }, () => ({ contents: "export * from './read-unavailable';", loader: 'ts' }));
+    plugin.onLoad({ filter: /[\\/]views[\\/]recording[\\/]show\.ts$/ }, () => ({ contents: 'export const showRecording = () => {};' }));
+  },
+};
+
+const whole = async (pkg, out, lessons, settings, plugins = []) => {
   const content = lessons ? [enginePlugin(pkg, 'raft_wasm_lesson'), lessonEngineOnly, inside(pkg), withLessons] : [enginePlugin(pkg), inside(pkg), withoutLessons];
   const made = await build({
     ...shared,
@@ -52,7 +61,7 @@ const whole = async (pkg, out, lessons, settings) => {
     loader: { '.wasm': 'file' },
     assetNames: '[name]-[hash]',
     legalComments: 'eof',
-    plugins: [...content, styleTexts, workers(pkg)],
+    plugins: [...plugins, ...content, styleTexts, workers(pkg)],
     write: false,
     ...settings,
   });
@@ -64,7 +73,7 @@ const whole = async (pkg, out, lessons, settings) => {
 
 /** The element as one classic script with all in it, for the page that is one file. */
 export const wholeScript = (pkg, out, { lessons }) =>
-  whole(pkg, out, lessons, { entryPoints: [main], format: 'iife', inject: [...shared.inject, join(web, 'src/engine/script-url.ts')] });
+  whole(pkg, out, lessons, { entryPoints: [main], format: 'iife', inject: [...shared.inject, join(web, 'src/engine/script-url.ts')] }, [withoutRecordings]);
 
 /** The element as a widget: a module, which a notebook may hold as text. */
 export const widgetModule = (pkg, out, { lessons }) =>

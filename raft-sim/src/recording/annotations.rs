@@ -93,7 +93,7 @@ impl Recording {
             }
         }
         let kind = Kind::Given { fields: record.0, is_input: kind == "input_applied" };
-        self.add(Event { at, source, server: NO_SERVER, cause, kind });
+        self.add(Event { at, source, server: NO_SERVER, cause, kind, logged: None });
         Ok(())
     }
 }

@@ -8,6 +8,7 @@ use super::Setup;
 use super::event::{Event, Kind, Number, Written};
 use super::logs::Logs;
 use super::messages::{Label, MessageKind};
+use super::sight::{Elected, Sight};
 use crate::trace::Observed;
 use crate::trace::log_tree::{Place, START};
 use crate::util::index_of;
@@ -107,7 +108,7 @@ impl Server {
         self.campaign = self.term;
     }
 
-    fn count_vote(&mut self, term: Term, voter: ServerId, number: Number) {
+    pub(super) fn count_vote(&mut self, term: Term, voter: ServerId, number: Number) {
         if self.role == RoleName::Candidate && self.term == term && self.granted.iter().all(|vote| vote.0 != voter) {
             self.granted.push((voter, number));
         }
@@ -152,9 +153,16 @@ pub(super) struct Cluster {
     pub(super) commits: u64,
     /// The furthest entry that any server has reported as committed.
     pub(super) committed: Place,
+    /// What an ordinary log shows of each server, and its latest election.
+    pub(super) sights: Vec<Sight>,
+    pub(super) elected: Elected,
 }
 
 impl Cluster {
+    pub(super) fn new(servers: usize) -> Self {
+        Self { servers: vec![Server::empty(0); servers], sights: vec![Sight::default(); servers], ..Self::default() }
+    }
+
     pub(super) fn get(&self, id: ServerId) -> Option<&Server> {
         self.servers.get((id.0 as usize).wrapping_sub(1))
     }
@@ -163,6 +171,7 @@ impl Cluster {
         let id = event.server;
         if matches!(event.kind, Kind::Join) {
             self.servers.push(Server::empty(number));
+            self.sights.push(Sight::default());
         }
         let Some(led) = self.get(id).map(Server::leads) else { return };
         let server = &mut self.servers[index_of(id)];
@@ -175,7 +184,13 @@ impl Cluster {
                 server.granted.clear();
                 server.refused.clear();
             }
-            Kind::Candidate(_) => server.start_election(id, number),
+            Kind::Candidate(_) => {
+                // A log may not show the new term.
+                if setup.is_log && server.campaign == server.term {
+                    server.granted.clear();
+                }
+                server.start_election(id, number);
+            }
             Kind::Vote(term, candidate) => self.vote(id, term, candidate, number, !setup.observes(Observed::Send)),
             Kind::Leader(term, _) => {
                 server.set_role(RoleName::Leader, number);
@@ -234,6 +249,7 @@ impl Cluster {
             }
             _ => {}
         }
+        self.see(number, event);
         let server = &self.servers[index_of(id)];
         self.leader_changes += u64::from(led != server.leads());
         let reports_commit = matches!(event.kind, Kind::Begin(_) | Kind::Restart(_) | Kind::Commit { .. });

@@ -6,6 +6,7 @@ use raft_core::{Configuration, EntryId, Index, RoleName, ServerId, Term, Time};
 
 use super::cluster::Server;
 use super::messages::{Label, Message};
+use super::sight::Logged;
 use crate::format::value::{Text, ValueTree};
 use crate::history::Mark;
 use crate::trace::Source;
@@ -23,6 +24,7 @@ pub(super) struct Event {
     pub(super) server: ServerId,
     pub(super) cause: Number,
     pub(super) kind: Kind,
+    pub(super) logged: Option<Box<Logged>>,
 }
 
 /// The changed parts of a disk.

@@ -44,6 +44,7 @@ impl Recording {
         let tree = &self.logs.tree;
         let selected = |last| tree.at(last, index).filter(|_| index > Index::ZERO).unwrap_or(last);
         let mut causes = vec![Some(event.cause)];
+        causes.extend(self.reasons_of(number, event).into_iter().map(Some));
         match event.kind {
             Kind::Leader(_, ref votes) => causes.extend(votes.iter().map(|vote| Some(vote.1))),
             Kind::Append { last, count: 1.., .. } => causes.push(Some(tree.line(selected(last)) as Number)),

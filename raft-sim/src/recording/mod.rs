@@ -20,6 +20,8 @@ mod annotations;
 mod cluster;
 mod event;
 mod explain;
+mod log_import;
+mod log_records;
 mod logs;
 mod messages;
 mod options;
@@ -28,7 +30,9 @@ mod recorder;
 mod records;
 mod resolve;
 mod servers;
+mod sight;
 mod store;
+mod thinning;
 
 use std::collections::BTreeMap;
 
@@ -43,8 +47,8 @@ pub use servers::{RecordedServer, unknown};
 use crate::checkers::{ConfigurationFrom, Violation};
 use crate::scenario::geometry::Position;
 use crate::trace::server_states::shown;
-use crate::trace::{Content, Departure, Departures, Gap, Header, Observed, Source};
-use cluster::{Cluster, Server};
+use crate::trace::{Content, Departure, Departures, Gap, Header, Leaderships, Observed, ReasonKind, Source};
+use cluster::Cluster;
 use event::Number;
 use logs::Logs;
 use store::Block;
@@ -73,6 +77,10 @@ struct Setup {
     configuration_from: ConfigurationFrom,
     /// The bits of [`unknown`] that all servers have.
     unknown: u32,
+    /// Whether the input is an ordinary log.
+    is_log: bool,
+    /// Whether that log has no line when a follower moves to another term.
+    omits_terms: bool,
 }
 
 impl Default for Setup {
@@ -83,6 +91,8 @@ impl Default for Setup {
             no_members: Configuration::unknown(),
             configuration_from: ConfigurationFrom::Append,
             unknown: 0,
+            is_log: false,
+            omits_terms: false,
         }
     }
 }
@@ -127,6 +137,12 @@ pub struct Recording {
     commit_count: u64,
     last_commit_mark: Time,
 
+    /// Of an ordinary log.
+    leaderships: Option<Leaderships>,
+    /// What the events state that are reasons for a change of leader.
+    reason_kinds: BTreeMap<Number, ReasonKind>,
+    notes_left_out: u64,
+
     /// The viewed moment, and the state there.
     position: Number,
     now: Time,
@@ -149,7 +165,7 @@ impl Recording {
             };
         let all = || Configuration::of_voters((1..=header.servers).map(ServerId)).ok();
         let first = header.configuration.clone().or_else(all).unwrap_or_else(Configuration::unknown);
-        let cluster = Cluster { servers: vec![Server::empty(0); header.servers as usize], ..Cluster::default() };
+        let cluster = Cluster::new(header.servers as usize);
         Self {
             setup: Setup { observed: header.observed.clone(), first, configuration_from, unknown, ..Setup::default() },
             origin: header.about.starts_with("raft-sim ").then_some(Time::ZERO),

@@ -24,6 +24,7 @@ pub struct Options {
     /// How files are read. By default, [`Limits::PAGE`] applies and invalid lines are skipped.
     pub load: LoadOptions,
     /// The number of events that can be viewed, 200,000 by default. Up to 1,023 more are kept.
+    /// Of a longer ordinary log, notes are left out first.
     pub viewed_max: u32,
     /// The event to keep in view in a longer trace. By default the first violation, or else the end.
     pub around: Option<u32>,

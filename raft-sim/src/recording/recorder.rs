@@ -3,13 +3,14 @@
 use raft_core::Time;
 
 use super::annotations::is_annotation;
+use super::log_import::{LogImport, is_log};
 use super::records::Fields;
 use super::{Mode, Options, Recording};
 use crate::checkers::client_history::Linearizability;
 use crate::format::value::ValueTree;
 use crate::trace::{
-    Content, Departures, Event, Format, Header, Limits, LoadError, LoadErrorKind, Loader, OrderedCheck,
-    PropertyVerdict, Skipped, Source, Trace, TraceCheck,
+    Clock, Content, Departures, Event, Format, Header, Limits, LoadError, LoadErrorKind, Loader, OrderedCheck,
+    PropertyVerdict, RecordedFailure, Skipped, Source, Trace, TraceCheck,
 };
 
 /// The number of events that one call of [`Recorder::finish`] processes.
@@ -19,7 +20,7 @@ enum Stage {
     Reading(Box<Loader>),
     Checking(Box<TraceCheck>),
     /// With the number of events that are in the recording.
-    Storing(Box<Trace>, usize),
+    Storing(Box<Trace>, usize, Option<Box<LogImport>>),
     AwaitingHeader,
     Ordered(Box<OrderedCheck>),
     Ended,
@@ -34,6 +35,9 @@ struct Summary {
     names: Vec<String>,
     run: u32,
     runs: u32,
+    run_names: Vec<String>,
+    clock: Clock,
+    failures: Vec<RecordedFailure>,
     lines: u64,
     lines_used: u64,
     skipped: Vec<Skipped>,
@@ -148,7 +152,7 @@ impl Recorder {
             _ if line.is_empty() => {}
             Stage::Ordered(_) if is_annotation(line) => recording.annotate(line, source)?,
             Stage::Ordered(check) => {
-                recording.add_event(&Event { source, ..check.push_line(line)? }, "");
+                recording.add_event(&Event { source, ..check.push_line(line)? }, "", None);
                 for finding in check.findings().iter().skip(recording.violations.len()) {
                     recording.add_violation(finding, source);
                 }
@@ -201,30 +205,43 @@ impl Recorder {
                     self.recording = Recording::new(&trace.header, trace.configuration_from(), trace.content);
                     (self.recording.viewed_max, self.recording.focus) = (self.options.viewed_max, self.options.around);
                     self.recording.departures = trace.findings.first().map(|_| Departures::new(&trace.header));
-                    Stage::Storing(Box::new(trace), 0)
+                    self.recording.setup.is_log = is_log(&trace);
+                    self.recording.setup.omits_terms = matches!(trace.format, Format::Hashicorp | Format::Nats);
+                    let log = is_log(&trace).then(|| Box::new(LogImport::new(&trace, self.options.viewed_max)));
+                    Stage::Storing(Box::new(trace), 0, log)
                 } else {
                     Stage::Checking(check)
                 }
             }
-            Stage::Storing(trace, stored) => self.store(trace, stored),
+            Stage::Storing(trace, stored, log) => self.store(trace, stored, log),
             stage => stage,
         };
         Ok(!matches!(self.stage, Stage::Checking(_) | Stage::Storing(..)))
     }
 
-    fn store(&mut self, trace: Box<Trace>, stored: usize) -> Stage {
+    fn store(&mut self, trace: Box<Trace>, stored: usize, mut log: Option<Box<LogImport>>) -> Stage {
         for position in stored..stored + SLICE_EVENTS {
             let Some(event) = trace.event(position) else {
+                if let Some(log) = log {
+                    log.finish(&mut self.recording);
+                }
                 self.complete(*trace);
                 return Stage::Ended;
             };
-            let text = if event.fact.is_none() { trace.text(position) } else { None };
-            self.recording.add_event(event, text.unwrap_or_default());
+            if let Some(log) = &mut log {
+                log.add(&mut self.recording, &trace, position);
+            } else {
+                let text = if event.fact.is_none() { trace.text(position) } else { None };
+                self.recording.add_event(event, text.unwrap_or_default(), None);
+            }
             for finding in trace.findings.iter().filter(|finding| finding.position == position) {
                 self.recording.add_violation(finding, finding.source);
             }
+            if let Some(log) = &log {
+                log.end_unseen_leaders(&mut self.recording, &trace, position);
+            }
         }
-        Stage::Storing(trace, stored + SLICE_EVENTS)
+        Stage::Storing(trace, stored + SLICE_EVENTS, log)
     }
 
     fn complete(&mut self, trace: Trace) {
@@ -239,6 +256,9 @@ impl Recorder {
             names: trace.names,
             run: trace.run,
             runs: trace.runs,
+            run_names: trace.run_names,
+            clock: trace.clock,
+            failures: trace.failures,
             lines: trace.lines,
             lines_used: trace.lines_used,
             skipped: trace.skipped,
@@ -276,6 +296,10 @@ impl Recorder {
             .value("observed", ValueTree::List(observed.collect()))
             .number("run", summary.run.max(1))
             .number("runs", summary.runs.max(1))
+            .data("run_names", &summary.run_names)
+            .data("clock", &summary.clock)
+            .data("failures", &summary.failures)
+            .number("notes_left_out", recording.notes_left_out)
             .number("lines", summary.lines)
             .number("lines_used", summary.lines_used)
             .number("events", recording.total)

@@ -139,7 +139,8 @@ impl Recording {
             };
             fields = fields.value("implied", change.into());
         }
-        Some(self.describe(fields, number, event).into())
+        fields = self.describe(fields, number, event);
+        Some(if self.setup.is_log { self.describe_logged(fields, number, event) } else { fields }.into())
     }
 
     pub(super) fn labelled(&self, fields: Fields, send: Number, label: Label, to: ServerId) -> Fields {
@@ -153,6 +154,7 @@ impl Recording {
     fn describe(&self, mut fields: Fields, number: Number, event: &Event) -> Fields {
         let leader = |term| of_kind("became_leader").term(term);
         match event.kind {
+            _ if event.starts_gap() => fields.recorded("gap").truth("restarts", matches!(event.kind, Kind::Crash(_))),
             Kind::Begin(ref server) => {
                 let (term, leads) = (server.term, server.leads());
                 let change = if leads { leader(term) } else { follows(server.role, term, term) };
@@ -167,7 +169,11 @@ impl Recording {
             Kind::Vote(term, candidate) => fields.recorded("vote").term(term).number("for", candidate.0),
             Kind::Leader(term, ref votes) => {
                 let all = (1..=self.latest.servers.len() as u32).map(ServerId);
-                let voters: Vec<_> = all.filter(|&id| votes.iter().any(|vote| vote.0 == id)).collect();
+                let mut voters: Vec<_> = all.filter(|&id| votes.iter().any(|vote| vote.0 == id)).collect();
+                // A log may show only some of the votes, and only some of the servers.
+                if self.setup.is_log && voters.len() <= (self.latest.servers.len() / 2).max(1) {
+                    voters.clear();
+                }
                 fields.decision("leader", leader(term)).term(term).data("voters", &voters)
             }
             Kind::StepDown(term, was) => fields.decision("step_down", follows(was, term, term)).term(term),

@@ -4,6 +4,7 @@ use raft_core::{Configuration, EntryId, Index, Payload, RoleName, ServerId, Term
 
 use super::Recording;
 use super::cluster::Server;
+use super::sight::Known;
 use crate::checkers::ConfigurationFrom;
 use crate::scenario::geometry::{Position, Stage};
 use crate::trace::Observed;
@@ -32,6 +33,8 @@ pub mod unknown {
     pub const TIMER: u32 = 256;
     /// The server's lines have ended, so all its values may be outdated.
     pub const SILENT: u32 = 512;
+    /// The role and the term come from other servers' lines.
+    pub const INFERRED: u32 = 1_024;
 }
 
 /// A running server counts as silent from this long after its last line.
@@ -105,7 +108,7 @@ impl Recording {
         let silent_since = last_line.filter(|&at| self.is_complete && up && self.now.since(at) > SILENT_AFTER_US);
         let known = server.commit.max(self.logs.index(server.base));
         let on_circle = || Stage::place(id.0 - 1, self.cluster.servers.len() as u32);
-        Some(RecordedServer {
+        let recorded = RecordedServer {
             id,
             up,
             role,
@@ -130,7 +133,32 @@ impl Recording {
                 _ => self.setup.unknown,
             },
             silent_since,
-        })
+        };
+        Some(if self.setup.is_log { self.as_logged(recorded) } else { recorded })
+    }
+
+    /// Leaves out what an ordinary log does not show at this moment.
+    fn as_logged<'a>(&self, mut server: RecordedServer<'a>) -> RecordedServer<'a> {
+        let shown = self.cluster.shown(server.id, self.setup.omits_terms);
+        (server.up, server.term) = (!shown.down, shown.term.unwrap_or_default());
+        server.role = shown.role.unwrap_or(RoleName::Follower);
+        match self.cluster.sights[index_of(server.id)].known {
+            Known::Inferred => (server.unknown, server.silent_since) = (self.setup.unknown | unknown::INFERRED, None),
+            Known::NotSince(at) => (server.unknown, server.silent_since) = (server.unknown | unknown::SILENT, Some(at)),
+            Known::Nothing | Known::Stated => {}
+        }
+        if shown.role.is_none() {
+            server.unknown |= unknown::ROLE;
+            server.leader = None;
+        }
+        if shown.term.is_none() {
+            server.unknown |= unknown::TERM;
+        }
+        // Without the members, the votes of a candidate cannot be counted.
+        if shown.term.is_none() || server.role == RoleName::Candidate {
+            server.unknown |= unknown::VOTE;
+        }
+        server
     }
 
     fn configuration<'a>(&'a self, id: ServerId, server: &'a Server) -> &'a Configuration {

@@ -5,10 +5,11 @@ use raft_core::{RoleName, ServerId, Term, Time};
 use super::cluster::Cluster;
 use super::event::{Event, Kind, NO_SERVER, Number};
 use super::messages::Message;
+use super::sight::Logged;
 use super::{RecordedViolation, Recording};
 use crate::history::Mark;
 use crate::history::marks::{COMMIT_RESOLUTION, COMMITS_ALL_MARKED};
-use crate::trace::{self, Departure, Finding, Source};
+use crate::trace::{self, Departure, Finding, Source, Statement};
 
 /// The number of events between two checkpoints.
 const BLOCK_EVENTS: u32 = 1_024;
@@ -75,7 +76,7 @@ impl Recording {
     }
 
     /// Adds an event that the checks have accepted. `text` is used if it is a note.
-    pub(super) fn add_event(&mut self, event: &trace::Event, text: &str) {
+    pub(super) fn add_event(&mut self, event: &trace::Event, text: &str, logged: Option<Box<Logged>>) {
         let (at, server) = (self.local_time(event.at), event.server.unwrap_or(NO_SERVER));
         if let Some(departures) = &mut self.departures {
             departures.take(self.total as usize + 1, event);
@@ -84,8 +85,13 @@ impl Recording {
             return self.count(at, server);
         }
         let resolved = event.fact.as_ref().and_then(|fact| self.resolve(at, fact));
-        let (kind, cause) = resolved.unwrap_or_else(|| (Kind::Note(text.into()), 0));
-        self.add(Event { at, source: event.source, server, cause, kind });
+        let (kind, mut cause) = resolved.unwrap_or_else(|| (Kind::Note(text.into()), 0));
+        let counts_vote = logged.as_ref().is_some_and(|log| matches!(log.statement, Some(Statement::VoteFrom(..))));
+        if self.setup.is_log && cause == 0 && (counts_vote || matches!(kind, Kind::Leader(..))) {
+            let candidate = self.latest.get(server).filter(|server| server.role == RoleName::Candidate);
+            cause = candidate.map_or(0, |candidate| candidate.origins.role);
+        }
+        self.add(Event { at, source: event.source, server, cause, kind, logged });
     }
 
     /// Adds a violation that the last event shows.
@@ -99,7 +105,8 @@ impl Recording {
         }
         let cause = self.find_back(self.total, &|event| !matches!(event.kind, Kind::Violated(_))).unwrap_or(0);
         self.focus.get_or_insert(self.total + 1);
-        self.add(Event { at, source, server: NO_SERVER, cause, kind: Kind::Violated(self.violations.len()) });
+        let kind = Kind::Violated(self.violations.len());
+        self.add(Event { at, source, server: NO_SERVER, cause, kind, logged: None });
         let departure = self.departures.as_ref().and_then(|found| found.likely_cause(Some(&violation)));
         let cause = departure.map(|departure| Departure { at: Time(departure.at.since(origin)), ..departure });
         self.violations.push(RecordedViolation { violation, event: self.total, source, doubt: finding.doubt, cause });
@@ -121,9 +128,11 @@ impl Recording {
         self.last_lines[slot] = Some(at);
     }
 
-    pub(super) fn add(&mut self, event: Event) {
+    pub(super) fn add(&mut self, mut event: Event) {
         let (is_full, after) = (self.is_full(), self.total);
-        self.count(event.at, event.server);
+        // An assumed event of a log is no line of its server.
+        let is_assumed = event.logged.as_ref().is_some_and(|logged| logged.assumed);
+        self.count(event.at, if is_assumed { NO_SERVER } else { event.server });
         if is_full {
             return;
         }
@@ -133,7 +142,7 @@ impl Recording {
         }
         self.end = self.end.max(event.at);
         let role = self.latest.get(event.server).map(|server| server.role);
-        self.latest.apply(self.total, &event, &self.logs, &self.setup);
+        self.apply_latest(&mut event);
         self.add_mark(&event);
         if let Some(block) = self.blocks.last_mut() {
             block.messages_until = block.messages_until.max(event.at);

@@ -1,6 +1,7 @@
 import type { TemplateResult } from 'lit';
 import type { Feature } from '../engine/recording/capabilities';
 import type { WorldOptions } from '../engine/types';
+import type { LogClock } from '../i18n/log-clock';
 
 /** The hooks through which the page reaches a recording. Their code is in views/recording/ and loads with the first trace. */
 export interface ShownRecording {
@@ -10,6 +11,8 @@ export interface ShownRecording {
   readonly fileTab: string | undefined;
   /** Replaces the hint at the foot of the stage. */
   readonly hint: string | undefined;
+  /** The clock of the files, if their times are those of a day. */
+  readonly clock: LogClock | undefined;
   /** Why an action, an input kind or a view does not apply; null if it does. */
   refusal(what: Feature | 'logs' | 'clients'): string | null;
   /** The bar above the stage: the file's name, the verdict, and the way back to the simulation. */

@@ -21,7 +21,7 @@ export interface UiEvents {
   showFirstScreen: [];
   closeFirstScreen: [];
   chooseLanguage: [language: Language];
-  showTab: [tab: 'events' | 'server' | 'diagram' | 'checks' | 'clients' | 'faults'];
+  showTab: [tab: 'events' | 'server' | 'file' | 'diagram' | 'checks' | 'clients' | 'faults'];
   focusTab: [tab: 'events' | 'diagram' | 'checks' | 'file'];
   /** A tab of the side panel was chosen, so the panel has to be visible. */
   tabShown: [];

@@ -29,6 +29,7 @@ import type { HUNT } from './en/violation-search';
 import type { SEARCH, SHARE } from './en/share';
 import type { FILES, LINKS } from './en/links';
 import type { LESSONS } from './en/lessons';
+import type { LOG } from './en/log-recording';
 import type { LOGS } from './en/logs';
 import type { WORDS } from './en/common';
 import type { PAST } from './en/timeline';
@@ -72,6 +73,7 @@ export interface Catalogue {
   readonly ownOffer: typeof OWN_OFFER;
   readonly ownUnavailable: typeof OWN_UNAVAILABLE;
   readonly recording: typeof RECORDING;
+  readonly logRecording: typeof LOG;
   readonly refused: typeof REFUSED;
   readonly engine: typeof ENGINE;
   readonly counterexample: typeof COUNTEREXAMPLE;

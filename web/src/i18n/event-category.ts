@@ -25,8 +25,8 @@ export interface Sentence {
   /** Whether it is one of the many that only carry the story: messages, timers. */
   readonly quiet: boolean;
   readonly subject: Subject;
-  /** In a recording: the line of the user's file, with its number. */
-  readonly source?: () => string;
+  /** In a recording: adds the user's own line and clock to its line in a list. */
+  readonly finish?: (item: HTMLLIElement) => void;
   /** The entry that it is about; with term 0 whatever stands at its index. */
   readonly entry: { readonly index: number; readonly term: number } | null;
 }

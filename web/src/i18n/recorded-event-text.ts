@@ -5,10 +5,11 @@ import { PROPERTIES, type Property } from './en/properties';
 import { RECORDING } from './en/recording';
 import type { Sentence, Subject } from './event-category';
 import { serverNames, WORDS } from './format';
+import { loggedText } from './logged-event-text';
 
 const QUIET = new Set(['send', 'receive', 'save', 'progress', 'apply', 'omitted']);
 const SUBJECTS: readonly (readonly [Subject, RegExp])[] = [
-  ['elections', /^(term|candidate|leader|step_down|vote|begin)$/],
+  ['elections', /^(term|candidate|leader|step_down|vote|begin|gap)$/],
   ['messages', /^(send|receive|note)$/],
   ['snapshots', /^(snapshot|restore)$/],
   ['members', /^(configuration|join)$/],
@@ -81,16 +82,21 @@ function textOf(kind: string, record: EventRecord): string {
 
 const isVote = (record: EventRecord): boolean => record['trace'] === 'send' && record['vote'] === record['to'];
 
+/** Whether another event from the same line of a log says enough: it names the term, or starts the election. */
+function isImplied({ trace, lanes, line_continues, server, for: candidate }: EventRecord): boolean {
+  return lanes !== undefined && (trace === 'term' ? line_continues === true : trace === 'vote' && candidate === server);
+}
+
 export function recordedSentence(record: EventRecord): Sentence {
   const kind = String(record['trace']);
   const fields = ['server', 'for', 'follower', ...(kind === 'send' || kind === 'receive' ? ['from', 'to'] : [])];
   const index = Number((kind === 'append' ? record['from'] : record['index']) ?? 0);
   return {
-    text: textOf(kind, record),
+    text: (record['lanes'] ? loggedText(record) : undefined) ?? textOf(kind, record),
     section: '',
     servers: [...new Set(fields.map((field) => Number(record[field] ?? 0)))].filter((server) => server > 0),
-    quiet: QUIET.has(kind) && !isVote(record),
-    subject: isVote(record) ? 'elections' : (SUBJECTS.find(([, kinds]) => kinds.test(kind))?.[0] ?? 'log'),
+    quiet: (QUIET.has(kind) && !isVote(record)) || isImplied(record),
+    subject: isVote(record) || (kind === 'note' && record['states']) ? 'elections' : (SUBJECTS.find(([, kinds]) => kinds.test(kind))?.[0] ?? 'log'),
     entry: index > 0 ? { index, term: 0 } : null,
   };
 }

@@ -41,6 +41,7 @@ import { pieces } from './zh-Hans/chunk-errors';
 import { print } from './zh-Hans/print';
 import { own } from './zh-Hans/own-raft';
 import { ownOffer, ownUnavailable } from './zh-Hans/own-raft-offer';
+import { logRecording } from './zh-Hans/log-recording';
 import { recording } from './zh-Hans/recording';
 import { properties } from './zh-Hans/properties';
 import { refused } from './zh-Hans/rejected-messages';
@@ -178,6 +179,7 @@ export const catalogue: Catalogue = {
   ownOffer,
   ownUnavailable,
   recording,
+  logRecording,
   rules,
   switches,
   violation,

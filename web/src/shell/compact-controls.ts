@@ -14,7 +14,7 @@ import type { UiController } from '../controller/ui-controller';
 const playButton = (ui: UiController): TemplateResult =>
   actionButton(ui, 'play', 'primary', html`<span aria-hidden="true">${ui.playing ? '❚❚' : '▶'}</span> <span class="word">${action('play').label(ui)}</span>`);
 
-const clock = (timeUs: number): TemplateResult => html`<span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${timeText(timeUs)}</span>`;
+const clock = (ui: UiController, timeUs: number): TemplateResult => html`<span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${ui.recording?.clock?.text(timeUs) ?? timeText(timeUs)}</span>`;
 
 /** A sign in the place of a name that is heard. */
 const signed = (ui: UiController, id: string, sign: string): TemplateResult => actionButton(ui, id, '', html`<span aria-hidden="true">${sign}</span><span class="unseen">${action(id).label(ui)}</span>`);
@@ -32,7 +32,7 @@ export function presenterBar(ui: UiController, timeUs: number): TemplateResult {
   return html`<div class="controls" part="controls" role="group" aria-label=${WORDS.controls.time}>
     ${playButton(ui)} ${signed(ui, 'previous-bookmark', '‹')} ${signed(ui, 'next-bookmark', '›')}
     <span class="presented" role="status">${where}</span>
-    ${clock(timeUs)} ${actionButton(ui, 'split-vote')}
+    ${clock(ui, timeUs)} ${actionButton(ui, 'split-vote')}
     <button type="button" aria-pressed=${ui.presentsLogs} @click=${toggleLogs}>${WORDS.panels.logs}</button>
     ${actionButton(ui, 'present')}
   </div>`;
@@ -50,7 +50,7 @@ export function slimBar(ui: UiController, timeUs: number): TemplateResult {
   };
   return html`<div class="controls" part="controls" role="group" aria-label=${WORDS.controls.time}>
     ${playButton(ui)} ${signed(ui, 'step-back', '‹')} ${signed(ui, 'step', '›')} ${signed(ui, 'next-election', '›|')}
-    ${clock(timeUs)}
+    ${clock(ui, timeUs)}
     <span class="grow"></span>
     ${ui.elsewhere === null || ui.recording
       ? nothing

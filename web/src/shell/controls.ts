@@ -18,7 +18,7 @@ export function controlBar(ui: UiController): TemplateResult {
     <div class="transport">
       ${actionButton(ui, 'play', 'primary', html`<span aria-hidden="true">${ui.playing ? '❚❚' : '▶'}</span> ${action('play').label(ui)}`)}
       ${iconButton(ui, 'step-back', 'round', '‹')} ${actionButton(ui, 'step')}
-      <span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${timeText(timeUs)}</span>
+      <span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${ui.recording?.clock?.text(timeUs) ?? timeText(timeUs)}</span>
     </div>
     <div class="jumps">
       ${['next-election', 'next-commit', 'reset'].map((id) => actionButton(ui, id, 'plain'))}

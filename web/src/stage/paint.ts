@@ -250,6 +250,7 @@ function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number,
   const { x, y } = server;
   const share = r / layout.radius;
   const termSize = Math.max(TEXT_PX_MIN, Math.round(layout.termSize * share));
+  const term = server.unknown ? '?' : server.term;
   ctx.font = `700 ${Math.max(TEXT_PX_MIN, Math.round(layout.nameSize * share))}px ${FONT}`;
   if (!layout.roomy) {
     // So small a disc has room for the number alone.
@@ -260,12 +261,12 @@ function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number,
     const length = Math.hypot(fromX, fromY) || 1;
     ctx.fillStyle = colours.soft;
     ctx.font = `600 ${layout.termSize}px ${FONT}`;
-    ctx.fillText(server.unknown ? '?' : String(server.term), x + (fromX / length) * (r + 19), y + (fromY / length) * (r + 16));
+    ctx.fillText(String(term), x + (fromX / length) * (r + 19), y + (fromY / length) * (r + 16));
     return '';
   }
   ctx.fillText(`S${server.id}`, x, y - r * 0.44);
   ctx.font = `400 ${termSize}px ${FONT}`;
-  if (server.up) ctx.fillText(`${WORDS.term} ${server.term}`, x, y + r * 0.47);
+  if (server.up) ctx.fillText(`${WORDS.term} ${term}`, x, y + r * 0.47);
   // As in the log grid: "pre-candidate" is too long.
   const role = !server.up ? WORDS.crashed : server.role === 'pre_candidate' ? WORDS.legend.preVote : WORDS.roles[server.role];
   if (server.paused) {

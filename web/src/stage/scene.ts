@@ -43,7 +43,7 @@ export class ServerItem {
   id = 0;
   up = true;
   paused = false;
-  /** True if a recording knows neither its role nor its term. */
+  /** True if a recording does not know its term. It may not know its role either. */
   declare unknown?: boolean;
   /** Bits of AILS. */
   ails = 0;

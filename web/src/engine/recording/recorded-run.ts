@@ -1,10 +1,15 @@
+import type { Leaderships } from '../../engine-data';
 import { RECORDING } from '../../i18n/en/recording';
+import type { Sentence } from '../../i18n/event-category';
+import { timeText } from '../../i18n/format';
+import { LogClock } from '../../i18n/log-clock';
 import { recordedSentence } from '../../i18n/recorded-event-text';
 import type { Frame } from '../frame';
 import { refuse } from '../refusal';
 import { Run, type RunEngine } from '../run';
 import type { Branch, EventRecord, Input, JumpKind, Playground, Reason } from '../types';
 import { type Capabilities, type Feature, refusalOf } from './capabilities';
+import { messageIn } from './log-message';
 import type {
   RecordedServer,
   RecordedViolation,
@@ -18,7 +23,13 @@ import type {
 /** The trace of any Raft implementation, as a run that can be viewed but not changed. */
 export class RecordedRun extends Run {
   override readonly endUs: number;
+  /** Null unless the files are ordinary logs. */
+  readonly leaderships: Leaderships | null;
+  /** Undefined if the times of the files count from some origin. */
+  readonly clock: LogClock | undefined;
   sources: SourceLines | undefined;
+  /** Completes the line of an event in a list. */
+  finishLine: ((record: EventRecord, item: HTMLLIElement) => void) | undefined;
   /** The address of the frame. Reset it after every change of the engine. */
   protected framePointer: number | undefined;
   private readonly firstEvent: number;
@@ -30,7 +41,19 @@ export class RecordedRun extends Run {
   ) {
     super();
     this.endUs = engine.lived_us();
-    ({ first_event: this.firstEvent, start_us: this.startUs } = engine.info());
+    const { first_event, start_us, clock, origin_us } = engine.info();
+    [this.firstEvent, this.startUs] = [first_event, start_us];
+    this.leaderships = engine.leaderships();
+    this.clock = clock.kind === 'relative' ? undefined : new LogClock(clock, origin_us, this.endUs);
+  }
+
+  get isLog(): boolean {
+    return this.leaderships !== null;
+  }
+
+  /** A moment, by the clock of the files if they have one. */
+  timeText(us: number): string {
+    return this.clock?.text(us) ?? timeText(us);
   }
 
   get capabilities(): Capabilities {
@@ -162,6 +185,12 @@ export class RecordedRun extends Run {
     return names.length > 1 ? `${names[file]}:${line}` : RECORDING.line(line);
   }
 
+  /** A line of the files; of an ordinary log, only its message. */
+  message(source: Source): string {
+    const line = this.sources?.line(source) ?? '';
+    return this.isLog ? messageIn(line) : line;
+  }
+
   /** The engine's memory goes with its instance, once no view or export refers to the run. */
   dispose(): void {
     this.sources = undefined;
@@ -186,11 +215,15 @@ export class RecordedRun extends Run {
   private withSentence(record: EventRecord): EventRecord {
     if (record['trace'] === undefined) return record;
     if (record['received'] === false && Number.isFinite(this.endUs)) Object.assign(record, { unreceived: true });
-    const source = (): string => {
-      const place = { file: Number(record['file']), line: Number(record['line']) };
-      const text = this.sources?.line(place);
-      return text === undefined ? '' : `${this.sourceLabel(place)}  ${text}`;
-    };
-    return Object.defineProperty(record, 'sentence', { value: () => ({ ...recordedSentence(record), source }) });
+    return Object.defineProperty(record, 'sentence', { value: () => this.sentence(record) });
+  }
+
+  private sentence(record: EventRecord): Sentence {
+    const finish = (item: HTMLLIElement): void => this.finishLine?.(record, item);
+    if (record['trace'] !== 'note') return { ...recordedSentence(record), finish };
+    // The engine does not keep the lines of logs and of large files.
+    const source = { file: Number(record['file']), line: Number(record['line']) };
+    const text = record['text'] ? messageIn(String(record['text'])) : this.message(source);
+    return { ...recordedSentence({ ...record, text: this.isLog ? text : record['text'] || text }), finish };
   }
 }

@@ -1,6 +1,6 @@
 /** The wasm class `Recording` and its data. */
 
-import type { Content, Departure, Format, Gap, Property, PropertyVerdict, Source } from '../../engine-data';
+import type { Clock, Content, Departure, Format, Gap, Leaderships, Property, PropertyVerdict, RecordedFailure, Source } from '../../engine-data';
 import type { CauseFacts } from '../../i18n/departure';
 import { TERM_UNKNOWN } from '../frame';
 import type { RunEngine } from '../run';
@@ -14,12 +14,17 @@ export const FORMATS = [
   'etcd_tla',
   'etcd_log',
   'hashicorp',
+  'nats',
+  'kraft',
   'moirae',
   'faultline',
   'text',
 ] as const satisfies readonly Format[];
 
-/** Bits of a recorded server's `unknown`. `silent` means that its lines have ended early, or that it has none. */
+/**
+ * Bits of a recorded server's `unknown`. `silent` means that its lines have ended early, or that it has none.
+ * `inferred` means that its role comes from other servers' lines.
+ */
 export const UNKNOWN = {
   role: 1,
   term: TERM_UNKNOWN,
@@ -31,6 +36,7 @@ export const UNKNOWN = {
   members: 128,
   timer: 256,
   silent: 512,
+  inferred: 1024,
 } as const;
 /** Bits that recordings add to a message's flags. */
 export const MESSAGE_FLAG = { inferred: 4, kindUnknown: 8, entriesUnknown: 16 } as const;
@@ -62,6 +68,14 @@ export interface RecordingInfo {
   /** A file may hold several runs, such as one per test. */
   readonly run: number;
   readonly runs: number;
+  /** Empty unless the files are ordinary logs. */
+  readonly run_names: readonly string[];
+  readonly clock: Clock;
+  /** The time in the files that is shown as 0. */
+  readonly origin_us: number;
+  readonly failures: readonly RecordedFailure[];
+  /** The ordinary lines of a long log that have no event. */
+  readonly notes_left_out: number;
   readonly servers: number;
   readonly names: readonly string[];
   readonly observed: readonly string[];
@@ -108,11 +122,14 @@ export interface Recording
   push(bytes: Uint8Array): number;
   push_match(line: number, time: string, server: string, text: string): void;
   next_file(): void;
+  name_file(name: string): void;
   /** Does a slice of the remaining work. Returns true when all is done. */
   finish(): boolean;
   info(): RecordingInfo;
   violations(): RecordedViolation[];
   verdicts(): Verdict[];
+  /** Null unless the files are ordinary logs. A place's `position` is the number of its event. */
+  leaderships(): Leaderships | null;
   source(event: number): Source | null;
   /** The first event of that line, or else of the nearest earlier line; 0 if there is none. */
   event_at(file: number, line: number): number;

@@ -71,6 +71,8 @@ export const RECORDING = spoken('recording', {
     etcd_tla: 'TLA trace of etcd/raft',
     etcd_log: 'Log of etcd or raft-rs',
     hashicorp: 'Log of hashicorp/raft',
+    nats: 'Log of NATS JetStream',
+    kraft: 'Log of Kafka in KRaft mode',
     moirae: 'Trace of moirae',
     faultline: 'Trace of faultline',
     text: 'Text',

@@ -37,7 +37,9 @@ export class Diagram implements DiagramPointerTarget, TabView {
   private readonly description = document.createElement('p');
   private readonly ctx: CanvasRenderingContext2D | null;
   private readonly hands: DiagramPointerInput;
-  private readonly source = new EventFeed((after) => new Model(after));
+  private readonly source: EventFeed<Model>;
+  /** The clock of the log for which the scale was chosen. */
+  private clock: Model['clock'];
   private readonly motion = matchMedia('(prefers-reduced-motion: reduce)');
   private plan: Plan = planFor(400, 300, 5);
   private view: View = { startUs: 0, usPerPx: US_PER_PX.opening };
@@ -65,6 +67,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
 
   constructor(private readonly ui: UiController) {
     const words = DIAGRAM;
+    this.source = new EventFeed((after) => new Model(after, ui.recording?.clock));
     this.root.className = 'diagram';
     this.plot.className = 'diagram-plot';
     this.tip.className = 'diagram-tip';
@@ -129,6 +132,12 @@ export class Diagram implements DiagramPointerTarget, TabView {
       this.generation = live.generation;
       this.spot = null;
       this.walked = false;
+    }
+    if (this.clock !== this.ui.recording?.clock) {
+      // The lines of a log are seconds apart.
+      this.clock = this.ui.recording?.clock;
+      this.view = { startUs: 0, usPerPx: this.clock ? US_PER_PX.log : US_PER_PX.opening };
+      this.follows = true;
     }
     // Time was set going: the present is what counts, unless it is in sight already.
     if (this.ui.playing && !this.played) this.follows = true;
@@ -232,7 +241,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
       this.follows = false;
       this.view = { ...this.view, startUs: next.us - spanUs(this.plan, this.view) / 2 };
     }
-    this.ui.say(tellSpot(next.spot, this.present).join('. '));
+    this.ui.say(tellSpot(next.spot, this.present, this.source.model).join('. '));
     this.ui.repaint();
   }
 
@@ -347,7 +356,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
     const { spot, plan, view, tip } = this;
     tip.hidden = spot === null;
     if (!spot) return;
-    const [head, more] = tellSpot(spot, this.present);
+    const [head, more] = tellSpot(spot, this.present, this.source.model);
     const strong = document.createElement('b');
     strong.textContent = head;
     tip.replaceChildren(strong, more);
@@ -376,7 +385,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
       if (!(error instanceof Panicked)) throw error;
     }
     const told = latest.map(sentence).filter((one) => !one.quiet).slice(-TOLD).map((one) => one.text);
-    this.description.textContent = [shownText(this.plan, this.view), ...(told.length > 0 ? told : [DIAGRAM.nothing]), DIAGRAM.about].join(' ');
+    this.description.textContent = [shownText(this.plan, this.view, this.source.model), ...(told.length > 0 ? told : [DIAGRAM.nothing]), DIAGRAM.about].join(' ');
   }
 
   /** Buttons for those who have no wheel, and what the lines mean. */

@@ -5,6 +5,8 @@ import { sentence } from '../../i18n/event-text';
 import { DIAGRAM } from '../../i18n/en/diagram';
 import { distance, inSight, type Line, lineOf, type Plan, serverAt, timeAt, type View, xOf, yOf } from './layout';
 import type { Commit, Election, Mark, MessageLine, Model, Span } from './model';
+import { electionText } from './labels';
+import { withPresent } from './role-spans';
 import type { StepMark } from './paint-explanation';
 
 export type Spot =
@@ -100,27 +102,28 @@ export function nextSpot(model: Model, from: Spot | null, forward: boolean, us: 
 }
 
 /** A spot in words: what it is, and when. */
-export function tellSpot(spot: Spot, present: (server: number) => { readonly role: keyof typeof WORDS.roles; readonly term: number; readonly up: boolean; readonly unknown?: boolean } | undefined): readonly [head: string, more: string] {
+export function tellSpot(spot: Spot, present: (server: number) => { readonly role: keyof typeof WORDS.roles; readonly term: number; readonly up: boolean; readonly unknown?: boolean } | undefined, model?: Model): readonly [head: string, more: string] {
+  const time = model?.clock?.text;
   switch (spot.kind) {
     case 'message':
       return tellMessage(spot.message);
     case 'commit':
       return [DIAGRAM.committed(spot.commit.server, spot.commit.index, spot.commit.counted), DIAGRAM.at(spot.commit.atUs)];
     case 'mark':
-      return [spot.mark.kind === 'note' ? sentence(spot.mark.record).text : DIAGRAM.markAt(spot.mark.server, DIAGRAM.marks[spot.mark.kind]), DIAGRAM.at(spot.mark.atUs)];
+      return [spot.mark.kind === 'note' ? sentence(spot.mark.record).text : DIAGRAM.markAt(spot.mark.server, DIAGRAM.marks[spot.mark.kind]), DIAGRAM.at(spot.mark.atUs, time)];
     case 'election': {
-      const { fromUs, toUs, term, leader } = spot.election;
-      return [leader > 0 ? DIAGRAM.elected(leader, term) : toUs < 0 ? DIAGRAM.electionOpen(term) : DIAGRAM.nobody(term), toUs < 0 ? DIAGRAM.since(fromUs) : DIAGRAM.took(fromUs, toUs)];
+      const { fromUs, toUs } = spot.election;
+      return [electionText(spot.election, model), toUs < 0 ? DIAGRAM.since(fromUs, time) : DIAGRAM.took(fromUs, toUs, time)];
     }
     case 'step':
       return [DIAGRAM.why.step(spot.mark.text), spot.mark.steps.map(({ text }) => text).join(' ')];
     case 'barrier':
       return [DIAGRAM.wall(spot.wall), spot.toUs < 0 ? DIAGRAM.since(spot.fromUs) : DIAGRAM.took(spot.fromUs, spot.toUs)];
     case 'span': {
-      if (present(spot.server)?.unknown) return [`S${spot.server}`, '?'];
-      const { role, term, up, paused } = spot.span.role === null ? { ...spot.span, ...present(spot.server) } : spot.span;
+      const { role, term, up, paused, unknown } = withPresent(spot.span, present(spot.server));
+      if (unknown) return [`S${spot.server}`, DIAGRAM.unknownState];
       const is = !up ? WORDS.crashed : role === null ? DIAGRAM.unknownState : `${WORDS.roles[role]}${paused ? `${WORDS.sign.comma}${WORDS.paused}` : ''}`;
-      return [DIAGRAM.span(spot.server, is, term), spot.span.fromUs > 0 ? DIAGRAM.since(spot.span.fromUs) : ''];
+      return [DIAGRAM.span(spot.server, is, model?.termText(term) ?? term), spot.span.fromUs > 0 ? DIAGRAM.since(spot.span.fromUs, time) : ''];
     }
   }
 }

@@ -144,7 +144,8 @@ function markBoxes(plan: Plan, view: View, model: Model): Box[] {
   return boxes;
 }
 
-export function electionText({ term, toUs, leader }: Election): string {
+export function electionText({ term: number, toUs, leader }: Election, model?: Model): string {
+  const term = model?.termText(number) ?? number;
   return leader > 0 ? DIAGRAM.elected(leader, term) : toUs < 0 ? DIAGRAM.electionOpen(term) : DIAGRAM.nobody(term);
 }
 
@@ -156,10 +157,10 @@ function heads(room: Room, plan: Plan, view: View, model: Model, nowUs: number, 
     return { kind, text, width, y, x: Math.min(Math.max(plan.left, xOf(plan, view, fromUs)), plan.right - width), height: TEXT_PX };
   };
   const elections = model.elections.filter(({ fromUs, toUs }) => there(fromUs, toUs)).slice(-HEADS_MAX).reverse();
-  const told = elections.map((election) => at(election.fromUs, ELECTIONS_Y, electionText(election), 'election'));
+  const told = elections.map((election) => at(election.fromUs, ELECTIONS_Y, electionText(election, model), 'election'));
   // Where not all have room for a sentence, the terms alone stand there.
   const all = told.every((one, index) => told.slice(0, index).every((other) => !meets(one, other, 2 * APART_PX)));
-  for (const one of all ? told : elections.map((election) => at(election.fromUs, ELECTIONS_Y, DIAGRAM.short(election.term), 'election'))) {
+  for (const one of all ? told : elections.map((election) => at(election.fromUs, ELECTIONS_Y, DIAGRAM.short(model.termText(election.term)), 'election'))) {
     if (!room.hinders(one)) room.put(one);
   }
   const broken = model.marks.find(({ kind, atUs }) => kind === 'violated' && there(atUs, atUs));
@@ -186,18 +187,18 @@ function gaps(room: Room, plan: Plan, view: View, model: Model, measure: Measure
 function spans(room: Room, plan: Plan, view: View, model: Model, now: Labelled, measure: Measure): void {
   const wanted: { readonly server: number; readonly span: Span; readonly from: number; readonly to: number }[] = [];
   eachSpan(plan, view, model, now.nowUs, now.present, (server, span, from, to, previous) => {
-    if (now.present(server)?.unknown) return;
     if (span.up && !(previous && previous.term === span.term && previous.role === span.role && previous.up)) wanted.push({ server, span, from, to });
   });
   const rank = ({ role }: Span): number => (role === 'leader' ? 0 : role === 'follower' || role === null ? 2 : 1);
   wanted.sort((a, b) => rank(a.span) - rank(b.span));
   for (const { server, span, from, to } of wanted) {
-    const follows = span.role === 'follower';
+    const follows = span.role === 'follower' || span.unknown;
+    const term = model.termText(span.term);
     const inBar = plan.roomy && !follows;
     const letter = span.role === null ? '' : DIAGRAM.roleLetters[span.role];
-    const first = !follows && span.role ? `${WORDS.roles[span.role]} ${span.term}` : `${WORDS.term} ${span.term}`;
+    const first = !follows && span.role ? `${WORDS.roles[span.role]} ${term}` : `${WORDS.term} ${term}`;
     const y = inBar ? yOf(plan, server) + 0.5 : yOf(plan, server) - plan.bar / 2 - 6;
-    for (const text of [first, `${letter}${span.term}`, String(span.term)]) {
+    for (const text of span.unknown ? [DIAGRAM.unknownState, '?'] : [first, `${letter}${term}`, String(term)]) {
       const box: Label = { kind: 'span', text, x: from + (inBar ? 4 : 3), y, width: measure(text, 'span'), height: TEXT_PX, ...(inBar ? { on: span } : {}) };
       const placed = room.before(box, Math.min(to, plan.right) - 2);
       if (!placed) continue;

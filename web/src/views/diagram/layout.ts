@@ -33,7 +33,7 @@ const LANE_PX_MIN = 5;
 const LANE_PX_MAX = 64;
 const NAME_PX_MIN = 14;
 
-export const US_PER_PX = { min: 4, max: 400_000, opening: 700 } as const;
+export const US_PER_PX = { min: 4, max: 400_000, opening: 700, log: 50_000 } as const;
 
 /** The lowest that so many servers can be told apart in. */
 export const heightFor = (servers: number): number => TOP_PX + BOTTOM_PX + Math.max(2, servers) * LANE_PX_MIN;
@@ -96,8 +96,8 @@ export function following(plan: Plan, view: View, nowUs: number, inSteps: boolea
   return { ...view, startUs: nowUs - (inSteps ? span / 4 : span) };
 }
 
-/** Moments to be named under the lanes: round, and at least `apartPx` from each other. */
-export function ticks(plan: Plan, view: View, apartPx = 64): number[] {
+/** Moments to be named under the lanes: round, and at least `apartPx` from each other. Time 0 is at `originUs` of a clock. */
+export function ticks(plan: Plan, view: View, apartPx = 64, originUs = 0): number[] {
   const least = apartPx * view.usPerPx;
   let step = 10 ** Math.floor(Math.log10(least));
   for (const times of [1, 2, 5, 10]) {
@@ -109,7 +109,8 @@ export function ticks(plan: Plan, view: View, apartPx = 64): number[] {
   step = Math.max(100, step);
   const list: number[] = [];
   const end = timeAt(plan, view, plan.right);
-  for (let us = Math.max(0, Math.ceil(view.startUs / step) * step); us <= end; us += step) list.push(Math.round(us));
+  const phase = originUs % step;
+  for (let us = Math.ceil((Math.max(0, view.startUs) + phase) / step) * step - phase; us <= end; us += step) list.push(Math.round(us));
   return list;
 }
 

@@ -1,5 +1,6 @@
 import type { EventRecord, Input, Role } from '../../engine/types';
 import { drop, EventModel, num } from '../../engine/event-model';
+import type { LogClock } from '../../i18n/log-clock';
 
 /** What became of a message. Of one whose end fell into a stretch that nobody looked at, nothing is known. */
 export type Fate = 'open' | 'delivered' | 'lost' | 'blocked' | 'unreceived' | 'unknown';
@@ -39,6 +40,13 @@ export interface Span {
   term: number;
   up: boolean;
   readonly paused: boolean;
+  /** Whether a recording does not show the server in this stretch. */
+  readonly unknown?: boolean;
+}
+
+/** How a server of an ordinary log looks before and after an event. */
+interface Lane extends Record<'before' | 'after', Pick<Span, 'role' | 'term' | 'up'>> {
+  readonly server: number;
 }
 
 export interface Election {
@@ -95,6 +103,19 @@ export class Model extends EventModel {
   private readonly asking = new Set<number>();
   /** What a message takes on its way, on the average. */
   private usualUs = 0;
+  /** The records of an ordinary log give its lanes. Its term 0 is unknown. */
+  private isLog = false;
+
+  constructor(
+    after?: number,
+    readonly clock?: LogClock,
+  ) {
+    super(after);
+  }
+
+  termText(term: number): number | string {
+    return this.isLog && term === 0 ? '?' : term;
+  }
 
   /** The stretch of a server's life that a moment falls into. */
   spanAt(server: number, us: number): Span | undefined {
@@ -113,6 +134,7 @@ export class Model extends EventModel {
 
   protected take(record: EventRecord): void {
     const us = record.time_us;
+    if (record['lanes']) this.logged(record['lanes'] as Lane[], us);
     // A recording's role changes can follow from other events.
     if (record['implied']) this.decided(num(record['server']), record['implied'] as Record<string, unknown>, us);
     switch (record.kind) {
@@ -160,6 +182,10 @@ export class Model extends EventModel {
         this.marks.push({ kind: 'refused', server: num(record['server']), atUs: us, record });
         break;
       case 'recorded':
+        if (record['trace'] === 'gap') {
+          this.asking.delete(num(record['server']));
+          this.endElectionWithoutCandidates(us);
+        }
         if (record['trace'] === 'note') this.marks.push({ kind: 'note', server: num(record['server']), atUs: us, record });
         break;
       case 'violated':
@@ -168,6 +194,16 @@ export class Model extends EventModel {
       case 'input_applied':
         this.done(record['input'] as Input, us);
         break;
+    }
+  }
+
+  private logged(lanes: readonly Lane[], us: number): void {
+    this.isLog = true;
+    const span = (shown: Lane['after'], fromUs: number): Span => ({ ...shown, fromUs, paused: false, unknown: shown.role === null });
+    for (const { server, before, after } of lanes) {
+      const spans = (this.lanes[server] ??= [span(before, this.fromUs)]);
+      if (spans.at(-1)?.fromUs === us) spans.pop();
+      spans.push(span(after, us));
     }
   }
 
@@ -334,6 +370,7 @@ export class Model extends EventModel {
 
   /** A new stretch begins; what it says of the one before is taken down there if nothing was known of it. */
   private change(server: number, us: number, to: Partial<Span>, before: Partial<Span>): void {
+    if (this.isLog) return;
     const span = this.now(server);
     if (span.role === null) this.learn(span, before);
     const spans = this.lanes[server] as Span[];

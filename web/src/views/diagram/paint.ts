@@ -28,6 +28,7 @@ export interface Now {
   readonly points?: readonly Point[] | undefined;
 }
 
+const CLOCK_APART_PX = 84;
 const TURN = Math.PI * 2;
 /** Lines in one path: longer ones take more than their share of time. */
 const PATH_MAX = 160;
@@ -43,7 +44,7 @@ export function paint(ctx: CanvasRenderingContext2D, plan: Plan, view: View, mod
   ctx.textBaseline = 'middle';
   ctx.textAlign = 'left';
   ctx.lineCap = 'butt';
-  paintTimes(ctx, plan, view, colours);
+  paintTimes(ctx, plan, view, model, colours);
   const nowX = Math.min(plan.right, Math.max(plan.left, xOf(plan, view, now.nowUs)));
   const seen = inSight(plan, view, model, now.nowUs, now.playing);
   const { nowUs, present, explained } = now;
@@ -92,8 +93,8 @@ const font = (ctx: CanvasRenderingContext2D, weight: number, size = 11): void =>
 };
 
 /** Round moments: hairlines, and their times under the lanes. */
-function paintTimes(ctx: CanvasRenderingContext2D, plan: Plan, view: View, colours: Colours): void {
-  const list = ticks(plan, view);
+function paintTimes(ctx: CanvasRenderingContext2D, plan: Plan, view: View, { clock }: Model, colours: Colours): void {
+  const list = clock ? ticks(plan, view, CLOCK_APART_PX, clock.originUs) : ticks(plan, view);
   const step = (list[1] ?? 0) - (list[0] ?? 0);
   ctx.strokeStyle = mixed(colours.hairline, 0.8);
   ctx.lineWidth = 1;
@@ -108,7 +109,7 @@ function paintTimes(ctx: CanvasRenderingContext2D, plan: Plan, view: View, colou
   ctx.fillStyle = colours.soft;
   ctx.textAlign = 'center';
   for (const us of list) {
-    const text = tickText(us, step);
+    const text = clock?.time(us, step) ?? tickText(us, step);
     const half = ctx.measureText(text).width / 2;
     const x = xOf(plan, view, us);
     if (x + half <= plan.width && x - half >= 0) ctx.fillText(text, x, plan.bottom + 12);
@@ -169,6 +170,7 @@ function paintSpan(ctx: CanvasRenderingContext2D, plan: Plan, colours: Colours, 
   const asks = span.role === 'candidate' || span.role === 'pre_candidate';
   const height = !span.up ? 2 : leads || asks ? plan.bar : Math.max(2, Math.round(plan.bar * 0.62));
   const top = y - height / 2;
+  if (span.unknown) return paintHatch(ctx, from, to, y - 3, 6, 1, colours.soft);
   if (!span.up) {
     ctx.strokeStyle = colours.soft;
     ctx.lineWidth = 1.25;
@@ -213,12 +215,12 @@ function paintSpan(ctx: CanvasRenderingContext2D, plan: Plan, colours: Colours, 
 }
 
 /** Terms of one colour are told apart as on the stage. */
-function paintHatch(ctx: CanvasRenderingContext2D, from: number, to: number, top: number, height: number, hatch: number): void {
+function paintHatch(ctx: CanvasRenderingContext2D, from: number, to: number, top: number, height: number, hatch: number, colour = mixed(ON_TERM, 0.25)): void {
   ctx.save();
   ctx.beginPath();
   ctx.rect(from, top, to - from, height);
   ctx.clip();
-  ctx.strokeStyle = mixed(ON_TERM, 0.25);
+  ctx.strokeStyle = colour;
   ctx.lineWidth = 1.25;
   ctx.beginPath();
   for (let x = from - height; x < to; x += 7) {
@@ -523,4 +525,4 @@ function paintSpot(ctx: CanvasRenderingContext2D, plan: Plan, view: View, colour
 }
 
 /** What is in sight, for those who do not see it. */
-export const shownText = (plan: Plan, view: View): string => DIAGRAM.shown(Math.max(0, view.startUs), Math.max(0, view.startUs + spanUs(plan, view)));
+export const shownText = (plan: Plan, view: View, model?: Model): string => DIAGRAM.shown(Math.max(0, view.startUs), Math.max(0, view.startUs + spanUs(plan, view)), model?.clock?.text);

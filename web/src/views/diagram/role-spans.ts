@@ -22,12 +22,15 @@ export function eachSpan(plan: Plan, view: View, model: Model, nowUs: number, pr
       while (span.role === null && spans[at + 1]?.role === null && spans[at + 1]?.paused === span.paused) at += 1;
       const from = xOf(plan, view, Math.max(first, span.fromUs));
       const to = xOf(plan, view, Math.min(last, spans[at + 1]?.fromUs ?? last));
-      const told = span.role === null ? { ...span, ...present(server) } : span;
+      const told = withPresent(span, present(server));
       if (to > from) draw(server, told, from, to, previous);
       previous = told;
     }
   }
 }
+
+/** A span of which no record has told anything looks like the server at the present. */
+export const withPresent = (span: Span, present: ReturnType<Present>): Span => (span.role === null && !span.unknown ? { ...span, ...present } : span);
 
 const UNKNOWN: Span = { fromUs: -1, role: null, term: 0, up: true, paused: false };
 

@@ -53,12 +53,8 @@ export function line(told: Placed, asks = told.caused): HTMLLIElement {
     section.textContent = told.section;
     text.append(' ', section);
   }
-  const source = told.source?.();
-  if (source)
-    text.append(
-      Object.assign(document.createElement('code'), { className: 'source', textContent: source, title: source }),
-    );
   item.append(button('when', timeText(told.timeUs).replace(' ms', ''), EVENT_LIST.goTo), text);
+  told.finish?.(item);
   if (asks) item.append(button('ask', EVENT_LIST.why, EVENT_LIST.whyAbout));
   return item;
 }

@@ -1,6 +1,7 @@
 /** Texts about the limits of a recording and its checks. */
 
 import type { Gap, RecordingInfo } from '../../engine/recording/types';
+import { LOG } from '../../i18n/en/log-recording';
 import { PROPERTIES } from '../../i18n/en/properties';
 import { RECORDING } from '../../i18n/en/recording';
 import { WORDS } from '../../i18n/format';
@@ -21,5 +22,6 @@ export function adjustments(info: RecordingInfo): string[] {
   const notes = shifts.length > 0 ? [RECORDING.file.clocks(shifts.join(WORDS.sign.list))] : [];
   if (info.first_event > 1 || info.last_event < info.events)
     notes.push(RECORDING.file.stretch(info.first_event, info.last_event));
+  if (info.notes_left_out > 0) notes.push(LOG.thinned(info.notes_left_out));
   return notes;
 }

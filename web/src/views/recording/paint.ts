@@ -2,9 +2,9 @@
 
 import { MESSAGE } from '../../engine/frame-layout';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
-import { FATE_UNKNOWN, MESSAGE_FLAG, type RecordedServer, UNKNOWN } from '../../engine/recording/types';
+import { FATE_UNKNOWN, MESSAGE_FLAG, UNKNOWN } from '../../engine/recording/types';
+import { LOG } from '../../i18n/en/log-recording';
 import { RECORDING } from '../../i18n/en/recording';
-import { timeText } from '../../i18n/format';
 import type { Layout } from '../../stage/geometry';
 import { paint } from '../../stage/paint';
 import { paintPlate } from '../../stage/paint-fault-badges';
@@ -37,14 +37,17 @@ export function recordingPainter(run: RecordedRun): typeof paint {
       paintUnknownMessage(ctx, message, unknown.length <= FATE_LABELS_MAX, layout, colours);
     for (let at = 0; at < scene.servers.count; at += 1) {
       const bits = run.look().unknown(at);
-      paintServerNotes(
-        ctx,
-        scene.servers.at(at),
-        bits & UNKNOWN.silent ? run.recordedServer(at + 1) : { unknown: bits, silent_since_ms: null },
-        names[at],
-        layout,
-        colours,
-      );
+      const server = scene.servers.at(at);
+      paintDoubt(ctx, server, bits, layout, colours);
+      if (!layout.roomy) continue;
+      const name = names[at];
+      const isNamed = name && name !== `S${server.id}` && name !== String(server.id);
+      const above = isNamed ? `“${name}”` : '';
+      const state = stateText(run, server, bits);
+      const logUnknown = bits & UNKNOWN.log && server.lastIndex === 0 ? RECORDING.stage.logUnknown : '';
+      // All logs are unknown in an ordinary log, so the place below a server is free.
+      const notes = run.isLog ? [above, state] : [[above, state].filter(Boolean).join(' · '), logUnknown];
+      paintNotes(ctx, server, notes, layout, colours);
     }
   };
 }
@@ -104,27 +107,51 @@ function paintDisc(ctx: CanvasRenderingContext2D, x: number, y: number, radius: 
   ctx.stroke();
 }
 
-function paintServerNotes(
+/** How far the picture of a server can be trusted; empty if its lines show it. */
+function stateText(run: RecordedRun, { id, up }: ServerItem, unknown: number): string {
+  if (unknown & UNKNOWN.inferred) return LOG.inferred;
+  if (!up || !(unknown & UNKNOWN.silent)) return '';
+  const sinceMs = run.recordedServer(id).silent_since_ms;
+  return sinceMs === null ? RECORDING.stage.silent : RECORDING.stage.silentSince(run.timeText(Math.round(sinceMs * 1_000)));
+}
+
+/** Hatches a server of unknown role, greys a silent one, and gives an inferred one a dashed ring. */
+function paintDoubt(
   ctx: CanvasRenderingContext2D,
   server: ServerItem,
-  { unknown, silent_since_ms }: RecordedServer,
-  name: string | undefined,
+  unknown: number,
   layout: Layout,
   colours: Colours,
 ): void {
-  const { x, y, id } = server;
-  const { radius, termSize } = layout;
-  const words = RECORDING.stage;
-  const silent = server.up && (unknown & UNKNOWN.silent) !== 0;
-  if (server.up && unknown & UNKNOWN.term) paintUnknownServer(ctx, server, layout, colours);
-  else if (silent && !colours.forced) {
+  const { x, y, up } = server;
+  const { radius, unit } = layout;
+  if (!up) return;
+  if (unknown & UNKNOWN.role) return paintUnknownServer(ctx, server, layout, colours);
+  ctx.beginPath();
+  if (unknown & UNKNOWN.inferred) {
+    ctx.arc(x, y, radius, 0, TURN);
+    // Gaps in the rim.
+    ctx.strokeStyle = colours.stage;
+    ctx.lineWidth = Math.max(3, radius * 0.13) + unit;
+    ctx.setLineDash([(radius * TURN) / 40, (radius * TURN) / 40]);
+    ctx.stroke();
+    ctx.setLineDash([]);
+  } else if (unknown & UNKNOWN.silent && !colours.forced) {
     // The last known state stays readable.
-    ctx.beginPath();
     ctx.arc(x, y, radius, 0, TURN);
     ctx.fillStyle = mixed('#B8BCC2', 0.55);
     ctx.fill();
   }
-  if (!layout.roomy) return;
+}
+
+function paintNotes(
+  ctx: CanvasRenderingContext2D,
+  { x, y, membership }: ServerItem,
+  [above, below]: readonly string[],
+  layout: Layout,
+  colours: Colours,
+): void {
+  const { radius, termSize } = layout;
   const plate = (text: string, top: number): void => {
     ctx.font = `600 ${termSize}px ${FONT}`;
     const half = ctx.measureText(text).width / 2 + 6;
@@ -132,12 +159,8 @@ function paintServerNotes(
     const [left, middle] = top < termSize * 0.7 ? [x + radius * 1.55 + half, y - radius] : [x, top];
     paintPlate(ctx, text, Math.max(half, Math.min(layout.width - half, left)), middle, layout, colours);
   };
-  const since = silent_since_ms === null ? words.silent : words.silentSince(timeText(silent_since_ms * 1_000));
-  const note = [name && name !== `S${id}` && name !== String(id) ? `“${name}”` : '', silent ? since : '']
-    .filter(Boolean)
-    .join(' · ');
-  if (note) plate(note, y - radius * 1.55 - termSize * (server.membership === 'voter' ? 0.85 : 2.3));
-  if (unknown & UNKNOWN.log && server.lastIndex === 0) plate(words.logUnknown, y + radius * 1.55 + termSize);
+  if (above) plate(above, y - radius * 1.55 - termSize * (membership === 'voter' ? 0.85 : 2.3));
+  if (below) plate(below, y + radius * 1.55 + termSize);
 }
 
 function paintUnknownServer(

@@ -58,6 +58,7 @@ export async function readRecording(
   try {
     for (const [at, file] of files.entries()) {
       if (at > 0) engine.next_file();
+      engine.name_file(file.name);
       sources.startFile(file.name);
       for await (const [bytes, last] of slicesOf(file)) {
         await pause();

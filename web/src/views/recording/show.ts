@@ -8,16 +8,21 @@ import type { Feature } from '../../engine/recording/capabilities';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
 import type { RecordingOptions, SourceLines } from '../../engine/recording/types';
 import type { Run } from '../../engine/run';
+import { LOG } from '../../i18n/en/log-recording';
 import { RECORDING } from '../../i18n/en/recording';
 import { timeText } from '../../i18n/format';
+import { durationText, type LogClock } from '../../i18n/log-clock';
 import { paint } from '../../stage/paint';
 import { keep } from '../../storage/recent-runs';
 import { SourceText } from '../../storage/source-text';
 import recordsStyle from '../../styles/event-records.css';
 import checksStyle from '../../styles/checks.css';
+import leadershipsStyle from '../../styles/leaderships.css';
 import style from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
+import { finishLine } from './event-line';
 import { FileView } from './file-view';
+import { LeadershipsView } from './leaderships';
 import { recordingPainter } from './paint';
 import { Verdicts } from './verdicts';
 
@@ -51,16 +56,21 @@ export function makeRoom(ui: UiController): void {
   // Closing the page later must not lose the simulation.
   ui.emit('pageHidden');
   ui.recording?.dispose();
-  for (const sheet of [recordsStyle, checksStyle, style]) adopt(ui.renderRoot, sheet);
+  for (const sheet of [recordsStyle, checksStyle, style, leadershipsStyle]) adopt(ui.renderRoot, sheet);
 }
 
 export function showRecording(ui: UiController, run: RecordedRun, options: ShowOptions): Verdicts {
   makeRoom(ui);
   run.sources = options.sources;
+  run.finishLine = (record, item) => finishLine(run, record, item);
   const view = new RecordingView(ui, run, options);
   ui.recording = view;
   replaceRun(ui, run);
-  view.verdicts.start(options.startEvent);
+  const { violations } = view.verdicts;
+  const { startEvent } = options;
+  const isViolation = violations.some(({ event }) => event === (startEvent ?? event));
+  if (view.leaderships && !isViolation) view.leaderships.start(startEvent);
+  else view.verdicts.start(startEvent);
   return view.verdicts;
 }
 
@@ -77,6 +87,8 @@ class RecordingView implements ShownRecording {
   readonly options = {};
   readonly title: string;
   readonly verdicts: Verdicts;
+  readonly leaderships: LeadershipsView | undefined;
+  readonly clock: LogClock | undefined;
   private readonly file: FileView | undefined;
   private readonly restore: () => void;
 
@@ -87,6 +99,8 @@ class RecordingView implements ShownRecording {
   ) {
     this.title = shown.name;
     this.verdicts = new Verdicts(ui, run, shown.readAgain);
+    this.leaderships = run.leaderships ? new LeadershipsView(ui, run, run.leaderships, shown.readAgain) : undefined;
+    this.clock = run.clock;
     this.file =
       shown.sources instanceof SourceText ? new FileView(ui, run, shown.sources, shown.chooseFormat) : undefined;
     const { player } = ui.running();
@@ -113,6 +127,7 @@ class RecordingView implements ShownRecording {
   }
 
   get hint(): string | undefined {
+    if (this.run.isLog) return LOG.hint;
     return this.run.refusal('part') ? RECORDING.stage.hint : undefined;
   }
 
@@ -142,6 +157,7 @@ class RecordingView implements ShownRecording {
     return html`<section class="recording-bar" aria-label=${label}>
       <div class="recording-row"><p class="recording-name" title=${this.title}><span class="quiet">${label}</span> <b>${this.title}</b></p>${this.runChoice()}${this.shown.extra?.()}${back}</div>
       ${this.shown.summary?.(this.verdicts) ?? this.verdicts.summary()}
+      ${this.leaderships?.render()}
     </section>`;
   }
 
@@ -174,10 +190,12 @@ class RecordingView implements ShownRecording {
   }
 
   private runChoice(): TemplateResult | undefined {
-    const { run, runs, about } = this.verdicts.info;
+    const { run, runs, run_names, about } = this.verdicts.info;
     if (!(runs > 1)) return undefined;
-    const option = (one: number): TemplateResult =>
-      html`<option .selected=${one === run}>${RECORDING.run(one, runs)}${one === run && about ? ` · ${about}` : ''}</option>`;
+    const option = (one: number): TemplateResult => {
+      const name = run_names[one - 1] || (one === run && about);
+      return html`<option .selected=${one === run}>${RECORDING.run(one, runs)}${name ? ` · ${name}` : ''}</option>`;
+    };
     const choose = (event: Event): void =>
       this.shown.readAgain?.({ run: (event.target as HTMLSelectElement).selectedIndex + 1 });
     return html`<select aria-label=${RECORDING.runs} @change=${choose}>${Array.from({ length: runs }, (_, at) => option(at + 1))}</select>`;
@@ -197,6 +215,6 @@ class RecordingView implements ShownRecording {
     if (silentUs < SILENCE.longerThanUs * ui.speed) return;
     const skippedUs = Math.floor(silentUs - SILENCE.leftUs * ui.speed);
     ui.running().pass(skippedUs);
-    ui.tell(RECORDING.skippedTime(timeText(skippedUs)), true);
+    ui.tell(RECORDING.skippedTime((run.clock ? durationText : timeText)(skippedUs)), true);
   }
 }

@@ -17,11 +17,12 @@ import { CHECKS } from '../../i18n/en/checks';
 import { PROPERTIES, type Property } from '../../i18n/en/properties';
 import { violationText } from '../../i18n/violation-text';
 import { RECORDING } from '../../i18n/en/recording';
-import { timeText, WORDS } from '../../i18n/format';
+import { WORDS } from '../../i18n/format';
 import { sectionText } from '../../i18n/section-text';
 import { spokenVersion } from '../../i18n/registry';
 import { type Evidence, evidenceCard, gather } from '../checks/evidence';
 import { PROPERTY_NOTES } from '../checks/property-status';
+import { failureList } from './failures';
 import { adjustments, gapText } from './notes';
 
 const LOOKS = { violated: ['broken', '✕'], holds: ['holds', '✓'], not_checked: ['off', '–'] } as const;
@@ -86,6 +87,8 @@ export class Verdicts {
         ? html`<button type="button" data-part="evidence" @click=${() => ui.emit('focusTab', 'checks')}>${words.all}</button>`
         : nothing;
     const current = this.current();
+    const failures = failureList(ui, this.run, info.failures, 1);
+    if (!current && info.failures.length > 0) return html`<div class="recording-row">${failures}${all}</div>`;
     if (!current) {
       const held = verdicts.filter(({ verdict }) => verdict === 'holds').length;
       const notes = [
@@ -110,6 +113,7 @@ export class Verdicts {
         ${this.causeLine(current.cause)}
         ${current.doubt ? html`<p class="quiet">${words.doubt(gapText(current.doubt))}</p>` : nothing}
       </div>
+      ${failures}
       <div class="recording-row">
         ${all} ${causeButton(ui, current.cause)}
         ${here && next === current ? nothing : html`<button type="button" data-part="next-violation" @click=${() => this.goTo(here ? next : current)}>${!here ? words.go : at + 1 < violations.length ? words.next : words.first}</button>`}
@@ -121,6 +125,7 @@ export class Verdicts {
     const evidence = this.current() && this.evidence;
     const content =
       (): TemplateResult => html`<p class="quiet">${[RECORDING.verdict.about, ...adjustments(results.info)].join(WORDS.sign.gap)}</p>
+      ${failureList(ui, this.run, results.info.failures)}
       ${evidence ? evidenceCard(Math.round(evidence.violation.time_ms * 1_000), true, evidence, ui.chosen, ui) : nothing}
       <ul class="properties" aria-label=${CHECKS.properties}>${results.verdicts.map((verdict) => this.row(verdict))}</ul>`;
     return html`<div class="checks recorded">${guard([results, evidence, ui.choice, spokenVersion()], content)}</div>`;
@@ -148,7 +153,7 @@ export class Verdicts {
   }
 
   private where(timeUs: number, source: Source | null): string {
-    return timeText(timeUs) + (source && this.run.sources ? ` · ${this.run.sourceLabel(source)}` : '');
+    return this.run.timeText(timeUs) + (source && this.run.sources ? ` · ${this.run.sourceLabel(source)}` : '');
   }
 
   /** Read once for a file, and after each change of a recording that grows. */

@@ -1,0 +1,77 @@
+//! Chooses the events of a long log that are viewed. Notes are left out first, so that all elections remain.
+
+use raft_core::Time;
+
+use crate::trace::{Leaderships, Outage, Trace};
+
+/// A note this long before a time without a leader may explain it.
+const NEAR_US: u64 = 30_000_000;
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Rank {
+    /// A fact, a line that the leaderships or a failure name, or the last line of a server.
+    Needed,
+    /// A note near a change of leader.
+    Near,
+    Other,
+}
+
+/// All times without a leader, in order.
+pub(super) fn outages(leaderships: &Leaderships) -> impl Iterator<Item = &Outage> {
+    let named = leaderships.rows.iter().filter_map(|row| row.before.as_ref());
+    let mut all: Vec<_> = named.chain(&leaderships.before_unnamed_leaders).chain(&leaderships.ends_without_leader).collect();
+    all.sort_by_key(|outage| outage.start.position);
+    all.into_iter()
+}
+
+/// Whether each event is kept. `last_lines` are the positions of the servers' last lines.
+pub(super) fn kept(trace: &Trace, leaderships: &Leaderships, last_lines: &[Option<usize>], at_most: usize) -> Vec<bool> {
+    if trace.len() <= at_most {
+        return vec![true; trace.len()];
+    }
+    let ranks = ranks(trace, leaderships, last_lines);
+    let mut kept: Vec<bool> = ranks.iter().map(|&rank| rank == Rank::Needed).collect();
+    let mut room = at_most.saturating_sub(kept.iter().filter(|&&is_kept| is_kept).count());
+    for wanted in [Rank::Near, Rank::Other] {
+        let count = ranks.iter().filter(|&&rank| rank == wanted).count();
+        let taken = room.min(count);
+        // Spreads the kept notes evenly.
+        let mut credit = 0;
+        for (is_kept, _) in kept.iter_mut().zip(&ranks).filter(|&(_, &rank)| rank == wanted) {
+            credit += taken;
+            *is_kept = credit >= count;
+            credit %= count;
+        }
+        room -= taken;
+    }
+    kept
+}
+
+fn ranks(trace: &Trace, leaderships: &Leaderships, last_lines: &[Option<usize>]) -> Vec<Rank> {
+    let mut outages_ahead = outages(leaderships).peekable();
+    let mut is_near = |at: Time| {
+        while outages_ahead.next_if(|outage| outage.start.at_us.plus(outage.duration_us) < at).is_some() {}
+        outages_ahead.peek().is_some_and(|outage| outage.start.at_us.since(at) <= NEAR_US)
+    };
+    let mut failures: Vec<_> = trace.failures.iter().map(|failure| failure.source).collect();
+    failures.sort_unstable();
+    let mut ranks: Vec<Rank> = trace
+        .events()
+        .map(|event| match event.fact {
+            None if failures.binary_search(&event.source).is_ok() => Rank::Needed,
+            None if is_near(event.at) => Rank::Near,
+            None => Rank::Other,
+            Some(_) => Rank::Needed,
+        })
+        .collect();
+    let starts = leaderships.rows.iter().map(|row| row.start).chain(outages(leaderships).map(|outage| outage.start));
+    let reasons = outages(leaderships).flat_map(|outage| &outage.reasons).map(|reason| reason.place);
+    let roles = trace.statements.iter().filter(|stated| super::log_import::changes_picture(stated.statement));
+    let places = starts.chain(reasons).map(|place| place.position).chain(roles.map(|stated| stated.position));
+    for position in places.chain(last_lines.iter().flatten().copied()) {
+        if let Some(rank) = ranks.get_mut(position) {
+            *rank = Rank::Needed;
+        }
+    }
+    ranks
+}

@@ -1,0 +1,100 @@
+/** The texts of recordings that are ordinary logs: their leaderships, failures and events. */
+
+import { spoken } from '../registry';
+
+/** A term in a sentence; 0 is unknown. */
+const term = (number: number): string => (number > 0 ? `term ${number}` : 'an unknown term');
+const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
+
+export const LOG = spoken('logRecording', {
+  day: (day: number) => `day ${day}`,
+  hint: 'Dashed is inferred; “?” means unknown.',
+  inferred: 'inferred',
+  thinned: (count: number) =>
+    `The log is long, so Events leaves out ${count} ordinary lines. It keeps the elections; the tab File has all lines.`,
+  failure: {
+    head: (count: number) => (count === 1 ? 'The file records a failure' : `The file records ${count} failures`),
+    more: (count: number) => `“All checks” lists ${count} more.`,
+  },
+  leaderships: {
+    head: 'Leaderships',
+    count: (count: number) => `Leaderships: ${count}`,
+    none: 'No line shows a leader.',
+    outages: (count: number, total: string) => `Without a leader ${times(count)}, for ${total} in all.`,
+    longest: (time: string) => `Longest: ${time}`,
+    endsWithout: 'The log ends without a leader.',
+    endsWithShutdown: 'The log ends with a shutdown.',
+    time: 'Time',
+    term: 'Term',
+    leader: 'Leader',
+    cause: 'Cause',
+    without: 'No leader for',
+    nobody: 'none',
+    unnamed: 'not named',
+    earlier: 'elected earlier',
+    atLeast: (time: string) => `at least ${time}`,
+    atMost: (time: string) => `up to ${time}`,
+    underResolution: (time: string) => `under ${time}`,
+    inferredLeader: 'Only other servers’ lines show this leader.',
+    inferredCause: 'No line states the cause; it is inferred.',
+    atMostAbout: (time: string) => `The old leader may have failed unnoticed: its last line was ${time} earlier.`,
+    failedElections: (count: number) => `Elections without a winner: ${count}.`,
+    noReasons: 'No line explains this change.',
+    repeated: (count: number) => `${count} such lines`,
+    why: 'Why?',
+    whyAt: (time: string) => `Why? The change at ${time}`,
+    goTo: 'Go to this moment',
+    rows: (first: number, last: number, count: number) => `${first} to ${last} of ${count}`,
+    previous: 'Earlier',
+    next: 'Later',
+    strip: 'Leaders over time',
+    leads: (server: number, number: number) => `S${server} leads ${term(number)}`,
+    noLeader: 'no leader',
+  },
+  causes: {
+    start: 'cluster started',
+    timeout: 'timeout',
+    transfer: 'transfer',
+    lost_quorum: 'lost quorum',
+    higher_term: 'higher term',
+    restart: 'stop or restart',
+    unknown: 'unknown',
+  },
+  /** What a line states. `other` is a server, or 0. */
+  states: {
+    timeout: (server: number) => `S${server} has not heard from a leader in time.`,
+    campaign: (server: number) => `S${server} asks for votes.`,
+    transfer: (server: number) => `S${server} takes part in a leadership transfer.`,
+    lost_quorum: (server: number) => `S${server} has not heard from a majority.`,
+    higher_term: (server: number) => `S${server} sees a higher term.`,
+    slow_disk: (server: number) => `S${server} has a slow disk write.`,
+    failed_contact: (server: number, other: number) =>
+      other > 0 ? `S${server} cannot reach S${other}.` : `S${server} cannot reach another server.`,
+    late_heartbeat: (server: number) => `S${server} sends a heartbeat late.`,
+    overload: (server: number) => `S${server} is running slowly.`,
+    removed: (server: number) => `S${server} reports that a server was removed.`,
+    restored: (server: number) => `S${server} reports a restore from a backup.`,
+    stopped: (server: number) => `S${server} shuts down.`,
+    panicked: (server: number) => `S${server} ends with a fatal error.`,
+    restarted: (server: number) => `S${server} starts again.`,
+    last_line: (server: number) => `This is the last line of S${server} before the change.`,
+    follower: (server: number) => `S${server} is a follower.`,
+    vote_from: (server: number, other: number) => `S${server} has the vote of S${other}.`,
+    leader_is: (server: number, other: number) =>
+      other === server ? `S${server} names itself as leader.` : `S${server} follows S${other}.`,
+    leader_lost: (server: number, other: number) =>
+      other > 0 && other !== server ? `S${server} no longer follows S${other}.` : `S${server} knows no leader.`,
+  },
+  events: {
+    term: (server: number, number: number) => `S${server} is in ${term(number)}.`,
+    candidate: (server: number) => `S${server} starts an election; the line has no term.`,
+    leader: (server: number) => `S${server} becomes leader of an unknown term.`,
+    inferredLeader: (server: number, number: number) =>
+      `S${server} leads ${term(number)}, as another server’s line shows.`,
+    step_down: (server: number) => `S${server} steps down.`,
+    start: (server: number, number: number) => `S${server} starts in ${term(number)}.`,
+    crash: (server: number) => `The process of S${server} ends.`,
+    gap: (server: number) => `No line shows what S${server} did from here on.`,
+    gapToRestart: (server: number) => `No line shows what S${server} did from here to its restart.`,
+  },
+});

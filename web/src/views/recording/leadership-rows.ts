@@ -1,0 +1,72 @@
+/** The rows of the table of leaderships, and their places on the strip. */
+
+import type { Leadership, Leaderships, Outage, Place } from '../../engine-data';
+
+/** A leadership with the time without a leader before it, or such a time that no known leader follows. */
+export interface Row {
+  readonly place: Place;
+  readonly leadership: Leadership | null;
+  readonly outage: Outage | null;
+  /** Whether the log ends in this time without a leader. */
+  readonly lasts: boolean;
+}
+
+/** A part of the strip, from 0 to 1. */
+export interface Stretch {
+  readonly from: number;
+  to: number;
+  readonly row: Row;
+}
+
+/** The strip has at most this many marks of each kind, however long the table is. */
+const CELLS = 400;
+
+export function rowsOf({ rows, before_unnamed_leaders, ends_without_leader: last }: Leaderships): Row[] {
+  const led = rows.map((row): Row => ({ place: row.start, leadership: row, outage: row.before, lasts: false }));
+  const unled = (outage: Outage): Row => ({ place: outage.start, leadership: null, outage, lasts: outage === last });
+  const all = [...led, ...before_unnamed_leaders.map(unled)].sort((a, b) => a.place.position - b.place.position);
+  return last ? [...all, unled(last)] : all;
+}
+
+/** The index of the last row that has begun at an event, with its time without a leader; -1 before the first. */
+export function rowAt(rows: readonly Row[], event: number): number {
+  let [low, high] = [0, rows.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    const { outage, place } = rows[middle] as Row;
+    if (Math.min(place.position, outage?.start.position ?? Infinity) <= event) low = middle + 1;
+    else high = middle;
+  }
+  return low - 1;
+}
+
+/** The rows in which the cluster lost its leader. Its start does not count. */
+export const lossesOf = (rows: readonly Row[]): Row[] =>
+  rows.filter(({ outage }) => outage && outage.cause !== 'start');
+
+export const outageUs = ({ outage }: Row): number => outage?.duration_us ?? 0;
+
+export function stretchesOf(rows: readonly Row[], endUs: number): { led: Stretch[]; leaderless: Stretch[] } {
+  const [led, leaderless]: [Stretch[], Stretch[]] = [[], []];
+  const share = (us: number): number => Math.min(1, us / Math.max(1, endUs));
+  const cell = (stretch: Stretch | undefined): number => (stretch ? Math.floor(stretch.from * CELLS) : -1);
+  for (const [at, row] of rows.entries()) {
+    const next = rows[at + 1];
+    if (row.leadership) {
+      const toUs = next ? (next.outage?.start ?? next.place).at_us : endUs;
+      const stretch = { from: share(row.place.at_us), to: share(Math.max(toUs, row.place.at_us)), row };
+      // Of the leaderships that start in one cell, only the last reaches beyond it.
+      if (cell(led.at(-1)) === cell(stretch)) led.pop();
+      led.push(stretch);
+    }
+    if (row.outage) {
+      const fromUs = row.outage.start.at_us;
+      const stretch = { from: share(fromUs), to: share(fromUs + outageUs(row)), row };
+      const previous = leaderless.at(-1);
+      if (!previous || cell(previous) !== cell(stretch)) leaderless.push(stretch);
+      // The longest of a cell stands for all of them.
+      else if (outageUs(row) > outageUs(previous.row)) leaderless[leaderless.length - 1] = stretch;
+    }
+  }
+  return { led, leaderless };
+}

@@ -1,0 +1,237 @@
+/** The leaderships of an ordinary log, above the stage: a summary, the strip, and the table with its reasons. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
+import { ref } from 'lit/directives/ref.js';
+import type { UiController } from '../../controller/ui-controller';
+import type { ChangeReason, Leaderships, Outage, Place } from '../../engine-data';
+import type { RecordedRun } from '../../engine/recording/recorded-run';
+import type { RecordingInfo, RecordingOptions } from '../../engine/recording/types';
+import { LOG } from '../../i18n/en/log-recording';
+import { WORDS } from '../../i18n/format';
+import { durationText } from '../../i18n/log-clock';
+import { statedText } from '../../i18n/logged-event-text';
+import { spokenVersion } from '../../i18n/registry';
+import { termColour } from '../../ui/theme';
+import { lossesOf, outageUs, type Row, rowAt, rowsOf } from './leadership-rows';
+import { LeadershipStrip } from './leadership-strip';
+
+const ROWS_A_PAGE = 50;
+
+const inferredMark = (about: string): TemplateResult =>
+  html` <span class="inferred" title=${about}>${LOG.inferred}</span>`;
+
+export class LeadershipsView {
+  private readonly rows: readonly Row[];
+  private readonly losses: readonly Row[];
+  private readonly strip: LeadershipStrip;
+  private readonly info: RecordingInfo;
+  private isOpen: boolean;
+  private page = 0;
+  /** The row of the viewed moment, and the row whose reasons are shown. */
+  private current = -1;
+  private asked: Row | undefined;
+  private scroller: Element | undefined;
+
+  constructor(
+    private readonly ui: UiController,
+    private readonly run: RecordedRun,
+    private readonly leaderships: Leaderships,
+    private readonly readAgain?: (changes: RecordingOptions) => void,
+  ) {
+    this.rows = rowsOf(leaderships);
+    this.losses = lossesOf(this.rows);
+    this.info = run.info();
+    this.strip = new LeadershipStrip(ui, run, this.rows, (row) => this.goTo(row.place));
+    this.isOpen = run.violations().length === 0 && ui.layoutMode === 'full';
+  }
+
+  /** Goes to an event, by default to the first viewable leadership. */
+  start(event?: number): void {
+    const first = this.rows.find(({ place }) => place.position >= this.info.first_event);
+    this.seek(event ?? first?.place.position ?? this.info.last_event);
+  }
+
+  render(): TemplateResult {
+    const words = LOG.leaderships;
+    if (this.rows.length === 0) return html`<p class="leaderships">${words.none}</p>`;
+    this.follow();
+    const toggle = (): void => this.change(() => (this.isOpen = !this.isOpen));
+    const count = this.rows.filter(({ lasts }) => !lasts).length;
+    return html`<div class="leaderships" role="group" aria-label=${words.head}>
+      <div class="leaderships-head">
+        <button type="button" class="fold" aria-expanded=${this.isOpen ? 'true' : 'false'} @click=${toggle}>${words.count(count)}</button>
+        ${guard([spokenVersion()], () => this.summary())}
+      </div>
+      ${this.strip.render()}
+      ${this.isOpen ? guard([this.page, this.current, this.asked, spokenVersion()], () => this.table()) : nothing}
+    </div>`;
+  }
+
+  private summary(): TemplateResult {
+    const words = LOG.leaderships;
+    const { losses } = this;
+    const [first] = losses;
+    const shutdown = this.leaderships.ends_with_shutdown ? html`<span>${words.endsWithShutdown}</span>` : nothing;
+    const ending = this.rows.at(-1)?.lasts ? html`<b class="bad">${words.endsWithout}</b>` : shutdown;
+    if (!first) return html`${ending}`;
+    const totalUs = losses.reduce((sum, row) => sum + outageUs(row), 0);
+    const longest = losses.reduce((found, row) => (outageUs(row) > outageUs(found) ? row : found), first);
+    const show = (): void => {
+      this.isOpen = true;
+      this.goTo(longest.place);
+    };
+    return html`${ending} <span>${words.outages(losses.length, this.duration(totalUs))}</span>
+      ${losses.length > 1 ? html`<button type="button" class="link" @click=${show}>${words.longest(this.duration(outageUs(longest)))}</button>` : nothing}`;
+  }
+
+  private table(): TemplateResult {
+    const words = LOG.leaderships;
+    const first = this.page * ROWS_A_PAGE;
+    const shown = this.rows.slice(first, first + ROWS_A_PAGE);
+    return html`<div class=${this.asked ? 'leaderships-table is-asked' : 'leaderships-table'} ${ref(this.keepScroller)}>
+        <table aria-label=${words.head}>
+          <thead><tr>
+            <th>${words.time} <span class="quiet">${this.run.clock?.context}</span></th>
+            <th>${words.term}</th><th>${words.leader}</th><th>${words.cause}</th><th>${words.without}</th><td></td>
+          </tr></thead>
+          <tbody>${shown.map((row, at) => this.row(row, first + at === this.current))}</tbody>
+        </table>
+      </div>
+      ${this.rows.length > ROWS_A_PAGE ? this.pager(first, shown.length) : nothing}`;
+  }
+
+  private pager(first: number, count: number): TemplateResult {
+    const words = LOG.leaderships;
+    const button = (text: string, by: number, isPossible: boolean): TemplateResult => {
+      const turn = (): void => {
+        if (!isPossible) return;
+        this.change(() => (this.page += by));
+        this.scroller?.scrollTo(0, 0);
+      };
+      return html`<button type="button" class="link" aria-disabled=${isPossible ? 'false' : 'true'} @click=${turn}>${text}</button>`;
+    };
+    return html`<p class="leaderships-pager">
+      ${button(words.previous, -1, first > 0)}
+      <span class="quiet">${words.rows(first + 1, first + count, this.rows.length)}</span>
+      ${button(words.next, 1, first + count < this.rows.length)}
+    </p>`;
+  }
+
+  private row(row: Row, isCurrent: boolean): TemplateResult {
+    const words = LOG.leaderships;
+    const { place, leadership, outage, lasts } = row;
+    const time = this.run.timeText(place.at_us);
+    const isAsked = row === this.asked;
+    const ask = (event: Event): void => {
+      event.stopPropagation();
+      this.change(() => (this.asked = isAsked ? undefined : row));
+      if (!isAsked) this.reveal('tr:has(+ .reasons)', true);
+    };
+    const cause = outage
+      ? html`${LOG.causes[outage.cause]}${outage.cause_inferred && outage.cause !== 'unknown' ? inferredMark(words.inferredCause) : nothing}`
+      : html`<span class="quiet">${leadership?.began_earlier ? words.earlier : LOG.causes.unknown}</span>`;
+    return html`<tr class="leadership" aria-current=${isCurrent ? 'true' : nothing} @click=${() => this.goTo(place)}>
+        <td><button type="button" class="link time" title=${words.goTo}>${time}</button></td>
+        <td>${lasts ? nothing : this.term(leadership?.term ?? null)}</td>
+        <td>${leadership ? this.leader(leadership.leader, leadership.inferred) : lasts ? html`<b class="bad">${words.nobody}</b>` : words.unnamed}</td>
+        <td>${cause}</td>
+        <td data-label=${outage ? words.without : nothing}>${outage ? this.outage(outage, !leadership) : nothing}</td>
+        <td>${outage ? html`<button type="button" class="link" aria-label=${words.whyAt(time)} aria-expanded=${isAsked ? 'true' : 'false'} @click=${ask}>${words.why}</button>` : nothing}</td>
+      </tr>
+      ${isAsked && outage ? html`<tr class="reasons"><td colspan="6">${this.reasons(outage)}</td></tr>` : nothing}`;
+  }
+
+  private term(term: number | null): TemplateResult {
+    return html`<svg width="10" height="10" aria-hidden="true"><circle cx="5" cy="5" r="5" fill=${termColour(term ?? 0)} /></svg> ${term ?? '?'}`;
+  }
+
+  private leader(server: number, isInferred: boolean): TemplateResult {
+    const name = this.info.names[server - 1];
+    return html`<b>S${server}</b> <span class="name quiet" title=${name ?? nothing}>${name}</span>${isInferred ? inferredMark(LOG.leaderships.inferredLeader) : nothing}`;
+  }
+
+  private outage({ duration_us, at_most_us }: Outage, lasts: boolean): TemplateResult {
+    const words = LOG.leaderships;
+    if (lasts) return html`${words.atLeast(durationText(duration_us))}`;
+    const atMost = at_most_us !== null && at_most_us > duration_us ? words.atMost(durationText(at_most_us)) : '';
+    return html`${this.duration(duration_us)} <span class="at-most quiet">${atMost}</span>`;
+  }
+
+  /** Two lines with the same time are less than one step of the log's clock apart. */
+  private duration(us: number): string {
+    const stepUs = this.info.clock.resolution_us;
+    return us < stepUs ? LOG.leaderships.underResolution(durationText(stepUs)) : durationText(us);
+  }
+
+  private reasons({ reasons, cause_inferred, failed_elections, at_most_us }: Outage): TemplateResult {
+    const words = LOG.leaderships;
+    const notes = [
+      reasons.length === 0 ? words.noReasons : cause_inferred && words.inferredCause,
+      failed_elections > 0 && words.failedElections(failed_elections),
+      at_most_us !== null && words.atMostAbout(durationText(at_most_us)),
+    ].filter(Boolean);
+    return html`<ol>${reasons.map((reason) => this.reason(reason))}</ol>
+      ${notes.length > 0 ? html`<p class="quiet">${notes.join(WORDS.sign.gap)}</p>` : nothing}`;
+  }
+
+  private reason({ place, server, kind, other, count, text }: ChangeReason): TemplateResult {
+    const { run } = this;
+    const show = (): void => {
+      this.goTo(place);
+      this.ui.emit('showTab', 'file');
+    };
+    const facts = [run.timeText(place.at_us), ...(count > 1 ? [LOG.leaderships.repeated(count)] : [])];
+    return html`<li>
+      ${statedText(kind, server, other ?? 0)} <span class="quiet">${facts.join(' · ')}</span>
+      <button type="button" class="link" @click=${show}>${run.sourceLabel(place.source)}</button>
+      <code title=${text}>${run.message(place.source) || text}</code>
+    </li>`;
+  }
+
+  /** Turns to the row of the viewed moment when that changes. */
+  private follow(): void {
+    const current = rowAt(this.rows, this.run.eventCount);
+    if (current === this.current) return;
+    this.current = current;
+    // A reason can lie in another row. Its own row stays in view.
+    if (this.asked && this.scroller?.matches(':focus-within')) return;
+    this.page = Math.floor(Math.max(0, current) / ROWS_A_PAGE);
+    this.reveal('tr[aria-current]', false);
+  }
+
+  /** Scrolls the table, and not the page, to a row once it is rendered. */
+  private reveal(selector: string, toTop: boolean): void {
+    requestAnimationFrame(() =>
+      requestAnimationFrame(() => {
+        const { scroller } = this;
+        const row = scroller?.querySelector(selector)?.getBoundingClientRect();
+        const head = scroller?.querySelector('th')?.getBoundingClientRect();
+        if (!scroller || !row || !head) return;
+        const box = scroller.getBoundingClientRect();
+        const above = row.top - box.top - head.height;
+        scroller.scrollTop += toTop || above < 0 ? above : Math.max(0, row.bottom - box.bottom);
+      }),
+    );
+  }
+
+  private readonly keepScroller = (element: Element | undefined): void => {
+    this.scroller = element;
+  };
+
+  private change(apply: () => unknown): void {
+    apply();
+    this.ui.invalidate();
+  }
+
+  private goTo({ position }: Place): void {
+    if (position >= this.info.first_event && position <= this.info.last_event) this.seek(position);
+    else this.readAgain?.({ around: position });
+  }
+
+  private seek(event: number): void {
+    const session = this.ui.paused();
+    this.run.seekEvent(event);
+    session.arrive();
+  }
+}
