@@ -336,7 +336,9 @@ export type Format =
   | 'faultline'
   | 'etcd_log'
   | 'hashicorp'
-  | 'text';
+  | 'text'
+  | 'nats'
+  | 'kraft';
 
 // prettier-ignore
 /** How much of Raft's state a trace records. */
@@ -404,6 +406,144 @@ export type DepartureKind =
   | { readonly kind: 'commit_beyond_match'; readonly index: number }
   | { readonly kind: 'snapshot_kept_conflict'; readonly index: number }
   | { readonly kind: 'snapshot_went_back'; readonly from: number; readonly to: number };
+
+// prettier-ignore
+/** The meaning of a trace's times. */
+export type Clock = {
+  /** How much of a date they have. */
+  readonly kind: 'relative' | 'time_of_day' | 'without_year' | 'dated';
+  /** The offset from UTC in which they are shown: that of the earliest line. null if it names no zone. */
+  readonly zone_minutes: number | null;
+  /** The step between the times of changes of role: 1,000,000 for whole seconds. 0 if it is not known. */
+  readonly resolution_us: number;
+};
+
+// prettier-ignore
+/** Something that can explain a change of leader. */
+export type Clue =
+  | 'timeout'
+  | 'campaign'
+  | 'transfer'
+  | 'lost_quorum'
+  | 'higher_term'
+  | 'slow_disk'
+  | 'failed_contact'
+  | 'late_heartbeat'
+  | 'overload'
+  | 'removed'
+  | 'restored';
+
+// prettier-ignore
+/** A failure that the input itself records: a panic, or the verdict of the tool that wrote it. */
+export type RecordedFailure = {
+  readonly source: Source;
+  /** The server, if it is known. */
+  readonly server: number | null;
+  /** The failure in the input's own words. */
+  readonly text: string;
+};
+
+// prettier-ignore
+/** The leaderships of a trace. */
+export type Leaderships = {
+  /** In order of time. */
+  readonly rows: readonly Leadership[];
+  /** The time without a leader at the end, if the trace ends without one. */
+  readonly ends_without_leader: Outage | null;
+  /** Whether the trace ends with an orderly shutdown of every server that has lines. */
+  readonly ends_with_shutdown: boolean;
+  /** The times without a leader after which no line names the next one. Each ends with its last election. */
+  readonly before_unnamed_leaders: readonly Outage[];
+};
+
+// prettier-ignore
+/** The time in which one server leads one term. */
+export type Leadership = {
+  /** The election, or the first line that shows this leader. */
+  readonly start: Place;
+  /** Whether the server was elected before `start`, at an unknown time. */
+  readonly began_earlier: boolean;
+  readonly leader: number;
+  /** Its term, if a line states it. */
+  readonly term: number | null;
+  /** Whether only other servers' lines show this leadership. */
+  readonly inferred: boolean;
+  /** The time without a leader before it. null if the trace does not show its start. */
+  readonly before: Outage | null;
+};
+
+// prettier-ignore
+/** A time without a leader, and its cause. */
+export type Outage = {
+  /** The first line that shows it. */
+  readonly start: Place;
+  /** The time from that line to the next leader, or to the end of the trace. */
+  readonly duration_us: number;
+  /** The time since the old leader's last line, if it may have failed unnoticed before `start`. */
+  readonly at_most_us: number | null;
+  /** The elections in it that had no winner. */
+  readonly failed_elections: number;
+  /** Why the old leadership ended. */
+  readonly cause: ChangeCause;
+  /** Whether no line states that cause. */
+  readonly cause_inferred: boolean;
+  /** The lines that state or explain the cause, the most direct first. */
+  readonly reasons: readonly ChangeReason[];
+};
+
+// prettier-ignore
+/** An event of the trace. */
+export type Place = {
+  /** Its position in the trace. */
+  readonly position: number;
+  /** Its time. `Trace::clock` shows it. */
+  readonly at_us: number;
+  readonly source: Source;
+};
+
+// prettier-ignore
+/** Why the leader changed. */
+export type ChangeCause =
+  | 'start'
+  | 'timeout'
+  | 'transfer'
+  | 'lost_quorum'
+  | 'higher_term'
+  | 'restart'
+  | 'unknown';
+
+// prettier-ignore
+/** A line that states or explains a cause. */
+export type ChangeReason = {
+  readonly place: Place;
+  /** The server that wrote it. */
+  readonly server: number;
+  /** What it states. */
+  readonly kind: ReasonKind;
+  /** The other server that it concerns. */
+  readonly other: number | null;
+  /** The number of such lines, of which this is the first. */
+  readonly count: number;
+  /** The text of the line. */
+  readonly text: string;
+};
+
+// prettier-ignore
+/** What a `Reason` states. */
+export type ReasonKind =
+  | 'timeout'
+  | 'transfer'
+  | 'lost_quorum'
+  | 'higher_term'
+  | 'slow_disk'
+  | 'failed_contact'
+  | 'late_heartbeat'
+  | 'overload'
+  | 'removed'
+  | 'stopped'
+  | 'panicked'
+  | 'restarted'
+  | 'last_line';
 
 // prettier-ignore
 /** The first thing that the servers did not achieve. */
