@@ -99,7 +99,8 @@ fn a_leader_without_lines_is_inferred_and_a_first_term_has_no_predecessor() {
 
 #[test]
 fn voters_are_named_only_if_they_are_a_majority() {
-    let voters = |lines: &[(u32, &str)]| records(open(&[&etcd(lines)]).recording(), "leader").pop().unwrap()["voters"].clone();
+    let voters =
+        |lines: &[(u32, &str)]| records(open(&[&etcd(lines)]).recording(), "leader").pop().unwrap()["voters"].clone();
     assert_eq!(voters(&SUCCESSOR), serde_json::json!([]));
     let mut lines = SUCCESSOR.to_vec();
     lines.insert(4, (11, "bbb2 received MsgVoteResp from ccc3 at term 3"));

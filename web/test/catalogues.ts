@@ -42,6 +42,7 @@ import { OWN } from '../src/i18n/en/own-raft';
 import { OWN_OFFER } from '../src/i18n/en/own-raft-offer';
 import { OWN_UNAVAILABLE } from '../src/i18n/en/own-raft-unavailable';
 import { RECORDING } from '../src/i18n/en/recording';
+import { LOG } from '../src/i18n/en/log-recording';
 import { REFUSED } from '../src/i18n/en/rejected-messages';
 import { RULES } from '../src/i18n/en/rules';
 import { DEFINITIONS, EDIT, STATE } from '../src/i18n/en/state';
@@ -72,6 +73,7 @@ export const english: Catalogue = {
   ownOffer: OWN_OFFER,
   ownUnavailable: OWN_UNAVAILABLE,
   recording: RECORDING,
+  logRecording: LOG,
   refused: REFUSED,
   engine: ENGINE,
   counterexample: COUNTEREXAMPLE,

@@ -22,7 +22,10 @@ test('a line shows its message without time, colours and JSON', () => {
     ['{"@level":"info","@message":"entering leader state","leader":{}}', 'entering leader state'],
     ['2025-03-04 11:20:07.101200 I | raft: 5c1d \u001b[01;31m\u001b[Kbecame follower', 'raft: 5c1d became follower'],
     ['Jun 10 02:14:00 host consul[7]: 2025-06-10T02:14:00.100Z [INFO]  raft: election won', 'raft: election won'],
-    ['2025-06-10T02:14:00.100Z [ERROR] raft: failed: since="02:13:00 UTC"', '[ERROR] raft: failed: since="02:13:00 UTC"'],
+    [
+      '2025-06-10T02:14:00.100Z [ERROR] raft: failed: since="02:13:00 UTC"',
+      '[ERROR] raft: failed: since="02:13:00 UTC"',
+    ],
     ['panic: tocommit(5) is out of range {lastIndex', 'panic: tocommit(5) is out of range {lastIndex'],
   ] as const)
     assert.equal(messageIn(line), message);
@@ -91,10 +94,18 @@ test('the strip of thousands of leaderships has few marks, and keeps the longest
     inferred: false,
     before: outage(at, at === 2_500 ? 9 * SECOND_US : SECOND_US),
   });
-  const rows = rowsOf({ rows: Array.from({ length: count }, (_, at) => leadership(at + 1)), ends_without_leader: null, before_unnamed_leaders: [], ends_with_shutdown: false });
+  const rows = rowsOf({
+    rows: Array.from({ length: count }, (_, at) => leadership(at + 1)),
+    ends_without_leader: null,
+    before_unnamed_leaders: [],
+    ends_with_shutdown: false,
+  });
   const { led, leaderless } = stretchesOf(rows, WEEK_US);
   assert.ok(led.length <= 400 && leaderless.length <= 400);
   assert.ok(leaderless.some(({ row }) => row.leadership?.term === 2_500));
   assert.deepEqual([led.at(-1)?.to, lossesOf(rows).length], [1, count - 1]);
-  assert.deepEqual([8, 9, 18, 19, 1e9].map((event) => rowAt(rows, event)), [-1, 0, 0, 1, count - 1]);
+  assert.deepEqual(
+    [8, 9, 18, 19, 1e9].map((event) => rowAt(rows, event)),
+    [-1, 0, 0, 1, count - 1],
+  );
 });

@@ -90,7 +90,14 @@ impl LogImport {
             {
                 let kind = Kind::StepDown(server.term, RoleName::Leader);
                 let logged = Some(Box::new(Logged { assumed: true, ..Logged::default() }));
-                recording.add(Event { at: recording.last_at, source: event.source, server: id, cause: 0, kind, logged });
+                recording.add(Event {
+                    at: recording.last_at,
+                    source: event.source,
+                    server: id,
+                    cause: 0,
+                    kind,
+                    logged,
+                });
             }
         }
     }
@@ -131,7 +138,8 @@ impl Recording {
 
     /// Applies the next event to the latest state, and notes in it how the servers of a log look before and after.
     pub(super) fn apply_latest(&mut self, event: &mut Event) {
-        let all = |this: &Self| (1..=this.latest.servers.len() as u32).map(|id| this.shown_latest(ServerId(id))).collect();
+        let all =
+            |this: &Self| (1..=this.latest.servers.len() as u32).map(|id| this.shown_latest(ServerId(id))).collect();
         let before: Vec<Shown> = if event.logged.is_some() { all(self) } else { Vec::new() };
         self.latest.apply(self.total, event, &self.logs, &self.setup);
         let Some(logged) = &mut event.logged else { return };
@@ -156,11 +164,13 @@ impl Recording {
         let next = leaderships.rows.partition_point(|row| row.start.position < number as usize);
         let outage = leaderships.rows.get(next).map_or(&leaderships.ends_without_leader, |row| &row.before);
         let unnamed = &leaderships.before_unnamed_leaders;
-        let unnamed = unnamed.get(unnamed.partition_point(|outage| outage.start.at_us.plus(outage.duration_us) < event.at));
+        let unnamed =
+            unnamed.get(unnamed.partition_point(|outage| outage.start.at_us.plus(outage.duration_us) < event.at));
         // A server can also campaign or step down while the leader stays.
         let has_begun = |outage: &&Outage| event.at.plus(SAME_MOMENT_US) >= outage.start.at_us;
         let outage = outage.iter().chain(unnamed).filter(has_begun).min_by_key(|outage| outage.start.position);
-        let reasons = outage.into_iter().flat_map(|outage| &outage.reasons).map(|reason| reason.place.position as Number);
+        let reasons =
+            outage.into_iter().flat_map(|outage| &outage.reasons).map(|reason| reason.place.position as Number);
         reasons.filter(|&reason| reason < number && self.event(reason).is_some()).collect()
     }
 

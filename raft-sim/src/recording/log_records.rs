@@ -51,7 +51,8 @@ impl Recording {
             fields = fields.replace("cause", ValueTree::Whole(reason.into()));
         }
         // A candidate's own vote and a gap add nothing to a line.
-        let adds = |next: &Event| !next.starts_gap() && !matches!(next.kind, Kind::Vote(_, voted) if voted == next.server);
+        let adds =
+            |next: &Event| !next.starts_gap() && !matches!(next.kind, Kind::Vote(_, voted) if voted == next.server);
         let is_of_line = |next: &Event| next.source == event.source && adds(next);
         fields = fields.truth("line_continues", self.event(number + 1).is_some_and(is_of_line));
         fields = fields.data("reason", &self.reason_kind(number));

@@ -19,13 +19,19 @@ enum Rank {
 /// All times without a leader, in order.
 pub(super) fn outages(leaderships: &Leaderships) -> impl Iterator<Item = &Outage> {
     let named = leaderships.rows.iter().filter_map(|row| row.before.as_ref());
-    let mut all: Vec<_> = named.chain(&leaderships.before_unnamed_leaders).chain(&leaderships.ends_without_leader).collect();
+    let mut all: Vec<_> =
+        named.chain(&leaderships.before_unnamed_leaders).chain(&leaderships.ends_without_leader).collect();
     all.sort_by_key(|outage| outage.start.position);
     all.into_iter()
 }
 
 /// Whether each event is kept. `last_lines` are the positions of the servers' last lines.
-pub(super) fn kept(trace: &Trace, leaderships: &Leaderships, last_lines: &[Option<usize>], at_most: usize) -> Vec<bool> {
+pub(super) fn kept(
+    trace: &Trace,
+    leaderships: &Leaderships,
+    last_lines: &[Option<usize>],
+    at_most: usize,
+) -> Vec<bool> {
     if trace.len() <= at_most {
         return vec![true; trace.len()];
     }

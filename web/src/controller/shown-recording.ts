@@ -12,7 +12,7 @@ export interface ShownRecording {
   /** Replaces the hint at the foot of the stage. */
   readonly hint: string | undefined;
   /** The clock of the files, if their times are those of a day. */
-  readonly clock: LogClock | undefined;
+  readonly clock?: LogClock | undefined;
   /** Why an action, an input kind or a view does not apply; null if it does. */
   refusal(what: Feature | 'logs' | 'clients'): string | null;
   /** The bar above the stage: the file's name, the verdict, and the way back to the simulation. */

@@ -96,7 +96,10 @@ export function recordedSentence(record: EventRecord): Sentence {
     section: '',
     servers: [...new Set(fields.map((field) => Number(record[field] ?? 0)))].filter((server) => server > 0),
     quiet: (QUIET.has(kind) && !isVote(record)) || isImplied(record),
-    subject: isVote(record) || (kind === 'note' && record['states']) ? 'elections' : (SUBJECTS.find(([, kinds]) => kinds.test(kind))?.[0] ?? 'log'),
+    subject:
+      isVote(record) || (kind === 'note' && record['states'])
+        ? 'elections'
+        : (SUBJECTS.find(([, kinds]) => kinds.test(kind))?.[0] ?? 'log'),
     entry: index > 0 ? { index, term: 0 } : null,
   };
 }

@@ -1,6 +1,17 @@
 /** The wasm class `Recording` and its data. */
 
-import type { Clock, Content, Departure, Format, Gap, Leaderships, Property, PropertyVerdict, RecordedFailure, Source } from '../../engine-data';
+import type {
+  Clock,
+  Content,
+  Departure,
+  Format,
+  Gap,
+  Leaderships,
+  Property,
+  PropertyVerdict,
+  RecordedFailure,
+  Source,
+} from '../../engine-data';
 import type { CauseFacts } from '../../i18n/departure';
 import { TERM_UNKNOWN } from '../frame';
 import type { RunEngine } from '../run';

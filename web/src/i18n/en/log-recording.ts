@@ -14,7 +14,7 @@ export const LOG = spoken('logRecording', {
     `The log is long, so Events leaves out ${count} ordinary lines. It keeps the elections; the tab File has all lines.`,
   failure: {
     head: (count: number) => (count === 1 ? 'The file records a failure' : `The file records ${count} failures`),
-    more: (count: number) => `“All checks” lists ${count} more.`,
+    more: (count: number) => `The tab Checks lists ${count} more.`,
   },
   leaderships: {
     head: 'Leaderships',

@@ -11,7 +11,7 @@ export const logRecording: Catalogue['logRecording'] = {
   thinned: (count) => `日志很长，“事件”省略了 ${count} 行普通内容，选举都已保留。所有行可在“文件”中查看。`,
   failure: {
     head: (count) => `文件记录了 ${count} 次故障`,
-    more: (count) => `另有 ${count} 次，见“全部检查”。`,
+    more: (count) => `另有 ${count} 次，见“检查”。`,
   },
   leaderships: {
     head: '历任领导者',
@@ -64,7 +64,8 @@ export const logRecording: Catalogue['logRecording'] = {
     lost_quorum: (server) => `S${server} 与多数派失联。`,
     higher_term: (server) => `S${server} 见到了更高的任期。`,
     slow_disk: (server) => `S${server} 写盘很慢。`,
-    failed_contact: (server, other) => (other > 0 ? `S${server} 联系不上 S${other}。` : `S${server} 联系不上另一台服务器。`),
+    failed_contact: (server, other) =>
+      other > 0 ? `S${server} 联系不上 S${other}。` : `S${server} 联系不上另一台服务器。`,
     late_heartbeat: (server) => `S${server} 的心跳发晚了。`,
     overload: (server) => `S${server} 运行缓慢。`,
     removed: (server) => `S${server} 报告有服务器被移除。`,

@@ -70,7 +70,7 @@ export const recording: Catalogue['recording'] = {
     etcd_tla: 'etcd/raft 的 TLA 轨迹',
     etcd_log: 'etcd 或 raft-rs 的日志',
     hashicorp: 'hashicorp/raft 的日志',
-    nats: 'NATS JetStream 的日志',
+    nats: 'NATS（JetStream）的日志',
     kraft: 'Kafka（KRaft 模式）的日志',
     moirae: 'moirae 的轨迹',
     faultline: 'faultline 的轨迹',

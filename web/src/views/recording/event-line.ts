@@ -16,7 +16,8 @@ export function finishLine(run: RecordedRun, record: EventRecord, item: HTMLLIEl
   if (line === undefined || record['line_continues'] || record['trace'] === 'gap') return;
   const isInSentence = record['trace'] === 'note' && !record['states'] && !record['reason'];
   const code = document.createElement('code');
-  code.className = run.isLog ? 'source worded' : 'source';
+  code.className = 'source';
+  code.classList.toggle('worded', run.isLog);
   code.textContent = `${run.sourceLabel(source)}  ${isInSentence ? '' : run.message(source)}`.trimEnd();
   code.title = line;
   item.querySelector('.what')?.append(code);

@@ -62,7 +62,7 @@ export class LeadershipStrip {
 
   private led({ from, to, row }: Stretch): TemplateResult {
     const { leader = 0, term, inferred } = row.leadership ?? {};
-    return svg`<g class=${inferred ? 'strip-led is-inferred' : 'strip-led'}>
+    return svg`<g class="strip-led" ?data-inferred=${inferred}>
       <title>${this.run.timeText(row.place.at_us)}${WORDS.sign.colon}${leaderText(row)}</title>
       <rect x=${percent(from)} y="6" width=${percent(to - from)} height="20" fill=${termColour(term ?? 0)} />
       ${to - from < NAMED_SHARE_MIN ? nothing : svg`<text x=${percent((from + to) / 2)} y="20">S${leader}</text>`}

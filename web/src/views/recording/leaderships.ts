@@ -89,7 +89,7 @@ export class LeadershipsView {
     const words = LOG.leaderships;
     const first = this.page * ROWS_A_PAGE;
     const shown = this.rows.slice(first, first + ROWS_A_PAGE);
-    return html`<div class=${this.asked ? 'leaderships-table is-asked' : 'leaderships-table'} ${ref(this.keepScroller)}>
+    return html`<div class="leaderships-table" ${ref(this.keepScroller)}>
         <table aria-label=${words.head}>
           <thead><tr>
             <th>${words.time} <span class="quiet">${this.run.clock?.context}</span></th>

@@ -112,7 +112,9 @@ function stateText(run: RecordedRun, { id, up }: ServerItem, unknown: number): s
   if (unknown & UNKNOWN.inferred) return LOG.inferred;
   if (!up || !(unknown & UNKNOWN.silent)) return '';
   const sinceMs = run.recordedServer(id).silent_since_ms;
-  return sinceMs === null ? RECORDING.stage.silent : RECORDING.stage.silentSince(run.timeText(Math.round(sinceMs * 1_000)));
+  return sinceMs === null
+    ? RECORDING.stage.silent
+    : RECORDING.stage.silentSince(run.timeText(Math.round(sinceMs * 1_000)));
 }
 
 /** Hatches a server of unknown role, greys a silent one, and gives an inferred one a dashed ring. */
