@@ -46,7 +46,11 @@ impl Recording {
         let mut causes = vec![Some(event.cause)];
         causes.extend(self.reasons_of(number, event).into_iter().map(Some));
         match event.kind {
-            Kind::Leader(_, ref votes) => causes.extend(votes.iter().map(|vote| Some(vote.1))),
+            Kind::Leader(_, ref votes) => {
+                // In a log, a candidate's own vote is the line that starts its election.
+                let shown = votes.iter().filter(|vote| !self.setup.is_log || vote.0 != event.server);
+                causes.extend(shown.map(|vote| Some(vote.1)));
+            }
             Kind::Append { last, count: 1.., .. } => causes.push(Some(tree.line(selected(last)) as Number)),
             Kind::Commit { leads: true, entry: Some(last), .. } => {
                 let entry = selected(last);

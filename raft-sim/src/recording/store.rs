@@ -87,7 +87,8 @@ impl Recording {
         let resolved = event.fact.as_ref().and_then(|fact| self.resolve(at, fact));
         let (kind, mut cause) = resolved.unwrap_or_else(|| (Kind::Note(text.into()), 0));
         let counts_vote = logged.as_ref().is_some_and(|log| matches!(log.statement, Some(Statement::VoteFrom(..))));
-        if self.setup.is_log && cause == 0 && (counts_vote || matches!(kind, Kind::Leader(..))) {
+        let lacks_votes = matches!(&kind, Kind::Leader(_, votes) if votes.last().is_none_or(|vote| vote.0 == server));
+        if self.setup.is_log && (lacks_votes || (counts_vote && cause == 0)) {
             let candidate = self.latest.get(server).filter(|server| server.role == RoleName::Candidate);
             cause = candidate.map_or(0, |candidate| candidate.origins.role);
         }

@@ -37,7 +37,7 @@ export const LOG = spoken('logRecording', {
     underResolution: (time: string) => `under ${time}`,
     inferredLeader: 'Only other servers’ lines show this leader.',
     inferredCause: 'No line states the cause; it is inferred.',
-    atMostAbout: (time: string) => `The old leader may have failed unnoticed: its last line was ${time} earlier.`,
+    atMostAbout: (time: string) => `If the old leader failed right after its last line, there was none for ${time}.`,
     failedElections: (count: number) => `Elections without a winner: ${count}.`,
     noReasons: 'No line explains this change.',
     repeated: (count: number) => `${count} such lines`,

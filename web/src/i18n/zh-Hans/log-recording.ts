@@ -34,7 +34,7 @@ export const logRecording: Catalogue['logRecording'] = {
     underResolution: (time) => `不到 ${time}`,
     inferredLeader: '这任领导者只见于其他服务器的日志。',
     inferredCause: '没有哪一行写明原因；原因是推断的。',
-    atMostAbout: (time) => `旧领导者可能早已失效而无人察觉：它的最后一行在 ${time} 之前。`,
+    atMostAbout: (time) => `如果旧领导者写完最后一行就已失效，则有 ${time} 没有领导者。`,
     failedElections: (count) => `无人当选的选举：${count} 次。`,
     noReasons: '没有哪一行能解释这次变更。',
     repeated: (count) => `同类共 ${count} 行`,

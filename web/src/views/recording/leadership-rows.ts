@@ -14,7 +14,9 @@ export interface Row {
 /** A part of the strip, from 0 to 1. */
 export interface Stretch {
   readonly from: number;
-  to: number;
+  readonly to: number;
+  /** From here on, a leader may have failed unnoticed. */
+  readonly doubtFrom?: number;
   readonly row: Row;
 }
 
@@ -54,7 +56,9 @@ export function stretchesOf(rows: readonly Row[], endUs: number): { led: Stretch
     const next = rows[at + 1];
     if (row.leadership) {
       const toUs = next ? (next.outage?.start ?? next.place).at_us : endUs;
-      const stretch = { from: share(row.place.at_us), to: share(Math.max(toUs, row.place.at_us)), row };
+      const unnoticedUs = next?.outage?.at_most_us ? next.outage.at_most_us - next.outage.duration_us : 0;
+      const within = (us: number): number => share(Math.max(us, row.place.at_us));
+      const stretch = { from: within(0), to: within(toUs), doubtFrom: within(toUs - unnoticedUs), row };
       // Of the leaderships that start in one cell, only the last reaches beyond it.
       if (cell(led.at(-1)) === cell(stretch)) led.pop();
       led.push(stretch);

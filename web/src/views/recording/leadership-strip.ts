@@ -14,7 +14,7 @@ import { outageUs, type Row, rowAt, type Stretch, stretchesOf } from './leadersh
 /** A click this near to a time without a leader means that change. */
 const REACH_PX = 8;
 /** The part of the strip that a leader's name needs. */
-const NAMED_SHARE_MIN = 0.08;
+const NAMED_SHARE_MIN = 0.06;
 
 const percent = (share: number): string => `${(share * 100).toFixed(3)}%`;
 
@@ -60,11 +60,12 @@ export class LeadershipStrip {
     </p>`;
   }
 
-  private led({ from, to, row }: Stretch): TemplateResult {
+  private led({ from, to, doubtFrom = to, row }: Stretch): TemplateResult {
     const { leader = 0, term, inferred } = row.leadership ?? {};
     return svg`<g class="strip-led" ?data-inferred=${inferred}>
       <title>${this.run.timeText(row.place.at_us)}${WORDS.sign.colon}${leaderText(row)}</title>
       <rect x=${percent(from)} y="6" width=${percent(to - from)} height="20" fill=${termColour(term ?? 0)} />
+      ${doubtFrom < to ? svg`<rect class="strip-doubt" x=${percent(doubtFrom)} y="6" width=${percent(to - doubtFrom)} height="20" />` : nothing}
       ${to - from < NAMED_SHARE_MIN ? nothing : svg`<text x=${percent((from + to) / 2)} y="20">S${leader}</text>`}
     </g>`;
   }
