@@ -477,6 +477,8 @@ export type Leadership = {
 export type Outage = {
   /** The first line that shows it. */
   readonly start: Place;
+  /** Whether no line before the next leader shows it. Its duration is then 0, and not a measurement. */
+  readonly start_unknown: boolean;
   /** The time from that line to the next leader, or to the end of the trace. */
   readonly duration_us: number;
   /** The time since the old leader's last line, if it may have failed unnoticed before `start`. */

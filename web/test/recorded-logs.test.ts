@@ -81,6 +81,7 @@ test('the strip of thousands of leaderships has few marks, and keeps the longest
     start: place(at, duration_us),
     duration_us,
     at_most_us: null,
+    start_unknown: false,
     failed_elections: 0,
     cause: at === 1 ? 'start' : 'timeout',
     cause_inferred: false,

@@ -90,7 +90,7 @@ export const LOG = spoken('logRecording', {
     candidate: (server: number) => `S${server} starts an election; the line has no term.`,
     leader: (server: number) => `S${server} becomes leader of an unknown term.`,
     inferredLeader: (server: number, number: number) =>
-      `S${server} leads ${term(number)}, as another server’s line shows.`,
+      `S${server} leads ${term(number)}; this is inferred.`,
     step_down: (server: number) => `S${server} steps down.`,
     start: (server: number, number: number) => `S${server} starts in ${term(number)}.`,
     crash: (server: number) => `The process of S${server} ends.`,

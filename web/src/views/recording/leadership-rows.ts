@@ -42,9 +42,9 @@ export function rowAt(rows: readonly Row[], event: number): number {
   return low - 1;
 }
 
-/** The rows in which the cluster lost its leader. Its start does not count. */
+/** The rows in which the cluster lost its leader. Its start and times that no line shows do not count. */
 export const lossesOf = (rows: readonly Row[]): Row[] =>
-  rows.filter(({ outage }) => outage && outage.cause !== 'start');
+  rows.filter(({ outage }) => outage && outage.cause !== 'start' && !outage.start_unknown);
 
 export const outageUs = ({ outage }: Row): number => outage?.duration_us ?? 0;
 
@@ -63,7 +63,7 @@ export function stretchesOf(rows: readonly Row[], endUs: number): { led: Stretch
       if (cell(led.at(-1)) === cell(stretch)) led.pop();
       led.push(stretch);
     }
-    if (row.outage) {
+    if (row.outage && !row.outage.start_unknown) {
       const fromUs = row.outage.start.at_us;
       const stretch = { from: share(fromUs), to: share(fromUs + outageUs(row)), row };
       const previous = leaderless.at(-1);

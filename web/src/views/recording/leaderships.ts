@@ -151,11 +151,11 @@ export class LeadershipsView {
     return html`<b>S${server}</b> <span class="name quiet" title=${name ?? nothing}>${name}</span>${isInferred ? inferredMark(LOG.leaderships.inferredLeader) : nothing}`;
   }
 
-  private outage({ duration_us, at_most_us }: Outage, lasts: boolean): TemplateResult {
+  private outage({ duration_us, at_most_us, start_unknown }: Outage, lasts: boolean): TemplateResult {
     const words = LOG.leaderships;
     if (lasts) return html`${words.atLeast(durationText(duration_us))}`;
     const atMost = at_most_us !== null && at_most_us > duration_us ? words.atMost(durationText(at_most_us)) : '';
-    return html`${this.duration(duration_us)} <span class="at-most quiet">${atMost}</span>`;
+    return html`${start_unknown ? '?' : this.duration(duration_us)} <span class="at-most quiet">${atMost}</span>`;
   }
 
   /** Two lines with the same time are less than one step of the log's clock apart. */
