@@ -86,6 +86,16 @@ fn a_leader_whose_lines_have_ended_leads_only_until_a_later_leader_is_known() {
 }
 
 #[test]
+fn a_replaced_leader_keeps_its_role_only_while_it_writes() {
+    for (second, expected) in [(11, vec![A, B]), (20, vec![B])] {
+        let old = etcd(&LEADER) + &etcd(&[(second, "compacted the store"), (30, "aaa1 became follower at term 3")]);
+        let mut recorder = open(&[&old.replace("11.125", "11.500"), &etcd(&SUCCESSOR)]);
+        recorder.recording_mut().seek(raft_sim::Moment { time_us: 10_100_000, events: 0 });
+        assert_eq!(leaders(recorder.recording()), expected);
+    }
+}
+
+#[test]
 fn a_leader_without_lines_is_inferred_and_a_first_term_has_no_predecessor() {
     let mut recorder = open(&[&etcd(&SUCCESSOR[..2])]);
     let recording = recorder.recording_mut();

@@ -8,6 +8,11 @@ use super::{Recording, thinning};
 use crate::trace::{Content, Format, Leaderships, Outage, Place, ReasonKind, Statement, Trace, TraceEvent};
 use crate::util::index_of;
 
+/// Lines of different servers that are this close can be in either order.
+const SAME_MOMENT_US: u64 = 1_000_000;
+/// Keeps the import linear if many lines have one time.
+const LINES_AHEAD_MAX: usize = 1_000;
+
 /// Whether a trace comes from ordinary logs, directly or through `raft-sim convert`.
 pub(super) fn is_log(trace: &Trace) -> bool {
     match trace.format {
@@ -20,6 +25,13 @@ pub(super) fn is_log(trace: &Trace) -> bool {
 /// Whether a note with this statement can change how a server is shown.
 pub(super) const fn changes_picture(statement: Statement) -> bool {
     matches!(statement, Statement::Became(..) | Statement::LeaderIs(..) | Statement::VoteFrom(..))
+}
+
+/// Whether a server has a line right after the event at `position`.
+fn writes_soon(trace: &Trace, position: usize, id: ServerId) -> bool {
+    let until = trace.event(position).map_or(Time::ZERO, |event| event.at.plus(SAME_MOMENT_US));
+    let following = (position..position + LINES_AHEAD_MAX).map_while(|next| trace.event(next));
+    following.take_while(|event| event.at <= until).any(|event| event.server == Some(id) && !event.assumed)
 }
 
 /// The state of an import, which runs in slices.
@@ -75,17 +87,19 @@ impl LogImport {
         self.numbers.push(recording.total);
     }
 
-    /// Ends the leadership of each server whose lines have ended, once the log shows that it is over.
+    /// Ends the leadership of each server whose lines have ended or paused, once the log shows that it is over.
     pub(super) fn end_unseen_leaders(&self, recording: &mut Recording, trace: &Trace, position: usize) {
         let final_outage = self.leaderships.ends_without_leader.as_ref().map(|outage| outage.start.position);
         let is_leaderless = final_outage.is_some_and(|start| start <= position);
         for (id, last_line) in (1..).map(ServerId).zip(&self.last_lines) {
             let Some(server) = recording.latest.get(id).filter(|server| server.leads()) else { continue };
             let shown = recording.shown_latest(id);
-            let is_over = is_leaderless || recording.latest.elected.is_after(shown.term, server.origins.role);
-            if is_over
-                && shown.role.is_some()
-                && last_line.is_none_or(|last| last <= position)
+            let elected = recording.latest.elected;
+            let is_replaced = elected.is_after(shown.term, server.origins.role);
+            let has_ended = last_line.is_none_or(|last| last <= position);
+            let is_paused = || elected.number == recording.total && !writes_soon(trace, position, id);
+            if shown.role.is_some()
+                && ((is_leaderless && has_ended) || (is_replaced && (has_ended || is_paused())))
                 && let Some(event) = trace.event(position)
             {
                 let kind = Kind::StepDown(server.term, RoleName::Leader);
@@ -178,6 +192,3 @@ impl Recording {
         self.reason_kinds.get(&number).copied()
     }
 }
-
-/// Lines of different servers that are this close can be in either order.
-const SAME_MOMENT_US: u64 = 1_000_000;

@@ -34,6 +34,7 @@ fn lane(id: ServerId, [before, after]: [Shown; 2]) -> ValueTree {
 fn stated(fields: Fields, statement: Statement) -> Fields {
     let (states, other) = match statement {
         Statement::Clue(clue, other) => return fields.data("states", &clue).data("other", &other),
+        Statement::Started(Some(Term::ZERO)) => ("started_empty", None),
         Statement::Stopping => ("stopped", None),
         Statement::Panicked => ("panicked", None),
         Statement::Became(ServerRole::Follower, _) => ("follower", None),

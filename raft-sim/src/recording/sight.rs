@@ -82,11 +82,17 @@ impl Cluster {
             logged.statement,
             Some(Statement::Became(..) | Statement::Started(_) | Statement::LeaderIs(..) | Statement::Voted(..))
         );
+        // A note changes no role, so it can only confirm a follower.
+        let follows = match logged.statement {
+            Some(Statement::Became(role, _)) => role == ServerRole::Follower,
+            Some(Statement::LeaderIs(leader, _)) => leader != id,
+            _ => states_role,
+        };
         let known = if logged.assumed { Known::Inferred } else { Known::Stated };
         sight.known = match event.kind {
             Kind::Crash(_) if logged.assumed => Known::NotSince(event.at),
             Kind::StepDown(..) if logged.assumed => Known::Nothing,
-            Kind::Note(_) if !states_role || matches!(sight.known, Known::NotSince(_)) => sight.known,
+            Kind::Note(_) if !follows || matches!(sight.known, Known::NotSince(_)) => sight.known,
             Kind::Term { .. } if !states_role && logged.statement.is_some() && sight.known == Known::Nothing => {
                 Known::Nothing
             }

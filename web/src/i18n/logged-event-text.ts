@@ -4,7 +4,7 @@ import type { Clue, ReasonKind } from '../engine-data';
 import type { EventRecord } from '../raft-playground';
 import { LOG } from './en/log-recording';
 
-type States = Clue | ReasonKind | 'follower' | 'vote_from' | 'leader_is' | 'leader_lost';
+type States = Clue | ReasonKind | 'started_empty' | 'follower' | 'vote_from' | 'leader_is' | 'leader_lost';
 
 /** What a line of `server` states about `other`, which may be 0. */
 export function statedText(states: States, server: number, other: number): string {
@@ -30,7 +30,7 @@ export function loggedText(record: EventRecord): string | undefined {
     case 'step_down':
       return term === 0 ? words[kind](server) : undefined;
     case 'restart':
-      return words.start(server, term);
+      return record['states'] === 'started_empty' ? LOG.states.started_empty(server) : words.start(server, term);
     case 'crash':
       return record['states'] === 'panicked' ? LOG.states.panicked(server) : words.crash(server);
     case 'note': {

@@ -171,6 +171,15 @@ export class RecordedRun extends Run {
     return this.engine.source(event);
   }
 
+  /** The last of the consecutive events that come from the line of this one. */
+  endOfLine(event: number): number {
+    const { file, line } = this.source(event) ?? {};
+    const isOfLine = (other: Source | null): boolean => other !== null && other.file === file && other.line === line;
+    let last = event;
+    while (isOfLine(this.source(last + 1))) last += 1;
+    return last;
+  }
+
   eventAt({ file, line }: Source): number {
     return this.engine.event_at(file, line);
   }

@@ -4,7 +4,6 @@ import { spoken } from '../registry';
 
 /** A term in a sentence; 0 is unknown. */
 const term = (number: number): string => (number > 0 ? `term ${number}` : 'an unknown term');
-const times = (count: number): string => (count === 1 ? 'once' : `${count} times`);
 
 export const LOG = spoken('logRecording', {
   day: (day: number) => `day ${day}`,
@@ -20,7 +19,9 @@ export const LOG = spoken('logRecording', {
     head: 'Leaderships',
     count: (count: number) => `Leaderships: ${count}`,
     none: 'No line shows a leader.',
-    outages: (count: number, total: string) => `Without a leader ${times(count)}, for ${total} in all.`,
+    outages: (count: number, total: string) =>
+      count === 1 ? `Without a leader once, for ${total}.` : `Without a leader ${count} times, for ${total} in all.`,
+    before: (time: string) => `before ${time}`,
     longest: (time: string) => `Longest: ${time}`,
     endsWithout: 'The log ends without a leader.',
     endsWithShutdown: 'The log ends with a shutdown.',
@@ -75,6 +76,7 @@ export const LOG = spoken('logRecording', {
     removed: (server: number) => `S${server} reports that a server was removed.`,
     restored: (server: number) => `S${server} reports a restore from a backup.`,
     stopped: (server: number) => `S${server} shuts down.`,
+    started_empty: (server: number) => `S${server} starts without a saved term.`,
     panicked: (server: number) => `S${server} ends with a fatal error.`,
     restarted: (server: number) => `S${server} starts again.`,
     last_line: (server: number) => `This is the last line of S${server} before the change.`,
@@ -89,12 +91,11 @@ export const LOG = spoken('logRecording', {
     term: (server: number, number: number) => `S${server} is in ${term(number)}.`,
     candidate: (server: number) => `S${server} starts an election; the line has no term.`,
     leader: (server: number) => `S${server} becomes leader of an unknown term.`,
-    inferredLeader: (server: number, number: number) =>
-      `S${server} leads ${term(number)}; this is inferred.`,
+    inferredLeader: (server: number, number: number) => `S${server} leads ${term(number)}; this is inferred.`,
     step_down: (server: number) => `S${server} steps down.`,
     start: (server: number, number: number) => `S${server} starts in ${term(number)}.`,
     crash: (server: number) => `The process of S${server} ends.`,
-    gap: (server: number) => `No line shows what S${server} did from here on.`,
+    gap: (server: number) => `No line shows what S${server} did next.`,
     gapToRestart: (server: number) => `No line shows what S${server} did from here to its restart.`,
   },
 });

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
 import type { RecordedFailure } from '../../engine-data';
+import { messageIn } from '../../engine/recording/log-message';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
 import { LOG } from '../../i18n/en/log-recording';
 import { WORDS } from '../../i18n/format';
@@ -23,7 +24,7 @@ export function failureList(
       ui.emit('showTab', 'file');
     };
     return html`<p class="recorded-failure">
-      <span title=${text}>${server ? `S${server}${WORDS.sign.colon}` : nothing}${text}</span>
+      <span title=${text}>${server ? `S${server}${WORDS.sign.colon}` : nothing}${run.isLog ? messageIn(text) : text}</span>
       <button type="button" class="link" @click=${show}>${run.sourceLabel(source)}</button>
     </p>`;
   };

@@ -42,11 +42,15 @@ export function rowAt(rows: readonly Row[], event: number): number {
   return low - 1;
 }
 
+/** Whether lines show both ends of a row's time without a leader. */
+export const isMeasured = ({ outage, leadership }: Row): boolean =>
+  outage !== null && !outage.start_unknown && !leadership?.began_earlier;
+
 /** The rows in which the cluster lost its leader. Its start and times that no line shows do not count. */
 export const lossesOf = (rows: readonly Row[]): Row[] =>
-  rows.filter(({ outage }) => outage && outage.cause !== 'start' && !outage.start_unknown);
+  rows.filter((row) => isMeasured(row) && row.outage?.cause !== 'start');
 
-export const outageUs = ({ outage }: Row): number => outage?.duration_us ?? 0;
+export const outageUs = (row: Row): number => (isMeasured(row) ? (row.outage?.duration_us ?? 0) : 0);
 
 export function stretchesOf(rows: readonly Row[], endUs: number): { led: Stretch[]; leaderless: Stretch[] } {
   const [led, leaderless]: [Stretch[], Stretch[]] = [[], []];

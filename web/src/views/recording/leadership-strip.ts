@@ -48,6 +48,9 @@ export class LeadershipStrip {
         aria-valuetext=${[run.timeText(run.timeUs), state].filter(Boolean).join(WORDS.sign.colon)}
         @click=${this.click} @keydown=${this.key}>
       <svg aria-hidden="true">
+        <pattern id="leaderless" width="6" height="6" patternUnits="userSpaceOnUse" patternTransform="rotate(45)">
+          <path d="M3 0v6" />
+        </pattern>
         <rect class="strip-ground" y="6" width="100%" height="20" />
         ${guard([spokenVersion()], marks)}
         <line class="strip-now" x1=${now} x2=${now} y1="0" y2="32" />
@@ -75,7 +78,7 @@ export class LeadershipStrip {
     const text = `${LOG.leaderships.without} ${durationText(outageUs(row))}`;
     return svg`<g class="strip-leaderless">
       <title>${this.run.timeText(row.outage?.start.at_us ?? 0)}${WORDS.sign.colon}${text}</title>
-      <rect x=${percent(from)} y="2" width=${percent(to - from)} height="28" />
+      <rect x=${percent(from)} y="6" width=${percent(to - from)} height="20" fill="url(#leaderless)" />
       <line x1=${percent(from)} x2=${percent(from)} y1="2" y2="30" />
     </g>`;
   }
@@ -97,7 +100,8 @@ export class LeadershipStrip {
     const { rows } = this;
     const now = this.run.eventCount;
     const next = rows.find(({ place }) => place.position > now);
-    const previous = rows.filter(({ place }) => place.position < now).at(-1);
+    const begun = rows.filter(({ place }) => place.position <= now).slice(-2);
+    const previous = begun.filter(({ place }) => this.run.endOfLine(place.position) < now).at(-1);
     const targets: Readonly<Record<string, Row | undefined>> = {
       ArrowRight: next,
       ArrowUp: next,

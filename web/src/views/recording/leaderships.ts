@@ -13,7 +13,7 @@ import { durationText } from '../../i18n/log-clock';
 import { statedText } from '../../i18n/logged-event-text';
 import { spokenVersion } from '../../i18n/registry';
 import { termColour } from '../../ui/theme';
-import { lossesOf, outageUs, type Row, rowAt, rowsOf } from './leadership-rows';
+import { isMeasured, lossesOf, outageUs, type Row, rowAt, rowsOf } from './leadership-rows';
 import { LeadershipStrip } from './leadership-strip';
 
 const ROWS_A_PAGE = 50;
@@ -132,11 +132,11 @@ export class LeadershipsView {
       ? html`${LOG.causes[outage.cause]}${outage.cause_inferred && outage.cause !== 'unknown' ? inferredMark(words.inferredCause) : nothing}`
       : html`<span class="quiet">${leadership?.began_earlier ? words.earlier : LOG.causes.unknown}</span>`;
     return html`<tr class="leadership" aria-current=${isCurrent ? 'true' : nothing} @click=${() => this.goTo(place)}>
-        <td><button type="button" class="link time" title=${words.goTo}>${time}</button></td>
+        <td><button type="button" class="link time" title=${words.goTo}>${leadership?.began_earlier ? words.before(time) : time}</button></td>
         <td>${lasts ? nothing : this.term(leadership?.term ?? null)}</td>
         <td>${leadership ? this.leader(leadership.leader, leadership.inferred) : lasts ? html`<b class="bad">${words.nobody}</b>` : words.unnamed}</td>
         <td>${cause}</td>
-        <td data-label=${outage ? words.without : nothing}>${outage ? this.outage(outage, !leadership) : nothing}</td>
+        <td data-label=${outage ? words.without : nothing}>${outage ? this.outage(row, outage) : nothing}</td>
         <td>${outage ? html`<button type="button" class="link" aria-label=${words.whyAt(time)} aria-expanded=${isAsked ? 'true' : 'false'} @click=${ask}>${words.why}</button>` : nothing}</td>
       </tr>
       ${isAsked && outage ? html`<tr class="reasons"><td colspan="6">${this.reasons(outage)}</td></tr>` : nothing}`;
@@ -151,11 +151,11 @@ export class LeadershipsView {
     return html`<b>S${server}</b> <span class="name quiet" title=${name ?? nothing}>${name}</span>${isInferred ? inferredMark(LOG.leaderships.inferredLeader) : nothing}`;
   }
 
-  private outage({ duration_us, at_most_us, start_unknown }: Outage, lasts: boolean): TemplateResult {
+  private outage(row: Row, { duration_us, at_most_us }: Outage): TemplateResult {
     const words = LOG.leaderships;
-    if (lasts) return html`${words.atLeast(durationText(duration_us))}`;
+    if (!row.leadership) return html`${words.atLeast(durationText(duration_us))}`;
     const atMost = at_most_us !== null && at_most_us > duration_us ? words.atMost(durationText(at_most_us)) : '';
-    return html`${start_unknown ? '?' : this.duration(duration_us)} <span class="at-most quiet">${atMost}</span>`;
+    return html`${isMeasured(row) ? this.duration(duration_us) : '?'} <span class="at-most quiet">${atMost}</span>`;
   }
 
   /** Two lines with the same time are less than one step of the log's clock apart. */
@@ -229,9 +229,10 @@ export class LeadershipsView {
     else this.readAgain?.({ around: position });
   }
 
+  /** Goes to the last event that comes from the same line. */
   private seek(event: number): void {
     const session = this.ui.paused();
-    this.run.seekEvent(event);
+    this.run.seekEvent(this.run.endOfLine(event));
     session.arrive();
   }
 }

@@ -141,7 +141,7 @@ function paintDoubt(
   } else if (unknown & UNKNOWN.silent && !colours.forced) {
     // The last known state stays readable.
     ctx.arc(x, y, radius, 0, TURN);
-    ctx.fillStyle = mixed('#B8BCC2', 0.55);
+    ctx.fillStyle = mixed('#B8BCC2', 0.4);
     ctx.fill();
   }
 }

@@ -113,11 +113,11 @@ export class Verdicts {
         ${this.causeLine(current.cause)}
         ${current.doubt ? html`<p class="quiet">${words.doubt(gapText(current.doubt))}</p>` : nothing}
       </div>
-      ${failures}
       <div class="recording-row">
         ${all} ${causeButton(ui, current.cause)}
         ${here && next === current ? nothing : html`<button type="button" data-part="next-violation" @click=${() => this.goTo(here ? next : current)}>${!here ? words.go : at + 1 < violations.length ? words.next : words.first}</button>`}
-      </div>`;
+      </div>
+      ${failures}`;
   }
 
   list(): TemplateResult {
