@@ -6,6 +6,7 @@ mod diagnosis;
 mod expect;
 mod grading;
 mod installed;
+mod leaderships;
 mod lessons;
 mod output;
 mod programs;

@@ -25,6 +25,8 @@ mod history;
 mod hosted;
 mod initial;
 mod initial_checks;
+#[cfg(feature = "trace")]
+mod leaderships;
 #[cfg(feature = "lesson")]
 mod lesson;
 mod linearizability;
