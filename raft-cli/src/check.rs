@@ -210,7 +210,9 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
     let is_folded = |verdict: &&PropertyVerdict| is_log(trace) && is_beyond_logs(verdict);
     for verdict in verdicts.iter().filter(|verdict| !is_folded(verdict)) {
         let (word, rest) = match verdict.in_words() {
-            Known::Holds { but } if but.is_empty() => ("holds", String::new()),
+            Known::Holds { but } if but.is_empty() || (is_log(trace) && trace.skipped_count == 0) => {
+                ("holds", String::new())
+            }
             Known::Holds { but } => ("holds", format!("; not checked: {}", but.join("; "))),
             Known::Violated => ("violated", String::new()),
             Known::NotChecked { because } => ("not checked", format!(": {because}")),

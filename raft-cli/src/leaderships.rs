@@ -241,14 +241,16 @@ pub(crate) fn quote(files: &[PathBuf], source: Source, text: &str) -> String {
     let message = message(text);
     let end = message.char_indices().nth(TEXT_CHARS_MAX).map_or(message.len(), |(end, _)| end);
     let (shown, rest) = (message[..end].replace('\t', " "), if end < message.len() { "..." } else { "" });
-    escape(format_args!("{}:{}: {shown}{rest}", files[source.file as usize].display(), source.line))
+    let colon = if shown.is_empty() { "" } else { ": " };
+    escape(format_args!("{}:{}{colon}{shown}{rest}", files[source.file as usize].display(), source.line))
 }
 
 /// A line from its message on, without the time and the level before it.
 fn message(line: &str) -> &str {
     let of_json = ["\"msg\":", "\"@message\":"].into_iter().find_map(|key| line.split_once(key));
     if let Some((_, message)) = of_json {
-        return message.trim_start();
+        let message = message.trim_start().trim_start_matches('"');
+        return message.strip_suffix("\"}").filter(|alone| !alone.contains('"')).unwrap_or(message);
     }
     let is_time = |word: &str| word.contains([':', '/', '-']) && !word.contains(|it: char| it.is_lowercase());
     let is_prefix = |word: &str| is_time(word) || word.starts_with('[') && word.ends_with(']') || word.len() == 1;

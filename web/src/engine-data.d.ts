@@ -526,7 +526,7 @@ export type ChangeReason = {
   readonly other: number | null;
   /** The number of such lines, of which this is the first. */
   readonly count: number;
-  /** The text of the line. */
+  /** The text of the line. It is empty for a line without a statement, unless all texts were kept. */
   readonly text: string;
 };
 

@@ -75,6 +75,7 @@ fn cause(change: &Change, winner: Option<ServerId>, window: &Window<'_>) -> (Cha
             End::LostQuorum => Some((ChangeCause::LostQuorum, false)),
             End::HigherTerm => Some((ChangeCause::HigherTerm, false)),
             End::SameTerm if !window.has(ReasonKind::Removed) => Some((ChangeCause::LostQuorum, true)),
+            End::Unexplained if window.deposes_old_leader() => Some((ChangeCause::HigherTerm, false)),
             End::Unexplained if window.cuts_off_old_leader() => Some((ChangeCause::LostQuorum, true)),
             End::SameTerm | End::Unexplained => None,
         },
@@ -98,7 +99,7 @@ fn is_prompt(walk: &Walk, change: &Change, winner: Option<&Leadership>) -> bool 
     let Some(Leader { server, end: Some((line, End::SameTerm | End::Unexplained)), .. }) = change.old else {
         return false;
     };
-    let is_other = winner.is_some_and(|row| row.leader != server);
+    let is_other = winner.is_some_and(|row| row.leader != server && !row.began_earlier);
     walk.is_log && !walk.logs_campaigns && is_other && since_us(change.end.at_us, line.at_us) < SECOND_US
 }
 

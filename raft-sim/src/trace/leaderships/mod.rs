@@ -110,7 +110,7 @@ pub struct Reason {
     pub other: Option<ServerId>,
     /// The number of such lines, of which this is the first.
     pub count: u32,
-    /// The text of the line.
+    /// The text of the line. It is empty for a line without a statement, unless all texts were kept.
     pub text: String,
 }
 

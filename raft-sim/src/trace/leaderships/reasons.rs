@@ -109,6 +109,13 @@ impl<'a> Window<'a> {
         misses.count() >= 2 && !self.has(ReasonKind::HigherTerm)
     }
 
+    /// Whether the old leader has seen a higher term just before the episode.
+    pub(super) fn deposes_old_leader(&self) -> bool {
+        let is_near = |hint: &Hint| hint.place.at_us.0.abs_diff(self.change.episode.start.at_us.0) <= SECOND_US;
+        self.until_end()
+            .any(|hint| hint.kind == ReasonKind::HigherTerm && Some(hint.server) == self.old && is_near(hint))
+    }
+
     /// Whether the first election is the old leader's.
     pub(super) fn is_by_old_leader(&self) -> bool {
         self.change.episode.campaign.is_some_and(|campaign| Some(campaign.server) == self.old)
@@ -132,7 +139,12 @@ impl<'a> Window<'a> {
         groups.sort_by_key(|group| (group.rank, group.first.place.position));
         let is_unusual = |group: &Group| group.rank <= 1 || !self.is_usual(group);
         let reason = |Group { first: Hint { place, server, kind, other }, count, .. }| {
-            let of_event = || trace.event(place.position).map(|event| event.to_json(None, None));
+            let of_event = || {
+                trace
+                    .event(place.position)
+                    .filter(|_| trace.statements.is_empty())
+                    .map(|event| event.to_json(None, None))
+            };
             let text = trace.text(place.position).map(str::to_owned).or_else(of_event).unwrap_or_default();
             Reason { place, server, kind, other, count, text }
         };
@@ -200,8 +212,19 @@ impl<'a> Window<'a> {
         let is_failure = !matches!(cause, Cause::Start | Cause::Transfer | Cause::Restart);
         match hint.kind {
             // A stalled process reports its delay when it runs again.
-            Kind::SlowDisk | Kind::LateHeartbeat if is_failure && by_leader && !self.has_restarted(hint) => Some(2),
+            Kind::SlowDisk | Kind::LateHeartbeat
+                if is_failure && by_leader && !self.restarts_between(hint.server, episode.start, hint.place) =>
+            {
+                Some(2)
+            }
             _ if is_over => None,
+            Kind::FailedContact
+                if hint
+                    .other
+                    .is_some_and(|other| !about_leader && self.restarts_between(other, hint.place, episode.start)) =>
+            {
+                None
+            }
             Kind::Transfer if cause == Cause::Transfer => Some(0),
             Kind::Stopped | Kind::Panicked if by_leader => Some(u8::from(cause != Cause::Restart)),
             Kind::Stopped | Kind::Panicked if cause == Cause::LostQuorum || self.has_failed_elections => Some(2),
@@ -218,11 +241,10 @@ impl<'a> Window<'a> {
         }
     }
 
-    /// Whether the writer has restarted between the start of the episode and this hint.
-    fn has_restarted(&self, hint: &Hint) -> bool {
-        let restarts = &self.walk.servers[index_of(hint.server)].restarts;
-        let before = |position: usize| restarts.partition_point(|(_, restart)| restart.position < position);
-        before(hint.place.position) > before(self.change.episode.start.position)
+    fn restarts_between(&self, server: ServerId, from: Place, to: Place) -> bool {
+        let Some(state) = self.walk.servers.get(index_of(server)) else { return false };
+        let before = |line: Place| state.restarts.partition_point(|(_, restart)| restart.position < line.position);
+        before(to) > before(from)
     }
 
     /// Whether such lines were about as frequent while the leader worked.

@@ -18,6 +18,8 @@ use crate::util::index_of;
 
 /// Lines of different servers about one election can be this far out of order.
 const SKEW_US: u64 = 2 * SECOND_US;
+/// Longer than the longest default timeout of hashicorp/raft's users, which is 10 s.
+const QUIET_US: u64 = 12 * SECOND_US;
 
 #[derive(Default)]
 pub(super) struct Walk {
@@ -32,7 +34,9 @@ pub(super) struct Walk {
     /// The first of the failed contacts that may concern the leader since its last line, with its writer, and the latest.
     misses: Option<(Place, ServerId, Time)>,
     /// The position of each server's last line in the trace.
-    last_positions: Vec<usize>,
+    last_positions: Vec<Option<usize>>,
+    /// Whether a follower does not log whom it follows.
+    names_no_leader: bool,
     members: usize,
     /// Whether the lines are a log, in which a server can fail without a line.
     pub(super) is_log: bool,
@@ -42,11 +46,11 @@ pub(super) struct Walk {
     pub(super) logs_timeouts: bool,
 }
 
-fn last_positions(trace: &Trace) -> Vec<usize> {
-    let mut positions = vec![0; trace.header.servers as usize];
+fn last_positions(trace: &Trace) -> Vec<Option<usize>> {
+    let mut positions = vec![None; trace.header.servers as usize];
     for (position, event) in trace.events().enumerate().filter(|(_, event)| !event.assumed) {
         if let Some(last) = event.server.and_then(|server| positions.get_mut(index_of(server))) {
-            *last = position;
+            *last = Some(position);
         }
     }
     positions
@@ -63,6 +67,7 @@ impl Walk {
             logs_campaigns: matches!(trace.format, Format::EtcdLog | Format::Hashicorp),
             logs_timeouts: trace.format == Format::Hashicorp && trace.statements.iter().any(is_timeout),
             last_positions: last_positions(trace),
+            names_no_leader: trace.format == Format::Hashicorp,
             ..Self::default()
         }
     }
@@ -312,7 +317,17 @@ impl Walk {
         let quiet_since = state.started.map_or(Time::ZERO, |start| start.at_us).max(episode.latest.at_us);
         let is_running = state.vanished.is_none() && !state.stopping && state.last_line.is_some();
         let was_candidate = state.search.is_some_and(|search| search.noticed && !search.rests);
-        self.logs_campaigns && self.has_ended() && is_running && !was_candidate && since_us(now, quiet_since) > LONG_US
+        // hashicorp/raft logs no leader but itself, so one of the missing logs probably has the election.
+        let is_partial = self.names_no_leader && self.last_positions.iter().flatten().count() < self.members;
+        let has_voted = episode.campaign.is_none()
+            && self.leader.is_some_and(|leader| matches!(leader.end, Some((_, End::HigherTerm))));
+        let quiet_us = match (is_partial, has_voted) {
+            (true, true) => SKEW_US,
+            (true, false) => QUIET_US,
+            (false, _) => LONG_US,
+        };
+        let is_open = self.has_ended() || (is_partial && self.leader.is_none_or(|leader| leader.last_line.is_none()));
+        self.logs_campaigns && is_open && is_running && !was_candidate && since_us(now, quiet_since) > quiet_us
     }
 
     fn close_unnamed(&mut self) {

@@ -72,7 +72,7 @@ impl Walk {
         }
         // Without terms, a late message of an old leader looks like news. A real leader logs its own election.
         let is_logging = |state: &Server| state.last_line.is_some() && state.vanished.is_none();
-        let goes_on = self.last_positions.get(index_of(leader)).is_some_and(|&last| last > place.position);
+        let goes_on = self.last_positions.get(index_of(leader)).is_some_and(|&last| last > Some(place.position));
         if writer != Some(leader) && goes_on && self.servers.get(index_of(leader)).is_some_and(is_logging) {
             return true;
         }
