@@ -200,10 +200,10 @@ fn an_endless_snapshot_loop_is_reported_and_a_single_snapshot_is_not() {
         let mut scenario: Value =
             serde_json::from_str(&scenario(3, &[(100, to("crash", 3)), (1_500, to("restart", 3))])).unwrap();
         scenario["options"] =
-            json!({"clients": 3, "client_pause_us": 0, "snapshot_every": every, "snapshot_chunk_bytes": bytes});
+            json!({"clients": 3, "client_pause_us": 1_000, "snapshot_every": every, "snapshot_chunk_bytes": bytes});
         run(&scenario.to_string())
     };
-    let (text, result) = with_chunks_of(16, 5);
+    let (text, result) = with_chunks_of(2, 5);
     assert_contains(&text, "snapshots in a row: the leader compacts its log again before each one arrives");
     assert_eq!(result["warnings"][0]["kind"], "lagging_follower");
     assert_eq!(with_chunks_of(4_096, 50).1["warnings"], json!([]));

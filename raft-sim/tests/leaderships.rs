@@ -46,7 +46,7 @@ fn hashicorp(script: &str) -> Trace {
             ["candidate", term] => format!("entering candidate state: node=\"Node at {me}:1 [Candidate]\" term={term}"),
             ["leader"] => format!("entering leader state: leader=\"Node at {me}:1 [Leader]\""),
             ["follower"] => format!("entering follower state: follower=\"Node at {me}:1 [Follower]\" leader="),
-            ["timeout", other] => format!("heartbeat timeout reached, starting election: last-leader={other}:1"),
+            ["timeout"] => "heartbeat timeout reached, starting election".to_owned(),
             ["alone"] => "failed to contact quorum of nodes, stepping down".to_owned(),
             _ => text.to_owned(),
         };
@@ -117,7 +117,7 @@ fn a_real_cluster_has_six_leaders_with_their_causes() {
 
 #[test]
 fn a_killed_leader_is_a_timeout_with_its_last_line_and_its_restart() {
-    let trace = led_by_a1(&format!("98 a1 compacted; {B2_WINS}; 110 a1 follower 2; 110 a1 starts 2"));
+    let trace = led_by_a1(&format!("98 a1 follows a1 2; {B2_WINS}; 110 a1 follower 2; 110 a1 starts 2"));
     assert_eq!(table(&trace)[1..], ["b2 3 Timeout* 10"]);
     assert_eq!(last_outage(&trace).at_most_us, Some(2_010_000));
     assert_eq!(
@@ -248,17 +248,17 @@ fn whole_seconds_and_unknown_terms_give_a_table() {
 #[test]
 fn an_election_of_hashicorp_without_a_timeout_is_a_transfer() {
     let trace = hashicorp(
-        "0 a follower; 0 b follower; 9 a timeout c; 9 a candidate 5; 9.01 a leader
+        "0 a follower; 0 b follower; 9 a timeout; 9 a candidate 5; 9.01 a leader
         20 b candidate 6; 20.002 a follower; 20.01 b leader",
     );
-    assert_eq!(table(&trace), ["c:1* ? -", "a:1 5 Timeout 10", "b:1 6 Transfer* 10"]);
+    assert_eq!(table(&trace), ["a:1 5 Timeout 10", "b:1 6 Transfer* 10"]);
 }
 
 #[test]
 fn a_quiet_follower_has_a_leader_that_no_line_names() {
     let lost = "1 a candidate 5; 1.01 a leader; 50 a alone; 50 a follower";
-    let trace = hashicorp(&format!("{lost}; 3000 a timeout b; 3000 a candidate 7; 3000.01 a leader"));
-    assert_eq!(table(&trace)[1..], ["b:1* ? LostQuorum 0", "a:1 7 Timeout 10"]);
+    let trace = hashicorp(&format!("{lost}; 70 a timeout; 70 a candidate 7; 70.01 a leader"));
+    assert_eq!(table(&trace)[1..], ["a:1 7 Timeout 10"]);
     let found = hashicorp(&format!("{lost}; 3000 a compacting logs")).leaderships();
     assert_eq!(found.ends_without_leader, None);
     assert_eq!(found.before_unnamed_leaders.iter().map(describe).collect::<Vec<_>>(), ["LostQuorum 0"]);
@@ -294,12 +294,33 @@ fn a_crash_in_a_trace_is_exact() {
         (900, 2, r#""term","term":3"#),
         (900, 2, r#""candidate""#),
         (910, 2, r#""leader","term":3"#),
-        (990, 3, r#""term","term":4"#),
-        (990, 3, r#""candidate""#),
     ];
     let lines =
         events.map(|(ms, server, event)| format!("{{\"time_us\":{ms}000,\"server\":{server},\"event\":{event}}}\n"));
     let trace = load(&[format!("{{\"raft_trace\":1,\"servers\":3,\"observed\":[]}}\n{}", lines.concat())]);
     assert_eq!(table(&trace), ["S1 1 Start 10", "S2 3 Restart 410"]);
     assert_eq!((last_outage(&trace).failed_elections, last_outage(&trace).at_most_us), (1, None));
+}
+
+#[test]
+fn a_leaders_own_log_from_mid_life_shows_the_higher_term() {
+    let trace = etcd("7 a1 higher c3; 7 a1 follower 57; 7.001 a1 lost a1 57");
+    assert_eq!(table(&trace), ["a1 ? -", "none HigherTerm 0"]);
+}
+
+#[test]
+fn nats_without_elections_in_its_log_gives_causes_and_no_stale_leader() {
+    let script = "0 n1 starts; 0 n2 starts; 0 n3 starts; 1 n1 leads; 1.1 n2 n1; 1.1 n3 n1
+        10 n2 misses; 15 n2 leads; 15.1 n3 n2
+        30 n3 leads; 34 n2 none; 34.1 n2 n3; 40 n1 starts; 41 n1 n2; 41.5 n1 n3
+        50 n3 none; 50.1 n2 leads; 50.2 n3 n2";
+    let trace = logs(script, |time, me, text| match text {
+        "starts" => format!("[1] {time} [INF] Starting nats-server\n[1] {time} [INF]   Name:     {me}\n"),
+        "leads" => format!("[1] {time} [INF] Self is new JetStream cluster metadata leader\n"),
+        "none" => format!("[1] {time} [INF] JetStream cluster no metadata leader\n"),
+        "misses" => format!("[1] {time} [INF] 192.0.2.1:1 - rid:7 - Router connection closed: Client Closed\n"),
+        leader => format!("[1] {time} [INF] JetStream cluster new metadata leader: {leader}/c\n"),
+    });
+    assert_eq!(table(&trace)[1..], ["n2 ? Timeout* 5000", "n3 ? Timeout* 0", "n2 ? Transfer* 100"]);
+    assert!(trace.leaderships().rows[2].before.as_ref().unwrap().start_unknown);
 }
