@@ -34,6 +34,8 @@ mod link_encoding;
 #[cfg(feature = "trace")]
 mod log_cases;
 #[cfg(feature = "trace")]
+mod log_clusters;
+#[cfg(feature = "trace")]
 mod log_forms;
 mod marks;
 mod members;

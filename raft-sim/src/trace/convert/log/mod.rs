@@ -208,6 +208,7 @@ impl Converter for Log {
                 format!("lines in the format {} are not read together with {}", other.name(), format.name()),
             ));
         }
+        names.add_derived(|name| dialect::derived_name(format, name));
         names.apply_aliases();
         out.failures = panics(&lines);
         let paths = out.file_names.clone();

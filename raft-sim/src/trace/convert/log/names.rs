@@ -41,6 +41,12 @@ impl Names {
         }
     }
 
+    /// Adds an alias for each name whose derived name also occurs.
+    pub(super) fn add_derived(&mut self, derive: impl Fn(&str) -> Option<String>) {
+        let pairs = self.ids.iter().filter_map(|(name, &id)| Some((id, *self.ids.get(&derive(name)?)?)));
+        self.aliases.extend(pairs);
+    }
+
     /// The name to show for the server that has this one.
     pub(super) fn server(&mut self, mut id: NameId) -> NameId {
         while self.parents[id as usize] != id {

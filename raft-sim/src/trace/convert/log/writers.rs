@@ -133,7 +133,8 @@ fn share_out(segment: &mut [Line], writers: usize) {
     let mut next: Vec<(ServerRole, NameId, u64)> = Vec::new();
     for line in segment.iter_mut().rev() {
         match (line.writer, line.statement()) {
-            (Some(writer), Some(Statement::Became(role, _))) => {
+            (Some(writer), Some(statement @ (Statement::Became(..) | Statement::LeaderIs(_, None)))) => {
+                let role = role_after(statement).unwrap_or(ServerRole::Follower);
                 next.retain(|&(_, _, at_us)| at_us <= line.time_us + SAME_STEP_US);
                 next.retain(|&(known, name, _)| (known, name) != (role, writer));
                 next.push((role, writer, line.time_us));

@@ -44,6 +44,7 @@ pub(super) struct Walk {
     pub(super) logs_campaigns: bool,
     /// Whether a line states each timeout. hashicorp/raft does so, and logs transfers only at the debug level.
     pub(super) logs_timeouts: bool,
+    only_leaders_log_higher_terms: bool,
 }
 
 fn last_positions(trace: &Trace) -> Vec<Option<usize>> {
@@ -66,6 +67,7 @@ impl Walk {
                 || (trace.content != Content::Full && trace.header.observed.len() <= 1),
             logs_campaigns: matches!(trace.format, Format::EtcdLog | Format::Hashicorp),
             logs_timeouts: trace.format == Format::Hashicorp && trace.statements.iter().any(is_timeout),
+            only_leaders_log_higher_terms: trace.format == Format::Hashicorp,
             last_positions: last_positions(trace),
             names_no_leader: trace.format == Format::Hashicorp,
             ..Self::default()
@@ -162,6 +164,10 @@ impl Walk {
                 self.misses = Some((first, writer, place.at_us));
             }
             Clue::LateHeartbeat => self.has_led(place, server, server),
+            Clue::HigherTerm if self.only_leaders_log_higher_terms && self.rows.is_empty() => {
+                self.has_led(place, server, server);
+                self.end(place, server, End::HigherTerm);
+            }
             Clue::HigherTerm if !self.is_unconfirmed(place) => self.end(place, server, End::HigherTerm),
             _ => {}
         }

@@ -22,10 +22,9 @@ static PHRASES: Phrases<Reader> = Phrases::new(&[
     ("failed to AppendEntries to", failed_contact),
     ("failed to make requestVote RPC", failed_contact),
     ("failed to make RequestVote RPC", failed_contact),
+    // Only a leader writes these two.
     ("has newer term, stopping replication", |found| clue(Clue::HigherTerm, peer(found))),
-    ("newer term discovered", |_| clue(Clue::HigherTerm, None)),
     ("new leader elected, stepping down", |_| clue(Clue::HigherTerm, None)),
-    ("lost leadership because received a requestVote with a newer term", |_| clue(Clue::HigherTerm, None)),
     ("starting leadership transfer", |found| clue(Clue::Transfer, field(found.after, "address"))),
     ("removed ourself, ", |_| clue(Clue::Removed, None)),
     // Consul, Nomad and Vault.
@@ -86,8 +85,18 @@ fn entered_role(found: Found<'_>) -> Reading<'_> {
         _ => return None,
     };
     let has = |part: &str| found.before.contains(part) || found.after.contains(part);
+    // In JSON the leader's address cannot be matched with a writer, and the change of role would be lost with it.
+    if let Some(leader) = followed(found).filter(|_| role == ServerRole::Follower && has("Node at ")) {
+        return Some(Statement::LeaderIs(leader, None));
+    }
     let term = term(found).filter(|_| role == ServerRole::Candidate);
     (has("Node at ") || has("\"@message\"")).then_some(Statement::Became(role, term))
+}
+
+/// The leader whose message has made the writer a follower.
+fn followed(found: Found<'_>) -> Option<&str> {
+    let of_field = ["leader-address", "leader"].into_iter().find_map(|key| field(found.after, key));
+    of_field.or_else(|| between(found.after, "(Leader: \"", "\"")).filter(|leader| !leader.is_empty())
 }
 
 fn vote_granted(found: Found<'_>) -> Reading<'_> {
@@ -123,7 +132,9 @@ fn aliases<'a>(line: &'a str, statement: Statement<&str>) -> Vec<(&'a str, &'a s
     let of_record = |record: &'a str| Some((between(record, " Address:", "}")?, between(record, " ID:", " Address:")?));
     let mut pairs: Vec<(&str, &str)> = match statement {
         Statement::Started(_) => line.split("{Suffrage:").skip(1).filter_map(of_record).collect(),
-        Statement::Became(ServerRole::Follower, _) => pair("leader-address", "leader-id").into_iter().collect(),
+        Statement::Became(ServerRole::Follower, _) | Statement::LeaderIs(..) => {
+            pair("leader-address", "leader-id").into_iter().collect()
+        }
         Statement::Clue(Clue::Timeout, _) => pair("last-leader-addr", "last-leader-id").into_iter().collect(),
         Statement::Clue(Clue::FailedContact | Clue::HigherTerm, _) => {
             let of_text = || between(line, "{Voter ", "}")?.split_once(' ').map(|(id, address)| (address, id));
@@ -137,7 +148,7 @@ fn aliases<'a>(line: &'a str, statement: Statement<&str>) -> Vec<(&'a str, &'a s
 
 pub(super) fn parse(line: &str) -> Parsed<'_> {
     let statement = PHRASES.statement(line);
-    let is_role = matches!(statement, Some(Statement::Became(..)));
+    let is_role = matches!(statement, Some(Statement::Became(..) | Statement::LeaderIs(..)));
     Parsed {
         writer: if is_role { between(line, "Node at ", " [").filter(|address| !address.is_empty()) } else { None },
         group: group(line),
@@ -150,7 +161,11 @@ pub(super) fn recognizes(line: &str) -> bool {
     let has_logger = || ["raft: ", "raft\""].iter().any(|logger| line.contains(logger));
     match PHRASES.statement(line) {
         None | Some(Statement::Stopping | Statement::Panicked) => false,
-        Some(Statement::Became(..)) if line.contains("Node at ") || line.contains("\"@message\"") => true,
+        Some(Statement::Became(..) | Statement::LeaderIs(..))
+            if line.contains("Node at ") || line.contains("\"@message\"") =>
+        {
+            true
+        }
         Some(_) => has_logger(),
     }
 }

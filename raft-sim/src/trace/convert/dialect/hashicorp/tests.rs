@@ -14,6 +14,8 @@ fn text_names_the_writer_in_changes_of_role() {
     => in agent.server.raft
 [INFO]  nomad.raft: entering follower state: follower="Node at a:1 [Follower]" leader-address= leader-id=
     =>! a:1 in nomad.raft Became Follower None
+[INFO]  raft: entering follower state: follower="Node at a:1 [Follower]" leader-address=b:1 leader-id=y
+    =>! a:1 LeaderIs b:1 None b:1=y
 [WARN]  storage.raft: heartbeat timeout reached, starting election: last-leader-addr=b:1 last-leader-id=y
     =>! in storage.raft Clue Timeout b:1 b:1=y
 [WARN]  raft: heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering a leader election
@@ -76,6 +78,8 @@ fn old_versions_write_sentences() {
     =>! a:1 Became Candidate 13
 [DEBUG] raft: Vote granted from b:1 in term 13. Tally: 2
     =>! VoteFrom b:1 13
+[INFO] raft: Node at a:1 [Follower] entering Follower state (Leader: "b:1")
+    =>! a:1 LeaderIs b:1 None
 [INFO] raft: Election won. Tally: 2
     =>! Became Leader None
 [WARN] raft: Failed to contact b:1 in 501ms

@@ -85,8 +85,8 @@ fn completed(found: Found<'_>) -> Reading<'_> {
         ("Follower", "Prospective") if old.epoch() == Some(epoch) => became(ServerRole::Follower),
         ("Follower", _) => Some(Statement::LeaderIs(new.leader()?, Some(epoch))),
         ("Voted" | "Unattached", _) if new.vote().is_some() => Some(Statement::Voted(new.vote()?, epoch)),
-        ("Unattached", "Follower") => Some(Statement::LeaderLost(old.leader(), Some(epoch))),
-        ("Unattached" | "Prospective" | "Resigned", _) => became(ServerRole::Follower),
+        ("Unattached", "Leader" | "") | ("Prospective" | "Resigned", _) => became(ServerRole::Follower),
+        ("Unattached", _) => Some(Statement::LeaderLost(old.leader(), Some(epoch))),
         _ => None,
     }
 }
