@@ -28,7 +28,7 @@ export interface Marks {
 
 const TURN = Math.PI * 2;
 const NAMED_RADIUS_MIN = 12;
-/** The room for a role's word, in radii. A longer word is condensed. */
+/** The room for a role's word or a term, in radii. A longer text is condensed. */
 const ROLE_WIDTH = 1.62;
 /** A learner's disc, beside a voter's. */
 const LEARNER_SIZE = 0.84;
@@ -266,7 +266,7 @@ function paintName(ctx: CanvasRenderingContext2D, server: ServerItem, r: number,
   }
   ctx.fillText(`S${server.id}`, x, y - r * 0.44);
   ctx.font = `400 ${termSize}px ${FONT}`;
-  if (server.up) ctx.fillText(`${WORDS.term} ${term}`, x, y + r * 0.47);
+  if (server.up) ctx.fillText(`${WORDS.term} ${term}`, x, y + r * 0.47, r * ROLE_WIDTH);
   // As in the log grid: "pre-candidate" is too long.
   const role = !server.up ? WORDS.crashed : server.role === 'pre_candidate' ? WORDS.legend.preVote : WORDS.roles[server.role];
   if (server.paused) {

@@ -15,6 +15,8 @@ import { outageUs, type Row, rowAt, type Stretch, stretchesOf } from './leadersh
 const REACH_PX = 8;
 /** The part of the strip that a leader's name needs. */
 const NAMED_SHARE_MIN = 0.06;
+/** More marks would cover the leaders, so they stay at the upper edge. */
+const TALL_MARKS_MAX = 80;
 
 const percent = (share: number): string => `${(share * 100).toFixed(3)}%`;
 
@@ -79,7 +81,7 @@ export class LeadershipStrip {
     return svg`<g class="strip-leaderless">
       <title>${this.run.timeText(row.outage?.start.at_us ?? 0)}${WORDS.sign.colon}${text}</title>
       <rect x=${percent(from)} y="6" width=${percent(to - from)} height="20" fill="url(#leaderless)" />
-      <line x1=${percent(from)} x2=${percent(from)} y1="2" y2="30" />
+      <line x1=${percent(from)} x2=${percent(from)} y1="2" y2=${this.stretches.leaderless.length > TALL_MARKS_MAX ? 9 : 30} />
     </g>`;
   }
 
