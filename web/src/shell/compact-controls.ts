@@ -7,14 +7,13 @@ import { BAR } from '../i18n/en/embed';
 import { adopt } from '../ui/adopt-styles';
 import styles from '../styles/compact-controls.css';
 import presenterStyles from '../styles/presenter.css';
-import { timeText, WORDS } from '../i18n/format';
+import { WORDS } from '../i18n/format';
+import { clock } from './controls';
 import { actionButton } from '../commands/action-buttons';
 import type { UiController } from '../controller/ui-controller';
 
 const playButton = (ui: UiController): TemplateResult =>
   actionButton(ui, 'play', 'primary', html`<span aria-hidden="true">${ui.playing ? '❚❚' : '▶'}</span> <span class="word">${action('play').label(ui)}</span>`);
-
-const clock = (ui: UiController, timeUs: number): TemplateResult => html`<span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${ui.recording?.clock?.text(timeUs) ?? timeText(timeUs)}</span>`;
 
 /** A sign in the place of a name that is heard. */
 const signed = (ui: UiController, id: string, sign: string): TemplateResult => actionButton(ui, id, '', html`<span aria-hidden="true">${sign}</span><span class="unseen">${action(id).label(ui)}</span>`);

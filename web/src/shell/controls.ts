@@ -6,6 +6,8 @@ import { setupButton } from './setup-button';
 import { actionButton } from '../commands/action-buttons';
 import type { UiController } from '../controller/ui-controller';
 
+export const clock = (ui: UiController, timeUs: number): TemplateResult => html`<span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${ui.recording?.clock?.text(timeUs) ?? timeText(timeUs)}</span>`;
+
 /** The bar below the stage: time, and how fast it runs. */
 export function controlBar(ui: UiController): TemplateResult {
   const { live, speed } = ui;
@@ -18,7 +20,7 @@ export function controlBar(ui: UiController): TemplateResult {
     <div class="transport">
       ${actionButton(ui, 'play', 'primary', html`<span aria-hidden="true">${ui.playing ? '❚❚' : '▶'}</span> ${action('play').label(ui)}`)}
       ${iconButton(ui, 'step-back', 'round', '‹')} ${actionButton(ui, 'step')}
-      <span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${ui.recording?.clock?.text(timeUs) ?? timeText(timeUs)}</span>
+      ${clock(ui, timeUs)}
     </div>
     <div class="jumps">
       ${['next-election', 'next-commit', 'reset'].map((id) => actionButton(ui, id, 'plain'))}

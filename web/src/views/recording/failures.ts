@@ -21,7 +21,7 @@ export function failureList(
       const session = ui.paused();
       run.seekEvent(run.eventAt(source));
       session.arrive();
-      ui.emit('showTab', 'file');
+      ui.emit('focusTab', 'file');
     };
     return html`<p class="recorded-failure">
       <span title=${text}>${server ? `S${server}${WORDS.sign.colon}` : nothing}${run.isLog ? messageIn(text) : text}</span>

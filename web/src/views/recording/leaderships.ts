@@ -179,7 +179,7 @@ export class LeadershipsView {
     const { run } = this;
     const show = (): void => {
       this.goTo(place);
-      this.ui.emit('showTab', 'file');
+      this.ui.emit('focusTab', 'file');
     };
     const facts = [run.timeText(place.at_us), ...(count > 1 ? [LOG.leaderships.repeated(count)] : [])];
     return html`<li>
@@ -194,8 +194,8 @@ export class LeadershipsView {
     const current = rowAt(this.rows, this.run.eventCount);
     if (current === this.current) return;
     this.current = current;
-    // A reason can lie in another row. Its own row stays in view.
-    if (this.asked && this.scroller?.matches(':focus-within')) return;
+    // A reason can lie in the row before or after. Its own row stays in view.
+    if (this.asked && Math.abs(this.rows.indexOf(this.asked) - current) <= 1) return;
     this.page = Math.floor(Math.max(0, current) / ROWS_A_PAGE);
     this.reveal('tr[aria-current]', false);
   }

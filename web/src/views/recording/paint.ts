@@ -38,7 +38,8 @@ export function recordingPainter(run: RecordedRun): typeof paint {
     for (let at = 0; at < scene.servers.count; at += 1) {
       const bits = run.look().unknown(at);
       const server = scene.servers.at(at);
-      paintDoubt(ctx, server, bits, layout, colours);
+      // The servers of a log are silent most of the time, so a note is enough.
+      paintDoubt(ctx, server, run.isLog && layout.roomy ? bits & ~UNKNOWN.silent : bits, layout, colours);
       if (!layout.roomy) continue;
       const name = names[at];
       const isNamed = name && name !== `S${server.id}` && name !== String(server.id);
