@@ -22,7 +22,7 @@ export interface UiEvents {
   closeFirstScreen: [];
   chooseLanguage: [language: Language];
   showTab: [tab: 'events' | 'server' | 'diagram' | 'checks' | 'clients' | 'faults'];
-  focusTab: [tab: 'file' | 'events' | 'diagram' | 'checks' | 'file'];
+  focusTab: [tab: 'events' | 'diagram' | 'checks' | 'file'];
   /** A tab of the side panel was chosen, so the panel has to be visible. */
   tabShown: [];
   /** Show the panels and controls that the tour or a lesson hides. */
