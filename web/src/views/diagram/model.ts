@@ -186,7 +186,8 @@ export class Model extends EventModel {
           this.asking.delete(num(record['server']));
           this.endElectionWithoutCandidates(us);
         }
-        if (record['trace'] === 'note') this.marks.push({ kind: 'note', server: num(record['server']), atUs: us, record });
+        // Of the many lines of a log, only the reasons for a change of leader are marked.
+        if (record['trace'] === 'note' && (!this.isLog || record['reason'])) this.marks.push({ kind: 'note', server: num(record['server']), atUs: us, record });
         break;
       case 'violated':
         this.marks.push({ kind: 'violated', server: 0, atUs: us, record });

@@ -88,14 +88,18 @@ export class Verdicts {
         : nothing;
     const current = this.current();
     const failures = failureList(ui, this.run, info.failures, 1);
-    if (!current && info.failures.length > 0) return html`<div class="recording-row">${failures}${all}</div>`;
+    const limits = [
+      ...adjustments(info),
+      ...(info.skipped_count > 0 ? [RECORDING.file.skipped(info.skipped_count)] : []),
+    ];
+    if (!current && info.failures.length > 0)
+      return html`<div class="recording-row">${failures}${all}</div><p class="quiet">${limits.join(WORDS.sign.gap)}</p>`;
     if (!current) {
       const held = verdicts.filter(({ verdict }) => verdict === 'holds').length;
       const notes = [
         held > 0 ? words.counts(held, verdicts.length - held) : gapText(verdicts[0]?.gaps[0] ?? { kind: 'text_only' }),
-        ...adjustments(info),
+        ...limits,
       ];
-      if (info.skipped_count > 0) notes.push(RECORDING.file.skipped(info.skipped_count));
       return html`<div class="recording-row">
         <div class="recording-verdict" role="status"><h2 class=${held > 0 ? 'good' : ''}>${held > 0 ? words.holds : words.unchecked}</h2><p class="quiet">${notes.join(WORDS.sign.gap)}</p></div>${all}
       </div>`;
