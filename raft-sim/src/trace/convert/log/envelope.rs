@@ -77,7 +77,11 @@ impl Opened<'_> {
             return None;
         }
         let rest = match time::leading(line) {
-            Some((stamp, rest)) => self.after_time(rest).inspect(|_| self.stamp = Some(stamp)),
+            Some((stamp, rest)) => {
+                // Docker and Kubernetes write nanoseconds.
+                let is_of_runtime = line.get(19..31).is_some_and(|end| end.starts_with('.') && end.ends_with("Z "));
+                self.after_time(rest).or(is_of_runtime.then_some(rest)).inspect(|_| self.stamp = Some(stamp))
+            }
             None => self
                 .bracket(line)
                 .or_else(|| self.compose(line))

@@ -16,8 +16,11 @@ pub(super) fn by_server(lines: &mut [Line]) -> impl Iterator<Item = &mut [Line]>
 
 /// Afterwards the lines are grouped by their writer, and each writer's times rise.
 pub(super) fn within_servers(lines: &mut Vec<Line>, segments: &[Segment]) {
-    let starts = starts_of(segments);
-    let position = |line: &Line| (starts[line.place as usize], line.place, line.rank);
+    let position = |line: &Line| {
+        // Of two segments that start together, the shorter is the older file.
+        let Segment { start_us, end_us, .. } = segments[line.place as usize];
+        (start_us, end_us, line.place, line.rank)
+    };
     lines.sort_unstable_by_key(|line| (line.writer, line.time_us, line.hash, position(line)));
     lines.dedup_by_key(|line| (line.writer, line.time_us, line.hash));
     drop_collected_copies(lines);
@@ -32,11 +35,6 @@ pub(super) fn within_servers(lines: &mut Vec<Line>, segments: &[Segment]) {
 /// Whether `later`, which follows `earlier` in its stream, continues it after the clock was set back.
 fn continues(earlier: &Segment, later: &Segment) -> bool {
     earlier.stream == later.stream && later.start_us > earlier.start_us && !later.is_beside(earlier)
-}
-
-/// The keys that order the segments. Of two that start together, the shorter is the older file.
-fn starts_of(segments: &[Segment]) -> Vec<(u64, u64)> {
-    segments.iter().map(|segment| (segment.start_us, segment.end_us)).collect()
 }
 
 /// Drops lines that a program has written both to its output and, without a time, to syslog.

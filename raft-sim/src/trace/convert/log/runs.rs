@@ -86,7 +86,7 @@ impl Boundaries {
                 (*read, old) = earlier
                     .fold((*read, old), |(read, old), line| (read + 1, old.max(line.term().unwrap_or_default())));
             }
-            if old <= FIRST_TERM || first.rejoins(old) || !all_begin_anew(&lives, &begun, first, old) {
+            if old <= FIRST_TERM || first.rejoins(old) || !all_begin_anew(&lives, &begun, first) {
                 continue;
             }
             for (server, own) in servers.iter().enumerate() {
@@ -116,13 +116,13 @@ fn next_life(lives: &[Life], begun: usize, from_us: u64) -> Option<&Life> {
 }
 
 /// Whether no server goes on in the old cluster after `first` starts, and a new cluster shows.
-fn all_begin_anew(servers: &[Vec<Life>], begun: &[usize], first: &Life, old: Term) -> bool {
+fn all_begin_anew(servers: &[Vec<Life>], begun: &[usize], first: &Life) -> bool {
     let mut new = 0;
     for (lives, &begun) in servers.iter().zip(begun) {
         // The last process of a server that never starts again.
         let goes_on = || lives.last().is_some_and(|life| life.last_term_us > Some(first.start_us));
         match next_life(lives, begun, first.start_us) {
-            Some(next) if next.is_new() && !next.rejoins(old) => new += 1,
+            Some(next) if next.is_new() => new += 1,
             Some(next) if next.start_term.is_some() => return false,
             None if goes_on() => return false,
             _ => {}

@@ -1,27 +1,17 @@
 //! Finds the server that wrote each line. Many lines do not name it, and in some logs none does.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
-use super::file_names::stem;
-use super::line::{Line, NameId, Stream, Timed};
+use super::line::{Line, NameId};
 use super::names::Names;
-use super::times::Segment;
+use super::origins::{Origins, Places};
 use crate::trace::convert::time::SECOND_US;
-use crate::trace::{Clue, Format, LoadError, ServerRole, Statement};
-use crate::util::limits::SERVERS_MAX;
+use crate::trace::{Clue, Format, LoadError, LoadErrorKind, ServerRole, Statement};
 
 /// A line without a name directly precedes the change of role that it explains by at most this long.
 const SAME_STEP_US: u64 = 50_000;
 /// Servers of one cluster start within this time of each other more often than one server gets a new address.
 const NEW_ADDRESS_US: u64 = 2 * SECOND_US;
-
-/// What the lines of all Raft groups share.
-pub(super) struct Places<'a> {
-    pub(super) format: Format,
-    pub(super) files: Vec<&'a str>,
-    pub(super) streams: &'a [Stream],
-    pub(super) segments: &'a [Segment],
-}
 
 /// Sets `writer` to the server's name to show, or to `None`. Returns the servers that are named after their origin.
 pub(super) fn assign(
@@ -35,7 +25,7 @@ pub(super) fn assign(
         segments_of(lines).for_each(|segment| unite_renamed(segment, names));
         lines.iter_mut().for_each(|line| line.writer = line.writer.map(|name| names.server(name)));
     }
-    let mut origins = Origins { places, owners: BTreeMap::new(), nameless: BTreeSet::new() };
+    let mut origins = Origins::new(places);
     let mut unnamed = Vec::new();
     for segment in segments_of(lines) {
         let writers: BTreeSet<NameId> = segment.iter().filter_map(|line| line.writer).collect();
@@ -46,34 +36,11 @@ pub(super) fn assign(
             Some(_) => share_out(segment, writers.len()),
         }
     }
-    // Segments with Raft's own lines come first, since only they can introduce a server.
-    let has_roles = |line: &Line| {
-        line.statement().is_some_and(|statement| {
-            !matches!(statement, Statement::Clue(..) | Statement::Stopping | Statement::Panicked)
-        })
-    };
-    unnamed.sort_by_cached_key(|&place| {
-        (!lines[range_of(lines, place)].iter().any(has_roles), places.segments[place as usize].start_us)
-    });
-    let mut copies = Copies::new(lines, &unnamed);
-    for place in unnamed {
-        let range = range_of(lines, place);
-        let writer = match copies.original(place).and_then(|other| lines[range_of(lines, other).start].writer) {
-            Some(writer) => Some(writer),
-            None => origins.server_of(place, lines[range.clone()].iter().any(has_roles), names)?,
-        };
-        writer.into_iter().for_each(|writer| origins.add(place, writer));
-        lines[range].iter_mut().for_each(|line| line.writer = writer);
-    }
-    Ok(origins.nameless)
+    origins.name_segments(lines, unnamed, names)
 }
 
 fn segments_of(lines: &mut [Line]) -> impl Iterator<Item = &mut [Line]> {
     lines.chunk_by_mut(|one, other| one.place == other.place)
-}
-
-fn range_of(lines: &[Line], place: u32) -> std::ops::Range<usize> {
-    lines.partition_point(|line| line.place < place)..lines.partition_point(|line| line.place <= place)
 }
 
 /// A word in a line without a statement may only look like an id, so it cannot introduce a server beside others.
@@ -129,6 +96,14 @@ fn share_out(segment: &mut [Line], writers: usize) {
         let mut writer = order[0];
         return segment.iter_mut().for_each(|line| writer = *line.writer.get_or_insert(writer));
     }
+    // A panic follows the line of the step that causes it.
+    let mut latest = None;
+    for line in segment.iter_mut() {
+        if line.writer.is_none() && line.statement() == Some(Statement::Panicked) {
+            line.writer = latest.filter(|&(_, at_us)| line.time_us <= at_us + SAME_STEP_US).map(|(writer, _)| writer);
+        }
+        latest = line.writer.map(|writer| (writer, line.time_us)).or(latest);
+    }
     // For each role, the server that takes it next, and when.
     let mut next: Vec<(ServerRole, NameId, u64)> = Vec::new();
     for line in segment.iter_mut().rev() {
@@ -150,83 +125,6 @@ fn share_out(segment: &mut [Line], writers: usize) {
     }
 }
 
-/// Finds overlapping exports of a log without names: the first line of one is a line of the other.
-struct Copies(BTreeMap<u32, u32>);
-
-impl Copies {
-    fn new(lines: &[Line], unnamed: &[u32]) -> Self {
-        // Two servers can write the same text in the same millisecond, but hardly in the same microsecond.
-        let is_unique = |line: &&Line| line.timed == Timed::Own && line.time_us % 1_000 != 0;
-        let mut firsts: BTreeMap<(u64, u32), Vec<u32>> = BTreeMap::new();
-        for first in unnamed.iter().filter_map(|&place| lines[range_of(lines, place)].iter().find(is_unique)) {
-            firsts.entry((first.time_us, first.hash)).or_default().push(first.place);
-        }
-        let mut originals = BTreeMap::new();
-        for line in lines {
-            let Some(copies) = firsts.get(&(line.time_us, line.hash)) else { continue };
-            for &copy in copies.iter().filter(|&&copy| copy != line.place) {
-                originals.entry(copy).or_insert(line.place);
-            }
-        }
-        Self(originals)
-    }
-
-    fn original(&mut self, place: u32) -> Option<u32> {
-        self.0.remove(&place)
-    }
-}
-
-/// The servers that have written to each origin: a prefix, or a file with its rotated copies.
-struct Origins<'a> {
-    places: &'a Places<'a>,
-    /// With the time from each server's first to its last line there.
-    owners: BTreeMap<&'a str, BTreeMap<NameId, Segment>>,
-    nameless: BTreeSet<NameId>,
-}
-
-impl<'a> Origins<'a> {
-    /// The full name of a segment's origin, and the part that its rotated files share.
-    fn origin(&self, place: u32) -> (&'a str, &'a str) {
-        let stream = &self.places.streams[self.places.segments[place as usize].stream as usize];
-        let full = if stream.origin.is_empty() { self.places.files[stream.file as usize] } else { &stream.origin };
-        (full, stem(full))
-    }
-
-    fn add(&mut self, place: u32, writer: NameId) {
-        let segment = self.places.segments[place as usize];
-        let span = self.owners.entry(self.origin(place).1).or_default().entry(writer).or_insert(segment);
-        (span.start_us, span.end_us) = (span.start_us.min(segment.start_us), span.end_us.max(segment.end_us));
-    }
-
-    /// The server of a segment without names. If it `has_roles`, it can be a new one.
-    fn server_of(&mut self, place: u32, has_roles: bool, names: &mut Names) -> Result<Option<NameId>, LoadError> {
-        let ((full, short), segment) = (self.origin(place), &self.places.segments[place as usize]);
-        let owners = self.owners.get(short).into_iter().flatten();
-        let fitting: Vec<NameId> = owners
-            .clone()
-            .filter(|(_, span)| !has_roles || !span.is_beside(segment))
-            .map(|(&name, _)| name)
-            .take(2)
-            .collect();
-        match fitting[..] {
-            [only] => return Ok(Some(only)),
-            _ if !has_roles => return Ok(None),
-            _ if self.nameless.len() == SERVERS_MAX as usize => {
-                return Err(LoadError::limit(SERVERS_MAX.into(), "servers"));
-            }
-            _ => {}
-        }
-        let name = match owners.count() {
-            0 => short.to_owned(),
-            others => format!("{full} ({})", others + 1),
-        };
-        let name = names.id(&name);
-        let name = names.server(name);
-        self.nameless.insert(name);
-        Ok(Some(name))
-    }
-}
-
 /// Refuses lines without names that one server of hashicorp/raft cannot have written. They are in order by server.
 pub(super) fn check_not_merged(lines: &[Line], nameless: &BTreeSet<NameId>) -> Result<(), LoadError> {
     use ServerRole::{Candidate, Follower, Leader};
@@ -242,7 +140,7 @@ pub(super) fn check_not_merged(lines: &[Line], nameless: &BTreeSet<NameId>) -> R
         if is_impossible {
             let found =
                 "lines of several servers that name none; give each server its own file, or a prefix such as `n1 | `";
-            let error = LoadError::new(crate::trace::LoadErrorKind::MixedFiles, "lines that show their server", found);
+            let error = LoadError::new(LoadErrorKind::MixedFiles, "lines that show their server", found);
             return Err(error.at(line.source));
         }
     }

@@ -1,0 +1,124 @@
+//! Finds the server of lines that name none from where they come: a prefix, or a file with its rotated copies.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+
+use super::file_names::stem;
+use super::line::{Line, NameId, Stream, Timed};
+use super::names::Names;
+use super::times::Segment;
+use crate::trace::{Format, LoadError, Statement};
+use crate::util::limits::SERVERS_MAX;
+
+/// What the lines of all Raft groups share.
+pub(super) struct Places<'a> {
+    pub(super) format: Format,
+    pub(super) files: Vec<&'a str>,
+    pub(super) streams: &'a [Stream],
+    pub(super) segments: &'a [Segment],
+}
+
+impl<'a> Places<'a> {
+    fn full_origin(&self, place: u32) -> &'a str {
+        let stream = &self.streams[self.segments[place as usize].stream as usize];
+        if stream.origin.is_empty() { self.files[stream.file as usize] } else { &stream.origin }
+    }
+
+    /// The origin of a segment. Neither a restart nor a rotation changes it.
+    pub(super) fn origin(&self, place: u32) -> &'a str {
+        stem(self.full_origin(place))
+    }
+}
+
+/// The segments of one server by their start.
+type Segments = BTreeMap<u64, Segment>;
+
+fn runs_beside(segments: &Segments, segment: &Segment) -> bool {
+    let (before, after) = (segments.range(..segment.start_us).next_back(), segments.range(segment.start_us..).next());
+    before.into_iter().chain(after).any(|(_, other)| other.is_beside(segment))
+}
+
+/// The servers that have written to each origin.
+pub(super) struct Origins<'a> {
+    places: &'a Places<'a>,
+    owners: BTreeMap<&'a str, BTreeMap<NameId, Segments>>,
+    nameless: BTreeSet<NameId>,
+}
+
+impl<'a> Origins<'a> {
+    pub(super) const fn new(places: &'a Places<'a>) -> Self {
+        Self { places, owners: BTreeMap::new(), nameless: BTreeSet::new() }
+    }
+
+    pub(super) fn add(&mut self, place: u32, writer: NameId) {
+        let segment = self.places.segments[place as usize];
+        let owners = self.owners.entry(self.places.origin(place)).or_default();
+        owners.entry(writer).or_default().insert(segment.start_us, segment);
+    }
+
+    /// Gives a writer to the `unnamed` segments of lines that are in order by segment. Returns the new servers.
+    pub(super) fn name_segments(
+        mut self,
+        lines: &mut [Line],
+        mut unnamed: Vec<u32>,
+        names: &mut Names,
+    ) -> Result<BTreeSet<NameId>, LoadError> {
+        // Only segments with roles can introduce a server, so they come first.
+        let start_us = |place: u32| self.places.segments[place as usize].start_us;
+        unnamed.sort_by_cached_key(|&place| (!has_roles(&lines[range_of(lines, place)]), start_us(place)));
+        let overlaps = overlaps(lines);
+        for place in unnamed {
+            let range = range_of(lines, place);
+            let mut copies = overlaps.range((place, 0)..(place + 1, 0));
+            let writer = match copies.find_map(|&(_, other)| lines[range_of(lines, other).start].writer) {
+                Some(writer) => Some(writer),
+                None => self.server_of(place, has_roles(&lines[range.clone()]), names)?,
+            };
+            writer.into_iter().for_each(|writer| self.add(place, writer));
+            lines[range].iter_mut().for_each(|line| line.writer = writer);
+        }
+        Ok(self.nameless)
+    }
+
+    /// The only server of a segment's origin that was not running elsewhere at the time, or else a new one.
+    fn server_of(&mut self, place: u32, has_roles: bool, names: &mut Names) -> Result<Option<NameId>, LoadError> {
+        let (origin, segment) = (self.places.origin(place), &self.places.segments[place as usize]);
+        let owners = self.owners.get(origin).into_iter().flatten();
+        let mut fitting = owners.clone().filter(|(_, segments)| !has_roles || !runs_beside(segments, segment));
+        match (fitting.next(), fitting.next()) {
+            (Some((&only, _)), None) => return Ok(Some(only)),
+            _ if !has_roles => return Ok(None),
+            _ if self.nameless.len() == SERVERS_MAX as usize => {
+                return Err(LoadError::limit(SERVERS_MAX.into(), "servers"));
+            }
+            _ => {}
+        }
+        let name = names.id(&match owners.count() {
+            0 => origin.to_owned(),
+            others => format!("{} ({})", self.places.full_origin(place), others + 1),
+        });
+        let name = names.server(name);
+        self.nameless.insert(name);
+        Ok(Some(name))
+    }
+}
+
+fn range_of(lines: &[Line], place: u32) -> Range<usize> {
+    lines.partition_point(|line| line.place < place)..lines.partition_point(|line| line.place <= place)
+}
+
+fn has_roles(segment: &[Line]) -> bool {
+    let mut statements = segment.iter().filter_map(Line::statement);
+    statements.any(|statement| !matches!(statement, Statement::Clue(..) | Statement::Stopping | Statement::Panicked))
+}
+
+/// The pairs of segments that are overlapping exports of one log: the first line of one is a line of the other.
+fn overlaps(lines: &[Line]) -> BTreeSet<(u32, u32)> {
+    // Two servers can write the same text in the same millisecond, but hardly in the same microsecond.
+    let is_unique = |line: &&Line| line.timed == Timed::Own && line.time_us % 1_000 != 0;
+    let segments = lines.chunk_by(|one, other| one.place == other.place);
+    let firsts = segments.filter_map(|segment| segment.iter().find(is_unique));
+    let firsts: BTreeMap<(u64, u32), u32> = firsts.map(|line| ((line.time_us, line.hash), line.place)).collect();
+    let pair = |line: &Line| Some((line.place, *firsts.get(&(line.time_us, line.hash))?));
+    lines.iter().filter_map(pair).filter(|(one, other)| one != other).flat_map(|(a, b)| [(a, b), (b, a)]).collect()
+}
