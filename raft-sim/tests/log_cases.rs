@@ -304,3 +304,16 @@ fn an_overlong_line_of_a_log_is_skipped() {
     let trace = load(&[(name, format!("{text}{}\n", "x".repeat(1_100_000)))]);
     assert_eq!((trace.skipped_count, leaders(&trace).len()), (1, 2));
 }
+
+#[test]
+fn a_timeout_of_hashicorp_names_the_leader_that_it_has_lost() {
+    let log = "01.000 a:1 candidate term=2\n01.100 a:1 follower
+        30.000 - heartbeat timeout reached, starting election: last-leader-addr=b:1 last-leader-id=b
+        30.000 a:1 candidate term=3\n30.100 a:1 leader";
+    let trace = load(&[hashicorp("raft", log)]);
+    let rows = trace.leaderships().rows;
+    let outage_us = rows[1].before.as_ref().map(|outage| outage.duration_us);
+    assert_eq!((&*trace.names[rows[0].leader.0 as usize - 1], outage_us), ("b:1", Some(100_000)));
+    // It did not lead before the election that the log shows.
+    assert_eq!(outline(&trace, "b:1"), "");
+}

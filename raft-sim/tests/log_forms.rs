@@ -158,7 +158,7 @@ fn any_combination_of_forms_gives_the_leaderships_of_the_clean_files() {
         let clean = ["n1", "n2", "n3"].map(|server| file(&format!("{cluster}/{server}.log")));
         let expected = table(&try_load(&clean, None).unwrap());
         assert!(expected.len() >= 3, "{cluster}: {expected:?}");
-        for seed in seeds(25) {
+        for seed in seeds(40) {
             let mut choices = Choices { seed, drawn: 0, made: Vec::new() };
             let found = match try_load(&in_some_form(&clean, &mut choices), None) {
                 Ok(trace) if violated(&trace).is_empty() => table(&trace),

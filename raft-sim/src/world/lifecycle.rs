@@ -46,6 +46,7 @@ impl World {
     pub(crate) fn stop(&mut self, node: usize, written: u32) -> u32 {
         let led = self.nodes[node].server().is_some_and(Server::is_leader);
         self.leader_changes += u64::from(led);
+        #[cfg(feature = "trace")]
         if led {
             self.setbacks.leader_lost_at = self.now;
         }

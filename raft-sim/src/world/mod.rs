@@ -20,6 +20,7 @@ mod lifecycle;
 mod network_inputs;
 pub(crate) mod node;
 pub(crate) mod record;
+#[cfg(feature = "trace")]
 mod setbacks;
 pub(crate) mod start;
 mod step;
@@ -71,6 +72,7 @@ pub struct World {
     /// All inputs that were applied, planned or not, each with its exact place.
     pub(crate) applied: Arc<Vec<TimedInput>>,
     pub(crate) refusals: Refusals,
+    #[cfg(feature = "trace")]
     setbacks: setbacks::Setbacks,
 
     pub(crate) now: Time,
@@ -143,6 +145,7 @@ impl World {
             planned_done: 0,
             applied: Arc::default(),
             refusals: Refusals::default(),
+            #[cfg(feature = "trace")]
             setbacks: setbacks::Setbacks::default(),
             now: Time::ZERO,
             events_at_now: 0,

@@ -14,6 +14,7 @@ use crate::world::clients::{Answer, Awaited, ClientMessage, DIRECT};
 use crate::world::inbox::Work;
 use crate::world::node::Node;
 use crate::world::record::EventKind;
+#[cfg(feature = "trace")]
 use crate::world::setbacks::transfer_target;
 
 /// What a server was before a step.
@@ -22,6 +23,7 @@ struct Before {
     term: Term,
     leads: bool,
     commit_index: Index,
+    #[cfg(feature = "trace")]
     transfer_target: Option<raft_core::ServerId>,
     /// What it knows of the follower whose message it is handed, if it leads.
     of_follower: Option<Known>,
@@ -34,7 +36,14 @@ impl Before {
             _ => None,
         };
         let (term, leads, commit_index) = (server.current_term(), server.is_leader(), server.commit_index());
-        Self { term, leads, commit_index, transfer_target: transfer_target(server), of_follower }
+        Self {
+            term,
+            leads,
+            commit_index,
+            #[cfg(feature = "trace")]
+            transfer_target: transfer_target(server),
+            of_follower,
+        }
     }
 }
 
@@ -95,14 +104,15 @@ impl World {
         self.leader_changes += u64::from(before.leads != leads || (leads && !same_term));
         self.elections_won += u64::from(leads && !(before.leads && same_term));
         self.commits += u64::from(server.commit_index() > before.commit_index);
-        if before.leads && !leads {
-            self.setbacks.leader_lost_at = self.now;
-        }
-        if let Some(to) = before.transfer_target.filter(|_| leads && same_term && transfer_target(server).is_none()) {
-            self.setbacks.abort_transfer(self.now, to);
-        }
         #[cfg(feature = "trace")]
         {
+            if before.leads && !leads {
+                self.setbacks.leader_lost_at = self.now;
+            }
+            if let Some(to) = before.transfer_target.filter(|_| leads && same_term && transfer_target(server).is_none())
+            {
+                self.setbacks.abort_transfer(self.now, to);
+            }
             let Before { term, leads, commit_index: commit, of_follower, .. } = before;
             let of_follower = of_follower.map(|known| (known.follower, known.matched));
             let was = crate::world::trace_recorder::Was { term, leads, commit, of_follower };
@@ -124,6 +134,7 @@ impl World {
                 }
                 Effect::Send { message, after: None } => check = check.and(self.send(node, message)),
                 Effect::Apply { first, entries } => {
+                    #[cfg(feature = "trace")]
                     self.setbacks.apply_entries(node);
                     for (index, payload) in (first.0..).map(Index).zip(entries.payloads()) {
                         check = check.and(self.apply_entry(node, index, entries.term(), payload));
@@ -131,6 +142,7 @@ impl World {
                     }
                 }
                 Effect::Restore(snapshot) => {
+                    #[cfg(feature = "trace")]
                     self.setbacks.install_snapshot(node);
                     self.restore(node, &snapshot);
                     check = check.and_then(|()| self.look_at_state(node, snapshot.last_included.index));

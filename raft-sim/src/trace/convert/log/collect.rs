@@ -104,12 +104,6 @@ impl Log {
             return true;
         }
         let place = self.stream(opened, own);
-        let announced = writer.filter(|_| self.format == Format::Nats && parsed.group.is_none());
-        if let (Some(name), Some(id)) =
-            (std::mem::replace(&mut self.streams[place as usize].announced, announced), announced)
-        {
-            self.names.add_alias(name, id);
-        }
         self.probe(place, text, statement.is_some(), out.source);
         let Some(stamp) = own.or(opened.stamp).or((statement.is_some() || writer.is_some()).then(Stamp::default))
         else {

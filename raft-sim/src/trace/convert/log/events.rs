@@ -12,7 +12,7 @@ use crate::trace::convert::Builder;
 use crate::trace::convert::time::SECOND_US;
 use crate::trace::events::EventId;
 use crate::trace::version_2::{Annotation, FullHeader};
-use crate::trace::{Content, Format, LoadError, OnDisk, ServerRole, Statement, TraceEvent};
+use crate::trace::{Clue, Content, Format, LoadError, OnDisk, ServerRole, Statement, TraceEvent};
 use crate::util::index_of;
 use crate::util::limits::SERVERS_MAX;
 
@@ -68,7 +68,8 @@ fn number_servers(
     let adds_named = servers.len() == 1 || servers.is_disjoint(nameless);
     for line in lines {
         let Some(statement) = line.statement() else { continue };
-        let adds = adds_named && !matches!(statement, Statement::Clue(..));
+        // A timeout names the leader. Other clues can name clients, or servers that have long been removed.
+        let adds = adds_named && !matches!(statement, Statement::Clue(clue, _) if clue != Clue::Timeout);
         line.set_statement(statement.rename(|name| {
             let name = names.server(name);
             if adds && servers.len() < SERVERS_MAX as usize {
@@ -187,8 +188,9 @@ impl Events<'_> {
             Statement::Started(term) => self.start(server, term),
             Statement::Stopping => self.processes[index_of(server)].is_stopping = true,
             Statement::Panicked => {
-                let failure = self.out.failures.iter_mut().rev().find(|failure| failure.source == line.source);
-                failure.into_iter().for_each(|failure| failure.server = Some(server));
+                if let Ok(at) = self.out.failures.binary_search_by_key(&line.source, |failure| failure.source) {
+                    self.out.failures[at].server = Some(server);
+                }
             }
             Statement::Became(role, term) => self.become_role(server, role, term)?,
             Statement::Voted(candidate, term) => {

@@ -46,7 +46,7 @@ impl Hearsay {
     pub(super) fn new(lines: &[Line], numbers: &Numbers) -> Self {
         let mut new =
             Self { servers: vec![Server::default(); numbers.len()], claims: BTreeSet::new(), first_leader: None };
-        let (mut seeks_first, mut started) = (true, BTreeSet::new());
+        let (mut seeks_first, mut started, mut campaigned) = (true, BTreeSet::new(), BTreeSet::new());
         let mut candidacies = vec![None; numbers.len()];
         for line in lines {
             let Some(&writer) = line.writer.and_then(|name| numbers.get(&name)) else { continue };
@@ -64,6 +64,7 @@ impl Hearsay {
                 }
                 Statement::Became(ServerRole::Candidate, term) => {
                     candidacies[index_of(writer)] = term;
+                    campaigned.insert(writer);
                     None
                 }
                 Statement::Became(ServerRole::Leader, term) => {
@@ -77,6 +78,8 @@ impl Hearsay {
                     None
                 }
                 Statement::LeaderLost(leader, _) => leader,
+                // After an election, it may name that election's winner.
+                Statement::Clue(Clue::Timeout, leader) if !campaigned.contains(&writer) => leader,
                 // Only a leader writes these.
                 Statement::Clue(Clue::LostQuorum | Clue::LateHeartbeat, _) => Some(writer),
                 _ => None,

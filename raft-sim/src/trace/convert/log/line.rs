@@ -86,8 +86,6 @@ pub(super) struct Stream {
     pub(super) origin: String,
     /// What to add to the collector's times to get the program's, and whether those have a zone.
     pub(super) collector_shift: Option<(i64, bool)>,
-    /// The name that its previous line has announced for its server. NATS follows it with the id.
-    pub(super) announced: Option<NameId>,
     /// The number of its lines that may still be searched for another system's wording.
     pub(super) lines_to_probe: u32,
 }

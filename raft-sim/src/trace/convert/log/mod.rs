@@ -26,17 +26,20 @@ use group::Group;
 use line::Line;
 use origins::Places;
 
-use super::{Builder, Converter};
+use super::{Builder, Converter, dialect};
 use crate::trace::version_2::FullHeader;
 use crate::trace::{LoadError, RecordedFailure, Statement};
 
-/// The panics of all runs and of unknown servers too. A program often writes one twice, in its log and on its own.
+/// The panics of all runs and of unknown servers too, in the order of the files.
+///
+/// A program often writes one twice, in its log and on its own.
 fn panics(lines: &[Line]) -> Vec<RecordedFailure> {
     let mut panics: Vec<&Line> = lines.iter().filter(|line| line.statement() == Some(Statement::Panicked)).collect();
     panics.sort_by_key(|line| (line.place, line.rank));
     panics.dedup_by(|line, first| line.place == first.place && line.time_us <= first.time_us + times::DISORDER_US);
     panics.sort_by_key(|line| (line.time_us, line.hash));
     panics.dedup_by_key(|line| (line.time_us, line.hash));
+    panics.sort_by_key(|line| line.source);
     let text =
         |line: &Line| line.content.as_ref().and_then(|content| content.text.as_deref()).unwrap_or_default().to_owned();
     panics.into_iter().map(|line| RecordedFailure { source: line.source, server: None, text: text(line) }).collect()

@@ -72,7 +72,12 @@ impl<'a> Origins<'a> {
             let mut copies = overlaps.range((place, 0)..(place + 1, 0));
             let writer = match copies.find_map(|&(_, other)| lines[range_of(lines, other).start].writer) {
                 Some(writer) => Some(writer),
-                None => self.server_of(place, has_roles(&lines[range.clone()]), names)?,
+                None => {
+                    // Without any other server, the lines about a slow disk or a lost peer are enough.
+                    let is_alone =
+                        self.owners.is_empty() && lines[range.clone()].iter().any(|line| line.statement().is_some());
+                    self.server_of(place, is_alone || has_roles(&lines[range.clone()]), names)?
+                }
             };
             writer.into_iter().for_each(|writer| self.add(place, writer));
             lines[range].iter_mut().for_each(|line| line.writer = writer);
@@ -115,7 +120,7 @@ fn has_roles(segment: &[Line]) -> bool {
 /// The pairs of segments that are overlapping exports of one log: the first line of one is a line of the other.
 fn overlaps(lines: &[Line]) -> BTreeSet<(u32, u32)> {
     // Two servers can write the same text in the same millisecond, but hardly in the same microsecond.
-    let is_unique = |line: &&Line| line.timed == Timed::Own && line.time_us % 1_000 != 0;
+    let is_unique = |line: &&Line| line.timed == Timed::Own && !line.time_us.is_multiple_of(1_000);
     let segments = lines.chunk_by(|one, other| one.place == other.place);
     let firsts = segments.filter_map(|segment| segment.iter().find(is_unique));
     let firsts: BTreeMap<(u64, u32), u32> = firsts.map(|line| ((line.time_us, line.hash), line.place)).collect();

@@ -117,7 +117,7 @@ fn resolution_us(lines: &[Line]) -> u64 {
     match roles(timed).next() {
         None => 0,
         Some(_) if roles(timed).any(|line| !line.has_fraction) => SECOND_US,
-        Some(_) if roles(timed).all(|line| line.time_us % 1_000 == 0) => 1_000,
+        Some(_) if roles(timed).all(|line| line.time_us.is_multiple_of(1_000)) => 1_000,
         Some(_) => 1,
     }
 }
