@@ -6,6 +6,7 @@ use raft_core::Term;
 
 use super::line::{Line, Timed};
 use super::times::{DISORDER_US, Segment};
+use crate::trace::convert::time::SECOND_US;
 
 /// A collector's copy of a line has a time that differs from the program's by at most this much.
 const COPY_DELAY_US: u64 = 2 * DISORDER_US;
@@ -17,9 +18,9 @@ pub(super) fn by_server(lines: &mut [Line]) -> impl Iterator<Item = &mut [Line]>
 /// Afterwards the lines are grouped by their writer, and each writer's times rise.
 pub(super) fn within_servers(lines: &mut Vec<Line>, segments: &[Segment]) {
     let position = |line: &Line| {
-        // Of two segments that start together, the shorter is the older file.
+        // Of two segments that start in the same second, the one that ends first is the older file.
         let Segment { start_us, end_us, .. } = segments[line.place as usize];
-        (start_us, end_us, line.place, line.rank)
+        (start_us / SECOND_US, end_us, line.place, line.rank)
     };
     lines.sort_unstable_by_key(|line| (line.writer, line.time_us, line.hash, position(line)));
     lines.dedup_by_key(|line| (line.writer, line.time_us, line.hash));
