@@ -5,7 +5,8 @@ use raft_sim::trace::{ChangeCause, Leaderships, Outage, ReasonKind, Trace};
 use crate::trace_formats::{fixture, load};
 
 fn time(seconds: &str) -> String {
-    let ms = (seconds.parse::<f64>().unwrap() * 1_000.0).round() as u64;
+    let (whole, fraction) = seconds.split_once('.').unwrap_or((seconds, ""));
+    let ms: u64 = format!("{whole}{fraction:0<3.3}").parse().unwrap();
     format!("2026-05-04T{:02}:{:02}:{:02}.{:03}Z", 10 + ms / 3_600_000, ms / 60_000 % 60, ms / 1_000 % 60, ms % 1_000)
 }
 

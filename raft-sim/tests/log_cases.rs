@@ -317,3 +317,18 @@ fn a_timeout_of_hashicorp_names_the_leader_that_it_has_lost() {
     // It did not lead before the election that the log shows.
     assert_eq!(outline(&trace, "b:1"), "");
 }
+
+#[test]
+fn a_member_that_was_down_bounds_the_outage_that_it_missed() {
+    let rows = load(&[file("etcd/n1.log")]).leaderships().rows;
+    let outage = rows.iter().find(|row| row.term == Some(Term(6))).and_then(|row| row.before.clone()).unwrap();
+    // The leader was killed 11.1 s before this election.
+    assert!(outage.duration_us < 1_000_000 && outage.at_most_us > Some(11_000_000), "{outage:?}");
+}
+
+#[test]
+fn a_leader_that_a_restarted_member_loses_has_led_in_between() {
+    let rows = load(&[file("consul/n1.log")]).leaderships().rows;
+    let [.., between, last] = &rows[..] else { panic!("{rows:?}") };
+    assert!(between.inferred && last.before.as_ref().is_some_and(|outage| outage.duration_us < 2_000_000), "{rows:?}");
+}

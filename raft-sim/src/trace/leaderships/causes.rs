@@ -1,12 +1,13 @@
 //! Names the cause of a change, and measures the time without a leader.
 
-use raft_core::ServerId;
+use raft_core::{ServerId, Time};
 
 use super::episode::{Change, End, LONG_US, Leader, Next, SECOND_US, since_us};
 use super::reasons::{Hints, Window};
 use super::walk::Walk;
 use super::{ChangeCause, Leadership, Outage, Place, ReasonKind};
 use crate::trace::Trace;
+use crate::util::index_of;
 
 /// An election follows the transfer that causes it within this time.
 const TRANSFER_US: u64 = 2 * SECOND_US;
@@ -36,11 +37,13 @@ pub(super) fn outage(trace: &Trace, walk: &Walk, hints: &Hints, number: usize) -
         let is_blind = change.unwatched || cause == ChangeCause::Restart;
         gap_us > ALIVE_US && (gap_us <= LONG_US || is_blind) && !window.is_complaint(*line)
     };
+    let last_seen =
+        last_line.filter(tells_something).map(|line| line.at_us).or_else(|| last_watched(trace, walk, change, cause));
     Outage {
         start,
         start_unknown: start == change.end && winner.is_some(),
         duration_us: since_us(change.end.at_us, start.at_us),
-        at_most_us: last_line.filter(tells_something).map(|line| since_us(change.end.at_us, line.at_us)),
+        at_most_us: last_seen.map(|at| since_us(change.end.at_us, at)),
         failed_elections,
         cause,
         cause_inferred,
@@ -129,6 +132,16 @@ fn start(change: &Change, cause: ChangeCause) -> Place {
 fn is_silent(old: Leader, change: &Change) -> bool {
     let has_no_end = matches!(old.end, None | Some((_, End::Restarted))) && old.stopping.is_none();
     has_no_end && old.last_line.is_some_and(|line| line.position < change.episode.start.position)
+}
+
+/// If the old leader has no lines, and the server that misses it has just restarted: that server's last line before.
+fn last_watched(trace: &Trace, walk: &Walk, change: &Change, cause: ChangeCause) -> Option<Time> {
+    let old = change.old.filter(|old| old.last_line.is_none() && cause != ChangeCause::Transfer)?;
+    let (start, restarts) = (change.episode.start, &walk.servers.get(index_of(change.episode.opener))?.restarts);
+    let &(vanished, restart) =
+        restarts[..restarts.partition_point(|(_, restart)| restart.position <= start.position)].last()?;
+    let has_missed = vanished > walk.rows[old.row].start.position && since_us(start.at_us, restart.at_us) <= LONG_US;
+    trace.event(vanished).filter(|_| has_missed).map(|event| event.at)
 }
 
 /// The old leader's last line, if it may have failed after it.

@@ -66,7 +66,7 @@ impl<'a> Origins<'a> {
         // Only segments with roles can introduce a server, so they come first.
         let start_us = |place: u32| self.places.segments[place as usize].start_us;
         unnamed.sort_by_cached_key(|&place| (!has_roles(&lines[range_of(lines, place)]), start_us(place)));
-        let overlaps = overlaps(lines);
+        let overlaps = overlaps(lines, self.places);
         for place in unnamed {
             let range = range_of(lines, place);
             let mut copies = overlaps.range((place, 0)..(place + 1, 0));
@@ -118,12 +118,15 @@ fn has_roles(segment: &[Line]) -> bool {
 }
 
 /// The pairs of segments that are overlapping exports of one log: the first line of one is a line of the other.
-fn overlaps(lines: &[Line]) -> BTreeSet<(u32, u32)> {
-    // Two servers can write the same text in the same millisecond, but hardly in the same microsecond.
-    let is_unique = |line: &&Line| line.timed == Timed::Own && !line.time_us.is_multiple_of(1_000);
+fn overlaps(lines: &[Line], places: &Places<'_>) -> BTreeSet<(u32, u32)> {
     let segments = lines.chunk_by(|one, other| one.place == other.place);
-    let firsts = segments.filter_map(|segment| segment.iter().find(is_unique));
+    let firsts = segments.filter_map(|segment| segment.iter().find(|line| line.timed == Timed::Own));
     let firsts: BTreeMap<(u64, u32), u32> = firsts.map(|line| ((line.time_us, line.hash), line.place)).collect();
-    let pair = |line: &Line| Some((line.place, *firsts.get(&(line.time_us, line.hash))?));
-    lines.iter().filter_map(pair).filter(|(one, other)| one != other).flat_map(|(a, b)| [(a, b), (b, a)]).collect()
+    let pair = |line: &Line| {
+        let other = *firsts.get(&(line.time_us, line.hash)).filter(|&&other| other != line.place)?;
+        // Two servers can write the same text in the same millisecond, but hardly in the same microsecond.
+        let is_copy = !line.time_us.is_multiple_of(1_000) || places.origin(other) == places.origin(line.place);
+        is_copy.then_some([(line.place, other), (other, line.place)])
+    };
+    lines.iter().filter_map(pair).flatten().collect()
 }

@@ -115,7 +115,11 @@ impl Walk {
         // A server with lines of its own would have logged its election.
         let is_silent = self.server(leader).last_line.is_none();
         let latest = self.episode.as_ref().map_or(self.rows[current.row].start, |episode| episode.latest);
-        let is_late_line = self.rows.iter().rev().take(RECENT_ROWS).any(|row| row.leader == leader)
+        // A writer that has restarted since remembers no earlier leader.
+        let remembers =
+            self.server(writer).started.is_none_or(|start| start.position < self.rows[current.row].start.position);
+        let is_late_line = remembers
+            && self.rows.iter().rev().take(RECENT_ROWS).any(|row| row.leader == leader)
             && (since_us(place.at_us, latest.at_us) <= LONG_US || self.is_behind(writer));
         if current.server != leader && is_silent && !is_late_line {
             self.close(latest, Next::Row(self.rows.len()), None);
