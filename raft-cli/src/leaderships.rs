@@ -6,6 +6,7 @@ use std::path::PathBuf;
 
 use raft_core::{ServerId, Time};
 use raft_sim::trace::{ChangeCause, Leadership, Leaderships, Outage, Reason, ReasonKind, Source, Trace};
+use serde_json::{Map, Value};
 
 use crate::output::escape;
 
@@ -238,20 +239,26 @@ fn cause(outage: &Outage) -> String {
 
 /// A line as `file:line: text`, shortened and escaped.
 pub(crate) fn quote(files: &[PathBuf], source: Source, text: &str) -> String {
-    let message = message(text);
+    let message = message_of_json(text).unwrap_or_else(|| message(text).to_owned());
     let end = message.char_indices().nth(TEXT_CHARS_MAX).map_or(message.len(), |(end, _)| end);
     let (shown, rest) = (message[..end].replace('\t', " "), if end < message.len() { "..." } else { "" });
     let colon = if shown.is_empty() { "" } else { ": " };
     escape(format_args!("{}:{}{colon}{shown}{rest}", files[source.file as usize].display(), source.line))
 }
 
+/// The message of a line of JSON, followed by its values as `name=value`.
+fn message_of_json(line: &str) -> Option<String> {
+    const ROUTINE: [&str; 8] =
+        ["ts", "timestamp", "level", "caller", "logger", "module", "stacktrace", "local-member-id"];
+    let mut fields: Map<String, Value> = serde_json::from_str(line).ok()?;
+    let plain = |value: Value| if let Value::String(text) = value { text } else { value.to_string() };
+    let message = plain(fields.remove("msg").or_else(|| fields.remove("@message"))?);
+    let values = fields.into_iter().filter(|(name, _)| !ROUTINE.contains(&name.trim_start_matches('@')));
+    Some(values.fold(message, |text, (name, value)| format!("{text} {name}={}", plain(value))))
+}
+
 /// A line from its message on, without the time and the level before it.
 fn message(line: &str) -> &str {
-    let of_json = ["\"msg\":", "\"@message\":"].into_iter().find_map(|key| line.split_once(key));
-    if let Some((_, message)) = of_json {
-        let message = message.trim_start().trim_start_matches('"');
-        return message.strip_suffix("\"}").filter(|alone| !alone.contains('"')).unwrap_or(message);
-    }
     let is_time = |word: &str| word.contains([':', '/', '-']) && !word.contains(|it: char| it.is_lowercase());
     let is_prefix = |word: &str| is_time(word) || word.starts_with('[') && word.ends_with(']') || word.len() == 1;
     let mut rest = line.trim_start();

@@ -118,3 +118,11 @@ fn a_message_of_moirae_has_its_own_term() {
     assert_eq!([&send["event"], &send["term"]], [&json!("send"), &json!(1)]);
     assert_eq!(raft_sim("check -", &converted).code, Some(0));
 }
+
+#[test]
+fn a_line_of_json_is_quoted_by_its_message_and_values() {
+    let log = r#"{"level":"info","ts":"2026-04-20T10:00:00Z","msg":"a1 became leader at term 2"}
+{"level":"panic","ts":"2026-04-20T10:00:01Z","msg":"cannot \"save\"","path":"wal","stacktrace":"main.go:1"}
+"#;
+    assert_contains(&raft_sim("check -", log).out, "  S1, -:2: cannot \"save\" path=wal\n");
+}
