@@ -93,7 +93,7 @@ impl Watch {
 
     pub(super) fn saw(&mut self, fact: &TraceEvent) {
         match *fact {
-            _ if !self.among.is_empty() && fact.server().is_some_and(|id| !self.among.contains(&id)) => {}
+            _ if fact.server().is_some_and(|id| !is_among(&self.among, id)) => {}
             TraceEvent::Leader(..) => self.leaders += 1,
             TraceEvent::Term(_, term) => {
                 let (lowest, highest) = self.terms.unwrap_or((term, term));
@@ -104,6 +104,11 @@ impl Watch {
     }
 }
 
+/// Whether a server belongs to a group. The empty group stands for all servers.
+fn is_among(among: &[ServerId], server: ServerId) -> bool {
+    among.is_empty() || among.contains(&server)
+}
+
 /// The inputs that end all faults except crashes. With a group, cuts, walls and the others' clocks stay.
 pub(super) fn calming_inputs(cluster: Cluster, timeout_us: u64, among: &[ServerId]) -> Vec<Input> {
     let ids = || (1..=cluster.servers).map(ServerId);
@@ -111,8 +116,7 @@ pub(super) fn calming_inputs(cluster: Cluster, timeout_us: u64, among: &[ServerI
     let mut inputs = Vec::from_iter(among.is_empty().then_some(Input::Heal {}));
     for server in ids() {
         inputs.extend(ids().filter(|&to| to != server).map(|to| link.on(server, to)));
-        let is_member = among.is_empty() || among.contains(&server);
-        inputs.extend(is_member.then_some(Input::SetClock { server, rate_ppm: MILLION, ahead_us: 0 }));
+        inputs.extend(is_among(among, server).then_some(Input::SetClock { server, rate_ppm: MILLION, ahead_us: 0 }));
     }
     inputs.extend(ids().map(|server| Input::Resume { server }).chain([Input::ReleaseAll {}]));
     inputs
@@ -147,7 +151,7 @@ impl HostedWorld<'_> {
 
     /// The running servers that must reach the goal.
     pub(super) fn members<'a>(&'a self, among: &'a [ServerId]) -> impl Iterator<Item = &'a Observed> {
-        self.running().filter(move |seen| among.is_empty() || among.contains(&seen.id))
+        self.running().filter(move |seen| is_among(among, seen.id))
     }
 
     /// The leader of the highest term among them.
