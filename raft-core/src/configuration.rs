@@ -1,4 +1,4 @@
-//! Who counts. Every decision that takes a quorum is asked of the [`Configuration`], never of a number of servers.
+//! Members and quorums. The [`Configuration`] computes every quorum; a count of servers alone is not enough.
 
 use alloc::sync::Arc;
 use alloc::vec;
@@ -7,13 +7,13 @@ use core::fmt;
 
 use crate::{Index, ServerId};
 
-/// The servers of a cluster, and whose votes and copies count (P§6, D§4).
+/// The members of a cluster: its voters and learners (P§6, D§4).
 ///
-/// While the voters change by more than one, two majorities count, of the old voters and of the new: joint consensus,
-/// C_old,new (P§6). Learners are sent the log and count in neither: the paper's non-voting members (D§4.2.1).
+/// A change of more than one voter uses joint consensus, C_old,new: a quorum needs a majority of the old voters and one
+/// of the new (P§6). Learners receive the log but are in no quorum. They are the paper's non-voting members (D§4.2.1).
 ///
-/// Invariants: each list holds a server once, in rising order; a voter is no learner, but a voter that is on its way out
-/// may be one already; without new voters there are no old ones.
+/// Invariants: each list is sorted and has no duplicates. No server is both a voter and a learner, but an old voter may
+/// already be a learner. There are old voters only if there are new ones.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Configuration {
     voters: Vec<ServerId>,
@@ -22,20 +22,20 @@ pub struct Configuration {
     stays_joint: bool,
 }
 
-/// Why lists of servers are no configuration.
+/// The reason why lists of servers are not a valid configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "because", rename_all = "snake_case"))]
 pub enum InvalidConfiguration {
-    /// No voter at all: nothing could ever be decided.
+    /// There is no voter, so no quorum is possible.
     Empty,
-    /// The same server twice: it would count double.
+    /// A server is listed twice, so it would be counted twice.
     Twice {
-        /// Which.
+        /// The server.
         server: ServerId,
     },
-    /// A server that votes and only learns at once.
+    /// A server is both a voter and a learner.
     VoterAndLearner {
-        /// Which.
+        /// The server.
         server: ServerId,
     },
 }
@@ -86,37 +86,37 @@ const fn majority(servers: &[ServerId]) -> usize {
     servers.len() / 2 + 1
 }
 
-/// How many of those who count are there, and how many are needed.
+/// A count within one set of voters, and the number needed for a majority.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Majority {
-    /// How many there are.
+    /// The number counted.
     pub have: usize,
-    /// How many are needed.
+    /// The number needed.
     pub needed: usize,
 }
 
 impl Majority {
-    /// Whether that is enough.
+    /// Whether the count is a majority.
     #[must_use]
     pub const fn reached(self) -> bool {
         self.have >= self.needed
     }
 }
 
-/// A count of servers, as a quorum needs it: in joint consensus a majority of the new voters and one of the old.
+/// A count of voters towards a quorum. Joint consensus needs a majority of the new voters and one of the old.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Tally {
-    /// Of the voters: the new ones, if they are changing.
+    /// The count among the voters; in joint consensus, among the new voters.
     pub voters: Majority,
-    /// Of the old voters, while both count (P§6).
+    /// The count among the old voters, in joint consensus only (P§6).
     #[cfg_attr(feature = "serde", serde(skip_serializing_if = "Option::is_none"))]
     pub old: Option<Majority>,
 }
 
 impl Tally {
-    /// Whether it is a quorum.
+    /// Whether the count is a quorum.
     #[must_use]
     pub fn reached(self) -> bool {
         self.voters.reached() && self.old.is_none_or(Majority::reached)
@@ -124,7 +124,7 @@ impl Tally {
 }
 
 impl fmt::Display for Tally {
-    /// `2 of 3`, or `2 of 3 and 3 of 5 old`: how many there are of how many that are needed.
+    /// Writes the number counted and the number needed: `2 of 3`, or `2 of 3 and 3 of 5 old`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} of {}", self.voters.have, self.voters.needed)?;
         match self.old {
@@ -135,18 +135,18 @@ impl fmt::Display for Tally {
 }
 
 impl Configuration {
-    /// A configuration of these voters, in any order.
+    /// Creates a configuration of these voters, given in any order.
     ///
     /// # Errors
-    /// When there is none, or one stands twice.
+    /// When there is no voter, or one is listed twice.
     pub fn of_voters(voters: impl IntoIterator<Item = ServerId>) -> Result<Self, InvalidConfiguration> {
         Self::new(voters, [])
     }
 
-    /// A configuration of these voters and learners, in any order.
+    /// Creates a configuration of these voters and learners, given in any order.
     ///
     /// # Errors
-    /// When there is no voter, or a server stands twice.
+    /// When there is no voter, or a server is listed twice.
     pub fn new(
         voters: impl IntoIterator<Item = ServerId>,
         learners: impl IntoIterator<Item = ServerId>,
@@ -161,17 +161,18 @@ impl Configuration {
         Ok(Self { voters, old: None, learners, stays_joint: false })
     }
 
-    /// The configuration of a server that is to join a cluster and knows nobody yet: it waits to be sent the log, and never
-    /// stands for election.
+    /// The empty configuration, for a server that is to join a cluster. Such a server waits for the leader's log, and
+    /// starts no election until a configuration makes it a voter.
     #[must_use]
     pub fn unknown() -> Self {
         Self::default()
     }
 
-    /// From one configuration to another, each of them with voters and neither of them joint, with both majorities counting until it is left (P§6).
+    /// Creates the joint configuration from `old` to `new`, which needs both majorities (P§6). Both must have voters,
+    /// and neither may be joint.
     ///
-    /// With `stays_joint` that takes [`Input::LeaveJoint`](crate::Input::LeaveJoint); otherwise the leader leaves it as
-    /// soon as it is committed.
+    /// With `stays_joint`, it lasts until [`Input::LeaveJoint`](crate::Input::LeaveJoint). Otherwise the leader leaves
+    /// it as soon as it is committed.
     #[must_use]
     pub fn joint(old: &Self, new: &Self, stays_joint: bool) -> Self {
         Self { old: Some(old.voters.clone()), stays_joint, ..new.clone() }
@@ -191,49 +192,49 @@ impl Configuration {
         with_more
     }
 
-    /// The voters, in rising order; the new ones while they are changing.
+    /// The voters, sorted by id. In joint consensus, these are the new voters.
     #[must_use]
     pub fn voters(&self) -> &[ServerId] {
         &self.voters
     }
 
-    /// The old voters, in rising order, while theirs is a majority that is needed too.
+    /// The old voters, sorted by id, or `None` outside joint consensus.
     #[must_use]
     pub fn old_voters(&self) -> Option<&[ServerId]> {
         self.old.as_deref()
     }
 
-    /// Those who are sent the log and do not count, in rising order.
+    /// The learners, sorted by id. They receive the log but are in no quorum.
     #[must_use]
     pub fn learners(&self) -> &[ServerId] {
         &self.learners
     }
 
-    /// Whether two majorities count (P§6).
+    /// Whether this is a joint configuration, which needs two majorities (P§6).
     #[must_use]
     pub const fn is_joint(&self) -> bool {
         self.old.is_some()
     }
 
-    /// Whether a joint configuration is left only when that is asked for.
+    /// Whether this joint configuration lasts until [`Input::LeaveJoint`](crate::Input::LeaveJoint).
     #[must_use]
     pub const fn stays_joint(&self) -> bool {
         self.stays_joint
     }
 
-    /// Whether this server votes and its copies count, in one of the majorities at least.
+    /// Whether this server is a voter. In joint consensus, this includes the old voters.
     #[must_use]
     pub fn is_voter(&self, server: ServerId) -> bool {
         holds(&self.voters, server) || self.old.as_ref().is_some_and(|old| holds(old, server))
     }
 
-    /// Whether this server belongs to the cluster, voting or learning.
+    /// Whether this server is a voter or a learner.
     #[must_use]
     pub fn is_member(&self, server: ServerId) -> bool {
         self.is_voter(server) || holds(&self.learners, server)
     }
 
-    /// All servers of the cluster, voting and learning, in rising order.
+    /// All voters, old voters and learners, sorted by id.
     #[must_use]
     pub fn members(&self) -> Vec<ServerId> {
         let mut members = self.voters.clone();
@@ -243,7 +244,7 @@ impl Configuration {
         members
     }
 
-    /// How many of those who count are among these, and how many are needed.
+    /// Counts the voters for which `is_there` returns true, and the number needed for a quorum.
     #[must_use]
     pub fn tally(&self, is_there: impl Fn(ServerId) -> bool) -> Tally {
         let count = |servers: &[ServerId]| Majority {
@@ -253,8 +254,8 @@ impl Configuration {
         Tally { voters: count(&self.voters), old: self.old.as_deref().map(count) }
     }
 
-    /// The largest number that a quorum has reached, given how far each voter has come: an index that its log is known to
-    /// agree up to (P§5.3), or a round that it has answered (D§6.4).
+    /// The largest value that a quorum has reached. `reached` returns each voter's value, such as its matchIndex
+    /// (P§5.3) or the latest round that it replied to (D§6.4).
     #[must_use]
     pub fn reached_by_quorum(&self, reached: impl Fn(ServerId) -> u64) -> u64 {
         let new = reached_by(&self.voters, majority(&self.voters), &reached);
@@ -290,15 +291,15 @@ fn reached_by_in(largest: &mut [u64], servers: &[ServerId], reached: &impl Fn(Se
     largest.last().copied().unwrap_or(0)
 }
 
-/// How many servers a configuration has of each kind: what an [`Event`](crate::Event) says of it.
+/// The number of servers of each kind in a configuration, as reported in an [`Event`](crate::Event).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize))]
 pub struct Members {
-    /// The voters, the new ones while they are changing.
+    /// The number of voters; in joint consensus, of new voters.
     pub voters: usize,
-    /// The old voters, while theirs is a majority that is needed too.
+    /// The number of old voters, in joint consensus only.
     pub old: Option<usize>,
-    /// Those who only learn.
+    /// The number of learners.
     pub learners: usize,
 }
 

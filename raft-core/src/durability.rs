@@ -1,4 +1,4 @@
-//! Durability: what was asked to be saved, what is known to be saved, and what has to wait for it.
+//! Durability: requested saves, completed saves, and the messages that wait for them.
 
 use crate::effect::LogWrite;
 use crate::event::NewConfiguration;

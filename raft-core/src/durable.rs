@@ -1,4 +1,4 @@
-//! What a server's disk holds, and starting from it.
+//! A server's durable state, and the errors of starting from it.
 
 use alloc::sync::Arc;
 use core::fmt;
@@ -6,17 +6,17 @@ use core::fmt;
 use crate::options::InvalidOptions;
 use crate::{Configuration, EntryId, Index, Log, Save, ServerId, Term};
 
-/// The state machine's state at some index, in place of the log up to there (P§7).
+/// The state machine's state at an index. It replaces the log up to that index (P§7).
 ///
 /// Cloning shares the bytes.
 #[derive(Clone, PartialEq, Eq, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Snapshot {
-    /// The last entry that it stands for: lastIncludedIndex and lastIncludedTerm.
+    /// The last entry that the snapshot covers: lastIncludedIndex and lastIncludedTerm.
     pub last_included: EntryId,
     /// The configuration as of that entry: lastConfig (D Fig. 5.3).
     pub configuration: Arc<Configuration>,
-    /// The state, as the state machine wrote it. Raft never looks inside.
+    /// The serialized state machine. Raft does not interpret it.
     #[cfg_attr(feature = "serde", serde(with = "crate::byte_string"))]
     pub data: Arc<[u8]>,
 }
@@ -27,18 +27,18 @@ impl fmt::Debug for Snapshot {
     }
 }
 
-/// What a server has on disk: all that a restart leaves of it (P Fig. 2, "persistent state").
+/// A server's state on disk, which is all that survives a restart (P Fig. 2, "persistent state").
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Deserialize))]
 pub struct Durable {
     /// The latest term this server has seen.
     pub current_term: Term,
-    /// Whom it voted for in that term.
+    /// The candidate that this server voted for in that term, if any.
     pub voted_for: Option<ServerId>,
-    /// The latest snapshot, if there is one. Whoever starts a server restores the state machine from it.
+    /// The latest snapshot, if any. At a start, the caller must restore the state machine from it.
     #[cfg_attr(feature = "serde", serde(default))]
     pub snapshot: Option<Snapshot>,
-    /// The log after what the snapshot stands for, from index 1 without one.
+    /// The log after the snapshot, or from index 1 without one.
     pub log: Log,
 }
 
@@ -60,11 +60,12 @@ impl serde::Serialize for Durable {
 }
 
 impl Durable {
-    /// Whether a server can have written this: terms start at 1, never fall, and stay within the server's own; and the log
-    /// begins where the snapshot ends. [`Server::start`](crate::Server::start) asks the same.
+    /// Checks that a server can have written this state. Terms in the log must be at least 1, never decrease, and not
+    /// exceed `current_term`. The log must begin where the snapshot ends. [`Server::start`](crate::Server::start) runs
+    /// the same check.
     ///
     /// # Errors
-    /// Says what no server can have written.
+    /// Returns the first inconsistency found.
     pub fn check(&self) -> Result<(), InvalidStart> {
         let current_term = self.current_term;
         if current_term > Term::LIMIT {
@@ -94,7 +95,7 @@ impl Durable {
         Ok(())
     }
 
-    /// Does what a [`Save`] asks of a disk.
+    /// Applies a [`Save`] to this state.
     ///
     /// ```
     /// use raft_core::{Durable, Entries, Entry, LogWrite, Index, Payload, Save, SaveNumber, Term};
@@ -123,7 +124,7 @@ impl Durable {
     }
 }
 
-/// Why a server cannot start from what it was given.
+/// The reason why a server cannot start.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[non_exhaustive]
 pub enum InvalidStart {
@@ -135,7 +136,7 @@ pub enum InvalidStart {
         index: Index,
         /// Its term.
         found: Term,
-        /// The term before it.
+        /// The term of the previous entry.
         after: Term,
     },
     /// An entry is from a later term than the server's own.
@@ -149,16 +150,16 @@ pub enum InvalidStart {
     },
     /// The term is beyond [`Term::LIMIT`].
     TermOutOfRange(Term),
-    /// The log reaches beyond [`Index::LIMIT`].
+    /// The log's last index is beyond [`Index::LIMIT`].
     LogTooLong(Index),
     /// The log does not begin where the snapshot ends.
     SnapshotElsewhere {
-        /// The last entry that the snapshot stands for; [`EntryId::START`] without a snapshot.
+        /// The last entry that the snapshot covers, or [`EntryId::START`] without a snapshot.
         snapshot: EntryId,
         /// The entry after which the log begins.
         base: EntryId,
     },
-    /// It cannot stand where it is said to in the middle of its life.
+    /// The [`StartState`](crate::StartState) is invalid.
     Standing(InvalidStartState),
 }
 
@@ -187,36 +188,36 @@ impl fmt::Display for InvalidStart {
 
 impl core::error::Error for InvalidStart {}
 
-/// Why a server cannot stand where it is said to.
+/// The reason why a [`StartState`](crate::StartState) contradicts the server's disk or configuration.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub enum InvalidStartState {
-    /// The commit index is before the snapshot's last entry or behind the log's.
+    /// The commit index is before the snapshot's last index or after the log's last index.
     CommitIndex {
-        /// What it was.
+        /// The given commit index.
         found: Index,
         /// The snapshot's last index; zero without one.
         at_least: Index,
         /// The log's last index.
         at_most: Index,
     },
-    /// A follower of itself, or of anyone in term 0.
+    /// A follower names itself as leader, or names a leader in term 0.
     LeaderCannotBe {
-        /// The leader that it names.
+        /// The named leader.
         leader: ServerId,
     },
-    /// Leaders and candidates have voted for themselves.
+    /// A leader or candidate has not voted for itself.
     VotedForAnother {
-        /// For whom this one has.
+        /// The vote on its disk.
         voted_for: Option<ServerId>,
     },
-    /// Leaders and candidates are voters, or were before a change that is not committed yet.
+    /// A leader or candidate must be a voter, or a former voter whose removal is not yet committed.
     NotAVoter,
-    /// A candidate was given the vote of a server that is no voter in its configuration.
+    /// A candidate has a vote from a server that is not a voter in its configuration.
     VoteOfNoVoter {
-        /// Whose.
+        /// That server.
         from: ServerId,
     },
-    /// A candidate with so many votes leads.
+    /// A candidate has a quorum of votes, so it would already be leader.
     VotesEnough,
 }
 

@@ -1,89 +1,92 @@
-//! What a server asks of the world around it.
+//! The work that a server requests from its caller.
 
 use alloc::vec::Vec;
 
 use crate::{Entries, EntryId, Event, Index, Message, ReadId, SaveNumber, ServerId, Snapshot, Term};
 
-/// Something to carry out. Effects are carried out in the order in which they stand.
+/// Work that the caller must execute. Execute effects in the order of the list.
 #[derive(Clone, PartialEq, Eq, Debug)]
 pub enum Effect {
-    /// Make this durable, then report it with [`Input::Saved`](crate::Input::Saved). Saves are done in order; several
-    /// may be reported at once, and none where all are [done at once](Effects::saved_at_once).
+    /// Make this durable, then report it with [`Input::Saved`](crate::Input::Saved). Write saves in order; one report
+    /// can cover several. With [`Effects::saved_at_once`], no report is needed.
     Save(Save),
     /// Send a message.
     Send {
         /// The message.
         message: Message,
-        /// Not before this save is durable: the message promises what the save holds (P Fig. 2: "updated on stable
-        /// storage before responding"). A leader's appends wait for nothing, so its own disk works while they travel
-        /// (D§10.2.1).
+        /// The save that must be durable before the message is sent, because the message depends on it (P Fig. 2:
+        /// "updated on stable storage before responding"). With `None`, send at once. A leader's appends never wait, so
+        /// it writes its disk while they are in flight (D§10.2.1).
         after: Option<SaveNumber>,
     },
-    /// Hand these entries to the state machine. Indexes come without gaps, each once in a life of the server, except that a
-    /// [`Restore`](Self::Restore) jumps ahead.
+    /// Apply these committed entries to the state machine. Each index comes once between restarts, in order. The only
+    /// gaps are those that a [`Restore`](Self::Restore) covers.
     Apply {
-        /// The index of the first.
+        /// The index of the first entry.
         first: Index,
         /// The entries.
         entries: Entries,
     },
-    /// Replace the state machine's state by this snapshot's (P§7). What comes next to be applied is the entry after it. A
-    /// server that starts from a disk that holds a snapshot has that restored by whoever starts it.
+    /// Replace the state machine's state with this snapshot (P§7). The next entry to apply is the one after it.
+    /// Starting a server does not produce this effect: restore [`Durable::snapshot`](crate::Durable::snapshot)
+    /// yourself.
     Restore(Snapshot),
-    /// Answer this read from the state machine, as it stands after all effects so far (D§6.4).
+    /// Answer this read from the state machine, after executing all earlier effects (D§6.4).
     ReadReady {
-        /// Which read.
+        /// The id from [`Input::Read`](crate::Input::Read).
         read: ReadId,
-        /// The index that the read had to see, which is applied.
+        /// The index that the read must reflect. It is already applied.
         read_index: Index,
     },
-    /// This read gets no answer here.
+    /// This read failed. The client can retry it, here or at another server.
     ReadFailed {
-        /// Which read.
+        /// The id from [`Input::Read`](crate::Input::Read).
         read: ReadId,
-        /// Why.
+        /// The reason.
         reason: ReadFailure,
     },
-    /// This server does not lead any more. What was proposed here from an index on and is not committed yet may still be, or
-    /// be replaced: its index is applied with one entry or with another, but this server cannot say when.
+    /// This server is no longer the leader. The outcome of its uncommitted proposals is unknown: each may still be
+    /// committed or be replaced, at an unknown time.
     LeadershipLost {
         /// The first index that is not known to be committed.
         uncertain_from: Index,
-        /// The last one in this server's log.
+        /// The last entry in this server's log.
         last: EntryId,
     },
-    /// A change of members that was asked for is given up before it began: a learner did not catch up (D§4.2.1).
+    /// A membership change was abandoned before the voters changed, because a learner did not catch up (D§4.2.1). The
+    /// learners remain members.
     ChangeAbandoned {
-        /// Who was too slow.
+        /// The learner that was too slow.
         learner: ServerId,
     },
-    /// What was decided, and why. Only when someone observes ([`Effects::observed`]).
+    /// A decision and its reason. Only [`Effects::observed`] collects events.
     Event(Event),
 }
 
-/// Why a read gets no answer.
+/// The reason why a read failed.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "snake_case"))]
 pub enum ReadFailure {
-    /// Whoever led when the read was asked for does so no longer, as far as this server knows.
+    /// The leader stepped down, or this server stopped following it, before the read was confirmed.
     LeadershipLost,
-    /// No quorum, or no leader, has answered for an election timeout.
+    /// The read was not ready within the longest election timeout. The quorum or the leader did not reply, or this
+    /// follower did not reach the read index.
     TimedOut,
-    /// The asked server says that it does not lead.
+    /// The server that received the forwarded read is not the leader, or could not confirm its leadership.
     NotLeader,
 }
 
-/// What must be durable. Everything in one save becomes durable together or not at all.
+/// A write to stable storage. It must be atomic: all of it becomes durable, or none of it.
 #[derive(Clone, PartialEq, Eq, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Save {
-    /// Its number.
+    /// The number to report in [`Input::Saved`](crate::Input::Saved).
     pub number: SaveNumber,
     /// The current term.
     pub current_term: Term,
-    /// Whom this server voted for in that term.
+    /// The candidate that this server voted for in that term, if any.
     pub voted_for: Option<ServerId>,
-    /// A snapshot that takes the place of the one before and of the log up to its last entry. Comes before `log`.
+    /// A snapshot that replaces the previous one and the log up to its last entry. Apply it before `log`.
     ///
     /// If the stored log has that entry (same index and term), keep the later entries: this save does not repeat them.
     /// Otherwise discard the whole log. [`Durable::write`](crate::Durable::write) handles both cases.
@@ -92,17 +95,17 @@ pub struct Save {
     pub log: Option<LogWrite>,
 }
 
-/// A change to the durable log: forget everything from an index on, then append.
+/// A change to the durable log: delete all entries from an index on, then append.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct LogWrite {
-    /// The index of the first new entry. What the disk holds there and after goes.
+    /// The index of the first new entry. Delete the stored entries at this index and after it.
     pub from: Index,
     /// The new entries, possibly none.
     pub entries: Entries,
 }
 
-/// A list of effects, kept by the caller and filled by each step; reused, it stops allocating.
+/// A list of effects that the caller owns and each step appends to. Reuse it to avoid allocations.
 #[derive(Clone, Debug, Default)]
 pub struct Effects {
     list: Vec<Effect>,
@@ -111,22 +114,23 @@ pub struct Effects {
 }
 
 impl Effects {
-    /// An empty list without events: nobody observes, and nothing is spent on it.
+    /// Creates an empty list that collects no events. The server then does not compute them.
     #[must_use]
     pub fn new() -> Self {
         Self::default()
     }
 
-    /// An empty list in which every decision leaves an [`Effect::Event`].
+    /// Creates an empty list that collects an [`Effect::Event`] for every decision.
     #[must_use]
     pub fn observed() -> Self {
         Self { observed: true, ..Self::default() }
     }
 
-    /// The same list for a caller whose disk is done before anything else is: it carries out what a step has left, in order and
-    /// each save to its end, before the server's next step. No save has to be reported then, and no message names one to wait
-    /// for, as what it rests on stands before it. What a leader sends leaves only after its own write: a disk that works while
-    /// appends travel (D§10.2.1) is for callers who report.
+    /// Configures the list for a caller that saves synchronously. The caller must execute all effects in order before
+    /// the server's next step, and make each save durable before it continues.
+    ///
+    /// Saves then need no report. No message names a save to wait for, because that save precedes it in the list. A
+    /// leader's appends are sent only after its own write. To overlap the two (D§10.2.1), report saves instead.
     #[must_use]
     pub fn saved_at_once(self) -> Self {
         Self { saved_at_once: true, ..self }
@@ -138,7 +142,7 @@ impl Effects {
         &self.list
     }
 
-    /// Takes the effects out, in order, and leaves the list empty.
+    /// Removes and returns the effects, in order.
     pub fn drain(&mut self) -> impl Iterator<Item = Effect> + '_ {
         self.list.drain(..)
     }

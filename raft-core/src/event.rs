@@ -1,4 +1,4 @@
-//! What a server decided, and why: every decision with the values it compared and the section it rests on.
+//! A server's decisions, each with its reason, the values compared and the section that requires it.
 //!
 //! This is one long file because it is a single catalogue of events, with a comment for every field.
 
@@ -9,13 +9,13 @@ use crate::{EntryId, Index, ReadFailure, ReadId, Rejected, Round, Section, Serve
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "snake_case"))]
 pub enum RoleName {
-    /// Answers, and waits for a leader (P§5.1).
+    /// Replies to leaders and candidates (P§5.1).
     Follower,
-    /// Asks whether it could win (D§9.6).
+    /// Checks whether it could win an election (D§9.6).
     PreCandidate,
-    /// Asks for votes (P§5.2).
+    /// Requests votes (P§5.2).
     Candidate,
-    /// Appends and replicates (P§5.3).
+    /// Appends and replicates entries (P§5.3).
     Leader,
 }
 
@@ -24,62 +24,62 @@ pub enum RoleName {
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "kind", rename_all = "snake_case"))]
 #[non_exhaustive]
 pub enum Event {
-    /// The election timer was set anew.
+    /// The election timer was reset.
     TimerReset {
-        /// When it runs out.
+        /// The time at which it expires.
         deadline: Time,
-        /// Why it was set.
+        /// The reason for the reset.
         reason: TimerReset,
     },
-    /// The election timer ran out without word from a leader or a vote given.
+    /// The election timer expired before this server heard from a leader or granted a vote.
     ElectionTimedOut {
-        /// For how long this server had waited, in microseconds.
+        /// The time since the timer was reset, in microseconds.
         waited_us: u64,
-        /// Whether it was told to time out rather than having waited in full.
+        /// Whether [`Input::TimeOut`](crate::Input::TimeOut) forced the timeout.
         forced: bool,
     },
-    /// The timer ran out, but no election starts.
+    /// This server timed out or received TimeoutNow, but cannot start an election.
     ElectionNotStarted {
-        /// Why not.
+        /// The reason.
         reason: Rejected,
     },
-    /// This server stands for election in a new term and votes for itself.
+    /// This server started an election in a new term and voted for itself.
     BecameCandidate {
         /// The new term.
         term: Term,
-        /// How many votes it has and needs.
+        /// The votes counted and needed. Its own vote counts only once it is durable.
         votes: Tally,
     },
     /// A quorum has voted for this server.
     BecameLeader {
-        /// The term it leads.
+        /// The term of the election.
         term: Term,
-        /// How many votes it has and needed.
+        /// The votes counted and needed.
         votes: Tally,
     },
-    /// A candidate or leader is a follower again.
+    /// A pre-candidate, candidate or leader became a follower.
     BecameFollower {
-        /// What it was.
+        /// The previous role.
         from: RoleName,
-        /// The term it now follows.
+        /// The current term.
         term: Term,
-        /// Why.
+        /// The reason.
         reason: StepDown,
     },
-    /// A message with a higher term arrived, and this server is now in that term.
+    /// This server adopted the higher term of a message.
     TermAdopted {
-        /// The term before.
+        /// The previous term.
         from: Term,
-        /// The term now.
+        /// The new term.
         to: Term,
-        /// Whose message it was.
+        /// The message's sender.
         because_of: ServerId,
     },
-    /// This server asks whether it could win the next term, before it enters it.
+    /// This server started a Pre-Vote, to check whether it could win the next term.
     BecamePreCandidate {
-        /// The term it would enter.
+        /// The term of the possible election.
         next_term: Term,
-        /// How many would vote for it so far, and how many it needs.
+        /// The Pre-Votes counted and needed.
         votes: Tally,
     },
     /// The leader asked this server to start an election at once.
@@ -87,113 +87,113 @@ pub enum Event {
         /// The leader.
         leader: ServerId,
     },
-    /// The leader begins to hand its leadership over.
+    /// The leader started a leadership transfer.
     TransferStarted {
-        /// To whom.
+        /// The target.
         to: ServerId,
     },
-    /// The server that is to lead has all entries, and is asked to start an election.
+    /// The target of the transfer has all entries, and the leader asked it to start an election.
     TransferReady {
-        /// Who.
+        /// The target.
         to: ServerId,
-        /// Up to where its log agrees: all of it.
+        /// The target's matchIndex, which is the leader's last index.
         match_index: Index,
     },
-    /// The hand-over took longer than an election timeout; the leader goes on as before.
+    /// The transfer did not complete within the longest election timeout. The leader continues to lead.
     TransferAborted {
-        /// To whom it was to go.
+        /// The target.
         to: ServerId,
     },
-    /// The leader has heard from a quorum since it last looked.
+    /// The leader has heard from a quorum since its last check.
     QuorumHeard {
-        /// From how many servers, itself included, and how many are needed.
+        /// The number of voters heard from, including the leader, and the number needed.
         heard: Tally,
     },
-    /// This server would vote for the other, were it to stand.
+    /// This server granted a Pre-Vote: it would vote for the requester in an election.
     PreVoteGranted {
-        /// The other.
+        /// The requester.
         candidate: ServerId,
-        /// The term it would enter.
+        /// The term of the possible election.
         next_term: Term,
-        /// Its last entry.
+        /// The requester's last entry.
         candidate_last: EntryId,
         /// The voter's last entry, which is not newer.
         own_last: EntryId,
     },
-    /// This server would not vote for the other.
+    /// This server refused a Pre-Vote.
     PreVoteRefused {
-        /// The other.
+        /// The requester.
         candidate: ServerId,
-        /// Why.
+        /// The reason.
         reason: VoteRefusal,
     },
-    /// The vote was given.
+    /// This server granted its vote.
     VoteGranted {
-        /// To whom.
+        /// The candidate.
         candidate: ServerId,
         /// The candidate's last entry.
         candidate_last: EntryId,
         /// The voter's last entry, which is not newer.
         own_last: EntryId,
-        /// Whether the same vote had been given before and the question was asked again.
+        /// Whether the request was a repeat, and this vote had already been granted.
         again: bool,
     },
-    /// The vote was refused.
+    /// This server refused its vote.
     VoteRefused {
-        /// To whom.
+        /// The candidate.
         candidate: ServerId,
-        /// Why.
+        /// The reason.
         reason: VoteRefusal,
     },
-    /// A Pre-Vote has arrived and counts.
+    /// This server counted a granted Pre-Vote.
     PreVoteCounted {
-        /// Whose it is.
+        /// The voter, which may be this server.
         from: ServerId,
-        /// How many this server has now, and how many it needs.
+        /// The Pre-Votes counted and needed.
         votes: Tally,
     },
-    /// The refusal of a Pre-Vote has arrived.
+    /// Another server refused this server's Pre-Vote request.
     PreVoteDenied {
-        /// Who refused.
+        /// The server that refused.
         from: ServerId,
     },
-    /// A vote has arrived and counts.
+    /// This candidate counted a granted vote.
     VoteCounted {
-        /// Whose vote it is: the candidate's own once it is durable.
+        /// The voter. The candidate's own vote counts once it is durable.
         from: ServerId,
-        /// How many votes the candidate has now, and how many it needs.
+        /// The votes counted and needed.
         votes: Tally,
     },
-    /// A refusal has arrived.
+    /// Another server refused to vote for this candidate.
     VoteDenied {
-        /// Who refused.
+        /// The server that refused.
         from: ServerId,
     },
-    /// A reply says nothing to this server any more.
+    /// This server ignored a reply.
     ReplyIgnored {
-        /// Whose reply it is.
+        /// The reply's sender.
         from: ServerId,
-        /// Why it is ignored.
+        /// The reason.
         reason: Ignored,
     },
     /// The leader appended entries to its own log.
     EntriesAppended {
-        /// The first one.
+        /// The first new entry.
         first: EntryId,
-        /// How many.
+        /// The number of new entries.
         count: usize,
     },
-    /// A follower's log agrees with the append's, and holds its entries now.
+    /// This follower accepted an append, and its log now contains the entries.
     AppendAccepted {
-        /// Whose append it was.
+        /// The append's sender.
         leader: ServerId,
         /// The entry before the new ones, which the logs share.
         prev: EntryId,
-        /// How many entries the append carried.
+        /// The number of entries in the append.
         carried: usize,
-        /// How many of them were new here.
+        /// The number of those entries that were new to this log.
         appended: usize,
-        /// Up to where the logs are now known to agree.
+        /// The index up to which this append verified the log.
         match_index: Index,
     },
     /// A follower removed entries that conflict with the leader's.
@@ -202,183 +202,183 @@ pub enum Event {
         first: EntryId,
         /// The last index removed.
         last: Index,
-        /// The term of the leader's entry in the first one's place.
+        /// The term of the leader's entry at the first removed index.
         leaders_term: Term,
     },
-    /// An append was refused.
+    /// This server refused an append, or a snapshot chunk from an older term.
     AppendRefused {
-        /// Whose append it was.
+        /// The sender.
         leader: ServerId,
-        /// Why.
+        /// The reason.
         reason: AppendRefusal,
     },
-    /// The leader learned how far a follower's log agrees with its own.
+    /// The leader raised a follower's matchIndex.
     FollowerMatches {
         /// The follower.
         follower: ServerId,
-        /// Up to where.
+        /// The index up to which the follower's log matches the leader's.
         match_index: Index,
     },
-    /// The leader goes back to find where a follower's log agrees with its own.
+    /// A follower refused an append, so the leader retries from an earlier index.
     FollowerConflicts {
         /// The follower.
         follower: ServerId,
-        /// Where the logs differ.
+        /// The index at which the logs differ.
         prev_log_index: Index,
-        /// The term that the follower has there; none when its log is too short.
+        /// The term of the follower's entry at that index, or `None` if its log is too short.
         conflict_term: Option<Term>,
-        /// The next entry to send before.
+        /// The follower's previous nextIndex.
         next_index_before: Index,
-        /// The next entry to send now.
+        /// The follower's new nextIndex.
         next_index: Index,
     },
-    /// The commit index rises.
+    /// The commit index advanced.
     Committed {
-        /// From the index after this one.
+        /// The previous commit index.
         from: Index,
-        /// To this one.
+        /// The new commit index.
         to: Index,
-        /// Why.
+        /// The reason.
         reason: CommitReason,
     },
-    /// A quorum holds an entry, and it is still not committed.
+    /// A quorum holds an entry of an older term, so the leader cannot commit it by counting copies.
     CommitWithheld {
         /// The entry that a quorum holds.
         entry: EntryId,
         /// The leader's term, which is newer than the entry's (P§5.4.2).
         current_term: Term,
     },
-    /// Another configuration is in force.
+    /// Another configuration took effect.
     ConfigurationInForce {
-        /// Where it stands in the log; zero for the one that the log began with.
+        /// The index of its entry, or zero if it is the initial configuration or comes from the snapshot.
         index: Index,
-        /// How many count in it.
+        /// The number of members of each kind.
         members: Members,
-        /// Why now.
+        /// The reason.
         reason: NewConfiguration,
     },
-    /// Learners are to become voters, and are brought up to date first (D§4.2.1).
+    /// New voters started to catch up as learners (D§4.2.1).
     CatchUpStarted {
-        /// How many of them.
+        /// The number of new voters.
         learners: usize,
     },
-    /// A learner has what the leader had when the round began.
+    /// A learner completed a catch-up round: it has all entries that the leader had when the round began.
     CatchUpRound {
         /// The learner.
         learner: ServerId,
-        /// Which round, counted from 1.
+        /// The number of the round, counted from 1.
         round: u32,
-        /// How long it took, in microseconds.
+        /// The duration of the round, in microseconds.
         took_us: u64,
-        /// Whether it was short enough: shorter than an election timeout.
+        /// Whether the round took less than the shortest election timeout, which ends the catch-up.
         caught_up: bool,
     },
-    /// A learner did not catch up, and the change is given up.
+    /// A learner did not catch up, so the leader abandoned the change.
     CatchUpAbandoned {
         /// The learner.
         learner: ServerId,
-        /// In which round.
+        /// The number of its last round.
         round: u32,
     },
-    /// A snapshot stands for the log up to an entry, which goes.
+    /// This server replaced the start of its log with a snapshot.
     LogCompacted {
-        /// That entry.
+        /// The last entry that the snapshot covers.
         last_included: EntryId,
-        /// How large the snapshot is.
+        /// The size of the snapshot.
         bytes: usize,
-        /// How many entries went.
+        /// The number of entries removed from the log.
         entries: usize,
     },
-    /// A follower needs entries that are gone, and is sent a part of the snapshot instead.
+    /// The leader sent a snapshot chunk to a follower that needs compacted entries.
     SnapshotSent {
         /// The follower.
         follower: ServerId,
-        /// The last entry that the snapshot stands for.
+        /// The last entry that the snapshot covers.
         last_included: EntryId,
-        /// Where the part begins.
+        /// The position of the chunk in the snapshot, in bytes.
         offset: u64,
-        /// How long it is.
+        /// The size of the chunk.
         bytes: usize,
-        /// Whether it is the last.
+        /// Whether this is the last chunk.
         done: bool,
     },
-    /// A part of a snapshot has arrived.
+    /// This follower received a snapshot chunk.
     SnapshotPartTaken {
         /// The leader.
         leader: ServerId,
-        /// The last entry that the snapshot stands for.
+        /// The last entry that the snapshot covers.
         last_included: EntryId,
-        /// Up to where its bytes are here now.
+        /// The number of bytes received so far without a gap.
         upto: u64,
-        /// Whether the part was the next one.
+        /// Whether this was the next expected chunk.
         was_next: bool,
     },
-    /// A snapshot took the place of the state machine's state and of the log up to its last entry.
+    /// A received snapshot replaced the state machine's state and the log up to its last entry.
     SnapshotInstalled {
         /// The leader.
         leader: ServerId,
-        /// The last entry that the snapshot stands for.
+        /// The last entry that the snapshot covers.
         last_included: EntryId,
-        /// How many entries behind it stay.
+        /// The number of later entries that remain in the log.
         kept: usize,
     },
-    /// A snapshot that stands for nothing new.
+    /// This follower ignored a snapshot that ends at or before its commit index.
     SnapshotIgnored {
         /// The leader.
         leader: ServerId,
-        /// The last entry that the snapshot stands for.
+        /// The last entry that the snapshot covers.
         last_included: EntryId,
         /// This server's commit index.
         commit_index: Index,
     },
-    /// A read waits until the leader is sure that it still leads.
+    /// A read waits for a quorum to confirm this server's leadership.
     ReadWaits {
-        /// For whom: this server itself or a follower.
+        /// The server that requested the read: this one or a follower.
         asked_by: ServerId,
-        /// What it must see; none until something of the own term is committed.
+        /// The index that the read must reflect. `None` until the leader commits an entry of its own term.
         read_index: Option<Index>,
-        /// The round that will show it.
+        /// The round that must confirm the leadership.
         round: Round,
     },
-    /// A quorum has answered a round, so this server led when the round began.
+    /// A quorum replied to a round, which confirms that this server was leader when the round began.
     ReadConfirmed {
-        /// For whom.
+        /// The server that requested the read.
         asked_by: ServerId,
-        /// What the read must see.
+        /// The index that the read must reflect.
         read_index: Index,
         /// The round.
         round: Round,
     },
-    /// A read is answered without asking anyone.
+    /// The leader confirmed a read by its lease, without a round of heartbeats.
     ReadByLease {
-        /// For whom.
+        /// The server that requested the read.
         asked_by: ServerId,
-        /// What the read must see.
+        /// The index that the read must reflect.
         read_index: Index,
-        /// Until when no other server can be elected.
+        /// The end of the lease. No other server can be elected before then.
         lease_until: Time,
     },
-    /// A follower asks its leader about a read.
+    /// This follower asked its leader for a read index.
     ReadForwarded {
-        /// Which read.
+        /// The read.
         read: ReadId,
         /// The leader.
         leader: ServerId,
     },
-    /// A follower knows what its read must see.
+    /// This follower received a read index from its leader.
     ReadIndexLearned {
-        /// Which read.
+        /// The read.
         read: ReadId,
-        /// Up to where the log must be applied.
+        /// The index that must be applied before the read is answered.
         read_index: Index,
-        /// Up to where it is.
+        /// This follower's last applied index.
         last_applied: Index,
     },
-    /// A read gets no answer.
+    /// A read failed.
     ReadGivenUp {
-        /// For whom.
+        /// The server that requested the read.
         asked_by: ServerId,
-        /// Why.
+        /// The reason.
         reason: ReadFailure,
     },
     /// A follower no longer holds an entry that it acknowledged: its disk lost writes, or was edited or replaced.
@@ -393,133 +393,134 @@ pub enum Event {
     },
 }
 
-/// Why another configuration is in force.
+/// The reason why another configuration took effect.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(rename_all = "snake_case"))]
 pub enum NewConfiguration {
     /// It was appended to the log (P§6).
     Appended,
-    /// The one after it was truncated.
+    /// A later configuration was truncated from the log.
     Truncated,
-    /// A snapshot brought it.
+    /// A snapshot was installed.
     Snapshot,
-    /// It is committed. That is no reason in Raft: a broken rule.
+    /// It was committed. This occurs only with a disabled rule.
     Committed,
 }
 
-/// Why the election timer was set anew.
+/// The reason why the election timer was reset.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "because", rename_all = "snake_case"))]
 pub enum TimerReset {
-    /// The current leader appended or showed itself.
+    /// The current leader sent an append, a heartbeat or a snapshot chunk.
     HeardFromLeader {
         /// The leader.
         leader: ServerId,
     },
-    /// This server gave its vote.
+    /// This server granted its vote.
     GrantedVote {
-        /// To whom.
+        /// The candidate.
         candidate: ServerId,
     },
-    /// This server started an election itself.
+    /// This server started an election or a Pre-Vote.
     StartedElection,
-    /// This server led until now, and had no timer.
+    /// This server stepped down as leader. A leader has no election timer.
     NoLongerLeads,
-    /// No election could be started.
+    /// The timer expired, but this server cannot start an election.
     ElectionNotStarted,
 }
 
-/// Why a candidate or leader steps down.
+/// The reason why a pre-candidate, candidate or leader became a follower.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "because", rename_all = "snake_case"))]
 pub enum StepDown {
-    /// Someone is in a higher term (P§5.1).
+    /// A message had a higher term (P§5.1).
     HigherTerm {
-        /// Who.
+        /// The message's sender.
         seen_from: ServerId,
     },
-    /// A leader that does not hear from a quorum cannot commit, and stands in the way of one that could (D§6.2).
+    /// The leader did not hear from a quorum. It cannot commit, and could block the election of a leader that can
+    /// (D§6.2).
     NoQuorum {
-        /// From how many servers it has heard, itself included, and how many are needed.
+        /// The number of voters heard from, including the leader, and the number needed.
         heard: Tally,
     },
-    /// Someone else won this term's election (P§5.2).
+    /// Another server won this term's election (P§5.2).
     LeaderElected {
-        /// Who.
+        /// The leader.
         leader: ServerId,
     },
-    /// The configuration without this server is committed (D§4.2.2).
+    /// A configuration in which this server is not a voter was committed (D§4.2.2).
     Removed {
-        /// Where it stands in the log.
+        /// The index of that configuration.
         index: Index,
     },
 }
 
-/// Why a vote is refused.
+/// The reason why a vote or a Pre-Vote was refused.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "because", rename_all = "snake_case"))]
 pub enum VoteRefusal {
-    /// The candidate is in an older term (P§5.1).
+    /// The candidate's term is older than the voter's (P§5.1). A Pre-Vote is also refused if the terms are equal.
     OlderTerm {
-        /// The candidate's term.
+        /// The candidate's term or, in a Pre-Vote, the term of the possible election.
         candidate_term: Term,
-        /// The voter's.
+        /// The voter's term.
         current_term: Term,
     },
-    /// The vote of this term is given (P§5.2).
+    /// The voter has already voted for another candidate in this term (P§5.2).
     AlreadyVoted {
-        /// To whom.
+        /// The candidate that received the vote.
         voted_for: ServerId,
     },
-    /// The voter hears from a leader, and holds on to it (D§4.2.3).
+    /// The voter is the leader, or heard from it within the shortest election timeout (D§4.2.3).
     LeaderAlive {
         /// The leader.
         leader: ServerId,
-        /// How long ago it was heard from, in microseconds.
+        /// The time since the last contact, in microseconds.
         heard_us_ago: u64,
     },
-    /// The voter heard from a leader, or started, so short a time ago that a lease may still rest on it (D§6.4.1).
+    /// A leader's lease may still depend on the voter, which recently heard from a leader or started (D§6.4.1).
     LeaseMayRun {
-        /// How long ago, in microseconds.
+        /// The time since that contact or start, in microseconds.
         us_ago: u64,
     },
-    /// The voter does not know that it is one. That is no reason in Raft: a broken rule.
+    /// The server is not a voter in its own configuration. This occurs only with a disabled rule.
     NotAVoter,
-    /// The voter's log is newer (P§5.4.1).
+    /// The voter's log is more up-to-date (P§5.4.1).
     OwnLogNewer {
         /// The candidate's last entry.
         candidate_last: EntryId,
-        /// The voter's.
+        /// The voter's last entry.
         own_last: EntryId,
     },
 }
 
-/// Why a reply is ignored.
+/// The reason why a reply was ignored.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "because", rename_all = "snake_case"))]
 pub enum Ignored {
-    /// It answers a question from an older term.
+    /// The reply belongs to an older term.
     OlderTerm {
-        /// The reply's term.
+        /// The reply's term or, for a Pre-Vote, its `next_term`.
         reply_term: Term,
-        /// This server's.
+        /// This server's term.
         current_term: Term,
     },
-    /// A vote for a server that is no candidate any more.
+    /// The election or Pre-Vote that the reply belongs to has ended.
     NotCandidate,
-    /// An answer to a leader that is none any more.
+    /// The reply is for a leader, and this server is no longer one.
     NotLeader,
     /// The vote has been counted already.
     CountedAlready,
-    /// It is from a server that does not count.
+    /// The sender is not a voter.
     NotAVoter,
-    /// No such question is open any more.
+    /// No forwarded read is waiting for this reply.
     NotAsked,
-    /// It refuses an append that is not the last one sent: the leader has moved on since.
+    /// The reply is outdated: it refuses an earlier append, or requests a snapshot offset that the leader has passed.
     AnsweredAlready,
 }
 
-/// Why an append is refused.
+/// The reason why an append was refused.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "because", rename_all = "snake_case"))]
 pub enum AppendRefusal {
@@ -527,45 +528,45 @@ pub enum AppendRefusal {
     OlderTerm {
         /// The sender's term.
         leader_term: Term,
-        /// This server's.
+        /// This server's term.
         current_term: Term,
     },
     /// The log ends before the entry that should precede the new ones (P§5.3).
     LogTooShort {
         /// The entry that should precede them.
         prev: EntryId,
-        /// The last index here.
+        /// This server's last index.
         last_index: Index,
     },
-    /// The entry that should precede the new ones has another term here (P§5.3).
+    /// The entry before the new ones has another term in this log (P§5.3).
     OtherTerm {
-        /// The entry that should precede them.
+        /// The entry that the leader expects.
         prev: EntryId,
-        /// Its term here.
+        /// The term of this server's entry at that index.
         own_term: Term,
     },
 }
 
-/// Why the commit index rises.
+/// The reason why the commit index advanced.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "because", rename_all = "snake_case"))]
 pub enum CommitReason {
-    /// A quorum holds an entry of the leader's term, and with it all before (P§5.3, P§5.4.2).
+    /// A quorum holds an entry of the leader's term, and therefore all earlier entries (P§5.3, P§5.4.2).
     QuorumHolds {
-        /// How many servers hold it, and how many are needed.
+        /// The number of voters that hold it, and the number needed.
         holders: Tally,
     },
-    /// The leader says so, of entries that this server is known to share (P§5.3).
+    /// The leader reported its commit index, and this log matches the leader's up to `verified` (P§5.3).
     LeaderCommitted {
         /// The leader's commit index.
         leader_commit: Index,
-        /// Up to where the last append verified this log.
+        /// The index up to which the append verified this log.
         verified: Index,
     },
 }
 
 impl Event {
-    /// Where the rule that decided is written.
+    /// The section of the paper or dissertation that requires this decision.
     #[must_use]
     pub const fn section(&self) -> Section {
         Section(match self {

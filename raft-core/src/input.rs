@@ -1,4 +1,4 @@
-//! What a server is handed, and why it may refuse it.
+//! The inputs of a server, and the reasons for rejecting one.
 
 use core::fmt;
 
@@ -8,49 +8,52 @@ use alloc::vec::Vec;
 use crate::configuration::InvalidConfiguration;
 use crate::{Command, EntryId, Index, Message, ReadId, SaveNumber, ServerId, Term};
 
-/// What a server is handed with [`Server::step`](crate::Server::step).
+/// An input for [`Server::step`](crate::Server::step).
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Input {
-    /// Time has passed: whatever is due by now happens. Nothing does before
-    /// [`Server::next_wake_up`](crate::Server::next_wake_up).
+    /// Runs the timers that are due. None is due before [`Server::next_wake_up`](crate::Server::next_wake_up).
     WakeUp,
     /// A message has arrived.
     Receive(Message),
-    /// Append this command, if this server leads.
+    /// Appends this command to the log. Only a leader accepts it.
     Propose(Command),
-    /// Append these commands behind each other, if this server leads: they are saved, sent and applied together. At
-    /// least one and at most [`Entries::LEN_MAX`](crate::Entries::LEN_MAX).
+    /// Appends these commands in order, so that they can be saved, sent and applied together. Only a leader accepts it.
+    /// A batch has at least one command and at most [`Entries::LEN_MAX`](crate::Entries::LEN_MAX).
     ProposeBatch(Vec<Command>),
-    /// All saves up to this one are durable.
+    /// Reports that all saves up to and including this one are durable.
     Saved(SaveNumber),
-    /// Hand the leadership over to this server (D§3.10): bring it up to date, then let it start an election at once. No
-    /// proposal is taken meanwhile; after an election timeout without success the leader goes on as before.
+    /// Transfers leadership to this server (D§3.10). The leader brings it up to date, then asks it to start an election
+    /// at once. Proposals are rejected meanwhile. After the longest election timeout, the leader aborts the transfer
+    /// and continues to lead.
     Transfer(ServerId),
-    /// Change the members to these, if this server leads. What it takes follows from the difference: a new voter is first
-    /// a learner and catches up (D§4.2.1); voters that differ by one server change in one step (D§4.1), others by joint
-    /// consensus (P§6). The change is done when a configuration that is not joint and has these members is applied.
+    /// Changes the members. Only a leader accepts it.
+    ///
+    /// With [`Change::catch_up`], new voters first catch up as learners (D§4.2.1). Adding or removing one voter takes
+    /// one step (D§4.1); larger changes use joint consensus (P§6). The change is complete when a non-joint
+    /// configuration with these members is applied.
     Reconfigure(Change),
-    /// Leave a joint configuration that stays until this is asked for ([`Change::stays_joint`]).
+    /// Leaves a joint configuration that was entered with [`Change::stays_joint`].
     LeaveJoint,
-    /// Say when this read can be answered from the state machine (D§6.4). A follower asks its leader.
+    /// Starts a linearizable read (D§6.4). [`Effect::ReadReady`](crate::Effect::ReadReady) reports when the state
+    /// machine can answer it. A follower gets the read index from its leader.
     Read(ReadId),
-    /// A snapshot of the state machine stands for the log from now on (P§7).
+    /// Replaces the log up to an applied index with a snapshot of the state machine (P§7).
     Compact {
-        /// The index of the last entry that is applied in it.
+        /// The index of the last entry that the snapshot covers.
         upto: Index,
-        /// The state as of then.
+        /// The serialized state machine at that index.
         data: Arc<[u8]>,
     },
-    /// Let the election timer run out now, as a fast clock would: never unsafe (P§5.2). Leases rest on clocks that keep within
-    /// their bound, so with [`Options::lease_reads`](crate::Options::lease_reads) it is refused while a leader may rest one
-    /// on this server.
+    /// Expires the election timer now. This is as safe as a fast clock (P§5.2). Leases assume bounded clock drift, so
+    /// with [`Options::lease_reads`](crate::Options::lease_reads) it is rejected while a leader's lease may depend on
+    /// this server.
     TimeOut,
-    /// Show every follower now that this leader is alive, as its clock would by and by (P§5.2): what was sent and lost is
-    /// found by it.
+    /// Sends heartbeats to all followers now, before they are due (P§5.2). The replies reveal lost appends. Only a
+    /// leader accepts it.
     Heartbeat,
 }
 
-/// A change of members: who they shall be.
+/// A membership change, given as the complete list of members after it.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Change {
@@ -58,176 +61,180 @@ pub struct Change {
     pub voters: Vec<ServerId>,
     /// The learners, in any order.
     pub learners: Vec<ServerId>,
-    /// Whether new voters are brought up to date as learners first (D§4.2.1). Without it they count at once, and the
-    /// cluster may have to wait for them.
+    /// Whether new voters first catch up as learners (D§4.2.1). Otherwise they vote at once, and commits may have to
+    /// wait for them.
     pub catch_up: bool,
     /// Whether joint consensus, if it is needed, lasts until [`Input::LeaveJoint`].
     pub stays_joint: bool,
 }
 
 impl Change {
-    /// A change to these voters, who catch up first, and to no learners; joint consensus, if it is needed, is left by
-    /// itself.
+    /// Creates a change to these voters and no learners. New voters catch up first. If joint consensus is needed, the
+    /// leader leaves it automatically.
     #[must_use]
     pub fn to_voters(voters: impl IntoIterator<Item = ServerId>) -> Self {
         Self { voters: voters.into_iter().collect(), learners: Vec::new(), catch_up: true, stays_joint: false }
     }
 }
 
-/// Why an input was refused. The server is then as it was before, to the last bit.
+/// The reason why an input was rejected. The server's state is unchanged.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize), serde(tag = "kind", rename_all = "snake_case"))]
 #[non_exhaustive]
 pub enum Rejected {
-    /// Only the leader appends (P§5.3).
+    /// The input needs a leader (P§5.3), and this server is not one. A follower accepts reads if it knows its leader.
     NotLeader {
-        /// Who led when last heard of.
+        /// The leader of the current term, if known. Retry there.
         leader: Option<ServerId>,
     },
-    /// The leadership is being handed over (D§3.10).
+    /// A leadership transfer is in progress (D§3.10).
     TransferUnderWay {
-        /// To whom.
+        /// The target of the transfer.
         to: ServerId,
     },
-    /// The leadership can go only to another voter.
+    /// The target of a leadership transfer must be another voter.
     NoTransferTo {
-        /// Who was named.
+        /// The requested target.
         to: ServerId,
     },
-    /// A leader has no election timer to run out (P§5.2).
+    /// [`Input::TimeOut`] was passed to a leader, which has no election timer (P§5.2).
     LeaderHasNoElectionTimer,
-    /// A leader was heard from, or the server was started, so short a time ago that a lease may rest on it (D§6.4.1).
+    /// A leader's lease may still depend on this server, which recently heard from a leader or started (D§6.4.1).
     LeaseMayRun {
-        /// How long ago, in microseconds.
+        /// The time since that contact or start, in microseconds.
         us_ago: u64,
     },
-    /// Only a voter starts an election, or one that was a voter until a change that is not known to be committed (D§4.2.2).
+    /// This server cannot start an election, because it is not a voter. A removed voter can start one until it knows
+    /// that its removal is committed (D§4.2.2).
     NotAVoter,
-    /// One change of members at a time: the latest configuration is not committed yet, is a joint one, or learners are
-    /// catching up for another (D§4.1).
+    /// Another membership change is in progress (D§4.1). The latest configuration is uncommitted or joint, or learners
+    /// are catching up.
     ChangeUnderWay {
-        /// Where the latest configuration stands in the log.
+        /// The index of the latest configuration.
         index: Index,
     },
-    /// Nothing of the leader's own term is committed yet: a change of members now could part two leaders' majorities
-    /// (the bug found in 2015 in D§4.1).
+    /// The leader has not yet committed an entry of its own term. A membership change now could give two leaders
+    /// disjoint majorities (the bug found in 2015 in D§4.1).
     NothingCommittedInTerm {
-        /// The term.
+        /// The leader's term.
         term: Term,
     },
-    /// The members are these already.
+    /// The configuration already has the requested members.
     NothingToChange,
-    /// No joint configuration is in force that could be left.
+    /// [`Input::LeaveJoint`] was passed, but the current configuration is not joint.
     NotJoint,
-    /// The change names a configuration that cannot be.
+    /// The requested members are not a valid configuration.
     InvalidMembers(InvalidConfiguration),
-    /// There is nothing in a batch of proposals, or more than fits.
+    /// A batch is empty or has more than [`Entries::LEN_MAX`](crate::Entries::LEN_MAX) commands.
     BatchSize {
-        /// How many commands it holds.
+        /// The number of commands in the batch.
         found: usize,
     },
-    /// A snapshot can stand only for what is applied, and only for more than the one before.
+    /// A snapshot must end at an applied index, and after the previous snapshot.
     CannotCompact {
-        /// Up to where it was to stand.
+        /// The requested index.
         upto: Index,
-        /// The last index of the snapshot before; zero without one.
+        /// The last index of the previous snapshot, or zero without one.
         snapshot: Index,
         /// The last index applied.
         applied: Index,
     },
-    /// The terms are used up: [`Term::LIMIT`].
+    /// No election can start, because the term has reached [`Term::LIMIT`].
     TermsUsedUp,
-    /// A save that was never asked for cannot be done.
+    /// [`Input::Saved`] reports a save that the server has not requested.
     UnknownSave {
-        /// What was claimed.
+        /// The reported save.
         claimed: SaveNumber,
-        /// The last one asked for.
+        /// The last requested save.
         issued: SaveNumber,
     },
     /// The message is for another server.
     NotForThisServer {
-        /// For whom it is.
+        /// The message's receiver.
         to: ServerId,
     },
-    /// The message claims to come from this server itself.
+    /// The message's sender is this server.
     FromItself,
-    /// A server answers this one that is not a member of its configuration.
+    /// A reply or a forwarded read comes from a server outside this server's configuration. This is normal for a late
+    /// reply from a removed server.
     UnknownSender {
-        /// Who claims to have sent it.
+        /// The message's sender.
         from: ServerId,
     },
     /// A snapshot or an entry has no voters. A joining server also rejects [`Input::Compact`] this way until it has applied
     /// a configuration or restored a snapshot.
     ConfigurationWithoutVoters,
-    /// A snapshot's part that was never sent, or cannot be.
+    /// A follower requests an offset beyond the end of the snapshot.
     AbsurdOffset {
-        /// Where it begins or would go on.
+        /// The requested offset, in bytes.
         offset: u64,
-        /// The most that it can be.
+        /// The size of the snapshot, in bytes.
         at_most: u64,
     },
-    /// A number is beyond what any run reaches: [`Term::LIMIT`], [`Index::LIMIT`].
+    /// A number exceeds its limit, such as [`Term::LIMIT`], [`Index::LIMIT`] or the leader's latest round.
     OutOfRange {
-        /// Which field.
+        /// The name of the field.
         field: &'static str,
-        /// What it held.
+        /// The value found.
         found: u64,
-        /// The largest that is accepted.
+        /// The largest accepted value.
         limit: u64,
     },
-    /// Index zero has term zero and no other index has.
+    /// A message names an impossible entry: its index or its term is zero, but not both, or a snapshot ends at index
+    /// zero.
     NoSuchEntry {
-        /// What was named.
+        /// The named entry.
         entry: EntryId,
     },
-    /// An entry's term is lower than that of the entry before it, which no log can hold (P§5.3).
+    /// An entry's term is zero or lower than that of an earlier entry. Terms in a log never decrease (P§5.3).
     TermFalls {
         /// The index of the entry.
         index: Index,
         /// Its term.
         found: Term,
-        /// The term before it.
+        /// The term of the earlier entry.
         after: Term,
     },
-    /// An entry is from a term that its sender has not reached.
+    /// An entry's term is higher than its sender's term.
     EntryFromTheFuture {
         /// The entry's term.
         found: Term,
         /// The message's term.
         sender: Term,
     },
-    /// Two servers claim to lead the same term: Election Safety is broken elsewhere (P§5.2).
+    /// Two servers act as leader in the same term: Election Safety is already violated (P§5.2).
     SecondLeader {
-        /// Who is known to lead the term.
+        /// The known leader of the term.
         known: ServerId,
-        /// Who claims to.
+        /// The message's sender.
         claims: ServerId,
     },
-    /// The append would replace an entry that this server knows to be committed (P§5.4.3).
+    /// The append or snapshot would replace an entry that this server knows to be committed (P§5.4.3).
     WouldEraseCommitted {
-        /// The first such index.
+        /// The first index at which a conflict was found.
         index: Index,
         /// This server's commit index.
         commit_index: Index,
     },
-    /// An entry that is there carries something else: a leader creates one entry at an index in its term (P§5.3).
+    /// The log has an entry with the same index and term but another payload. A leader creates at most one entry per
+    /// index in its term (P§5.3).
     TwoContents {
         /// The entry.
         entry: EntryId,
     },
-    /// A follower acknowledges more than the leader has ever sent it.
+    /// A follower's reply names an index that the leader cannot have sent.
     AckPastTheEnd {
-        /// What it acknowledges.
+        /// The index in the reply.
         claimed: Index,
-        /// The leader's last index.
+        /// The leader's last index or, for a snapshot reply, its last applied index.
         last: Index,
     },
-    /// A conflict's hint contradicts itself: it must lie at or before the place of the conflict, and its term must be one
-    /// that a log can hold there.
+    /// The hint in a refused append is invalid. Its index must be from 1 to `prev_log_index`, and its term from 1 to
+    /// the message's term.
     AbsurdConflict {
-        /// Where the logs differ.
+        /// The index at which the logs differ.
         prev_log_index: Index,
-        /// The hint.
+        /// The index in the hint.
         conflict_index: Index,
     },
     /// The proposal exceeds [`Limits::uncommitted_bytes_max`](crate::Limits::uncommitted_bytes_max). The leader is overloaded

@@ -1,4 +1,5 @@
-//! Who hears whom: holding on to a leader that is alive, and letting go of one that is not (D§6.2, D§4.2.3, D§9.6).
+//! Leader stability: followers protect a working leader, and a leader without a quorum steps down (D§6.2, D§4.2.3,
+//! D§9.6).
 
 use crate::event::{StepDown, VoteRefusal};
 use crate::server::Role;

@@ -25,7 +25,7 @@ pub struct Limits {
 }
 
 impl Limits {
-    /// Raft as in the paper, which a server starts with: no bound, no tail, and one chunk at a time.
+    /// The limits that a server starts with, as in the paper: no bound, no tail, and one chunk at a time.
     pub const PAPER: Self = Self { uncommitted_bytes_max: None, tail_entries: 0, snapshot_chunks_ahead: 0 };
 
     /// 64 MiB of uncommitted commands, a tail of 5,000 entries, and 64 chunks in flight (4 MiB at the default chunk size).

@@ -1,8 +1,7 @@
-//! The log: runs of entries that share the term in which a leader created them (P§5.3).
+//! The log, stored as runs of consecutive entries of one term (P§5.3).
 //!
-//! Entries travel, rest and are handed out in runs: an [`Entries`] is a shared handle on some that follow each other in one
-//! term. The leader's log, the appends on their way, the followers' logs, what is being saved and what is being applied
-//! all hold the same memory; passing a thousand entries on costs as much as passing one.
+//! An [`Entries`] is a shared handle to such a run. Logs, appends in flight, saves and entries to apply all share its
+//! memory, so passing on a thousand entries costs as much as passing on one.
 //!
 //! This is one long file because `Log` and its tests depend on the private representation of `Entries`.
 
@@ -14,7 +13,7 @@ use core::slice;
 
 use crate::{Configuration, EntryId, Index, Term};
 
-/// A command for the replicated state machine. Raft never looks inside. Cloning shares the bytes.
+/// A command for the replicated state machine. Raft does not interpret it. Cloning shares the bytes.
 #[derive(Clone, PartialEq, Eq, Hash)]
 pub struct Command(Arc<[u8]>);
 
@@ -67,20 +66,20 @@ impl<'de> serde::Deserialize<'de> for Command {
     }
 }
 
-/// What an entry carries.
+/// The content of an entry.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Payload {
-    /// Nothing: a new leader's first entry, by which it learns what is committed (P§8, D§6.4).
+    /// An empty entry. A new leader appends one to learn the commit index (P§8, D§6.4).
     Noop,
     /// A command for the state machine.
     Command(Command),
-    /// Who counts from this entry on (P§6, D§4.1). Not for the state machine, which passes over it.
+    /// The cluster's members from this entry on (P§6, D§4.1). The state machine skips it.
     Configuration(Arc<Configuration>),
 }
 
 impl Payload {
-    /// How much it weighs against the limits in bytes: a command's length, and nothing for the others.
+    /// The size that counts towards the byte limits: a command's length, or zero for other payloads.
     #[must_use]
     pub fn bytes(&self) -> usize {
         match self {
@@ -90,13 +89,13 @@ impl Payload {
     }
 }
 
-/// One entry of the log. Its index is where it stands.
+/// One entry of the log. Its position in the log is its index.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Entry {
     /// The term of the leader that created it.
     pub term: Term,
-    /// What it carries.
+    /// The content.
     pub payload: Payload,
 }
 
@@ -107,7 +106,7 @@ impl Entry {
         Self { term, payload: Payload::Command(command.into()) }
     }
 
-    /// An entry that carries nothing.
+    /// A no-op entry.
     #[must_use]
     pub const fn noop(term: Term) -> Self {
         Self { term, payload: Payload::Noop }
@@ -120,7 +119,7 @@ impl Entry {
     }
 }
 
-/// Some entries of one term that follow each other. Cloning and slicing share the memory.
+/// Consecutive entries of one term. Cloning and slicing share the memory.
 #[derive(Clone, Default)]
 pub struct Entries {
     /// Zero when there is none.
@@ -141,13 +140,13 @@ enum Held {
 }
 
 impl Entries {
-    /// None at all, as a heartbeat has them.
+    /// No entries, as in a heartbeat.
     pub const NONE: Self = Self { term: Term::ZERO, held: Held::Nothing, from: 0, to: 0 };
 
-    /// The most that one handle holds.
+    /// The maximum number of entries in one batch.
     pub const LEN_MAX: usize = 1 << 30;
 
-    /// Entries of a term with these payloads, at most [`Self::LEN_MAX`]; the others are left out.
+    /// Creates entries of one term from these payloads. Pass at most [`Self::LEN_MAX`] payloads.
     #[must_use]
     pub fn new(term: Term, payloads: impl IntoIterator<Item = Payload>) -> Self {
         Self::of(term, payloads.into_iter().collect())
@@ -164,25 +163,25 @@ impl Entries {
         }
     }
 
-    /// The term of the leader that created them; zero when there is none.
+    /// The term of the leader that created the entries, or zero if there are none.
     #[must_use]
     pub const fn term(&self) -> Term {
         self.term
     }
 
-    /// How many there are.
+    /// The number of entries.
     #[must_use]
     pub const fn len(&self) -> usize {
         (self.to - self.from) as usize
     }
 
-    /// Whether there is none.
+    /// Whether there are no entries.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.to == self.from
     }
 
-    /// What they carry, in order.
+    /// The payloads, in order.
     #[must_use]
     pub fn payloads(&self) -> &[Payload] {
         match &self.held {
@@ -192,12 +191,12 @@ impl Entries {
         }
     }
 
-    /// They, one by one.
+    /// Iterates over the entries, in order.
     pub fn iter(&self) -> impl Iterator<Item = Entry> + '_ {
         self.payloads().iter().map(|payload| Entry { term: self.term, payload: payload.clone() })
     }
 
-    /// All but the first `count`.
+    /// All entries except the first `count`.
     #[must_use]
     pub fn skip(mut self, count: usize) -> Self {
         if count >= self.len() {
@@ -208,7 +207,7 @@ impl Entries {
         self
     }
 
-    /// The first `count`.
+    /// At most the first `count` entries.
     #[must_use]
     pub fn take(mut self, count: usize) -> Self {
         if count == 0 {
@@ -220,7 +219,7 @@ impl Entries {
         self
     }
 
-    /// How much they weigh against the limits in bytes.
+    /// The size that counts towards the byte limits: the total length of the commands.
     #[must_use]
     pub fn bytes(&self) -> usize {
         self.payloads().iter().map(Payload::bytes).sum()
@@ -315,10 +314,11 @@ impl Run {
     }
 }
 
-/// A server's log. Terms never fall along it, and there are no holes. What a snapshot stands for is gone from its front.
+/// A server's log. It has no gaps, and its terms never decrease. Entries that a snapshot covers are removed from its
+/// front.
 ///
-/// Entries stay in the memory that they came in. Of those that come a few at a time the last ones are loose runs, which are
-/// gathered into one now and then, so that in the long run an entry costs hardly more than what it carries.
+/// Entries stay in the memory in which they arrived. Small runs at the end are merged periodically, so an entry needs
+/// little more memory than its payload.
 #[derive(Clone, Default)]
 pub struct Log {
     /// The last entry that a snapshot stands for; [`EntryId::START`] without one.
@@ -340,49 +340,50 @@ const LOOSE_MAX: u64 = 64;
 const NEAR: usize = 4;
 
 impl Log {
-    /// A log that begins after what a snapshot stands for.
+    /// Creates an empty log that begins after `base`, the last entry of a snapshot.
     #[must_use]
     pub fn after(base: EntryId) -> Self {
         Self { base, last: base, ..Self::default() }
     }
 
-    /// The last entry that is gone because a snapshot stands for it: lastIncludedIndex and lastIncludedTerm (P§7).
+    /// The last entry that the snapshot covers: lastIncludedIndex and lastIncludedTerm (P§7). [`EntryId::START`]
+    /// without a snapshot.
     #[must_use]
     pub const fn base(&self) -> EntryId {
         self.base
     }
 
-    /// The index of the first entry that is there, or would be.
+    /// The index of the first stored entry or, in an empty log, of the next entry.
     #[must_use]
     pub const fn first_index(&self) -> Index {
         self.base.index.next()
     }
 
-    /// The index of the last entry, zero when there never was one.
+    /// The index of the last entry, even if it is compacted. Zero if there never was one.
     #[must_use]
     pub const fn last_index(&self) -> Index {
         self.last.index
     }
 
-    /// The last entry's index and term, be it in a snapshot; [`EntryId::START`] when there never was one.
+    /// The index and term of the last entry, even if it is compacted. [`EntryId::START`] if there never was one.
     #[must_use]
     pub const fn last(&self) -> EntryId {
         self.last
     }
 
-    /// How many entries are there.
+    /// The number of stored entries, without compacted ones.
     #[must_use]
     pub const fn len(&self) -> usize {
         self.last.index.since(self.base.index) as usize
     }
 
-    /// Whether none is there.
+    /// Whether the log stores no entries.
     #[must_use]
     pub const fn is_empty(&self) -> bool {
         self.last.index.0 == self.base.index.0
     }
 
-    /// How many bytes a clone of it takes for itself: it shares the entries.
+    /// The number of bytes that a clone allocates. This excludes the entries, which it shares.
     #[must_use]
     pub fn own_bytes(&self) -> usize {
         size_of_val(self.runs.as_slice())
@@ -406,7 +407,7 @@ impl Log {
         Some(at)
     }
 
-    /// The entry at `index`, if it is there.
+    /// The entry at `index`, if it is stored.
     #[must_use]
     pub fn get(&self, index: Index) -> Option<Entry> {
         let run = &self.runs[self.run_of(index)?];
@@ -414,8 +415,8 @@ impl Log {
         Some(Entry { term: run.entries.term(), payload: payload.clone() })
     }
 
-    /// The term of the entry at `index`: known for all that are there and for the last that a snapshot stands for, which
-    /// is term zero before the first entry of all.
+    /// The term of the entry at `index`, if that entry is stored or is the [`base`](Self::base). Without a snapshot,
+    /// index zero has term zero.
     #[must_use]
     #[cfg_attr(not(target_family = "wasm"), inline(always))]
     pub fn term_at(&self, index: Index) -> Option<Term> {
@@ -428,13 +429,13 @@ impl Log {
         }
     }
 
-    /// Whether an entry stands in this log, or is the last that its snapshot stands for.
+    /// Whether this entry is stored in the log or is its [`base`](Self::base).
     #[must_use]
     pub fn has(&self, entry: EntryId) -> bool {
         self.term_at(entry.index) == Some(entry.term)
     }
 
-    /// The entries from one index to another, both included, as far as they are there, in runs of one term.
+    /// The stored entries from `from` to `to`, inclusive, as runs of one term. Each run comes with its first index.
     pub fn between(&self, from: Index, to: Index) -> impl Iterator<Item = (Index, Entries)> + '_ {
         let from = from.max(self.first_index());
         let at = self.run_of(from).unwrap_or(self.runs.len());
@@ -467,12 +468,12 @@ impl Log {
         self.runs[at].between(from, to)
     }
 
-    /// The entries from `from` on, one by one; none when the log ends before it.
+    /// Iterates over the stored entries from `from` on. Empty if the log ends before that index.
     pub fn from(&self, from: Index) -> impl Iterator<Item = Entry> + '_ {
         self.iter_from(from).map(|(_, term, payload)| Entry { term, payload: payload.clone() })
     }
 
-    /// The entries from `from` on without their memory being shared: index, term, and what each carries.
+    /// Iterates over the index, term and payload of the stored entries from `from` on, without cloning them.
     pub fn iter_from(&self, from: Index) -> impl Iterator<Item = (Index, Term, &Payload)> + '_ {
         let from = from.clamp(self.first_index(), self.last.index.next());
         let at = self.run_of(from).unwrap_or(self.runs.len());
@@ -484,8 +485,8 @@ impl Log {
         indexes.zip(entries).map(|(index, (term, payload))| (index, term, payload))
     }
 
-    /// The first index of those entries, up to the one at `index`, that share its term. What a snapshot stands for counts as
-    /// far as its last entry.
+    /// The first index with the same term as the entry at `index`. Of the compacted entries, only the
+    /// [`base`](Self::base) is considered. Returns `index` if its term is unknown.
     #[must_use]
     pub fn run_start(&self, index: Index) -> Index {
         let Some(term) = self.term_at(index) else { return index };
@@ -497,7 +498,8 @@ impl Log {
         self.runs.get(first).map_or(index, |run| run.first).min(index)
     }
 
-    /// The last index whose entry has a term of at most `term`, as far as is known: zero, or where the snapshot ends.
+    /// The last index whose entry has a term of at most `term`. Of the compacted entries, only the [`base`](Self::base)
+    /// is considered. Returns zero if there is none.
     #[must_use]
     pub fn last_index_of_term_up_to(&self, term: Term) -> Index {
         if self.last.term <= term {
@@ -664,7 +666,7 @@ impl Extend<Entry> for Log {
     }
 }
 
-/// How the entries lie in memory says nothing.
+/// Equality ignores how the entries are split into runs.
 impl PartialEq for Log {
     fn eq(&self, other: &Self) -> bool {
         (self.base, self.last) == (other.base, other.last)

@@ -1,8 +1,8 @@
-//! Changing who counts (P§6, D§4).
+//! Membership changes (P§6, D§4).
 //!
-//! A configuration is an entry of the log and counts from the moment it is appended, so the old members and the new must
-//! never be able to decide apart. If the voters change by one server, any majority of the old shares a server with any of
-//! the new (D§4.1). For any other change both majorities are needed for a while: joint consensus (P§6).
+//! A configuration is a log entry and takes effect when it is appended. The old and new voters must therefore never
+//! decide independently. If one voter is added or removed, every old majority overlaps every new one (D§4.1). Larger
+//! changes temporarily need both majorities: joint consensus (P§6).
 
 use alloc::sync::Arc;
 use alloc::vec::Vec;

@@ -1,5 +1,5 @@
-//! What servers send each other: the remote procedure calls of the paper's Figures 2 and 13, those of the dissertation's
-//! chapters 3, 6 and 9, and their replies.
+//! The messages between servers: the remote procedure calls and replies of the paper's Figures 2 and 13, and of the
+//! dissertation's chapters 3, 6 and 9.
 
 use alloc::boxed::Box;
 use alloc::sync::Arc;
@@ -8,59 +8,60 @@ use crate::{Configuration, Entries, EntryId, Index, Round, ServerId, Term};
 
 /// A message between two servers.
 ///
-/// The network may lose, delay, duplicate and reorder messages. It is not trusted either: a message is checked in full
-/// before anything of it is believed ([`Rejected`](crate::Rejected)).
+/// The network may lose, delay, duplicate and reorder messages. The receiver validates each message fully before using
+/// it ([`Rejected`](crate::Rejected)).
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct Message {
-    /// Who sent it: candidateId or leaderId in a request.
+    /// The sender: candidateId or leaderId in a request.
     pub from: ServerId,
-    /// For whom it is.
+    /// The receiver.
     pub to: ServerId,
-    /// The sender's current term. A higher one deposes whoever receives it (P§5.1).
+    /// The sender's current term. A receiver in a lower term adopts it and becomes a follower (P§5.1). The exceptions
+    /// are a Pre-Vote request and a vote request that [`Options::check_quorum`](crate::Options::check_quorum) ignores.
     pub term: Term,
-    /// What it says.
+    /// The request or reply.
     pub body: Body,
 }
 
-/// What a message says.
+/// The request or reply in a [`Message`].
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum Body {
     /// A candidate asks for a vote (P§5.2).
     RequestVote {
-        /// Whether the leader itself asked for this election, so that servers must not hold on to it (D§3.10).
+        /// Whether the leader requested this election. If so, servers vote even while in contact with it (D§3.10).
         leadership_transfer: bool,
-        /// The index of the candidate's last entry. With the next field it shows how new its log is (P§5.4.1).
+        /// The index of the candidate's last entry. With `last_log_term`, it shows how up-to-date the log is (P§5.4.1).
         last_log_index: Index,
         /// The term of the candidate's last entry.
         last_log_term: Term,
     },
-    /// The answer to a request for a vote.
+    /// The reply to [`RequestVote`](Self::RequestVote).
     RequestVoteReply {
-        /// Whether the vote was given.
+        /// Whether the vote was granted.
         vote_granted: bool,
     },
-    /// A server asks whether it could win an election, before it enters the new term (D§9.6). Nobody's term or vote
-    /// changes by it.
+    /// A server asks whether it could win an election, before it increments its term (D§9.6). The request changes no
+    /// term or vote.
     PreVote {
-        /// The term it would enter: one more than its own.
+        /// The term of that election: the sender's term plus one.
         next_term: Term,
-        /// The index of its last entry.
+        /// The index of the sender's last entry.
         last_log_index: Index,
-        /// The term of its last entry.
+        /// The term of the sender's last entry.
         last_log_term: Term,
     },
-    /// The answer to a Pre-Vote.
+    /// The reply to [`PreVote`](Self::PreVote).
     PreVoteReply {
-        /// The term that was asked about.
+        /// The `next_term` of the request.
         next_term: Term,
-        /// Whether the vote would be given.
+        /// Whether the vote would be granted.
         vote_granted: bool,
     },
     /// The leader asks a follower that has all its entries to start an election at once (D§3.10).
     TimeoutNow,
-    /// A leader replicates entries, and shows with an empty one that it is alive (P§5.3).
+    /// A leader replicates entries (P§5.3). An append without entries is a heartbeat.
     AppendEntries {
         /// The index of the entry just before the new ones. The receiver must have it, with the same term.
         prev_log_index: Index,
@@ -68,75 +69,76 @@ pub enum Body {
         prev_log_term: Term,
         /// The new entries, possibly none, all of one term. The first one's index is `prev_log_index` + 1.
         entries: Entries,
-        /// The leader's commit index: what the receiver verifies up to here is committed.
+        /// The leader's commit index. The receiver commits up to it, but only entries that this append verified.
         leader_commit: Index,
-        /// The latest of the leader's rounds. The answer to one shows that it led when the round began (D§6.4).
+        /// The leader's latest round. A reply confirms that it was still the leader when the round began (D§6.4).
         round: Round,
     },
-    /// The answer to an append.
+    /// The reply to [`AppendEntries`](Self::AppendEntries), or to a snapshot chunk from an older term.
     AppendEntriesReply {
-        /// What came of it.
+        /// Whether the follower accepted the entries, and if not, where the logs differ.
         outcome: AppendOutcome,
-        /// The round of the append.
+        /// The round of the request.
         round: Round,
     },
-    /// A leader sends a part of its snapshot to a follower that needs entries which the snapshot stands for (P§7, Fig. 13).
+    /// A leader sends a chunk of its snapshot to a follower that needs compacted entries (P§7, Fig. 13).
     InstallSnapshot {
-        /// The index of the last entry that the snapshot stands for.
+        /// The index of the last entry that the snapshot covers.
         last_included_index: Index,
         /// The term of that entry.
         last_included_term: Term,
         /// The configuration as of that entry: lastConfig (D Fig. 5.3).
         configuration: Arc<Configuration>,
-        /// Where in the snapshot's bytes this part begins.
+        /// The position of this chunk in the snapshot, in bytes.
         offset: u64,
-        /// The bytes from there on.
+        /// The chunk's bytes.
         #[cfg_attr(feature = "serde", serde(with = "crate::byte_string"))]
         data: Box<[u8]>,
-        /// Whether this is the last part.
+        /// Whether this is the last chunk.
         done: bool,
-        /// As in an append.
+        /// The leader's latest round, as in [`AppendEntries`](Self::AppendEntries).
         round: Round,
     },
-    /// The answer to a part of a snapshot.
+    /// The reply to [`InstallSnapshot`](Self::InstallSnapshot).
     InstallSnapshotReply {
-        /// Which snapshot.
+        /// The `last_included_index` of the request, which identifies the snapshot.
         last_included_index: Index,
-        /// How far it is.
+        /// Whether the follower needs more chunks.
         outcome: SnapshotOutcome,
-        /// The round of the part.
+        /// The round of the request.
         round: Round,
     },
-    /// A follower asks up to where it must have applied the log before it may answer reads (D§6.4).
+    /// A follower asks its leader for the index that it must apply before it answers a read (D§6.4).
     ReadIndex {
-        /// The asker's number for it, which never comes again.
+        /// The follower's id for this request. It must be unique across restarts; see
+        /// [`Options::seed`](crate::Options::seed).
         context: u64,
     },
-    /// The answer to that.
+    /// The reply to [`ReadIndex`](Self::ReadIndex).
     ReadIndexReply {
-        /// The asker's number.
+        /// The `context` of the request.
         context: u64,
-        /// The index; none when the asked does not lead, or led no longer before it was sure.
+        /// The read index. `None` if the sender is not the leader or could not confirm its leadership.
         read_index: Option<Index>,
     },
 }
 
-/// What came of an append: Figure 2's `success`, with what each answer has to say besides.
+/// The result of an append: Figure 2's `success`, with the details that the leader needs.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum AppendOutcome {
-    /// The logs agree up to here.
+    /// The follower accepted the append. The logs match up to `match_index`.
     Success {
-        /// The last index that this append verified: `prev_log_index` plus the number of its entries. Never the
-        /// length of the follower's log, whose end may be someone else's.
+        /// The last index that this append verified: `prev_log_index` plus the number of its entries. The follower's
+        /// log may continue with entries from another leader.
         match_index: Index,
     },
-    /// The entry before the new ones is missing or has another term. The rest tells the leader how far to go back in
-    /// one step (P§5.3, end).
+    /// The entry before the new ones is missing or has another term. The fields let the leader skip back a whole term
+    /// in one step (P§5.3, end).
     Conflict {
-        /// Which append is refused: its `prev_log_index`. A reply about an older one must not move anything.
+        /// The `prev_log_index` of the refused append. The leader uses it to ignore outdated replies.
         prev_log_index: Index,
-        /// The term of the follower's entry there; none when its log is too short.
+        /// The term of the follower's entry at that index, or `None` if its log is too short.
         conflict_term: Option<Term>,
         /// The first index of that term in the follower's log, or the index after its last entry.
         conflict_index: Index,
@@ -145,21 +147,22 @@ pub enum AppendOutcome {
     StaleTerm,
 }
 
-/// What came of a part of a snapshot.
+/// A follower's result for a snapshot chunk.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub enum SnapshotOutcome {
-    /// More is needed.
+    /// The follower needs more chunks.
     Wants {
-        /// From where on.
+        /// The offset of the next byte that it needs.
         offset: u64,
     },
-    /// The follower's log holds all that the snapshot stands for, by this snapshot or without it.
+    /// The follower has everything that the snapshot covers: it installed the snapshot or had already committed those
+    /// entries.
     Installed,
 }
 
 impl Message {
-    /// The name of the remote procedure call, as the paper has it.
+    /// The name of the remote procedure call, as in the paper.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self.body {
@@ -178,7 +181,8 @@ impl Message {
     }
 }
 
-/// How new a log is, for P§5.4.1: the last entry's term is compared first, then its index.
+/// Whether a log that ends with `candidate` is at least as up-to-date as one that ends with `own` (P§5.4.1). Terms are
+/// compared first, then indexes.
 #[must_use]
 pub fn at_least_as_up_to_date(candidate: EntryId, own: EntryId) -> bool {
     (candidate.term, candidate.index) >= (own.term, own.index)

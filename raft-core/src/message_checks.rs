@@ -1,8 +1,8 @@
-//! What is asked of a message before anything in it is believed.
+//! Validation of incoming messages.
 //!
-//! Raft assumes servers that follow it. A real network brings messages from misconfigured, outdated or broken ones, and
-//! the worst they may do is waste time. So a message is looked at in full first; one that no correct server could have
-//! sent in this state is refused with the reason, and leaves no trace.
+//! Raft assumes that all servers follow the protocol, but real ones can be misconfigured, outdated or faulty. Their
+//! messages must cost no more than time, so each message is fully validated first. If no correct server could have sent
+//! it, it is rejected with the reason and changes nothing.
 
 use crate::{
     AppendOutcome, Body, Entries, EntryId, Index, Message, Payload, Rejected, Round, Rule, Server, ServerId,

@@ -1,49 +1,53 @@
-//! What can be chosen for a server.
+//! A server's options and their valid ranges.
 
 use core::fmt;
 
-/// What can be chosen for a server. All times are in microseconds.
+/// A server's options. All times are in microseconds.
 ///
 /// The defaults follow the paper. A service should enable [`pre_vote`](Self::pre_vote) and
 /// [`check_quorum`](Self::check_quorum), and set [`Limits`](crate::Limits).
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Options {
-    /// The shortest election timeout. Timeouts are drawn evenly from this range (P§5.2), by default 150 to 300 ms.
+    /// The shortest election timeout. Timeouts are drawn uniformly between this and the longest (P§5.2), by default
+    /// from 150 to 300 ms.
     pub election_timeout_us_min: u64,
-    /// The longest election timeout, itself included.
+    /// The longest election timeout, inclusive.
     pub election_timeout_us_max: u64,
-    /// How often a leader shows that it is alive: by default half of the shortest timeout (P§9.3).
+    /// The interval between a leader's heartbeats. The default is 75 ms, half of the default shortest timeout (P§9.3).
     pub heartbeat_us: u64,
-    /// How many entries go into one append at most.
+    /// The maximum number of entries in one append.
     pub entries_per_append_max: usize,
-    /// How many bytes of commands go into one append at most; one entry always may.
+    /// The maximum size of the commands in one append. A single larger command is still sent.
     pub bytes_per_append_max: usize,
-    /// How many entries may be on their way to a follower, unacknowledged, at most (D§10.2.2). With 1, each waits for the
-    /// answer to the one before.
+    /// The maximum number of unacknowledged entries in flight to one follower (D§10.2.2). With 1, each entry waits for
+    /// the reply to the previous one.
     pub entries_in_flight_max: usize,
-    /// How many bytes of commands may be on their way to a follower at most; one entry always may.
+    /// The maximum size of the unacknowledged commands in flight to one follower. A single command may exceed it.
     pub bytes_in_flight_max: usize,
-    /// Whether followers are told at once of what is committed, rather than with the next append or heartbeat.
+    /// Whether the leader sends a new commit index at once, instead of with the next append or heartbeat.
     pub eager_commit: bool,
-    /// How many bytes of a snapshot go into one message at most.
+    /// The maximum number of snapshot bytes in one message.
     pub snapshot_chunk_bytes: usize,
-    /// Whether a new leader begins its term with an entry of its own, so that it can commit what it inherited without
-    /// waiting for a client (P§8, D§6.4).
+    /// Whether a new leader appends a no-op, so that it can commit entries of earlier terms without waiting for a
+    /// client (P§8, D§6.4).
     pub noop_on_election: bool,
-    /// Whether a server asks, before it enters a new term, whether it could win it (D§9.6). One that was cut off then
-    /// comes back without disturbing anyone.
+    /// Whether a server checks that it could win an election before it increments its term (D§9.6). An isolated server
+    /// then rejoins without deposing the leader.
     ///
-    /// **Warning:** enable [`check_quorum`](Self::check_quorum) too. Otherwise a leader that reaches only a minority never
-    /// steps down, and its followers refuse every Pre-Vote. A partial partition can then block all commits until it heals.
+    /// **Warning:** enable [`check_quorum`](Self::check_quorum) too. Otherwise a leader that reaches only a minority
+    /// never steps down, and its followers refuse every Pre-Vote. A partial partition can then block all commits until
+    /// it heals.
     pub pre_vote: bool,
-    /// Whether a leader that has not heard from a quorum for an election timeout steps down, and whether servers that
-    /// hear from a leader disregard requests for votes (D§6.2, D§4.2.3). Each needs the other: servers must not hold on
-    /// to a leader that cannot commit.
+    /// Whether a leader steps down if it has not heard from a quorum for the longest election timeout (D§6.2). Servers
+    /// in contact with a leader then also ignore vote requests (D§4.2.3). The two belong together: otherwise a leader
+    /// that cannot commit could block elections.
     pub check_quorum: bool,
-    /// Whether a leader answers reads without asking anyone while it knows that no other can have been elected (D§6.4.1).
-    /// Takes [`check_quorum`](Self::check_quorum), by which servers hold on to a leader for the shortest election timeout.
+    /// Whether a leader answers reads without a round of heartbeats while no other leader can have been elected
+    /// (D§6.4.1). Requires [`check_quorum`](Self::check_quorum), which makes servers ignore vote requests for the
+    /// shortest election timeout after contact with a leader.
     pub lease_reads: bool,
-    /// By how many parts per million one server's clock may run faster than another's: what leases rest on.
+    /// The maximum rate by which one server's clock runs faster than another's, in parts per million. Lease reads are
+    /// safe only within this bound.
     pub clock_drift_ppm_max: u64,
     /// The source of election timeouts and of the ids of forwarded reads. Use a new seed at every start: with a repeated
     /// id, a delayed reply can cause a stale read.
@@ -78,16 +82,16 @@ impl Default for Options {
     }
 }
 
-/// Why options cannot be used.
+/// An option that is out of range.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 pub struct InvalidOptions {
-    /// Which option.
+    /// The name of the option.
     pub option: &'static str,
-    /// What it was.
+    /// The value found.
     pub found: u64,
-    /// The least it may be.
+    /// The smallest valid value.
     pub at_least: u64,
-    /// The most it may be.
+    /// The largest valid value.
     pub at_most: u64,
 }
 
@@ -101,13 +105,13 @@ impl fmt::Display for InvalidOptions {
 impl core::error::Error for InvalidOptions {}
 
 impl Options {
-    /// The longest time that can be chosen: an hour.
+    /// The maximum for the timeouts and the heartbeat interval: one hour.
     pub const TIME_US_MAX: u64 = 3_600_000_000;
 
-    /// Whether every option is in its range.
+    /// Checks that every option is in its range.
     ///
     /// # Errors
-    /// Names the first option that is not.
+    /// Returns the first option that is out of range.
     pub fn check(&self) -> Result<(), InvalidOptions> {
         let within = |option, found, at_least, at_most| {
             if (at_least..=at_most).contains(&found) {

@@ -1,4 +1,4 @@
-//! What a leader keeps: of itself, and of each other member of the cluster.
+//! A leader's state, including the progress of each follower.
 
 use alloc::collections::VecDeque;
 use alloc::vec::Vec;
@@ -7,20 +7,20 @@ use crate::pending::Reads;
 use crate::types::Unhashed;
 use crate::{Configuration, Index, Options, Round, ServerId, Snapshot, Time};
 
-/// What belongs to leading.
+/// The state that only a leader has.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct LeaderState {
-    /// What is known of each other member's log, learners included, by rising id.
+    /// The progress of every other member, including learners, sorted by id.
     pub followers: Vec<Progress>,
-    /// When the next heartbeats are due.
+    /// The time of the next heartbeats.
     pub heartbeat_due: Time,
-    /// When it looks whether a quorum has answered; without CheckQuorum it never does.
+    /// The time of the next check that a quorum has replied. Unused without CheckQuorum.
     pub quorum_due: Time,
-    /// To whom it is handing over, if it is.
+    /// The leadership transfer in progress, if any.
     pub transfer: Option<Transfer>,
-    /// The new voters that are brought up to date before they count, if there are some.
+    /// The membership change that waits for new voters to catch up, if any.
     pub catching_up: Option<CatchingUp>,
-    /// The latest of its rounds of heartbeats.
+    /// The latest round of heartbeats.
     pub round: Round,
     /// The reads that wait for an answer, and what answers them.
     pub(crate) reads: Reads,
@@ -35,12 +35,12 @@ impl LeaderState {
     }
 }
 
-/// A leadership that is being handed over (D§3.10).
+/// A leadership transfer in progress (D§3.10).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Transfer {
-    /// To whom.
+    /// The target.
     pub to: ServerId,
-    /// When it is given up.
+    /// The deadline at which the leader aborts the transfer.
     pub until: Time,
 }
 
@@ -49,25 +49,25 @@ pub struct Transfer {
 /// each conflict sends a whole window again.
 const WINDOW_AFTER_CONFLICT: u32 = 8;
 
-/// What a leader knows of one follower's log.
+/// A leader's record of one follower's log.
 ///
 /// Invariant: `match_index < next_index`, and `next_index` is at most one past the leader's last index.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Progress {
     /// The follower.
     pub id: ServerId,
-    /// The next entry to send it.
+    /// The index of the next entry to send.
     pub next_index: Index,
-    /// Up to where its log is known to agree with the leader's, durably. It falls only when the follower has lost
-    /// acknowledged entries ([`Event::FollowerLostEntries`](crate::Event::FollowerLostEntries)).
+    /// The index up to which the follower's durable log is known to match the leader's. It decreases only when the
+    /// follower has lost acknowledged entries ([`Event::FollowerLostEntries`](crate::Event::FollowerLostEntries)).
     pub match_index: Index,
     /// The leader's round when `match_index` last rose. Appends of later rounds were sent after that acknowledgement arrived.
     match_round: Unhashed<Round>,
-    /// How it is being sent the log.
+    /// The replication mode.
     pub flow: Flow,
-    /// Whether it has answered since the leader last looked for a quorum (D§6.2).
+    /// Whether the follower has replied since the leader's last quorum check (D§6.2).
     pub heard: bool,
-    /// The latest round that it has answered.
+    /// The latest round that the follower has replied to.
     pub round: Round,
     /// How many appends may be on their way. Where they get lost or overtake each other, few are sent again at a time: each
     /// of them may be answered by a conflict, and were all sent again at each, one window would bring forth many.
@@ -82,19 +82,19 @@ pub struct Progress {
     pub(crate) snapshot_sent: Unhashed<(u64, Round)>,
 }
 
-/// How a follower is being sent the log.
+/// The mode in which a leader replicates its log to a follower.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub enum Flow {
-    /// Where the logs agree is not known. One append at a time looks for it.
+    /// The last matching index is unknown. The leader searches for it with one append at a time.
     Probe {
-        /// Whether one is on its way. It is sent again with the next heartbeat.
+        /// Whether an append is in flight. It is sent again with the next heartbeat.
         asked: bool,
     },
-    /// The logs agreed before `next_index` when last heard of. Appends follow each other without waiting (D§10.2.2).
+    /// The logs matched at the last reply. The leader pipelines appends without waiting for replies (D§10.2.2).
     Replicate,
-    /// It needs entries that are gone, and is sent the snapshot, part by part (P§7).
+    /// The follower needs compacted entries, so the leader sends the snapshot in chunks (P§7).
     Snapshot {
-        /// The last index that the snapshot stands for.
+        /// The last index that the snapshot covers.
         last_included_index: Index,
         /// The start of the first unacknowledged chunk. It is sent again with the next heartbeat.
         offset: u64,
@@ -148,7 +148,7 @@ impl Progress {
         self.begin(Flow::Probe { asked: false }, next_index);
     }
 
-    /// How many entries are on their way.
+    /// The number of unacknowledged entries in flight. Zero unless the mode is [`Flow::Replicate`].
     #[must_use]
     pub fn entries_in_flight(&self) -> usize {
         match self.flow {
@@ -217,25 +217,25 @@ impl Progress {
     }
 }
 
-/// A change of members that waits until its new voters are up to date (D§4.2.1).
+/// A membership change that waits for its new voters to catch up (D§4.2.1).
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct CatchingUp {
-    /// The members as they shall be then.
+    /// The requested configuration.
     pub to: Configuration,
     pub(crate) stays_joint: bool,
-    /// Those who are not up to date yet.
+    /// The new voters that have not caught up yet.
     pub learners: Vec<CatchUp>,
 }
 
-/// A learner that is brought up to date, round by round: each is for what the leader had when it began.
+/// A learner's current catch-up round. Each round replicates the entries that the leader had when it began.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct CatchUp {
-    /// Who.
+    /// The learner.
     pub learner: ServerId,
-    /// Which round it is, counted from 1.
+    /// The number of the round, counted from 1.
     pub round: u32,
-    /// The index that the round ends with.
+    /// The index that the learner must reach to complete the round.
     pub upto: Index,
-    /// When it began.
+    /// The time at which the round began.
     pub began: Time,
 }

@@ -1,7 +1,7 @@
-//! Randomness that is addressed rather than streamed: a draw is a hash of what it is for, so taking one draw away leaves
-//! all others as they were.
+//! Stateless random numbers. Each draw is a hash of an address: a list of words that identifies the draw's purpose.
+//! Adding or removing one draw therefore changes no other.
 
-/// Mixes the words of an address into 64 evenly spread bits. The same words give the same bits everywhere.
+/// Hashes an address to 64 uniformly distributed bits. The result is the same on every platform.
 ///
 /// ```
 /// use raft_core::random::draw;
@@ -13,7 +13,7 @@ pub fn draw(address: &[u64]) -> u64 {
     address.iter().fold(0x9e37_79b9_7f4a_7c15, |drawn, &word| draw_on(drawn, word))
 }
 
-/// The draw at an address that is one word longer than that of `drawn`.
+/// Extends the address of an earlier draw by one word, and returns the draw at the new address.
 ///
 /// ```
 /// use raft_core::random::{draw, draw_on};
@@ -24,14 +24,15 @@ pub const fn draw_on(drawn: u64, word: u64) -> u64 {
     mix(drawn ^ mix(word.wrapping_add(0x632b_e59b_d9b4_e019)))
 }
 
-/// A draw from `low` to `high`, both included, evenly to within one part in 2^32 for ranges of an hour in microseconds.
-/// `low` when the range is empty.
+/// Draws a number from `low` to `high`, inclusive. For ranges up to an hour in microseconds, it is uniform to within
+/// one part in 2^32. Returns `low` if the range is empty.
 #[must_use]
 pub fn draw_between(low: u64, high: u64, address: &[u64]) -> u64 {
     scaled(low, high, draw(address))
 }
 
-/// A draw scaled to lie from `low` to `high`, both included, as [`draw_between`] does it; `low` when the range is empty.
+/// Scales a draw to the range from `low` to `high`, inclusive, as in [`draw_between`]. Returns `low` if the range is
+/// empty.
 #[must_use]
 pub fn scaled(low: u64, high: u64, drawn: u64) -> u64 {
     let Some(width) = high.checked_sub(low) else { return low };

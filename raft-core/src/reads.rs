@@ -1,10 +1,9 @@
-//! Reads that need no entry in the log (D§6.4).
+//! Linearizable reads without a log entry (D§6.4).
 //!
-//! A leader's state machine may be behind without the leader knowing: another may have been elected. So a read takes the
-//! commit index when it is asked for (readIndex), and is answered once a quorum has answered a round of heartbeats that
-//! began later: the leader still led then, and nothing newer could have been committed elsewhere before. All reads that come
-//! while a round is under way share the next one. With a lease the leader asks nobody as long as no other can have been
-//! elected (D§6.4.1).
+//! A leader may have been replaced without noticing, so its state machine can be stale. A read therefore records the
+//! current commit index (readIndex) and waits until a quorum replies to a later round of heartbeats. This confirms that
+//! no other leader had committed anything newer. Reads that arrive during a round share the next one. With a lease, the
+//! leader skips the round while no other leader can have been elected (D§6.4.1).
 
 use alloc::vec::Vec;
 

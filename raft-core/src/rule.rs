@@ -1,8 +1,8 @@
-//! Raft's rules by name, with where they are written and what they guard against.
+//! Raft's rules, each with its name, its section and the failure that it prevents.
 
 use core::fmt;
 
-/// Where a rule is written: the extended paper (P) or the dissertation (D).
+/// A section of the extended paper (P) or the dissertation (D), such as `P§5.2`.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct Section(pub &'static str);
 
@@ -21,7 +21,7 @@ impl serde::Serialize for Section {
 
 macro_rules! rules {
     ($($(#[$doc:meta])* $rule:ident = $name:literal, $section:literal, $guards:literal;)*) => {
-        /// A rule that can be switched off with the feature `rule-switches`, to see what it guards against.
+        /// A rule that the feature `rule-switches` can disable, to show the failure that it prevents.
         #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
         pub enum Rule {
             $($(#[$doc])* $rule,)*
@@ -37,13 +37,13 @@ macro_rules! rules {
                 match self { $(Self::$rule => $name,)* }
             }
 
-            /// Where it is written.
+            /// The section that states the rule.
             #[must_use]
             pub const fn section(self) -> Section {
                 match self { $(Self::$rule => Section($section),)* }
             }
 
-            /// What it guards against, in a sentence.
+            /// One sentence that describes the failure that the rule prevents.
             #[must_use]
             pub const fn guards_against(self) -> &'static str {
                 match self { $(Self::$rule => $guards,)* }

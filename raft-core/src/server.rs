@@ -12,57 +12,57 @@ use crate::random::{draw_on, scaled};
 use crate::types::Unhashed;
 use crate::{Configuration, Index, Limits, Log, Options, Rule, SaveNumber, ServerId, Snapshot, Term, Time};
 
-/// What a server is, with what belongs to that role only.
+/// A server's role, with the state of that role.
 #[allow(clippy::large_enum_variant)] // There is one in each server, and the largest is the one that works.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum Role {
-    /// Answers, and waits for a leader.
+    /// Replies to leaders and candidates.
     Follower {
-        /// Who leads the current term, once known.
+        /// The leader of the current term, if known.
         leader: Option<ServerId>,
-        /// When that leader was last heard from.
+        /// The time of the last contact with that leader.
         heard_at: Time,
     },
-    /// Asks whether it could win the next term, in which it is not yet (D§9.6).
+    /// Checks whether it could win an election, before it increments its term (D§9.6).
     PreCandidate,
-    /// Asks for votes.
+    /// Requests votes.
     Candidate {
-        /// The save that makes the own vote durable; it counts from then on.
+        /// The save that contains the candidate's own vote. The vote counts once that save is durable.
         own_vote: SaveNumber,
     },
-    /// Appends and replicates.
+    /// Appends and replicates entries.
     Leader(LeaderState),
 }
 
-/// The votes that a server was given and refused in its own latest election.
+/// The results of a server's latest election or Pre-Vote.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct Votes {
-    /// Who gave it, each once.
+    /// The servers that granted their vote, each listed once.
     pub granted: Vec<ServerId>,
-    /// Who refused it, each once.
+    /// The servers that refused their vote, each listed once.
     pub refused: Vec<ServerId>,
 }
 
 /// The election timer of a follower or candidate.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
 pub struct ElectionTimer {
-    /// When it was set.
+    /// The time of the last reset.
     pub started: Time,
-    /// When it runs out.
+    /// The time at which it expires.
     pub deadline: Time,
 }
 
 /// One Raft server.
 ///
-/// It is driven from outside: [`step`](Self::step) is handed the time and an [`Input`](crate::Input), and leaves [`Effects`](crate::Effects) to be
-/// carried out. It never asks for anything, and two servers that are handed the same inputs do the same.
+/// The caller drives it: pass the time and an [`Input`](crate::Input) to [`step`](Self::step), then execute the
+/// [`Effects`](crate::Effects). The server does no I/O and is deterministic: the same inputs give the same effects.
 ///
 /// Invariants, beyond those of each field's type:
-/// - `commit_index` is at most the last index, and nothing at or before it is ever replaced;
-/// - `last_applied` equals `commit_index` between steps: what is committed is handed out at once;
+/// - `commit_index` is at most the last index, and no entry at or before it is ever replaced;
+/// - `last_applied` equals `commit_index` between steps: committed entries are returned for applying at once;
 /// - every term in the log is at most `current_term`;
-/// - the log begins where the snapshot ends, and the snapshot stands only for what is applied;
-/// - a promise (a vote, an acknowledgement) leaves only after the save that it rests on.
+/// - the log begins where the snapshot ends, and the snapshot covers only applied entries;
+/// - a vote or an acknowledgement is sent only after the save that it depends on.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Server {
     pub(crate) id: ServerId,
@@ -124,26 +124,27 @@ impl Server {
         &self.options
     }
 
-    /// Who counts: the configuration in force, which is the latest of the log (P§6).
+    /// The current configuration: the latest one in the log, committed or not (P§6).
     #[must_use]
     pub fn configuration(&self) -> &Configuration {
         &self.configuration
     }
 
-    /// The same, to be kept: as long as it is, nothing else is at its place in memory.
+    /// The current configuration as a shared pointer. Keep a clone and compare it with [`Arc::ptr_eq`] to check cheaply
+    /// that the configuration is unchanged.
     #[must_use]
     pub const fn shared_configuration(&self) -> &Arc<Configuration> {
         &self.configuration
     }
 
-    /// Where the latest configuration stands in the log; zero when it is the one that the log began with. It is committed
-    /// when this is at most the commit index.
+    /// The index of the latest configuration, or zero if it is the initial one or comes from the snapshot. The
+    /// configuration is committed if this is at most the commit index.
     #[must_use]
     pub fn configuration_index(&self) -> Index {
         self.configurations.latest().0
     }
 
-    /// What stands for the log before its first entry (P§7).
+    /// The latest snapshot, which covers the log before its first entry (P§7).
     #[must_use]
     pub const fn snapshot(&self) -> Option<&Snapshot> {
         self.snapshot.as_ref()
@@ -155,13 +156,13 @@ impl Server {
         self.current_term
     }
 
-    /// Whom it voted for in the current term (P Fig. 2).
+    /// The candidate that this server voted for in the current term, if any (P Fig. 2).
     #[must_use]
     pub const fn voted_for(&self) -> Option<ServerId> {
         self.voted_for
     }
 
-    /// Its log (P Fig. 2).
+    /// The log (P Fig. 2).
     #[must_use]
     pub const fn log(&self) -> &Log {
         &self.log
@@ -173,31 +174,31 @@ impl Server {
         self.commit_index
     }
 
-    /// The highest index handed to the state machine (P Fig. 2).
+    /// The highest index passed to the caller for its state machine (P Fig. 2).
     #[must_use]
     pub const fn last_applied(&self) -> Index {
         self.last_applied
     }
 
-    /// Up to where its log as it stands is durable.
+    /// The index up to which the current log is durable.
     #[must_use]
     pub const fn durable_index(&self) -> Index {
         self.saves.durable_index()
     }
 
-    /// What it is at the moment.
+    /// The current role.
     #[must_use]
     pub const fn role(&self) -> &Role {
         &self.role
     }
 
-    /// Whether it leads the current term.
+    /// Whether this server is the leader of its current term.
     #[must_use]
     pub const fn is_leader(&self) -> bool {
         matches!(self.role, Role::Leader(_))
     }
 
-    /// Who leads the current term, as far as this server knows.
+    /// The leader of the current term, if known.
     #[must_use]
     pub const fn leader(&self) -> Option<ServerId> {
         match self.role {
@@ -207,13 +208,13 @@ impl Server {
         }
     }
 
-    /// The votes of its own latest election.
+    /// The results of this server's latest election or Pre-Vote.
     #[must_use]
     pub const fn votes(&self) -> &Votes {
         &self.votes
     }
 
-    /// Its election timer; a leader has none.
+    /// The election timer, or `None` on a leader.
     #[must_use]
     pub fn election_timer(&self) -> Option<ElectionTimer> {
         match self.role {

@@ -1,4 +1,4 @@
-//! Snapshots: a state in place of the log that led to it (P§7, D§5).
+//! Log compaction and snapshot transfer (P§7, D§5).
 
 use alloc::boxed::Box;
 use alloc::sync::Arc;

@@ -1,4 +1,4 @@
-//! Starting a server in the middle of its life: for scenes that begin where something interesting is about to happen.
+//! Starts a server with a given role and commit index, so that a scene or test can begin in the middle of a run.
 
 use alloc::vec::Vec;
 
@@ -7,32 +7,32 @@ use crate::{
     Configuration, Durable, Index, InvalidStart, InvalidStartState, Options, SaveNumber, Server, ServerId, Term, Time,
 };
 
-/// Where a server stands, beside what its disk holds: what [`Server::start`] leaves at its beginning.
+/// The volatile state for [`Server::start_as`]. The default is a follower without a leader, at commit index zero.
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct StartState {
-    /// The highest index known to be committed: at least what the snapshot stands for, at most the log's last index. All
-    /// up to it counts as applied; whoever drives the server has to bring its state machine there.
+    /// The highest index known to be committed: at least the snapshot's last index, at most the log's last index.
+    /// Entries up to it count as applied, so the caller must apply them to its state machine.
     pub commit_index: Index,
-    /// What it is.
+    /// The initial role.
     pub role: StartRole,
 }
 
-/// What a server is as it starts in the middle of its life.
+/// The role in which [`Server::start_as`] starts a server.
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub enum StartRole {
-    /// A follower, of this leader if it knows one: it has heard from it just now.
+    /// A follower. If it has a leader, the start counts as contact with that leader.
     Follower {
-        /// Another server. Term 0 has no leader.
+        /// The leader, if known. It must be another server, and term 0 has no leader.
         leader: Option<ServerId>,
     },
-    /// A candidate of its current term, for which it has voted itself: too few votes to lead. Its own is among them
-    /// whether it is named or not. What it asks of the others is on its way already, or lost.
+    /// A candidate in its current term that has voted for itself and has too few votes to win. It sends no vote
+    /// requests: they count as in flight or lost.
     Candidate {
-        /// Who has voted for it.
+        /// The servers that have voted for it. If it is a voter, its own vote counts even if it is not listed.
         votes: Vec<ServerId>,
     },
-    /// The leader of its current term, as at its election: it has voted for itself, knows nothing of the others' logs yet,
-    /// and sends its first heartbeats when it is next woken. It appends no entry of its own.
+    /// The newly elected leader of its current term. It has voted for itself and has no information about other logs.
+    /// It sends its first heartbeats at the next wake-up, and does not append a no-op.
     Leader,
 }
 
@@ -43,11 +43,10 @@ impl Default for StartRole {
 }
 
 impl Server {
-    /// A server in the middle of its life: [`Server::start`], and then in that place. What of a life is not named here is
-    /// as after a start: its timer runs from now, no save is under way, no read waits.
+    /// Starts a server like [`Server::start`], then sets its role and commit index. All other state is as after a
+    /// normal start: the timer starts at `now`, and no save or read is pending.
     ///
-    /// A state that no correct servers could be in together cannot be seen from one of them; that is for the caller to
-    /// look at.
+    /// Only this server's state is validated. The caller must check that the states of all servers are consistent.
     ///
     /// ```
     /// use raft_core::{Configuration, Durable, Entry, Index, Options, Server, ServerId, StartState, StartRole, Term, Time};
@@ -62,7 +61,7 @@ impl Server {
     /// ```
     ///
     /// # Errors
-    /// When it cannot start at all, or cannot stand there.
+    /// When [`Server::start`] fails, or the state contradicts the server's disk or configuration.
     pub fn start_as(
         id: ServerId,
         configuration: Configuration,

@@ -17,14 +17,14 @@ use crate::{
 };
 
 impl Server {
-    /// A server as it starts, for the first time (`Durable::default()`) or again from what its disk holds.
+    /// Starts a server from its durable state. Pass `Durable::default()` at the first start.
     ///
-    /// `configuration` is what the log begins with: the members on whom all agreed before the first entry, or
-    /// [`Configuration::unknown`] for a server that is to be added to a cluster. Pass the same value at every restart;
-    /// a configuration in `durable` overrides it.
+    /// `configuration` is the initial configuration, which all founding members must agree on. For a server that joins
+    /// an existing cluster, it is [`Configuration::unknown`]. Pass the same value at every restart; a configuration in
+    /// `durable` overrides it.
     ///
     /// # Errors
-    /// When an option is out of range or the log is one that no server can have.
+    /// When an option is out of range, or `durable` fails [`Durable::check`].
     pub fn start(
         id: ServerId,
         configuration: Configuration,
@@ -95,14 +95,14 @@ impl Server {
         self
     }
 
-    /// Hands the server an input at this moment of its own clock, and appends to `effects` what it wants done.
+    /// Processes one input at the time `now` on this server's clock, and appends the resulting effects to `effects`.
     ///
-    /// For proposals and changes of members the answer is where the first entry stands in the log that was appended for
-    /// it, if one was; it is committed only when it comes back in an [`Effect::Apply`] with the same index and term.
-    /// A membership change can need further entries: see [`Input::Reconfigure`].
+    /// For a proposal or a membership change, it returns the first entry appended, if any. That entry is committed only
+    /// when an [`Effect::Apply`] contains the same index and term. A membership change can need further entries: see
+    /// [`Input::Reconfigure`].
     ///
     /// # Errors
-    /// When the input is refused. Nothing has changed then, and nothing was added to `effects`.
+    /// When the input is rejected. The server and `effects` are then unchanged.
     pub fn step(&mut self, now: Time, input: Input, effects: &mut Effects) -> Result<Option<EntryId>, Rejected> {
         let mut answer = None;
         match input {
@@ -129,7 +129,7 @@ impl Server {
         Ok(answer)
     }
 
-    /// When this server next wants to be woken with [`Input::WakeUp`]; a later moment is no error.
+    /// The time at which to pass the next [`Input::WakeUp`]. A late wake-up is safe.
     #[must_use]
     pub fn next_wake_up(&self) -> Time {
         let due = match &self.role {
@@ -148,8 +148,8 @@ impl Server {
         self.forwarded.iter().map(|read| read.until).fold(due, Time::min)
     }
 
-    /// A moment before which [`next_wake_up`](Self::next_wake_up) is not: whoever has an earlier alarm set already, and asks
-    /// again when it rings, need not know more, and is spared the draw of a timeout.
+    /// A lower bound for [`next_wake_up`](Self::next_wake_up) that is cheaper, because it draws no timeout for a
+    /// follower. A caller whose timer fires by this time can keep that timer and ask again when it fires.
     #[must_use]
     #[inline]
     pub fn earliest_wake_up(&self) -> Time {

@@ -1,4 +1,4 @@
-//! Handing the leadership over (D§3.10).
+//! Leadership transfer (D§3.10).
 
 use crate::{Body, Effects, Event, Rejected, Server, ServerId, Time, Transfer};
 

@@ -1,4 +1,4 @@
-//! The quantities Raft counts in, each a type of its own so that none can be taken for another.
+//! Raft's numbers and ids. Each has its own type, so that they cannot be confused.
 
 use core::fmt;
 
@@ -11,13 +11,13 @@ macro_rules! number {
         pub struct $name(pub u64);
 
         impl $name {
-            /// Nothing yet: before the first.
+            /// Zero, the initial value.
             pub const ZERO: Self = Self(0);
-            /// The largest value that is accepted from outside, 2^53 - 1: beyond every real run, and exact in JSON
-            /// and in JavaScript.
+            /// The largest value accepted from outside, 2^53 - 1. No real run reaches it, and it is exact in JSON and
+            /// JavaScript.
             pub const LIMIT: Self = Self((1 << 53) - 1);
 
-            /// The next value. Saturates, which [`Self::LIMIT`] keeps out of reach.
+            /// The next value. Saturates at `u64::MAX`, far above [`Self::LIMIT`].
             #[must_use]
             pub const fn next(self) -> Self {
                 Self(self.0.saturating_add(1))
@@ -29,13 +29,13 @@ macro_rules! number {
                 Self(self.0.saturating_sub(1))
             }
 
-            /// This value and `count` more. Saturates.
+            /// This value plus `count`, saturating.
             #[must_use]
             pub const fn plus(self, count: u64) -> Self {
                 Self(self.0.saturating_add(count))
             }
 
-            /// How far this value is beyond `earlier`, or zero.
+            /// This value minus `earlier`, or zero if `earlier` is larger.
             #[must_use]
             pub const fn since(self, earlier: Self) -> u64 {
                 self.0.saturating_sub(earlier.0)
@@ -62,33 +62,34 @@ number! {
 }
 
 number! {
-    /// A position in the log, counted from 1 (P Fig. 2). Zero stands before the first entry.
+    /// A position in the log, counted from 1 (P Fig. 2). Zero is the position before the first entry.
     Index
 }
 
 number! {
-    /// A moment on one server's own clock, in microseconds from an origin of the caller's choice. Only differences
-    /// mean anything; the clocks of two servers are never compared.
+    /// A time on one server's clock, in microseconds from an origin that the caller chooses. Only differences matter,
+    /// and the clocks of two servers are never compared.
     Time
 }
 
 number! {
-    /// The number of a [`Save`](crate::Save), counted from 1 in each life of a server. "Saved up to n" is said with it.
+    /// The number of a [`Save`](crate::Save), counted from 1 after each start. [`Input::Saved`](crate::Input::Saved)
+    /// reports it.
     SaveNumber
 }
 
 number! {
-    /// One of a leader's rounds of heartbeats, counted from 1 in each leadership. Whoever answers one had not heard of a
-    /// newer leader since it began (D§6.4).
+    /// The number of a leader's round of heartbeats, counted from 1 in each leadership. A reply shows that the follower
+    /// knew of no newer leader when the round began (D§6.4).
     Round
 }
 
 number! {
-    /// Which read. The caller gives out the numbers.
+    /// The id of a read. The caller assigns it.
     ReadId
 }
 
-/// Which server. The caller gives out the numbers; the page calls server 1 "S1".
+/// The id of a server. The caller assigns it. Server 1 is displayed as "S1".
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 #[cfg_attr(feature = "serde", serde(transparent))]
@@ -106,21 +107,21 @@ impl fmt::Debug for ServerId {
     }
 }
 
-/// What identifies an entry: Raft never lets two different entries have the same index and term (P§5.3).
+/// The index and term of an entry. Together they identify it: no two different entries share both (P§5.3).
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug, Default)]
 #[cfg_attr(feature = "serde", derive(serde::Serialize, serde::Deserialize))]
 pub struct EntryId {
-    /// Where it stands in the log. Zero: before the first entry.
+    /// The position in the log. Zero is the position before the first entry.
     pub index: Index,
     /// The term in which a leader created it. Zero only with index zero.
     pub term: Term,
 }
 
 impl EntryId {
-    /// Before the first entry of any log.
+    /// The position before the first entry of any log: index 0, term 0.
     pub const START: Self = Self { index: Index::ZERO, term: Term::ZERO };
 
-    /// An entry by its two numbers.
+    /// Creates an id from an index and a term.
     #[must_use]
     pub const fn new(index: u64, term: u64) -> Self {
         Self { index: Index(index), term: Term(term) }
