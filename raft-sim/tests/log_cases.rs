@@ -332,3 +332,10 @@ fn a_leader_that_a_restarted_member_loses_has_led_in_between() {
     let [.., between, last] = &rows[..] else { panic!("{rows:?}") };
     assert!(between.inferred && last.before.as_ref().is_some_and(|outage| outage.duration_us < 2_000_000), "{rows:?}");
 }
+
+#[test]
+fn a_member_that_votes_and_stays_quiet_has_a_leader_even_if_no_line_names_it() {
+    let leaderships = load(&[case("order.log"), case("order.log.1")]).leaderships();
+    let outages_us: Vec<_> = leaderships.rows.iter().map(|row| row.before.as_ref().map(|it| it.duration_us)).collect();
+    assert_eq!((outages_us, leaderships.before_unnamed_leaders.len()), (vec![Some(8_000), Some(4_000)], 2));
+}

@@ -61,7 +61,7 @@ export type Decision =
   | { readonly kind: 'follower_lost_entries'; readonly follower: number; readonly match_index_before: number };
 
 // prettier-ignore
-/** Why a vote is refused. */
+/** The reason why a vote or a Pre-Vote was refused. */
 export type VoteRefusal =
   | { readonly because: 'older_term'; readonly candidate_term: number; readonly current_term: number }
   | { readonly because: 'already_voted'; readonly voted_for: number }
@@ -71,7 +71,7 @@ export type VoteRefusal =
   | { readonly because: 'own_log_newer'; readonly candidate_last: EntryId; readonly own_last: EntryId };
 
 // prettier-ignore
-/** Why an input was refused. The server is then as it was before, to the last bit. */
+/** The reason why an input was rejected. The server's state is unchanged. */
 export type Rejected =
   | { readonly kind: 'not_leader'; readonly leader: number | null }
   | { readonly kind: 'transfer_under_way'; readonly to: number }
@@ -105,40 +105,40 @@ export type Rejected =
   | { readonly kind: 'too_much_uncommitted'; readonly found: number; readonly limit: number };
 
 // prettier-ignore
-/** What identifies an entry: Raft never lets two different entries have the same index and term (P§5.3). */
+/** The index and term of an entry. Together they identify it: no two different entries share both (P§5.3). */
 export type EntryId = {
-  /** Where it stands in the log. Zero: before the first entry. */
+  /** The position in the log. Zero is the position before the first entry. */
   readonly index: number;
   /** The term in which a leader created it. Zero only with index zero. */
   readonly term: number;
 };
 
 // prettier-ignore
-/** A count of servers, as a quorum needs it: in joint consensus a majority of the new voters and one of the old. */
+/** A count of voters towards a quorum. Joint consensus needs a majority of the new voters and one of the old. */
 export type Tally = {
-  /** Of the voters: the new ones, if they are changing. */
+  /** The count among the voters; in joint consensus, among the new voters. */
   readonly voters: Majority;
-  /** Of the old voters, while both count (P§6). */
+  /** The count among the old voters, in joint consensus only (P§6). */
   readonly old?: Majority;
 };
 
 // prettier-ignore
-/** How many of those who count are there, and how many are needed. */
+/** A count within one set of voters, and the number needed for a majority. */
 export type Majority = {
-  /** How many there are. */
+  /** The number counted. */
   readonly have: number;
-  /** How many are needed. */
+  /** The number needed. */
   readonly needed: number;
 };
 
 // prettier-ignore
-/** How many servers a configuration has of each kind: what an `Event` says of it. */
+/** The number of servers of each kind in a configuration, as reported in an `Event`. */
 export type MemberCounts = {
-  /** The voters, the new ones while they are changing. */
+  /** The number of voters; in joint consensus, of new voters. */
   readonly voters: number;
-  /** The old voters, while theirs is a majority that is needed too. */
+  /** The number of old voters, in joint consensus only. */
   readonly old: number | null;
-  /** Those who only learn. */
+  /** The number of learners. */
   readonly learners: number;
 };
 

@@ -979,11 +979,11 @@ export type JumpKind =
 
 /** A server's role, without the state of that role. */
 export type Role =
-  /** Answers, and waits for a leader (P§5.1). */
+  /** Replies to leaders and candidates (P§5.1). */
   | 'follower'
-  /** Asks whether it could win (D§9.6). */
+  /** Checks whether it could win an election (D§9.6). */
   | 'pre_candidate'
-  /** Asks for votes (P§5.2). */
+  /** Requests votes (P§5.2). */
   | 'candidate'
-  /** Appends and replicates (P§5.3). */
+  /** Appends and replicates entries (P§5.3). */
   | 'leader';

@@ -60,6 +60,7 @@ fn last_positions(trace: &Trace) -> Vec<Option<usize>> {
 impl Walk {
     pub(super) fn new(trace: &Trace) -> Self {
         let is_timeout = |stated: &Stated| matches!(stated.statement, Statement::Clue(Clue::Timeout, _));
+        let names_leader = |stated: &Stated| matches!(stated.statement, Statement::LeaderIs(..));
         Self {
             // A log may name only some of the members.
             members: (trace.header.servers as usize).max(3),
@@ -69,7 +70,7 @@ impl Walk {
             logs_timeouts: trace.format == Format::Hashicorp && trace.statements.iter().any(is_timeout),
             only_leaders_log_higher_terms: trace.format == Format::Hashicorp,
             last_positions: last_positions(trace),
-            names_no_leader: trace.format == Format::Hashicorp,
+            names_no_leader: trace.format == Format::Hashicorp || !trace.statements.iter().any(names_leader),
             ..Self::default()
         }
     }
@@ -323,10 +324,10 @@ impl Walk {
         let quiet_since = state.started.map_or(Time::ZERO, |start| start.at_us).max(episode.latest.at_us);
         let is_running = state.vanished.is_none() && !state.stopping && state.last_line.is_some();
         let was_candidate = state.search.is_some_and(|search| search.noticed && !search.rests);
-        // hashicorp/raft logs no leader but itself, so one of the missing logs probably has the election.
+        // hashicorp/raft and raft-rs log no leader but themselves, so one of the missing logs probably has the election.
         let is_partial = self.names_no_leader && self.last_positions.iter().flatten().count() < self.members;
         let has_voted = episode.campaign.is_none()
-            && self.leader.is_some_and(|leader| matches!(leader.end, Some((_, End::HigherTerm))));
+            && self.leader.map_or(episode.shows_election, |leader| matches!(leader.end, Some((_, End::HigherTerm))));
         let quiet_us = match (is_partial, has_voted) {
             (true, true) => SKEW_US,
             (true, false) => QUIET_US,
