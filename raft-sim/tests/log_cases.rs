@@ -3,10 +3,10 @@
 use raft_core::{ServerId, Term};
 use raft_sim::Property;
 use raft_sim::trace::{
-    ClockKind, Content, DepartureKind, Event, LoadError, LoadErrorKind, LoadOptions, Loader, Trace, TraceEvent,
+    ClockKind, Content, DepartureKind, Event, Limits, LoadError, LoadErrorKind, LoadOptions, Loader, Trace, TraceEvent,
 };
 
-use crate::trace_formats::violated;
+use crate::trace_formats::{load_with, violated};
 
 /// The name and the text of a file.
 pub(crate) type File = (String, String);
@@ -338,4 +338,14 @@ fn a_member_that_votes_and_stays_quiet_has_a_leader_even_if_no_line_names_it() {
     let leaderships = load(&[case("order.log"), case("order.log.1")]).leaderships();
     let outages_us: Vec<_> = leaderships.rows.iter().map(|row| row.before.as_ref().map(|it| it.duration_us)).collect();
     assert_eq!((outages_us, leaderships.before_unnamed_leaders.len()), (vec![Some(8_000), Some(4_000)], 2));
+}
+
+#[test]
+fn a_flood_of_clues_keeps_only_part_of_its_text() {
+    let flood: String = (10..50).map(|second| format!("{second}.000 slow fdatasync\n")).collect();
+    let (_, text) = etcd(&format!("{flood}59.000 a1 became leader at term 2"));
+    let limits = Limits { bytes: text.len() as u64, ..Limits::DEFAULT };
+    let trace = load_with(&[text], LoadOptions { limits, ..LoadOptions::default() }).unwrap();
+    let with_text = trace.statements.iter().filter(|stated| trace.text(stated.position).is_some());
+    assert_eq!((trace.statements.len(), with_text.count()), (41, 11));
 }

@@ -45,7 +45,8 @@ pub struct Trace {
     pub linearizability: Linearizability,
     /// The meaning of the times.
     pub clock: Clock,
-    /// What the lines of an ordinary log state, in order. Their [`text`](Self::text) is always kept.
+    /// What the lines of an ordinary log state, in order. Their [`text`](Self::text) is kept, but that of clues only up
+    /// to a quarter of the limit of bytes.
     pub statements: Vec<Stated>,
     /// The panics and failures that the input itself records.
     pub failures: Vec<RecordedFailure>,

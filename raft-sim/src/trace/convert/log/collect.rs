@@ -11,7 +11,7 @@ use super::names::Names;
 use crate::trace::convert::dialect::{self, Parsed};
 use crate::trace::convert::time::{self, DAY_US, Stamp};
 use crate::trace::convert::{Builder, text};
-use crate::trace::{ClockKind, Format, Source};
+use crate::trace::{ClockKind, Format, Source, Statement};
 use crate::util::fingerprint::Fingerprint;
 
 /// A copy from syslog lacks the time and the level, so only this many bytes at the end are the same.
@@ -43,6 +43,8 @@ pub(in crate::trace::convert) struct Log {
     pub(super) zone: Option<(Time, i32)>,
     /// The first line of each other system that the input has.
     pub(super) other_systems: Vec<(Format, Source)>,
+    /// The bytes of the lines with clues so far.
+    clue_bytes: u64,
     context: Context,
 }
 
@@ -62,7 +64,7 @@ fn zone_shift_us(from: Stamp, to: Stamp) -> i64 {
 impl Log {
     pub(in crate::trace::convert) fn new(format: Format) -> Self {
         let (lines, streams, names, other_systems, context) = Default::default();
-        Self { format, lines, streams, names, zone: None, other_systems, context }
+        Self { format, lines, streams, names, zone: None, other_systems, clue_bytes: 0, context }
     }
 
     /// Returns whether the line may belong to a server.
@@ -115,7 +117,7 @@ impl Log {
         let content = Content {
             statement,
             group: parsed.group.map(|name| self.names.id(name)),
-            text: (out.keep_text || statement.is_some()).then(|| text.into()),
+            text: self.keeps_text(text, statement, out).then(|| text.into()),
         };
         self.lines.push(Line {
             source: out.source,
@@ -135,9 +137,17 @@ impl Log {
             place,
             rank: 0,
             writer: writer.or(self.context.writer),
-            content: (content.text.is_some() || content.group.is_some()).then(|| Box::new(content)),
+            content: (statement.is_some() || content.text.is_some() || content.group.is_some())
+                .then(|| Box::new(content)),
         });
         true
+    }
+
+    /// Reports quote the lines with statements. Clues can fill a whole log, and must leave memory for the events.
+    fn keeps_text(&mut self, text: &str, statement: Option<Statement<NameId>>, out: &Builder) -> bool {
+        let is_clue = matches!(statement, Some(Statement::Clue(..)));
+        self.clue_bytes += if is_clue { text.len() as u64 } else { 0 };
+        out.keep_text || (statement.is_some() && (!is_clue || self.clue_bytes <= out.limits.bytes / 4))
     }
 
     /// A name at the end of a line that was cut off may have lost its last characters.

@@ -1,6 +1,7 @@
 //! The lines of one Raft group, with their servers, their order and their runs.
 
 use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
 
 use super::line::{Line, NameId};
 use super::names::Names;
@@ -13,6 +14,8 @@ use crate::trace::{Clock, Format, LoadError};
 /// The lines of one Raft group, in order by server.
 pub(super) struct Group {
     pub(super) lines: Vec<Line>,
+    /// The range of each server's lines, until a run is chosen.
+    servers: Vec<Range<usize>>,
     /// The lines whose server is not known.
     left_out: Vec<Line>,
     /// The servers that are named after a file or a prefix.
@@ -34,7 +37,13 @@ impl Group {
             writers::check_not_merged(&lines, &nameless)?;
         }
         order::by_server(&mut lines).for_each(|own| starts::mark(own, clock.resolution_us));
-        Ok(Self { boundaries: Boundaries::find(&lines), lines, left_out, nameless })
+        let mut end = 0;
+        let range_of = |own: &mut [Line]| {
+            end += own.len();
+            end - own.len()..end
+        };
+        let servers = order::by_server(&mut lines).map(range_of).collect();
+        Ok(Self { boundaries: Boundaries::find(&lines), servers, lines, left_out, nameless })
     }
 
     pub(super) const fn runs(&self) -> usize {
@@ -43,7 +52,8 @@ impl Group {
 
     /// Copies of the statements of one run.
     pub(super) fn statements_of(&self, run: usize) -> Vec<Line> {
-        let of_run = self.lines.chunk_by(|one, other| one.writer == other.writer).flat_map(|own| {
+        let of_run = self.servers.iter().flat_map(|lines| {
+            let own = &self.lines[lines.clone()];
             let range = self.boundaries.range(own[0].writer, run);
             &own[range.start..range.end.min(own.len())]
         });
