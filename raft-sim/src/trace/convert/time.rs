@@ -107,6 +107,10 @@ fn find(text: &str, within: usize) -> Option<(Stamp, Range<usize>)> {
     let bytes = text.as_bytes();
     (0..bytes.len().min(within)).find_map(|start| {
         let [a, b, b':', c, d, b':', e, f, ref after @ ..] = bytes[start..] else { return None };
+        // In `12:10:00:00`, the first number is not part of the time.
+        if after.strip_prefix(b":").is_some_and(|more| split_digits(more).0.len() == 2) {
+            return None;
+        }
         let (micros, rest) = fraction(after);
         let of_day = ((digits(&[a, b])? * 60 + digits(&[c, d])?) * 60 + digits(&[e, f])?) * SECOND_US + micros;
         let has_fraction = rest.len() < after.len();
