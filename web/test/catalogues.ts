@@ -28,6 +28,7 @@ import { SEARCH_WORDS } from '../src/i18n/en/search-words';
 import { STORIES } from '../src/i18n/en/stories';
 import { HUNT } from '../src/i18n/en/violation-search';
 import { TWIN } from '../src/i18n/en/compare';
+import { OPEN_LINK } from '../src/i18n/en/open-link';
 import { SEARCH, SHARE } from '../src/i18n/en/share';
 import { FILES, LINKS } from '../src/i18n/en/links';
 import { LESSONS } from '../src/i18n/en/lessons';
@@ -107,6 +108,7 @@ export const english: Catalogue = {
   stories: STORIES,
   hunt: HUNT,
   twin: TWIN,
+  openLink: OPEN_LINK,
   share: SHARE,
   search: SEARCH,
   exports: EXPORTS,

@@ -26,6 +26,7 @@ import type { SCENE_CONTROLS } from './en/scene-controls';
 import type { SEARCH_WORDS } from './en/search-words';
 import type { STORIES } from './en/stories';
 import type { HUNT } from './en/violation-search';
+import type { OPEN_LINK } from './en/open-link';
 import type { SEARCH, SHARE } from './en/share';
 import type { FILES, LINKS } from './en/links';
 import type { LESSONS } from './en/lessons';
@@ -107,6 +108,7 @@ export interface Catalogue {
   readonly stories: typeof STORIES;
   readonly hunt: typeof HUNT;
   readonly twin: typeof TWIN;
+  readonly openLink: typeof OPEN_LINK;
   readonly share: typeof SHARE;
   readonly search: typeof SEARCH;
   readonly exports: typeof EXPORTS;

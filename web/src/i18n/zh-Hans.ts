@@ -31,7 +31,7 @@ import { stories } from './zh-Hans/stories';
 import { counterexample } from './zh-Hans/counterexample';
 import { engine } from './zh-Hans/engine';
 import { hunt } from './zh-Hans/violation-search';
-import { search, share } from './zh-Hans/share';
+import { openLink, search, share } from './zh-Hans/share';
 import { files, links } from './zh-Hans/links';
 import { lessons } from './zh-Hans/lessons';
 import { logs } from './zh-Hans/logs';
@@ -211,6 +211,7 @@ export const catalogue: Catalogue = {
   counterexample,
   hunt,
   twin,
+  openLink,
   share,
   search,
   exports,

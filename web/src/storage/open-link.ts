@@ -1,7 +1,7 @@
 /** From a link to the moment that it means. */
 
 import type { Scenario } from '../engine/types';
-import { SHARE } from '../i18n/en/share';
+import { OPEN_LINK } from '../i18n/en/open-link';
 import { Refusal } from '../engine/refusal';
 import type { Session } from '../engine/session';
 import { BadLink } from './parse-link';
@@ -22,7 +22,7 @@ export function scenarioOf(live: Session, { bytes }: Link): Scenario {
     return live.guarded(() => live.ownSimulation.decode(bytes));
   } catch (error) {
     const [version = 0] = bytes;
-    throw version > VERSION && error instanceof Refusal ? new BadLink(SHARE.newer(version, VERSION)) : error;
+    throw version > VERSION && error instanceof Refusal ? new BadLink(OPEN_LINK.newer(version, VERSION)) : error;
   }
 }
 
@@ -42,17 +42,17 @@ export async function arrive(live: Session, { time_us, events }: Place, listener
     while (!there && performance.now() - began < STRETCH_MS) there = live.live(time_us, EVENTS_A_TURN);
     worked += performance.now() - began;
     if (there) break;
-    if (worked > WORK_MS_MAX) return SHARE.tooFar(cluster.timeUs, time_us);
+    if (worked > WORK_MS_MAX) return OPEN_LINK.tooFar(cluster.timeUs, time_us);
     if (worked > QUIET_MS && !told) {
       told = true;
-      listener.tell(SHARE.living(time_us), true);
+      listener.tell(OPEN_LINK.living(time_us), true);
     }
     listener.invalidate();
     const [us, count] = [cluster.timeUs, cluster.eventCount];
     await new Promise((done) => setTimeout(done));
     if (live.generation !== generation || player.playing || cluster.timeUs !== us || cluster.eventCount !== count) return '';
   }
-  if (cluster.timeUs < time_us) return SHARE.stopped(cluster.timeUs);
+  if (cluster.timeUs < time_us) return OPEN_LINK.stopped(cluster.timeUs);
   if (events !== undefined && events !== cluster.eventsOfNow) live.seek(time_us, events);
   return null;
 }

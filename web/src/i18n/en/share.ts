@@ -43,12 +43,8 @@ export const SHARE = spoken('share', {
   untitled: (seed: number) => `Seed ${seed}`,
   about: (servers: number, us: number) => `${plural(servers, 'server', 'servers')}, up to ${timeText(us)}`,
   badLink: (why: string) => `This link cannot be opened: ${why}. The current run is unchanged.`,
-  newer: (version: number, known: number) => `it may come from a newer Playground; its run has version ${version}, and this page supports version ${known}`,
   badFile: (name: string, why: string) => `${name} cannot be opened: ${why}. The current run is unchanged.`,
-  living: (us: number) => `Replaying the run up to ${timeText(us)} …`,
   arrived: (us: number) => `The run is at ${timeText(us)}, as it was shared.`,
-  stopped: (us: number) => `The run ended before that moment, at ${timeText(us)}.`,
-  tooFar: (us: number, to: number) => `Replaying this run is slow. It is at ${timeText(us)} of ${timeText(to)}: press Play to continue.`,
   opened: (name: string, marks: number) => `${name} is open. Press Play${marks > 0 ? `, or V for the first of its ${plural(marks, 'bookmark', 'bookmarks')}` : ''}.`,
 });
 

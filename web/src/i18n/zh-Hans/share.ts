@@ -41,12 +41,8 @@ export const share: Catalogue['share'] = {
   untitled: (seed) => `种子 ${seed}`,
   about: (servers, us) => `${servers} 台服务器，运行到 ${timeText(us)}`,
   badLink: (why) => `无法打开这个链接：${why}。页面保持原样。`,
-  newer: (version, known) => `它可能来自更新的 Playground；它的运行是版本 ${version}，而本页只认识版本 ${known}`,
   badFile: (name, why) => `无法打开 ${name}：${why}。页面保持原样。`,
-  living: (us) => `正在重放这次运行，直到 ${timeText(us)} ……`,
   arrived: (us) => `运行停在 ${timeText(us)}，与分享时一样。`,
-  stopped: (us) => `运行在那一时刻之前就结束了：它停在 ${timeText(us)}。`,
-  tooFar: (us, to) => `重放这次运行要很久。它现在停在 ${timeText(us)}，目标是 ${timeText(to)}：按“播放”继续。`,
   opened: (name, marks) => `已打开 ${name}。请按“播放”${marks > 0 ? `，或按 V 转到它的 ${marks} 个书签中的第一个` : ''}。`,
 };
 
@@ -59,4 +55,11 @@ export const search: Catalogue['search'] = {
   kinds: { action: '操作', doing: '菜单', server: '服务器', view: '视图', scene: '场景', lesson: '课程', question: '问题', setting: '设置' },
   view: '显示它',
   server: '选择它',
+};
+
+export const openLink: Catalogue['openLink'] = {
+  newer: (version, known) => `它可能来自更新的 Playground；它的运行是版本 ${version}，而本页只认识版本 ${known}`,
+  living: (us) => `正在重放这次运行，直到 ${timeText(us)} ……`,
+  stopped: (us) => `运行在那一时刻之前就结束了：它停在 ${timeText(us)}。`,
+  tooFar: (us, to) => `重放这次运行要很久。它现在停在 ${timeText(us)}，目标是 ${timeText(to)}：按“播放”继续。`,
 };
