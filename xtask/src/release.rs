@@ -19,8 +19,8 @@ const PUBLISHED: [&str; 4] = ["raft-core", "raft-sim", "raft-cli", "raft-wasm"];
 /// What each of them must hold.
 const NEVER_LEFT_OUT: [&str; 3] = ["LICENSE-APACHE", "LICENSE-MIT", "README.md"];
 
-/// A few times what sources and licenses come to: beyond this, something was packed that is no source.
-const CRATE_BYTES_MAX: u64 = 500_000;
+/// Well above the 550 kB of raft-sim's sources and licenses. A larger crate probably contains other files.
+const CRATE_BYTES_MAX: u64 = 800_000;
 
 /// Packs the crates as they would be published; returns where they lie.
 pub(crate) fn pack(tools: &Tools, step: &Step) -> Result<Vec<PathBuf>, Error> {
