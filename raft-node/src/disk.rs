@@ -1,0 +1,187 @@
+//! The log file, and the thread that writes it. Saves that arrive during a sync share the next one.
+
+use std::fs::{self, File, TryLockError};
+use std::io::{ErrorKind, Seek, SeekFrom, Write};
+use std::path::{Path, PathBuf};
+
+use anyhow::{Context, Error, bail, ensure};
+use raft_core::{Configuration, Durable, Save, SaveNumber};
+use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
+
+use crate::records::{self, Content, Identity, Salt};
+
+const LOG: &str = "raft.log";
+const NEW_LOG: &str = "raft.log.new";
+/// The file grows by this many zeros at a time. A sync that only overwrites them has no file size to update.
+const ZEROS_BYTES: usize = 256 << 10;
+/// With this many saves in the queue, the event loop waits for the disk.
+const UNSYNCED_MAX: u64 = 1_024;
+
+/// A folder that only this process uses. The operating system releases the lock however the process ends.
+pub(crate) struct LockedDir {
+    path: PathBuf,
+    _lock: File,
+}
+
+pub(crate) fn lock(dir: &Path) -> Result<LockedDir, Error> {
+    let context = || format!("cannot use the folder {}", dir.display());
+    create_dir(&std::path::absolute(dir).with_context(context)?).with_context(context)?;
+    let lock = File::create(dir.join("lock")).with_context(context)?;
+    match lock.try_lock() {
+        Ok(()) => Ok(LockedDir { path: dir.to_owned(), _lock: lock }),
+        Err(TryLockError::WouldBlock) => {
+            bail!("another process uses {}; each server needs its own folder", dir.display())
+        }
+        Err(TryLockError::Error(error)) => Err(error).with_context(context),
+    }
+}
+
+/// Creates a folder and its missing parents, and makes their names durable.
+fn create_dir(dir: &Path) -> std::io::Result<()> {
+    let missing = dir.ancestors().take_while(|ancestor| !ancestor.exists()).count();
+    fs::create_dir_all(dir)?;
+    dir.ancestors().skip(1).take(missing).try_for_each(sync_dir)
+}
+
+/// Windows cannot open a folder as a file.
+fn sync_dir(dir: &Path) -> std::io::Result<()> {
+    if cfg!(unix) { File::open(dir)?.sync_all() } else { Ok(()) }
+}
+
+pub(crate) struct LogFile {
+    dir: LockedDir,
+    /// What the file holds. It shares its entries and its snapshot with the server.
+    content: Content,
+    tail: Tail,
+}
+
+/// The open file.
+struct Tail {
+    file: File,
+    salt: Salt,
+    /// Where the records end, and where the zeros after them end.
+    records_end: u64,
+    file_end: u64,
+}
+
+impl LogFile {
+    /// Reads the folder's log, or creates one with this identity.
+    pub(crate) fn open(dir: LockedDir, identity: Identity) -> Result<Self, Error> {
+        let path = dir.path.join(LOG);
+        let content = read(&path, identity).with_context(|| format!("cannot open {}", path.display()))?;
+        // A new file has no torn record, and what it holds is synced, even if the last process could not sync it.
+        let tail = Tail::create(&dir.path, &content).with_context(|| format!("cannot write {}", path.display()))?;
+        Ok(Self { dir, content, tail })
+    }
+
+    pub(crate) fn first_configuration(&self) -> &Configuration {
+        &self.content.identity.first_configuration
+    }
+
+    pub(crate) fn durable(&self) -> &Durable {
+        &self.content.durable
+    }
+
+    /// Moves the file to a thread of its own. The thread ends at the first error: after a failed sync, the operating
+    /// system may have discarded the data, and a second sync would report success.
+    pub(crate) fn start(mut self) -> Result<Disk, Error> {
+        let (saves, queue) = std::sync::mpsc::channel::<Vec<Save>>();
+        let (report, reports): (UnboundedSender<_>, _) = unbounded_channel();
+        std::thread::Builder::new().name("disk".to_owned()).spawn(move || {
+            while let Ok(mut batch) = queue.recv() {
+                batch.extend(queue.try_iter().flatten());
+                let result = self.write(&batch);
+                let has_failed = result.is_err();
+                if report.send(result).is_err() || has_failed {
+                    return;
+                }
+            }
+        })?;
+        Ok(Disk { saves, reports, requested: SaveNumber::ZERO, synced: SaveNumber::ZERO })
+    }
+
+    /// Makes these saves durable, and returns the number of the last.
+    fn write(&mut self, saves: &[Save]) -> Result<SaveNumber, Error> {
+        saves.iter().for_each(|save| self.content.durable.write(save));
+        let written = if saves.iter().any(|save| save.snapshot.is_some()) {
+            Tail::create(&self.dir.path, &self.content).map(|tail| self.tail = tail)
+        } else {
+            self.tail.append(saves)
+        };
+        written.with_context(|| format!("stopped, because {} cannot be saved", self.dir.path.join(LOG).display()))?;
+        Ok(saves.last().context("an empty batch of saves")?.number)
+    }
+}
+
+fn read(path: &Path, expected: Identity) -> Result<Content, Error> {
+    let file = match fs::read(path) {
+        Err(error) if error.kind() == ErrorKind::NotFound => {
+            return Ok(Content { identity: expected, durable: Durable::default() });
+        }
+        file => file?,
+    };
+    let (content, torn_at) = records::decode_file(&file)?;
+    let Identity { cluster, server, .. } = &content.identity;
+    ensure!(*cluster == expected.cluster, "it belongs to cluster `{cluster}`, but --cluster is `{}`", expected.cluster);
+    ensure!(*server == expected.server, "it belongs to server {}, but --id is {}", server.0, expected.server.0);
+    content.durable.check()?;
+    if let Some(offset) = torn_at {
+        crate::report(format_args!("dropped the torn last record at offset {offset} of {}", path.display()));
+    }
+    Ok(content)
+}
+
+impl Tail {
+    /// Replaces the log atomically by a file with this content.
+    fn create(dir: &Path, content: &Content) -> Result<Self, Error> {
+        let salt = Salt(getrandom::u32().map_err(Error::msg)?);
+        let mut tail = Self { file: File::create(dir.join(NEW_LOG))?, salt, records_end: 0, file_end: 0 };
+        tail.write_and_sync(records::encode_file(salt, content)?)?;
+        fs::rename(dir.join(NEW_LOG), dir.join(LOG)).context("the rename failed")?;
+        sync_dir(dir).context("the folder's sync failed")?;
+        Ok(tail)
+    }
+
+    fn append(&mut self, saves: &[Save]) -> Result<(), Error> {
+        self.write_and_sync(records::encode_saves(self.salt, saves)?)
+    }
+
+    fn write_and_sync(&mut self, mut bytes: Vec<u8>) -> Result<(), Error> {
+        self.file.seek(SeekFrom::Start(self.records_end))?;
+        self.records_end += bytes.len() as u64;
+        if self.records_end > self.file_end {
+            bytes.resize(bytes.len() + ZEROS_BYTES, 0);
+            self.file_end = self.records_end + ZEROS_BYTES as u64;
+        }
+        self.file.write_all(&bytes).context("the write failed")?;
+        self.file.sync_data().context("the sync failed")
+    }
+}
+
+/// The event loop's side of the disk thread.
+pub(crate) struct Disk {
+    saves: std::sync::mpsc::Sender<Vec<Save>>,
+    reports: UnboundedReceiver<Result<SaveNumber, Error>>,
+    requested: SaveNumber,
+    synced: SaveNumber,
+}
+
+impl Disk {
+    pub(crate) fn write(&mut self, saves: Vec<Save>) {
+        if let Some(last) = saves.last() {
+            self.requested = last.number;
+            // If the thread has ended, `synced` returns its error.
+            let _ = self.saves.send(saves);
+        }
+    }
+
+    /// Waits for the next sync, and returns the last save that it covers.
+    pub(crate) async fn synced(&mut self) -> Result<SaveNumber, Error> {
+        self.synced = self.reports.recv().await.context("the disk thread has ended")??;
+        Ok(self.synced)
+    }
+
+    pub(crate) fn has_room(&self) -> bool {
+        self.requested.0 - self.synced.0 < UNSYNCED_MAX
+    }
+}

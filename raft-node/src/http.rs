@@ -1,0 +1,216 @@
+//! The HTTP interface for clients.
+
+use std::net::IpAddr;
+
+use axum::Router;
+use axum::body::{Body, HttpBody, to_bytes};
+use axum::extract::{FromRequestParts, Path};
+use axum::http::header::{CONTENT_TYPE, HOST, LOCATION, ORIGIN, X_CONTENT_TYPE_OPTIONS};
+use axum::http::request::Parts;
+use axum::http::uri::Authority;
+use axum::http::{HeaderMap, HeaderValue, StatusCode, Uri};
+use axum::response::{IntoResponse, Response};
+use axum::routing::{get, post, put};
+use axum::serve::ListenerExt;
+use bytes::Bytes;
+use raft_core::{Index, Rejected};
+use serde_json::json;
+use tokio::net::TcpListener;
+use tokio::sync::{mpsc, oneshot};
+
+use crate::node::Event;
+use crate::request::{Answer, Failure, Request};
+use crate::settings::{Peer, parse_id};
+use crate::store::{KEY_BYTES_MAX, Operation, Refusal, STORE_BYTES_MAX, Serial, VALUE_BYTES_MAX};
+
+const ROUTES: &str = "expected /kv/KEY, /status, /sessions or /members/ID";
+
+/// A status other than 200, with one line of text.
+struct Problem(StatusCode, String);
+
+type Handled = Result<Response, Problem>;
+
+#[derive(Clone)]
+struct Service {
+    events: mpsc::Sender<Event>,
+    is_loopback: bool,
+}
+
+pub(crate) async fn serve(listener: TcpListener, events: mpsc::Sender<Event>) -> std::io::Result<()> {
+    let is_loopback = listener.local_addr()?.ip().is_loopback();
+    let router = Router::new()
+        .route("/kv/{*key}", get(read).put(write).delete(delete))
+        .route("/status", get(|client: Client| client.ask(Request::Status)))
+        .route("/sessions", post(|client: Client| client.ask(Request::Propose(Operation::OpenSession))))
+        .route("/members/{id}", put(add_member).delete(remove_member))
+        .fallback(async || Problem(StatusCode::NOT_FOUND, ROUTES.to_owned()))
+        .with_state(Service { events, is_loopback });
+    axum::serve(listener.tap_io(|stream| drop(stream.set_nodelay(true))), router).await
+}
+
+async fn read(client: Client, Path(key): Path<String>) -> Handled {
+    client.ask(Request::Read(checked_key(key)?)).await
+}
+
+async fn write(client: Client, Path(key): Path<String>, headers: HeaderMap, body: Body) -> Handled {
+    let value = Some(limited_body(body).await?);
+    client.ask(Request::Propose(Operation::Write { key: checked_key(key)?, value, serial: serial(&headers)? })).await
+}
+
+async fn delete(client: Client, Path(key): Path<String>, headers: HeaderMap) -> Handled {
+    let operation = Operation::Write { key: checked_key(key)?, value: None, serial: serial(&headers)? };
+    client.ask(Request::Propose(operation)).await
+}
+
+async fn add_member(client: Client, Path(id): Path<String>, body: Body) -> Handled {
+    let peer = Peer::parse(&id, &String::from_utf8_lossy(&limited_body(body).await?)).map_err(bad_request)?;
+    client.ask(Request::AddMember(peer)).await
+}
+
+async fn remove_member(client: Client, Path(id): Path<String>) -> Handled {
+    client.ask(Request::RemoveMember(parse_id(&id).map_err(bad_request)?)).await
+}
+
+fn checked_key(key: String) -> Result<String, Problem> {
+    if key.len() > KEY_BYTES_MAX {
+        let text = format!("the key has {} bytes; expected at most {KEY_BYTES_MAX}", key.len());
+        return Err(Problem(StatusCode::URI_TOO_LONG, text));
+    }
+    Ok(key)
+}
+
+async fn limited_body(body: Body) -> Result<Bytes, Problem> {
+    let too_large =
+        |found| Problem(StatusCode::PAYLOAD_TOO_LARGE, format!("{found}; expected at most {VALUE_BYTES_MAX} bytes"));
+    let declared = body.size_hint().lower();
+    if declared > VALUE_BYTES_MAX as u64 {
+        return Err(too_large(format!("the value has {declared} bytes")));
+    }
+    to_bytes(body, VALUE_BYTES_MAX).await.map_err(|error| too_large(format!("cannot read the value ({error})")))
+}
+
+fn serial(headers: &HeaderMap) -> Result<Option<Serial>, Problem> {
+    let number = |name: &str| {
+        let parse = |value: &HeaderValue| {
+            let number = value.to_str().ok().and_then(|text| text.parse::<u64>().ok());
+            number.ok_or_else(|| bad_request(format!("expected a number in the header {name}, found {value:?}")))
+        };
+        headers.get(name).map(parse).transpose()
+    };
+    match (number("raft-session")?, number("raft-sequence")?) {
+        (Some(session), Some(sequence)) => Ok(Some(Serial { session: Index(session), sequence })),
+        (None, None) => Ok(None),
+        _ => Err(bad_request("expected both headers Raft-Session and Raft-Sequence, found one".to_owned())),
+    }
+}
+
+fn bad_request(text: String) -> Problem {
+    Problem(StatusCode::BAD_REQUEST, text)
+}
+
+/// A request's access to the event loop. A web page gets none, so that a site that the user visits cannot use the store.
+struct Client {
+    events: mpsc::Sender<Event>,
+    uri: Uri,
+}
+
+impl FromRequestParts<Service> for Client {
+    type Rejection = Problem;
+
+    async fn from_request_parts(parts: &mut Parts, service: &Service) -> Result<Self, Problem> {
+        if let Some(origin) = parts.headers.get(ORIGIN) {
+            return Err(Problem(
+                StatusCode::FORBIDDEN,
+                format!("web pages have no access; found the origin {origin:?}"),
+            ));
+        }
+        // A site can point its own name at 127.0.0.1, and browsers send no Origin with its reads.
+        if let Some(host) = parts.headers.get(HOST).filter(|host| service.is_loopback && !is_loopback(host)) {
+            return Err(Problem(
+                StatusCode::FORBIDDEN,
+                format!("expected the host localhost or 127.0.0.1, found {host:?}"),
+            ));
+        }
+        Ok(Self { events: service.events.clone(), uri: parts.uri.clone() })
+    }
+}
+
+fn is_loopback(host: &HeaderValue) -> bool {
+    Authority::try_from(host.as_bytes()).is_ok_and(|authority| {
+        let name = authority.host().trim_matches(['[', ']']);
+        name.parse::<IpAddr>().is_ok_and(|ip| ip.is_loopback()) || name.eq_ignore_ascii_case("localhost")
+    })
+}
+
+impl Client {
+    async fn ask(self, request: Request) -> Handled {
+        let (reply, answer) = oneshot::channel();
+        // If the event loop has ended, `reply` is dropped.
+        let _ = self.events.send(Event::Requested(request, reply)).await;
+        match answer.await.unwrap_or(Err(Failure::OutcomeUnknown)) {
+            Ok(Answer::Applied(index)) => Ok(json_response(format!("{{\"index\":{index}}}\n"))),
+            Ok(Answer::Status(status)) => Ok(json_response(format!("{}\n", json!(status)))),
+            Ok(Answer::Value(Some(value))) => Ok(([(X_CONTENT_TYPE_OPTIONS, "nosniff")], value).into_response()),
+            Ok(Answer::Value(None)) => Err(Problem(StatusCode::NOT_FOUND, "the key has no value".to_owned())),
+            Err(failure) => {
+                let location = match &failure {
+                    Failure::Redirect(_, address) => Some([(LOCATION, format!("http://{address}{}", self.uri.path()))]),
+                    _ => None,
+                };
+                Ok((location, Problem::from(failure)).into_response())
+            }
+        }
+    }
+}
+
+fn json_response(text: String) -> Response {
+    ([(CONTENT_TYPE, HeaderValue::from_static("application/json"))], Body::from(text)).into_response()
+}
+
+impl From<Failure> for Problem {
+    fn from(failure: Failure) -> Self {
+        use StatusCode as Status;
+        let (status, text) = match failure {
+            Failure::Redirect(leader, address) => (
+                Status::TEMPORARY_REDIRECT,
+                format!("{leader} is the leader; repeat the request at http://{address}, or use `curl -L`"),
+            ),
+            Failure::Rejected(Rejected::NotLeader { .. }) => (
+                Status::SERVICE_UNAVAILABLE,
+                "this server knows no leader; try again, or try another server".to_owned(),
+            ),
+            Failure::Rejected(rejected @ (Rejected::InvalidMembers(_) | Rejected::NothingToChange)) => {
+                (Status::CONFLICT, rejected.to_string())
+            }
+            Failure::Rejected(rejected) => (Status::SERVICE_UNAVAILABLE, format!("{rejected}; try again")),
+            Failure::ReadFailed => {
+                (Status::SERVICE_UNAVAILABLE, "no leader with a quorum confirmed the read; try again".to_owned())
+            }
+            Failure::OutcomeUnknown => {
+                (Status::GATEWAY_TIMEOUT, "the leader stepped down; the request may or may not take effect".to_owned())
+            }
+            Failure::NotAMember(server) => (Status::NOT_FOUND, format!("{server} is not a member")),
+            Failure::DidNotCatchUp(server) => (
+                Status::GATEWAY_TIMEOUT,
+                format!("{server} did not catch up and stays a learner; check that it runs with --join, and try again"),
+            ),
+            Failure::Refused(Refusal::UnknownSession) => {
+                (Status::GONE, "the session is unknown or has expired; open one with POST /sessions".to_owned())
+            }
+            Failure::Refused(Refusal::OldSequence { latest }) => {
+                (Status::CONFLICT, format!("the sequence number is outdated; expected at least {latest}"))
+            }
+            Failure::Refused(Refusal::StoreFull) => (
+                Status::INSUFFICIENT_STORAGE,
+                format!("the store would exceed {STORE_BYTES_MAX} bytes; delete keys first"),
+            ),
+        };
+        Self(status, text)
+    }
+}
+
+impl IntoResponse for Problem {
+    fn into_response(self) -> Response {
+        (self.0, self.1 + "\n").into_response()
+    }
+}

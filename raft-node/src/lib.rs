@@ -1,0 +1,91 @@
+//! A replicated key-value service on raft-core. `docs/node.md` is its manual.
+//!
+//! Read the files in the order in which a write passes through them:
+//!
+//! | file | job |
+//! | --- | --- |
+//! | `http.rs` | turns a client's HTTP request into a `Request` (`request.rs`) |
+//! | `node/mod.rs` | the event loop: passes inputs to [`raft_core::Server`] and executes its effects |
+//! | `node/clients.rs` | starts requests, and answers them when their effects arrive |
+//! | `disk.rs`, `records.rs` | the thread that writes and syncs the log, and the log's format |
+//! | `peers.rs`, `wire.rs` | the connections to other servers, and their protocol |
+//! | `store.rs` | the state machine: keys, client sessions and addresses |
+//!
+//! One thread runs everything except the disk, so nothing is shared and a slow sync delays no heartbeat.
+#![forbid(unsafe_code)]
+
+mod clock;
+mod disk;
+mod http;
+mod node;
+mod observer;
+mod peers;
+mod records;
+mod request;
+mod settings;
+mod store;
+pub mod wire;
+
+use std::convert::Infallible;
+use std::io::Write;
+
+use anyhow::Context;
+use raft_core::Server;
+use tokio::net::TcpListener;
+use tokio::sync::mpsc;
+
+pub use anyhow::Error;
+pub use clock::Clock;
+pub use observer::Observer;
+pub use settings::{Peer, Settings};
+pub use store::describe;
+
+use disk::LogFile;
+use node::Node;
+use peers::Peers;
+
+/// Messages and requests that wait for the event loop. While the queue is full, their connections are not read.
+const EVENTS_MAX: usize = 1024;
+
+/// Runs one server on this thread.
+///
+/// # Errors
+/// Returns when the server cannot start, or when it cannot write or sync its log.
+pub fn run(settings: Settings, clock: Clock, observer: impl Observer) -> Result<Infallible, Error> {
+    settings.check()?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    runtime.block_on(serve(&settings, clock, observer))
+}
+
+async fn serve(settings: &Settings, clock: Clock, mut observer: impl Observer) -> Result<Infallible, Error> {
+    let lock = disk::lock(&settings.dir)?;
+    let peer_listener = listen(settings.listen_address()?, "peers").await?;
+    let http_listener = listen(&settings.http, "clients").await?;
+    let hello = settings.hello(peer_listener.local_addr()?, http_listener.local_addr()?)?;
+
+    let log = LogFile::open(lock, settings.identity()?)?;
+    let (configuration, durable) = (log.first_configuration().clone(), log.durable().clone());
+    let server = Server::start(hello.from, configuration, settings.options()?, durable, clock.now())?;
+    let server = server.with_limits(settings.limits());
+    observer.started(&server, &hello.peer_address, &hello.http_address);
+    observer.flush();
+    report(format_args!(
+        "{} listens for peers at {} and for clients at http://{}",
+        hello.from, hello.peer_address, hello.http_address
+    ));
+
+    let (events, inbox) = mpsc::channel(EVENTS_MAX);
+    tokio::spawn(peers::listen(peer_listener, hello.clone(), events.clone()));
+    tokio::spawn(http::serve(http_listener, events));
+    let peers = Peers::new(hello, settings);
+    Node::new(server, clock, log.start()?, peers, settings.snapshot_entries, observer)?.run(inbox).await
+}
+
+async fn listen(address: &str, purpose: &str) -> Result<TcpListener, Error> {
+    TcpListener::bind(address).await.with_context(|| format!("cannot listen for {purpose} at {address}"))
+}
+
+/// Prints a line for the operator. A closed standard error does not stop the server.
+fn report(line: impl std::fmt::Display) {
+    let _ = std::io::stderr().write_all(format!("{line}\n").as_bytes());
+}

@@ -1,0 +1,31 @@
+//! Hooks for a program that records what a server does.
+
+use raft_core::{Effect, EntryId, SaveNumber, Server};
+
+use crate::wire::Envelope;
+
+/// Receives a server's actions in their order. `raft-sim cluster` writes a trace with it. `()` observes nothing.
+pub trait Observer {
+    /// Both ports listen, and the server is as on its disk.
+    fn started(&mut self, _server: &Server, _peer_address: &str, _http_address: &str) {}
+    /// The next step receives this message.
+    fn receiving(&mut self, _envelope: &Envelope) {}
+    /// A step begins.
+    fn stepping(&mut self, _server: &Server) {}
+    /// A step has ended, and its effects are executed next. A rejected input has none.
+    fn stepped(&mut self, _server: &Server, _effects: &[Effect]) {}
+    /// All saves up to this one are synced.
+    fn saved(&mut self, _through: SaveNumber) {}
+    /// A message is sent. It may still be dropped.
+    fn sent(&mut self, _envelope: &Envelope) {}
+    /// The store has applied an entry.
+    fn applied(&mut self, _entry: EntryId) {}
+    /// The store was replaced by a leader's snapshot, which ends at this entry.
+    fn restored(&mut self, _last: EntryId) {}
+    /// The client that proposed this entry is answered.
+    fn acknowledged(&mut self, _entry: EntryId) {}
+    /// The saves, messages and answers that were reported so far leave the process after this call.
+    fn flush(&mut self) {}
+}
+
+impl Observer for () {}

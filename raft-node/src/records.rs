@@ -1,0 +1,114 @@
+//! The format of the log file. It does no I/O.
+//!
+//! ```text
+//! file:    "raftnode", version, salt, base record, records of saves, zeros
+//! record:  payload length, payload checksum, checksum of these 8 bytes, payload
+//! ```
+//!
+//! Numbers are 32 bits, little-endian. Payloads are postcard. All saves of one sync share a record, so a crash can
+//! tear only the last record, in whichever order the disk writes its sectors.
+
+use anyhow::{Context, Error, bail, ensure};
+use raft_core::{Configuration, Durable, Save, ServerId};
+use serde::{Deserialize, Serialize};
+
+const MAGIC: &[u8; 8] = b"raftnode";
+const VERSION: u32 = 1;
+const FILE_HEADER_BYTES: usize = 16;
+const RECORD_HEADER_BYTES: usize = 12;
+
+/// Whose log this is. It is fixed at the first start.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct Identity {
+    pub(crate) cluster: String,
+    pub(crate) server: ServerId,
+    pub(crate) first_configuration: Configuration,
+}
+
+/// The content of a file. Its base record holds this as it was when the file was created.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) struct Content {
+    pub(crate) identity: Identity,
+    pub(crate) durable: Durable,
+}
+
+/// The initial value of a file's checksums. It is random, so that no client's value can look like a record.
+#[derive(Clone, Copy)]
+pub(crate) struct Salt(pub(crate) u32);
+
+/// The beginning of a new file: its header and its base record.
+pub(crate) fn encode_file(salt: Salt, content: &Content) -> Result<Vec<u8>, Error> {
+    let header = [MAGIC.as_slice(), &VERSION.to_le_bytes(), &salt.0.to_le_bytes()].concat();
+    append_record(header, salt, content)
+}
+
+pub(crate) fn encode_saves(salt: Salt, saves: &[Save]) -> Result<Vec<u8>, Error> {
+    append_record(Vec::new(), salt, &saves)
+}
+
+fn append_record(mut bytes: Vec<u8>, salt: Salt, payload: &impl Serialize) -> Result<Vec<u8>, Error> {
+    let start = bytes.len();
+    bytes.resize(start + RECORD_HEADER_BYTES, 0);
+    let mut bytes = postcard::to_extend(payload, bytes)?;
+    let (header, payload) = bytes[start..].split_at_mut(RECORD_HEADER_BYTES);
+    let length = u32::try_from(payload.len()).context("a record exceeds 4 GiB")?;
+    header[..4].copy_from_slice(&length.to_le_bytes());
+    header[4..8].copy_from_slice(&checksum(salt, payload).to_le_bytes());
+    let header_checksum = checksum(salt, &header[..8]);
+    header[8..].copy_from_slice(&header_checksum.to_le_bytes());
+    Ok(bytes)
+}
+
+/// Replays a file. Also returns the offset of a torn last record, which is left out.
+pub(crate) fn decode_file(file: &[u8]) -> Result<(Content, Option<usize>), Error> {
+    ensure!(file.starts_with(MAGIC), "expected `raftnode` at offset 0; this is not a log of raft-node");
+    let (version, salt) =
+        number_at(file, 8).zip(number_at(file, 12)).context("the header at offset 8 is incomplete")?;
+    ensure!(version == VERSION, "the log has format version {version}; this program reads version {VERSION}");
+    let salt = Salt(salt);
+
+    // The base record was synced before the file got its name, so it cannot be torn.
+    let mut offset = FILE_HEADER_BYTES;
+    let base = record_at(file, offset, salt).with_context(|| damaged(offset))?;
+    let mut content: Content = postcard::from_bytes(base).with_context(|| damaged(offset))?;
+    offset += RECORD_HEADER_BYTES + base.len();
+
+    while let Some(payload) = record_at(file, offset, salt) {
+        let saves: Vec<Save> = postcard::from_bytes(payload).with_context(|| damaged(offset))?;
+        saves.iter().for_each(|save| content.durable.write(save));
+        offset += RECORD_HEADER_BYTES + payload.len();
+    }
+    // A record is written only after the previous one was synced. So a valid later record shows damage.
+    if (offset + 1..file.len()).any(|later| record_at(file, later, salt).is_some()) {
+        bail!(damaged(offset));
+    }
+    let is_torn = file[offset..].iter().any(|&byte| byte != 0);
+    Ok((content, is_torn.then_some(offset)))
+}
+
+fn damaged(offset: usize) -> String {
+    format!("the record at offset {offset} is damaged. Replace this server by one with a new id and an empty folder")
+}
+
+/// The payload of the record at this offset, if the record is complete and its checksums match.
+fn record_at(file: &[u8], offset: usize, salt: Salt) -> Option<&[u8]> {
+    let length = number_at(file, offset).filter(|&length| length > 0)?;
+    if number_at(file, offset + 8)? != checksum(salt, &file[offset..offset + 8]) {
+        return None;
+    }
+    let payload = file[offset + RECORD_HEADER_BYTES..].get(..length as usize)?;
+    (number_at(file, offset + 4)? == checksum(salt, payload)).then_some(payload)
+}
+
+fn number_at(file: &[u8], offset: usize) -> Option<u32> {
+    Some(u32::from_le_bytes(*file.get(offset..)?.first_chunk()?))
+}
+
+fn checksum(salt: Salt, bytes: &[u8]) -> u32 {
+    let mut hasher = crc32fast::Hasher::new_with_initial(salt.0);
+    hasher.update(bytes);
+    hasher.finalize()
+}
+
+#[cfg(test)]
+mod tests;

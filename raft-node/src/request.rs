@@ -1,0 +1,56 @@
+//! What clients ask of the event loop, and its answers.
+
+use bytes::Bytes;
+use raft_core::{Index, Rejected, ServerId, Term};
+use serde::Serialize;
+use tokio::sync::oneshot;
+
+use crate::settings::Peer;
+use crate::store::{Operation, Refusal};
+
+pub(crate) enum Request {
+    Propose(Operation),
+    Read(String),
+    AddMember(Peer),
+    RemoveMember(ServerId),
+    Status,
+}
+
+pub(crate) enum Answer {
+    /// The request took effect with the entry at this index.
+    Applied(Index),
+    Value(Option<Bytes>),
+    Status(Status),
+}
+
+pub(crate) enum Failure {
+    /// Another server leads, and listens for clients at this address.
+    Redirect(ServerId, String),
+    /// raft-core did not accept the request, so it has no effect.
+    Rejected(Rejected),
+    /// The write was committed, but changed nothing.
+    Refused(Refusal),
+    /// The leader stepped down first. The request may or may not take effect.
+    OutcomeUnknown,
+    ReadFailed,
+    NotAMember(ServerId),
+    DidNotCatchUp(ServerId),
+}
+
+pub(crate) type Reply = oneshot::Sender<Result<Answer, Failure>>;
+
+/// A server's own view. It can be outdated.
+#[derive(Serialize)]
+pub(crate) struct Status {
+    pub(crate) id: ServerId,
+    pub(crate) role: &'static str,
+    pub(crate) term: Term,
+    pub(crate) leader: Option<ServerId>,
+    pub(crate) snapshot: Index,
+    pub(crate) applied: Index,
+    pub(crate) commit: Index,
+    pub(crate) last: Index,
+    pub(crate) voters: Vec<ServerId>,
+    pub(crate) learners: Vec<ServerId>,
+    pub(crate) keys: usize,
+}

@@ -1,0 +1,164 @@
+//! The state machine. It is deterministic: the same entries give the same store on every server.
+
+use std::collections::BTreeMap;
+
+use anyhow::{Context, Error};
+use bytes::Bytes;
+use raft_core::{Command, Index, ServerId};
+use serde::{Deserialize, Serialize};
+
+pub(crate) const KEY_BYTES_MAX: usize = 1 << 10;
+pub(crate) const VALUE_BYTES_MAX: usize = 256 << 10;
+/// The event loop serializes the whole store for a snapshot, which must take much less than an election timeout.
+pub(crate) const STORE_BYTES_MAX: usize = 64 << 20;
+/// What a key counts towards [`STORE_BYTES_MAX`] besides its bytes and its value's.
+const KEY_OVERHEAD_BYTES: usize = 64;
+const SESSIONS_MAX: usize = 10_000;
+
+/// The content of a log entry. The order of variants and fields is part of the disk format and of the protocol.
+#[derive(Debug, Serialize, Deserialize)]
+pub(crate) enum Operation {
+    /// Sets a key, or deletes it if there is no value.
+    Write { key: String, value: Option<Bytes>, serial: Option<Serial> },
+    /// Opens a session. Its id is the index of this entry.
+    OpenSession,
+    /// Records where a member listens for peers.
+    SetAddress { server: ServerId, address: String },
+}
+
+/// Identifies a write, so that it is applied once however often its client retries (D§6.3).
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+pub(crate) struct Serial {
+    pub(crate) session: Index,
+    pub(crate) sequence: u64,
+}
+
+/// The reason why a committed write changed nothing.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize, Deserialize)]
+pub(crate) enum Refusal {
+    UnknownSession,
+    OldSequence { latest: u64 },
+    StoreFull,
+}
+
+/// The index at which an operation took effect. For a retry, that of the first attempt.
+pub(crate) type Outcome = Result<Index, Refusal>;
+
+#[derive(Serialize, Deserialize)]
+struct Session {
+    /// The sequence number and outcome of its latest write.
+    latest: Option<(u64, Outcome)>,
+    used_at: Index,
+}
+
+#[derive(Default, Serialize, Deserialize)]
+pub(crate) struct Store {
+    values: BTreeMap<String, Bytes>,
+    /// The size that counts towards [`STORE_BYTES_MAX`].
+    bytes: usize,
+    sessions: BTreeMap<Index, Session>,
+    addresses: BTreeMap<ServerId, String>,
+}
+
+impl Operation {
+    pub(crate) fn encode(&self) -> Result<Command, Error> {
+        Ok(postcard::to_stdvec(self)?.into())
+    }
+
+    pub(crate) fn decode(command: &Command) -> Result<Self, Error> {
+        postcard::from_bytes(command.bytes()).context("a committed entry is not an operation of this version")
+    }
+
+    /// The content of a `SetAddress`. Other commands are skipped without copying their values.
+    pub(crate) fn address_in(command: &Command) -> Option<(ServerId, String)> {
+        const SET_ADDRESS: u8 = 2;
+        command.bytes().strip_prefix(&[SET_ADDRESS]).and_then(|fields| postcard::from_bytes(fields).ok())
+    }
+}
+
+impl Store {
+    pub(crate) fn restore(snapshot: &[u8]) -> Result<Self, Error> {
+        postcard::from_bytes(snapshot).context("a snapshot is not a store of this version")
+    }
+
+    pub(crate) fn snapshot(&self) -> Result<Vec<u8>, Error> {
+        Ok(postcard::to_extend(self, Vec::with_capacity(self.bytes))?)
+    }
+
+    pub(crate) fn get(&self, key: &str) -> Option<Bytes> {
+        self.values.get(key).cloned()
+    }
+
+    pub(crate) fn len(&self) -> usize {
+        self.values.len()
+    }
+
+    pub(crate) fn addresses(&self) -> &BTreeMap<ServerId, String> {
+        &self.addresses
+    }
+
+    pub(crate) fn apply(&mut self, index: Index, operation: Operation) -> Outcome {
+        match operation {
+            Operation::Write { key, value, serial: None } => return self.write(index, key, value),
+            Operation::Write { key, value, serial: Some(serial) } => return self.write_once(index, serial, key, value),
+            Operation::OpenSession => self.open_session(index),
+            Operation::SetAddress { server, address } => drop(self.addresses.insert(server, address)),
+        }
+        Ok(index)
+    }
+
+    fn write(&mut self, index: Index, key: String, value: Option<Bytes>) -> Outcome {
+        let size = |value: Option<&Bytes>| value.map_or(0, |value| KEY_OVERHEAD_BYTES + key.len() + value.len());
+        let bytes = self.bytes - size(self.values.get(&key)) + size(value.as_ref());
+        if bytes > STORE_BYTES_MAX {
+            return Err(Refusal::StoreFull);
+        }
+        self.bytes = bytes;
+        match value {
+            Some(value) => self.values.insert(key, value),
+            None => self.values.remove(&key),
+        };
+        Ok(index)
+    }
+
+    fn write_once(&mut self, index: Index, serial: Serial, key: String, value: Option<Bytes>) -> Outcome {
+        let outcome = match self.sessions.get(&serial.session).ok_or(Refusal::UnknownSession)?.latest {
+            Some((latest, outcome)) if serial.sequence == latest => outcome,
+            Some((latest, _)) if serial.sequence < latest => return Err(Refusal::OldSequence { latest }),
+            _ => self.write(index, key, value),
+        };
+        self.sessions.insert(serial.session, Session { latest: Some((serial.sequence, outcome)), used_at: index });
+        outcome
+    }
+
+    /// Sessions expire by their order in the log and not by time, so that all servers discard the same one.
+    fn open_session(&mut self, index: Index) {
+        if self.sessions.len() >= SESSIONS_MAX
+            && let Some((&oldest, _)) = self.sessions.iter().min_by_key(|(_, session)| session.used_at)
+        {
+            self.sessions.remove(&oldest);
+        }
+        self.sessions.insert(index, Session { latest: None, used_at: index });
+    }
+}
+
+/// A short text for a log entry's command, such as `color=blue`. A long or binary one ends with a checksum.
+#[must_use]
+pub fn describe(command: &Command) -> String {
+    const CHARACTERS_MAX: usize = 40;
+    let text = match Operation::decode(command) {
+        Ok(Operation::Write { key, value: Some(value), .. }) => {
+            format!("{key}={}", String::from_utf8_lossy(&value[..value.len().min(4 * CHARACTERS_MAX)]))
+        }
+        Ok(Operation::Write { key, value: None, .. }) => format!("delete {key}"),
+        Ok(Operation::OpenSession) => "open session".to_owned(),
+        Ok(Operation::SetAddress { server, address }) => format!("{server} at {address}"),
+        Err(_) => char::REPLACEMENT_CHARACTER.to_string(),
+    };
+    let is_readable = |character: &char| !character.is_control() && *character != char::REPLACEMENT_CHARACTER;
+    let shown: String = text.chars().take(CHARACTERS_MAX).take_while(is_readable).collect();
+    if shown == text { shown } else { format!("{shown}… {:08x}", crc32fast::hash(command.bytes())) }
+}
+
+#[cfg(test)]
+mod tests;
