@@ -42,6 +42,7 @@ mod require;
 mod rules;
 mod run;
 mod serve;
+mod serve_routes;
 mod show;
 mod soak;
 mod test;

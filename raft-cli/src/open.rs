@@ -3,6 +3,7 @@
 use std::fs::File;
 use std::io::Write;
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
 
 use raft_sim::trace::Limits;
 
@@ -25,8 +26,8 @@ pub(crate) fn open(args: &Open, out: &mut impl Write) -> Result<(), Error> {
         writeln!(out, "Open this address in a browser.")?;
     }
     out.flush()?;
-    serve::serve(&site, &listener);
-    Ok(())
+    let Err(cause) = serve::serve(Arc::new(site), listener);
+    Err(Error::Scenario(format!("cannot serve at {address}: {cause}")))
 }
 
 fn check_file(path: &Path) -> Result<(), Error> {

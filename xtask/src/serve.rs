@@ -6,6 +6,7 @@ pub(crate) mod server;
 
 use crate::error::Error;
 use std::path::Path;
+use std::sync::Arc;
 
 /// Serves `dir` until the process is stopped.
 pub(crate) fn serve(dir: &Path, port: Option<u16>) -> Result<(), Error> {
@@ -18,6 +19,6 @@ pub(crate) fn serve(dir: &Path, port: Option<u16>) -> Result<(), Error> {
     }
     let (listener, address) = server::listen(port).map_err(|cause| Error::file("serve", dir, cause))?;
     println!("Serving {} at http://{address}/ (Ctrl+C ends it)", root.display());
-    server::serve(&server::Site { root, files: Vec::new() }, &listener);
-    Ok(())
+    let Err(cause) = server::serve(Arc::new(server::Site { root, files: Vec::new() }), listener);
+    Err(Error::file("serve", dir, cause))
 }

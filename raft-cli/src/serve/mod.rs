@@ -1,24 +1,27 @@
-//! The static server: this machine's own pages, for this machine alone.
+//! The static server, which listens only on 127.0.0.1.
 //!
-//! xtask includes this module too, so it uses only the standard library.
+//! xtask includes this module too, and the first `cargo xtask play` waits for its dependencies. It therefore uses plain
+//! hyper, which compiles in less than half the time of axum.
 
-pub(crate) mod http;
+pub(crate) mod connections;
+pub(crate) mod files;
 
-use http::{Method, Request, Response};
-use std::io::{BufRead, BufReader, ErrorKind, Read, Write};
-use std::net::{Ipv4Addr, SocketAddr, TcpListener, TcpStream};
+use std::convert::Infallible;
+use std::io::{self, ErrorKind};
+use std::net::{Ipv4Addr, SocketAddr, TcpListener};
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
-use std::time::Duration;
+use std::sync::Arc;
+
+use files::{Request, Response};
+use http_body_util::Full;
+use hyper::StatusCode;
+use hyper::body::{Bytes, Incoming};
+use hyper::service::service_fn;
 
 const PORT_FIRST: u16 = 8080;
 /// How many ports to try: someone with this many servers running has to choose one.
 const PORTS_TRIED: u16 = 100;
-
-/// A connection that says nothing for this long gives its thread back. Browsers open another without a word.
-const SILENCE_MAX: Duration = Duration::from_secs(30);
-/// Far above what a browser sends, far below what would hurt.
-const HEAD_BYTES_MAX: u64 = 32 * 1024;
 
 /// The files to serve.
 pub(crate) struct Site {
@@ -29,28 +32,36 @@ pub(crate) struct Site {
 }
 
 /// Decides what a request is answered with.
-pub(crate) trait Answer: Sync {
-    /// `head` is the request line with the headers.
-    fn answer(&self, head: &str, request: &Request) -> Response;
-}
-
-/// Serves until the process is stopped.
-pub(crate) fn serve(site: &impl Answer, listener: &TcpListener) {
-    std::thread::scope(|scope| {
-        // A broken or silent connection affects no other one.
-        for stream in listener.incoming().flatten() {
-            scope.spawn(move || converse(site, stream));
-        }
-    });
+pub(crate) trait Answer: Send + Sync + 'static {
+    /// May block, for example until a build ends.
+    fn answer(&self, request: &Request) -> Response;
 }
 
 impl Answer for Site {
-    fn answer(&self, head: &str, request: &Request) -> Response {
-        match self.files.iter().find(|(target, _)| *target == request.target && request.method != Method::Other) {
-            Some((_, path)) => http::private_file(head, path),
-            None => http::answer(&self.root, request),
+    fn answer(&self, request: &Request) -> Response {
+        let target = request.uri().to_string();
+        match self.files.iter().find(|(own, _)| *own == target && files::is_read(request)) {
+            Some((_, path)) => files::private_file(request, path),
+            None => files::answer(&self.root, request),
         }
     }
+}
+
+/// Serves until the process is stopped.
+pub(crate) fn serve(site: Arc<impl Answer>, listener: TcpListener) -> io::Result<Infallible> {
+    let service = service_fn(move |request: hyper::Request<Incoming>| {
+        let response = respond(Arc::clone(&site), request.map(drop));
+        async { Ok(response.await) }
+    });
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build()?;
+    runtime.block_on(connections::accept(listener, service))
+}
+
+/// Answers on another thread, so that a slow answer delays no other one.
+pub(crate) async fn respond(site: Arc<impl Answer>, request: Request) -> hyper::Response<Full<Bytes>> {
+    let answer = tokio::task::spawn_blocking(move || site.answer(&request)).await;
+    let response = answer.unwrap_or_else(|_| Response::plain(StatusCode::INTERNAL_SERVER_ERROR));
+    response.with_headers().map(Full::from)
 }
 
 /// Listens on 127.0.0.1: on `port`, or else on the first free one.
@@ -61,7 +72,7 @@ pub(crate) fn listen(port: Option<u16>) -> Result<(TcpListener, SocketAddr), Str
     }
 }
 
-fn bind(port: u16) -> std::io::Result<(TcpListener, SocketAddr)> {
+fn bind(port: u16) -> io::Result<(TcpListener, SocketAddr)> {
     let listener = TcpListener::bind((Ipv4Addr::LOCALHOST, port))?;
     listener.local_addr().map(|address| (listener, address))
 }
@@ -77,50 +88,11 @@ fn first_free(ports: std::ops::Range<u16>) -> Result<(TcpListener, SocketAddr), 
     Err(format!("all ports from {first} to {last} are taken; choose another with `--port N`"))
 }
 
-fn port_error(port: u16, cause: &std::io::Error) -> String {
+fn port_error(port: u16, cause: &io::Error) -> String {
     format!(
         "cannot listen on port {port} of 127.0.0.1: {cause}; choose another port with `--port N`, or any free port with \
          `--port 0`"
     )
-}
-
-fn converse(site: &impl Answer, stream: TcpStream) -> std::io::Result<()> {
-    stream.set_read_timeout(Some(SILENCE_MAX))?;
-    stream.set_write_timeout(Some(SILENCE_MAX))?;
-    // Heads and small bodies are each written at once; waiting to fill a packet would only delay them.
-    stream.set_nodelay(true)?;
-    let mut writer = stream.try_clone()?;
-    let mut reader = BufReader::new(stream);
-    loop {
-        let Some(head) = read_head(&mut reader)? else { return Ok(()) };
-        let (response, method, keep_alive) = match http::parse(&head) {
-            Some(request) => (site.answer(&head, &request), request.method, request.keep_alive),
-            None => (Response::plain(http::BAD_REQUEST), Method::Get, false),
-        };
-        let mut bytes = response.head(keep_alive).into_bytes();
-        if method != Method::Head {
-            bytes.extend_from_slice(&response.body);
-        }
-        writer.write_all(&bytes)?;
-        if !keep_alive {
-            return Ok(());
-        }
-    }
-}
-
-/// The head of the next request without its empty line; `None` where the other side has ended.
-fn read_head(reader: &mut impl BufRead) -> std::io::Result<Option<String>> {
-    let mut limited = reader.take(HEAD_BYTES_MAX);
-    let mut head = Vec::new();
-    loop {
-        if limited.read_until(b'\n', &mut head)? == 0 {
-            return Ok(None);
-        }
-        if head.ends_with(b"\r\n\r\n") {
-            head.truncate(head.len() - 4);
-            return Ok(Some(String::from_utf8_lossy(&head).into_owned()));
-        }
-    }
 }
 
 /// Starts a browser if there is a display. Returns whether one was started.
@@ -149,7 +121,45 @@ pub(crate) fn open_browser(url: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
+    use std::io::{Read, Write};
+    use std::net::{Shutdown, TcpStream};
+    use std::sync::Barrier;
+
     use super::*;
+
+    /// Answers with the path. Two requests for `/meet` wait for each other.
+    struct Echo(Barrier);
+
+    impl Answer for Echo {
+        fn answer(&self, request: &Request) -> Response {
+            if request.uri() == "/meet" {
+                self.0.wait();
+            }
+            Response { body: format!("<{}>", request.uri()).into_bytes(), ..Response::plain(StatusCode::OK) }
+        }
+    }
+
+    fn start() -> SocketAddr {
+        let (listener, address) = listen(Some(0)).unwrap();
+        std::thread::spawn(move || serve(Arc::new(Echo(Barrier::new(2))), listener));
+        address
+    }
+
+    /// Sends the requests, and closes the sending side.
+    fn send(address: SocketAddr, requests: &str) -> TcpStream {
+        let mut client = TcpStream::connect(address).unwrap();
+        client.set_read_timeout(Some(std::time::Duration::from_secs(60))).unwrap();
+        client.write_all(requests.as_bytes()).unwrap();
+        // This fails if the server has closed the connection already.
+        let _ = client.shutdown(Shutdown::Write);
+        client
+    }
+
+    fn answers(mut client: TcpStream) -> String {
+        let mut text = String::new();
+        client.read_to_string(&mut text).unwrap();
+        text
+    }
 
     #[test]
     fn a_taken_port_is_stepped_over_unless_it_was_asked_for() {
@@ -163,36 +173,26 @@ mod tests {
 
     #[test]
     fn one_connection_carries_several_requests_and_a_head_has_no_body() {
-        let root = std::env::temp_dir().join(format!("raft-xtask-serve-{}", std::process::id()));
-        std::fs::create_dir_all(&root).unwrap();
-        std::fs::write(root.join("index.html"), "<p>home</p>").unwrap();
-        let (listener, address) = listen(Some(0)).unwrap();
-        let served = Site { root: root.canonicalize().unwrap(), files: Vec::new() };
-        let server = std::thread::spawn(move || {
-            let (stream, _) = listener.accept().unwrap();
-            converse(&served, stream)
-        });
-
-        let mut client = TcpStream::connect(address).unwrap();
-        client
-            .write_all(b"HEAD / HTTP/1.1\r\n\r\nGET / HTTP/1.1\r\n\r\nGET /x HTTP/1.1\r\nConnection: close\r\n\r\n")
-            .unwrap();
-        let mut text = String::new();
-        client.read_to_string(&mut text).unwrap();
-        server.join().unwrap().unwrap();
-        std::fs::remove_dir_all(&root).unwrap();
-
-        assert_eq!(text.matches("HTTP/1.1 200 OK\r\n").count(), 2, "{text}");
-        assert_eq!(text.matches("Content-Length: 11\r\n").count(), 2, "{text}");
-        assert_eq!(text.matches("<p>home</p>").count(), 1, "{text}");
-        assert!(text.ends_with("404 Not Found\n"), "{text}");
+        let text = answers(send(start(), "HEAD /a HTTP/1.1\r\n\r\nGET /a HTTP/1.1\r\n\r\nGET /bc HTTP/1.1\r\n\r\n"));
+        assert_eq!(text.matches("HTTP/1.1 200 OK\r\n").count(), 3, "{text}");
+        assert_eq!(text.matches("Content-Length: 4\r\n").count(), 2, "{text}");
+        assert_eq!(text.matches("</a>").count(), 1, "{text}");
+        assert!(text.ends_with("</bc>"), "{text}");
     }
 
     #[test]
-    fn a_head_without_end_is_not_read_for_ever() {
-        let endless = vec![b'x'; 100_000];
-        assert_eq!(read_head(&mut endless.as_slice()).unwrap(), None);
-        let whole = b"GET / HTTP/1.1\r\nHost: x\r\n\r\nrest";
-        assert_eq!(read_head(&mut whole.as_slice()).unwrap().unwrap(), "GET / HTTP/1.1\r\nHost: x");
+    fn an_answer_that_blocks_delays_no_other() {
+        let address = start();
+        for client in [(); 2].map(|()| send(address, "GET /meet HTTP/1.1\r\n\r\n")) {
+            assert!(answers(client).ends_with("</meet>"));
+        }
+    }
+
+    #[test]
+    fn a_malformed_request_and_an_endless_head_are_refused() {
+        let address = start();
+        assert!(answers(send(address, "GET / a HTTP/1.1\r\n\r\n")).starts_with("HTTP/1.1 400"));
+        let endless = format!("{:x<32768}", "GET / HTTP/1.1\r\nName: ");
+        assert!(answers(send(address, &endless)).starts_with("HTTP/1.1 431"));
     }
 }

@@ -3,8 +3,9 @@
 use super::job::{Job, Status};
 use crate::error::Error;
 use crate::serve::server::Answer;
-use crate::serve::server::http::{self, Request, Response};
+use crate::serve::server::files::{self, Request, Response};
 use crate::{go, progress};
+use hyper::StatusCode;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
@@ -20,16 +21,19 @@ pub(super) struct Builds {
 }
 
 impl Answer for Builds {
-    fn answer(&self, _head: &str, request: &Request) -> Response {
-        let path = request.target.split(['?', '#']).next().unwrap_or_default();
-        let name = path.trim_start_matches('/');
+    fn answer(&self, request: &Request) -> Response {
+        let name = request.uri().path().trim_start_matches('/');
         if let Some(file) = name.strip_prefix("go/") {
             return self.go_file(file, request);
         }
         if has_content_hash(name) {
             // An open page keeps asking for the files of the build that it came from.
             let complete = file_of(&self.dist, request);
-            return if complete.status == http::NOT_FOUND { file_of(&self.preview_folder, request) } else { complete };
+            return if complete.status == StatusCode::NOT_FOUND {
+                file_of(&self.preview_folder, request)
+            } else {
+                complete
+            };
         }
         let (job, folder) = if is_self_contained(name) || self.site.is_ready() {
             (&self.site, &self.dist)
@@ -70,7 +74,7 @@ fn is_self_contained(name: &str) -> bool {
 }
 
 fn file_of(folder: &Path, request: &Request) -> Response {
-    folder.canonicalize().map_or_else(|_| Response::plain(http::NOT_FOUND), |root| http::answer(&root, request))
+    folder.canonicalize().map_or_else(|_| Response::plain(StatusCode::NOT_FOUND), |root| files::answer(&root, request))
 }
 
 fn being_built() -> Response {
@@ -80,14 +84,14 @@ fn being_built() -> Response {
         header: Some((BUILDING_HEADER, "1".to_owned())),
         has_its_own_policy: true,
         body: page.into_bytes(),
-        ..Response::plain("503 Service Unavailable")
+        ..Response::plain(StatusCode::SERVICE_UNAVAILABLE)
     }
 }
 
 fn failed(error: &Error) -> Response {
     let text = format!("The build failed. Mend the cause and reload this page.\n\n{error}\n");
     progress::say(&error.to_string());
-    Response { body: text.into_bytes(), ..Response::plain("500 Internal Server Error") }
+    Response { body: text.into_bytes(), ..Response::plain(StatusCode::INTERNAL_SERVER_ERROR) }
 }
 
 fn escaped(text: &str) -> String {

@@ -21,7 +21,7 @@ pub(crate) fn play(tools: Tools, port: Option<u16>, open: bool) -> Result<(), Er
     let (listener, address) = server::listen(port).map_err(|cause| Error::file("serve", &builds.dist, cause))?;
     let url = format!("http://{address}/");
     let served = Arc::clone(&builds);
-    let serving = std::thread::spawn(move || server::serve(&*served, &listener));
+    let serving = std::thread::spawn(move || server::serve(served, listener));
     let has_browser = open && server::open_browser(&url);
 
     let is_complete = builds.site.is_ready();
@@ -42,8 +42,8 @@ pub(crate) fn play(tools: Tools, port: Option<u16>, open: bool) -> Result<(), Er
         Ok(()) => say(&format!("The complete site is in {}, and is now served at {url}", builds.dist.display())),
         Err(error) => say(&format!("Only the preview is served, because the complete site failed to build: {error}")),
     }
-    serving.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
-    Ok(())
+    let Err(cause) = serving.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
+    Err(Error::file("serve", &builds.dist, cause))
 }
 
 fn builds(tools: &Arc<Tools>) -> Builds {

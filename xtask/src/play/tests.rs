@@ -1,7 +1,7 @@
 use super::answers::{BUILDING_HEADER, Builds};
 use super::job::Job;
 use crate::error::Error;
-use crate::serve::server::{Answer, http};
+use crate::serve::server::Answer;
 use std::path::{Path, PathBuf};
 use std::sync::mpsc::{Sender, channel};
 use std::sync::{Arc, Mutex};
@@ -42,16 +42,18 @@ impl Play {
         Self { root, builds, preview: preview.1, site: site.1, go: go.1 }
     }
 
-    /// The head and the body of the answer.
+    /// The status, the headers and the body of the answer, each on its own line.
     fn get(&self, target: &str) -> String {
-        let head = format!("GET {target} HTTP/1.1");
-        let response = self.builds.answer(&head, &http::parse(&head).unwrap());
-        response.head(true) + &String::from_utf8(response.body).unwrap()
+        let response = self.builds.answer(&hyper::Request::get(target).body(()).unwrap());
+        let (head, body) = response.with_headers().into_parts();
+        format!("{}\n{:?}\n{}", head.status, head.headers, String::from_utf8(body).unwrap())
     }
 
     fn is_building(&self, target: &str) -> bool {
         let answer = self.get(target);
-        answer.starts_with("HTTP/1.1 503") && answer.contains(BUILDING_HEADER) && answer.contains("is being built")
+        answer.starts_with("503")
+            && answer.contains(&BUILDING_HEADER.to_lowercase())
+            && answer.contains("is being built")
     }
 }
 
@@ -71,16 +73,16 @@ fn the_preview_is_served_until_the_complete_site_is_built() {
     let play = Play::new("order");
     assert!(play.is_building("/?scenario=figure-8"));
     finish(&play.builds.preview, &play.preview);
-    assert!(play.get("/").ends_with("\r\npreview"));
+    assert!(play.get("/").ends_with("\npreview"));
     assert!(play.is_building("/raft-playground.lessons.html"));
-    assert!(play.get("/").ends_with("\r\npreview"));
+    assert!(play.get("/").ends_with("\npreview"));
 
     finish(&play.builds.site, &play.site);
-    assert!(play.get("/").ends_with("\r\nsite"));
-    assert!(play.get("/raft-playground.lessons.html").ends_with("\r\nsite"));
+    assert!(play.get("/").ends_with("\nsite"));
+    assert!(play.get("/raft-playground.lessons.html").ends_with("\nsite"));
     // A page that was opened from the preview still gets its lazy chunks.
-    assert!(play.get("/late-AAAA1111.js").ends_with("\r\npreview"));
-    assert!(play.get("/late-BBBB2222.js").starts_with("HTTP/1.1 404"));
+    assert!(play.get("/late-AAAA1111.js").ends_with("\npreview"));
+    assert!(play.get("/late-BBBB2222.js").starts_with("404"));
 }
 
 #[test]
@@ -88,9 +90,9 @@ fn the_go_compiler_is_announced_while_the_page_is_served() {
     let play = Play::new("go");
     finish(&play.builds.preview, &play.preview);
     assert!(play.is_building("/go/manifest.json"));
-    assert!(play.get("/").ends_with("\r\npreview"));
+    assert!(play.get("/").ends_with("\npreview"));
     finish(&play.builds.go, &play.go);
-    assert!(play.get("/go/manifest.json").ends_with("\r\ngo"));
+    assert!(play.get("/go/manifest.json").ends_with("\ngo"));
 }
 
 #[test]
@@ -98,8 +100,8 @@ fn a_request_for_a_script_waits_for_its_build() {
     let play = Play::new("script");
     play.preview.send(Ok(())).unwrap();
     play.site.send(Ok(())).unwrap();
-    assert!(play.get("/raft-playground.js").ends_with("\r\npreview"));
-    assert!(play.get("/raft-playground.iife.js").ends_with("\r\nsite"));
+    assert!(play.get("/raft-playground.js").ends_with("\npreview"));
+    assert!(play.get("/raft-playground.iife.js").ends_with("\nsite"));
 }
 
 #[test]
@@ -107,10 +109,10 @@ fn a_failed_build_is_shown_and_the_next_request_builds_again() {
     let play = Play::new("failure");
     play.preview.send(Err(Error::unfit("main.ts has a syntax error", "expected none"))).unwrap();
     let answer = play.get("/raft-playground.js");
-    assert!(answer.starts_with("HTTP/1.1 500") && answer.contains("main.ts has a syntax error"), "{answer}");
+    assert!(answer.starts_with("500") && answer.contains("main.ts has a syntax error"), "{answer}");
     assert!(play.is_building("/"));
     finish(&play.builds.preview, &play.preview);
-    assert!(play.get("/").ends_with("\r\npreview"));
+    assert!(play.get("/").ends_with("\npreview"));
 }
 
 #[test]

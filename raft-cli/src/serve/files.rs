@@ -1,7 +1,8 @@
-//! What a request for a static file is answered with: no sockets in here, so that all of it can be tested.
+//! Answers a request for a static file. This file uses no sockets.
 
-use std::fmt::Write as _;
 use std::path::{Path, PathBuf};
+
+use hyper::{Method, StatusCode, header};
 
 /// The page's own headers, as a host should send them. lit names its Trusted Types policy `lit-html`; workers, and the classic
 /// script in frames without an origin, are started by two of the page's own; wasm needs
@@ -25,25 +26,13 @@ const SINGLE_FILE_MARK: &str = r#"<script type="text/plain" id="raft-playground-
 /// Sets its own policy too. In a sandboxed frame, WebKit would match nothing with the header's `'self'`.
 const FRAME_PAGE: &str = "embed.html";
 
-/// The first line of a request, and whether the connection is to stay open.
-#[derive(Debug, PartialEq, Eq)]
-pub(crate) struct Request {
-    pub(crate) method: Method,
-    pub(crate) target: String,
-    pub(crate) keep_alive: bool,
-}
-
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(crate) enum Method {
-    Get,
-    Head,
-    Other,
-}
+/// A request without its body, which no file needs.
+pub(crate) type Request = hyper::Request<()>;
 
 /// What to send. A body is read into memory: the largest file of the site is a few hundred kilobytes.
 #[derive(Debug, PartialEq, Eq)]
 pub(crate) struct Response {
-    pub(crate) status: &'static str,
+    pub(crate) status: StatusCode,
     pub(crate) content_type: &'static str,
     /// One more header, as name and value.
     pub(crate) header: Option<(&'static str, String)>,
@@ -52,61 +41,43 @@ pub(crate) struct Response {
 }
 
 impl Response {
-    pub(crate) fn plain(status: &'static str) -> Self {
+    pub(crate) fn plain(status: StatusCode) -> Self {
         let body = format!("{status}\n").into_bytes();
         Self { status, content_type: "text/plain; charset=utf-8", header: None, has_its_own_policy: false, body }
     }
 
-    /// Everything before the body.
-    pub(crate) fn head(&self, keep_alive: bool) -> String {
-        let mut head = format!("HTTP/1.1 {}\r\n", self.status);
-        let connection = if keep_alive { "keep-alive" } else { "close" };
-        let length = self.body.len().to_string();
-        let own =
-            [("Content-Type", self.content_type), ("Content-Length", length.as_str()), ("Connection", connection)];
-        let header = self.header.as_ref().map(|(name, value)| (*name, value.as_str()));
-        let allow = (self.status == METHOD_NOT_ALLOWED).then_some(("Allow", "GET, HEAD"));
+    /// Adds the headers that every answer carries.
+    pub(crate) fn with_headers(self) -> hyper::Response<Vec<u8>> {
+        let mut response = hyper::Response::builder()
+            .status(self.status)
+            .header(header::CONTENT_TYPE, self.content_type)
+            .header(header::CONTENT_LENGTH, self.body.len());
+        let own = self.header.as_ref().map(|(name, value)| (*name, value.as_str()));
         let security = SECURITY_HEADERS.into_iter().skip(usize::from(self.has_its_own_policy));
-        for (name, value) in own.into_iter().chain(header).chain(allow).chain(security) {
-            // Writing to a String cannot fail.
-            let _ = write!(head, "{name}: {value}\r\n");
+        for (name, value) in own.into_iter().chain(security) {
+            response = response.header(name, value);
         }
-        head + "\r\n"
+        // Only `header` can be invalid, and a plain response has none.
+        response.body(self.body).unwrap_or_else(|_| Self::plain(StatusCode::BAD_REQUEST).with_headers())
     }
 }
 
-pub(crate) const BAD_REQUEST: &str = "400 Bad Request";
-pub(crate) const NOT_FOUND: &str = "404 Not Found";
-const METHOD_NOT_ALLOWED: &str = "405 Method Not Allowed";
-
-/// Reads the head of a request, up to the empty line. `None`: this is no HTTP/1 request.
-pub(crate) fn parse(head: &str) -> Option<Request> {
-    let mut lines = head.split("\r\n");
-    let mut words = lines.next()?.split(' ');
-    let (method, target, version) = (words.next()?, words.next()?, words.next()?);
-    if !version.starts_with("HTTP/1.") || words.next().is_some() {
-        return None;
-    }
-    let method = match method {
-        "GET" => Method::Get,
-        "HEAD" => Method::Head,
-        _ => Method::Other,
-    };
-    let asks_to_close = lines
-        .filter_map(|line| line.split_once(':'))
-        .any(|(name, value)| name.eq_ignore_ascii_case("connection") && value.trim().eq_ignore_ascii_case("close"));
-    // A request of another method may carry a body, which is not read: the connection cannot go on behind it.
-    let keep_alive = version == "HTTP/1.1" && !asks_to_close && method != Method::Other;
-    Some(Request { method, target: target.to_owned(), keep_alive })
+pub(crate) fn is_read(request: &Request) -> bool {
+    [Method::GET, Method::HEAD].contains(request.method())
 }
 
 /// Answers a request from the files beneath `root`, which must be a canonical path.
 pub(crate) fn answer(root: &Path, request: &Request) -> Response {
-    if request.method == Method::Other {
-        return Response::plain(METHOD_NOT_ALLOWED);
+    if !is_read(request) {
+        let allow = ("Allow", "GET, HEAD".to_owned());
+        return Response { header: Some(allow), ..Response::plain(StatusCode::METHOD_NOT_ALLOWED) };
     }
-    let path = request.target.split(['?', '#']).next().unwrap_or_default();
-    let Some(segments) = segments(path) else { return Response::plain(BAD_REQUEST) };
+    if request.uri().authority().is_some() {
+        // Only a proxy is asked for a whole address.
+        return Response::plain(StatusCode::BAD_REQUEST);
+    }
+    let path = request.uri().path();
+    let Some(segments) = segments(path) else { return Response::plain(StatusCode::BAD_REQUEST) };
     let mut file: PathBuf = root.to_path_buf();
     file.extend(&segments);
     if file.is_dir() {
@@ -116,24 +87,27 @@ pub(crate) fn answer(root: &Path, request: &Request) -> Response {
                 .split('/')
                 .filter(|segment| !segment.is_empty())
                 .fold(String::new(), |all, segment| all + "/" + segment);
-            return Response { header: Some(("Location", location + "/")), ..Response::plain("301 Moved Permanently") };
+            return Response {
+                header: Some(("Location", location + "/")),
+                ..Response::plain(StatusCode::MOVED_PERMANENTLY)
+            };
         }
         file.push("index.html");
     }
     // Resolves links as well: whatever the way, the file served is one beneath the root.
-    let Ok(real) = file.canonicalize() else { return Response::plain(NOT_FOUND) };
+    let Ok(real) = file.canonicalize() else { return Response::plain(StatusCode::NOT_FOUND) };
     if !real.starts_with(root) {
-        return Response::plain(NOT_FOUND);
+        return Response::plain(StatusCode::NOT_FOUND);
     }
     match std::fs::read(&real) {
         Ok(body) => Response {
-            status: "200 OK",
+            status: StatusCode::OK,
             content_type: content_type(&real),
             header: None,
             has_its_own_policy: real.ends_with(FRAME_PAGE) || is_single_file(&real, &body),
             body,
         },
-        Err(_) => Response::plain(NOT_FOUND),
+        Err(_) => Response::plain(StatusCode::NOT_FOUND),
     }
 }
 
@@ -143,12 +117,13 @@ fn is_single_file(path: &Path, body: &[u8]) -> bool {
 
 /// Answers with a user's file as plain text. The request must name this machine as its host, because another site could
 /// read the file by resolving its own name to 127.0.0.1 (DNS rebinding).
-pub(crate) fn private_file(head: &str, path: &Path) -> Response {
-    let host = head.lines().filter_map(|line| line.split_once(':')).find(|(name, _)| name.eq_ignore_ascii_case("host"));
-    if !matches!(host.and_then(|(_, host)| host.trim().split(':').next()), Some("127.0.0.1" | "localhost")) {
-        return Response::plain("403 Forbidden");
+pub(crate) fn private_file(request: &Request, path: &Path) -> Response {
+    let host = request.headers().get(header::HOST).and_then(|host| host.to_str().ok());
+    if !matches!(host.and_then(|host| host.split(':').next()), Some("127.0.0.1" | "localhost")) {
+        return Response::plain(StatusCode::FORBIDDEN);
     }
-    std::fs::read(path).map_or(Response::plain(NOT_FOUND), |body| Response { body, ..Response::plain("200 OK") })
+    std::fs::read(path)
+        .map_or(Response::plain(StatusCode::NOT_FOUND), |body| Response { body, ..Response::plain(StatusCode::OK) })
 }
 
 /// The decoded names between the slashes, or `None` where one of them is not a plain file name: steps upwards, and
@@ -218,8 +193,13 @@ mod tests {
         }
 
         fn get(&self, target: &str) -> Response {
-            answer(&self.0, &Request { method: Method::Get, target: target.to_owned(), keep_alive: true })
+            answer(&self.0, &hyper::Request::get(target).body(()).unwrap())
         }
+    }
+
+    /// The value of a header as it is sent.
+    fn sent(response: Response, name: &str) -> Option<String> {
+        response.with_headers().headers().get(name).map(|value| value.to_str().unwrap().to_owned())
     }
 
     impl Drop for Site {
@@ -235,7 +215,7 @@ mod tests {
         assert_eq!(site.get("/?seed=7").body, b"<p>home</p>");
         assert_eq!(site.get("/guide/").body, b"<p>guide</p>");
         let moved = site.get("/guide");
-        assert_eq!((moved.status, moved.header), ("301 Moved Permanently", Some(("Location", "/guide/".into()))));
+        assert_eq!((moved.status, moved.header), (StatusCode::MOVED_PERMANENTLY, Some(("Location", "/guide/".into()))));
         // Two slashes in front would lead the browser to another host.
         assert_eq!(site.get("//guide").header, Some(("Location", "/guide/".into())));
     }
@@ -245,7 +225,7 @@ mod tests {
         let site = Site::new("decode");
         assert_eq!(site.get("/a%20b%20%C3%A9.js").body, b"1");
         for broken in ["/%", "/%4", "/%zz", "/%ff", "/%+1"] {
-            assert_eq!(site.get(broken).status, BAD_REQUEST, "{broken}");
+            assert_eq!(site.get(broken).status, StatusCode::BAD_REQUEST, "{broken}");
         }
     }
 
@@ -264,14 +244,13 @@ mod tests {
             "secret.txt",
             "http://127.0.0.1/secret.txt",
             "*",
-            "",
         ] {
             let response = site.get(target);
-            assert_eq!(response.status, BAD_REQUEST, "{target}");
+            assert_eq!(response.status, StatusCode::BAD_REQUEST, "{target}");
             assert!(!response.body.windows(6).any(|bytes| bytes == b"secret"), "{target}");
         }
         let absolute = site.0.parent().unwrap().join("secret.txt");
-        assert_eq!(site.get(&format!("/{}", absolute.display())).status, NOT_FOUND);
+        assert_eq!(site.get(&format!("/{}", absolute.display())).status, StatusCode::NOT_FOUND);
     }
 
     #[cfg(unix)]
@@ -279,50 +258,48 @@ mod tests {
     fn a_link_that_leads_outside_is_not_followed() {
         let site = Site::new("link");
         std::os::unix::fs::symlink(site.0.parent().unwrap().join("secret.txt"), site.0.join("link.txt")).unwrap();
-        assert_eq!(site.get("/link.txt").status, NOT_FOUND);
+        assert_eq!(site.get("/link.txt").status, StatusCode::NOT_FOUND);
     }
 
     #[test]
     fn what_is_not_there_is_a_plain_404() {
         let response = Site::new("absent").get("/nowhere.js");
-        assert_eq!((response.status, response.body.as_slice()), (NOT_FOUND, b"404 Not Found\n".as_slice()));
-        assert!(response.head(true).contains("Content-Type: text/plain; charset=utf-8\r\n"));
+        assert_eq!((response.status, response.body.as_slice()), (StatusCode::NOT_FOUND, b"404 Not Found\n".as_slice()));
+        assert_eq!(sent(response, "Content-Type").unwrap(), "text/plain; charset=utf-8");
     }
 
     #[test]
     fn every_answer_carries_the_security_headers_and_its_length() {
         let site = Site::new("headers");
         for target in ["/", "/engine.wasm", "/nowhere", "/%", "/guide"] {
-            let response = site.get(target);
-            let head = response.head(true);
-            assert!(head.starts_with(&format!("HTTP/1.1 {}\r\n", response.status)), "{head}");
-            assert!(head.ends_with("\r\n\r\n") && head.matches("\r\n\r\n").count() == 1, "{head}");
-            assert!(head.contains(&format!("\r\nContent-Length: {}\r\n", response.body.len())), "{head}");
-            assert!(head.contains("\r\nX-Content-Type-Options: nosniff\r\n"), "{head}");
-            assert!(head.contains("\r\nReferrer-Policy: no-referrer\r\n"), "{head}");
-            assert!(head.contains("\r\nCache-Control: no-cache\r\n"), "{head}");
-            let expected = "\r\nContent-Security-Policy: default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
+            let header = |name: &str| sent(site.get(target), name).unwrap();
+            assert_eq!(header("Content-Length"), site.get(target).body.len().to_string());
+            assert_eq!(header("X-Content-Type-Options"), "nosniff");
+            assert_eq!(header("Referrer-Policy"), "no-referrer");
+            assert_eq!(header("Cache-Control"), "no-cache");
+            let expected = "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; \
                 style-src 'self'; img-src 'self' data: blob:; connect-src 'self'; font-src 'self'; base-uri 'none'; \
                 form-action 'none'; require-trusted-types-for 'script'; \
-                trusted-types lit-html raft-playground-worker raft-playground-classic\r\n";
-            assert!(head.contains(expected), "{head}");
+                trusted-types lit-html raft-playground-worker raft-playground-classic";
+            assert_eq!(header("Content-Security-Policy"), expected);
         }
     }
 
     #[test]
     fn only_the_frame_and_single_file_pages_keep_their_own_policy() {
         let site = Site::new("policy");
-        let head = |name: &str, text: &str| {
+        let gets_policy = |name: &str, text: &str| {
             std::fs::write(site.0.join(name), text).unwrap();
-            site.get(&format!("/{name}")).head(true)
+            let header = |header: &str| sent(site.get(&format!("/{name}")), header);
+            assert_eq!(header("X-Content-Type-Options").unwrap(), "nosniff");
+            header("Content-Security-Policy").is_some()
         };
         for name in ["raft-playground.html", "raft-playground.lessons.html", "handout.html"] {
-            let head = head(name, SINGLE_FILE_MARK);
-            assert!(!head.contains("Content-Security-Policy") && head.contains("nosniff"), "{name}: {head}");
+            assert!(!gets_policy(name, SINGLE_FILE_MARK), "{name}");
         }
-        assert!(!head(FRAME_PAGE, "<p>frame</p>").contains("Content-Security-Policy"));
-        assert!(head("notes.html", "<p>notes</p>").contains("Content-Security-Policy"));
-        assert!(head("worker.js", SINGLE_FILE_MARK).contains("Content-Security-Policy"));
+        assert!(!gets_policy(FRAME_PAGE, "<p>frame</p>"));
+        assert!(gets_policy("notes.html", "<p>notes</p>"));
+        assert!(gets_policy("worker.js", SINGLE_FILE_MARK));
     }
 
     #[test]
@@ -342,26 +319,10 @@ mod tests {
     }
 
     #[test]
-    fn requests_are_read_strictly() {
-        let keep = parse("GET /a?b HTTP/1.1\r\nHost: x").unwrap();
-        assert_eq!(keep, Request { method: Method::Get, target: "/a?b".to_owned(), keep_alive: true });
-        assert!(!parse("GET / HTTP/1.1\r\nconnection: Close").unwrap().keep_alive);
-        assert!(!parse("GET / HTTP/1.0\r\nHost: x").unwrap().keep_alive);
-        assert_eq!(parse("HEAD / HTTP/1.1").unwrap().method, Method::Head);
-        let post = parse("POST / HTTP/1.1").unwrap();
-        assert_eq!((post.method, post.keep_alive), (Method::Other, false));
-        for wrong in ["", "GET", "GET /", "GET / HTTP/2", "GET / a HTTP/1.1", "\u{16}\u{3}\u{1}"] {
-            assert_eq!(parse(wrong), None, "{wrong}");
-        }
-    }
-
-    #[test]
     fn other_methods_are_refused_by_name() {
         let site = Site::new("method");
-        let post = parse("POST / HTTP/1.1").unwrap();
-        let response = answer(&site.0, &post);
-        assert_eq!(response.status, METHOD_NOT_ALLOWED);
-        assert!(response.head(false).contains("\r\nAllow: GET, HEAD\r\n"));
-        assert!(response.head(false).contains("\r\nConnection: close\r\n"));
+        let response = answer(&site.0, &hyper::Request::post("/").body(()).unwrap());
+        assert_eq!(response.status, StatusCode::METHOD_NOT_ALLOWED);
+        assert_eq!(sent(response, "Allow").unwrap(), "GET, HEAD");
     }
 }
