@@ -25,7 +25,9 @@ const out = option('out', '../dist');
 const preview = process.argv.includes('--preview');
 
 if (!Object.values(MODULES).every((name) => existsSync(join(pkg, `${name}.js`)))) {
-  console.error(`${pkg} holds no engine bindings. \`cargo xtask build\` at the project's root makes it and then calls this.`);
+  console.error(
+    `${pkg} holds no engine bindings. \`cargo xtask build\` at the project's root makes it and then calls this.`,
+  );
   process.exit(1);
 }
 
@@ -50,10 +52,11 @@ async function writeSelfContained() {
 await mkdir(out, { recursive: true });
 // go-toolchain.mjs writes the folder go/, possibly at the same time.
 for (const name of await readdir(out)) if (name !== 'go') await rm(join(out, name), { recursive: true });
-const { page, frame, workshop, wasm } = await buildSite(pkg, out, { preview });
+const { page, frame, onDemand, wasm } = await buildSite(pkg, out, { preview });
 await buildRunner(out);
 if (!preview) await writeSelfContained();
-for (const types of ['raft-playground.d.ts', 'raft-playground.widget.d.ts']) await copyFile(join(web, 'src', types), join(out, types));
+for (const types of ['raft-playground.d.ts', 'raft-playground.widget.d.ts'])
+  await copyFile(join(web, 'src', types), join(out, types));
 // One file, fetched when somebody opens the list of scenes or names one.
 await writeFile(join(out, 'scenes.json'), JSON.stringify(await scenes()));
 // The page asks at once for all that it opens with.
@@ -63,4 +66,4 @@ await writePage('index.html', '  </head>', links.map((link) => `    ${link}\n`).
 // In a frame nobody may ever come near, and pay for the engine; and its script knows whether the frame may fetch modules at all.
 await writePage('embed.html', 'src="embed.js"', `src="embed.js" data-ahead="${frame.join(' ')}"`);
 // Last, as it knows all that is there.
-await writeFile(join(out, 'service-worker.js'), await serviceWorker(out, workshop));
+await writeFile(join(out, 'service-worker.js'), await serviceWorker(out, onDemand));

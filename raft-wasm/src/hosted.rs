@@ -200,6 +200,11 @@ impl HostedWiring {
         self.read(action).map(|action| self.wiring.apply(&action))
     }
 
+    /// Adds a server with the next number.
+    pub fn add_server(&mut self) {
+        self.wiring.add_server();
+    }
+
     /// Returns to the beginning.
     pub fn reset(&mut self) {
         self.wiring = Wiring::new(self.cluster, self.schedule.link);
@@ -232,7 +237,8 @@ impl HostedWiring {
 
 impl HostedWiring {
     fn read(&self, action: &JsValue) -> Result<Action, JsValue> {
-        tree(action).and_then(|action| Action::read_from(action, self.cluster.servers)).map_err(type_error)
+        let servers = self.wiring.servers().count() as u32;
+        tree(action).and_then(|action| Action::read_from(action, servers)).map_err(type_error)
     }
 }
 

@@ -12,9 +12,19 @@ import { packed, packedQuickly, smaller } from './minify.mjs';
 export const inside = (pkg) => ({
   name: 'inside',
   setup(plugin) {
-    plugin.onLoad({ filter: /[\\/]print[\\/]assets\.ts$/ }, () => ({ contents: "export * from './inline-assets';", loader: 'ts' }));
+    plugin.onLoad({ filter: /[\\/]print[\\/]assets\.ts$/ }, () => ({
+      contents: "export * from './inline-assets';",
+      loader: 'ts',
+    }));
     // Running Go needs the site's folder go/, and the editor with its interpreters is larger than all the rest.
-    plugin.onLoad({ filter: /[\\/](own-raft|workshop)[\\/]open\.ts$/ }, () => ({ contents: "export * from './unavailable';", loader: 'ts' }));
+    plugin.onLoad({ filter: /[\\/](own-raft|workshop)[\\/]open\.ts$/ }, () => ({
+      contents: "export * from './unavailable';",
+      loader: 'ts',
+    }));
+    // Only `raft-sim cluster` has a cluster to show, and it serves the site.
+    plugin.onLoad({ filter: /[\\/]views[\\/]cluster[\\/]open\.ts$/ }, () => ({
+      contents: 'export const openCluster = () => {};',
+    }));
     plugin.onLoad({ filter: /[\\/]zh-Hans[\\/]own-raft\.ts$/ }, () => ({ contents: 'export const own = {};' }));
     plugin.onLoad({ filter: /[\\/]workshop[\\/]editor-python\.ts$/ }, () => ({ contents: 'export {};' }));
     plugin.onLoad({ filter: /[\\/]src[\\/]engine[\\/]wasm-url\.ts$/ }, async ({ path }) => ({
@@ -38,7 +48,9 @@ export const inside = (pkg) => ({
 const lessonEngineOnly = {
   name: 'lesson-engine-only',
   setup(plugin) {
-    plugin.onLoad({ filter: /[\\/]src[\\/]engine[\\/]wasm-url\.ts$/ }, () => ({ contents: "export { lessonModule as engine } from './lessons/instance';" }));
+    plugin.onLoad({ filter: /[\\/]src[\\/]engine[\\/]wasm-url\.ts$/ }, () => ({
+      contents: "export { lessonModule as engine } from './lessons/instance';",
+    }));
   },
 };
 
@@ -46,13 +58,20 @@ const lessonEngineOnly = {
 const withoutRecordings = {
   name: 'without-recordings',
   setup(plugin) {
-    plugin.onLoad({ filter: /[\\/]views[\\/]recording[\\/]read\.ts$/ }, () => ({ contents: "export * from './read-unavailable';", loader: 'ts' }));
-    plugin.onLoad({ filter: /[\\/]views[\\/]recording[\\/]show\.ts$/ }, () => ({ contents: 'export const showRecording = () => {};' }));
+    plugin.onLoad({ filter: /[\\/]views[\\/]recording[\\/]read\.ts$/ }, () => ({
+      contents: "export * from './read-unavailable';",
+      loader: 'ts',
+    }));
+    plugin.onLoad({ filter: /[\\/]views[\\/]recording[\\/]show\.ts$/ }, () => ({
+      contents: 'export const showRecording = () => {};',
+    }));
   },
 };
 
 const whole = async (pkg, out, lessons, settings, plugins = []) => {
-  const content = lessons ? [enginePlugin(pkg, 'raft_wasm_lesson'), lessonEngineOnly, inside(pkg), withLessons] : [enginePlugin(pkg), inside(pkg), withoutLessons];
+  const content = lessons
+    ? [enginePlugin(pkg, 'raft_wasm_lesson'), lessonEngineOnly, inside(pkg), withLessons]
+    : [enginePlugin(pkg), inside(pkg), withoutLessons];
   const made = await build({
     ...shared,
     outdir: out,
@@ -73,8 +92,18 @@ const whole = async (pkg, out, lessons, settings, plugins = []) => {
 
 /** The element as one classic script with all in it, for the page that is one file. */
 export const wholeScript = (pkg, out, { lessons }) =>
-  whole(pkg, out, lessons, { entryPoints: [main], format: 'iife', inject: [...shared.inject, join(web, 'src/engine/script-url.ts')] }, [withoutRecordings]);
+  whole(
+    pkg,
+    out,
+    lessons,
+    { entryPoints: [main], format: 'iife', inject: [...shared.inject, join(web, 'src/engine/script-url.ts')] },
+    [withoutRecordings],
+  );
 
 /** The element as a widget: a module, which a notebook may hold as text. */
 export const widgetModule = (pkg, out, { lessons }) =>
-  whole(pkg, out, lessons, { entryPoints: [join(web, 'src/build/widget/widget.ts')], format: 'esm', inject: [...shared.inject, join(web, 'src/build/widget/module-url.ts')] });
+  whole(pkg, out, lessons, {
+    entryPoints: [join(web, 'src/build/widget/widget.ts')],
+    format: 'esm',
+    inject: [...shared.inject, join(web, 'src/build/widget/module-url.ts')],
+  });

@@ -18,24 +18,29 @@ const oneFirstPart = {
     // Found in advance, because a static import may load such a module before its dynamic import is seen.
     const late = new Set((await lateModules()).map((path) => join(web, 'src', `${path}.ts`)));
     plugin.onLoad({ filter: /\.ts$/ }, async ({ path }) =>
-      late.has(path) ? { contents: `${await readFile(path, 'utf8')}\nimport ${JSON.stringify(main)};\n`, loader: 'ts' } : undefined,
+      late.has(path)
+        ? { contents: `${await readFile(path, 'utf8')}\nimport ${JSON.stringify(main)};\n`, loader: 'ts' }
+        : undefined,
     );
   },
 };
 
-/** The sources that only "Build your own Raft" needs. */
-const WORKSHOP = /[/:]workshop|@(codemirror|lezer|jitl|micropython)\//;
+/** The sources that only "Build your own Raft" or a real cluster needs. */
+const ON_DEMAND = /[/:]workshop|views\/cluster\/|@(codemirror|lezer|jitl|micropython)\//;
 
 /** The names of some scripts, and of those that they need before they can run. */
 function withNeeded(outputs, paths) {
   const found = new Set(paths);
-  for (const each of found) for (const { path, kind } of outputs[each].imports) if (kind === 'import-statement') found.add(path);
+  for (const each of found)
+    for (const { path, kind } of outputs[each].imports) if (kind === 'import-statement') found.add(path);
   return [...found].map((each) => basename(each));
 }
 
 /** Writes what a build made, its modules smaller. */
 async function writeSmaller(files) {
-  const maps = new Map(files.filter(({ path }) => path.endsWith('.js.map')).map(({ path, text }) => [path.slice(0, -'.map'.length), text]));
+  const maps = new Map(
+    files.filter(({ path }) => path.endsWith('.js.map')).map(({ path, text }) => [path.slice(0, -'.map'.length), text]),
+  );
   for (const { path, text, contents } of files) {
     const content = maps.get(path);
     if (content) {
@@ -66,12 +71,27 @@ export async function buildSite(pkg, out, { preview }) {
   if (!preview) await writeSmaller(outputFiles);
   const { outputs } = metafile;
   // The page in a frame sets the element up before its script comes, and knows nothing of it but its name.
-  await build({ ...beside, inject: [], entryPoints: { embed: join(web, 'src/element/frame-page.ts'), 'embed-page': join(web, 'src/element/frame-page.css') }, format: 'iife' });
+  await build({
+    ...beside,
+    inject: [],
+    entryPoints: {
+      embed: join(web, 'src/element/frame-page.ts'),
+      'embed-page': join(web, 'src/element/frame-page.css'),
+    },
+    format: 'iife',
+  });
   const named = (pattern) => Object.keys(outputs).find((path) => pattern.test(basename(path)));
   const script = named(/^raft-playground\.js$/);
   const page = withNeeded(outputs, [script]);
   // Most frames have little room, and what they show there comes late.
   const frame = withNeeded(outputs, [script, named(/^compact-controls-.*\.js$/)]);
-  const workshop = Object.keys(outputs).filter((path) => Object.keys(outputs[path].inputs).some((input) => WORKSHOP.test(input)));
-  return { page, frame, workshop: workshop.map((path) => basename(path)), wasm: basename(named(/^raft_wasm_bg-.*\.wasm$/)) };
+  const onDemand = Object.keys(outputs).filter((path) =>
+    Object.keys(outputs[path].inputs).some((input) => ON_DEMAND.test(input)),
+  );
+  return {
+    page,
+    frame,
+    onDemand: onDemand.map((path) => basename(path)),
+    wasm: basename(named(/^raft_wasm_bg-.*\.wasm$/)),
+  };
 }

@@ -9,6 +9,7 @@ import { LABORATORY } from '../src/i18n/en/laboratory';
 import { SPLIT_VOTE } from '../src/i18n/en/split-vote';
 import { CHECKS } from '../src/i18n/en/checks';
 import { CLIENTS } from '../src/i18n/en/clients';
+import { CLUSTER } from '../src/i18n/en/cluster';
 import { DECISIONS } from '../src/i18n/en/decisions';
 import { CLUSTER_DECISIONS } from '../src/i18n/en/membership-events';
 import { DIAGRAM } from '../src/i18n/en/diagram';
@@ -122,6 +123,7 @@ export const english: Catalogue = {
   workshopInterface: INTERFACE,
   workshopSaving: SAVING,
   workshopStages: STAGES,
+  cluster: CLUSTER,
   print: PRINT,
 };
 
@@ -142,4 +144,4 @@ export function leaves({ glossary: _, ...texts }: Catalogue): Map<string, Leaf> 
  * English that stands in Chinese all the same: names of keys, of the page and of programs, and what the paper calls so. What
  * stands in braces is a form, and what stands in backticks is code.
  */
-export const ENGLISH_IN_CHINESE = /`[^`]*`|Raft Playground|raft\.go|Page (?:Up|Down)|Shift (?:F\d+|[A-Z])|Ctrl [A-Z]|Command K|In Search of an Understandable Consensus Algorithm|Lease Read|raft-sim (?:check|run --trace)|raft-sim lesson check|raft-playground\.lessons\.[\w.]+|\*\.iife\.js|\.lesson\.md|await element\.ready|raft-playground\.iife\.js/g;
+export const ENGLISH_IN_CHINESE = /`[^`]*`|Raft Playground|raft\.go|Page (?:Up|Down)|Shift (?:F\d+|[A-Z])|Ctrl [A-Z]|Command K|In Search of an Understandable Consensus Algorithm|Lease Read|raft-sim (?:check|cluster|run --trace)|raft-sim lesson check|raft-playground\.lessons\.[\w.]+|\*\.iife\.js|\.lesson\.md|await element\.ready|raft-playground\.iife\.js/g;

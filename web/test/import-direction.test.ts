@@ -28,6 +28,7 @@ const VIEWS = [
   'lessons',
   'pointing',
   'violation-search',
+  'cluster',
   'own-raft',
   'recording',
   'compare',

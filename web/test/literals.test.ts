@@ -79,6 +79,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly (readonly [literal: string | 
     ['no action is called ${id}', 'a mistake in the page itself, which nobody at it can make'],
     [/^(Ctrl|Shift) \$\{/, 'keys are called so on keyboards of either language'],
   ],
+  'engine/cluster/client.ts': [[/^Bearer /, 'an HTTP header']],
   'engine/worker.ts': [[/^(silent|cancelled)$/, 'kinds of failure, which each caller words']],
   'engine/hosted/streamed-run.ts': [[/^branch /, 'the engine’s name of a branch, which branchText translates']],
   'engine/workshop/client.ts': [[/^(cancelled|One step took )/, 'a kind of failure, and a text that the page replaces by that of its kind']],

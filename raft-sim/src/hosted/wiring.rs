@@ -50,6 +50,15 @@ impl Wiring {
         }
     }
 
+    /// Adds a server with the next number, and places it as a simulated world does.
+    pub fn add_server(&mut self) {
+        self.cluster.servers += 1;
+        self.network.add_server();
+        self.stage.add_server();
+        self.servers.push((false, MILLION));
+        self.look_again(&|_, _| true);
+    }
+
     /// Each server with its position, whether it is paused, and its clock's rate in parts per million.
     pub fn servers(&self) -> impl Iterator<Item = (ServerId, Position, bool, u32)> {
         let servers = (1..).map(ServerId).zip(&self.servers);

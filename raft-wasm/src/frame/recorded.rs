@@ -28,6 +28,8 @@ const REPLICATES: u32 = 2;
 pub(crate) struct RecordedFrame {
     frame: Frame,
     unknown: Vec<u32>,
+    /// The lanes of all links, by sender and receiver. They may be those of more or fewer servers than the viewed moment has.
+    links: Vec<u32>,
     /// The lanes `up` and `ails` of each running server, where a trace does not show them.
     conditions: Vec<(u32, u32)>,
 }
@@ -37,14 +39,14 @@ impl RecordedFrame {
     pub(crate) fn set_network(&mut self, walls: &[u32], links: Vec<u32>) {
         let wall = |&[id, ax, ay, bx, by, lets]: &[u32; 6]| WallRecord { id, ax, ay, bx, by, lets };
         self.frame.walls = walls.as_chunks().0.iter().map(wall).collect();
-        self.frame.links = links;
+        self.links = links;
     }
 
     #[cfg(feature = "hosted")]
     pub(crate) fn set_wiring(&mut self, wiring: &raft_sim::hosted::Wiring, usual: &raft_sim::WorldOptions) {
         use crate::records::{CLOCK_FAST, CLOCK_SLOW, PAUSED};
         self.frame.walls = wiring.walls().map(super::wall_record).collect();
-        self.frame.links = wiring.links().map(|(_, _, link)| super::link_lane(link, usual)).collect();
+        self.links = wiring.links().map(|(_, _, link)| super::link_lane(link, usual)).collect();
         let clock =
             |rate_ppm: u32| u32::from(rate_ppm > 1_000_000) * CLOCK_FAST + u32::from(rate_ppm < 1_000_000) * CLOCK_SLOW;
         self.conditions =
@@ -80,7 +82,10 @@ impl RecordedFrame {
                 });
             }
         }
-        frame.links.resize(frame.servers.len().pow(2), 0);
+        let (servers, wired) = (frame.servers.len(), self.links.len().isqrt());
+        let link = |from: usize, to: usize| if from.max(to) < wired { self.links[from * wired + to] } else { 0 };
+        frame.links.clear();
+        frame.links.extend((0..servers * servers).map(|at| link(at / servers, at % servers)));
         frame.header = Header {
             flags: if recording.violation().is_some() { VIOLATED } else { 0 },
             leader_changes: low(recording.leader_changes()),

@@ -101,6 +101,7 @@ export abstract class RunController {
 
   /** Applies inputs at the current moment, as one undo step. Every input of the page and of the public API goes through here. */
   dispatch(...inputs: readonly Input[]): void {
+    const { serverCount } = this;
     if (this.lesson) this.lesson.dispatch(inputs);
     else this.running().input(...inputs);
     const announce = (id: number, text: (id: number) => string): void => this.liveRegion.tell(`up ${id}`, text(id));
@@ -108,7 +109,7 @@ export abstract class RunController {
       this.addressing &&= input.kind === 'read' || input.kind === 'propose';
       if (input.kind === 'crash') announce(input.server, WORDS.said.crashed);
       else if (input.kind === 'restart') announce(input.server, WORDS.said.restarted);
-      else if (input.kind === 'new_server') announce(this.serverCount, WORDS.said.appeared);
+      else if (input.kind === 'new_server') announce(serverCount + 1, WORDS.said.appeared);
     }
     this.invalidate(true);
   }

@@ -273,8 +273,9 @@ export class UiController extends RunController implements StageHost {
   addServer(): void {
     const members = (kind: Membership): number[] => this.everyServer.filter((server) => server.membership === kind).map((server) => server.id);
     const [voters, learners] = [members('voter'), members('learner')];
+    // A real cluster shows the server later.
+    const id = this.serverCount + 1;
     this.dispatch({ kind: 'new_server' });
-    const id = this.serverCount;
     // The new one is what the person has to do with next; the button that was pressed goes.
     this.choose(id, false);
     this.stage?.overlay.focus(id);

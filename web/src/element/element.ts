@@ -207,6 +207,7 @@ export class RaftPlaygroundElement extends PublicApi {
       (window.requestIdleCallback ?? setTimeout)(() => void this.shell.prepare());
       this.addressed();
       if (this.ui.ownsPage && !location.hash && /[?&]trace\b/.test(location.search)) void import('../views/recording/from-address').then((part) => part.openFromAddress(this.ui));
+      if (this.ui.ownsPage && /[?&]cluster\b/.test(location.search)) void import('../views/cluster/open').then((part) => part.openCluster(this.ui));
       if (this.ui.wantsToPlay || (this.hasAttribute('autoplay') && !matchMedia('(prefers-reduced-motion: reduce)').matches)) this.play();
     } catch (error) {
       // What is wrong may be put right.

@@ -52,6 +52,8 @@ export abstract class Run {
   readonly frame = new Frame();
   /** The time at which playback ends. A run that can go on has none. */
   declare readonly endUs?: number;
+  /** The earliest time that can be viewed, in a run that discards its past. */
+  declare firstUs?: number;
 
   /** Why an action, an input kind or a view does not apply to this kind of run; null if it does. */
   refusal?(what: Feature): string | null;

@@ -8,6 +8,7 @@ import type { ADVICE } from './en/advice';
 import type { LABORATORY } from './en/laboratory';
 import type { CHECKS } from './en/checks';
 import type { CLIENTS } from './en/clients';
+import type { CLUSTER } from './en/cluster';
 import type { DECISIONS } from './en/decisions';
 import type { CLUSTER_DECISIONS } from './en/membership-events';
 import type { DIAGRAM } from './en/diagram';
@@ -122,5 +123,6 @@ export interface Catalogue {
   readonly workshopInterface: typeof INTERFACE;
   readonly workshopSaving: typeof SAVING;
   readonly workshopStages: typeof STAGES;
+  readonly cluster: typeof CLUSTER;
   readonly print: typeof PRINT;
 }

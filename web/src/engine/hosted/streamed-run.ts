@@ -5,23 +5,20 @@
 
 import { ENGINE } from '../../i18n/en/engine';
 import { OWN } from '../../i18n/en/own-raft';
-import { type Settings, settingsOf } from '../fault-settings';
-import type { Frame } from '../frame';
 import { FLAG } from '../frame-layout';
 import type { Capabilities, Feature } from '../recording/capabilities';
-import { RecordedRun } from '../recording/recorded-run';
 import type { Cause, Recording, RecordingInfo, Source, Verdict } from '../recording/types';
-import { Refusal, refuse } from '../refusal';
-import { EVENTS_A_CALL, type Standing } from '../run';
-import type { Branch, ClusterState, Input, Moment, WorldOptions } from '../types';
-import type { Line, Schedule, TimedAction, Wiring, WiringView } from './types';
+import { refuse } from '../refusal';
+import { EVENTS_A_CALL } from '../run';
+import type { Branch, Input, Moment } from '../types';
+import type { Line, Schedule, TimedAction, Wiring } from './types';
+import { push, type WiredInputs, WiredRun } from './wired-run';
 
 /** The first stretch after an input is short, so that its results appear soon. */
 const STRETCH_US = { min: 100_000, max: 1_000_000 };
 const BRANCHES_MAX = 100;
 const INPUTS_MAX = 5_000;
 const ELECTION_PROPERTIES = ['election_safety', 'one_vote_per_term', 'terms_never_fall'];
-const encoder = new TextEncoder();
 
 /** The source has ended at this line, and cannot compute the lines from its time on. */
 export class SourceEnded extends Error {
@@ -57,8 +54,7 @@ interface StreamedBranch {
   end?: Line | undefined;
 }
 
-export class StreamedRun extends RecordedRun {
-  override readonly endUs = Infinity;
+export class StreamedRun extends WiredRun {
   /** How far the source computes ahead of the page. */
   protected readonly aheadUs: number = 5_000_000;
   private readonly all: StreamedBranch[];
@@ -68,9 +64,6 @@ export class StreamedRun extends RecordedRun {
   private traced: number[] = [];
   private inputLines: number[] = [];
   private problemLines: number[] = [];
-  /** The inputs that the wiring has taken, and its state then. */
-  private wired:
-    { readonly inputs: readonly TimedAction[]; readonly count: number; readonly view: WiringView } | undefined;
   private fetching = false;
   private stopped = false;
 
@@ -78,12 +71,12 @@ export class StreamedRun extends RecordedRun {
   constructor(
     engine: Recording,
     memory: { readonly buffer: ArrayBuffer },
-    private readonly wiring: Wiring,
+    wiring: Wiring,
     private readonly initial: Schedule,
     private readonly origin: RunSource,
   ) {
     push(engine, wiring.header());
-    super(engine, memory);
+    super(engine, memory, wiring, initial.link);
     this.all = [
       { name: 'run', parent: null, forkedAt: null, inputs: initial.inputs, lines: [], knownUs: -1, shownUs: 0 },
     ];
@@ -273,24 +266,6 @@ export class StreamedRun extends RecordedRun {
     return next < 0 ? inputs.length : next;
   }
 
-  override look(): Frame {
-    this.wiringView();
-    return super.look();
-  }
-
-  override state(): ClusterState {
-    return this.withFaults(() => super.state());
-  }
-
-  override standing(): Standing {
-    return this.withFaults(() => super.standing());
-  }
-
-  override settings(state: Standing): Settings {
-    const options = { ...this.initial.link, disk_us_min: 0, disk_us_max: 0 } as WorldOptions;
-    return { ...settingsOf(state, options, this.wiringView().links), networkOnly: true };
-  }
-
   override dispose(): void {
     this.stopped = true;
     this.origin.disposed();
@@ -300,6 +275,10 @@ export class StreamedRun extends RecordedRun {
   /** The inputs that precede one of the user's. */
   protected before(): Input[] {
     return [];
+  }
+
+  protected override wiredInputs(): WiredInputs {
+    return [this.current.inputs, this.inputCount];
   }
 
   private get current(): StreamedBranch {
@@ -314,27 +293,6 @@ export class StreamedRun extends RecordedRun {
   private lineOf(event: number): number {
     // Source lines count from 1, and the first is the header.
     return event > 0 ? (this.traced[(this.source(event)?.line ?? 0) - 2] ?? -1) : -1;
-  }
-
-  /** The faults at this moment. Also updates the recording's picture of them. */
-  private wiringView(): WiringView {
-    const [{ inputs }, count, { wired, wiring }] = [this.current, this.inputCount, this];
-    const taken = wired?.count ?? 0;
-    // Branches share the objects of their common inputs.
-    const continues = wired !== undefined && taken <= count && wired.inputs[taken - 1] === inputs[taken - 1];
-    if (continues && taken === count) return wired.view;
-    if (!continues) wiring.reset();
-    for (const { input } of inputs.slice(continues ? taken : 0, count)) wiring.apply(input);
-    this.changing().show_wiring(wiring);
-    this.wired = { inputs, count, view: JSON.parse(wiring.view()) as WiringView };
-    return this.wired.view;
-  }
-
-  private withFaults<T extends Standing>(read: () => T): T {
-    const { walls, links_cut, paused } = structuredClone(this.wiringView());
-    const state = read();
-    const servers = state.servers.map((server) => ({ ...server, paused: server.up && paused.includes(server.id) }));
-    return { ...state, servers, walls, links_cut };
   }
 
   /** Returns the input with the world's message number, or throws a refusal. */
@@ -389,7 +347,7 @@ export class StreamedRun extends RecordedRun {
     ];
     this.shown = lines;
     this.changing().cut(this.traced.length + 1, timeUs);
-    this.wired = undefined;
+    this.rewire();
   }
 
   /** Passes the known lines up to a time to the recording. */
@@ -460,16 +418,5 @@ export class StreamedRun extends RecordedRun {
     } finally {
       this.fetching = false;
     }
-  }
-}
-
-/** Returns false if the recording rejects the line as impossible for any Raft. */
-function push(recording: Recording, line: string): boolean {
-  try {
-    recording.push(encoder.encode(`${line}\n`));
-    return true;
-  } catch (error) {
-    if (error instanceof Refusal) return false;
-    throw error;
   }
 }

@@ -149,6 +149,7 @@ export interface Wiring {
   header(): string;
   check(action: Action): void;
   apply(action: Action): void;
+  add_server(): void;
   reset(): void;
   /** A `WiringView` as JSON. */
   view(): string;

@@ -2,9 +2,10 @@
 
 import type { Catalogue } from '../catalogue';
 
-export type LateParts = Pick<Catalogue, Extract<keyof Catalogue, `workshop${string}`>>;
+export type LateParts = Pick<Catalogue, Extract<keyof Catalogue, `workshop${string}` | 'cluster'>>;
 
 export const lateParts = {
+  cluster: {},
   workshop: {},
   workshopEditor: {},
   workshopHelp: {},

@@ -67,7 +67,7 @@ export class Scenes {
       element.matches('[src],[readonly],[autoplay]')
     )
       return undefined;
-    if (ownsPage && (top !== self || /[?&]trace\b/.test(location.search))) return undefined;
+    if (ownsPage && (top !== self || /[?&](trace|cluster)\b/.test(location.search))) return undefined;
     this.storesVisit = ownsPage;
     if ((ownsPage && location.hash) || hasLessonAttribute(this.ui) || hasLessonParameter(this.ui)) return undefined;
     const visit = ownsPage && lastVisit(() => localStorage);

@@ -124,11 +124,11 @@ export class Verdicts {
       ${failures}`;
   }
 
-  list(): TemplateResult {
+  list(about = RECORDING.verdict.about): TemplateResult {
     const { ui, results } = this;
     const evidence = this.current() && this.evidence;
     const content =
-      (): TemplateResult => html`<p class="quiet">${[RECORDING.verdict.about, ...adjustments(results.info)].join(WORDS.sign.gap)}</p>
+      (): TemplateResult => html`<p class="quiet">${[about, ...adjustments(results.info)].join(WORDS.sign.gap)}</p>
       ${failureList(ui, this.run, results.info.failures)}
       ${evidence ? evidenceCard(Math.round(evidence.violation.time_ms * 1_000), true, evidence, ui.chosen, ui) : nothing}
       <ul class="properties" aria-label=${CHECKS.properties}>${results.verdicts.map((verdict) => this.row(verdict))}</ul>`;

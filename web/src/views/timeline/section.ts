@@ -24,8 +24,8 @@ export class TimelineSection {
   }
 
   read({ cluster, marks }: Session): void {
-    const { branch } = cluster;
-    this.view = { nowUs: cluster.timeUs, livedUs: cluster.livedUs, number: cluster.eventCount, marks: marks.all, present: branch, branches: cluster.branches() };
+    const { branch, firstUs = 0 } = cluster;
+    this.view = { firstUs, nowUs: cluster.timeUs, livedUs: cluster.livedUs, number: cluster.eventCount, marks: marks.all, present: branch, branches: cluster.branches() };
   }
 
   /** The time line, once something was lived: until then there is nothing to go to. */

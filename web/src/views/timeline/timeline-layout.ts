@@ -28,8 +28,11 @@ export interface Layout {
   readonly violations: readonly number[];
 }
 
-export function layOut(marks: readonly Mark[], nowUs: number, livedUs: number, widthPx = Infinity): Layout {
-  const place = (us: number): number => (livedUs > 0 ? Math.min(1, us / livedUs) : 0);
+/** The place of a time on a line that runs from `firstUs` to `livedUs`. */
+export const placeOn = (us: number, livedUs: number, firstUs: number): number => (livedUs > firstUs ? Math.min(1, (us - firstUs) / (livedUs - firstUs)) : 0);
+
+export function layOut(marks: readonly Mark[], nowUs: number, livedUs: number, widthPx = Infinity, firstUs = 0): Layout {
+  const place = (us: number): number => placeOn(us, livedUs, firstUs);
   const thinned = (kind: Mark['kind']): number[] => {
     const cells = new Set(marks.filter((mark) => mark.kind === kind).map((mark) => Math.round(place(mark.us) * CELLS)));
     return [...cells].sort((a, b) => a - b).map((cell) => cell / CELLS);
@@ -49,11 +52,11 @@ export function layOut(marks: readonly Mark[], nowUs: number, livedUs: number, w
 }
 
 /** The mark that stands nearest to a place, within `reach`; what is rarer than a commit is meant before one. */
-export function nearest<T extends { readonly us: number; readonly kind?: Mark['kind'] }>(marks: readonly T[], livedUs: number, at: number, reach: number): T | undefined {
+export function nearest<T extends { readonly us: number; readonly kind?: Mark['kind'] }>(marks: readonly T[], livedUs: number, at: number, reach: number, firstUs = 0): T | undefined {
   let found: T | undefined;
   let least = Infinity;
   for (const mark of marks) {
-    const far = Math.abs(mark.us / livedUs - at);
+    const far = Math.abs((mark.us - firstUs) / (livedUs - firstUs) - at);
     const rank = far + (mark.kind === 'commit' ? reach : 0);
     if (far <= reach && rank < least) [found, least] = [mark, rank];
   }

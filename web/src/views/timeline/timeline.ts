@@ -7,7 +7,7 @@ import { PAST } from '../../i18n/en/timeline';
 import { actionSheet, hangs, actionButton } from '../../commands/action-buttons';
 import { bookmarksSheet } from './bookmarks';
 import { Compare } from './compare';
-import { layOut, markText, momentText, nearest } from './timeline-layout';
+import { layOut, markText, momentText, nearest, placeOn } from './timeline-layout';
 import { branchText } from '../../i18n/branch-text';
 import { WORDS } from '../../i18n/format';
 import { branchName } from '../../engine/argument-checks';
@@ -23,6 +23,7 @@ const STEP_US_MIN = 1_000;
 const GO_TO = ['previous-election', 'next-election', 'previous-commit', 'next-commit', 'previous-input', 'next-input'] as const;
 
 export interface TimelineState {
+  readonly firstUs: number;
   readonly nowUs: number;
   readonly livedUs: number;
   /** The number of the latest event. */
@@ -31,6 +32,8 @@ export interface TimelineState {
   readonly present: number;
   readonly branches: readonly Branch[];
 }
+
+const timeAt = (place: number, { firstUs, livedUs }: TimelineState): number => firstUs + place * (livedUs - firstUs);
 
 /** The time line: what was lived, from its beginning on, with the present moment as a handle. */
 export class TimeLine {
@@ -43,8 +46,8 @@ export class TimeLine {
 
   render(view: TimelineState): TemplateResult {
     this.view = view;
-    const { nowUs, livedUs, marks, branches, present } = view;
-    const { now, commits, inputs, elections, violations } = layOut(marks, nowUs, livedUs, this.ui.size.width);
+    const { firstUs, nowUs, livedUs, marks, branches, present } = view;
+    const { now, commits, inputs, elections, violations } = layOut(marks, nowUs, livedUs, this.ui.size.width, firstUs);
     // What a file brought and was not lived yet has no place on it.
     this.bookmarks = onLine(this.ui.bookmarks.all, branches, present).filter(({ timeUs }) => timeUs <= livedUs);
     const here = this.ui.bookmark('here');
@@ -57,7 +60,7 @@ export class TimeLine {
         role="slider"
         tabindex="0"
         aria-label=${PAST.moment}
-        aria-valuemin="0"
+        aria-valuemin=${firstUs / 1000}
         aria-valuemax=${livedUs / 1000}
         aria-valuenow=${nowUs / 1000}
         aria-valuetext=${(this.ui.recording?.clock?.text(nowUs) ?? momentText(marks, nowUs, livedUs)) + (here ? `${WORDS.sign.semicolon}${here.name}` : '')}
@@ -84,7 +87,7 @@ export class TimeLine {
                   : nothing
               }`,
           )}
-          ${this.bookmarks.map(({ timeUs }) => svg`<svg class="ribbon" x=${percent(Math.min(1, timeUs / livedUs))} y="23"><path d="M-4.5 0h9v13l-4.5-4-4.5 4z" /></svg>`)}
+          ${this.bookmarks.map(({ timeUs }) => svg`<svg class="ribbon" x=${percent(placeOn(timeUs, livedUs, firstUs))} y="23"><path d="M-4.5 0h9v13l-4.5-4-4.5 4z" /></svg>`)}
           <circle cx=${percent(now)} cy="23" r="7" />
         </svg>
       </div>
@@ -116,14 +119,14 @@ export class TimeLine {
     // One of an earlier branch lies in this one too.
     if (bookmark) this.ui.attempt(() => this.ui.visit({ ...bookmark, branch: this.ui.running().cluster.branch }));
     else if (mark) this.ui.attempt(() => this.ui.paused().goToMark(mark));
-    else this.go(this.placeOf(event) * this.view.livedUs);
+    else this.go(timeAt(this.placeOf(event), this.view));
   };
 
   private readonly drag = (event: PointerEvent): void => {
     if (!this.view) return;
     if (this.pressed) {
       // A hand that trembles on a mark does not mean another moment.
-      if (Math.abs(event.movementX) > 0 && !this.bookmarkAt(event) && !this.markAt(event)) this.go(this.placeOf(event) * this.view.livedUs);
+      if (Math.abs(event.movementX) > 0 && !this.bookmarkAt(event) && !this.markAt(event)) this.go(timeAt(this.placeOf(event), this.view));
       return;
     }
     const bookmark = this.bookmarkAt(event);
@@ -137,8 +140,8 @@ export class TimeLine {
 
   private readonly key = (event: KeyboardEvent): void => {
     if (!this.view || event.ctrlKey || event.altKey || event.metaKey) return;
-    const { nowUs, livedUs } = this.view;
-    const by = (part: number): number => nowUs + Math.sign(part) * Math.max(STEP_US_MIN, Math.round(livedUs * Math.abs(part)));
+    const { firstUs, nowUs, livedUs } = this.view;
+    const by = (part: number): number => nowUs + Math.sign(part) * Math.max(STEP_US_MIN, Math.round((livedUs - firstUs) * Math.abs(part)));
     const to: Readonly<Record<string, number>> = {
       ArrowLeft: by(-ARROW),
       ArrowDown: by(-ARROW),
@@ -166,7 +169,7 @@ export class TimeLine {
   }
 
   private markAt(event: PointerEvent): Mark | undefined {
-    return this.view && nearest(this.view.marks, this.view.livedUs, this.placeOf(event), this.reachOf(event));
+    return this.view && nearest(this.view.marks, this.view.livedUs, this.placeOf(event), this.reachOf(event), this.view.firstUs);
   }
 
   /** Below the line, where the ribbons hang. */
@@ -174,7 +177,7 @@ export class TimeLine {
     const { top, height } = (event.currentTarget as HTMLElement).getBoundingClientRect();
     if (!this.view || event.clientY < top + 0.6 * height) return undefined;
     const marks = this.bookmarks.map((bookmark) => ({ bookmark, us: bookmark.timeUs }));
-    return nearest(marks, this.view.livedUs, this.placeOf(event), this.reachOf(event))?.bookmark;
+    return nearest(marks, this.view.livedUs, this.placeOf(event), this.reachOf(event), this.view.firstUs)?.bookmark;
   }
 
   private reachOf({ currentTarget, pointerType }: PointerEvent): number {

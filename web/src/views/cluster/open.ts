@@ -1,0 +1,40 @@
+/** `?cluster=TOKEN` connects to the `raft-sim cluster` that serves the page. */
+
+import type { UiController } from '../../controller/ui-controller';
+import { ClusterClient } from '../../engine/cluster/client';
+import type { Status } from '../../engine/cluster/protocol';
+import { recordingInstance } from '../../engine/recording/instance';
+import { CLUSTER } from '../../i18n/en/cluster';
+import { takeToken } from './address';
+import { ClusterView } from './view';
+
+export async function openCluster(ui: UiController): Promise<void> {
+  const client = new ClusterClient(location.href, takeToken());
+  let status: Status | undefined;
+  let view: ClusterView | undefined;
+  const showFailure = (text: string): void => {
+    ui.failed = text;
+    ui.invalidate();
+  };
+  try {
+    const instance = await recordingInstance();
+    await client.listen({
+      connected: (current) => {
+        status = current;
+        view?.connected(current);
+      },
+      line: (line) => {
+        if (view) return view.hear(line);
+        if (ui.disposed) return client.close();
+        if (!status || !line.start) return;
+        showFailure('');
+        view = new ClusterView(ui, client, instance, status, line);
+      },
+      interrupted: (outage) => (view ? view.interrupted(outage) : showFailure(CLUSTER.outages[outage])),
+    });
+  } catch (error) {
+    client.close();
+    view?.interrupted('absent');
+    ui.showError(error);
+  }
+}

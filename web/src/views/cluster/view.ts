@@ -1,0 +1,188 @@
+/** Shows a real cluster in place of the simulation. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { ShownRecording } from '../../controller/shown-recording';
+import type { UiController } from '../../controller/ui-controller';
+import { type ClusterClient, delay, type Outage } from '../../engine/cluster/client';
+import { ClusterRun } from '../../engine/cluster/cluster-run';
+import type { Status, StreamLine } from '../../engine/cluster/protocol';
+import type { Feature } from '../../engine/recording/capabilities';
+import { CLUSTER } from '../../i18n/en/cluster';
+import style from '../../styles/cluster.css';
+import { adopt } from '../../ui/adopt-styles';
+import { isExpected } from '../../ui/errors';
+import { makeRoom, replaceRun } from '../recording/show';
+import { Verdicts } from '../recording/verdicts';
+import { leaveAddress } from './address';
+import { clusterBar } from './bar';
+import { processesTab } from './processes';
+import { SpeedLink } from './speed';
+
+/** Lines are read in slices of this length, with pauses as long, which leaves half of the time to the page. */
+const SLICE_MS = 6;
+const STATUS_EVERY_MS = 1_000;
+const OUTPUT_LINES_MAX = 100;
+
+export class ClusterView implements ShownRecording {
+  readonly options = {};
+  readonly hint = undefined;
+  private readonly run: ClusterRun;
+  private readonly verdicts: Verdicts;
+  private readonly speed: SpeedLink;
+  private readonly restore: () => void;
+  private outage: Outage | undefined;
+  /** The latest lines that the servers have printed, newest first. */
+  private output: StreamLine[] = [];
+  private isReading = false;
+
+  constructor(
+    private readonly ui: UiController,
+    private readonly client: ClusterClient,
+    instance: ConstructorParameters<typeof ClusterRun>[0],
+    status: Status,
+    first: StreamLine,
+  ) {
+    this.run = new ClusterRun(instance, status, first, {
+      send: (input) => client.send(input),
+      withdrawn: (error) => this.withdrawn(error),
+      renumbered: () => this.renumbered(),
+    });
+    this.verdicts = new Verdicts(ui, this.run, () => ui.tell(CLUSTER.refusals.discarded));
+    this.speed = new SpeedLink(ui, this.run, client);
+    makeRoom(ui);
+    adopt(ui.renderRoot, style);
+    const { speed, bookmarked } = ui;
+    this.restore = () => {
+      ui.bookmarks.all = bookmarked;
+      if (ui.live) ui.live.player.speed = speed;
+    };
+    ui.bookmarks.all = [];
+    ui.recording = this;
+    replaceRun(ui, this.run);
+    ui.play();
+    // After the action that caused the change, which may pause only for an instant.
+    ui.subscribe({ invalidate: () => queueMicrotask(() => this.notePlayback()) });
+    ui.invalidate();
+    void this.pollStatus();
+  }
+
+  get title(): string {
+    return CLUSTER.title;
+  }
+
+  get fileTab(): string {
+    return CLUSTER.processes.tab;
+  }
+
+  connected(status: Status): void {
+    [this.outage, this.run.status, this.output] = [undefined, status, []];
+    this.run.reconnect();
+    this.ui.invalidate();
+  }
+
+  interrupted(outage: Outage): void {
+    this.outage = outage;
+    this.run.disconnect();
+    this.ui.invalidate();
+  }
+
+  hear(line: StreamLine): void {
+    this.run.hear(line);
+    if (line.output !== undefined) this.output = [line, ...this.output.slice(0, OUTPUT_LINES_MAX - 1)];
+    if (line.slowdown !== undefined || line.start) this.speed.update();
+    if (!this.isReading) this.readAfter(0);
+  }
+
+  refusal(what: Feature | 'logs' | 'clients'): string | null {
+    if (what === 'clients') return CLUSTER.refusals.clients;
+    // A refusal of `propose` would remove the selection bar, and so move the stage. The input itself is still refused.
+    if (what === 'logs' || what === 'propose') return null;
+    if (what === 'next-election' && !this.ui.passed('leader', true)) return CLUSTER.refusals.election;
+    if (what === 'next-commit' && !this.ui.passed('commit', true)) return CLUSTER.refusals.commit;
+    return this.run.refusal(what);
+  }
+
+  bar(): TemplateResult {
+    const { ui, run, verdicts } = this;
+    const violation = verdicts.violations.length > 0 ? verdicts.summary() : undefined;
+    return clusterBar(ui, run, { outage: this.outage, violation, returnToNow: () => this.returnToNow() });
+  }
+
+  replaces(tab: string): boolean {
+    return tab === 'checks' || tab === 'clients' || tab === 'hunt';
+  }
+
+  tab(name: string): TemplateResult | undefined {
+    const { rejected, status } = this.run;
+    if (name === 'file') return processesTab(status, this.output);
+    if (name === 'checks')
+      return html`${rejected > 0 ? html`<p>${CLUSTER.rejected(rejected)}</p>` : nothing}${this.verdicts.list(CLUSTER.checks)}`;
+    if (name !== 'clients' && name !== 'hunt') return undefined;
+    return html`<p class="recording-absent" data-view=${name}><span>${this.refusal(name)}</span></p>`;
+  }
+
+  dispose(): void {
+    this.ui.recording = undefined;
+    this.client.close();
+    this.restore();
+    if (!this.ui.disposed) leaveAddress();
+  }
+
+  private returnToNow(): void {
+    const { ui } = this;
+    this.run.returnToNow();
+    ui.running().arrive();
+    ui.tell('');
+    ui.play();
+    // The pressed button goes.
+    ui.renderRoot.querySelector<HTMLElement>('.controls [data-action="play"]')?.focus({ preventScroll: true });
+  }
+
+  /** A paused view falls behind the cluster. A menu pauses it too, but its items are meant for the present. */
+  private notePlayback(): void {
+    const { ui, run } = this;
+    if (this.client.isClosed) return;
+    if (run.follows && !ui.playing && !ui.renderRoot.querySelector('.menus [role="menu"]')) {
+      run.follows = false;
+      ui.invalidate();
+    }
+    this.speed.update();
+  }
+
+  private readAfter(ms: number): void {
+    this.isReading = true;
+    setTimeout(() => {
+      if (this.client.isClosed) return;
+      const untilMs = performance.now() + SLICE_MS;
+      if (this.run.read(() => performance.now() < untilMs)) this.isReading = false;
+      else this.readAfter(SLICE_MS);
+    }, ms);
+  }
+
+  /** It also renders a paused page, whose timeline grows. */
+  private async pollStatus(): Promise<void> {
+    for (await delay(STATUS_EVERY_MS); !this.client.isClosed; await delay(STATUS_EVERY_MS)) {
+      if (this.outage || document.hidden) continue;
+      try {
+        this.run.status = await this.client.status();
+        this.ui.invalidate(true);
+      } catch (error) {
+        // The stream reports an outage.
+        if (!isExpected(error)) throw error;
+      }
+    }
+  }
+
+  private withdrawn(error: unknown): void {
+    if (this.client.isClosed) return;
+    if (error) this.ui.showError(error);
+    this.ui.invalidate();
+  }
+
+  private renumbered(): void {
+    const { ui, run } = this;
+    ui.bookmarks.all = ui.bookmarked.filter(({ timeUs }) => timeUs > run.firstUs);
+    ui.running().show(run);
+    ui.invalidate(true);
+  }
+}
