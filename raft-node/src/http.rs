@@ -3,7 +3,7 @@
 use std::net::IpAddr;
 
 use axum::Router;
-use axum::body::{Body, HttpBody, to_bytes};
+use axum::body::{Body, HttpBody};
 use axum::extract::{FromRequestParts, Path};
 use axum::http::header::{CONTENT_TYPE, HOST, LOCATION, ORIGIN, X_CONTENT_TYPE_OPTIONS};
 use axum::http::request::Parts;
@@ -13,6 +13,7 @@ use axum::response::{IntoResponse, Response};
 use axum::routing::{get, post, put};
 use axum::serve::ListenerExt;
 use bytes::Bytes;
+use futures_util::StreamExt;
 use raft_core::{Index, Rejected};
 use serde_json::json;
 use tokio::net::TcpListener;
@@ -23,6 +24,8 @@ use crate::request::{Answer, Failure, Request};
 use crate::settings::{Peer, parse_id};
 use crate::store::{KEY_BYTES_MAX, Operation, Refusal, STORE_BYTES_MAX, Serial, VALUE_BYTES_MAX};
 
+/// An oversized value is read up to this size. Many clients read no answer until they have sent everything.
+const DISCARDED_BYTES_MAX: usize = 16 << 20;
 const ROUTES: &str = "expected /kv/KEY, /status, /sessions or /members/ID";
 
 /// A status other than 200, with one line of text.
@@ -80,13 +83,24 @@ fn checked_key(key: String) -> Result<String, Problem> {
 }
 
 async fn limited_body(body: Body) -> Result<Bytes, Problem> {
-    let too_large =
-        |found| Problem(StatusCode::PAYLOAD_TOO_LARGE, format!("{found}; expected at most {VALUE_BYTES_MAX} bytes"));
-    let declared = body.size_hint().lower();
-    if declared > VALUE_BYTES_MAX as u64 {
-        return Err(too_large(format!("the value has {declared} bytes")));
+    let declared = body.size_hint().lower() as usize;
+    let (mut chunks, mut value, mut length) = (body.into_data_stream(), Vec::new(), 0);
+    while declared.max(length) <= DISCARDED_BYTES_MAX
+        && let Some(chunk) = chunks.next().await
+    {
+        let chunk = chunk.map_err(|error| bad_request(format!("cannot read the value: {error}")))?;
+        length += chunk.len();
+        if length <= VALUE_BYTES_MAX {
+            value.extend_from_slice(&chunk);
+        }
     }
-    to_bytes(body, VALUE_BYTES_MAX).await.map_err(|error| too_large(format!("cannot read the value ({error})")))
+    let found = declared.max(length);
+    if found > VALUE_BYTES_MAX {
+        let amount = if declared == 0 { "at least " } else { "" };
+        let text = format!("the value has {amount}{found} bytes; expected at most {VALUE_BYTES_MAX}");
+        return Err(Problem(StatusCode::PAYLOAD_TOO_LARGE, text));
+    }
+    Ok(value.into())
 }
 
 fn serial(headers: &HeaderMap) -> Result<Option<Serial>, Problem> {

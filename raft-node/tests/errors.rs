@@ -1,0 +1,116 @@
+//! Mistakes of operators and clients.
+
+use std::io::Write;
+use std::net::{TcpListener, TcpStream};
+
+use crate::support::{Cluster, assert_refuses};
+
+#[test]
+fn invalid_flags_are_named() {
+    let cluster = Cluster::prepare("flags", 1);
+    for (flag, value, error) in [
+        ("--peers", "127.0.0.1:1", "expected ID=HOST:PORT, found `127.0.0.1:1`"),
+        ("--peers", "1=http://127.0.0.1:1", "expected an address as HOST:PORT"),
+        ("--peers", "2=127.0.0.1:1", "add 1=HOST:PORT"),
+        ("--peers", "1=127.0.0.1:1,1=127.0.0.1:2", "lists server 1 twice"),
+        ("--heartbeat-ms", "300", "expected less than the election timeout of 300"),
+    ] {
+        assert_refuses(cluster.command(1, &[(flag, value)]), error);
+    }
+}
+
+#[test]
+fn a_taken_port_or_folder_is_refused() {
+    let cluster = Cluster::started("taken", 1);
+    assert_refuses(cluster.command(1, &[]), "another process uses 1; each server needs its own folder");
+    let listener = TcpListener::bind("127.0.0.1:0").unwrap();
+    let address = listener.local_addr().unwrap().to_string();
+    for (flag, purpose) in [("--http", "clients"), ("--listen", "peers")] {
+        assert_refuses(cluster.command(2, &[(flag, &address)]), &format!("cannot listen for {purpose} at {address}"));
+    }
+}
+
+#[test]
+fn the_folder_of_another_cluster_or_server_is_refused() {
+    let mut cluster = Cluster::started("identity", 1);
+    cluster.kill(1);
+    assert_refuses(cluster.command(1, &[("--cluster", "b")]), "belongs to cluster `default`, but --cluster is `b`");
+    assert_refuses(cluster.command(2, &[("--dir", "1")]), "belongs to server 1, but --id is 2");
+}
+
+#[test]
+fn servers_of_different_clusters_both_report_it() {
+    let mut cluster = Cluster::prepare("cluster-id", 2);
+    cluster.start(1);
+    cluster.start_with(2, cluster.command(2, &[("--cluster", "b")]));
+    cluster.wait_for_output(1, "it refused: expected the cluster id \"b\", found \"default\"");
+    cluster.wait_for_output(2, "expected the cluster id \"b\", found \"default\"");
+    assert_eq!(cluster.status(1)["term"], 0);
+}
+
+#[test]
+fn invalid_frames_end_only_their_connection() {
+    let cluster = Cluster::started("frames", 1);
+    let frame = |text: &str| [&(text.len() as u32).to_be_bytes(), text.as_bytes()].concat();
+    let hello = |to| {
+        let fields = r#""version":1,"cluster":"default","from":2,"peer_address":"127.0.0.1:1","http_address":"""#;
+        frame(&format!(r#"{{{fields},"to":{to}}}"#))
+    };
+    for (bytes, error) in [
+        (frame(r#"{"version":2}"#), "expected protocol version 1, found 2"),
+        (hello(3), "S2 wants to reach S3, but this is the address of S1"),
+        ([hello(1), frame("")].concat(), "a frame is not a Raft message"),
+        ([hello(1), 3_000_000_u32.to_be_bytes().to_vec()].concat(), "a frame has 3000000 bytes; expected at most"),
+        (b"GET / HTTP/1.1\r\n\r\n".to_vec(), "a frame has 1195725856 bytes"),
+    ] {
+        let mut stream = TcpStream::connect(cluster.peer_address(1)).unwrap();
+        stream.write_all(&bytes).unwrap();
+        cluster.wait_for_output(1, error);
+    }
+    cluster.put("x", "1");
+}
+
+#[test]
+fn invalid_requests_are_refused_and_change_nothing() {
+    let cluster = Cluster::started("requests", 1);
+    cluster.put("largest", &"v".repeat(262_144));
+    let (long_key, none) = (format!("PUT /kv/{}", "k".repeat(1_025)), ("Accept", "*/*"));
+    for (request, header, status, error) in [
+        (long_key.as_str(), none, 414, "the key has 1025 bytes; expected at most 1024"),
+        ("PUT /kv/x", ("Raft-Session", "1"), 400, "expected both headers"),
+        ("PUT /kv/x", ("Raft-Sequence", "one"), 400, "found \"one\""),
+        ("PUT /kv/x", ("Origin", "https://example.org"), 403, "web pages have no access"),
+        ("GET /kv/largest", ("Host", "example.org:8001"), 403, "expected the host localhost"),
+        ("PUT /kv/", none, 404, "expected /kv/KEY"),
+        ("PUT /members/2", none, 400, "expected an address as HOST:PORT"),
+        ("DELETE /members/2", none, 404, "S2 is not a member"),
+        ("DELETE /members/1", none, 409, "voter"),
+    ] {
+        let answer = cluster.call(1, request, &[header], "");
+        assert!(answer.status == status && answer.body.contains(error), "{request}: {answer:?}");
+    }
+    let answer = cluster.call(1, "PUT /kv/x", &[], &"v".repeat(262_145));
+    assert_eq!((answer.status, &*answer.body), (413, "the value has 262145 bytes; expected at most 262144\n"));
+    assert_eq!(cluster.status(1)["keys"], 1);
+}
+
+#[test]
+fn a_torn_log_starts_and_a_damaged_one_is_left_as_it_is() {
+    let mut cluster = Cluster::started("damage", 1);
+    cluster.put("x", "first value");
+    cluster.put("x", "second value");
+    cluster.kill(1);
+    let log = std::fs::read(cluster.log_path(1)).unwrap();
+    let offset_of = |text: &str| log.windows(text.len()).position(|bytes| bytes == text.as_bytes()).unwrap();
+
+    let mut damaged = log.clone();
+    damaged[offset_of("first value")] ^= 1;
+    std::fs::write(cluster.log_path(1), &damaged).unwrap();
+    assert_refuses(cluster.command(1, &[]), "raft.log: the record at offset ");
+    assert!(std::fs::read(cluster.log_path(1)).unwrap() == damaged);
+
+    std::fs::write(cluster.log_path(1), &log[..offset_of("second value")]).unwrap();
+    cluster.start(1);
+    cluster.wait_for_output(1, "dropped the torn last record at offset ");
+    assert_eq!(cluster.get(1, "x").as_deref(), Some("first value"));
+}
