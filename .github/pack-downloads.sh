@@ -7,13 +7,13 @@ downloads="$PWD/release/downloads"
 staging="$(mktemp -d)"
 trap 'rm -rf "$staging"' EXIT
 
-# The archive has the site beside the program, where `raft-sim open` finds it.
+# The archive has the site beside the programs, where `raft-sim open` finds it.
 pack_command() {
   local target="$1"
   local name="raft-sim-$target"
   mkdir "$staging/$name"
   # Artifacts of a workflow lose their permissions.
-  install -m 755 "release/commands/$target"/bin/raft-sim* "$staging/$name/"
+  install -m 755 "release/commands/$target"/bin/raft-{sim,node}* "$staging/$name/"
   cp -R dist LICENSE-APACHE LICENSE-MIT "$staging/$name/"
   case "$target" in
     *-windows-*) (cd "$staging" && zip -q -r "$downloads/$name.zip" "$name") ;;

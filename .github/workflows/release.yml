@@ -75,6 +75,9 @@ jobs:
           persist-credentials: false
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal --no-self-update
       - run: cargo install --locked --path raft-cli --target "$TARGET" --root "release/commands/$TARGET" --no-track
+      - run: cargo install --locked --path raft-node --target "$TARGET" --root "release/commands/$TARGET" --no-track
+      - name: Print raft-node's help
+        run: '"release/commands/$TARGET/bin/raft-node" --help'
       - name: Run a scene
         run: '"release/commands/$TARGET/bin/raft-sim" run figure-7'
       - uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0

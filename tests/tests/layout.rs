@@ -1,4 +1,4 @@
-//! Rules for the layout of the sources: import direction, file length and test registration.
+//! Rules for the layout of the sources: import direction, dependencies, file length and test registration.
 
 use std::fs::read_to_string;
 use std::path::{Path, PathBuf};
@@ -159,6 +159,22 @@ fn imports_lead_only_to_lower_layers() {
     assert!(found.is_empty(), "move the imported item down, or the importing code up:\n{}", found.join("\n"));
 }
 
+/// The packages in Cargo.lock that depend directly on `name`, for any target or feature.
+fn dependents(name: &str) -> Vec<String> {
+    let lock = read_to_string(root().join("Cargo.lock")).unwrap();
+    let is_dependency = |line: &str| line.starts_with(' ') && line.split(['"', ' ']).nth(2) == Some(name);
+    let packages = lock.split("[[package]]").filter(|package| package.lines().any(is_dependency));
+    packages.map(|package| package.split('"').nth(1).unwrap().to_owned()).collect()
+}
+
+/// `cargo xtask play` compiles xtask and raft-wasm.
+#[test]
+fn playing_compiles_neither_raft_node_nor_axum() {
+    assert_eq!(dependents("axum"), ["raft-cli", "raft-node"]);
+    assert!(dependents("raft-node").iter().all(|name| name == "raft-cli"), "{:?}", dependents("raft-node"));
+    assert_eq!(dependents("raft-cli"), [""; 0]);
+}
+
 #[test]
 fn imports_are_found_in_groups_expressions_and_relative_paths() {
     for (source, expected) in [
@@ -177,7 +193,8 @@ fn imports_are_found_in_groups_expressions_and_relative_paths() {
 #[test]
 fn long_files_state_a_reason_in_their_head_comment() {
     let marker = "long file because";
-    let folders = ["raft-core", "raft-sim", "raft-cli", "raft-wasm", "tests", "xtask", "web/src", "web/test"];
+    let folders =
+        ["raft-core", "raft-node", "raft-sim", "raft-cli", "raft-wasm", "tests", "xtask", "web/src", "web/test"];
     let mut long: Vec<_> = folders.iter().flat_map(|folder| sources(&root().join(folder))).collect();
     long.retain(|path| {
         let source = read_to_string(path).unwrap();

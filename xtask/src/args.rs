@@ -19,7 +19,7 @@ const COMMANDS: &str = "Commands:
   play    Install missing tools, build the page, serve it on this machine and open it
   test    Install missing tools, then run every check of the project
   build   Install missing tools and build the static site in dist/, with a table of sizes
-  dist    Build all release artifacts into release/: site, npm package, crates, command, checksums
+  dist    Build all release artifacts into release/: site, npm package, crates, programs, checksums
   serve   Serve a directory that is already built
   setup   Install the tools that `play` needs";
 
@@ -249,7 +249,7 @@ Usage: cargo xtask dist [--since REV]
   release/site/         The static site, a copy of dist/
   release/npm/          The npm package, packed and unpacked
   release/crates/       The crates as they would be published
-  release/bin/          The command raft-sim for this machine
+  release/bin/          The programs raft-sim and raft-node for this machine
   release/SHA256SUMS    A checksum for each file, for `sha256sum --check`
   release/CONTENTS.txt  File sizes and integrity hashes for script tags (also printed at the end)";
 

@@ -17,7 +17,7 @@ const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 const AS_PACKED: [&str; 7] =
     ["publish", "--dry-run", "--allow-dirty", "--package", "raft-core", "--package", "raft-sim"];
 
-/// Those of the crates that other Rust calls: raft-cli is called by words, raft-wasm by JavaScript.
+/// The crates with a stable Rust API. raft-cli and raft-node are used as programs, and raft-wasm from JavaScript.
 const CALLED: [&str; 4] = ["--package", "raft-core", "--package", "raft-sim"];
 
 /// Compiles the crates from what would be published.
@@ -33,7 +33,8 @@ pub(crate) fn compile_as_packed(tools: &Tools) -> Result<(), Error> {
     }
     step(&format!("Compile the packaged crates with Rust {oldest} (cargo publish --dry-run)"), |step| {
         let mut cargo = Command::new("cargo");
-        cargo.args(AS_PACKED).args(["--package", "raft-cli"]).current_dir(tools.workspace.root());
+        cargo.args(AS_PACKED).args(["--package", "raft-node", "--package", "raft-cli"]);
+        cargo.current_dir(tools.workspace.root());
         if !is_in_use {
             cargo.env("RUSTUP_TOOLCHAIN", &oldest);
         }

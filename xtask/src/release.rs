@@ -1,12 +1,12 @@
-//! All that is given to others, in one folder: the site, the npm package, the crates, the command, with sizes and checksums.
+//! All that is given to others, in one folder: the site, the npm package, the crates, the programs, with sizes and checksums.
 
 use crate::error::Error;
 use crate::npm;
+use crate::programs::executable;
 use crate::promises;
 use crate::setup::Tools;
 use crate::sizes::kilobytes;
 use crate::step::{Step, step};
-use crate::workspace::Workspace;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use sha2::{Digest, Sha256, Sha384};
@@ -14,7 +14,10 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The crates that others can build on, each after those that it needs.
-const PUBLISHED: [&str; 4] = ["raft-core", "raft-sim", "raft-cli", "raft-wasm"];
+const PUBLISHED: [&str; 5] = ["raft-core", "raft-node", "raft-sim", "raft-cli", "raft-wasm"];
+
+/// The programs of a release, each with its crate.
+const PROGRAMS: [(&str, &str); 2] = [("raft-sim", "raft-cli"), ("raft-node", "raft-node")];
 
 /// What each of them must hold.
 const NEVER_LEFT_OUT: [&str; 3] = ["LICENSE-APACHE", "LICENSE-MIT", "README.md"];
@@ -82,12 +85,16 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
         let mut npm = npm::npm(&workspace.web(), &["run", "pack", "--", "--out"]);
         step.run(npm.arg(&package))?.ok().map(drop)
     })?;
-    let command = step("Compile the command raft-sim for this machine (cargo build --release)", |step| {
-        let mut cargo = Command::new("cargo");
-        cargo.args(["build", "--release", "--package", "raft-cli"]).current_dir(workspace.root());
-        step.run(&mut cargo)?.ok()?;
-        Ok(compiled(workspace))
-    })?;
+    let mut programs = Vec::new();
+    // One build for each, so that raft-node does not get the features that the simulator enables in raft-core.
+    for (program, package) in PROGRAMS {
+        step(&format!("Compile {program} for this machine (cargo build --release)"), |step| {
+            let mut cargo = Command::new("cargo");
+            cargo.args(["build", "--release", "--package", package]).current_dir(workspace.root());
+            step.run(&mut cargo)?.ok()
+        })?;
+        programs.push(workspace.target().join("release").join(executable(program)));
+    }
     let files = step("Copy the artifacts to release/ and write checksums", |_| {
         empty(&release)?;
         copy_all(&workspace.dist(), &release.join("site"))?;
@@ -95,7 +102,9 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
         for path in &crates {
             copy_into(path, &release.join("crates"))?;
         }
-        copy_into(&command, &release.join("bin"))?;
+        for path in &programs {
+            copy_into(path, &release.join("bin"))?;
+        }
         let files = files(&release)?;
         write(&release.join("SHA256SUMS"), &checksums(&files))?;
         write(&release.join("CONTENTS.txt"), &contents(&files))?;
@@ -104,10 +113,6 @@ pub(crate) fn make(tools: &Tools, since: Option<&str>) -> Result<(), Error> {
     println!("\n{}", contents(&files));
     println!("The release is in {}. To verify it, run `sha256sum --check SHA256SUMS` there.", release.display());
     Ok(())
-}
-
-fn compiled(workspace: &Workspace) -> PathBuf {
-    workspace.target().join("release").join(format!("raft-sim{}", std::env::consts::EXE_SUFFIX))
 }
 
 /// A file of the release.
@@ -204,6 +209,7 @@ fn write(path: &Path, text: &str) -> Result<(), Error> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::workspace::Workspace;
 
     #[test]
     fn a_release_is_listed_whole_with_known_hashes() {
