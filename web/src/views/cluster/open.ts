@@ -5,7 +5,7 @@ import { ClusterClient } from '../../engine/cluster/client';
 import type { Status } from '../../engine/cluster/protocol';
 import { recordingInstance } from '../../engine/recording/instance';
 import { CLUSTER } from '../../i18n/en/cluster';
-import { takeToken } from './address';
+import { leaveAddress, takeToken } from './address';
 import { ClusterView } from './view';
 
 export async function openCluster(ui: UiController): Promise<void> {
@@ -16,6 +16,14 @@ export async function openCluster(ui: UiController): Promise<void> {
     ui.failed = text;
     ui.invalidate();
   };
+  // The user has opened something else before the first connection.
+  const giveUp = (): void => {
+    if (client.isClosed || ui.recording instanceof ClusterView) return;
+    client.close();
+    showFailure('');
+    leaveAddress();
+  };
+  ui.subscribe({ runReplaced: giveUp });
   try {
     const instance = await recordingInstance();
     await client.listen({

@@ -7,6 +7,7 @@ import { type ClusterClient, delay, type Outage } from '../../engine/cluster/cli
 import { ClusterRun } from '../../engine/cluster/cluster-run';
 import type { Status, StreamLine } from '../../engine/cluster/protocol';
 import type { Feature } from '../../engine/recording/capabilities';
+import type { JumpKind } from '../../engine/types';
 import { CLUSTER } from '../../i18n/en/cluster';
 import style from '../../styles/cluster.css';
 import { adopt } from '../../ui/adopt-styles';
@@ -97,8 +98,9 @@ export class ClusterView implements ShownRecording {
     if (what === 'clients') return CLUSTER.refusals.clients;
     // A refusal of `propose` would remove the selection bar, and so move the stage. The input itself is still refused.
     if (what === 'logs' || what === 'propose') return null;
-    if (what === 'next-election' && !this.ui.passed('leader', true)) return CLUSTER.refusals.election;
-    if (what === 'next-commit' && !this.ui.passed('commit', true)) return CLUSTER.refusals.commit;
+    const liesAhead = (kind: JumpKind): boolean => !this.run.follows && this.ui.passed(kind, true);
+    if (what === 'next-election' && !liesAhead('leader')) return CLUSTER.refusals.election;
+    if (what === 'next-commit' && !liesAhead('commit')) return CLUSTER.refusals.commit;
     return this.run.refusal(what);
   }
 
