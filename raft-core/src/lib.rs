@@ -258,6 +258,9 @@
 //!
 //! # 13. Building a service
 //!
+//! The crate `raft-node` in this repository is the worked example: a key-value service with TCP, a log on disk, sessions and
+//! membership changes. Its event loop is in `raft-node/src/node/mod.rs`, and `docs/node.md` is its manual. Every service has these duties:
+//!
 //! ## Storage
 //!
 //! - Write each [`Save`] atomically and in order, for example as one record with a length and a checksum. One sync can cover many
