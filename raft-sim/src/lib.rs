@@ -40,6 +40,8 @@
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod checkers;
+#[cfg(feature = "cluster")]
+pub mod cluster;
 mod deprecated;
 pub mod explore;
 pub mod format;

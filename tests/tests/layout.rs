@@ -5,6 +5,7 @@ use std::path::{Path, PathBuf};
 
 /// The folders of raft-sim. Each imports only from itself and the folders after it.
 const SIM_LAYERS: &[&str] = &[
+    "cluster",
     "lesson",
     "hosted",
     "recording",

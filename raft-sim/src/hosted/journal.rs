@@ -56,16 +56,16 @@ pub struct ShownLine {
 }
 
 impl ShownLine {
-    pub(super) fn at(now: Time, server: impl Into<Option<ServerId>>) -> Self {
+    pub(crate) fn at(now: Time, server: impl Into<Option<ServerId>>) -> Self {
         Self { us: now.0, server: server.into(), ..Self::default() }
     }
 
-    pub(super) fn fact(now: Time, server: ServerId, fact: TraceEvent) -> Self {
+    pub(crate) fn fact(now: Time, server: ServerId, fact: TraceEvent) -> Self {
         Self { event: Some(fact.name()), trace: Some(Line { at: now, fact }.to_json()), ..Self::at(now, server) }
     }
 
     /// An annotation that adds a record to the list of events.
-    pub(super) fn record(now: Time, mut fields: Value) -> Self {
+    pub(crate) fn record(now: Time, mut fields: Value) -> Self {
         fields["time_us"] = now.0.into();
         Self { trace: Some(json!({ "record": fields }).to_string()), ..Self::at(now, None) }
     }

@@ -144,7 +144,7 @@ impl Schedule {
 
 impl LinkSetting {
     /// The input that gives one direction of a link this setting.
-    pub(super) const fn on(self, from: ServerId, to: ServerId) -> Input {
+    pub(crate) const fn on(self, from: ServerId, to: ServerId) -> Input {
         let Self { delay_us_min, delay_us_max, delay_tail_us, loss_ppm, duplicate_ppm, in_order } = self;
         Input::SetLink { from, to, delay_us_min, delay_us_max, loss_ppm, duplicate_ppm, delay_tail_us, in_order }
     }

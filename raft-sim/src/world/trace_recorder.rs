@@ -124,6 +124,18 @@ pub(crate) struct Was {
 }
 
 impl Tracer {
+    /// A tracer for servers outside a world.
+    #[cfg(feature = "cluster")]
+    pub(crate) fn switched_on() -> Self {
+        Self { on: true, ..Self::default() }
+    }
+
+    /// Takes the events since the last call.
+    #[cfg(feature = "cluster")]
+    pub(crate) fn take_events(&mut self) -> Vec<TraceEvent> {
+        self.lines.drain(..).map(|line| line.fact).collect()
+    }
+
     fn push(&mut self, at: Time, fact: TraceEvent) {
         self.lines.push(Line { at, fact });
     }
