@@ -55,6 +55,11 @@ pub(crate) enum Task {
     Convert(TraceInput),
     /// Show a trace in the playground, served on 127.0.0.1.
     Open(Open),
+    /// Start a cluster of real processes, with TCP and disks, and control it from the playground.
+    Cluster(crate::cluster::Args),
+    /// Run one server for `cluster`.
+    #[command(hide = true)]
+    ClusterServer(crate::cluster::ServerArgs),
     /// Run the tests of a Go lab in virtual time, with repeatable seeds.
     Lab(crate::lab::Lab),
     /// Search for bugs in a Raft of any language, or run the stages of "Build your own Raft" on it.

@@ -3,6 +3,7 @@
 //! - [`args`] is the command line, [`error`] what can go wrong, said with its facts.
 //! - [`load`] reads scenarios, [`run`] lives one, and writes its trace; [`check`] checks anybody's trace.
 //! - [`trace_input`] reads traces, [`convert`] rewrites them, and [`open`] shows them in the page with [`serve`].
+//! - [`cluster`] starts real servers, and connects them to the page.
 //! - [`diagnosis`] reports what a run did not do, and why. [`output`] escapes all output and handles closed pipes.
 //! - [`expect`] reports the results of a scenario's expectations.
 //! - [`test`] searches for bugs in a program of any language, or runs the stages on it. [`new`] writes its skeleton.
@@ -19,6 +20,7 @@
 
 mod args;
 mod check;
+mod cluster;
 mod convert;
 mod cpu_time;
 mod diagnosis;
@@ -89,6 +91,8 @@ fn main() -> ExitCode {
         Task::Check(args) => check::check(&args, &mut out),
         Task::Convert(args) => convert::convert(&args, &mut out).map(|()| Verdict::Holds),
         Task::Open(args) => open::open(&args, &mut out).map(|()| Verdict::Holds),
+        Task::Cluster(args) => cluster::cluster(&args, &mut out),
+        Task::ClusterServer(args) => Err(cluster::run_server(args)),
         Task::Lab(args) => lab::lab(&args, &mut out),
         Task::Test(args) => test::test(&args, &mut out),
         Task::New(args) => new::new(&args, &mut out).map(|()| Verdict::Holds),

@@ -1,6 +1,7 @@
 //! The tests that run the command. They are one program, so that it is linked once and slow tests run beside each other.
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
+mod cluster;
 mod command;
 mod diagnosis;
 mod expect;

@@ -78,7 +78,7 @@ async fn serve(settings: &Settings, clock: Clock, mut observer: impl Observer) -
     tokio::spawn(peers::listen(peer_listener, hello.clone(), events.clone()));
     tokio::spawn(http::serve(http_listener, events));
     let peers = Peers::new(hello, settings);
-    Node::new(server, clock, log.start()?, peers, settings.snapshot_entries, observer)?.run(inbox).await
+    Node::new(server, clock, log.start()?, peers, settings, observer)?.run(inbox).await
 }
 
 async fn listen(address: &str, purpose: &str) -> Result<TcpListener, Error> {

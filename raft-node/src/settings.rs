@@ -50,6 +50,9 @@ pub struct Settings {
     /// The number of entries between snapshots. A store that is larger than these entries waits for more
     #[arg(long, value_name = "N", default_value_t = 10_000, value_parser = clap::value_parser!(u64).range(1..))]
     pub snapshot_entries: u64,
+    /// The number of entries after which a snapshot is taken even of a large store
+    #[arg(long, value_name = "N", hide = true, value_parser = clap::value_parser!(u64).range(1..))]
+    pub log_entries_max: Option<u64>,
 }
 
 /// A server, and where it listens for peers.

@@ -1,5 +1,7 @@
 //! Runs the command with a text on its standard input.
 
+pub(crate) mod cluster;
+
 use std::io::Write;
 use std::process::{Command, Stdio};
 

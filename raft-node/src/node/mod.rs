@@ -19,7 +19,7 @@ use crate::peers::Peers;
 use crate::request::{Failure, Reply, Request};
 use crate::store::{Operation, STORE_BYTES_MAX, Store};
 use crate::wire::{Envelope, Hello};
-use crate::{Clock, EVENTS_MAX, Observer, report};
+use crate::{Clock, EVENTS_MAX, Observer, Settings, report};
 use clients::Waiting;
 
 /// The loop reads the clock at least this often, because the clock's pace can change.
@@ -47,6 +47,7 @@ pub(crate) struct Node<O> {
     held: Vec<(SaveNumber, Message)>,
     sent_count: u64,
     snapshot_entries: u64,
+    log_entries_max: u64,
     bytes_since_snapshot: usize,
     reported_leader: Option<(Term, ServerId)>,
 }
@@ -57,7 +58,7 @@ impl<O: Observer> Node<O> {
         clock: Clock,
         disk: Disk,
         peers: Peers,
-        snapshot_entries: u64,
+        settings: &Settings,
         observer: O,
     ) -> Result<Self, Error> {
         let snapshot = server.snapshot().cloned();
@@ -73,7 +74,8 @@ impl<O: Observer> Node<O> {
             saves: Vec::new(),
             held: Vec::new(),
             sent_count: 0,
-            snapshot_entries,
+            snapshot_entries: settings.snapshot_entries,
+            log_entries_max: settings.log_entries_max.unwrap_or(u64::MAX),
             bytes_since_snapshot: 0,
             reported_leader: None,
         };
@@ -212,13 +214,14 @@ impl<O: Observer> Node<O> {
     /// A snapshot waits until the log is as large as the last snapshot, so its cost per write is constant (D§5.1.2).
     fn compact_if_due(&mut self) -> Result<(), Error> {
         let upto = self.server.last_applied();
-        let has_enough_entries = upto.0 - self.server.log().base().index.0 >= self.snapshot_entries;
+        let entries = upto.0 - self.server.log().base().index.0;
         let snapshot_bytes = self.server.snapshot().map_or(0, |snapshot| snapshot.data.len());
-        let bytes_due = if has_enough_entries { snapshot_bytes } else { STORE_BYTES_MAX };
+        let bytes_due = if entries >= self.snapshot_entries { snapshot_bytes } else { STORE_BYTES_MAX };
+        let is_due = self.bytes_since_snapshot >= bytes_due || entries >= self.log_entries_max;
         // A joining server cannot compact before it has applied a configuration.
         let knows_members = !self.server.configuration().voters().is_empty();
         let has_configuration = self.server.snapshot().is_some() || self.server.configuration_index() <= upto;
-        if self.bytes_since_snapshot >= bytes_due && knows_members && has_configuration {
+        if is_due && knows_members && has_configuration {
             let data = self.store.snapshot()?.into();
             self.step(Input::Compact { upto, data })??;
             self.bytes_since_snapshot = 0;

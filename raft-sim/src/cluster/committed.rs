@@ -7,7 +7,7 @@ use std::sync::Arc;
 use raft_core::{Configuration, Entry, EntryId, Index, Log, Payload, Snapshot, Term};
 
 /// The most entries that a `begin` line has before its server's real snapshot.
-const UNCOMPACTED_MAX: usize = 8_000;
+const UNCOMPACTED_MAX: usize = 6_000;
 
 struct Slot {
     term: Term,

@@ -84,7 +84,7 @@ pub enum Order {
 pub enum Refusal {
     /// The simulator would refuse it too.
     Input(InputError),
-    /// A real cluster cannot do it. The text says what it can do.
+    /// A real cluster cannot do it, for this reason.
     Unsupported(String),
 }
 
@@ -115,7 +115,9 @@ impl Relay {
         let kind = fields["kind"].as_str().unwrap_or_default();
         if !INPUT_KINDS.contains(&kind) {
             let expected = INPUT_KINDS.join(", ");
-            return Err(Refusal::Unsupported(format!("a real cluster has no input `{kind}`; expected one of {expected}")));
+            return Err(Refusal::Unsupported(format!(
+                "a real cluster has no input `{kind}`; expected one of {expected}"
+            )));
         }
         input.check(self.hosts.len() as u32).map_err(InputError::Invalid)?;
         if let Some(result) = self.act_on_network(input) {
@@ -209,7 +211,9 @@ impl Relay {
         let changes: Vec<(ServerId, bool)> = added.map(|id| (id, true)).chain(removed.map(|id| (id, false))).collect();
         let has_new_learner = learners.iter().any(|learner| !present.learners().contains(learner));
         match changes[..] {
-            [(member, adds)] if !has_new_learner && !stays_joint => Ok(Order::Change { leader: leader.id, member, adds }),
+            [(member, adds)] if !has_new_learner && !stays_joint => {
+                Ok(Order::Change { leader: leader.id, member, adds })
+            }
             _ => Err(Refusal::Unsupported("a real cluster adds one voter or removes one member at a time".to_owned())),
         }
     }

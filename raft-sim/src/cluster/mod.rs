@@ -19,6 +19,6 @@ mod tests;
 
 pub use inputs::{INPUT_KINDS, Order, Refusal, SERVERS_MAX};
 pub use messages::Delivery;
-pub use relay::Relay;
+pub use relay::{Relay, SNAPSHOT_ENTRIES};
 pub use report::{Report, Reporter, Started};
 pub use stream::Chunk;

@@ -20,6 +20,9 @@ use crate::scenario::geometry::Stage;
 use crate::trace::{Header, Observed, OnDisk, TraceEvent};
 use crate::util::index_of;
 
+/// The number of entries between a server's snapshots. It may keep half as many behind a snapshot, for slow followers.
+pub const SNAPSHOT_ENTRIES: u64 = 500;
+
 /// A full window waits for a plain start until it has this size.
 const WINDOW_PERCENT_MAX: usize = 125;
 const OUTPUT_LINE_CHARS_MAX: usize = 500;
@@ -66,6 +69,7 @@ pub struct Relay {
     pub(super) stream: Stream,
     pub(super) committed: Committed,
     pub(super) window_lines: usize,
+    pub(super) tail_entries: u64,
     first: Configuration,
     slowdown: u32,
 }
@@ -81,7 +85,8 @@ impl Relay {
         let snapshots = servers.iter().filter_map(|server| server.disk.snapshot.as_ref());
         snapshots.for_each(|snapshot| committed.add_snapshot(snapshot));
         let count = servers.len() as u32;
-        let host = |(id, server): (u32, Started)| Host::new(Phase::Running, Replica::start(ServerId(id), server.disk).0);
+        let host =
+            |(id, server): (u32, Started)| Host::new(Phase::Running, Replica::start(ServerId(id), server.disk).0);
         let mut relay = Self {
             now: Time::ZERO,
             hosts: (1..).zip(servers).map(host).collect(),
@@ -93,6 +98,7 @@ impl Relay {
             stream: Stream::default(),
             committed,
             window_lines: WINDOW_LINES,
+            tail_entries: SNAPSHOT_ENTRIES / 2,
             first,
             slowdown,
         };
@@ -268,7 +274,8 @@ impl Relay {
         let range = |Host { replica, delivered_index, .. }: &Host| {
             let sent = undelivered.iter().filter(|parcel| parcel.to == replica.id).map(|parcel| parcel.sent.last_index);
             let held = [replica.disk.log.last_index(), replica.memory.log.last_index(), *delivered_index];
-            replica.disk.log.base().index..=sent.chain(held).max().unwrap_or_default()
+            let first = Index(replica.disk.log.base().index.0.saturating_sub(self.tail_entries));
+            first..=sent.chain(held).max().unwrap_or_default()
         };
         self.committed.keep_only(&self.hosts.iter().map(range).collect::<Vec<_>>());
     }

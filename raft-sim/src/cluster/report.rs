@@ -67,7 +67,8 @@ impl TryFrom<String> for Reported {
     type Error = Box<FieldError>;
 
     fn try_from(line: String) -> Result<Self, Self::Error> {
-        let tree: ValueTree = serde_json::from_str(&line).map_err(|error| FieldError::new("", error.to_string(), "JSON"))?;
+        let tree: ValueTree =
+            serde_json::from_str(&line).map_err(|error| FieldError::new("", error.to_string(), "JSON"))?;
         Line::from_tree(tree).map(|line| Self(line.fact))
     }
 }

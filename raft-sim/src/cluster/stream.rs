@@ -98,7 +98,8 @@ impl Stream {
     fn check(&mut self, now: Time, fact: TraceEvent) -> bool {
         let Some(check) = &mut self.check else { return true };
         let (server, name, is_begin) = (fact.server(), fact.name(), matches!(fact, TraceEvent::Begin(..)));
-        let mut event = Event { at: now, server, fact: Some(fact), source: Source { file: 0, line: 0 }, assumed: false };
+        let mut event =
+            Event { at: now, server, fact: Some(fact), source: Source { file: 0, line: 0 }, assumed: false };
         let taken = check.take(&mut event);
         // The findings of a `begin` are provisional until the last one.
         if !is_begin {

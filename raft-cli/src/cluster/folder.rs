@@ -1,0 +1,108 @@
+//! The data folder: a lock, a description of the cluster, and a folder for each server.
+
+use std::fs::{self, File, TryLockError};
+use std::io::{self, Write};
+use std::path::{Path, PathBuf};
+
+use raft_core::ServerId;
+use raft_sim::cluster::SERVERS_MAX;
+use serde::{Deserialize, Serialize};
+
+use crate::error::Error;
+
+const VERSION: u32 = 1;
+const SERVERS_DEFAULT: u32 = 5;
+const DESCRIPTION_FILE: &str = "cluster.json";
+
+/// The members are not listed here, because the servers' logs have them.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(super) struct Description {
+    version: u32,
+    /// The cluster id, with which servers refuse the files and connections of other clusters.
+    pub(super) id: String,
+    /// The number of servers that founded the cluster. Later ones joined it.
+    pub(super) founders: u32,
+    /// The number of all servers so far, including removed ones.
+    pub(super) servers: u32,
+}
+
+pub(super) struct Folder {
+    pub(super) path: PathBuf,
+    pub(super) description: Description,
+    _lock: File,
+}
+
+impl Folder {
+    /// Opens the cluster in a folder, or creates one.
+    pub(super) fn open(path: &Path, servers: Option<u32>) -> Result<Self, Error> {
+        let in_folder = |error| Error::File { path: path.into(), error };
+        fs::create_dir_all(path).map_err(in_folder)?;
+        let lock = File::create(path.join("cluster.lock")).map_err(in_folder)?;
+        lock.try_lock().map_err(|error| match error {
+            TryLockError::Error(error) => in_folder(error),
+            TryLockError::WouldBlock => Error::unreadable(
+                path,
+                "another `raft-sim cluster` uses this folder; end it, or choose another with --dir",
+            ),
+        })?;
+        let file = path.join(DESCRIPTION_FILE);
+        let description = match fs::read(&file) {
+            Ok(bytes) => parse(&bytes).map_err(|why| Error::unreadable(&file, why))?,
+            Err(error) if error.kind() == io::ErrorKind::NotFound => {
+                let founders = servers.unwrap_or(SERVERS_DEFAULT);
+                let new = Description { version: VERSION, id: super::random_name()?, founders, servers: founders };
+                write(path, &new).map_err(in_folder)?;
+                new
+            }
+            Err(error) => return Err(Error::File { path: file, error }),
+        };
+        let founders = description.founders;
+        if let Some(asked) = servers.filter(|&asked| asked != founders) {
+            let advice = "omit --servers, or choose another folder with --dir";
+            let why = format!("--servers is {asked}, but this cluster was created with {founders}; {advice}");
+            return Err(Error::unreadable(path, why));
+        }
+        Ok(Self { path: path.into(), description, _lock: lock })
+    }
+
+    /// Records a new server, before it can become a member.
+    pub(super) fn include(&mut self, server: ServerId) -> io::Result<()> {
+        if server.0 > self.description.servers {
+            let description = Description { servers: server.0, ..self.description.clone() };
+            write(&self.path, &description)?;
+            self.description = description;
+        }
+        Ok(())
+    }
+}
+
+pub(super) fn server_dir(folder: &Path, server: ServerId) -> PathBuf {
+    folder.join(format!("s{}", server.0))
+}
+
+fn parse(bytes: &[u8]) -> Result<Description, String> {
+    let not_ours = |error| format!("expected the description of a cluster: {error}");
+    let fields: serde_json::Value = serde_json::from_slice(bytes).map_err(not_ours)?;
+    if fields["version"] != VERSION {
+        return Err(format!("the version is {}; expected {VERSION}", fields["version"]));
+    }
+    let description: Description = serde_json::from_value(fields).map_err(not_ours)?;
+    let Description { founders, servers, .. } = description;
+    if founders == 0 || !(founders..=SERVERS_MAX).contains(&servers) {
+        return Err(format!(
+            "{founders} founders and {servers} servers; expected 1 <= founders <= servers <= {SERVERS_MAX}"
+        ));
+    }
+    Ok(description)
+}
+
+/// Replaces the description in one step.
+fn write(folder: &Path, description: &Description) -> io::Result<()> {
+    let temporary = folder.join("cluster.json.new");
+    let mut file = File::create(&temporary)?;
+    writeln!(file, "{}", serde_json::to_string(description)?)?;
+    file.sync_all()?;
+    drop(file);
+    fs::rename(temporary, folder.join(DESCRIPTION_FILE))?;
+    if cfg!(unix) { File::open(folder)?.sync_all() } else { Ok(()) }
+}

@@ -1,0 +1,199 @@
+//! `raft-sim cluster`: real processes of raft-node on the simulated network. `docs/internals/cluster.md` has the design.
+//!
+//! | file | job |
+//! | --- | --- |
+//! | `server.rs` | the hidden subcommand that each process runs |
+//! | `folder.rs` | the data folder: its lock, and the number of servers |
+//! | `process.rs` | starts a process, reads its reports, and kills it |
+//! | `links.rs` | the TCP connections from and to the servers |
+//! | `state.rs` | the state that all tasks share, around [`raft_sim::cluster::Relay`] |
+//! | `orders.rs` | executes inputs |
+//! | `feed.rs`, `routes.rs` | the stream and the HTTP routes for the page |
+
+mod feed;
+mod folder;
+mod links;
+mod orders;
+mod process;
+mod routes;
+mod server;
+mod state;
+
+use std::io::{self, Write};
+use std::net::{SocketAddr, TcpListener};
+use std::path::PathBuf;
+use std::sync::Arc;
+use std::time::Duration;
+
+use raft_sim::cluster::SERVERS_MAX;
+use tokio::time::{MissedTickBehavior, interval};
+
+use crate::error::Error;
+use crate::serve::{self, Site};
+use crate::{Verdict, open, serve_routes};
+use folder::Folder;
+use process::Launcher;
+pub(crate) use server::{ServerArgs, run_server};
+use state::Cluster;
+
+const SLOWDOWN_MAX: u32 = 1_000;
+const FIRST_CLIENT_PORT: u16 = 8001;
+const TICK: Duration = Duration::from_millis(50);
+
+#[derive(clap::Args, Debug)]
+pub(crate) struct Args {
+    /// Number of servers of a new cluster. The default is 5. An existing cluster keeps its members.
+    #[arg(long, value_name = "N", value_parser = clap::value_parser!(u32).range(1..=i64::from(SERVERS_MAX)))]
+    servers: Option<u32>,
+    /// Folder for the servers' data. It is created if needed.
+    #[arg(long, default_value = "raft-cluster")]
+    dir: PathBuf,
+    /// Stretch all timeouts and delays by this factor, from 1 to 1000. The page can change it.
+    #[arg(long, value_name = "N", default_value_t = 20, value_parser = clap::value_parser!(u32).range(1..=i64::from(SLOWDOWN_MAX)))]
+    slow: u32,
+    /// The page's port on 127.0.0.1, or 0 for any. The default is the first free port from 8080.
+    #[arg(long)]
+    port: Option<u16>,
+    /// S1's port for clients; the other servers get the next ones. 0 is any ports. The default is 8001, or 0 with `--port 0`.
+    #[arg(long, value_name = "PORT", value_parser = clap::value_parser!(u16).range(0..=i64::from(u16::MAX) - i64::from(SERVERS_MAX)))]
+    client_port: Option<u16>,
+    /// Directory of the built page. The default is $RAFT_PLAYGROUND_PAGE, or `dist` in or above this program's directory.
+    #[arg(long, value_name = "DIR")]
+    page: Option<PathBuf>,
+    /// Serve only the routes under /cluster/, without the page.
+    #[arg(long, conflicts_with = "page")]
+    no_page: bool,
+    /// Print the address without starting a browser.
+    #[arg(long)]
+    no_open: bool,
+}
+
+/// The HTTP server for the page, before it runs.
+struct Front {
+    site: Option<Site>,
+    listener: TcpListener,
+    address: SocketAddr,
+    token: String,
+}
+
+pub(crate) fn cluster(args: &Args, out: &mut impl Write) -> Result<Verdict, Error> {
+    let root =
+        (!args.no_page).then(|| open::page(args.page.as_deref(), ". Or run without it: --no-page")).transpose()?;
+    let (listener, address) = serve::listen(args.port).map_err(Error::Scenario)?;
+    let site = root.map(|root| Site { root, files: Vec::new() });
+    let front = Front { site, listener, address, token: random_name()? };
+    let folder = Folder::open(&args.dir, args.servers)?;
+    let client_port = args.client_port.unwrap_or(if args.port == Some(0) { 0 } else { FIRST_CLIENT_PORT });
+    let launcher = Launcher::new(&folder, client_port).map_err(failed("find this program"))?;
+    let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
+    runtime.map_err(failed("start the runtime"))?.block_on(run(args, front, folder, launcher, out))
+}
+
+async fn run(
+    args: &Args,
+    front: Front,
+    folder: Folder,
+    launcher: Launcher,
+    out: &mut impl Write,
+) -> Result<Verdict, Error> {
+    let mut ended = std::pin::pin!(end_signal().map_err(failed("handle signals"))?);
+    let cluster = tokio::select! {
+        cluster = Cluster::start(folder, launcher, args.slow) => cluster.map_err(Error::Program)?,
+        () = &mut ended => return Ok(Verdict::Holds),
+    };
+    let url = format!("http://{}/?cluster={}", front.address, front.token);
+    print_instructions(&cluster, &url, out)?;
+    if !args.no_open && !args.no_page && !serve::open_browser(&url) {
+        writeln!(out, "Open the page's address in a browser.")?;
+    }
+    // The cluster also runs if nobody reads the output.
+    drop(out.flush());
+    let routes = routes::routes(cluster.clone(), front.token, front.address.port());
+    let result = tokio::select! {
+        Err(error) = serve_routes::serve(routes, front.site, front.listener) => Err(failed("serve the page")(error)),
+        () = cluster.deliver_messages() => Ok(()),
+        () = publish(&cluster, out) => Ok(()),
+        () = ended => Ok(()),
+    };
+    cluster.kill_all().await;
+    let holds = cluster.with(|state| state.relay.violations().is_empty());
+    result.map(|()| if holds { Verdict::Holds } else { Verdict::Fails })
+}
+
+fn print_instructions(cluster: &Cluster, url: &str, out: &mut impl Write) -> io::Result<()> {
+    cluster.with(|state| {
+        writeln!(out, "The page: {url}\n")?;
+        for (id, server) in (1..).zip(&state.servers) {
+            let pid = server.process.as_ref().map_or(0, |process| process.pid);
+            writeln!(out, "  S{id}  http://{}  process {pid}", server.http_address)?;
+        }
+        writeln!(
+            out,
+            "\nThe data is in {}. Time passes at 1/{} of real time.",
+            state.folder.path.display(),
+            state.relay.slowdown()
+        )?;
+        let (first, last) = (&state.servers[0].http_address, &state.servers[state.servers.len() - 1].http_address);
+        writeln!(out, "When there is a leader, type in another terminal:\n")?;
+        writeln!(out, "  curl -L -X PUT -d blue http://{first}/kv/color")?;
+        writeln!(out, "  curl http://{last}/kv/color")?;
+        writeln!(out, "  curl http://{first}/status\n")?;
+        writeln!(out, "Ctrl+C ends all servers.")
+    })
+}
+
+/// Passes the stream's new lines to its readers, and prints new findings.
+async fn publish(cluster: &Arc<Cluster>, out: &mut impl Write) {
+    let mut ticks = interval(TICK);
+    ticks.set_missed_tick_behavior(MissedTickBehavior::Delay);
+    let (mut violations, mut contradictions) = (0, 0);
+    loop {
+        ticks.tick().await;
+        let findings: Vec<String> = cluster.with(|state| {
+            state.publish();
+            let (violated, refused) = (state.relay.violations(), state.relay.contradictions());
+            let new = violated[std::mem::replace(&mut violations, violated.len())..].iter();
+            let new =
+                new.map(|violation| format!("{} is violated: {}", violation.property.name(), violation.sentence()));
+            new.chain(refused[std::mem::replace(&mut contradictions, refused.len())..].iter().cloned()).collect()
+        });
+        for finding in findings {
+            drop(writeln!(out, "{finding}").and_then(|()| out.flush()));
+        }
+    }
+}
+
+/// Completes at Ctrl+C, at SIGTERM, or when the terminal closes. The handlers are installed at once.
+#[cfg(unix)]
+fn end_signal() -> io::Result<impl Future<Output = ()>> {
+    use tokio::signal::unix::{SignalKind, signal};
+    let mut interrupt = signal(SignalKind::interrupt())?;
+    let mut terminate = signal(SignalKind::terminate())?;
+    let mut hangup = signal(SignalKind::hangup())?;
+    Ok(async move {
+        tokio::select! {
+            _ = interrupt.recv() => {}
+            _ = terminate.recv() => {}
+            _ = hangup.recv() => {}
+        }
+    })
+}
+
+#[cfg(windows)]
+fn end_signal() -> io::Result<impl Future<Output = ()>> {
+    let mut interrupt = tokio::signal::windows::ctrl_c()?;
+    Ok(async move {
+        interrupt.recv().await;
+    })
+}
+
+/// 128 random bits from the operating system, in hexadecimal.
+fn random_name() -> Result<String, Error> {
+    let mut bytes = [0; 16];
+    getrandom::fill(&mut bytes).map_err(|error| Error::Scenario(format!("cannot get random numbers: {error}")))?;
+    Ok(format!("{:032x}", u128::from_be_bytes(bytes)))
+}
+
+fn failed(action: &'static str) -> impl Fn(io::Error) -> Error {
+    move |error| Error::Scenario(format!("cannot {action}: {error}"))
+}

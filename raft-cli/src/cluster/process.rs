@@ -1,0 +1,222 @@
+//! Starts a server's process, passes its reports to the relay, and ends it.
+
+use std::io;
+use std::path::PathBuf;
+use std::process::Stdio;
+use std::sync::Arc;
+use std::time::Duration;
+
+use raft_core::{Options, ServerId};
+use raft_sim::cluster::{SNAPSHOT_ENTRIES, Started};
+use tokio::io::{AsyncBufReadExt, AsyncWriteExt, BufReader, Split};
+use tokio::net::TcpListener;
+use tokio::process::{Child, ChildStderr, ChildStdin, ChildStdout, Command};
+use tokio::sync::{Notify, watch};
+use tokio::task::JoinSet;
+use tokio::time::timeout;
+
+use super::folder::{Description, Folder, server_dir};
+use super::links;
+use super::state::Cluster;
+
+const START_TIME_MAX: Duration = Duration::from_secs(60);
+/// A large store must not delay snapshots for longer, because a `begin` line has the whole log.
+const LOG_ENTRIES_MAX: u64 = 8 * SNAPSHOT_ENTRIES;
+
+/// What all processes of a cluster are started with.
+pub(super) struct Launcher {
+    program: PathBuf,
+    folder: PathBuf,
+    pub(super) description: Description,
+    client_port: u16,
+}
+
+/// A process that nothing reads from yet.
+pub(super) struct Process {
+    id: ServerId,
+    child: Child,
+    input: ChildStdin,
+    reports: Split<BufReader<ChildStdout>>,
+    errors: Split<BufReader<ChildStderr>>,
+    /// Each process has its own, so a message of a killed process cannot be taken for one of its successor.
+    relay: TcpListener,
+}
+
+/// The control of a supervised process. It is removed when the process has ended, before the pid can be reused.
+#[derive(Clone)]
+pub(super) struct Handle {
+    pub(super) pid: u32,
+    kill: Arc<Notify>,
+    /// Its sender is dropped when the crash is recorded.
+    ended: watch::Receiver<()>,
+}
+
+impl Launcher {
+    pub(super) fn new(folder: &Folder, client_port: u16) -> io::Result<Self> {
+        let (program, description) = (std::env::current_exe()?, folder.description.clone());
+        Ok(Self { program, folder: std::path::absolute(&folder.path)?, description, client_port })
+    }
+
+    /// The address for clients that a server gets at its first start.
+    pub(super) fn http_address(&self, server: ServerId) -> String {
+        let port = if self.client_port == 0 { 0 } else { u32::from(self.client_port) + server.0 - 1 };
+        format!("127.0.0.1:{port}")
+    }
+
+    /// Starts a process and waits for its first report.
+    pub(super) async fn start(&self, id: ServerId, http: &str, slowdown: u32) -> Result<(Process, Started), String> {
+        let cannot_start = |why: String| format!("{id} cannot start: {why}");
+        let mut process = self.spawn(id, http, slowdown).await.map_err(|error| cannot_start(error.to_string()))?;
+        let first = timeout(START_TIME_MAX, process.first_report()).await;
+        match first.unwrap_or_else(|_| Err(format!("no report within {} s", START_TIME_MAX.as_secs()))) {
+            Ok(started) => Ok((process, started)),
+            Err(why) => {
+                process.kill().await;
+                let advice =
+                    if why.contains("listen for clients") { ". Choose other ports with --client-port" } else { "" };
+                Err(cannot_start(why + advice))
+            }
+        }
+    }
+
+    async fn spawn(&self, id: ServerId, http: &str, slowdown: u32) -> io::Result<Process> {
+        let relay = TcpListener::bind("127.0.0.1:0").await?;
+        let joins = id.0 > self.description.founders;
+        let listed = if joins { id.0..=id.0 } else { 1..=self.description.founders };
+        // With --via, a server dials none of these addresses.
+        let peers: Vec<String> = listed.map(|peer| format!("{peer}=127.0.0.1:0")).collect();
+        let Options { election_timeout_us_min, heartbeat_us, .. } = Options::default();
+        let mut command = Command::new(&self.program);
+        command.arg("cluster-server").arg("--dir").arg(server_dir(&self.folder, id)).args(joins.then_some("--join"));
+        command.args([
+            format!("--id={}", id.0),
+            format!("--peers={}", peers.join(",")),
+            format!("--http={http}"),
+            format!("--via={}", relay.local_addr()?),
+            format!("--cluster={}", self.description.id),
+            format!("--election-timeout-ms={}", election_timeout_us_min / 1_000),
+            format!("--heartbeat-ms={}", heartbeat_us / 1_000),
+            format!("--snapshot-entries={SNAPSHOT_ENTRIES}"),
+            format!("--log-entries-max={LOG_ENTRIES_MAX}"),
+            format!("--slow={slowdown}"),
+        ]);
+        // In its own group, a server does not get the terminal's Ctrl+C. If it is paused when the command is killed, the
+        // system sends it SIGHUP.
+        #[cfg(unix)]
+        command.process_group(0);
+        command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).kill_on_drop(true);
+        let mut child = command.spawn()?;
+        let (Some(input), Some(reports), Some(errors)) = (child.stdin.take(), child.stdout.take(), child.stderr.take())
+        else {
+            return Err(io::Error::other("the process has no pipes"));
+        };
+        let (reports, errors) = (BufReader::new(reports).split(b'\n'), BufReader::new(errors).split(b'\n'));
+        Ok(Process { id, child, input, reports, errors, relay })
+    }
+}
+
+impl Process {
+    async fn first_report(&mut self) -> Result<Started, String> {
+        if let Ok(Some(line)) = self.reports.next_segment().await {
+            return serde_json::from_slice(&line).map_err(|error| format!("its first report is invalid: {error}"));
+        }
+        let mut lines = Vec::new();
+        while let Ok(Some(line)) = self.errors.next_segment().await {
+            lines.push(String::from_utf8_lossy(&line).trim_start_matches("error: ").to_owned());
+        }
+        Err(if lines.is_empty() { "it exited without a message".to_owned() } else { lines.join(" ") })
+    }
+
+    pub(super) async fn kill(mut self) {
+        // It may have exited already.
+        let _ = self.child.kill().await;
+    }
+
+    /// Starts the task that serves this process until it ends.
+    pub(super) fn supervise(self, cluster: Arc<Cluster>) -> Handle {
+        let (ending, ended) = watch::channel(());
+        let handle = Handle { pid: self.child.id().unwrap_or_default(), kill: Arc::default(), ended };
+        let kill = handle.kill.clone();
+        tokio::spawn(async move {
+            self.serve(&cluster, &kill).await;
+            drop(ending);
+        });
+        handle
+    }
+
+    async fn serve(self, cluster: &Arc<Cluster>, kill: &Notify) {
+        let Self { id, mut child, input, mut reports, mut errors, relay } = self;
+        let mut tasks = JoinSet::new();
+        tasks.spawn(links::accept_messages(relay, id, cluster.clone()));
+        tasks.spawn(pass_slowdowns(input, cluster.slowdown.subscribe()));
+        let (mut has_reports, mut has_errors, mut is_killed) = (true, true, false);
+        let mut last_line = String::new();
+        // Both pipes are read to their ends, so the crash follows everything that the process did.
+        while has_reports || has_errors {
+            tokio::select! {
+                line = reports.next_segment(), if has_reports => match line.map(|line| line.map(|line| serde_json::from_slice(&line))) {
+                    Ok(Some(Ok(report))) => cluster.with(|state| state.relay.report(id, report)),
+                    // A kill can cut off the last line. Nothing that it reports has left the process.
+                    Ok(Some(Err(error))) => {
+                        (has_reports, last_line) = (false, format!("a report is invalid: {error}"));
+                        drop(child.start_kill());
+                    }
+                    Ok(None) | Err(_) => has_reports = false,
+                },
+                line = errors.next_segment(), if has_errors => match line {
+                    Ok(Some(line)) => {
+                        last_line = String::from_utf8_lossy(&line).into_owned();
+                        cluster.with(|state| state.relay.output(id, &last_line));
+                    }
+                    Ok(None) | Err(_) => has_errors = false,
+                },
+                () = kill.notified(), if !is_killed => {
+                    is_killed = true;
+                    drop(child.start_kill());
+                }
+            }
+        }
+        tasks.shutdown().await;
+        let status = child.wait().await;
+        let why = status.map_or_else(
+            |error| error.to_string(),
+            |status| match status.code() {
+                Some(_) => format!("{status}; {last_line}"),
+                None => status.to_string(),
+            },
+        );
+        cluster.with(|state| state.exited(id, (!is_killed).then(|| format!("{id} exited ({why})"))));
+    }
+}
+
+/// Closing the pipe would end the process, so this returns only after an error.
+async fn pass_slowdowns(mut input: ChildStdin, mut slowdown: watch::Receiver<u32>) {
+    loop {
+        let line = format!("{}\n", *slowdown.borrow_and_update());
+        if input.write_all(line.as_bytes()).await.is_err() || slowdown.changed().await.is_err() {
+            return;
+        }
+    }
+}
+
+impl Handle {
+    /// Sends SIGKILL, which also ends a paused process, and waits until the crash is recorded.
+    pub(super) async fn kill(mut self) {
+        self.kill.notify_one();
+        // Nothing is ever sent, so this waits for the sender's end.
+        let _ = self.ended.changed().await;
+    }
+
+    /// Sends SIGSTOP or SIGCONT.
+    #[cfg(unix)]
+    pub(super) fn set_paused(&self, paused: bool) -> io::Result<()> {
+        use rustix::process::{Pid, Signal, kill_process};
+        let pid = i32::try_from(self.pid).ok().and_then(Pid::from_raw).ok_or(io::ErrorKind::NotFound)?;
+        Ok(kill_process(pid, if paused { Signal::STOP } else { Signal::CONT })?)
+    }
+
+    #[cfg(not(unix))]
+    pub(super) fn set_paused(&self, _: bool) -> io::Result<()> {
+        Err(io::ErrorKind::Unsupported.into())
+    }
+}
