@@ -39,7 +39,7 @@ fn root() -> &'static Path {
 
 #[test]
 fn every_test_file_is_part_of_a_test_program() {
-    for package in ["raft-sim", "raft-cli", "tests"].map(|name| root().join(name)) {
+    for package in ["raft-node", "raft-sim", "raft-cli", "tests"].map(|name| root().join(name)) {
         let main = read_to_string(package.join("tests/main.rs")).unwrap();
         let manifest = read_to_string(package.join("Cargo.toml")).unwrap();
         let paths = package.join("tests").read_dir().unwrap().map(|entry| entry.unwrap().path());

@@ -24,7 +24,8 @@ const TIMED_RUNNER: &str = r#"target."cfg(unix)".runner=["env","RUSTC_BOOTSTRAP=
 type Unread = &'static [&'static [&'static str]];
 const PAGE: &[&str] = &["web"];
 const PAGE_TESTS: &[&str] = &["tests/browser", "tests/lint"];
-const RUST_TESTS: &[&str] = &["raft-core/tests", "raft-sim/tests", "raft-cli/tests", "tests/src", "tests/tests"];
+const RUST_TESTS: &[&str] =
+    &["raft-core/tests", "raft-node/tests", "raft-sim/tests", "raft-cli/tests", "tests/src", "tests/tests"];
 const DOCUMENTS: &[&str] = &["docs", "README.md", "ARCHITECTURE.md", "CHANGELOG.md", "CONTRIBUTING.md"];
 
 pub(super) struct Check {
