@@ -12,7 +12,6 @@ const INPUT_OF: Partial<Record<Feature, Input['kind']>> = {
   timeout: 'time_out',
   'add-server': 'new_server',
   join: 'set_members',
-  learn: 'set_members',
   leave: 'set_members',
 };
 

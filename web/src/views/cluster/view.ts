@@ -23,9 +23,12 @@ import { SpeedLink } from './speed';
 const SLICE_MS = 6;
 const STATUS_EVERY_MS = 1_000;
 const OUTPUT_LINES_MAX = 100;
+/** A proposal or a change of members is a request to the leader, whose failure comes later as a line of output. */
+const FAILED_REQUEST = /^(PUT|DELETE) \S+ failed/;
 
 export class ClusterView implements ShownRecording {
-  readonly options = {};
+  /** Those of raft-node, for the legend. */
+  readonly options = { pre_vote: true, check_quorum: true };
   readonly hint = undefined;
   private readonly run: ClusterRun;
   private readonly verdicts: Verdicts;
@@ -35,6 +38,8 @@ export class ClusterView implements ShownRecording {
   /** The latest lines that the servers have printed, newest first. */
   private output: StreamLine[] = [];
   private isReading = false;
+  /** Until then, the stream's failed requests are not this user's. */
+  private hasActed = false;
 
   constructor(
     private readonly ui: UiController,
@@ -44,7 +49,10 @@ export class ClusterView implements ShownRecording {
     first: StreamLine,
   ) {
     this.run = new ClusterRun(instance, status, first, {
-      send: (input) => client.send(input),
+      send: (input) => {
+        this.hasActed = true;
+        return client.send(input);
+      },
       withdrawn: (error) => this.withdrawn(error),
       renumbered: () => this.renumbered(),
     });
@@ -76,7 +84,7 @@ export class ClusterView implements ShownRecording {
   }
 
   connected(status: Status): void {
-    [this.outage, this.run.status, this.output] = [undefined, status, []];
+    [this.outage, this.run.status, this.output, this.hasActed] = [undefined, status, [], false];
     this.run.reconnect();
     this.ui.invalidate();
   }
@@ -90,6 +98,7 @@ export class ClusterView implements ShownRecording {
   hear(line: StreamLine): void {
     this.run.hear(line);
     if (line.output !== undefined) this.output = [line, ...this.output.slice(0, OUTPUT_LINES_MAX - 1)];
+    if (line.output && this.hasActed && FAILED_REQUEST.test(line.output)) this.ui.tell(line.output);
     if (line.slowdown !== undefined || line.start) this.speed.update();
     if (!this.isReading) this.readAfter(0);
   }
