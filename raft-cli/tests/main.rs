@@ -2,6 +2,7 @@
 #![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
 
 mod cluster;
+mod cluster_load;
 mod command;
 mod diagnosis;
 mod expect;
