@@ -7,12 +7,14 @@ use std::time::{Duration, Instant};
 use raft_core::random::draw;
 use serde_json::{Value, json};
 
-use crate::support::cluster::{Cluster, new_folder, request, wait_for};
+use crate::support::cluster::{Cluster, new_folder, request_within, wait_for};
 use crate::support::raft_sim;
 
 const SERVERS: [u32; 5] = [1, 2, 3, 4, 5];
 const CLIENTS: u64 = 8;
 const SHARED_KEYS: u64 = 4;
+/// A client then tries another server. Its first attempt may still take effect.
+const TIMEOUT: Duration = Duration::from_secs(1);
 const FLAGS: &str = "--servers 5 --slow 1";
 
 /// What the clients share.
@@ -76,7 +78,7 @@ impl Client<'_> {
     /// Sends a request to one server after the other until one acknowledges it, or the load ends.
     fn repeat(&mut self, method: &str, path: &str, headers: &str, body: &str) -> Option<String> {
         while !self.load.has_ended.load(SeqCst) {
-            match request(&self.load.addresses[self.server], method, path, headers, body) {
+            match request_within(TIMEOUT, &self.load.addresses[self.server], method, path, headers, body) {
                 Ok(answer) if answer.status == 200 => return Some(answer.body),
                 Ok(answer) => assert!([307, 503, 504].contains(&answer.status), "{method} {path}: {answer:?}"),
                 Err(_) => {}
@@ -103,7 +105,7 @@ impl Client<'_> {
     /// The server may be down, cut off, or a leader that was replaced.
     fn read_shared(&self, sequence: u64, key: &str, server: usize) {
         self.record(sequence, json!({"event": "ask", "kind": "read", "key": key}));
-        let end = match request(&self.load.addresses[server], "GET", &format!("/kv/{key}"), "", "") {
+        let end = match request_within(TIMEOUT, &self.load.addresses[server], "GET", &format!("/kv/{key}"), "", "") {
             Ok(answer) if answer.status == 200 => json!({"event": "answer", "value": answer.body}),
             Ok(answer) if answer.status == 404 => json!({"event": "answer"}),
             _ => json!({"event": "give_up"}),
@@ -115,6 +117,22 @@ impl Client<'_> {
         (event["client"], event["sequence"]) = (json!(self.id), json!(sequence));
         self.load.record(event);
     }
+}
+
+/// Cuts off and pauses the leader until it is replaced. It wakes up as a leader with old values, and is asked for them.
+fn read_at_replaced_leader(cluster: &Cluster, load: &Load, round: u64) {
+    let leader = cluster.leader(&SERVERS);
+    cluster.input(json!({"kind": "pause", "server": leader}));
+    cluster.input(json!({"kind": "partition", "groups": [[leader]]}));
+    load.wait_for_writes(20);
+    std::thread::scope(|scope| {
+        for key in 0..SHARED_KEYS {
+            let reader = Client { load, id: CLIENTS + 2 + key, session: 0, server: 0 };
+            scope.spawn(move || reader.read_shared(round + 1, &format!("shared-{key}"), leader as usize - 1));
+        }
+        cluster.input(json!({"kind": "resume", "server": leader}));
+    });
+    cluster.input(json!({"kind": "heal"}));
 }
 
 /// One round of faults, which the cluster must recover from. Returns the number of kills.
@@ -164,6 +182,9 @@ fn clients_see_one_order_and_lose_no_write_under_kills_and_cuts() {
         load.wait_for_writes(40);
         while kills < kills_wanted {
             kills += inject_faults(&cluster, load, rounds);
+            if cfg!(unix) && rounds % 5 == 0 {
+                read_at_replaced_leader(&cluster, load, rounds);
+            }
             rounds += 1;
         }
         drop(ends_load);

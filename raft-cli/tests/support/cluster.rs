@@ -52,9 +52,16 @@ pub(crate) fn wait_for<T>(what: &str, mut attempt: impl FnMut() -> Option<T>) ->
 /// Sends a request, and returns the status and the unread body. HTTP/1.0 has no chunks.
 ///
 /// `headers` are whole lines with their endings. `Host` is added unless they have it.
-fn open(address: &str, method: &str, path: &str, headers: &str, body: &str) -> io::Result<(u16, BufReader<TcpStream>)> {
+fn open(
+    limit: Duration,
+    address: &str,
+    method: &str,
+    path: &str,
+    headers: &str,
+    body: &str,
+) -> io::Result<(u16, BufReader<TcpStream>)> {
     let mut stream = TcpStream::connect(address)?;
-    stream.set_read_timeout(Some(PATIENCE))?;
+    stream.set_read_timeout(Some(limit))?;
     let host = if headers.contains("Host:") { String::new() } else { format!("Host: {address}\r\n") };
     let request = format!("{method} {path} HTTP/1.0\r\n{host}{headers}Content-Length: {}\r\n\r\n{body}", body.len());
     stream.write_all(request.as_bytes())?;
@@ -70,7 +77,19 @@ fn open(address: &str, method: &str, path: &str, headers: &str, body: &str) -> i
 
 /// One HTTP request on a connection of its own. It does not follow redirects.
 pub(crate) fn request(address: &str, method: &str, path: &str, headers: &str, body: &str) -> io::Result<Answer> {
-    let (status, mut reader) = open(address, method, path, headers, body)?;
+    request_within(PATIENCE, address, method, path, headers, body)
+}
+
+/// A [`request`] that fails if the server is silent for this long.
+pub(crate) fn request_within(
+    limit: Duration,
+    address: &str,
+    method: &str,
+    path: &str,
+    headers: &str,
+    body: &str,
+) -> io::Result<Answer> {
+    let (status, mut reader) = open(limit, address, method, path, headers, body)?;
     let mut body = String::new();
     reader.read_to_string(&mut body)?;
     Ok(Answer { status, body })
@@ -119,7 +138,8 @@ impl Cluster {
 
     /// The lines of the stream, from its last but one `start`.
     pub(crate) fn stream(&self) -> impl Iterator<Item = Value> + use<> {
-        let (status, reader) = open(&self.address, "GET", "/cluster/stream", &self.authorization(), "").unwrap();
+        let (status, reader) =
+            open(PATIENCE, &self.address, "GET", "/cluster/stream", &self.authorization(), "").unwrap();
         assert_eq!(status, 200);
         reader.lines().map(|line| serde_json::from_str(&line.unwrap()).unwrap())
     }
