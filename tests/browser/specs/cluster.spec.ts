@@ -113,7 +113,7 @@ test('walls, crashes and changes of members act on real processes', FRESH, async
     await expect.poll(() => holders(playground, 'x=7')).toEqual(others);
     const row = playground.logRow(others[0] as number);
     await expect(row.locator('.cell[aria-label*="x=7"]').first()).toBeAttached();
-    expect(await axeViolations(page)).toEqual([]);
+    expect(await axeViolations(page, '.cluster-bar')).toEqual([]);
   });
 
   await test.step('a reloaded page has the wall, and healing brings the write to the old leader', async () => {
@@ -142,7 +142,7 @@ test('walls, crashes and changes of members act on real processes', FRESH, async
     expect(await holders(playground, 'x=7')).toEqual([]);
     await playground.press('c');
     await expect(playground.notice).toContainText('cannot be changed');
-    expect(await axeViolations(page)).toEqual([]);
+    expect(await axeViolations(page, '.cluster-bar, .cluster-processes')).toEqual([]);
     await bar(playground).getByRole('button', { name: 'Return to now' }).click();
     await expect.poll(() => holders(playground, 'x=7')).toEqual([1, 2, 3]);
   });

@@ -14,7 +14,7 @@ function row({ id, pid, http, dir }: Process): TemplateResult {
 }
 
 function outputLine({ us, server, output }: StreamLine): TemplateResult {
-  return html`<li><span class="quiet">${timeText(us)}</span> ${server ? html`<b>S${server}</b>` : nothing} <code>${output}</code></li>`;
+  return html`<li><span class="quiet">${timeText(us)}</span> ${server ? html`<b>S${server}</b>${WORDS.sign.colon}` : nothing}<code>${output}</code></li>`;
 }
 
 export function processesTab({ servers, dir }: Status, output: readonly StreamLine[]): TemplateResult {

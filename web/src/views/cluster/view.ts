@@ -19,8 +19,8 @@ import { clusterBar } from './bar';
 import { processesTab } from './processes';
 import { SpeedLink } from './speed';
 
-/** Lines are read in slices of this length, with pauses as long, which leaves half of the time to the page. */
-const SLICE_MS = 6;
+/** Lines are read in slices. Within these limits, each is as long as the pause before it, so the page has half of the time. */
+const SLICE_MS = { min: 6, max: 30 };
 const STATUS_EVERY_MS = 1_000;
 const OUTPUT_LINES_MAX = 100;
 /** A proposal or a change of members is a request to the leader, whose failure comes later as a line of output. */
@@ -162,11 +162,13 @@ export class ClusterView implements ShownRecording {
 
   private readAfter(ms: number): void {
     this.isReading = true;
+    const pausedAt = performance.now();
     setTimeout(() => {
       if (this.client.isClosed) return;
-      const untilMs = performance.now() + SLICE_MS;
+      const now = performance.now();
+      const untilMs = now + Math.min(SLICE_MS.max, Math.max(SLICE_MS.min, now - pausedAt));
       if (this.run.read(() => performance.now() < untilMs)) this.isReading = false;
-      else this.readAfter(SLICE_MS);
+      else this.readAfter(SLICE_MS.min);
     }, ms);
   }
 
