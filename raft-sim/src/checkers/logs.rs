@@ -39,7 +39,8 @@ impl Checkers {
     pub(super) fn rests_on(&mut self, now: Time, server: ServerId, base: EntryId, log: &Log) -> Check {
         let index = base.index;
         let committed = self.chain.prefix(index);
-        let is_other = |&(seen, _): &(u64, ServerId)| Some(seen) != committed;
+        let can_compare = self.compares_gaps() || self.chain.term(index) != Some(UNKNOWN);
+        let is_other = |&(seen, _): &(u64, ServerId)| Some(seen) != committed && can_compare;
         if !self.chain.holds(base) || self.seen.get(&(index, base.term)).is_some_and(is_other) {
             let kind = ViolationKind::SnapshotUncommitted { server, index, term: base.term };
             return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[base.term]);
@@ -100,6 +101,7 @@ impl Checkers {
             self.may_be_there(now, server, from, entries, term_before, own_term)?;
         }
 
+        let compares_gaps = self.compares_gaps();
         let Self { ghosts, chain, seen, memo, .. } = self;
         let ghost = &mut ghosts[index_of(server)];
         if !appends {
@@ -124,7 +126,7 @@ impl Checkers {
             };
             if first_prefix == prefix {
                 memo.note(whole, index, term, payload, prefix);
-            } else {
+            } else if compares_gaps || chain.term(index) != Some(UNKNOWN) {
                 differs = differs.or(Some((first, EntryId { index, term })));
             }
             done += 1;
@@ -146,6 +148,15 @@ impl Checkers {
             Some(first) => self.wrote_configurations(now, server, from.plus(first as u64), entries.clone().skip(first)),
             None => Ok(()),
         }
+    }
+
+    /// Whether logs are compared where the committed entries are unknown. A log that rests on a snapshot there has an
+    /// invented hash, which differs from that of an equal log.
+    const fn compares_gaps(&self) -> bool {
+        #[cfg(feature = "trace")]
+        return !self.has_snapshot_in_gap;
+        #[cfg(not(feature = "trace"))]
+        true
     }
 
     /// The hash of a server's log up to an index, if it reaches there.

@@ -173,6 +173,9 @@ pub(crate) struct Checkers {
     on: bool,
     /// Whether leaders are meant to commit only by entries of their own term.
     own_term_commit: bool,
+    /// Whether a later snapshot ends among the entries that only an initial snapshot covers.
+    #[cfg(feature = "trace")]
+    has_snapshot_in_gap: bool,
 }
 
 impl Checkers {
@@ -195,6 +198,8 @@ impl Checkers {
             begun: Index::ZERO,
             on: true,
             own_term_commit: true,
+            #[cfg(feature = "trace")]
+            has_snapshot_in_gap: false,
         }
     }
 

@@ -119,13 +119,12 @@ impl Checkers {
 
     /// A snapshot stands for a server's log up to an entry. Its log stays if it holds that entry, and is gone otherwise.
     pub(crate) fn told_snapshot(&mut self, now: Time, server: ServerId, base: EntryId) -> Check {
-        let ghost = &self.ghosts[index_of(server)];
-        let committed_here =
-            base.index <= ghost.committed && ghost.log.term(base.index, &self.chain) == Some(base.term);
         // Entries that only another server's initial snapshot covers cannot be compared, now or after a restart.
-        if committed_here && self.chain.term(base.index) == Some(UNKNOWN) {
-            self.seen.remove_between(&(base.index, Term::ZERO), &(self.begun, UNKNOWN), |_, _| true);
-            return Ok(());
+        if self.chain.term(base.index) == Some(UNKNOWN) {
+            self.has_snapshot_in_gap = true;
+            if self.ghosts[index_of(server)].log.term(base.index, &self.chain) == Some(base.term) {
+                return Ok(());
+            }
         }
         self.rests_on(now, server, base, &Log::after(base))
     }
