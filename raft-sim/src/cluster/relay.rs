@@ -230,7 +230,11 @@ impl Relay {
 
     pub(super) fn record(&mut self, server: ServerId, event: TraceEvent) {
         self.hosts[index_of(server)].replica.follow(&event);
-        self.stream.record(self.now, server, event);
+        // A recording finds the configuration in the log. It would misjudge this event after a snapshot that is older than
+        // its window, because it cannot know that snapshot's members.
+        if !matches!(event, TraceEvent::Configuration(..)) {
+            self.stream.record(self.now, server, event);
+        }
     }
 
     fn record_crash(&mut self, server: ServerId) {
@@ -254,14 +258,7 @@ impl Relay {
         let header = Header {
             servers: self.hosts.len() as u32,
             configuration: Some(self.first.clone()),
-            observed: vec![
-                Observed::Save,
-                Observed::Send,
-                Observed::Apply,
-                Observed::Progress,
-                Observed::Configuration,
-                Observed::Acknowledge,
-            ],
+            observed: vec![Observed::Save, Observed::Send, Observed::Apply, Observed::Progress, Observed::Acknowledge],
             own_term_commit: true,
             about: "real servers of raft-node".to_owned(),
         };

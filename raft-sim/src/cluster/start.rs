@@ -122,7 +122,6 @@ impl Beginning<'_> {
         }
         let apply = |index| TraceEvent::Apply { server: id, index: Index(index), term: None, state: None };
         events.extend((applied.0 + 1..=replica.applied.0).map(apply));
-        events.extend(replica.configuration.clone().map(|members| TraceEvent::Configuration(id, Box::new(members))));
         if replica.is_candidate {
             events.push(TraceEvent::Candidate(id));
         } else if replica.leads && !self.begins_as_leader() {
