@@ -58,18 +58,9 @@ fn start_error(folder: &Path, arguments: &str) -> String {
     String::from_utf8(output.stderr).unwrap()
 }
 
-/// Repeats a change of the voters until the first of them has committed it.
-fn set_voters(cluster: &Cluster, voters: &[u32]) {
-    wait_for("the change of the voters", || {
-        cluster.call("POST", "input", &json!({"kind": "set_members", "voters": voters}).to_string());
-        cluster.server_status(voters[0]).filter(|status| status["voters"] == json!(voters))
-    });
-    cluster.put(voters, "voters", "changed");
-}
-
 #[test]
 fn a_wall_and_a_kill_act_on_the_processes_and_appear_in_the_stream() {
-    let cluster = Cluster::start(&new_folder("faults"), "--servers 3 --slow 1");
+    let cluster = Cluster::start(&new_folder("faults"), "--servers 3 --slow 3");
     assert_contains(&cluster.instructions, &format!("curl -L -X PUT -d blue http://{}/kv/color", cluster.http(1)));
     let mut viewer = Viewer::new(&cluster);
     cluster.put(&ALL, "color", "blue");
@@ -141,10 +132,13 @@ fn the_routes_refuse_other_sites_and_bad_input() {
         assert_contains(&answer.body, expected);
     }
 
+    let stranger = request(&cluster.http(1), "PUT", "/members/3", "", "127.0.0.1:0").unwrap();
+    assert_eq!((stranger.status, &*stranger.body), (404, "this cluster has no S3; start it first\n"));
+
     // At the first slowdown, an election would take minutes.
-    assert_eq!(cluster.call("POST", "slowdown", r#"{"slowdown": 1}"#).status, 200);
+    assert_eq!(cluster.call("POST", "slowdown", r#"{"slowdown": 3}"#).status, 200);
     cluster.put(&[1, 2], "x", "1");
-    Viewer::new(&cluster).read_until(r#""slowdown":1,"#);
+    Viewer::new(&cluster).read_until(r#""slowdown":3,"#);
 }
 
 #[test]
@@ -176,10 +170,22 @@ mod signals {
         files.filter_map(|file| std::fs::File::open(file.ok()?.path()).ok()).any(|file| file.try_lock_shared().is_err())
     }
 
+    /// Repeats a change of the voters until it has lasted through a later write.
+    fn set_voters(cluster: &Cluster, voters: &[u32]) {
+        wait_for("the change of the voters", || {
+            cluster.call("POST", "input", &json!({"kind": "set_members", "voters": voters}).to_string());
+            let has_changed = || cluster.server_status(2).filter(|status| status["voters"] == json!(voters));
+            has_changed()?;
+            cluster.put(&ALL, "voters", "changed");
+            cluster.get(2, "voters");
+            has_changed()
+        });
+    }
+
     #[test]
     fn the_next_command_on_a_folder_has_its_data_and_its_members() {
         let folder = new_folder("again");
-        let mut first = Cluster::start(&folder, "--servers 2 --slow 1");
+        let mut first = Cluster::start(&folder, "--servers 2 --slow 3");
         assert_contains(&start_error(&folder, ""), "another `raft-sim cluster` uses this folder");
         first.put(&[1, 2], "color", "blue");
         first.input(json!({"kind": "new_server"}));
@@ -193,7 +199,7 @@ mod signals {
         assert!(first.command.wait().unwrap().success());
         assert!(!ALL.iter().any(|&server| is_alive(&folder, server)));
 
-        let second = Cluster::start(&folder, "--slow 1");
+        let second = Cluster::start(&folder, "--slow 3");
         second.input(json!({"kind": "crash", "server": 1}));
         assert_eq!(second.get(3, "color").unwrap(), "blue");
         second.put(&[2, 3], "color", "red");
@@ -204,7 +210,7 @@ mod signals {
     #[test]
     fn a_paused_server_answers_after_it_is_resumed_and_no_server_outlives_the_command() {
         let folder = new_folder("pause");
-        let cluster = Cluster::start(&folder, "--servers 3 --slow 1");
+        let cluster = Cluster::start(&folder, "--servers 3 --slow 3");
         let old = cluster.leader(&ALL);
         let others: Vec<u32> = ALL.into_iter().filter(|&server| server != old).collect();
         cluster.input(json!({"kind": "pause", "server": old}));

@@ -204,6 +204,7 @@ impl From<Failure> for Problem {
                 (Status::GATEWAY_TIMEOUT, "the leader stepped down; the request may or may not take effect".to_owned())
             }
             Failure::NotAMember(server) => (Status::NOT_FOUND, format!("{server} is not a member")),
+            Failure::Unknown(server) => (Status::NOT_FOUND, format!("this cluster has no {server}; start it first")),
             Failure::DidNotCatchUp(server) => (
                 Status::GATEWAY_TIMEOUT,
                 format!("{server} did not catch up and stays a learner; check that it runs with --join, and try again"),

@@ -1,6 +1,6 @@
 //! Hooks for a program that records what a server does.
 
-use raft_core::{Effect, EntryId, SaveNumber, Server};
+use raft_core::{Effect, EntryId, SaveNumber, Server, ServerId};
 
 use crate::wire::Envelope;
 
@@ -26,6 +26,10 @@ pub trait Observer {
     fn acknowledged(&mut self, _entry: EntryId) {}
     /// The saves, messages and answers that were reported so far leave the process after this call.
     fn flush(&mut self) {}
+    /// Whether a client may add this server as a member.
+    fn knows(&self, _server: ServerId) -> bool {
+        true
+    }
 }
 
 impl Observer for () {}

@@ -34,6 +34,7 @@ pub(crate) enum Failure {
     OutcomeUnknown,
     ReadFailed,
     NotAMember(ServerId),
+    Unknown(ServerId),
     DidNotCatchUp(ServerId),
 }
 

@@ -154,13 +154,15 @@ impl Process {
         // Both pipes are read to their ends, so the crash follows everything that the process did.
         while has_reports || has_errors {
             tokio::select! {
-                line = reports.next_segment(), if has_reports => match line.map(|line| line.map(|line| serde_json::from_slice(&line))) {
-                    Ok(Some(Ok(report))) => cluster.with(|state| state.relay.report(id, report)),
-                    // A kill can cut off the last line. Nothing that it reports has left the process.
-                    Ok(Some(Err(error))) => {
-                        (has_reports, last_line) = (false, format!("a report is invalid: {error}"));
-                        drop(child.start_kill());
-                    }
+                line = reports.next_segment(), if has_reports => match line {
+                    Ok(Some(line)) => match serde_json::from_slice(&line) {
+                        Ok(report) => cluster.with(|state| state.relay.report(id, report)),
+                        // A kill can cut off the last line. Nothing that it reports has left the process.
+                        Err(_) => {
+                            has_reports = false;
+                            drop(child.start_kill());
+                        }
+                    },
                     Ok(None) | Err(_) => has_reports = false,
                 },
                 line = errors.next_segment(), if has_errors => match line {

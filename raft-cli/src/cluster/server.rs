@@ -1,6 +1,7 @@
 //! The hidden subcommand that runs one server. Reports leave on standard output, and slowdowns arrive on standard input.
 
 use std::io::{self, Write};
+use std::path::PathBuf;
 use std::process::exit;
 
 use raft_core::{Effect, EntryId, SaveNumber, Server, ServerId};
@@ -8,6 +9,7 @@ use raft_node::wire::Envelope;
 use raft_node::{Clock, Observer, Settings};
 use raft_sim::cluster::Reporter;
 
+use super::folder::server_dir;
 use crate::error::Error;
 
 #[derive(clap::Args, Debug)]
@@ -30,54 +32,64 @@ pub(crate) fn run_server(ServerArgs { settings, slow }: ServerArgs) -> Error {
         // The command has ended. Its servers must not outlive it, even if it was killed.
         exit(0)
     });
-    let reports = Reports(Reporter::new(ServerId(settings.id), raft_node::describe));
+    let reporter = Reporter::new(ServerId(settings.id), raft_node::describe);
+    let reports = Reports { reporter, folder: settings.dir.parent().map(PathBuf::from).unwrap_or_default() };
     let Err(error) = raft_node::run(settings, clock, reports);
     Error::Scenario(format!("{error:#}"))
 }
 
-struct Reports(Reporter);
+struct Reports {
+    reporter: Reporter,
+    /// The folder of the whole cluster.
+    folder: PathBuf,
+}
 
 impl Observer for Reports {
     fn started(&mut self, server: &Server, peer_address: &str, http_address: &str) {
-        self.0.started(server, peer_address, http_address);
+        self.reporter.started(server, peer_address, http_address);
     }
 
     fn receiving(&mut self, envelope: &Envelope) {
-        self.0.receiving(envelope.number, &envelope.message);
+        self.reporter.receiving(envelope.number, &envelope.message);
     }
 
     fn stepping(&mut self, server: &Server) {
-        self.0.stepping(server);
+        self.reporter.stepping(server);
     }
 
     fn stepped(&mut self, server: &Server, effects: &[Effect]) {
-        self.0.stepped(server, effects);
+        self.reporter.stepped(server, effects);
     }
 
     fn saved(&mut self, through: SaveNumber) {
-        self.0.saved(through);
+        self.reporter.saved(through);
     }
 
     fn sent(&mut self, envelope: &Envelope) {
-        self.0.sent(envelope.number, &envelope.message);
+        self.reporter.sent(envelope.number, &envelope.message);
     }
 
     fn applied(&mut self, entry: EntryId) {
-        self.0.applied(entry);
+        self.reporter.applied(entry);
     }
 
     fn restored(&mut self, last: EntryId) {
-        self.0.restored(last);
+        self.reporter.restored(last);
     }
 
     fn acknowledged(&mut self, entry: EntryId) {
-        self.0.acknowledged(entry);
+        self.reporter.acknowledged(entry);
+    }
+
+    /// A trace cannot have a member that the command has not started.
+    fn knows(&self, server: ServerId) -> bool {
+        server_dir(&self.folder, server).is_dir()
     }
 
     /// Blocks while the pipe is full, so a server cannot run ahead of the command.
     fn flush(&mut self) {
         let mut out = io::stdout().lock();
-        if out.write_all(&self.0.take_lines()).and_then(|()| out.flush()).is_err() {
+        if out.write_all(&self.reporter.take_lines()).and_then(|()| out.flush()).is_err() {
             exit(0);
         }
     }

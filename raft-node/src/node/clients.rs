@@ -28,6 +28,7 @@ impl<O: Observer> Node<O> {
         match request {
             Request::Propose(operation) => self.waiting.batch.push((operation.encode()?, reply)),
             Request::Read(key) => self.start_read(key, reply)?,
+            Request::AddMember(peer) if !self.observer.knows(peer.id) => answer(reply, Err(Failure::Unknown(peer.id))),
             Request::AddMember(peer) => self.add_member(peer, reply)?,
             Request::RemoveMember(server) => self.remove_member(server, reply)?,
             Request::Status => answer(reply, Ok(Answer::Status(self.status()))),

@@ -77,7 +77,7 @@ impl Relay {
     pub(super) fn send(&mut self, from: ServerId, sent: Sent) {
         let TraceEvent::Send { to, term, message: Some(own_number), .. } = sent.event.0 else { return };
         let body = self.pair(from, own_number);
-        // A client can add a member that this cluster did not start.
+        // Files from elsewhere may name other members.
         if !(1..=self.hosts.len() as u32).contains(&to.0) {
             return;
         }

@@ -140,10 +140,9 @@ impl Relay {
         disk.snapshot.iter().for_each(|snapshot| self.committed.add_snapshot(snapshot));
         let (replica, restart) = Replica::start(server, disk);
         self.hosts[index_of(server)] = Host::new(Phase::Running, replica);
-        let refused = self.stream.refused.len();
         restart.into_iter().filter(|_| !is_new).for_each(|event| self.record(server, event));
         // Somebody has replaced the server's files.
-        if self.stream.refused.len() > refused {
+        if self.stream.has_refused {
             self.start_window();
         }
     }

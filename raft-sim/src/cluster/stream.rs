@@ -42,6 +42,8 @@ pub(super) struct Stream {
     pub(super) violations: Vec<Violation>,
     /// The errors of events that contradict earlier ones.
     pub(super) refused: Vec<String>,
+    /// Whether an event was refused since the start of this window.
+    pub(super) has_refused: bool,
 }
 
 impl Stream {
@@ -91,7 +93,7 @@ impl Stream {
         self.collect_violations(now);
         self.chunks.push(Chunk { starts_window: true, bytes: Vec::new() });
         self.write(&json!({"us": now.0, "start": {"lines": lines, "inputs": inputs, "slowdown": slowdown}}));
-        (self.lines, self.bytes) = (0, 0);
+        (self.lines, self.bytes, self.has_refused) = (0, 0, false);
     }
 
     /// Returns false if the event contradicts earlier ones.
@@ -110,6 +112,7 @@ impl Stream {
         {
             self.refused.push(format!("the `{name}` event of {server} contradicts earlier events: {error}"));
         }
+        self.has_refused |= taken.is_err();
         taken.is_ok()
     }
 

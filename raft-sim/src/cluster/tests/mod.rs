@@ -5,7 +5,7 @@ mod run;
 
 use std::collections::VecDeque;
 
-use raft_core::{Durable, Index, ServerId};
+use raft_core::{Durable, Entry, Index, ServerId};
 use serde_json::{Value, json};
 
 use super::{Order, Relay};
@@ -15,8 +15,8 @@ use crate::scenario::input::Input;
 use crate::trace::Outcome;
 use run::Run;
 
-/// Together, they fail if any of the measures in `start.rs` is removed.
-const SEEDS: [u64; 4] = [0, 5, 33, 37];
+/// Together, they have each of the problems that `docs/internals/cluster.md` lists under "Windows".
+const SEEDS: [u64; 4] = [5, 15, 33, 37];
 
 /// Starts a recording at every `start` line, and keeps the latest few.
 #[derive(Default)]
@@ -116,6 +116,21 @@ fn lost_disks_are_a_violation_in_a_late_window() {
     run.relay.start_window();
     assert!(run.apply(&Input::Restart { server: ServerId(2) }));
     assert_eq!(run.relay.violations()[0].property, Property::TermsNeverFall);
+}
+
+#[test]
+fn a_restart_from_foreign_files_is_a_contradiction_and_starts_a_window() {
+    let (mut run, mut other) = (new_run(1, 3, 100_000), new_run(5, 3, 100_000));
+    commit(&mut run, 5);
+    commit(&mut other, 100);
+    let term = other.disks[1].current_term;
+    other.disks[1].log.extend([Entry::noop(term)]);
+    assert!(run.apply(&Input::Crash { server: ServerId(2), written: 0 }));
+    run.disks[1] = other.disks.remove(1);
+    run.relay.take_chunks();
+    assert!(run.apply(&Input::Restart { server: ServerId(2) }));
+    assert!(run.relay.contradictions()[0].starts_with("the `restart` event of S2 contradicts"));
+    assert!(run.relay.take_chunks().last().unwrap().starts_window);
 }
 
 #[test]
