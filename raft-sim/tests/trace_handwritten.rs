@@ -541,3 +541,12 @@ fn a_follower_may_compact_older_entries_that_only_an_initial_snapshot_covers() {
     let uncommitted = "S2 has a snapshot that ends with the entry 51.2, which is not committed.";
     breaks(Property::StateMachineSafety, "", &[], &[leader, follower, snapshot], uncommitted);
 }
+
+#[test]
+fn a_follower_may_install_a_snapshot_of_older_entries_that_another_follower_has() {
+    let leader = "1 begin term=3 snapshot=[53,3] commit=53 leads=true";
+    let ahead = "2 begin term=3 snapshot=[50,2] entries=[[2],[2]] commit=50";
+    let behind = "3 begin term=3 snapshot=[40,2] commit=40";
+    let notes = [leader, ahead, behind, "3 snapshot last=[51,2]", "3 append from=52 entries=[[2]]"];
+    assert_eq!(checked("\"servers\":3,\"observed\":[]", &notes).evidence, None);
+}

@@ -121,8 +121,14 @@ impl Checkers {
     pub(crate) fn told_snapshot(&mut self, now: Time, server: ServerId, base: EntryId) -> Check {
         // Entries that only another server's initial snapshot covers cannot be compared, now or after a restart.
         if self.chain.term(base.index) == Some(UNKNOWN) {
+            let (ghost, EntryId { index, term }) = (&self.ghosts[index_of(server)], base);
+            let has_entry = ghost.log.term(index, &self.chain) == Some(term);
+            if has_entry && index > ghost.committed {
+                let kind = ViolationKind::SnapshotUncommitted { server, index, term };
+                return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[term]);
+            }
             self.has_snapshot_in_gap = true;
-            if self.ghosts[index_of(server)].log.term(base.index, &self.chain) == Some(base.term) {
+            if has_entry {
                 return Ok(());
             }
         }

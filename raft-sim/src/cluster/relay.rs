@@ -217,7 +217,17 @@ impl Relay {
 
     fn take_step(&mut self, server: ServerId, Step { events, saves, is_candidate }: Step) {
         let before = self.hosts[index_of(server)].replica.commit;
-        events.into_iter().for_each(|Reported(event)| self.record(server, event));
+        for Reported(event) in events {
+            let replica = &self.hosts[index_of(server)].replica;
+            // A leader's snapshot can commit entries of the log. The checks need that commit before the snapshot.
+            if let TraceEvent::Snapshot(_, last) = event
+                && last.index > replica.commit
+                && replica.memory.log.has(last)
+            {
+                self.record(server, TraceEvent::Commit(server, last.index));
+            }
+            self.record(server, event);
+        }
         let replica = &mut self.hosts[index_of(server)].replica;
         replica.is_candidate = is_candidate;
         for save in saves {

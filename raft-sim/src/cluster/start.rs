@@ -3,7 +3,7 @@
 //! A `begin` event can describe only a running server whose state is durable and applied. So it gets the disk, and ordinary
 //! events add the rest. The checks of the new recording must accept every later event of the real servers.
 
-use raft_core::{EntryId, Index, Save};
+use raft_core::{EntryId, Index};
 
 use super::committed::Committed;
 use super::replica::Replica;
@@ -99,10 +99,23 @@ impl Beginning<'_> {
         if memory.current_term != disk.current_term {
             events.push(TraceEvent::Term(id, memory.current_term));
         }
-        for Save { snapshot, log, .. } in unsaved {
-            events.extend(snapshot.as_ref().map(|snapshot| TraceEvent::Snapshot(id, snapshot.last_included)));
-            events.extend(log.as_ref().map(|write| TraceEvent::Append(id, write.from, write.entries.iter().collect())));
+        let mut written = disk.clone();
+        for save in unsaved {
+            if let Some(last) = save.snapshot.as_ref().map(|snapshot| snapshot.last_included) {
+                let commits = last.index > self.applied() && written.log.has(last);
+                events.extend(commits.then_some(TraceEvent::Commit(id, last.index)));
+                events.push(TraceEvent::Snapshot(id, last));
+            }
+            if let Some(write) = &save.log {
+                events.push(TraceEvent::Append(id, write.from, write.entries.iter().collect()));
+            }
+            written.write(save);
         }
+    }
+
+    /// The commit index and the applied index after `begin`, or after the restart.
+    fn applied(&self) -> Index {
+        if self.restarts { self.replica.disk.log.base().index } else { self.commit }
     }
 
     fn add_volatile_state(&self, events: &mut Vec<TraceEvent>) {
@@ -111,7 +124,7 @@ impl Beginning<'_> {
         if replica.is_down {
             return events.push(TraceEvent::Crash(id, OnDisk::default()));
         }
-        let mut applied = if self.restarts { replica.disk.log.base().index } else { self.commit };
+        let mut applied = self.applied();
         if replica.commit > applied {
             events.push(TraceEvent::Commit(id, replica.commit));
         }
