@@ -23,3 +23,9 @@ mod release_257bca80 {
     mod names;
     mod sim;
 }
+
+#[path = "b0c44a38/rust"]
+mod release_b0c44a38 {
+    mod names;
+    mod sim;
+}
