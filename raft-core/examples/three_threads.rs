@@ -3,13 +3,14 @@
 //! all three servers have applied them. Kill it at any moment and run it again with the same directory: the servers go on from
 //! what their disks hold, and whatever was committed is there.
 use raft_core::{
-    Command, Configuration, Durable, Effect, Effects, Entries, Index, Input, Limits, LogWrite, Message, Options,
-    Payload, Save, SaveNumber, Server, ServerId, Term, Time,
+    Command, Configuration, Durable, Effect, Effects, Entries, Index, Input, LogWrite, Message, Options, Payload, Save,
+    SaveNumber, Server, ServerId, Term, Time,
 };
 use std::fs::{File, OpenOptions, create_dir_all};
+use std::hash::{BuildHasher, RandomState};
 use std::io::{Read, Write};
 use std::sync::mpsc::{Receiver, Sender, channel};
-use std::time::{Duration, Instant, UNIX_EPOCH};
+use std::time::{Duration, Instant};
 
 type Failure = Box<dyn std::error::Error + Send + Sync>;
 const IDS: [ServerId; 3] = [ServerId(1), ServerId(2), ServerId(3)];
@@ -167,11 +168,10 @@ fn main() -> Result<(), Failure> {
         #[cfg(unix)]
         File::open(&directory)?.sync_all()?;
         println!("{id} starts in term {} with {} entries", durable.current_term, durable.log.len());
-        // Every start needs a new seed: see `Options::seed`.
-        let seed = UNIX_EPOCH.elapsed()?.as_nanos() as u64;
-        let options = Options { seed, pre_vote: true, check_quorum: true, ..Options::default() };
-        let server = Server::start(id, Configuration::of_voters(IDS)?, options, durable, Time::ZERO)?
-            .with_limits(Limits::RECOMMENDED);
+        // Every start needs a new random seed. `RandomState` provides one without a dependency.
+        let seed = RandomState::new().hash_one(id);
+        let members = Configuration::of_voters(IDS)?;
+        let server = Server::start_service(id, members, Options::default(), durable, Time::ZERO, seed)?;
         let ((disk, jobs), peers, failures) = (channel(), network.clone(), client.clone());
         std::thread::spawn(move || run_disk(id, &file, &jobs, &peers).or_else(|failure| failures.send(Err(failure))));
         let mut node = Node { server, disk, applied: Vec::new(), network: network.clone(), client: client.clone() };

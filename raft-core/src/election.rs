@@ -25,6 +25,12 @@ impl Server {
         Ok(())
     }
 
+    /// Whether a timeout would start an election: the server is a voter, or its removal is not committed yet (D§4.2.2).
+    #[must_use]
+    pub fn can_start_election(&self) -> bool {
+        self.may_campaign().is_ok()
+    }
+
     pub(crate) fn may_campaign(&self) -> Result<(), Rejected> {
         if !self.configuration.is_voter(self.id) && !self.may_still_be_needed() {
             Err(Rejected::NotAVoter)

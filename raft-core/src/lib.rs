@@ -110,7 +110,8 @@
 //! entries. It ignores a snapshot that ends at or before its commit index. See `snapshots.rs`.
 //!
 //! With [`Limits::RECOMMENDED`], several chunks are in flight, and a tail of compacted entries serves followers that are only
-//! slightly behind. Heartbeats carry no chunks. Chunks are sent again if they are still missing two heartbeat intervals later.
+//! slightly behind. The tail grows while a follower catches up from a snapshot, so that one snapshot is enough (`tail.rs`).
+//! Heartbeats carry no chunks. Chunks are sent again if they are still missing two heartbeat intervals later.
 //!
 //! # 9. Reads
 //!
@@ -124,6 +125,7 @@
 //!
 //! # 10. Driving a server
 //!
+//! Start a server with [`Server::start_service`], which enables Pre-Vote, CheckQuorum and the recommended [`Limits`].
 //! Call [`Server::step`] with the time and an [`Input`], then execute the [`Effect`]s in order. They are saves, messages (some
 //! only after a save), entries to apply and reads to answer. [`Server::next_wake_up`] returns the next deadline, so no periodic tick
 //! is needed. An invalid input returns [`Rejected`] and changes nothing.
@@ -144,8 +146,9 @@
 //!
 //! ```
 //! use std::collections::VecDeque;
+//! use std::hash::{BuildHasher, RandomState};
 //! use raft_core::{
-//!     Change, Command, Configuration, Durable, Effect, Effects, Input, Limits, Message, Options, Payload, ReadId,
+//!     Change, Command, Configuration, Durable, Effect, Effects, Input, Message, Options, Payload, ReadId,
 //!     SaveNumber, Server, ServerId, Time,
 //! };
 //!
@@ -205,11 +208,12 @@
 //!
 //! let ids = [1, 2, 3].map(ServerId);
 //! let configuration = Configuration::of_voters(ids)?;
-//! let options = Options { pre_vote: true, check_quorum: true, ..Options::default() };
 //! let mut servers = Vec::new();
 //! for id in ids {
-//!     let server = Server::start(id, configuration.clone(), options.clone(), Durable::default(), Time(0))?;
-//!     servers.push(server.with_limits(Limits::RECOMMENDED));
+//!     // Every start needs a new random seed. `RandomState` provides one without a dependency.
+//!     let seed = RandomState::new().hash_one(id);
+//!     let (options, disk) = (Options::default(), Durable::default());
+//!     servers.push(Server::start_service(id, configuration.clone(), options, disk, Time(0), seed)?);
 //! }
 //! let (disks, held) = (vec![Durable::default(); 3], vec![Vec::new(); 3]);
 //! let mut cluster = Cluster { servers, disks, held, applied: vec![Vec::new(); 3], answered: Vec::new() };
@@ -274,8 +278,8 @@
 //! ## Restarts
 //!
 //! - Replay the saves with [`Durable::write`]. Cut off an incomplete last record, and sync the file before the server starts.
-//! - Pass [`Server::start`] the same configuration as at the first start, even after membership changes.
-//! - **Use a new [`Options::seed`] at every start.** Otherwise a delayed reply from before the restart can cause a stale read
+//! - Pass [`Server::start_service`] the same configuration as at the first start, even after membership changes.
+//! - **Pass it a new random seed at every start.** Otherwise a delayed reply from before the restart can cause a stale read
 //!   on a follower. A [`ReadId`] only has to be unique among the server's open reads.
 //! - Restore the state machine from [`Durable::snapshot`]. All later committed entries are applied again. A state machine with
 //!   its own storage saves its last applied index and skips the entries up to it.
@@ -306,6 +310,9 @@
 // measured by `instructions` in tests/bench. In the page's wasm size counts for more.
 #![no_std]
 #![forbid(unsafe_code)]
+
+#[cfg(not(target_has_atomic = "ptr"))]
+compile_error!("raft-core needs `alloc::sync::Arc`, but this target has no atomic compare-and-swap");
 
 extern crate alloc;
 
@@ -338,6 +345,7 @@ mod server;
 mod snapshots;
 mod start_state;
 mod step;
+mod tail;
 mod transfer;
 mod types;
 

@@ -1,7 +1,8 @@
 //! Memory and bandwidth that a server may spend on uncommitted commands and on followers that lag.
 
-/// Memory and bandwidth that a server may spend on uncommitted commands and on followers that lag. A service passes
-/// [`Limits::RECOMMENDED`], or a changed copy, to [`Server::with_limits`](crate::Server::with_limits).
+/// Memory and bandwidth that a server may spend on uncommitted commands and on followers that lag. A
+/// [service](crate::Server::start_service) starts with [`Limits::RECOMMENDED`]. Pass a changed copy to
+/// [`Server::with_limits`](crate::Server::with_limits).
 ///
 /// Safety does not depend on these values, and servers with different limits work together.
 ///
@@ -30,6 +31,13 @@ pub struct Limits {
     /// **Warning:** reads start rounds too, so they can saturate the link to a follower that lags. Enable this only to
     /// replay scenarios of version 1.
     pub heartbeats_repeat_data: bool,
+    /// Whether a leader uses the tail to avoid two more kinds of snapshot:
+    ///
+    /// - After a conflict, it searches the tail too for the follower's term.
+    /// - It keeps the entries after a snapshot that it sends until the follower has caught up, even beyond
+    ///   [`tail_entries`](Self::tail_entries). They must fit into [`tail_bytes_max`](Self::tail_bytes_max), each with
+    ///   [`COMMAND_OVERHEAD_BYTES`](Self::COMMAND_OVERHEAD_BYTES). If that limit is `None`, the tail does not grow.
+    pub adaptive_tail: bool,
 }
 
 impl Limits {
@@ -40,16 +48,18 @@ impl Limits {
         tail_bytes_max: None,
         snapshot_chunks_ahead: 0,
         heartbeats_repeat_data: false,
+        adaptive_tail: false,
     };
 
-    /// 64 MiB of uncommitted commands, a tail of at most 5,000 entries and 16 MiB, and 64 chunks in flight (4 MiB at the
-    /// default chunk size).
+    /// 64 MiB of uncommitted commands, an adaptive tail of 5,000 entries and at most 16 MiB, and 64 chunks in flight (4 MiB
+    /// at the default chunk size).
     pub const RECOMMENDED: Self = Self {
         uncommitted_bytes_max: Some(64 << 20),
         tail_entries: 5_000,
         tail_bytes_max: Some(16 << 20),
         snapshot_chunks_ahead: 63,
         heartbeats_repeat_data: false,
+        adaptive_tail: true,
     };
 
     /// The memory of a log entry and of its command's reference counts. It makes the bound hold for empty commands too.

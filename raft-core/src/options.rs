@@ -4,8 +4,8 @@ use core::fmt;
 
 /// A server's options. All times are in microseconds.
 ///
-/// The defaults follow the paper. A service should enable [`pre_vote`](Self::pre_vote) and
-/// [`check_quorum`](Self::check_quorum), and set [`Limits`](crate::Limits).
+/// The defaults follow the paper. A service passes its options to [`Server::start_service`](crate::Server::start_service),
+/// which sets [`seed`](Self::seed), [`pre_vote`](Self::pre_vote) and [`check_quorum`](Self::check_quorum).
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 pub struct Options {
     /// The shortest election timeout. Timeouts are drawn uniformly between this and the longest (P§5.2), by default

@@ -79,6 +79,8 @@ pub struct Progress {
     /// taken faster than they travel, none would ever arrive.
     pub(crate) snapshot: Option<Snapshot>,
     pub(crate) sent_data: Unhashed<SentData>,
+    /// Whether it was sent a snapshot, and has not reached the usual tail since. See `tail.rs`.
+    pub(crate) extends_tail: Unhashed<bool>,
 }
 
 /// The probe or the snapshot chunks that a follower was sent. Only the heartbeat timer makes them count as lost.
@@ -151,6 +153,7 @@ impl Progress {
             in_flight: VecDeque::new(),
             bytes_in_flight: 0,
             snapshot: None,
+            extends_tail: Unhashed(false),
         }
     }
 

@@ -301,11 +301,8 @@ impl Server {
         round: Round,
         effects: &mut Effects,
     ) {
-        let shared_term = conflict_term.and_then(|term| {
-            let last = self.log.last_index_of_term_up_to(term);
-            (self.log.term_at(last) == Some(term)).then(|| last.next())
-        });
-        let hint = shared_term.unwrap_or(conflict_index);
+        let end_of_shared_term = conflict_term.and_then(|term| self.last_index_of_term(term));
+        let hint = end_of_shared_term.map_or(conflict_index, Index::next);
         let hint_is_no_match = self.follows(Rule::HintIsNoMatch);
         let may_repair = MATCH_INDEX_RULES.iter().all(|&rule| self.follows(rule));
         let Some(leading) = self.leading_mut() else { return };

@@ -9,8 +9,8 @@ use crate::pending::{Arriving, Chunk};
 use crate::progress::{Flow, SentData};
 use crate::types::Unhashed;
 use crate::{
-    AppendOutcome, Body, Configuration, Effect, Effects, EntryId, Event, Index, Log, Rejected, Role, Round, Rule,
-    Server, ServerId, Snapshot, SnapshotOutcome, Term, Time,
+    AppendOutcome, Body, Configuration, Effect, Effects, EntryId, Event, Index, Rejected, Role, Round, Rule, Server,
+    ServerId, Snapshot, SnapshotOutcome, Term, Time,
 };
 
 /// What an InstallSnapshot carries.
@@ -48,30 +48,6 @@ impl Server {
         Ok(())
     }
 
-    /// Keeps the last entries up to this index, which is about to be compacted.
-    fn keep_tail(&mut self, upto: Index) {
-        let (count, tail) = (self.limits.0.tail_entries, &mut self.tail.0);
-        if count == 0 {
-            return;
-        }
-        if tail.last() != self.log.base() {
-            *tail = Log::after(self.log.base());
-        }
-        for (_, entries) in self.log.between(Index::ZERO, upto) {
-            tail.push(entries);
-        }
-        // The tail's new base: the latest entry that exceeds one of the limits.
-        let (mut index, mut room) = (upto, self.limits.0.tail_bytes_max.unwrap_or(usize::MAX));
-        while upto.since(index) < count
-            && let Some(left) = tail.get(index).and_then(|entry| room.checked_sub(entry.payload.bytes()))
-        {
-            (index, room) = (index.previous(), left);
-        }
-        if let Some(term) = tail.term_at(index) {
-            tail.compact(EntryId { index, term });
-        }
-    }
-
     /// Starts a transfer to the follower at this position, or sends its first unacknowledged chunk.
     pub(crate) fn send_snapshot(&mut self, at: usize, effects: &mut Effects) {
         let (Role::Leader(leading), Some(latest)) = (&mut self.role, &self.snapshot) else { return };
@@ -83,6 +59,7 @@ impl Server {
         let last_included_index = snapshot.last_included.index;
         follower.begin(Flow::Snapshot { last_included_index, offset }, last_included_index.next());
         follower.snapshot = Some(snapshot);
+        follower.extends_tail.0 = true;
         self.send_chunk(at, offset, self.options.snapshot_chunk_bytes, effects);
     }
 
@@ -258,7 +235,7 @@ impl Server {
         #[cfg(feature = "rule-switches")]
         if last_included.index < self.log.base().index {
             // Only with a broken rule: back to an older state.
-            self.log = Log::after(EntryId::START);
+            self.log = crate::Log::after(EntryId::START);
         }
         self.snapshot_changed(last_included, effects);
         self.tail = Unhashed::default();

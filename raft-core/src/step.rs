@@ -17,7 +17,32 @@ use crate::{
 };
 
 impl Server {
+    /// Starts a server of a real service: with Pre-Vote, CheckQuorum, [`Limits::RECOMMENDED`] and this seed.
+    ///
+    /// **`seed` must be new at every start**, so take it from a source of random numbers. The ids of forwarded reads come
+    /// from it. With a repeated id, a delayed reply from before a restart can cause a stale read.
+    ///
+    /// The fields `seed`, `pre_vote` and `check_quorum` of `options` are replaced. The other arguments are those of
+    /// [`start`](Self::start).
+    ///
+    /// # Errors
+    /// When an option is out of range, or `durable` fails [`Durable::check`].
+    pub fn start_service(
+        id: ServerId,
+        configuration: Configuration,
+        options: Options,
+        durable: Durable,
+        now: Time,
+        seed: u64,
+    ) -> Result<Self, InvalidStart> {
+        let options = Options { seed, pre_vote: true, check_quorum: true, ..options };
+        Ok(Self::start(id, configuration, options, durable, now)?.with_limits(Limits::RECOMMENDED))
+    }
+
     /// Starts a server from its durable state. Pass `Durable::default()` at the first start.
+    ///
+    /// The server has exactly these options, and [`Limits::PAPER`]. This suits simulations and tests; a service calls
+    /// [`start_service`](Self::start_service).
     ///
     /// `configuration` is the initial configuration, which all founding members must agree on. For a server that joins
     /// an existing cluster, it is [`Configuration::unknown`]. Pass the same value at every restart; a configuration in
