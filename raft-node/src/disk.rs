@@ -6,13 +6,16 @@ use std::io::{ErrorKind, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Error, bail, ensure};
-use raft_core::{Configuration, Durable, Save, SaveNumber};
+use raft_core::{Durable, Save, SaveNumber};
 use tokio::sync::mpsc::{UnboundedReceiver, UnboundedSender, unbounded_channel};
 
 use crate::identity;
 use crate::records::{self, Content, Owner, Salt};
 
 const LOG: &str = "raft.log";
+const LOCK: &str = "lock";
+/// With a number, the subfolder that has the files from before a recovery.
+const OLD_FILES: &str = "before-recovery-";
 const NEW_LOG: &str = "raft.log.new";
 /// The bytes of the latest torn record. The server never reads them.
 const TORN_RECORD: &str = "raft.log.torn";
@@ -26,14 +29,28 @@ const UNSYNCED_BYTES_MAX: usize = 16 << 20;
 /// A folder that only this process uses. The operating system releases the lock however the process ends.
 pub(crate) struct LockedDir {
     path: PathBuf,
-    _lock: File,
+    _lock: Option<File>,
 }
 
 pub(crate) fn lock(dir: &Path) -> Result<LockedDir, Error> {
     let context = || format!("cannot use the folder {}", dir.display());
     create_dir(&std::path::absolute(dir).with_context(context)?).with_context(context)?;
-    let lock = File::create(dir.join("lock")).with_context(context)?;
-    match lock.try_lock() {
+    let lock = File::options().write(true).create(true).truncate(false).open(dir.join(LOCK)).with_context(context)?;
+    locked(dir, lock.try_lock(), Some(lock))
+}
+
+/// Creates and writes nothing. No server uses a folder that has no lock file.
+pub(crate) fn lock_for_reading(dir: &Path) -> Result<LockedDir, Error> {
+    match File::open(dir.join(LOCK)) {
+        Ok(lock) => locked(dir, lock.try_lock_shared(), Some(lock)),
+        Err(error) if error.kind() == ErrorKind::NotFound => locked(dir, Ok(()), None),
+        Err(error) => locked(dir, Err(TryLockError::Error(error)), None),
+    }
+}
+
+fn locked(dir: &Path, attempt: Result<(), TryLockError>, lock: Option<File>) -> Result<LockedDir, Error> {
+    let context = || format!("cannot use the folder {}", dir.display());
+    match attempt {
         Ok(()) => Ok(LockedDir { path: dir.to_owned(), _lock: lock }),
         Err(TryLockError::WouldBlock) => {
             bail!("another process uses {}; each server needs its own folder", dir.display())
@@ -48,9 +65,60 @@ impl LockedDir {
     }
 
     /// Reads the log. If there is none, returns an empty one with this owner.
-    pub(crate) fn read_log(&self, owner: Owner) -> Result<Content, Error> {
+    fn read_log(&self, owner: Owner) -> Result<(Content, Option<TornRecord>), Error> {
         let path = self.path.join(LOG);
         read(&path, owner).with_context(|| format!("cannot open {}", path.display()))
+    }
+
+    /// Reads the log, and leaves a torn record where it is.
+    pub(crate) fn peek_log(&self, owner: Owner) -> Result<Content, Error> {
+        let (content, torn) = self.read_log(owner)?;
+        if let Some(TornRecord { offset, .. }) = torn {
+            let path = self.path.join(LOG);
+            crate::report(format_args!("ignored the torn last record at offset {offset} of {}", path.display()));
+        }
+        Ok(content)
+    }
+
+    /// Copies the server's files to a new subfolder, which gets its name once it is complete.
+    pub(crate) fn keep_old_files(&self) -> Result<(), Error> {
+        let (unfinished, finished) = (self.old_files("new"), self.old_files(self.last_old_number()?.saturating_add(1)));
+        let copy = || {
+            create_dir(&std::path::absolute(&unfinished)?)?;
+            for name in [LOG, identity::FILE, identity::REFUSAL_FILE] {
+                match fs::read(self.path.join(name)) {
+                    Err(error) if error.kind() == ErrorKind::NotFound => {}
+                    content => replace_file(&unfinished, name, &content?)?,
+                }
+            }
+            fs::rename(&unfinished, &finished)?;
+            sync_dir(&self.path)
+        };
+        copy().with_context(|| format!("cannot copy the old files to {}", unfinished.display()))
+    }
+
+    pub(crate) fn latest_old_files(&self) -> Result<Option<PathBuf>, Error> {
+        let number = self.last_old_number()?;
+        Ok((number > 0).then(|| self.old_files(number)))
+    }
+
+    fn old_files(&self, suffix: impl std::fmt::Display) -> PathBuf {
+        self.path.join(format!("{OLD_FILES}{suffix}"))
+    }
+
+    fn last_old_number(&self) -> Result<u64, Error> {
+        let entries = fs::read_dir(&self.path).with_context(|| format!("cannot list {}", self.path.display()))?;
+        let number = |entry: fs::DirEntry| entry.file_name().to_str()?.strip_prefix(OLD_FILES)?.parse().ok();
+        Ok(entries.flatten().filter_map(number).max().unwrap_or(0))
+    }
+
+    /// After a recovery, a refusal concerns only the old files, which have a copy of it.
+    pub(crate) fn discard_refusal(&self) -> Result<(), Error> {
+        let path = self.path.join(identity::REFUSAL_FILE);
+        match fs::remove_file(&path) {
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(()),
+            removed => removed.with_context(|| format!("cannot delete {}", path.display())),
+        }
     }
 
     pub(crate) fn write_log(&self, content: &Content) -> Result<(), Error> {
@@ -65,14 +133,18 @@ impl LockedDir {
     }
 }
 
-/// Replaces a small file atomically and durably.
+/// Replaces a file atomically and durably.
 pub(crate) fn replace_file(dir: &Path, name: &str, content: &[u8]) -> std::io::Result<()> {
     let new = dir.join(format!("{name}.new"));
     let mut file = File::create(&new)?;
-    file.write_all(content)?;
-    file.sync_data()?;
+    file.write_all(content).and_then(|()| file.sync_data()).inspect_err(|_| discard(&new))?;
     fs::rename(new, dir.join(name))?;
     if cfg!(unix) { sync_dir(dir) } else { file.sync_all() }
+}
+
+/// Removes a half-written file. The caller reports the failed write.
+fn discard(path: &Path) {
+    let _ = fs::remove_file(path);
 }
 
 /// Creates a folder and its missing parents, and makes their names durable.
@@ -115,18 +187,17 @@ struct Tail {
 impl LogFile {
     /// Reads the folder's log, or creates one with this owner.
     pub(crate) fn open(dir: LockedDir, owner: Owner) -> Result<Self, Error> {
-        let content = dir.read_log(owner)?;
+        let (content, torn) = dir.read_log(owner)?;
+        if let Some(torn) = torn {
+            torn.keep_beside(&dir.path.join(LOG))?;
+        }
         // A new file has no torn record, and what it holds is synced, even if the last process could not sync it.
         let tail = dir.new_log(&content)?;
         Ok(Self { dir, content, tail })
     }
 
-    pub(crate) fn first_configuration(&self) -> &Configuration {
-        &self.content.owner.first_configuration
-    }
-
-    pub(crate) fn durable(&self) -> &Durable {
-        &self.content.durable
+    pub(crate) fn content(&self) -> &Content {
+        &self.content
     }
 
     /// Moves the file to a thread of its own. The thread ends at the first error: after a failed sync, the operating
@@ -163,15 +234,16 @@ impl LogFile {
     }
 }
 
-fn read(path: &Path, expected: Owner) -> Result<Content, Error> {
+fn read(path: &Path, expected: Owner) -> Result<(Content, Option<TornRecord>), Error> {
     let file = match fs::read(path) {
         Err(error) if error.kind() == ErrorKind::NotFound => {
             // Its peers would accept this folder, although its votes and entries are gone.
             ensure!(
                 !path.with_file_name(identity::FILE).try_exists()?,
-                "it is missing, but the folder was in use. Replace this server by one with a new id and an empty folder"
+                "it is missing, but the folder was in use. Replace this server by one with a new id and an empty \
+                 folder. If a --restore was interrupted, run it again"
             );
-            return Ok(Content { owner: expected, durable: Durable::default() });
+            return Ok((Content { owner: expected, durable: Durable::default() }, None));
         }
         file => file?,
     };
@@ -180,15 +252,24 @@ fn read(path: &Path, expected: Owner) -> Result<Content, Error> {
     ensure!(*cluster == expected.cluster, "it belongs to cluster `{cluster}`, but --cluster is `{}`", expected.cluster);
     ensure!(*server == expected.server, "it belongs to server {}, but --id is {}", server.0, expected.server.0);
     content.durable.check()?;
-    if let Some(torn) = torn {
-        let (offset, length, copy) = (torn.start, torn.len(), path.with_file_name(TORN_RECORD));
-        fs::write(&copy, &file[torn]).with_context(|| format!("cannot write {}", copy.display()))?;
+    Ok((content, torn.map(|torn| TornRecord { offset: torn.start, bytes: file[torn].to_vec() })))
+}
+
+struct TornRecord {
+    offset: usize,
+    bytes: Vec<u8>,
+}
+
+impl TornRecord {
+    fn keep_beside(&self, path: &Path) -> Result<(), Error> {
+        let (offset, length, copy) = (self.offset, self.bytes.len(), path.with_file_name(TORN_RECORD));
+        fs::write(&copy, &self.bytes).with_context(|| format!("cannot write {}", copy.display()))?;
         let (path, copy) = (path.display(), copy.display());
         crate::report(format_args!(
             "dropped the torn last record at offset {offset} of {path}; {copy} has its {length} bytes"
         ));
+        Ok(())
     }
-    Ok(content)
 }
 
 impl Tail {
@@ -196,7 +277,7 @@ impl Tail {
     fn create(dir: &Path, content: &Content) -> Result<Self, Error> {
         let salt = Salt(getrandom::u32().map_err(Error::msg)?);
         let mut tail = Self { file: File::create(dir.join(NEW_LOG))?, salt, records_end: 0, file_end: 0 };
-        tail.write_and_sync(records::encode_file(salt, content)?)?;
+        tail.write_and_sync(records::encode_file(salt, content)?).inspect_err(|_| discard(&dir.join(NEW_LOG)))?;
         Ok(tail)
     }
 
@@ -247,6 +328,10 @@ impl Disk {
         let through = self.reports.recv().await.context("the disk thread has ended")??;
         self.unsynced.retain(|&(number, _)| number > through);
         Ok(through)
+    }
+
+    pub(crate) fn is_synced(&self) -> bool {
+        self.unsynced.is_empty()
     }
 
     pub(crate) fn has_room(&self) -> bool {

@@ -18,8 +18,32 @@ use crate::wire::{self, Connection, Hello};
 /// What a handshake carries besides the [`Hello`]. Version 0.1.0 sends none, and ignores it.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub(crate) struct Introduction {
-    identity: Identity,
+    pub(crate) identity: Identity,
     members: Option<Members>,
+    /// Version 0.1.3 sends none, and ignores it.
+    standing: Option<Standing>,
+}
+
+/// The state of a server that decides which of two clusters stops.
+#[derive(Clone, Debug, Serialize, Deserialize)]
+pub(crate) struct Standing {
+    pub(crate) voters: Vec<ServerId>,
+    /// Whether a client has changed the keys, sessions or members since the cluster began.
+    pub(crate) has_changes: bool,
+    /// Whether the server has known a leader since its process started.
+    pub(crate) has_had_leader: bool,
+}
+
+impl Introduction {
+    pub(crate) fn of(identity: Identity) -> Self {
+        Self { identity, members: None, standing: None }
+    }
+
+    /// A server of version 0.1.3 never stops for another cluster, so it counts as one that is in use.
+    pub(crate) fn standing(&self) -> Option<Standing> {
+        let in_use = |members: Members| Standing { voters: members.ids, has_changes: true, has_had_leader: true };
+        self.standing.clone().or_else(|| self.members.clone().map(in_use))
+    }
 }
 
 /// The members as of a committed index. A leader sends no entries to a removed server, so that one reads it here.
@@ -32,14 +56,26 @@ pub(crate) struct Members {
 /// This server's side of all handshakes.
 pub(crate) struct Handshakes {
     own: Hello,
-    pub(crate) dir: PathBuf,
+    dir: PathBuf,
     introduction: watch::Sender<Introduction>,
 }
 
 impl Handshakes {
     pub(crate) fn new(own: Hello, dir: PathBuf, mut identity: Identity) -> Self {
         identity.addresses.insert(own.from, own.peer_address.clone());
-        Self { own, dir, introduction: watch::Sender::new(Introduction { identity, members: None }) }
+        Self { own, dir, introduction: watch::Sender::new(Introduction::of(identity)) }
+    }
+
+    pub(crate) fn identity(&self) -> Identity {
+        self.introduction.borrow().identity.clone()
+    }
+
+    /// Members do not read it, so it needs no new handshake.
+    pub(crate) fn set_standing(&self, standing: Standing) {
+        self.introduction.send_if_modified(|own| {
+            own.standing = Some(standing);
+            false
+        });
     }
 
     /// The addresses that earlier handshakes have stated.
@@ -83,7 +119,7 @@ impl Handshakes {
     }
 
     fn admit(&self, peer: ServerId, theirs: Option<Introduction>) -> Result<Option<Members>, Error> {
-        let before = self.introduction.borrow().identity.clone();
+        let before = self.identity();
         let other = theirs.as_ref().map(|theirs| &theirs.identity);
         let after = before.meet(self.own.from, peer, other).map_err(Error::msg)?;
         if after != before {

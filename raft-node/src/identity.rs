@@ -6,17 +6,19 @@
 use std::collections::BTreeMap;
 use std::fmt;
 use std::io::ErrorKind;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use anyhow::{Context, Error, bail, ensure};
-use raft_core::{Configuration, Index, Server, ServerId};
+use raft_core::{Index, Server, ServerId};
 use serde::{Deserialize, Serialize};
 
 use crate::disk;
+use crate::records::Content;
+use crate::recovery::Recovery;
 
 pub(crate) const FILE: &str = "identity.json";
-/// The reason why a peer refused this folder while it was empty.
-const REFUSAL_FILE: &str = "refused.txt";
+/// The reason why this folder must not start.
+pub(crate) const REFUSAL_FILE: &str = "refused.txt";
 const VERSION: u32 = 1;
 
 /// The content of [`FILE`]. It is also part of each handshake.
@@ -31,6 +33,9 @@ pub(crate) struct Identity {
     /// Their addresses for peers. The log lacks those of the founders, whose empty folders must be reached too.
     #[serde(default)]
     pub(crate) addresses: BTreeMap<ServerId, String>,
+    /// Only the folder from which a cluster was recovered has it.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub(crate) recovery: Option<Recovery>,
 }
 
 /// How a cluster began.
@@ -50,17 +55,18 @@ enum Origin {
 #[derive(Clone, Debug)]
 pub(crate) struct Mismatch {
     pub(crate) peer: ServerId,
+    pub(crate) theirs: Box<Identity>,
     text: String,
     /// Whether the other server knows this one by another folder.
     pub(crate) concerns_own_folder: bool,
 }
 
-impl Mismatch {
-    /// Prevents further starts. At one of them, no server that knows the old folder might be running.
-    pub(crate) fn save(&self, dir: &Path) -> Result<(), Error> {
-        let saved = disk::replace_file(dir, REFUSAL_FILE, self.text.as_bytes());
-        saved.with_context(|| format!("{self}. Cannot write {}", dir.join(REFUSAL_FILE).display()))
-    }
+/// Prevents further starts, and returns the file that does so. At one of them, the peer that objects might be down.
+pub(crate) fn save_refusal(dir: &Path, reason: &str) -> Result<PathBuf, Error> {
+    let path = dir.join(REFUSAL_FILE);
+    let saved = disk::replace_file(dir, REFUSAL_FILE, reason.as_bytes());
+    saved.with_context(|| format!("{reason}. Cannot write {}", path.display()))?;
+    Ok(path)
 }
 
 impl fmt::Display for Mismatch {
@@ -71,36 +77,62 @@ impl fmt::Display for Mismatch {
 
 impl Identity {
     /// Reads the folder's identity, or creates one. The log must exist already.
-    pub(crate) fn open(dir: &Path, server: &Server, first: &Configuration) -> Result<Self, Error> {
-        let (path, refusal) = (dir.join(FILE), dir.join(REFUSAL_FILE));
+    pub(crate) fn open(dir: &Path, server: &Server, content: &Content) -> Result<Self, Error> {
+        let refusal = dir.join(REFUSAL_FILE);
         if let Ok(reason) = std::fs::read_to_string(&refusal) {
             bail!("at an earlier start, {reason}. If that peer was wrong, delete {}", refusal.display());
         }
+        let Some(stored) = Self::read(dir)? else {
+            return Self::create(dir, server, content.owner.first_configuration.voters().to_vec());
+        };
+        let is_finished = stored.recovery.as_ref().is_none_or(|recovery| recovery.is_finished(server.log()));
+        ensure!(is_finished, "the recovery of {} was interrupted; run --recover again", dir.display());
+        let identity = stored.clone().completed_by(content);
+        if identity != stored {
+            identity.save(dir)?;
+        }
+        Ok(identity)
+    }
+
+    pub(crate) fn read(dir: &Path) -> Result<Option<Self>, Error> {
+        let path = dir.join(FILE);
         match std::fs::read(&path) {
-            Err(error) if error.kind() == ErrorKind::NotFound => {
-                let (founders, voters) = (first.voters().to_vec(), server.configuration().voters().to_vec());
-                let origin = if server.log().last_index() > Index::ZERO && !voters.is_empty() {
-                    Some(Origin::Upgraded { founders, voters })
-                } else {
-                    (!founders.is_empty()).then_some(Origin::Founded(founders))
-                };
-                Self::create(dir, server.id(), origin)
-            }
-            file => Self::decode(file).with_context(|| format!("cannot open {}", path.display())),
+            Err(error) if error.kind() == ErrorKind::NotFound => Ok(None),
+            file => Self::decode(file).map(Some).with_context(|| format!("cannot open {}", path.display())),
         }
     }
 
+    /// Adds the record of a recovery by version 0.1.3, if the log still shows it.
+    pub(crate) fn completed_by(mut self, content: &Content) -> Self {
+        if self.is_recovered() && self.recovery.is_none() {
+            self.recovery = Recovery::from_unstarted_log(content);
+        }
+        self
+    }
+
     /// Gives the folder the identity of a new cluster, which no other server has.
-    pub(crate) fn renew(dir: &Path, server: ServerId) -> Result<(), Error> {
-        Self::create(dir, server, Some(Origin::Recovered(random_id()?))).map(drop)
+    pub(crate) fn renew(dir: &Path, server: ServerId, recovery: Recovery) -> Result<(), Error> {
+        let identity = Self::new(Some(Origin::Recovered(random_id()?)), BTreeMap::from([(server, random_id()?)]));
+        Self { recovery: Some(recovery), ..identity }.save(dir)
+    }
+
+    /// An identity that fits every other, and adds nothing to it.
+    pub(crate) fn blank() -> Self {
+        Self::new(None, BTreeMap::new())
     }
 
     fn new(origin: Option<Origin>, folders: BTreeMap<ServerId, String>) -> Self {
-        Self { version: VERSION, origin, folders, addresses: BTreeMap::new() }
+        Self { version: VERSION, origin, folders, addresses: BTreeMap::new(), recovery: None }
     }
 
-    fn create(dir: &Path, server: ServerId, origin: Option<Origin>) -> Result<Self, Error> {
-        let identity = Self::new(origin, BTreeMap::from([(server, random_id()?)]));
+    fn create(dir: &Path, server: &Server, founders: Vec<ServerId>) -> Result<Self, Error> {
+        let voters = server.configuration().voters().to_vec();
+        let origin = if server.log().last_index() > Index::ZERO && !voters.is_empty() {
+            Some(Origin::Upgraded { founders, voters })
+        } else {
+            (!founders.is_empty()).then_some(Origin::Founded(founders))
+        };
+        let identity = Self::new(origin, BTreeMap::from([(server.id(), random_id()?)]));
         identity.save(dir).map(|()| identity)
     }
 
@@ -117,12 +149,31 @@ impl Identity {
         saved.with_context(|| format!("cannot write {}", dir.join(FILE).display()))
     }
 
+    pub(crate) fn is_recovered(&self) -> bool {
+        matches!(self.origin, Some(Origin::Recovered(_)))
+    }
+
+    /// Whether the two belong to different clusters, of which at least one began with a recovery.
+    pub(crate) fn is_parted_by_recovery_from(&self, other: &Self) -> bool {
+        let differ = matches!((&self.origin, &other.origin), (Some(ours), Some(theirs)) if ours != theirs);
+        differ && (self.is_recovered() || other.is_recovered())
+    }
+
+    pub(crate) fn knows_folder_of(&self, server: ServerId) -> bool {
+        self.folders.contains_key(&server)
+    }
+
+    /// How the cluster began, as the end of a sentence.
+    pub(crate) fn describe_origin(&self) -> Option<String> {
+        self.origin.as_ref().map(Origin::to_string)
+    }
+
     /// Compares the identities of two servers, and returns this one with what the other adds. A peer of version 0.1.0
     /// presents none. Both servers reach the same verdict.
     pub(crate) fn meet(&self, own: ServerId, peer: ServerId, other: Option<&Self>) -> Result<Self, Mismatch> {
         let origin = Some(Origin::Upgraded { founders: Vec::new(), voters: vec![own, peer] });
         let unstated = Self::new(origin, BTreeMap::new());
-        let is_checked = other.is_some() || matches!(self.origin, Some(Origin::Recovered(_)));
+        let is_checked = other.is_some() || self.is_recovered();
         let other = other.unwrap_or(&unstated);
 
         if let (Some(ours), Some(theirs)) = (&self.origin, &other.origin)
@@ -133,7 +184,7 @@ impl Identity {
                 "{own} and {peer} belong to different clusters: that of {own} {ours}, and that of {peer} {theirs}. \
                  A new member needs --join and an empty folder; founders need the same ids in --peers"
             );
-            return Err(Mismatch { peer, text, concerns_own_folder: false });
+            return Err(Mismatch { peer, theirs: Box::new(other.clone()), text, concerns_own_folder: false });
         }
         self.compare_folders(own, peer, other)?;
 
@@ -171,7 +222,7 @@ impl Identity {
                  Keep the servers that have your data, and replace the others by servers with new ids"
             ),
         };
-        Err(Mismatch { peer, text, concerns_own_folder: differs(&own) })
+        Err(Mismatch { peer, theirs: Box::new(other.clone()), text, concerns_own_folder: differs(&own) })
     }
 }
 

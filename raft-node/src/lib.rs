@@ -13,7 +13,9 @@
 //! | `peers.rs`, `wire.rs` | the connections to other servers, and their protocol |
 //! | `store.rs` | the state machine: keys, client sessions and addresses |
 //! | `handshake.rs`, `identity.rs` | refuse a server of another cluster, or one that has lost its folder |
-//! | `backup.rs` | backups, and a new cluster from a backup or a surviving folder |
+//! | `backup.rs`, `recovery.rs` | backups, and a new cluster from a backup or a surviving folder |
+//! | `rivals.rs`, `node/forks.rs` | find a second cluster after a recovery, and stop one of the two |
+//! | `node/session_ids.rs` | gives each recovery its own session ids |
 //!
 //! One thread runs everything except the disk, so nothing is shared and a slow sync delays no heartbeat.
 #![forbid(unsafe_code)]
@@ -29,7 +31,9 @@ mod node;
 mod observer;
 mod peers;
 mod records;
+mod recovery;
 mod request;
+mod rivals;
 mod settings;
 mod store;
 pub mod wire;
@@ -39,15 +43,14 @@ use std::io::Write;
 use std::sync::Arc;
 
 use anyhow::Context;
-use raft_core::Server;
 use tokio::net::TcpListener;
 use tokio::sync::mpsc;
 
 pub use anyhow::Error;
-pub use backup::{recover, restore};
 pub use clock::Clock;
 pub use node::Removed;
 pub use observer::Observer;
+pub use recovery::{inspect, recover, restore};
 pub use settings::{Peer, Settings};
 pub use store::describe;
 
@@ -78,10 +81,9 @@ async fn serve(settings: &Settings, clock: Clock, mut observer: impl Observer) -
     let hello = settings.hello(peer_listener.local_addr()?, http_listener.local_addr()?)?;
 
     let log = LogFile::open(lock, settings.owner()?)?;
-    let (first, durable) = (log.first_configuration().clone(), log.durable().clone());
-    let server = Server::start(hello.from, first.clone(), settings.options()?, durable, clock.now())?;
-    let server = server.with_limits(settings.limits());
-    let identity = Identity::open(&settings.dir, &server, &first)?;
+    let (first, durable) = (log.content().owner.first_configuration.clone(), log.content().durable.clone());
+    let server = settings.start_server(first.clone(), durable, clock.now())?;
+    let identity = Identity::open(&settings.dir, &server, log.content())?;
     observer.started(&server, &hello.peer_address, &hello.http_address);
     observer.flush();
     report(format_args!(

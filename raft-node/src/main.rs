@@ -1,5 +1,6 @@
 //! The program `raft-node`: one server of the key-value service.
 
+use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
@@ -18,13 +19,17 @@ struct Arguments {
     /// Make this empty folder the only member of a new cluster with the data of a backup from `GET /backup`, and exit
     #[arg(long, value_name = "FILE", conflicts_with = "recover")]
     restore: Option<PathBuf>,
+    /// Print how far this stopped server's log goes, to compare folders before --recover, and exit. It changes nothing
+    #[arg(long, conflicts_with_all = ["recover", "restore"])]
+    inspect: bool,
 }
 
 fn main() -> ExitCode {
-    let Arguments { settings, recover, restore } = Arguments::parse();
+    let Arguments { settings, recover, restore, inspect } = Arguments::parse();
     let result = match restore {
         Some(backup) => raft_node::restore(&settings, &backup),
         None if recover => raft_node::recover(&settings),
+        None if inspect => raft_node::inspect(&settings).and_then(|text| Ok(writeln!(std::io::stdout(), "{text}")?)),
         None => serve(settings),
     };
     let Err(error) = result else { return ExitCode::SUCCESS };

@@ -45,7 +45,6 @@ pub(crate) struct Peers {
 
 impl Peers {
     pub(crate) fn new(handshakes: Arc<Handshakes>, events: Sender<Event>, settings: &Settings) -> Self {
-        let others = settings.peers.iter().filter(|peer| peer.id.0 != settings.id);
         Self {
             stated: handshakes.addresses(),
             handshakes,
@@ -53,7 +52,7 @@ impl Peers {
             own: ServerId(settings.id),
             relay: settings.via.clone(),
             kept: Vec::new(),
-            given: others.map(|peer| (peer.id, peer.address.clone())).collect(),
+            given: settings.other_peers(),
             http_addresses: BTreeMap::new(),
             logged: BTreeMap::new(),
             queues: BTreeMap::new(),

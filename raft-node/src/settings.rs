@@ -1,11 +1,12 @@
 //! The command line, and what follows from it.
 
+use std::collections::BTreeMap;
 use std::net::SocketAddr;
 use std::path::PathBuf;
 use std::str::FromStr;
 
 use anyhow::{Context, Error, ensure};
-use raft_core::{Configuration, Limits, Options, ServerId};
+use raft_core::{Configuration, Durable, Limits, Options, Server, ServerId, Time};
 
 use crate::records::Owner;
 use crate::wire::{self, Hello};
@@ -112,6 +113,10 @@ impl Settings {
         Ok(&own.with_context(|| format!("--peers has no address for this server; add {}=HOST:PORT", self.id))?.address)
     }
 
+    pub(crate) fn other_peers(&self) -> BTreeMap<ServerId, String> {
+        self.peers.iter().filter(|peer| peer.id.0 != self.id).map(|peer| (peer.id, peer.address.clone())).collect()
+    }
+
     pub(crate) fn listen_address(&self) -> Result<&str, Error> {
         self.listen.as_deref().map_or_else(|| self.own_address(), Ok)
     }
@@ -138,24 +143,25 @@ impl Settings {
         Ok(Owner { cluster: self.cluster.clone(), server: ServerId(self.id), first_configuration })
     }
 
-    pub(crate) fn options(&self) -> Result<Options, Error> {
-        Ok(Options {
+    pub(crate) fn start_server(&self, first: Configuration, durable: Durable, now: Time) -> Result<Server, Error> {
+        let options = Options {
             election_timeout_us_min: self.election_timeout_ms.saturating_mul(1_000),
             election_timeout_us_max: self.election_timeout_ms.saturating_mul(2_000),
             heartbeat_us: self.heartbeat_ms.saturating_mul(1_000),
             entries_per_append_max: 1_024,
             entries_in_flight_max: 4_096,
-            pre_vote: true,
-            check_quorum: true,
-            // With the seed of an earlier start, a delayed reply could cause a stale read.
-            seed: getrandom::u64().map_err(Error::msg)?,
             ..Options::default()
-        })
+        };
+        // With the seed of an earlier start, a delayed reply could cause a stale read.
+        let seed = getrandom::u64().map_err(Error::msg)?;
+        Ok(Server::start_service(ServerId(self.id), first, options, durable, now, seed)?.with_limits(self.limits()))
     }
 
-    pub(crate) fn limits(&self) -> Limits {
+    fn limits(&self) -> Limits {
         let mut limits = Limits::RECOMMENDED;
         limits.tail_entries = limits.tail_entries.min(self.snapshot_entries / 2);
+        // `raft-sim cluster` sets this bound, because its checks must hold every entry that a leader can still send.
+        limits.adaptive_tail = self.log_entries_max.is_none();
         limits
     }
 }

@@ -118,7 +118,7 @@ fn a_full_disk_stops_the_server_and_loses_no_write() {
     cluster.wait_for_failure(1);
     cluster.wait_for_output(1, "the write failed: No space left on device");
 
-    fs::remove_file(new_log).unwrap();
+    assert!(!new_log.exists(), "the half-written file still takes space");
     cluster.start(1);
     for key in 0..failed {
         assert_eq!(cluster.get(1, &key.to_string()).as_deref(), Some("value"));

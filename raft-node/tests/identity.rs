@@ -26,17 +26,30 @@ fn a_server_that_was_started_without_join_is_not_added() {
     let (mut cluster, _) = settled("forgot-join");
     cluster.start_with(4, cluster.command_without_join(4, &[]));
     wait_for("a write at S4", || (cluster.call(4, "PUT /kv/first", &[], "stray").status == 200).then_some(()));
-    let answer = wait_for("the leader's answer", || {
-        let mut answers = (1..=3).map(|id| cluster.call(id, "PUT /members/4", &[], &cluster.peer_address(4)));
-        answers.find(|answer| [200, 409].contains(&answer.status))
+    let (leader, answer) = wait_for("the leader's answer", || {
+        let mut answers = (1..=3).map(|id| (id, cluster.call(id, "PUT /members/4", &[], &cluster.peer_address(4))));
+        answers.find(|(_, answer)| [200, 409].contains(&answer.status))
     });
     let cause = "was founded by [S1, S2, S3], and that of S4 was founded by [S4]. A new member needs --join";
     assert!(answer.status == 409 && answer.body.contains(cause), "{answer:?}");
+    assert_eq!(cluster.status(leader)["learners"], json!([]));
     cluster.wait_for_output(4, "belong to different clusters");
 
     wipe(&mut cluster, 4);
     cluster.add(4);
     assert_eq!(cluster.get(4, "first").as_deref(), Some("1"));
+}
+
+#[test]
+fn a_reused_id_is_refused_and_is_no_learner_afterwards() {
+    let mut cluster = Cluster::started("reused-id", 1);
+    cluster.add(2);
+    cluster.remove(2);
+    wipe(&mut cluster, 2);
+    cluster.start(2);
+    let (_, answer) = cluster.call_leader("PUT /members/2", &[], &cluster.peer_address(2));
+    assert!(answer.status == 409 && answer.body.contains(REPLACED), "{answer:?}");
+    assert_eq!(cluster.status(1)["learners"], json!([]));
 }
 
 #[test]

@@ -6,6 +6,7 @@ mod connections;
 #[cfg(target_os = "linux")]
 mod durability;
 mod errors;
+mod forks;
 mod identity;
 mod lagging;
 mod members;

@@ -2,8 +2,11 @@
 //!
 //! `RAFT_MISTAKE_SEEDS=0..200` runs more seeds. A seed fixes the steps, but not the timing of the processes.
 
+mod recoveries;
+
+use std::collections::BTreeSet;
 use std::fs;
-use std::sync::Mutex;
+use std::sync::{Mutex, RwLock};
 use std::thread;
 use std::time::Duration;
 
@@ -11,6 +14,7 @@ use crate::members::kill_and_outwait;
 use crate::support::{Cluster, NO_ELECTIONS, PATIENCE, wait_for};
 
 const STEPS: usize = 4;
+const SEEDS_AT_ONCE: usize = 4;
 const WRITERS: usize = 3;
 
 /// What the operator shares with the clients.
@@ -19,6 +23,8 @@ struct Load {
     /// Where the members listen for clients. The clients end when it is empty.
     addresses: Mutex<Vec<String>>,
     acknowledged: Mutex<Vec<String>>,
+    /// Each client holds it for reading during a write, so the operator can pause them all.
+    pause: RwLock<()>,
 }
 
 /// Ends the clients, also after a panic.
@@ -39,10 +45,12 @@ impl Load {
             let addresses = self.addresses.lock().unwrap().clone();
             let Some(address) = addresses.iter().cycle().nth(failures) else { return };
             let key = format!("{writer}-{number}");
+            let writing = self.pause.read();
             match agent.put(format!("http://{address}/kv/{key}")).send(&key) {
                 Ok(answer) if answer.status() == 200 => self.acknowledged.lock().unwrap().push(key),
                 _ => failures += 1,
             }
+            drop(writing);
             thread::sleep(Duration::from_millis(10));
         }
     }
@@ -53,6 +61,10 @@ struct Operator<'a> {
     members: Vec<u32>,
     load: &'a Load,
     random: u64,
+    /// The ids of all sessions so far, also those of abandoned clusters.
+    sessions: BTreeSet<String>,
+    /// Whether a mistake in a recovery was refused. The operator then follows the remedy.
+    was_refused: bool,
 }
 
 impl Operator<'_> {
@@ -64,10 +76,14 @@ impl Operator<'_> {
         ((mixed ^ (mixed >> 31)) % limit as u64) as usize
     }
 
-    fn step(&mut self, seed: u64) {
+    fn rotated_members(&mut self) -> [u32; 3] {
         let first = self.below(3);
-        let [a, b, c] = [0, 1, 2].map(|offset| self.members[(first + offset) % 3]);
-        let kind = self.below(6);
+        [0, 1, 2].map(|offset| self.members[(first + offset) % 3])
+    }
+
+    fn step(&mut self, seed: u64) {
+        let [a, b, c] = self.rotated_members();
+        let kind = self.below(7);
         println!("seed {seed}: step {kind} with {a}, {b} and {c}");
         match kind {
             0 => self.kill_some(&[a, b, c]),
@@ -75,7 +91,8 @@ impl Operator<'_> {
             2 => self.wipe_two(a, b),
             3 => self.forget_join(),
             4 => self.relocate(a),
-            _ => self.remove_wrong_one(a, b),
+            5 => self.remove_wrong_one(a, b),
+            _ => self.any_recovery(seed),
         }
         self.settle();
     }
@@ -145,7 +162,6 @@ impl Operator<'_> {
             answers.find(|answer| [200, 409].contains(&answer.status))
         });
         assert_eq!(answer.status, 409, "{answer:?}");
-        // It stays a learner, and the next change must cope with that.
         self.cluster.kill(stray);
     }
 
@@ -172,31 +188,68 @@ impl Operator<'_> {
     }
 }
 
-fn run(seed: u64) {
+/// Returns whether a mistake in a recovery was refused.
+fn run(name: &str, seed: u64, steps: impl FnOnce(&mut Operator<'_>)) -> bool {
     let load = Load::default();
-    let cluster = Cluster::started(&format!("mistakes-{seed}"), 3);
+    let cluster = Cluster::started(&format!("{name}-{seed}"), 3);
     *load.addresses.lock().unwrap() = vec![cluster.http_address(1)];
-    let mut operator = Operator { cluster, members: vec![1, 2, 3], load: &load, random: seed };
+    let mut operator = Operator {
+        cluster,
+        members: vec![1, 2, 3],
+        load: &load,
+        random: seed,
+        sessions: BTreeSet::new(),
+        was_refused: false,
+    };
     thread::scope(|scope| {
         let (load, _ending) = (&load, Ending(&load));
         (0..WRITERS).for_each(|writer| drop(scope.spawn(move || load.write(writer))));
         operator.settle();
-        (0..STEPS).for_each(|_| operator.step(seed));
+        steps(&mut operator);
     });
 
-    let Operator { cluster, members, .. } = operator;
+    let Operator { cluster, members, was_refused, .. } = operator;
     let keys = load.acknowledged.lock().unwrap();
     for (key, &id) in keys.iter().zip(members.iter().cycle()) {
         assert_eq!(cluster.get(id, key).as_ref(), Some(key), "seed {seed}, at S{id}");
     }
     println!("seed {seed}: {} acknowledged writes survived", keys.len());
+    was_refused
+}
+
+/// Every seed has a recovery, and its other steps can be further ones.
+fn run_seed(seed: u64) -> bool {
+    run("mistakes", seed, |operator| {
+        let before = operator.below(STEPS + 1);
+        (0..before).for_each(|_| operator.step(seed));
+        operator.any_recovery(seed);
+        (before..STEPS).for_each(|_| operator.step(seed));
+    })
 }
 
 mod slow {
+    use super::*;
+
     #[test]
     fn every_acknowledged_write_survives_or_the_mistake_is_refused() {
         let seeds = std::env::var("RAFT_MISTAKE_SEEDS").unwrap_or_else(|_| "0..3".to_owned());
         let (first, end) = seeds.split_once("..").unwrap();
-        (first.parse().unwrap()..end.parse().unwrap()).for_each(super::run);
+        let seeds = Mutex::new(first.parse::<u64>().unwrap()..end.parse().unwrap());
+        let [accepted, refused, failed]: [Mutex<Vec<u64>>; 3] = Default::default();
+        let work = || {
+            for seed in std::iter::from_fn(|| seeds.lock().unwrap().next()) {
+                let outcome = match std::panic::catch_unwind(|| run_seed(seed)) {
+                    Ok(false) => &accepted,
+                    Ok(true) => &refused,
+                    Err(_) => &failed,
+                };
+                outcome.lock().unwrap().push(seed);
+            }
+        };
+        thread::scope(|scope| (0..SEEDS_AT_ONCE).for_each(|_| drop(scope.spawn(work))));
+        let [accepted, refused, failed] = [accepted, refused, failed].map(|seeds| seeds.into_inner().unwrap());
+        let counts = [&accepted, &refused, &failed].map(Vec::len);
+        println!("one cluster, one cluster after a refusal and its remedy, anything else: {counts:?}");
+        assert!(failed.is_empty(), "these seeds failed: {failed:?}");
     }
 }

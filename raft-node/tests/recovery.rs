@@ -1,20 +1,19 @@
 //! Backups, and a new cluster after the loss of a majority.
 
+use std::collections::BTreeMap;
 use std::fs;
 use std::io::{Read, Write};
 use std::net::TcpStream;
+use std::path::{Path, PathBuf};
 
 use serde_json::{Value, json};
 
 use crate::identity::settled;
-use crate::support::{Cluster, assert_refuses, wait_for};
+use crate::support::{Cluster, assert_refuses, printed_by, wait_for};
 
 /// Runs a server's command with further arguments, and returns what it has printed.
-fn prepare_folder(cluster: &Cluster, id: u32, arguments: &[&str]) -> String {
-    let output = cluster.command(id, &[]).args(arguments).output().unwrap();
-    let printed = String::from_utf8(output.stderr).unwrap();
-    assert!(output.status.success(), "{printed}");
-    printed
+pub(crate) fn prepare_folder(cluster: &Cluster, id: u32, arguments: &[&str]) -> String {
+    printed_by(cluster.command(id, &[]).args(arguments))
 }
 
 /// Returns the status line, and the connection with the rest of the answer.
@@ -25,14 +24,14 @@ fn request_backup(cluster: &Cluster, id: u32) -> ([u8; 12], TcpStream) {
     (status, stream)
 }
 
-fn backup(cluster: &Cluster, id: u32) -> Vec<u8> {
+pub(crate) fn backup(cluster: &Cluster, id: u32) -> Vec<u8> {
     let attempt = || Some(request_backup(cluster, id)).filter(|(status, _)| status.ends_with(b"200"));
     let mut answer = Vec::new();
     wait_for("a backup", attempt).1.read_to_end(&mut answer).unwrap();
     answer.split_off(answer.windows(4).position(|bytes| bytes == b"\r\n\r\n").unwrap() + 4)
 }
 
-fn open_session(cluster: &Cluster) -> String {
+pub(crate) fn open_session(cluster: &Cluster) -> String {
     serde_json::from_str::<Value>(&cluster.call_leader("POST /sessions", &[], "").1.body).unwrap()["index"].to_string()
 }
 
@@ -144,4 +143,137 @@ fn a_backup_of_format_version_1_is_restored() {
     let retry = [("Raft-Session", "2"), ("Raft-Sequence", "1")];
     assert_eq!(cluster.call_leader("PUT /kv/color", &retry, "red").1.body, "{\"index\":3}\n");
     assert_eq!(cluster.get(1, "color").as_deref(), Some("blue"));
+}
+
+/// The backup has the key `color`.
+pub(crate) fn restore_fixture(cluster: &Cluster, id: u32) {
+    fs::write(cluster.dir.join("backup"), include_bytes!("fixtures/version-1.backup")).unwrap();
+    prepare_folder(cluster, id, &["--restore", "backup"]);
+}
+
+/// A subfolder has no content here.
+fn files_in(folder: &Path) -> BTreeMap<PathBuf, Option<Vec<u8>>> {
+    let paths = fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    paths.map(|path| (path.clone(), fs::read(path).ok())).collect()
+}
+
+/// A stopped server whose log has a no-op and the key `x`.
+fn stopped(name: &str) -> Cluster {
+    let mut cluster = Cluster::started(name, 1);
+    cluster.put("x", "1");
+    cluster.kill(1);
+    cluster
+}
+
+#[test]
+fn an_inspection_changes_nothing_even_with_a_torn_record() {
+    let mut cluster = stopped("inspect");
+    cluster.start_with(1, cluster.command(1, &[crate::support::NO_ELECTIONS]));
+    let inspect = |cluster: &Cluster, id| {
+        let mut command = cluster.command(id, &[]);
+        command.arg("--inspect");
+        command
+    };
+    assert_refuses(inspect(&cluster, 1), "another process uses 1");
+    cluster.kill(1);
+    fs::remove_file(cluster.folder(1).join("lock")).unwrap();
+    fs::File::options().append(true).open(cluster.log_path(1)).unwrap().write_all(&[1]).unwrap();
+    let before = files_in(&cluster.folder(1));
+    let printed = printed_by(&mut inspect(&cluster, 1));
+    assert!(printed.contains("torn") && printed.contains("index 2. Number of keys: 1"), "{printed}");
+    assert!(files_in(&cluster.folder(1)) == before);
+
+    assert_refuses(inspect(&cluster, 2), "2 has no entries");
+    assert!(!cluster.folder(2).exists());
+}
+
+#[test]
+fn a_repeated_recovery_changes_nothing_until_a_client_writes() {
+    let mut cluster = stopped("recover-twice");
+    let old_log = fs::read(cluster.log_path(1)).unwrap();
+    let printed = prepare_folder(&cluster, 1, &["--recover"]);
+    let assert_repeats = |cluster: &Cluster| {
+        let before = files_in(&cluster.folder(1));
+        assert_eq!(prepare_folder(cluster, 1, &["--recover"]), printed);
+        assert!(files_in(&cluster.folder(1)) == before);
+    };
+    assert_repeats(&cluster);
+
+    // Version 0.1.3 wrote the same files without this field.
+    let path = cluster.folder(1).join("identity.json");
+    let mut identity: BTreeMap<String, Value> = serde_json::from_slice(&fs::read(&path).unwrap()).unwrap();
+    identity.remove("recovery").unwrap();
+    fs::write(path, json!(identity).to_string()).unwrap();
+    assert_repeats(&cluster);
+
+    cluster.start(1);
+    cluster.get(1, "x");
+    cluster.kill(1);
+    assert_repeats(&cluster);
+
+    cluster.start(1);
+    cluster.put("y", "1");
+    cluster.kill(1);
+    let later_log = fs::read(cluster.log_path(1)).unwrap();
+    assert!(prepare_folder(&cluster, 1, &["--recover"]).contains("Compare positions only within one cluster"));
+    let kept = [1, 2].map(|number| fs::read(cluster.folder(1).join(format!("before-recovery-{number}/raft.log"))));
+    assert!(kept.map(Result::unwrap) == [old_log, later_log]);
+}
+
+#[test]
+fn a_recovery_that_fails_at_any_step_is_finished_by_its_repetition() {
+    let mut cluster = stopped("recover-interrupted");
+    let folder = cluster.folder(1);
+    let files = |folder: &Path| ["raft.log", "identity.json"].map(|name| fs::read(folder.join(name)).unwrap());
+    let old = files(&folder);
+    // A folder in the place of a step's file makes that step fail.
+    for obstacle in ["before-recovery-new/identity.json.new", "identity.json.new", "raft.log.new"] {
+        assert!(files(&folder) == old);
+        fs::create_dir_all(folder.join(obstacle)).unwrap();
+        assert!(!cluster.command(1, &[]).arg("--recover").output().unwrap().status.success());
+        fs::remove_dir(folder.join(obstacle)).unwrap();
+    }
+    assert_refuses(cluster.command(1, &[]), "was interrupted; run --recover again");
+    let printed = prepare_folder(&cluster, 1, &["--recover"]);
+    let kept = printed.lines().find_map(|line| line.strip_suffix(" has the old files")).unwrap();
+    assert!(printed.contains("index 2.") && files(&cluster.dir.join(kept)) == old, "{printed}");
+    cluster.start(1);
+    assert_eq!(cluster.get(1, "x").as_deref(), Some("1"));
+}
+
+#[test]
+fn a_restore_replaces_only_what_an_interrupted_one_has_left() {
+    let cluster = Cluster::prepare("restore-files", 1);
+    restore_fixture(&cluster, 1);
+    fs::remove_file(cluster.log_path(1)).unwrap();
+    assert_refuses(cluster.command(1, &[]), "If a --restore was interrupted, run it again");
+    restore_fixture(&cluster, 1);
+
+    fs::create_dir(cluster.folder(2)).unwrap();
+    ["identity.json", "lock"].iter().for_each(|name| fs::write(cluster.folder(2).join(name), "mine").unwrap());
+    let before = files_in(&cluster.folder(2));
+    assert_refuses(cluster.command(2, &[("--restore", "backup")]), "an identity.json of another kind");
+    assert_eq!(files_in(&cluster.folder(2)), before);
+}
+
+#[test]
+fn a_session_of_one_restore_is_unknown_to_another() {
+    let mut cluster = Cluster::prepare("restore-twice", 1);
+    let [first, second] = [1, 2].map(|id| {
+        restore_fixture(&cluster, id);
+        cluster.start(id);
+        cluster.put("early", "1");
+        // The first attempt succeeds, although the server skips indexes for it.
+        let answer: Value = serde_json::from_str(&cluster.call(id, "POST /sessions", &[], "").body).unwrap();
+        cluster.kill(id);
+        answer["index"].as_u64().unwrap()
+    });
+    cluster.start(2);
+    for (session, status) in [(first, 410), (second, 200)] {
+        let headers = [("Raft-Session", &*session.to_string()), ("Raft-Sequence", "1")];
+        assert_eq!(cluster.call_leader("PUT /kv/x", &headers, "1").1.status, status);
+    }
+    assert_eq!(cluster.get(2, "early").as_deref(), Some("1"));
+    // A no-op and the two writes lie between them, and no second skip.
+    assert_eq!(open_session(&cluster), (second + 4).to_string());
 }

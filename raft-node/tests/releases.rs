@@ -1,4 +1,5 @@
-//! The logs, HTTP requests and peers of each release still work with this server. See tests/releases/README.md.
+//! The logs, identities, backups, HTTP requests and peers of each release still work with this server.
+//! See tests/releases/README.md.
 
 mod peers;
 
@@ -14,18 +15,23 @@ use serde_json::Value;
 use crate::support::{Answer, Cluster, wait_for};
 use peers::{Frame, Peers};
 
-// The program stays as it was written.
+// The programs stay as they were written.
 #[allow(deprecated, clippy::all)]
 #[path = "../../tests/releases/257bca80/rust/node.rs"]
 mod library_257bca80;
+#[allow(deprecated, clippy::all)]
+#[path = "../../tests/releases/b0c44a38/rust/node.rs"]
+mod library_b0c44a38;
 
 /// What a released server got and gave, in order.
 #[derive(Deserialize)]
 struct Conversation {
     server: u32,
     flags: BTreeMap<String, String>,
-    /// An archive with the server's folder.
+    /// An archive with the server's folder, or with a backup.
     folder: Option<String>,
+    /// The further arguments of a command that prepares the folder, such as `--recover`.
+    prepare: Option<Vec<String>>,
     /// The first frame of each peer's connection, and that of the server's connections.
     handshakes: BTreeMap<u32, String>,
     steps: Vec<Step>,
@@ -105,7 +111,7 @@ impl Replay<'_> {
 /// With `--via`, the server connects only to this test, whichever addresses the fixtures contain.
 fn replay(name: &str) {
     for file in released(&format!("node/{name}.json")) {
-        let Conversation { server, flags, folder, handshakes, steps } =
+        let Conversation { server, flags, folder, prepare, handshakes, steps } =
             serde_json::from_slice(&fs::read(&file).unwrap()).unwrap();
         let mut cluster = Cluster::prepare(&format!("released-{name}"), 3);
         if let Some(archive) = folder {
@@ -118,6 +124,10 @@ fn replay(name: &str) {
         let via = peers.relay_address();
         let recorded = flags.iter().map(|(flag, value)| (flag.as_str(), value.as_str()));
         let flags: Vec<_> = recorded.chain([("--listen", listen.as_str()), ("--via", via.as_str())]).collect();
+        if let Some(arguments) = prepare {
+            let output = cluster.command(server, &flags).args(arguments).output().unwrap();
+            assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        }
         cluster.start_with(server, cluster.command(server, &flags));
         let mut replay = Replay { cluster: &cluster, server, peers };
         steps.iter().for_each(|step| replay.step(step));
@@ -142,6 +152,23 @@ fn released_peers_elect_this_server() {
 #[test]
 fn released_peers_lead_and_follow_this_server() {
     replay("peers");
+}
+
+#[test]
+fn a_released_folder_keeps_its_identity_and_accepts_that_of_its_peer() {
+    for origin in ["founded", "upgraded", "recovered"] {
+        replay(&format!("identity-{origin}"));
+    }
+}
+
+#[test]
+fn a_released_backup_is_restored_with_its_values_and_sessions() {
+    replay("restore");
+}
+
+#[test]
+fn a_released_folder_is_recovered_with_its_values_and_sessions() {
+    replay("recover");
 }
 
 #[test]

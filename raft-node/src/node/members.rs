@@ -9,7 +9,7 @@ use raft_core::{Change, Configuration, Effects, Index, Input, Payload, Rejected,
 use super::Node;
 use super::clients::answer;
 use crate::handshake::Members;
-use crate::identity::Mismatch;
+use crate::identity::{self, Mismatch};
 use crate::request::{Answer, Failure, Reply};
 use crate::settings::Peer;
 use crate::store::Operation;
@@ -48,6 +48,8 @@ struct Requested {
     stage: Stage,
     since: Time,
     reply: Reply,
+    /// The answer to a refused addition. It waits until the learner is removed.
+    refusal: Option<Mismatch>,
 }
 
 #[derive(Clone, Copy)]
@@ -57,6 +59,8 @@ enum Stage {
     /// A new member is a learner until it has the log up to this index. raft-core could wait for that too, but it
     /// accepts no other change meanwhile, even if the server cannot be reached.
     Learning(ServerId, Index),
+    /// A refused learner is removed once the change that added it is committed.
+    Withdrawing,
     /// raft-core has accepted the change.
     Started,
 }
@@ -71,7 +75,8 @@ impl Membership {
             matches!(request.stage, Stage::Started) && !applied.is_joint() && applied.voters() == request.voters
         };
         if let Some(request) = self.request.take_if(is_done) {
-            answer(request.reply, Ok(Answer::Applied(index)));
+            let refusal = request.refusal.map(Failure::Mismatched);
+            answer(request.reply, refusal.map_or(Ok(Answer::Applied(index)), Err));
         }
     }
 
@@ -125,7 +130,7 @@ impl<O: Observer> Node<O> {
             self.step(Input::Reconfigure(Change { learners: vec![server], ..Change::to_voters(before) }))??;
         }
         let stage = Stage::Learning(server, self.server.log().last_index());
-        self.membership.request = Some(Requested { voters, stage, since: self.clock.now(), reply });
+        self.membership.request = Some(Requested { voters, stage, since: self.clock.now(), reply, refusal: None });
         Ok(())
     }
 
@@ -145,7 +150,7 @@ impl<O: Observer> Node<O> {
         match self.make_way(server, &voters) {
             Ok(()) => {
                 let (stage, since) = (Stage::Confirming, self.clock.now());
-                self.membership.request = Some(Requested { voters, stage, since, reply });
+                self.membership.request = Some(Requested { voters, stage, since, reply, refusal: None });
             }
             Err(rejected) => self.reject(reply, rejected),
         }
@@ -180,6 +185,10 @@ impl<O: Observer> Node<O> {
         let (now, options) = (self.clock.now(), self.server.options());
         let (is_ready, is_late, failure) = match *stage {
             Stage::Started => return Ok(()),
+            Stage::Withdrawing => {
+                // It needs no deadline: a leader that cannot commit steps down.
+                (self.server.configuration_index() <= self.server.last_applied(), false, Failure::OutcomeUnknown)
+            }
             Stage::Confirming => {
                 // Only an answer from about the time of the request shows that a server has not just stopped.
                 let is_fresh = |at: &Time| at.plus(options.heartbeat_us / 10) >= *since;
@@ -235,11 +244,16 @@ impl<O: Observer> Node<O> {
     pub(super) fn mismatched(&mut self, mismatch: Mismatch) -> Result<(), Error> {
         // A server with entries continues: the peer may be the one with the wrong folder, and must not stop a cluster.
         if mismatch.concerns_own_folder && self.server.log().last_index() == Index::ZERO {
-            mismatch.save(&self.peers.handshakes.dir)?;
+            identity::save_refusal(&self.settings.dir, &mismatch.to_string())?;
             bail!(mismatch);
         }
-        if matches!(self.membership.stage(), Some(Stage::Learning(learner, _)) if learner == mismatch.peer) {
-            self.membership.fail(Failure::Mismatched(mismatch));
+        self.check_for_fork(&mismatch)?;
+        if let Some(request) = &mut self.membership.request
+            && matches!(request.stage, Stage::Learning(learner, _) if learner == mismatch.peer)
+        {
+            request.voters.retain(|&voter| voter != mismatch.peer);
+            request.stage = Stage::Withdrawing;
+            request.refusal = Some(mismatch);
         }
         Ok(())
     }

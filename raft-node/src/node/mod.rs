@@ -2,7 +2,9 @@
 //! crate's documentation describes.
 
 mod clients;
+mod forks;
 mod members;
+mod session_ids;
 
 use std::convert::Infallible;
 use std::time::Duration;
@@ -19,11 +21,13 @@ use crate::disk::Disk;
 use crate::handshake::Members;
 use crate::identity::Mismatch;
 use crate::peers::Peers;
+use crate::recovery::Recovery;
 use crate::request::{Failure, Reply, Request};
 use crate::store::{Operation, Store};
 use crate::wire::{Envelope, Hello};
 use crate::{Clock, EVENTS_MAX, Observer, Settings, report};
 use clients::Waiting;
+use forks::Forks;
 use members::Membership;
 pub use members::Removed;
 
@@ -50,14 +54,15 @@ pub(crate) struct Node<O> {
     observer: O,
     waiting: Waiting,
     membership: Membership,
+    forks: Forks,
+    recovery: Option<Recovery>,
     effects: Effects,
     /// The saves of this turn of the loop. They go to the disk together.
     saves: Vec<Save>,
     /// Votes and acknowledgements, each with the save that must be synced before it is sent.
     held: Vec<(SaveNumber, Message)>,
     sent_count: u64,
-    snapshot_entries: u64,
-    log_entries_max: u64,
+    settings: Settings,
     bytes_since_snapshot: usize,
     reported_leader: Option<(Term, ServerId)>,
 }
@@ -75,6 +80,8 @@ impl<O: Observer> Node<O> {
         let snapshot = server.snapshot().cloned();
         let mut node = Self {
             membership: Membership::new(first.is_voter(server.id())),
+            forks: Forks::new(settings),
+            recovery: peers.handshakes.identity().recovery,
             server,
             store: Store::default(),
             clock,
@@ -86,8 +93,7 @@ impl<O: Observer> Node<O> {
             saves: Vec::new(),
             held: Vec::new(),
             sent_count: 0,
-            snapshot_entries: settings.snapshot_entries,
-            log_entries_max: settings.log_entries_max.unwrap_or(u64::MAX),
+            settings: settings.clone(),
             bytes_since_snapshot: 0,
             reported_leader: None,
         };
@@ -104,20 +110,26 @@ impl<O: Observer> Node<O> {
     /// Each turn takes all events that have arrived, so the busier the server is, the more writes share a save.
     pub(crate) async fn run(mut self, mut inbox: Receiver<Event>) -> Result<Infallible, Error> {
         self.peers.set_members(&self.server.configuration().members());
+        self.peers.handshakes.set_standing(self.standing());
         // An empty log may be a lost one. Before this server votes, every running peer can object.
         if self.server.log().last_index() == Index::ZERO {
             self.peers.greet_all().await.into_iter().try_for_each(|mismatch| self.mismatched(mismatch))?;
         }
+        self.ask_before_serving().await?;
         let mut events = Vec::new();
         loop {
             let idle = self.clock.until(self.server.next_wake_up()).min(SLEEP_MAX);
             tokio::select! {
                 biased;
                 through = self.disk.synced() => self.synced(through?)?,
+                Some(rival) = self.forks.search.next_rival() => self.found_rival(&rival)?,
                 _ = inbox.recv_many(&mut events, EVENTS_MAX), if self.disk.has_room() => {}
                 () = sleep(idle) => {}
             }
             for event in events.drain(..) {
+                if self.must_skip_indexes_before(&event) {
+                    self.skip_indexes().await?;
+                }
                 self.handle(event)?;
             }
             self.propose_waiting()?;
@@ -128,10 +140,16 @@ impl<O: Observer> Node<O> {
             self.compact_if_due()?;
             self.announce_members();
             self.report_leader();
-            // The connections' tasks share this thread, so no message or answer has left yet.
-            self.observer.flush();
-            self.disk.write(std::mem::take(&mut self.saves));
+            self.peers.handshakes.set_standing(self.standing());
+            self.ask_again_if_due();
+            self.write_saves();
         }
+    }
+
+    fn write_saves(&mut self) {
+        // The connections' tasks share this thread, so no message or answer has left yet.
+        self.observer.flush();
+        self.disk.write(std::mem::take(&mut self.saves));
     }
 
     fn handle(&mut self, event: Event) -> Result<(), Error> {
@@ -245,8 +263,9 @@ impl<O: Observer> Node<O> {
         let entries = upto.0 - self.server.log().base().index.0;
         let snapshot_bytes = self.server.snapshot().map_or(0, |snapshot| snapshot.data.len());
         let bytes_due =
-            if entries >= self.snapshot_entries { snapshot_bytes } else { snapshot_bytes.max(LOG_BYTES_DUE) };
-        let is_due = self.bytes_since_snapshot >= bytes_due || entries >= self.log_entries_max;
+            if entries >= self.settings.snapshot_entries { snapshot_bytes } else { snapshot_bytes.max(LOG_BYTES_DUE) };
+        let is_due =
+            self.bytes_since_snapshot >= bytes_due || self.settings.log_entries_max.is_some_and(|max| entries >= max);
         // A removed leader keeps the entries that show its removal.
         let is_member = self.server.configuration().is_member(self.server.id());
         // A joining server cannot compact before it has applied a configuration.

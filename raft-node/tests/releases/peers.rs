@@ -12,8 +12,6 @@ use serde_json::Value;
 
 use crate::support::PATIENCE;
 
-const ACCEPTED: &str = "null";
-
 #[derive(Debug, Deserialize)]
 pub(super) struct Frame {
     /// The other server.
@@ -46,10 +44,11 @@ impl Peers {
         let relay = TcpListener::bind("127.0.0.1:0").unwrap();
         let relay_address = relay.local_addr().unwrap().to_string();
         let (sender, arriving) = channel();
+        let recorded = handshakes.clone();
         thread::spawn(move || {
             for stream in relay.incoming().flatten() {
-                let sender = sender.clone();
-                thread::spawn(move || listen(stream, &sender));
+                let (sender, recorded) = (sender.clone(), recorded.clone());
+                thread::spawn(move || listen(stream, &recorded, &sender));
             }
         });
         let (connections, unclaimed, replacements) = Default::default();
@@ -67,7 +66,8 @@ impl Peers {
             stream.set_read_timeout(Some(PATIENCE)).unwrap();
             stream.set_nodelay(true).unwrap();
             write_frame(&mut stream, self.handshakes[&frame.peer].as_bytes()).unwrap();
-            assert_eq!(String::from_utf8(read_frame(&mut stream).unwrap()).unwrap(), ACCEPTED);
+            let answer = serde_json::from_slice(&read_frame(&mut stream).unwrap()).unwrap();
+            check_introduction(&answer, &introduction_in(&self.handshakes[&self.server]));
             stream
         });
         let text = self.replacements.iter().fold(frame.bytes.clone(), |text, (old, new)| text.replace(old, new));
@@ -101,15 +101,31 @@ impl Peers {
             match name.as_str() {
                 "to" => assert_eq!(found["to"], peer),
                 "peer_address" | "http_address" => assert!(found[&name].is_string(), "{name} of {found}"),
+                "introduction" => check_introduction(&found[&name], &value),
                 _ => assert_eq!(found[&name], value, "{name} of {found}"),
             }
         }
     }
 }
 
-fn listen(mut stream: TcpStream, heard: &Sender<Heard>) -> io::Result<()> {
+/// A server accepts a connection by answering with its own introduction. That is `null` in version 0.1.0.
+fn introduction_in(handshake: &str) -> Value {
+    serde_json::from_str::<Value>(handshake).unwrap()["introduction"].take()
+}
+
+/// Addresses differ from run to run, and members are announced only once they are known to be committed.
+fn check_introduction(found: &Value, recorded: &Value) {
+    assert_eq!(found.is_null(), recorded.is_null(), "expected {recorded}, found {found}");
+    for name in ["raft_identity", "origin", "folders"] {
+        assert_eq!(found["identity"][name], recorded["identity"][name], "{name} of {found}");
+    }
+}
+
+fn listen(mut stream: TcpStream, recorded: &BTreeMap<u32, String>, heard: &Sender<Heard>) -> io::Result<()> {
     let handshake: Value = serde_json::from_slice(&read_frame(&mut stream)?)?;
-    write_frame(&mut stream, ACCEPTED.as_bytes())?;
+    let peer = u32::deserialize(&handshake["to"])?;
+    let answer = recorded.get(&peer).map_or(Value::Null, |own| introduction_in(own));
+    write_frame(&mut stream, answer.to_string().as_bytes())?;
     while heard.send((handshake.clone(), message_in(&read_frame(&mut stream)?))).is_ok() {}
     Ok(())
 }

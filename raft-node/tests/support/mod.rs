@@ -112,10 +112,34 @@ impl Cluster {
         self.start_with(id, self.command(id, &[]));
     }
 
-    pub(crate) fn start_with(&mut self, id: u32, mut command: Command) {
+    pub(crate) fn start_with(&mut self, id: u32, command: Command) {
+        self.spawn(id, command);
+        self.wait_for_output(id, "listens for peers");
+    }
+
+    /// Starts a server without waiting for it.
+    pub(crate) fn spawn(&mut self, id: u32, mut command: Command) {
         let output = File::create(self.dir.join(format!("{id}.txt"))).unwrap();
         self.running.insert(id, command.stderr(output).spawn().unwrap());
-        self.wait_for_output(id, "listens for peers");
+    }
+
+    pub(crate) fn has_ended(&mut self, id: u32) -> bool {
+        self.running.get_mut(&id).unwrap().try_wait().unwrap().is_some()
+    }
+
+    pub(crate) fn accepts_write(&self, id: u32) -> bool {
+        self.call(id, "PUT /kv/probe", &[], "").status == 200
+    }
+
+    /// The server must fail with this remedy, and acknowledge no write before.
+    #[track_caller]
+    pub(crate) fn wait_for_refusal(&mut self, id: u32, remedy: &str) {
+        wait_for("a refusal", || {
+            assert!(!self.accepts_write(id), "S{id} serves a second cluster");
+            self.has_ended(id).then_some(())
+        });
+        self.wait_for_failure(id);
+        self.wait_for_output(id, remedy);
     }
 
     #[cfg(target_os = "linux")]
@@ -249,6 +273,15 @@ pub(crate) fn wait_for<T>(what: &str, mut attempt: impl FnMut() -> Option<T>) ->
         assert!(start.elapsed() < PATIENCE, "still waiting for {what}");
         std::thread::sleep(Duration::from_millis(10));
     }
+}
+
+/// Runs a command that must succeed, and returns what it has printed.
+#[track_caller]
+pub(crate) fn printed_by(command: &mut Command) -> String {
+    let output = command.output().unwrap();
+    let printed = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
+    assert!(output.status.success(), "{printed}");
+    printed
 }
 
 /// Runs a server that must not start, and checks its error.

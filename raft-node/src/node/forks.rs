@@ -1,0 +1,128 @@
+//! Which server stops when a recovery has left two clusters. One that is serving its clients' changes never does: the
+//! other side may be the mistake.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::time::{Duration, Instant};
+
+use anyhow::{Error, bail};
+use raft_core::{Index, ServerId};
+
+use super::Node;
+use crate::handshake::Standing;
+use crate::identity::{self, Mismatch};
+use crate::recovery::{self, Recovery};
+use crate::rivals::{Rival, Search};
+use crate::{Observer, Settings, report};
+
+/// While a recovered server is the only voter, it asks its peers again after this time.
+const ASKING_PAUSE: Duration = Duration::from_secs(2);
+const REMEDY: &str = "Keep one of the two clusters, and stop all servers of the other. \
+                      Replace them by servers with new ids, empty folders and --join";
+
+pub(super) struct Forks {
+    pub(super) search: Search,
+    asked_at: Instant,
+    warned_of: BTreeSet<ServerId>,
+}
+
+impl Forks {
+    pub(super) fn new(settings: &Settings) -> Self {
+        Self { search: Search::new(settings), asked_at: Instant::now(), warned_of: BTreeSet::new() }
+    }
+}
+
+impl<O: Observer> Node<O> {
+    pub(super) fn standing(&self) -> Standing {
+        let start = self.recovery.as_ref().map_or(Index::ZERO, Recovery::start);
+        Standing {
+            voters: self.server.configuration().voters().to_vec(),
+            has_changes: recovery::has_changes(self.server.log(), start),
+            has_had_leader: self.reported_leader.is_some(),
+        }
+    }
+
+    fn is_alone_after_recovery(&self) -> bool {
+        self.server.configuration().voters() == [self.server.id()] && self.peers.handshakes.identity().is_recovered()
+    }
+
+    /// The server answers questions meanwhile. So of two that start together, at least one finds the other.
+    pub(super) async fn ask_before_serving(&mut self) -> Result<(), Error> {
+        self.ask_given_peers();
+        while let Some(rival) = self.forks.search.next_rival().await {
+            self.found_rival(&rival)?;
+        }
+        Ok(())
+    }
+
+    pub(super) fn ask_again_if_due(&mut self) {
+        if self.forks.asked_at.elapsed() >= ASKING_PAUSE {
+            self.ask_given_peers();
+        }
+    }
+
+    fn ask_given_peers(&mut self) {
+        self.forks.asked_at = Instant::now();
+        if !self.is_alone_after_recovery() {
+            return;
+        }
+        let mut peers = match &self.recovery {
+            Some(recovery) if !self.standing().has_changes => recovery.peers.clone(),
+            _ => BTreeMap::new(),
+        };
+        peers.extend(self.settings.other_peers());
+        self.forks.search.ask(&self.peers.handshakes.identity(), peers);
+    }
+
+    /// Follows up on a refused handshake, if a recovery is its cause.
+    pub(super) fn check_for_fork(&mut self, mismatch: &Mismatch) -> Result<(), Error> {
+        let (own, peer, theirs) = (self.server.id(), mismatch.peer, &mismatch.theirs);
+        let (identity, standing) = (self.peers.handshakes.identity(), self.standing());
+        if !identity.is_parted_by_recovery_from(theirs) {
+            return Ok(());
+        }
+        let is_empty_founder = !identity.is_recovered() && !standing.has_changes && standing.voters.contains(&own);
+        if is_empty_founder && (standing.voters.contains(&peer) || theirs.knows_folder_of(own)) {
+            return self.refuse(&format!(
+                "{peer} is in a recovered cluster, and {own} would found an empty one beside it. If {own} is a member \
+                 there, start it with its own folder. Otherwise add a server with a new id, an empty folder and --join"
+            ));
+        }
+        let addresses = [self.settings.other_peers().remove(&peer), theirs.addresses.get(&peer).cloned()];
+        let routes: BTreeSet<_> = addresses.into_iter().flatten().map(|address| (peer, address)).collect();
+        self.forks.search.ask(&identity, routes);
+        Ok(())
+    }
+
+    pub(super) fn found_rival(&mut self, rival: &Rival) -> Result<(), Error> {
+        let own = self.server.id();
+        if self.must_yield_to(rival) {
+            return self.refuse(&format!("{own} refused to serve, because {rival}. {REMEDY}"));
+        }
+        // A rival that has had no leader may still stop by itself.
+        if rival.standing.has_had_leader && self.forks.warned_of.insert(rival.peer) {
+            report(format_args!("warning: {rival}. Its data differs from that of {own}. {REMEDY}"));
+        }
+        Ok(())
+    }
+
+    fn must_yield_to(&self, rival: &Rival) -> bool {
+        let (ours, theirs) = (self.standing(), &rival.standing);
+        let is_alone = self.is_alone_after_recovery();
+        match (ours.has_changes, theirs.has_changes) {
+            (true, false) => false,
+            (false, true) => is_alone,
+            // Empty founders stop by themselves. Of two recoveries, one that leads goes before one that is starting.
+            (false, false) => is_alone && rival.is_recovered && (theirs.has_had_leader || !ours.has_had_leader),
+            (true, true) if ours.has_had_leader => false,
+            // Former peers that are starting too stop by the next rule.
+            (true, true) if is_alone => theirs.has_had_leader || !theirs.voters.contains(&self.server.id()),
+            // This is a returning member of the old cluster, one of whose voters was recovered.
+            (true, true) => rival.is_recovered && ours.voters.contains(&rival.peer),
+        }
+    }
+
+    fn refuse(&self, reason: &str) -> Result<(), Error> {
+        let file = identity::save_refusal(&self.settings.dir, reason)?;
+        bail!("{reason}. To start this folder again, delete {}", file.display())
+    }
+}

@@ -1,0 +1,140 @@
+//! The search for a rival: another cluster that can serve clients, at the address of a peer.
+//!
+//! A recovered server is a majority by itself, so Raft cannot keep it from serving beside the old cluster or beside a
+//! second recovery. `node/forks.rs` decides which side stops.
+
+use std::collections::BTreeMap;
+use std::fmt;
+
+use anyhow::{Error, anyhow};
+use raft_core::ServerId;
+use tokio::task::JoinSet;
+
+use crate::Settings;
+use crate::handshake::{Introduction, Standing};
+use crate::identity::Identity;
+use crate::wire::{self, Hello};
+
+/// The sender of a question. No server has this id, so the question replaces no member's address.
+const NOBODY: ServerId = ServerId(0);
+/// The questions in flight that a stranger's handshake can add to.
+const QUESTIONS_MAX: usize = 64;
+
+/// Another cluster, of whose voters a majority has answered.
+pub(crate) struct Rival {
+    /// The server that was asked first.
+    pub(crate) peer: ServerId,
+    address: String,
+    origin: String,
+    pub(crate) is_recovered: bool,
+    pub(crate) standing: Standing,
+}
+
+impl fmt::Display for Rival {
+    fn fmt(&self, formatter: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { peer, address, origin, .. } = self;
+        write!(formatter, "{peer} at {address} is in another cluster that can serve clients, which {origin}")
+    }
+}
+
+/// Asks peers in the background, so that a silent one delays neither the others nor the event loop.
+pub(crate) struct Search {
+    asker: Asker,
+    questions: JoinSet<Option<Rival>>,
+}
+
+impl Search {
+    pub(crate) fn new(settings: &Settings) -> Self {
+        let (cluster, relay, given) = (settings.cluster.clone(), settings.via.clone(), settings.other_peers());
+        Self { asker: Asker { cluster, relay, given }, questions: JoinSet::new() }
+    }
+
+    pub(crate) fn ask(&mut self, own: &Identity, peers: impl IntoIterator<Item = (ServerId, String)>) {
+        if self.questions.len() >= QUESTIONS_MAX {
+            return;
+        }
+        for (peer, address) in peers {
+            self.questions.spawn(self.asker.clone().find_rival(own.clone(), peer, address));
+        }
+    }
+
+    /// Returns nothing once all questions have ended. It can be cancelled without losing an answer.
+    pub(crate) async fn next_rival(&mut self) -> Option<Rival> {
+        loop {
+            if let Ok(Some(rival)) = self.questions.join_next().await? {
+                return Some(rival);
+            }
+        }
+    }
+
+    /// Uses a thread of its own, because the caller's may have a runtime already.
+    pub(crate) fn find_blocking(
+        mut self,
+        own: &Identity,
+        peers: BTreeMap<ServerId, String>,
+    ) -> Result<Option<Rival>, Error> {
+        let search = async move {
+            self.ask(own, peers);
+            self.next_rival().await
+        };
+        let run = || Ok(tokio::runtime::Builder::new_current_thread().enable_all().build()?.block_on(search));
+        std::thread::scope(|scope| scope.spawn(run).join()).map_err(|_| anyhow!("cannot ask the peers"))?
+    }
+}
+
+#[derive(Clone)]
+struct Asker {
+    cluster: String,
+    relay: Option<String>,
+    given: BTreeMap<ServerId, String>,
+}
+
+impl Asker {
+    /// A minority of another cluster is no rival: it only answers 503.
+    async fn find_rival(self, own: Identity, peer: ServerId, address: String) -> Option<Rival> {
+        let first = self.introduction_of(peer, &address).await?;
+        if !own.is_parted_by_recovery_from(&first.identity) {
+            return None;
+        }
+        let mut standing = first.standing()?;
+
+        let mut answers = JoinSet::new();
+        for &voter in standing.voters.iter().filter(|&&voter| voter != peer) {
+            // Its old folder may run elsewhere under this server's id, so that id is asked too.
+            let addresses = [self.given.get(&voter), first.identity.addresses.get(&voter)];
+            for address in addresses.into_iter().flatten() {
+                let (asker, address) = (self.clone(), address.clone());
+                answers.spawn(async move { Some((voter, asker.introduction_of(voter, &address).await?)) });
+            }
+        }
+
+        let mut silent: Vec<_> = standing.voters.iter().copied().filter(|&voter| voter != peer).collect();
+        while 2 * silent.len() >= standing.voters.len() {
+            if let Ok(Some((voter, answer))) = answers.join_next().await?
+                && first.identity.meet(peer, voter, Some(&answer.identity)).is_ok()
+                && let Some(theirs) = answer.standing().filter(|theirs| theirs.voters == standing.voters)
+            {
+                silent.retain(|&id| id != voter);
+                standing.has_changes |= theirs.has_changes;
+                standing.has_had_leader |= theirs.has_had_leader;
+            }
+        }
+        let (origin, is_recovered) = (first.identity.describe_origin()?, first.identity.is_recovered());
+        Some(Rival { peer, address, origin, is_recovered, standing })
+    }
+
+    /// A handshake from which the other server learns nothing. Version 0.1.3 answers it too.
+    async fn introduction_of(&self, to: ServerId, address: &str) -> Option<Introduction> {
+        let hello = Hello {
+            version: wire::VERSION,
+            cluster: self.cluster.clone(),
+            from: NOBODY,
+            to,
+            peer_address: String::new(),
+            http_address: String::new(),
+        };
+        let address = self.relay.as_deref().unwrap_or(address);
+        let (_, answer) = wire::introduce(address, &hello, Some(Introduction::of(Identity::blank()))).await.ok()?;
+        answer
+    }
+}
