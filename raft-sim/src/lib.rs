@@ -53,6 +53,7 @@ pub mod hosted;
 #[cfg(feature = "lesson")]
 pub mod lesson;
 mod net;
+pub mod partition;
 #[cfg(feature = "trace")]
 pub mod progress;
 #[cfg(feature = "trace")]
@@ -71,7 +72,7 @@ pub use checkers::client_history::recent::{RequestMessage, RequestStatus, UserRe
 #[cfg(feature = "harm")]
 pub use checkers::harm::{Harm, HarmKind, Severity};
 pub use checkers::linearizability::{ClientOperation, OperationKind};
-pub use checkers::{Property, Violation, ViolationKind};
+pub use checkers::{Conclusion, Property, Violation, ViolationKind};
 pub use deprecated::*;
 pub use explore::expectations::{ExpectationResult, ExpectationStatus};
 pub use history::{

@@ -114,6 +114,13 @@ fn a_mistake_names_its_word_and_what_was_expected() {
 }
 
 #[test]
+fn too_many_events_are_reported_for_an_attribute_that_the_tag_has() {
+    let tag = Tag::new(&[("servers", "7"), ("controls", "timeout:10..20"), ("range", "0 60000")]);
+    let mistake = Figure::new(&tag).err().unwrap();
+    assert_eq!((mistake.attribute, &*mistake.found, mistake.expected), ("range", "0 60000", Expected::ShorterRun));
+}
+
+#[test]
 fn only_the_run_without_the_rule_does_harm() {
     let script = "elect S1; write x=1; cut S1; elect S2; write x=2; read x at S1";
     let figure = at_its_end(&[("servers", "3"), ("do", script), ("controls", "rule:read_needs_fresh_confirmation")]);

@@ -47,9 +47,12 @@ mod log_excerpts;
 mod log_forms;
 mod marks;
 mod members;
+mod needless_snapshots;
 #[cfg(feature = "trace")]
 mod obstacles;
 mod origin;
+mod partition_groups;
+mod partition_strokes;
 mod reads;
 #[cfg(feature = "trace")]
 mod recording;

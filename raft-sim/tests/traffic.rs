@@ -1,4 +1,4 @@
-//! Scenarios of version 2, and the check that a follower gets little more than it lacked.
+//! Scenarios of versions 2 and 3, and the check that a follower gets little more than it lacked.
 
 use raft_sim::soak::profiles::Plan;
 use raft_sim::trace::{Limits, OnError, read};
@@ -75,11 +75,11 @@ fn random_runs_of_version_1_fail_the_check() {
     assert!((0..40).any(|seed| fails(&seed)));
 }
 
-fn assert_runs_of_version_2_hold(seeds: std::ops::Range<u64>) {
+fn assert_runs_hold(version: u32, seeds: std::ops::Range<u64>) {
     for plan in [Plan::Swarm, Plan::Hunt] {
         for seed in seeds.clone() {
             let mut planned = plan.run(seed, DURATION_US, &[]);
-            planned.scenario.version = 2;
+            planned.scenario.version = version;
             let result = planned.run().unwrap();
             let failures = (result.world.violation(), result.stalled, result.world.excess_traffic());
             assert_eq!(failures, (None, None, None), "{plan}, seed {seed}");
@@ -89,24 +89,34 @@ fn assert_runs_of_version_2_hold(seeds: std::ops::Range<u64>) {
 
 #[test]
 fn random_runs_of_version_2_pass_all_checks() {
-    assert_runs_of_version_2_hold(0..40);
+    assert_runs_hold(2, 0..40);
 }
 
 #[test]
-fn traces_of_version_2_pass_the_trace_check() {
-    for seed in 0..8 {
-        let scenario = Scenario { version: 2, ..Plan::Hunt.run(seed, 8_000_000, &[]).scenario };
+fn random_runs_of_version_3_pass_all_checks() {
+    assert_runs_hold(3, 0..10);
+}
+
+#[test]
+fn traces_of_later_versions_pass_the_trace_check() {
+    for (version, seed) in (0..8).flat_map(|seed| [(2, seed), (3, seed)]) {
+        let scenario = Scenario { version, ..Plan::Hunt.run(seed, 8_000_000, &[]).scenario };
         let (mut world, header) = World::traced(scenario).unwrap();
         world.advance(2_000_000, u64::MAX);
         let text = world.take_trace().iter().fold(header.to_json(), |text, line| text + "\n" + &line.to_json());
         let report = read(text.as_bytes(), Limits::default(), OnError::Refuse, false).unwrap();
-        assert_eq!(report.evidence, None, "seed {seed}");
+        assert_eq!(report.evidence, None, "version {version}, seed {seed}");
     }
 }
 
 mod slow {
     #[test]
     fn many_random_runs_of_version_2_pass_all_checks() {
-        super::assert_runs_of_version_2_hold(40..600);
+        super::assert_runs_hold(2, 40..600);
+    }
+
+    #[test]
+    fn many_random_runs_of_version_3_pass_all_checks() {
+        super::assert_runs_hold(3, 10..200);
     }
 }

@@ -21,6 +21,8 @@ mod hosted;
 mod laboratory;
 #[cfg(feature = "lesson")]
 mod lesson;
+#[cfg(not(without_playground))]
+mod partition;
 mod read;
 #[cfg(feature = "trace")]
 mod recording;

@@ -112,6 +112,7 @@ impl Recording {
         let view = |verdict: &PropertyVerdict| {
             let mut view = ValueTree::of(verdict)?;
             set(&mut view, "id", ValueTree::of(&verdict.property)?);
+            set(&mut view, "conclusion", ValueTree::of(&verdict.conclusion())?);
             set(&mut view, "property", ValueTree::Text(verdict.property.name().into()));
             Ok(view)
         };
@@ -184,6 +185,10 @@ impl Recording {
 
     pub fn frame(&mut self) -> u32 {
         self.frame.refresh(self.recorder.recording())
+    }
+
+    pub fn groups(&self) -> Result<JsValue, JsValue> {
+        to_js(&self.frame.groups(self.view()))
     }
 
     pub fn state(&self) -> Result<JsValue, JsValue> {

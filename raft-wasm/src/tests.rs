@@ -281,7 +281,7 @@ fn bad_arguments_are_named_and_harm_nothing() {
     range(refused(r#"{"servers": 0}"#), "servers");
     range(refused(r#"{"servers": 51}"#), "servers");
     kind(refused(r#"{"seed": 9007199254740992}"#), "9007199254740992");
-    range(refused(r#"{"version": 3}"#), "version");
+    range(refused(r#"{"version": 4}"#), "version");
     kind(refused(r#"{"sevrers": 5}"#), "sevrers");
     kind(refused(r#"{"options": {"loss": 1}}"#), "loss");
     kind(refused(r#"{"inputs": [{"at_us": 1, "when": 2, "input": {"kind": "heal"}}]}"#), "when");

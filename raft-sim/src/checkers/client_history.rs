@@ -9,7 +9,7 @@ use std::fmt::Write;
 use raft_core::{Index, Payload, Term, Time};
 use serde::Serialize;
 
-use crate::checkers::linearizability::{ClientOperation, KeyHistory, OperationKind, Verdict};
+use crate::checkers::linearizability::{ClientOperation, KeyHistory, Limits, OperationKind, Value, Verdict};
 use crate::checkers::{Check, Property, Violation};
 use crate::util::kv_store::{Operation, Wanted};
 use crate::util::sorted_map::SortedMap;
@@ -38,25 +38,30 @@ pub struct Linearizability {
 #[derive(Clone, Debug)]
 struct Key {
     history: KeyHistory,
-    /// The writes and appends that were answered last, as evidence.
+    /// The writes and appends that were answered last, for the released text of a violation.
     latest: VecDeque<ClientOperation>,
 }
 
 impl Key {
-    const fn new(history: KeyHistory) -> Self {
-        Self { history, latest: VecDeque::new() }
+    const fn new(value: Value, limits: Limits) -> Self {
+        Self { history: KeyHistory::new(value, limits), latest: VecDeque::new() }
     }
 }
 
-/// So many.
+/// The most operations in [`Key::latest`].
 const LATEST: usize = 8;
+/// Requests that the checker has discarded are removed after this number of abandoned ones.
+const ABANDONED_PER_SWEEP: u64 = 32;
 
 /// The history of all clients, as far as it is not decided.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct ClientHistory {
     keys: SortedMap<String, Key>,
     /// The key of each operation that is open or ended without an answer, and its number there.
-    open: SortedMap<Which, (String, u32)>,
+    open: SortedMap<Which, (String, u64)>,
+    limits: Limits,
+    /// The first violation in its released form, which fingerprints include.
+    released: Option<Box<Violation>>,
     direct: u64,
     /// Whether keys start with unknown values.
     values_unknown: bool,
@@ -73,6 +78,15 @@ pub(crate) struct ClientHistory {
 }
 
 impl ClientHistory {
+    pub(crate) fn new(limits: Limits) -> Self {
+        Self { limits, ..Self::default() }
+    }
+
+    /// The run's first violation as fingerprints include it. They name the latest completed change, whatever its part.
+    pub(crate) fn for_fingerprint<'a>(&'a self, first: &'a Violation) -> &'a Violation {
+        self.released.as_deref().filter(|_| first.property == Property::Linearizability).unwrap_or(first)
+    }
+
     /// The number of the next operation that a person asks of a server directly.
     pub(crate) const fn next_direct(&mut self) -> u64 {
         self.direct += 1;
@@ -101,7 +115,7 @@ impl ClientHistory {
     }
 
     fn key(&mut self, name: &str) -> &mut Key {
-        let new = || Key::new(if self.values_unknown { KeyHistory::of_anything() } else { KeyHistory::new() });
+        let new = || Key::new(if self.values_unknown { Value::Unknown } else { Value::Known(None) }, self.limits);
         self.keys.get_or_insert_with(name, new)
     }
 
@@ -138,11 +152,17 @@ impl ClientHistory {
         }
         match key.history.answer(number, now, shows) {
             Verdict::Ok => Ok(()),
-            Verdict::Violated(read) => {
-                let before = key.latest.iter().rfind(|change| change.answered_us <= Some(read.asked_us));
-                violation(now, *read, before.cloned())
+            Verdict::Violated(operations) => {
+                let Some(read) = operations.last() else { return Ok(()) };
+                let before = key.latest.iter().rfind(|change| change.precedes(read));
+                let mut check = violation(now, read.clone(), before.cloned());
+                if let Err(violation) = &mut check {
+                    self.released.get_or_insert_with(|| violation.clone());
+                    violation.operations = operations;
+                }
+                check
             }
-            Verdict::LetGo => {
+            Verdict::Undecided => {
                 self.undecided(now);
                 Ok(())
             }
@@ -150,15 +170,21 @@ impl ClientHistory {
     }
 
     /// Nobody will learn what became of an operation.
-    pub(crate) fn ended(&mut self, now: Time, which: Which) {
+    pub(crate) fn ended(&mut self, which: Which) {
         self.recent.ended(which);
         let Some((name, number)) = self.open.get(&which) else { return };
         self.counts.unknown += 1;
         let Some(key) = self.keys.get_mut(name) else { return };
-        if !key.history.end(*number) {
-            self.undecided(now);
+        key.history.abandon(*number);
+        if key.history.get(*number).is_none() {
+            self.open.remove(&which);
         }
-        // What became of those that are of no account any more need not be known either.
+        if self.counts.unknown.is_multiple_of(ABANDONED_PER_SWEEP) {
+            self.remove_discarded();
+        }
+    }
+
+    fn remove_discarded(&mut self) {
         let Self { keys, open, .. } = self;
         open.retain(|_, (name, number)| keys.get(name.as_str()).is_some_and(|key| key.history.get(*number).is_some()));
     }
@@ -168,7 +194,7 @@ impl ClientHistory {
         if let Some((name, number)) = self.open.remove(&which)
             && let Some(key) = self.keys.get_mut(&name)
         {
-            key.history.end(number);
+            key.history.abandon(number);
         }
         self.recent.take_back(which);
         self.direct -= 1;

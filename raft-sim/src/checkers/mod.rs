@@ -13,6 +13,7 @@
 pub(crate) mod client_history;
 mod commits;
 mod committed_log;
+mod conclusion;
 mod durability;
 mod elections;
 #[cfg(feature = "harm")]
@@ -23,6 +24,7 @@ pub(crate) mod linearizability;
 mod logs;
 mod members;
 mod memory_size;
+mod operation_sentences;
 mod property;
 mod state_hash;
 #[cfg(feature = "trace")]
@@ -41,6 +43,7 @@ use crate::util::index_of;
 use crate::util::sorted_map::SortedMap;
 pub(crate) use committed_log::UNKNOWN;
 use committed_log::{Chunks, CommittedLog, OwnLog};
+pub use conclusion::Conclusion;
 #[cfg(feature = "trace")]
 pub(crate) use durability::OnDisk;
 pub(crate) use elections::Known;

@@ -5,7 +5,8 @@ use std::fmt;
 use raft_core::{Index, Section, ServerId, Term, Time};
 use serde::Serialize;
 
-use super::linearizability::{ClientOperation, OperationKind};
+use super::linearizability::ClientOperation;
+use super::operation_sentences::describe;
 use super::wording::{SERVERS, listed};
 use super::{Check, Property, ViolationKind};
 
@@ -28,7 +29,7 @@ pub struct Violation {
     pub indexes: Vec<Index>,
     /// The terms involved, the earlier first.
     pub terms: Vec<Term>,
-    /// The client operations involved. The last is the one that cannot be linearized.
+    /// The client operations that contradict each other. The last is the read whose answer showed it.
     pub operations: Vec<ClientOperation>,
 }
 
@@ -86,31 +87,13 @@ impl Violation {
     #[must_use]
     pub fn sentence(&self) -> String {
         let Some(kind) = self.kind() else { return self.text.clone() };
-        let operations: String = self.operations.iter().enumerate().map(|(at, one)| describe(one, at > 0)).collect();
-        operations + &kind.plain().replace(SERVERS, &listed(&self.servers, " and "))
+        describe(&self.operations) + &kind.plain().replace(SERVERS, &listed(&self.servers, " and "))
     }
 }
 
 impl fmt::Display for Violation {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{} ({}) is violated: {}", self.property, self.section, self.sentence())
-    }
-}
-
-/// A sentence about an operation, with a space after it.
-fn describe(operation: &ClientOperation, is_later: bool) -> String {
-    let ClientOperation { client, kind, key, value, .. } = operation;
-    let who = match client {
-        0 => "The user".to_owned(),
-        1 => "The user's client".to_owned(),
-        _ => format!("Client {client}"),
-    };
-    let (then, text) = (if is_later { " then" } else { "" }, value.as_deref().unwrap_or_default());
-    match kind {
-        OperationKind::Write => format!("{who} completed the write {key}={text}. "),
-        OperationKind::Append => format!("{who} completed the append {key}+={text}. "),
-        OperationKind::Read if value.is_none() => format!("{who}{then} read {key} and got no value. "),
-        OperationKind::Read => format!("{who}{then} read {key} and got \"{text}\". "),
     }
 }
 
@@ -139,18 +122,5 @@ mod tests {
             let foreign = Violation { text: text.to_owned(), ..own.clone() };
             assert_eq!((foreign.kind(), foreign.sentence()), (None, text.into()));
         }
-    }
-
-    #[test]
-    fn a_read_without_an_order_is_described_by_its_operations() {
-        let operation = |client, kind, value: Option<&str>| {
-            let (key, value) = ("x".to_owned(), value.map(str::to_owned));
-            ClientOperation { client, sequence: 1, kind, key, value, asked_us: Time::ZERO, answered_us: None }
-        };
-        let operations = vec![operation(1, OperationKind::Append, Some("a")), operation(8, OperationKind::Read, None)];
-        let violation = Violation { operations, ..violation(ViolationKind::NotLinearizable {}) };
-        let expected = "The user's client completed the append x+=a. Client 8 then read x and got no value. \
-                        No order of the operations explains this read.";
-        assert_eq!(violation.sentence(), expected);
     }
 }

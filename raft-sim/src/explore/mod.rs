@@ -64,7 +64,7 @@ pub use harm::{
 pub use incremental::{Bounds, Ended, IncrementalSearch};
 pub use request::{FeatureSet, SearchRequest};
 pub use search::{Epoch, Found, Search, Shares};
-pub use shrink_inputs::{Shortened, shorten};
+pub use shrink_inputs::{Shortened, shorten, shorten_while};
 pub use shrink_steps::Shrunk;
 pub use small_world::SmallWorld;
 pub use strategy::Strategy;

@@ -100,7 +100,7 @@ impl SearchRequest {
         }
         let mut search = Search::new(self.seed, grounds)?;
         (search.shares, search.goal) = (self.shares, self.goal.clone());
-        for ground in search.grounds() {
+        for ground in search.configs() {
             if search.goal.watch().reached(SteppedWorld::new(ground.clone())?.world()) {
                 return Err(invalid_field("goal", "already true at the start", "an initially false goal"));
             }

@@ -9,7 +9,7 @@ use super::goal::Goal;
 use super::rng::Rng;
 use super::stepped_world::SteppedWorld;
 use super::strategy::{Chooser, Strategy};
-use crate::checkers::Property;
+use crate::checkers::{Conclusion, Property};
 use crate::format::value::invalid_field;
 use crate::scenario::ScenarioError;
 
@@ -103,7 +103,8 @@ impl Search {
     }
 
     /// The configurations.
-    pub(super) fn grounds(&self) -> &[Arc<SearchConfig>] {
+    #[must_use]
+    pub fn configs(&self) -> &[Arc<SearchConfig>] {
         &self.grounds
     }
 
@@ -128,6 +129,16 @@ impl Search {
     /// # Errors
     /// Never fails for a search created by [`new`](Self::new).
     pub fn epoch(&self, number: u64) -> Result<Epoch, ScenarioError> {
+        Ok(self.epoch_with_undecided(number)?.0)
+    }
+
+    /// Like [`epoch`](Self::epoch). Also counts the runs in which the limit of a check may hide the goal.
+    ///
+    /// # Errors
+    /// Never fails for a search created by [`new`](Self::new).
+    pub fn epoch_with_undecided(&self, number: u64) -> Result<(Epoch, u64), ScenarioError> {
+        let needs_linearizability = matches!(self.goal, Goal::Violation | Goal::Violates(Property::Linearizability));
+        let mut undecided = 0;
         let strategy = self.strategy(number);
         let ground = self.config(number);
         let mut field = SteppedWorld::new(ground.clone())?;
@@ -138,6 +149,7 @@ impl Search {
             let (actions, reached) = self.run(number, run, strategy, &mut field, &mut coverage);
             epoch.runs += 1;
             epoch.actions += actions.len() as u64;
+            undecided += u64::from(needs_linearizability && field.world().conclusion() == Conclusion::Undecided);
             if reached {
                 let property = self.goal.property(field.world());
                 let ground = ground.clone();
@@ -148,7 +160,7 @@ impl Search {
             }
         }
         epoch.states = coverage.states() as u64;
-        Ok(epoch)
+        Ok((epoch, undecided))
     }
 
     fn run(

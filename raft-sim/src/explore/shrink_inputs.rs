@@ -1,9 +1,12 @@
 //! Shrinks a violating scenario by removing inputs while the same property is still violated.
 
-use crate::checkers::Property;
+use crate::checkers::{Conclusion, Property};
 use crate::scenario::{Scenario, ScenarioError};
 use crate::soak::shrink::shrink;
 use crate::world::World;
+
+/// The number of events between two chances to stop.
+const SLICE_EVENTS: u64 = 10_000;
 
 /// The result of shrinking a scenario.
 #[derive(Clone, PartialEq, Eq, Debug)]
@@ -21,23 +24,56 @@ pub struct Shortened {
 /// # Errors
 /// Names the first invalid field of the scenario.
 pub fn shorten(scenario: &Scenario, until_us: u64) -> Result<Shortened, ScenarioError> {
-    let property = violated(scenario.clone(), until_us)?;
-    let mut shortened = Shortened { scenario: scenario.clone(), property, replays: 1 };
-    if property.is_none() {
-        return Ok(shortened);
-    }
-    shortened.scenario.inputs = shrink(scenario.inputs.clone(), &mut |inputs| {
-        shortened.replays += 1;
-        // Without an input that brings a server, others may name one that is not there.
-        violated(Scenario { inputs: inputs.to_vec(), ..scenario.clone() }, until_us)
-            .is_ok_and(|found| found == property)
-    });
-    Ok(shortened)
+    Ok(shorten_while(scenario, until_us, &mut |_| true)?.0)
 }
 
-fn violated(scenario: Scenario, until_us: u64) -> Result<Option<Property>, ScenarioError> {
+/// Like [`shorten`], but ends with the shortest scenario so far once `goes_on` returns false. It is called regularly
+/// with the number of remaining inputs. Also returns the verdict on the given scenario.
+///
+/// # Errors
+/// Names the first invalid field of the scenario.
+pub fn shorten_while(
+    scenario: &Scenario,
+    until_us: u64,
+    goes_on: &mut dyn FnMut(usize) -> bool,
+) -> Result<(Shortened, Conclusion), ScenarioError> {
+    let mut remaining = scenario.inputs.len();
+    let (property, conclusion) = run(scenario.clone(), until_us, &mut || goes_on(remaining))?;
+    let mut shortened = Shortened { scenario: scenario.clone(), property, replays: 1 };
+    if property.is_none() {
+        return Ok((shortened, conclusion));
+    }
+    shortened.scenario.inputs = shrink(scenario.inputs.clone(), &mut |inputs| {
+        if !goes_on(remaining) {
+            return false;
+        }
+        shortened.replays += 1;
+        let fewer = Scenario { inputs: inputs.to_vec(), ..scenario.clone() };
+        // Without an input that brings a server, others may name one that is not there.
+        let still_fails = run(fewer, until_us, &mut || goes_on(remaining)).is_ok_and(|(found, _)| found == property);
+        if still_fails {
+            remaining = inputs.len();
+        }
+        still_fails
+    });
+    Ok((shortened, conclusion))
+}
+
+/// Returns the violated property and the verdict.
+fn run(
+    scenario: Scenario,
+    until_us: u64,
+    goes_on: &mut dyn FnMut() -> bool,
+) -> Result<(Option<Property>, Conclusion), ScenarioError> {
     let mut world = World::new(scenario)?;
     world.observe(false);
-    world.advance(until_us, u64::MAX);
-    Ok(world.violation().map(|violation| violation.property))
+    loop {
+        let advanced = world.advance(until_us - world.now().0, SLICE_EVENTS);
+        if advanced.reached || world.violation().is_some() {
+            return Ok((world.violation().map(|violation| violation.property), world.conclusion()));
+        }
+        if !goes_on() {
+            return Ok((None, Conclusion::Undecided));
+        }
+    }
 }

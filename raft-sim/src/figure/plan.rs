@@ -258,6 +258,13 @@ fn end_us(scenario: &Scenario, runs: &[Run], is_scripted: bool, view: View) -> u
     runs.iter().map(end).max().unwrap_or(0)
 }
 
+/// Names the attribute that decides the length of the run, among those that the tag has.
+fn too_many_events(tag: &Tag) -> Mistake {
+    let written = ["range", "do", tag.source(), "controls"].into_iter().find_map(|name| Some((name, tag.get(name)?)));
+    let (attribute, found) = written.unwrap_or(("range", ""));
+    too_long(attribute, found)
+}
+
 /// Plays the runs to their end, and on to the harm if `may_extend`.
 fn survey(tag: &Tag, outline: &mut Outline, mut runs: Vec<Run>, may_extend: bool) -> Result<(), Mistake> {
     let (mut previous_us, mut danger) = (None, None);
@@ -282,7 +289,7 @@ fn survey(tag: &Tag, outline: &mut Outline, mut runs: Vec<Run>, may_extend: bool
             run.go_to(after(outline.last_us));
         }
         if run.world.events() > EVENTS_MAX {
-            return Err(too_long(tag.source(), &format!("{EVENTS_MAX}+")));
+            return Err(too_many_events(tag));
         }
         if run.world.servers().len() > SERVERS_MAX as usize {
             return Err(tag.too_many_servers(run.world.servers().len()));

@@ -87,31 +87,42 @@ impl HostedWorld<'_> {
             Goal::Leader => (leader.is_none() && watch.leaders == 0).then_some(Stall::NoLeader),
             Goal::StableLeader => self.unstable(watch),
             Goal::Logs => {
-                let Some((term, index)) = watch.probe else { return Some(Stall::NoLeader) };
-                let lacks = |seen: &&Observed| seen.get(index).is_none_or(|entry| entry.term != term);
+                let Some(&probe) = watch.probes.last() else { return Some(Stall::NoLeader) };
+                let lacks = |seen: &&Observed| !seen.has(probe.entry);
                 let first = leader.filter(lacks).or_else(|| members.find(lacks))?;
                 Some(Stall::NotReplicated { server: first.id })
             }
-            Goal::Applied => {
-                let committed = self.members(&watch.among).map(|seen| seen.commit).max().unwrap_or_default();
-                let Some((_, probe)) = watch.probe.filter(|&(_, probe)| probe <= committed) else {
-                    return Some(match watch.leaders {
-                        0 if leader.is_none() => Stall::NoLeader,
-                        // Earlier commands were committed, but no leader lasted until all had applied its own.
-                        leaders @ 2.. if watch.first_probe.is_some_and(|first| first <= committed) => {
-                            Stall::Unstable { leaders }
-                        }
-                        _ => Stall::NoCommit,
-                    });
-                };
-                let &Observed { id: server, applied, .. } = members.find(|seen| seen.applied < probe)?;
-                Some(Stall::Behind { server, applied, committed })
-            }
+            Goal::Applied => match watch.probes.last().map(|probe| probe.entry) {
+                Some(probe) if members.any(|seen| seen.commit >= probe.index) => self.behind(probe.index, watch),
+                _ if watch.leaders == 0 && leader.is_none() => Some(Stall::NoLeader),
+                _ if watch.leaders > 1 && watch.probes.iter().any(|probe| probe.is_committed) => {
+                    Some(Stall::Unstable { leaders: watch.leaders })
+                }
+                _ => Some(Stall::NoCommit),
+            },
             Goal::Snapshot => {
                 let first = members.find(|seen| seen.snapshot_index() == Index::ZERO)?;
                 Some(Stall::NoSnapshot { server: first.id })
             }
         }
+    }
+
+    /// What is missing when the time is over. `latest` concerns the command of the latest leader.
+    ///
+    /// If leaders keep changing, that command is always in flight. The cluster still works if all have applied a
+    /// recent one. An early one is not enough, because the cluster may have stopped since.
+    pub(super) fn final_stall(&self, latest: Stall, watch: &Watch) -> Option<Stall> {
+        match (watch.goal, watch.recent_commit()) {
+            (Goal::Applied, Some(index)) => self.behind(index, watch),
+            _ => Some(latest),
+        }
+    }
+
+    /// The first server that has not applied this index.
+    fn behind(&self, index: Index, watch: &Watch) -> Option<Stall> {
+        let committed = self.members(&watch.among).map(|seen| seen.commit).max()?;
+        let &Observed { id: server, applied, .. } = self.members(&watch.among).find(|seen| seen.applied < index)?;
+        Some(Stall::Behind { server, applied, committed })
     }
 
     fn unstable(&self, watch: &Watch) -> Option<Stall> {

@@ -32,6 +32,8 @@ const DRAWS: u64 = u64::MAX;
 pub struct HarmSearch {
     /// The number of runs that were tried.
     pub runs: u64,
+    /// The number of those that ended early, at an error or a limit. They may hide harm.
+    pub cut_short: u64,
     /// The first run with the most severe harm.
     pub found: Option<HarmfulRun>,
 }
@@ -66,12 +68,13 @@ impl Search {
         }
         let lenient = Self { ignored: Property::ALL.to_vec(), ..self.clone() };
         let severity = |run: &Option<HarmfulRun>| run.as_ref().map(|run| run.harm.severity());
-        let mut search = HarmSearch { runs: 0, found: None };
+        let mut search = HarmSearch { runs: 0, cut_short: 0, found: None };
         while search.runs < runs && severity(&search.found) < Some(Severity::Client) {
             let mut world = lenient.world(program, &failure.schedule)?;
             world.follow(&failure.schedule.inputs, 0, failure.at)?;
             let mut sequel = Sequel { world, timeout_us: self.timeout_us, number: search.runs, draws: 0 };
             sequel.run()?;
+            search.cut_short += u64::from(sequel.world.state.has_ended);
             let found = sequel.harm(&failure.schedule);
             if severity(&found) > severity(&search.found) {
                 search.found = found;
@@ -199,6 +202,11 @@ impl fmt::Display for HarmSearch {
                 write!(f, "This loses a write. {harm}")
             }
             Some(HarmfulRun { harm, .. }) => write!(f, "This does harm. {harm}"),
+            None if self.cut_short > 0 => write!(
+                f,
+                "This breaks Figure 2. Its harm is undecided: {} of {} runs ended early, at an error or a limit.",
+                self.cut_short, self.runs
+            ),
             None => write!(f, "This breaks Figure 2; no harm was found in {} runs.", self.runs),
         }
     }

@@ -50,6 +50,12 @@ impl Observed {
         self.entries.iter().any(|entry| entry.payload == command)
     }
 
+    /// Whether the log holds this entry, or the snapshot ends with it or with a later entry of its term.
+    pub(super) fn has(&self, id: EntryId) -> bool {
+        let is_covered = id.index <= self.base.index && id.term == self.base.term;
+        is_covered || self.get(id.index).is_some_and(|entry| entry.term == id.term)
+    }
+
     pub(super) fn get(&self, index: Index) -> Option<&Entry> {
         self.entries.get(usize::try_from(index.0.checked_sub(self.base.index.0 + 1)?).ok()?)
     }

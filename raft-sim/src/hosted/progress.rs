@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use raft_core::{Index, ServerId, Term, Time};
+use raft_core::{EntryId, Index, ServerId, Term, Time};
 use serde_json::{Value, json};
 
 use super::cluster::Cluster;
@@ -30,11 +30,7 @@ pub(super) struct Watch {
     pub(super) goal: Goal,
     /// The servers that must reach the goal; all if it is empty.
     pub(super) among: Vec<ServerId>,
-    /// The term in which a command was last proposed, and the lowest index that it can get.
-    pub(super) probe: Option<(Term, Index)>,
-    proposed_at: Time,
-    /// The index of the first such command.
-    pub(super) first_probe: Option<Index>,
+    pub(super) probes: Vec<Probe>,
     /// The term of the present leader, and the time at which it was first seen.
     pub(super) reign: Option<(Term, Time)>,
     pub(super) rounds: BTreeMap<ServerId, Rounds>,
@@ -43,6 +39,15 @@ pub(super) struct Watch {
     terms: Option<(Term, Term)>,
     latest: BTreeMap<(ServerId, ServerId), Time>,
     refusals: BTreeMap<(ServerId, Index), u64>,
+}
+
+/// A command that the watch has proposed.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Probe {
+    /// Its term, and the lowest index that it can get.
+    pub(super) entry: EntryId,
+    at: Time,
+    pub(super) is_committed: bool,
 }
 
 /// The moments at which a server has sent.
@@ -56,6 +61,17 @@ pub(super) struct Rounds {
 }
 
 impl Watch {
+    /// The middle of the time allowed.
+    const fn half_time(&self) -> Time {
+        self.began.plus(self.allowed_us / 2)
+    }
+
+    /// The index of the first committed command from the second half of the time.
+    pub(super) fn recent_commit(&self) -> Option<Index> {
+        let probe = self.probes.iter().find(|probe| probe.is_committed && probe.at >= self.half_time())?;
+        Some(probe.entry.index)
+    }
+
     /// `election` is the message's term, unless it is a Pre-Vote or comes from a leader.
     pub(super) fn sent(
         &mut self,
@@ -152,8 +168,13 @@ impl HostedWorld<'_> {
         if term != watch.reign.map(|(term, _)| term) {
             watch.reign = term.map(|term| (term, self.state.now));
         }
+        // A snapshot may later hide an entry, so each look checks for it.
+        for Probe { entry, is_committed, .. } in &mut watch.probes {
+            *is_committed |= self.members(&watch.among).any(|seen| seen.commit >= entry.index && seen.has(*entry));
+        }
         let Some(stall) = self.stall(&watch) else { return };
         if self.state.now.since(watch.began) >= watch.allowed_us {
+            let Some(stall) = self.final_stall(stall, &watch) else { return };
             let pattern = self.pattern(stall, &watch);
             return self.report(Symptom::Stall { stall, pattern, waited_us: watch.allowed_us }, Ends::Nothing);
         }
@@ -164,18 +185,17 @@ impl HostedWorld<'_> {
     /// Gives each term's leader one command.
     fn propose_to_new_leader(&mut self) {
         let watch = self.state.watch.as_ref().filter(|watch| watch.goal.needs_commands());
-        let Some(&Watch { probe, proposed_at, timeout_us, ref among, .. }) = watch else { return };
+        let Some(&Watch { ref probes, timeout_us, ref among, .. }) = watch else { return };
         let leader = self.leader_among(among).map(|leader| (leader.id, leader.term, leader.last().index));
         let Some((id, term, last)) = leader else { return };
         let now = self.state.now;
         // A leader may append a command later than it gets it, or drop it.
-        let is_dropped = |index| last < index && now.since(proposed_at) >= timeout_us;
-        if probe.is_none_or(|(proposed_in, index)| proposed_in < term || is_dropped(index)) {
+        let is_dropped = |probe: &Probe| last < probe.entry.index && now.since(probe.at) >= timeout_us;
+        if probes.last().is_none_or(|probe| probe.entry.term < term || is_dropped(probe)) {
             self.act_openly(&Input::Propose { value: format!("y={term}"), server: Some(id) });
             let index = self.host(id).seen.last().index.max(last.plus(1));
             if let Some(watch) = &mut self.state.watch {
-                (watch.probe, watch.proposed_at) = (Some((term, index)), now);
-                watch.first_probe.get_or_insert(index);
+                watch.probes.push(Probe { entry: EntryId { index, term }, at: now, is_committed: false });
             }
         }
     }
@@ -198,7 +218,7 @@ impl HostedWorld<'_> {
 
     fn pattern(&self, stall: Stall, watch: &Watch) -> Option<Pattern> {
         let &Watch { leaders, ref latest, ref refusals, .. } = watch;
-        let late = watch.began.plus(watch.allowed_us / 2);
+        let late = watch.half_time();
         let terms = watch.terms.map_or(0, |(lowest, highest)| highest.0 + 1 - lowest.0).saturating_sub(leaders);
         let is_about = |refuser| stall.server().is_none_or(|server| server == refuser);
         let most_refused =

@@ -2,6 +2,7 @@
 
 use raft_core::Time;
 
+use crate::scenario::MILLION;
 use crate::scenario::geometry::Crossing;
 
 /// One direction of the link between two servers.
@@ -36,6 +37,18 @@ pub struct Link {
     pub(super) last_arrives_at: Time,
     /// Tells the turns of one flapping from those of another.
     pub(super) flapping: u32,
+}
+
+impl Link {
+    /// Whether neither a lasting cut nor a wall blocks it. A flapping link opens again.
+    pub(crate) const fn is_open(&self) -> bool {
+        (!self.cut || self.flap.is_some()) && self.wall.is_none()
+    }
+
+    /// Whether any message can arrive.
+    pub(crate) const fn delivers(&self) -> bool {
+        self.is_open() && self.loss_ppm < MILLION
+    }
 }
 
 /// The phase durations of a flapping link, in microseconds.

@@ -20,6 +20,7 @@ mod annotations;
 mod cluster;
 mod event;
 mod explain;
+mod groups;
 mod log_import;
 mod log_records;
 mod logs;
@@ -171,7 +172,7 @@ impl Recording {
         let cluster = Cluster::new(header.servers as usize);
         Self {
             setup: Setup { observed: header.observed.clone(), first, configuration_from, unknown, ..Setup::default() },
-            origin: header.about.starts_with("raft-sim ").then_some(Time::ZERO),
+            origin: header.is_simulated().then_some(Time::ZERO),
             latest: cluster.clone(),
             cluster,
             ..Self::default()

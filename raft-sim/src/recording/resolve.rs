@@ -10,7 +10,6 @@ use super::event::{Kind, NO_SERVER, Number, Written};
 use super::messages::{Label, Message, MessageKind};
 use crate::checkers::linearizability::OperationKind;
 use crate::trace::{Begin, OnDisk, TraceEvent};
-use crate::util::kv_store::READ_MARK;
 
 /// The number of messages whose delays give the median.
 const DELAYS_MAX: usize = 1_000;
@@ -23,7 +22,7 @@ impl Recording {
                 let reads = kind == OperationKind::Read;
                 let value = value.as_deref().unwrap_or_default();
                 let sign = if kind == OperationKind::Append { "+=" } else { "=" };
-                let text = if reads { format!("{key}{READ_MARK}") } else { [key, sign, value].concat() };
+                let text = if reads { format!("{key}?") } else { [key, sign, value].concat() };
                 Kind::Ask { client, sequence, text: text.into(), reads }
             }
             TraceEvent::Answer((client, sequence), ref value) => {

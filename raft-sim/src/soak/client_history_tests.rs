@@ -64,11 +64,9 @@ fn of_a_long_run_only_what_is_not_decided_is_kept() {
             "seed {seed}: {asked} asked, {answered} answered, {unknown} unknown; {kept} kept, {undecided} undecided"
         );
         assert!(asked > 2_000 && asked - answered - unknown <= 8, "seed {seed}: {asked} {answered} {unknown}");
-        // What was answered since the oldest open read; and of those whose outcome nobody knows, up to 200 a key that never
-        // came.
-        assert!(kept <= 60 + (unknown as usize).min(400), "seed {seed}: {kept}");
-        assert!(open <= 8 + kept, "seed {seed}");
-        // Where the outcome of hundreds is unknown, the search is now and then too large.
-        assert!(undecided * 2_000 <= answered, "seed {seed}: undecided {undecided} times");
+        // Each of the two keys has two windows of 64 operations, and up to 400 abandoned ones.
+        assert!(kept <= 300 + (unknown as usize).min(800), "seed {seed}: {kept}");
+        assert!(open <= 40 + kept, "seed {seed}");
+        assert_eq!(undecided, 0, "seed {seed}");
     }
 }

@@ -17,7 +17,7 @@ use super::log_tree::{Place, START};
 use super::report::Evidence;
 use super::server_states::{ServerRole, ServerState, ServerStates};
 use crate::checkers::client_history::{ClientHistory, Linearizability, Which};
-use crate::checkers::linearizability::ClientOperation;
+use crate::checkers::linearizability::{Appends, ClientOperation, Limits};
 use crate::checkers::{Check, Checkers, ConfigurationFrom, OnDisk as Held, Property, Violation, ViolationKind};
 use crate::format::value::{FieldError, invalid_field};
 use crate::scenario::initial_state::Beginning;
@@ -83,13 +83,14 @@ impl TraceChecker {
             Ok(checkers) => (checkers, Ok(())),
             Err(violation) => (Checkers::new(&first), Err(violation)),
         };
+        let limits = Limits::of_trace(if header.is_simulated() { Appends::Wrap } else { Appends::Grow });
         let mut judge = Self {
             observed: header.observed.clone(),
             configuration_from,
             states: vec![ServerState::NEW; header.servers as usize],
             committed: Committed { begun, places: Vec::new(), lines: Vec::new() },
             checkers,
-            history: ClientHistory::default(),
+            history: ClientHistory::new(limits),
             won: SortedMap::default(),
             progress: SortedMap::default(),
             heard_commit: SortedMap::default(),
@@ -106,11 +107,11 @@ impl TraceChecker {
         if !given.is_empty() {
             // Only in the simulator's own traces are the logs known to be complete, and their commands to be the store's.
             let mut history = None;
-            if header.about.starts_with("raft-sim ") {
+            if header.is_simulated() {
                 judge.checkers.initial_state_is_complete(&beginnings);
-                history = ClientHistory::with_initial_state(&beginnings);
+                history = ClientHistory::with_initial_state(&beginnings, limits);
             }
-            judge.history = history.unwrap_or_else(|| ClientHistory::with_unknown_values(&beginnings));
+            judge.history = history.unwrap_or_else(|| ClientHistory::with_unknown_values(&beginnings, limits));
         }
         // Entries that stand in one server's log and are the last of another's snapshot are the same.
         let mut by_base: Vec<_> = given.iter().map(|(id, (line, begin))| (begin.snapshot.index, *id, *line)).collect();

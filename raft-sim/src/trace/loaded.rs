@@ -8,8 +8,8 @@ use super::version_2::{Annotation, FullHeader};
 use super::{
     Clock, Content, Event, Finding, Format, Header, PropertyVerdict, RecordedFailure, Skipped, Source, Stated,
 };
-use crate::checkers::ConfigurationFrom;
 use crate::checkers::client_history::Linearizability;
+use crate::checkers::{Conclusion, ConfigurationFrom};
 
 /// The events of a trace in causal order, with the results of the checks.
 #[derive(Debug)]
@@ -60,6 +60,8 @@ pub struct Trace {
     pub(super) untimed: Vec<Untimed>,
     pub(super) full_header: FullHeader,
     pub(super) verdicts: Vec<PropertyVerdict>,
+    /// The verdict on the runs before this one, if they were checked.
+    pub(super) earlier_runs: Option<Conclusion>,
     pub(super) events: Events,
     pub(super) order: Vec<EventId>,
     pub(super) annotations: Vec<(Source, Annotation)>,
@@ -110,6 +112,15 @@ impl Trace {
     #[must_use]
     pub fn verdicts(&self) -> Vec<PropertyVerdict> {
         self.verdicts.clone()
+    }
+
+    /// The verdict on all checked runs. A failure that the input records counts as a violation.
+    #[must_use]
+    pub fn conclusion(&self) -> Conclusion {
+        if !self.failures.is_empty() {
+            return Conclusion::Violated;
+        }
+        Conclusion::of_all(self.verdicts.iter().map(PropertyVerdict::conclusion).chain(self.earlier_runs))
     }
 
     pub(crate) const fn configuration_from(&self) -> ConfigurationFrom {

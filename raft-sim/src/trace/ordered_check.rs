@@ -46,6 +46,7 @@ pub struct OrderedCheck {
     pub(super) assumed: bool,
     begins: Vec<(u64, Time, ServerId, Begin)>,
     accepted: usize,
+    has_server_events: bool,
     lines: u32,
     now: Time,
 }
@@ -65,7 +66,18 @@ impl OrderedCheck {
         let mut checker = TraceChecker::new(&header.base, header.configuration_from, Vec::new(), false)?;
         checker.continue_after_violations();
         let (findings, excluded, begins) = Default::default();
-        Ok(Self { header, checker, findings, excluded, assumed: false, begins, accepted: 0, lines: 1, now: Time::ZERO })
+        Ok(Self {
+            header,
+            checker,
+            findings,
+            excluded,
+            assumed: false,
+            begins,
+            accepted: 0,
+            has_server_events: false,
+            lines: 1,
+            now: Time::ZERO,
+        })
     }
 
     /// Checks the next line and returns its event. A time earlier than the previous one is raised to it.
@@ -122,6 +134,7 @@ impl OrderedCheck {
             }
         }
         self.accepted += 1;
+        self.has_server_events |= event.fact.as_ref().is_some_and(|fact| fact.server().is_some());
         self.now = event.at;
         Ok(())
     }
@@ -133,6 +146,14 @@ impl OrderedCheck {
             Property::MembershipSafety if self.assumed => Some(Gap::NoConfigurations),
             _ => None,
         })
+    }
+
+    /// Why the events so far give the check of `property` nothing to do.
+    fn missing_events(&self, property: Property) -> Option<Gap> {
+        match property {
+            Property::Linearizability => (self.linearizability().answered == 0).then_some(Gap::NoAnswers),
+            _ => (!self.has_server_events).then_some(Gap::NoServerEvents),
+        }
     }
 
     /// The header.
@@ -173,7 +194,7 @@ impl OrderedCheck {
         if self.findings.iter().any(|finding| finding.violation.property == property) {
             return PropertyVerdict { property, verdict: Outcome::Violated, gaps: Vec::new() };
         }
-        if let Some(gap) = self.excludes(property) {
+        if let Some(gap) = self.excludes(property).or(self.missing_events(property)) {
             return PropertyVerdict { property, verdict: Outcome::NotChecked, gaps: vec![gap] };
         }
         let mut gaps = self.header.unchecked_parts(property);

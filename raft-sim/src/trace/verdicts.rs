@@ -8,7 +8,7 @@ use serde::Serialize;
 use super::report::needs;
 use super::version_2::FullHeader;
 use super::{Content, Observed, Source, Verdict};
-use crate::checkers::Property;
+use crate::checkers::{Conclusion, Property};
 
 /// Why a property, or a part of it, was not checked.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
@@ -57,6 +57,15 @@ pub enum Gap {
         /// The first such server.
         server: ServerId,
     },
+    /// No server has an event.
+    NoServerEvents,
+    /// No client has an answer.
+    NoAnswers,
+    /// The check of an earlier run in the file is undecided.
+    UndecidedRun {
+        /// The first such run, from 1.
+        run: u32,
+    },
 }
 
 impl fmt::Display for Gap {
@@ -64,6 +73,7 @@ impl fmt::Display for Gap {
         match self {
             Self::NotObserved { event } => write!(f, "the trace has no `{event}`"),
             Self::SilentServer { server } => write!(f, "{server} has no line; add its file"),
+            Self::UndecidedRun { run } => write!(f, "run {run} of this file is undecided"),
             _ => f.write_str(self.phrase()),
         }
     }
@@ -88,7 +98,15 @@ impl Gap {
             Self::CommitOrder { .. } => "whether each commit waited for its saves, as the clocks may differ",
             Self::MissingLines => "a server's lines end early; check that its file is complete",
             Self::SilentServer { .. } => "servers that have no line",
+            Self::NoServerEvents => "the trace has no event of a server",
+            Self::NoAnswers => "the trace has no answer to a client",
+            Self::UndecidedRun { .. } => "parts of an earlier run of this file",
         }
+    }
+
+    /// Whether the check gave up on events that it had. Other gaps are data that it never had.
+    const fn is_undecided(self) -> bool {
+        matches!(self, Self::SearchLimit | Self::AfterViolation { .. } | Self::UndecidedRun { .. })
     }
 }
 
@@ -96,7 +114,7 @@ impl Gap {
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Outcome {
-    /// No violation was found.
+    /// No violation was found. [`PropertyVerdict::conclusion`] tells whether the check was complete.
     Holds,
     /// A violation was found.
     Violated,
@@ -116,6 +134,17 @@ pub struct PropertyVerdict {
 }
 
 impl PropertyVerdict {
+    /// The verdict, which is undecided if the check reached a limit or ended early.
+    #[must_use]
+    pub fn conclusion(&self) -> Conclusion {
+        match self.verdict {
+            Outcome::Holds if self.gaps.iter().any(|gap| gap.is_undecided()) => Conclusion::Undecided,
+            Outcome::Holds => Conclusion::Holds,
+            Outcome::Violated => Conclusion::Violated,
+            Outcome::NotChecked => Conclusion::NotChecked,
+        }
+    }
+
     /// The verdict with its gaps in English.
     #[must_use]
     pub fn in_words(&self) -> Verdict {
@@ -164,5 +193,38 @@ impl FullHeader {
         let missing = needs(property).more.iter().filter(|(observed, _)| !self.base.observed.contains(observed));
         let no_logs = self.content == Content::Elections && property == Property::TermsNeverFall;
         missing.map(|&(observed, _)| not_observed(observed)).chain(no_logs.then_some(Gap::NoLogs)).collect()
+    }
+}
+
+/// The verdicts on the runs of a file that were checked, and then discarded because they have no violation.
+#[derive(Default, Debug)]
+pub(super) struct EarlierRuns {
+    pub(super) conclusion: Option<Conclusion>,
+    /// The undecided properties, each with its first such run.
+    undecided: Vec<(Property, u32)>,
+}
+
+impl EarlierRuns {
+    pub(super) fn add(&mut self, run: u32, verdicts: &[PropertyVerdict]) {
+        for verdict in verdicts {
+            self.conclusion = self.conclusion.max(Some(verdict.conclusion()));
+            if verdict.conclusion() == Conclusion::Undecided && self.undecided_run(verdict.property).is_none() {
+                self.undecided.push((verdict.property, run));
+            }
+        }
+    }
+
+    /// Makes a verdict on the last run undecided if that on an earlier run is.
+    pub(super) fn amend(&self, last: &mut PropertyVerdict) {
+        let Some(run) = self.undecided_run(last.property) else { return };
+        match last.verdict {
+            Outcome::Violated => {}
+            Outcome::Holds => last.gaps.push(Gap::UndecidedRun { run }),
+            Outcome::NotChecked => (last.verdict, last.gaps) = (Outcome::Holds, vec![Gap::UndecidedRun { run }]),
+        }
+    }
+
+    fn undecided_run(&self, property: Property) -> Option<u32> {
+        self.undecided.iter().find(|(undecided, _)| *undecided == property).map(|&(_, run)| run)
     }
 }

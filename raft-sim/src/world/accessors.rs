@@ -2,8 +2,8 @@
 
 use raft_core::{Index, Server, ServerId, Time};
 
-use crate::checkers::Violation;
 use crate::checkers::client_history::Linearizability;
+use crate::checkers::{Conclusion, Violation};
 use crate::net::{InFlight, Link};
 use crate::scenario::WorldOptions;
 use crate::scenario::geometry::{Position, Wall};
@@ -42,6 +42,18 @@ impl World {
     #[must_use]
     pub const fn linearizability(&self) -> Linearizability {
         self.history.counts()
+    }
+
+    /// The verdict on the run so far. It is undecided if the linearizability search has reached its limit.
+    #[must_use]
+    pub const fn conclusion(&self) -> Conclusion {
+        if self.violation.is_some() {
+            Conclusion::Violated
+        } else if self.linearizability().undecided > 0 {
+            Conclusion::Undecided
+        } else {
+            Conclusion::Holds
+        }
     }
 
     /// All applied inputs, from the scenario or manual, each with its exact moment.

@@ -237,7 +237,7 @@ impl World {
         }
         #[cfg(feature = "trace")]
         self.trace.ended(self.now, which);
-        self.history.ended(self.now, which);
+        self.history.ended(which);
         Ok(())
     }
 
@@ -264,7 +264,7 @@ impl World {
             if client == DIRECT {
                 #[cfg(feature = "trace")]
                 self.trace.ended(self.now, (client, asked.sequence));
-                self.history.ended(self.now, (client, asked.sequence));
+                self.history.ended((client, asked.sequence));
             }
         }
     }
@@ -320,7 +320,7 @@ impl World {
         if client == DIRECT {
             #[cfg(feature = "trace")]
             self.trace.ended(self.now, (client, asked.sequence));
-            self.history.ended(self.now, (client, asked.sequence));
+            self.history.ended((client, asked.sequence));
         } else if why != ReadError::Crashed {
             // From a crashed server nobody hears anything.
             let answer = Answer::NotRead;
@@ -361,7 +361,7 @@ impl World {
             Outcome::Ended(sequence, server) => {
                 #[cfg(feature = "trace")]
                 self.trace.ended(self.now, (client, sequence));
-                self.history.ended(self.now, (client, sequence));
+                self.history.ended((client, sequence));
                 self.journal.note(self.now, || EventKind::ClientGaveUp { client, sequence, server });
                 self.client_is_free(client);
             }

@@ -3,7 +3,6 @@
 use raft_core::{Server, ServerId, Tally};
 
 use crate::net::Link;
-use crate::scenario::MILLION;
 use crate::util::index_of;
 use crate::world::World;
 use crate::world::node::Node;
@@ -50,9 +49,7 @@ impl World {
     }
 
     fn can_send(&self, from: ServerId, to: ServerId) -> bool {
-        let delivers =
-            |link: &Link| (!link.cut || link.flap.is_some()) && link.wall.is_none() && link.loss_ppm < MILLION;
         self.nodes.get(index_of(from)).is_some_and(|node| node.is_up() && !node.is_paused())
-            && (from == to || self.link(from, to).is_some_and(delivers))
+            && (from == to || self.link(from, to).is_some_and(Link::delivers))
     }
 }

@@ -19,6 +19,10 @@ impl NetworkInputs<Message> for World {
     }
 
     fn note(&mut self, change: Change) {
+        #[cfg(feature = "trace")]
+        if let Change::Duplicated { label, copy_of } = change {
+            self.trace.duplicated(label.message, copy_of);
+        }
         self.journal.note(self.now, || match change {
             Change::LinkTurned { from, to, cut } => EventKind::LinkTurned { from, to, cut },
             Change::Held { label } => EventKind::Held { label },

@@ -4,6 +4,7 @@ use raft_core::random::draw;
 use raft_core::{Configuration, Index, InvalidStart, Message, Server, ServerId, Time};
 
 use crate::checkers::client_history::ClientHistory;
+use crate::checkers::linearizability;
 use crate::checkers::{Checkers, Violation};
 use crate::format::value::invalid_field;
 use crate::scenario::initial_state::{Beginning, Begun};
@@ -67,7 +68,8 @@ impl Started {
             }
         }
         // The values of a scenario's snapshots are always known.
-        let history = ClientHistory::with_initial_state(&servers).unwrap_or_default();
+        let history =
+            ClientHistory::with_initial_state(&servers, linearizability::Limits::default()).unwrap_or_default();
         Ok(Self { configuration: first, nodes, checkers, history, messages })
     }
 }

@@ -198,11 +198,17 @@ impl World {
     fn send(&mut self, node: usize, message: Message) -> Check {
         let check = self.checkers.sent(self.now, &message, self.nodes[node].durable());
         #[cfg(feature = "trace")]
+        let number = self.network.next_number();
+        #[cfg(feature = "trace")]
         {
-            self.trace.sent(self.now, &message, self.network.next_number());
+            self.trace.sent(self.now, &message, number);
             self.note_sent_traffic(&message);
         }
         self.network.send(self.now, message, &self.stage, &mut self.queue, &mut self.journal);
+        #[cfg(feature = "trace")]
+        for copy in number + 1..self.network.next_number() {
+            self.trace.duplicated(copy, number);
+        }
         check
     }
 
@@ -287,7 +293,7 @@ impl World {
             if client == DIRECT {
                 #[cfg(feature = "trace")]
                 self.trace.ended(self.now, (client, asked.sequence));
-                self.history.ended(self.now, (client, asked.sequence));
+                self.history.ended((client, asked.sequence));
                 continue;
             }
             let answer = Answer::Unknown;

@@ -19,6 +19,13 @@ pub struct Header {
     pub about: String,
 }
 
+impl Header {
+    /// Whether the simulator wrote the trace.
+    pub(crate) fn is_simulated(&self) -> bool {
+        self.about.starts_with("raft-sim ")
+    }
+}
+
 /// An optional kind of data in a trace. Kinds that are not observed are not checked.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Debug)]
 pub enum Observed {

@@ -1,5 +1,6 @@
 //! How a world that is being lived writes its trace: the facts that its checkers are told, and what is seen besides.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use raft_core::{
@@ -34,6 +35,8 @@ pub(crate) struct Tracer {
     on: bool,
     lines: Vec<Line>,
     written: Vec<Written>,
+    /// For each duplicate that has not arrived, the number in the `send` of its message.
+    originals: BTreeMap<u64, u64>,
 }
 
 impl Clone for Tracer {
@@ -259,8 +262,16 @@ impl Tracer {
         self.note(now, || TraceEvent::Send { server, to, term, vote, matched, kind: kind(), message: Some(number) });
     }
 
+    /// The network has copied a message, or a copy of one.
+    pub(crate) fn duplicated(&mut self, copy: u64, of: u64) {
+        if self.on {
+            self.originals.insert(copy, self.originals.get(&of).copied().unwrap_or(of));
+        }
+    }
+
     /// A server is handed a message.
     pub(crate) fn received(&mut self, now: Time, server: ServerId, number: u64) {
+        let number = self.originals.remove(&number).unwrap_or(number);
         self.note(now, || TraceEvent::Receive(server, number));
     }
 

@@ -1,12 +1,13 @@
 //! Fills a frame from a recording.
 
 use raft_core::{Configuration, Index, RoleName, ServerId, Time};
+use raft_sim::partition::Group;
 use raft_sim::recording::{MessageKind, MessageState, RecordedMessage, RecordedServer, Recording};
 
 use super::{Frame, address, bit, bits, entry_lane, high, lane, low};
 use crate::records::{
-    ENTRY_SLOTS, FollowerRecord, HELD, Header, JOINT, LEARNER, MessageRecord, NO_TIMER, OLD_VOTER, ServerRecord,
-    VIOLATED, VOTER, WallRecord,
+    ENTRY_SLOTS, FollowerRecord, HELD, Header, JOINT, LEARNER, LINK_BY_HAND, LINK_BY_WALL, LINK_DELAY_SHIFT,
+    LINK_FLAPS, LINK_LOSS_SHIFT, MessageRecord, NO_TIMER, OLD_VOTER, PAUSED, ServerRecord, VIOLATED, VOTER, WallRecord,
 };
 
 #[cfg(test)]
@@ -44,13 +45,27 @@ impl RecordedFrame {
 
     #[cfg(feature = "hosted")]
     pub(crate) fn set_wiring(&mut self, wiring: &raft_sim::hosted::Wiring, usual: &raft_sim::WorldOptions) {
-        use crate::records::{CLOCK_FAST, CLOCK_SLOW, PAUSED};
+        use crate::records::{CLOCK_FAST, CLOCK_SLOW};
         self.frame.walls = wiring.walls().map(super::wall_record).collect();
         self.links = wiring.links().map(|(_, _, link)| super::link_lane(link, usual)).collect();
         let clock =
             |rate_ppm: u32| u32::from(rate_ppm > 1_000_000) * CLOCK_FAST + u32::from(rate_ppm < 1_000_000) * CLOCK_SLOW;
         self.conditions =
             wiring.servers().map(|(_, _, paused, rate)| (if paused { PAUSED } else { 1 }, clock(rate))).collect();
+    }
+
+    /// The groups at the viewed moment, by the links and pauses that were set.
+    pub(crate) fn groups(&self, recording: &Recording) -> Vec<Group> {
+        let place = |server: ServerId| server.0 as usize - 1;
+        let lane = |from, to| link_between(&self.links, place(from), place(to));
+        let is_open = |from, to| {
+            let link = lane(from, to);
+            link & LINK_BY_WALL == 0 && (link & LINK_BY_HAND == 0 || link & LINK_FLAPS != 0)
+        };
+        let loss_permille = |from, to| (lane(from, to) % (1 << LINK_DELAY_SHIFT)) >> LINK_LOSS_SHIFT;
+        let delivers = |from, to| is_open(from, to) && loss_permille(from, to) < 1_000;
+        let is_paused = |server| self.conditions.get(place(server)).is_some_and(|&(up, _)| up == PAUSED);
+        recording.groups(&is_open, &delivers, &is_paused)
     }
 
     /// Writes the viewed moment, and returns the header's address.
@@ -82,10 +97,9 @@ impl RecordedFrame {
                 });
             }
         }
-        let (servers, wired) = (frame.servers.len(), self.links.len().isqrt());
-        let link = |from: usize, to: usize| if from.max(to) < wired { self.links[from * wired + to] } else { 0 };
+        let servers = frame.servers.len();
         frame.links.clear();
-        frame.links.extend((0..servers * servers).map(|at| link(at / servers, at % servers)));
+        frame.links.extend((0..servers * servers).map(|at| link_between(&self.links, at / servers, at % servers)));
         frame.header = Header {
             flags: if recording.violation().is_some() { VIOLATED } else { 0 },
             leader_changes: low(recording.leader_changes()),
@@ -95,6 +109,12 @@ impl RecordedFrame {
         };
         address(&raw const frame.header)
     }
+}
+
+/// One lane of a square table of links; 0 for a server that the table lacks.
+fn link_between(links: &[u32], from: usize, to: usize) -> u32 {
+    let wired = links.len().isqrt();
+    if from.max(to) < wired { links[from * wired + to] } else { 0 }
 }
 
 /// Appends the lanes of `count` indexes of a log; 0 where there is no entry.

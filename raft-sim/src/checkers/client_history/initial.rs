@@ -3,7 +3,7 @@
 use raft_core::{Index, Payload, StartRole, Time};
 
 use super::{ClientHistory, Key, operation};
-use crate::checkers::linearizability::{KeyHistory, OperationKind, Verdict};
+use crate::checkers::linearizability::{Limits, OperationKind, Value};
 use crate::scenario::initial_state::Beginning;
 use crate::util::kv_store::{Operation, Store};
 
@@ -11,7 +11,7 @@ impl ClientHistory {
     /// Starts each key with its committed value. `None` if that depends on a snapshot whose values are unknown.
     ///
     /// An uncommitted entry counts as a write that is answered when a server first applies it.
-    pub(crate) fn with_initial_state(servers: &[Beginning]) -> Option<Self> {
+    pub(crate) fn with_initial_state(servers: &[Beginning], limits: Limits) -> Option<Self> {
         let furthest = servers.iter().max_by_key(|server| server.standing.commit_index)?;
         let committed = furthest.standing.commit_index;
         // An initial state may give a follower a higher commit index than the leader that wrote the entry. Reads then only
@@ -21,7 +21,7 @@ impl ClientHistory {
                 && furthest.durable.log.term_at(committed) == Some(server.durable.current_term)
         };
         let Beginning { durable, standing, .. } = servers.iter().find(is_author).unwrap_or(furthest);
-        let mut history = Self { applied: committed, ..Self::default() };
+        let mut history = Self { applied: committed, ..Self::new(limits) };
         let mut store = match &durable.snapshot {
             Some(snapshot) => Store::restore(&snapshot.data)?,
             None => Store::default(),
@@ -36,7 +36,7 @@ impl ClientHistory {
             }
         }
         for (key, value) in store.values().iter() {
-            *history.key(key) = Key::new(KeyHistory::with_value(value.clone()));
+            *history.key(key) = Key::new(Value::Known(Some(value.clone())), limits);
         }
         for (index, _, payload) in durable.log.iter_from(standing.commit_index.next()) {
             if index <= committed {
@@ -53,8 +53,8 @@ impl ClientHistory {
 
     /// Starts each key with an unknown value. Any entry of the logs may take effect later, or never.
     #[cfg(feature = "trace")]
-    pub(crate) fn with_unknown_values(servers: &[Beginning]) -> Self {
-        let mut history = Self { values_unknown: true, ..Self::default() };
+    pub(crate) fn with_unknown_values(servers: &[Beginning], limits: Limits) -> Self {
+        let mut history = Self { values_unknown: true, ..Self::new(limits) };
         let mut seen = std::collections::BTreeSet::new();
         for (index, term, payload) in servers.iter().flat_map(|server| server.durable.log.iter_from(Index::ZERO)) {
             if seen.insert((index, term)) {
@@ -80,10 +80,10 @@ impl ClientHistory {
         let history = &mut self.key(&write.key).history;
         let number = history.ask(write);
         history.apply(number);
-        let is_decided =
-            if is_answered { history.answer(number, now, None) != Verdict::LetGo } else { history.end(number) };
-        if !is_decided {
-            self.undecided(now);
+        if is_answered {
+            history.answer(number, now, None);
+        } else {
+            history.abandon(number);
         }
     }
 }

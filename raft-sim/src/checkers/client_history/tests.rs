@@ -5,7 +5,7 @@ use super::*;
 impl ClientHistory {
     /// The numbers of stored operations and of open requests.
     pub(crate) fn kept_and_open(&self) -> (usize, usize) {
-        (self.keys.values().map(|key| key.history.remembered().0).sum(), self.open.len())
+        (self.keys.values().map(|key| key.history.stored()).sum(), self.open.len())
     }
 }
 

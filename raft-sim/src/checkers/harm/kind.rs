@@ -5,6 +5,8 @@ use std::fmt;
 use raft_core::{Index, ServerId, Term, Time};
 use serde::Serialize;
 
+use crate::checkers::operation_sentences::shortened;
+
 /// Damage that a run does to its clients or their data. A [`Violation`](crate::Violation) is a step that leads there.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
@@ -41,7 +43,8 @@ pub enum HarmKind {
         key: String,
         /// The returned value; `None` if the key had none.
         value: Option<String>,
-        /// The latest write to the key that was acknowledged before the read began.
+        /// A write that was acknowledged before the read began, and that the read missed. `None` if the read is wrong
+        /// in another way.
         acknowledged: Option<String>,
     },
     /// One request changed a state machine twice.
@@ -107,12 +110,13 @@ impl fmt::Display for Harm {
                 write!(f, "The client was told that {command} is stored. It is gone.")
             }
             HarmKind::StaleRead { key, value, acknowledged } => {
-                let read = value.as_ref().map_or(format!("no value for {key}"), |value| format!("{key}={value}"));
+                let value = value.as_deref().map(shortened);
+                let read = value.map_or(format!("no value for {key}"), |value| format!("{key}={value}"));
                 match acknowledged {
                     Some(write) => {
                         write!(f, "The client was told that {write} is stored. A later read returned {read}.")
                     }
-                    None => write!(f, "A read returned {read}, which contradicts an earlier answer."),
+                    None => write!(f, "A read returned {read}, which contradicts the other operations on {key}."),
                 }
             }
             HarmKind::AppliedTwice { server, command } => {

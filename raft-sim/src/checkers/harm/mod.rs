@@ -10,7 +10,7 @@ mod tests;
 use raft_core::{Command, EntryId, Index, ServerId, Term, Time};
 
 use super::client_history::Which;
-use super::linearizability::{ClientOperation, OperationKind};
+use super::linearizability::{ClientOperation, OperationKind, occurrences};
 use super::{Property, Violation};
 use crate::util::index_of;
 use crate::util::kv_store::Operation;
@@ -203,7 +203,14 @@ impl HarmJudge {
             let sign = if write.kind == OperationKind::Append { "+=" } else { "=" };
             [&write.key, sign, write.value.as_deref().unwrap_or_default()].concat()
         };
-        let (key, value, acknowledged) = (read.key.clone(), read.value.clone(), earlier.last().map(text));
+        let is_missed = |change: &&ClientOperation| match change.kind {
+            _ if !change.precedes(read) => false,
+            OperationKind::Write => !read.text().starts_with(change.text()),
+            OperationKind::Append => occurrences(read.text(), change.text()) == 0,
+            OperationKind::Read => false,
+        };
+        let (key, value) = (read.key.clone(), read.value.clone());
+        let acknowledged = earlier.last().filter(is_missed).map(text);
         self.found(violation.at, HarmKind::StaleRead { key, value, acknowledged });
     }
 

@@ -4,6 +4,7 @@ use raft_core::random::draw_between;
 
 use super::tests::{RecordedOperation, brute_force};
 use super::*;
+use crate::util::kv_store::{VALUE_BYTES_MAX, appended};
 use OperationKind::{Append, Read, Write};
 
 #[derive(Clone, Copy, Debug)]
@@ -167,7 +168,12 @@ impl History {
     }
 
     fn check(&self) -> Outcome {
-        let (mut checker, mut numbers, mut outcome) = (KeyHistory::new(), Vec::new(), Outcome::Holds);
+        self.check_within(Limits::default())
+    }
+
+    fn check_within(&self, limits: Limits) -> Outcome {
+        let (mut checker, mut numbers, mut outcome) =
+            (KeyHistory::new(Value::Known(None), limits), Vec::new(), Outcome::Holds);
         for (now, &(event, at)) in (0..).map(Time).zip(&self.events) {
             let RecordedOperation { kind, ref text, .. } = self.operations[at];
             match event {
@@ -181,10 +187,10 @@ impl History {
                     answered_us: None,
                 })),
                 Event::Apply => checker.apply(numbers[at]),
-                Event::Abandon => assert!(checker.end(numbers[at]), "too many abandoned operations"),
+                Event::Abandon => checker.abandon(numbers[at]),
                 Event::Answer => match checker.answer(numbers[at], now, text.clone()) {
                     Verdict::Ok => {}
-                    Verdict::LetGo => outcome = Outcome::Undecided,
+                    Verdict::Undecided => outcome = Outcome::Undecided,
                     Verdict::Violated(_) => return Outcome::Violated,
                 },
             }
@@ -193,56 +199,57 @@ impl History {
     }
 }
 
-/// One history in `long_every` starts with 6 to 30 concurrent operations; the others with 3 to 7, which is far faster.
-fn check_linearizable_histories(count: u64, long_every: u64) {
-    let (mut undecided, mut violated) = (0, Vec::new());
+/// Limits that small histories reach.
+fn tight_limits(seed: u64) -> Limits {
+    let draw = |low, high, what| draw_between(low, high, &[seed, what, 0]) as usize;
+    Limits { window: draw(1, 4, 1), abandoned: draw(0, 8, 2), work: 500 << draw(0, 8, 3), ..Limits::default() }
+}
+
+fn check_linearizable_histories(count: u64) {
+    let (mut undecided, mut undecided_if_tight) = (0, 0);
     for seed in 0..count {
         let texts = [Texts::Unique, Texts::Repeated, Texts::Long][seed as usize % 3];
-        let length = if seed.is_multiple_of(long_every) { 6 + seed % 25 } else { 3 + seed % 5 };
-        match History::generate(seed, length as usize, texts).check() {
-            Outcome::Holds => {}
-            Outcome::Undecided => undecided += 1,
-            Outcome::Violated => violated.push(seed),
-        }
+        let history = History::generate(seed, 6 + seed as usize % 55, texts);
+        let outcomes = [history.check(), history.check_within(tight_limits(seed))];
+        assert!(!outcomes.contains(&Outcome::Violated), "seed {seed}: {outcomes:?}");
+        undecided += u64::from(outcomes[0] == Outcome::Undecided);
+        undecided_if_tight += u64::from(outcomes[1] == Outcome::Undecided);
     }
-    println!("{count} linearizable histories: {} false violations, {undecided} undecided", violated.len());
-    assert!(violated.is_empty(), "false violations with the seeds {violated:?}");
-    assert!(undecided > 0, "no history reaches the limits of the search");
-    assert!(undecided * 10 < count, "{undecided} of {count} are undecided");
+    println!("{count} linearizable histories: no false violation, {undecided} undecided");
+    assert!(undecided_if_tight * 20 > count, "only {undecided_if_tight} histories reach the tight limits");
+    assert!(undecided * 200 < count, "{undecided} of {count} are undecided");
 }
 
 #[test]
 fn linearizable_histories_are_never_reported_as_violated() {
-    check_linearizable_histories(4_000, 1);
+    check_linearizable_histories(6_000);
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn a_million_linearizable_histories_give_no_false_violation() {
-    check_linearizable_histories(1_000_000, 16);
+    check_linearizable_histories(1_000_000);
 }
 
 fn check_planted_results(result: impl Fn(&History, &RecordedOperation) -> Option<String>) {
-    let (mut planted, mut violated) = (0, 0);
+    let mut planted = 0;
     for seed in 0..1_500 {
         let history = History::generate(seed, 6 + seed as usize % 25, Texts::Unique);
         let Some(wrong) = history.with_result(seed, |read| result(&history, read)) else { continue };
-        let outcome = wrong.check();
-        assert_ne!(outcome, Outcome::Holds, "seed {seed}: {wrong:?}");
+        assert_eq!(wrong.check(), Outcome::Violated, "seed {seed}: {wrong:?}");
+        assert_ne!(wrong.check_within(tight_limits(seed)), Outcome::Holds, "seed {seed}: {wrong:?}");
         planted += 1;
-        violated += u32::from(outcome == Outcome::Violated);
     }
-    println!("{violated} of {planted} planted results are reported as violations; the others are undecided");
-    assert!(planted > 500 && violated * 3 > planted * 2, "{violated} of {planted}");
+    assert!(planted > 500, "{planted}");
 }
 
 #[test]
-fn a_history_with_one_stale_result_never_holds() {
+fn a_history_with_one_stale_result_is_violated() {
     check_planted_results(History::stale_value);
 }
 
 #[test]
-fn a_history_with_one_duplicated_append_never_holds() {
+fn a_history_with_one_duplicated_append_is_violated() {
     check_planted_results(|history, read| {
         let value = read.text.as_deref()?;
         let appends = history.operations.iter().filter(|operation| operation.kind == Append);
@@ -256,43 +263,44 @@ fn small_histories_with_abandoned_operations_get_the_verdict_of_brute_force() {
     let mut counts = [0; 3];
     for seed in 0..20_000 {
         let texts = [Texts::Unique, Texts::Repeated, Texts::Long][seed as usize % 3];
-        let history = History::generate(seed, 2 + seed as usize % 7, texts);
+        let history = History::generate(seed, 2 + seed as usize % 10, texts);
         let any_value = |_: &RecordedOperation| history.values.get(draw_between(0, 3, &[seed, 0]) as usize)?.1.clone();
         let history = history.with_result(seed, any_value).unwrap_or_else(|| history.clone());
         let (outcome, holds) = (history.check(), brute_force(&history.operations));
-        assert_ne!(outcome, if holds { Outcome::Violated } else { Outcome::Holds }, "seed {seed}: {history:?}");
+        let opposite = if holds { Outcome::Violated } else { Outcome::Holds };
+        assert_ne!(outcome, opposite, "seed {seed}: {history:?}");
+        assert_ne!(history.check_within(tight_limits(seed)), opposite, "seed {seed}: {history:?}");
         counts[outcome as usize] += 1;
     }
     let [holds, undecided, violated] = counts;
     println!("{holds} hold, {violated} are violated, {undecided} are undecided");
-    assert!(holds > 5_000 && violated > 1_000 && undecided < 200, "{counts:?}");
+    assert!(holds > 5_000 && violated > 1_000 && undecided == 0, "{counts:?}");
 }
 
-/// Abandons an operation, and then makes the search exceed its limits and restart.
-fn restarted_after_abandoning(kind: OperationKind, text: &str) -> History {
-    let mut history = History::default().then_abandon(kind, text);
-    for digit in 1..=8 {
-        history = history.then_abandon(Append, &digit.to_string());
-    }
-    history = history.then(Append, "0").then(Read, "876543210");
-    assert_eq!(history.check(), Outcome::Undecided);
-    history
+/// Abandons an operation, and then writes until it has left the window.
+fn long_after_abandoning(kind: OperationKind, text: &str) -> History {
+    (0..500).fold(History::default().then_abandon(kind, text), |history, _| history.then(Write, "a"))
 }
 
 #[test]
-fn an_abandoned_write_may_take_effect_after_the_search_restarts() {
-    let history = restarted_after_abandoning(Write, "d").then(Write, "a").then(Read, "d");
-    assert_eq!(history.check(), Outcome::Undecided);
+fn an_abandoned_write_may_take_effect_long_afterwards_but_only_once() {
+    let history = long_after_abandoning(Write, "d").then(Read, "d");
+    assert_eq!(history.check(), Outcome::Holds);
+    assert_eq!(history.check_within(Limits { abandoned: 0, ..Limits::default() }), Outcome::Undecided);
+    assert_eq!(history.then(Write, "b").then(Read, "d").check(), Outcome::Violated);
 }
 
 #[test]
 fn an_abandoned_append_that_no_read_shows_may_make_a_later_append_replace_the_value() {
-    let history = restarted_after_abandoning(Append, &"d".repeat(VALUE_BYTES_MAX - 1));
-    assert_eq!(history.then(Write, "a").then(Append, "b").then(Read, "b").check(), Outcome::Undecided);
+    let history = long_after_abandoning(Append, &"d".repeat(VALUE_BYTES_MAX - 1)).then(Append, "b").then(Read, "b");
+    assert_eq!(history.check(), Outcome::Holds);
+    assert_eq!(history.check_within(Limits::of_trace(Appends::Grow)), Outcome::Violated);
 }
 
 #[test]
-fn a_violation_that_no_abandoned_operation_explains_is_reported_after_the_search_restarts() {
-    let history = restarted_after_abandoning(Write, "d").then(Write, "a").then(Append, "b").then(Read, "a");
-    assert_eq!(history.check(), Outcome::Violated);
+fn a_value_from_before_the_window_is_checked_if_no_operations_overlapped() {
+    let history = (0..200).fold(History::default().then(Write, "a"), |history, _| history.then(Append, "+"));
+    for (start, expected) in [("a", Outcome::Holds), ("b", Outcome::Violated)] {
+        assert_eq!(history.clone().then(Read, &format!("{start}{}", "+".repeat(200))).check(), expected);
+    }
 }

@@ -1,11 +1,11 @@
 //! The checker beside one that tries everything, known histories, and how much it takes.
 
 use std::collections::BTreeSet;
-use std::time::Instant;
 
 use raft_core::random::draw_between;
 
 use super::*;
+use crate::util::kv_store::appended;
 use OperationKind::{Append, Read, Write};
 
 /// An operation of a history that is known as a whole: what it does, and from when to when; none: never answered.
@@ -17,6 +17,10 @@ pub(super) struct RecordedOperation {
     pub(super) answered: Option<u64>,
 }
 
+fn new_history() -> KeyHistory {
+    KeyHistory::new(Value::Known(None), Limits::default())
+}
+
 fn lived(kind: OperationKind, text: &str, asked: u64, answered: u64) -> RecordedOperation {
     let text = (text != "-").then(|| text.to_owned());
     RecordedOperation { kind, text, asked, answered: (answered > 0).then_some(answered) }
@@ -24,7 +28,7 @@ fn lived(kind: OperationKind, text: &str, asked: u64, answered: u64) -> Recorded
 
 /// What the checker says of a history, live. Moments are all different; 0 is none.
 fn judged(history: &[RecordedOperation]) -> (Verdict, KeyHistory) {
-    let mut checker = KeyHistory::new();
+    let mut checker = new_history();
     let verdict = judged_by(&mut checker, history);
     (verdict, checker)
 }
@@ -154,7 +158,7 @@ fn it_says_of_twenty_thousand_small_histories_what_trying_everything_says() {
         match verdict {
             Verdict::Ok => assert!(expected, "seed {seed}: nothing was found wrong in {history:#?}"),
             Verdict::Violated(read) => assert!(!expected, "seed {seed}: {read:?} was found wrong in {history:#?}"),
-            Verdict::LetGo => panic!("seed {seed}: undecided"),
+            Verdict::Undecided => panic!("seed {seed}: undecided"),
         }
         explained += u32::from(expected);
         not += u32::from(!expected);
@@ -253,51 +257,31 @@ fn a_read_that_took_long_is_judged_by_all_that_it_overlapped_and_no_more() {
     };
     for (text, expected) in [("1", true), ("2", true), ("23", true), ("-", false), ("13", false), ("3", false)] {
         assert_eq!(brute_force(&around(text)), expected, "{text}");
-        let (verdict, checker) = judged(&around(text));
-        assert_eq!(verdict == Verdict::Ok, expected, "{text}");
-        if expected {
-            assert_eq!(checker.remembered(), (0, 0, 1), "all is decided");
-        }
+        assert_eq!(judged(&around(text)).0 == Verdict::Ok, expected, "{text}");
     }
 }
 
 #[test]
-fn what_was_let_go_is_not_held_against_what_comes_after() {
-    let mut checker = KeyHistory::new();
-    assert_eq!(judged_by(&mut checker, &[lived(Write, "1", 1, 2)]), Verdict::Ok);
-    checker.let_go();
-    // Nobody knows what it holds; once it was read, it is known.
-    assert_eq!(judged_by(&mut checker, &[lived(Read, "7", 3, 4), lived(Read, "7", 5, 6)]), Verdict::Ok);
-    assert!(matches!(judged_by(&mut checker, &[lived(Read, "8", 7, 8)]), Verdict::Violated(_)));
+fn the_check_restarts_after_a_violation() {
+    let (verdict, mut checker) = judged(&[lived(Write, "1", 1, 2), lived(Read, "2", 3, 4)]);
+    assert!(matches!(verdict, Verdict::Violated(_)));
+    assert_eq!(judged_by(&mut checker, &[lived(Read, "7", 5, 6), lived(Read, "7", 7, 8)]), Verdict::Ok);
+    assert!(matches!(judged_by(&mut checker, &[lived(Read, "8", 9, 10)]), Verdict::Violated(_)));
 }
 
 #[test]
-fn a_search_that_is_too_large_ends_undecided_and_never_with_a_false_violation() {
-    // Forty appends of which nobody ever hears: they may have come in any order or not at all.
-    let unknown = |at: u64| lived(Append, &format!("{at};"), at + 1, 0);
-    let mut history: Vec<RecordedOperation> = (0..40).map(unknown).collect();
-    // A write among them, after which the order is open again.
-    history.push(lived(Write, "w", 100, 101));
-    let backwards: String = (0..40).rev().map(|at| format!("{at};")).collect();
-    history.push(lived(Read, &format!("w{backwards}"), 102, 103));
-    assert_eq!(judged(&history).0, Verdict::LetGo, "it can be explained, by one order of very many");
-
-    let mut checker = KeyHistory::new();
-    let ask = |checker: &mut KeyHistory, number: u64| {
-        let (client, kind) = (number as u32, Append);
-        let (value, now) = (Some(format!("{number};")), Time(number));
-        let key = "x".into();
-        checker.ask(ClientOperation { client, sequence: 1, kind, key, value, asked_us: now, answered_us: None })
-    };
-    let numbers: Vec<u32> = (0..=UNKNOWN_MAX as u64).map(|number| ask(&mut checker, number)).collect();
-    let still_said: Vec<bool> = numbers.iter().map(|&number| checker.end(number)).collect();
-    assert_eq!(still_said.iter().position(|&said| !said), Some(UNKNOWN_MAX), "one too many");
-    assert_eq!(judged_by(&mut checker, &[lived(Read, "nonsense", 900, 901)]), Verdict::Ok);
-    assert_eq!(checker.remembered(), (0, 0, 1));
+fn a_read_gives_the_order_of_forty_overlapping_appends() {
+    let backwards: String = (0..40).rev().map(|at| format!("<{at}>")).collect();
+    for (shown, holds) in [(format!("w{backwards}"), true), (format!("w{backwards}<7>"), false)] {
+        let mut history: Vec<_> = (0..40).map(|at| lived(Append, &format!("<{at}>"), at + 1, 0)).collect();
+        history.extend([lived(Write, "w", 100, 101), lived(Read, &shown, 102, 103)]);
+        let verdict = judged(&history).0;
+        assert!(if holds { verdict == Verdict::Ok } else { matches!(verdict, Verdict::Violated(_)) }, "{verdict:?}");
+    }
 }
 
-/// So many operations by so many clients on so many keys, as a correct store answers them; each takes a while. What the
-/// checker says, and how often it let go.
+/// So many operations by so many clients on so many keys, as a correct store answers them; each takes a while. Returns the
+/// number of undecided reads, and the most stored operations.
 fn load(seed: u64, operations: u64, clients: u64, keys: u64, reads_percent: u64, appends_percent: u64) -> (u64, usize) {
     let draw = |low, high, at, what| draw_between(low, high, &[seed, at, what]);
     // (moment, what: 0 asked, 1 takes effect, 2 answered, operation)
@@ -312,11 +296,11 @@ fn load(seed: u64, operations: u64, clients: u64, keys: u64, reads_percent: u64,
         moments.extend([(asked, 0, operation), (effect, 1, operation), (answered, 2, operation)]);
     }
     moments.sort_unstable();
-    let mut checkers: Vec<KeyHistory> = (0..keys).map(|_| KeyHistory::new()).collect();
+    let mut checkers: Vec<KeyHistory> = (0..keys).map(|_| new_history()).collect();
     let mut values: Vec<Option<String>> = vec![None; keys as usize];
     let mut shows: Vec<Option<String>> = vec![None; operations as usize];
     let mut numbers = vec![0; operations as usize];
-    let (mut let_go, mut most) = (0, 0);
+    let (mut undecided, mut most) = (0, 0);
     for (moment, what, operation) in moments {
         let key = draw(0, keys - 1, operation, 4) as usize;
         let percent = draw(0, 99, operation, 5);
@@ -349,28 +333,26 @@ fn load(seed: u64, operations: u64, clients: u64, keys: u64, reads_percent: u64,
             _ => {
                 match checkers[key].answer(numbers[at], Time(moment), shows[at].take()) {
                     Verdict::Ok => {}
-                    Verdict::LetGo => let_go += 1,
+                    Verdict::Undecided => undecided += 1,
                     Verdict::Violated(read) => panic!("a correct store is said to have shown {read:?}"),
                 }
-                let (operations, steps, cases) = checkers[key].remembered();
-                most = most.max(operations + steps + cases);
+                most = most.max(checkers[key].stored());
             }
         }
     }
-    (let_go, most)
+    (undecided, most)
 }
 
 #[test]
-fn ten_thousand_operations_of_twenty_clients_on_five_keys_take_little() {
+fn ten_thousand_operations_of_twenty_clients_are_decided_in_bounded_memory() {
     for (name, keys, reads, appends) in [
         ("five keys, half reads", 5, 50, 25),
         ("five keys, few reads", 5, 10, 45),
         ("five keys, writes and reads", 5, 50, 0),
         ("one key, half reads", 1, 50, 25),
     ] {
-        let started = Instant::now();
-        let (let_go, most) = load(1, 10_000, 20, keys, reads, appends);
-        println!("{name}: {:?}, let go {let_go} times, at most {most} things remembered", started.elapsed());
+        let (undecided, most) = load(1, 10_000, 20, keys, reads, appends);
+        assert_eq!(undecided, 0, "{name}");
+        assert!(most < 200, "{name}: {most} operations were stored");
     }
-    assert_eq!(load(1, 10_000, 20, 5, 50, 25).0, 0, "all of it is decided");
 }

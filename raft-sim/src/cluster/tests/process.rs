@@ -37,6 +37,8 @@ impl Process {
         let options = Options { seed, pre_vote, check_quorum, entries_per_append_max: 8, ..Options::default() };
         let mut limits = Limits::RECOMMENDED;
         limits.tail_entries = SNAPSHOT_ENTRIES / 2;
+        // As in a raft-node with `--log-entries-max`.
+        limits.adaptive_tail = false;
         let server = Server::start(id, first, options, disk.clone(), now).unwrap().with_limits(limits);
         let mut reporter = Reporter::new(id, describe);
         reporter.started(&server, "", "");

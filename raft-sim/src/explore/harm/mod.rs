@@ -70,18 +70,29 @@ impl Search {
     /// # Errors
     /// Never fails for a search created by [`new`](Self::new).
     pub fn harm_epoch(&self, number: u64) -> Result<HarmEpoch, ScenarioError> {
+        Ok(self.harm_epoch_with_undecided(number)?.0)
+    }
+
+    /// Like [`harm_epoch`](Self::harm_epoch). Also counts the runs in which the limit of a check may hide harm.
+    ///
+    /// # Errors
+    /// As for [`harm_epoch`](Self::harm_epoch).
+    pub fn harm_epoch_with_undecided(&self, number: u64) -> Result<(HarmEpoch, u64), ScenarioError> {
+        let mut undecided = 0;
         let mut epoch = HarmEpoch { number, runs: 0, moves: 0, found: Vec::new() };
         for attempt in 0..ATTEMPTS_MAX {
-            self.attempt(self.config(number.wrapping_add(attempt << 32)), &mut epoch)?;
+            undecided += self.attempt(self.config(number.wrapping_add(attempt << 32)), &mut epoch)?;
             if matches!(epoch.severity(), None | Some(Severity::Client)) {
                 break;
             }
         }
-        Ok(epoch)
+        Ok((epoch, undecided))
     }
 
     /// Adds runs on one configuration to an epoch. They share the states that they reach.
-    fn attempt(&self, config: &Arc<SearchConfig>, epoch: &mut HarmEpoch) -> Result<(), ScenarioError> {
+    /// Returns the number of undecided runs.
+    fn attempt(&self, config: &Arc<SearchConfig>, epoch: &mut HarmEpoch) -> Result<u64, ScenarioError> {
+        let mut undecided = 0;
         let mut run = Run::new(config)?;
         let (mut frontier, mut late) = (Frontier::default(), LateCounts::default());
         let end = epoch.runs + RUNS;
@@ -107,8 +118,9 @@ impl Search {
                 frontier.visit(&run);
             }
             epoch.keep(&run, config);
+            undecided += u64::from(run.world().harm().is_none() && run.world().linearizability().undecided > 0);
         }
-        Ok(())
+        Ok(undecided)
     }
 }
 

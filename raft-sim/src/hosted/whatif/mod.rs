@@ -5,6 +5,7 @@
 
 mod consequences;
 mod difference;
+mod doubt;
 mod ending;
 mod narration;
 mod player;
@@ -18,6 +19,7 @@ use raft_core::Time;
 use serde::Serialize;
 
 pub use difference::{Difference, RanLine};
+pub use doubt::Doubt;
 pub use ending::{Ending, Verdict};
 pub use search::{Findings, WhatIfSearch};
 pub use story::{Measure, Story};
@@ -28,6 +30,7 @@ use super::program::ProgramError;
 use super::schedule::Schedule;
 use super::workshop::Workshop;
 use crate::explore::StoryStep;
+use crate::progress::{Pattern, REPEATS_MIN};
 use difference::EditedLines;
 use player::{Pace, Run};
 use recorder::Call;
@@ -75,6 +78,9 @@ pub struct Side {
     pub steps: Vec<StoryStep>,
     /// The result.
     pub ending: Ending,
+    /// What repeats in a quiet period that still makes progress.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub pattern: Option<Pattern>,
 }
 
 impl<G: Guest> WhatIf<G> {
@@ -135,7 +141,11 @@ impl Side {
     fn new(story: &Story, run: Run, episode_ends: &[u64], (ending, ended): (Ending, Option<Time>)) -> Self {
         let steps = narration::narrate(story, &run, episode_ends, ended);
         let time_us = steps.last().map_or(run.schedule.time_us, |last| last.at.0);
-        Self { schedule: Schedule { time_us, ..run.schedule }, steps, ending }
+        let is_quiet = |at: &&Time| run.quiet_from.is_some_and(|began| **at >= began);
+        let leaders = run.record.wins.iter().filter(is_quiet).count() as u64;
+        let is_restless = matches!(ending, Ending::Progress { .. }) && leaders >= REPEATS_MIN;
+        let pattern = is_restless.then_some(Pattern::LeadersReplaced { leaders });
+        Self { schedule: Schedule { time_us, ..run.schedule }, steps, ending, pattern }
     }
 }
 

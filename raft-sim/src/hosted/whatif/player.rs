@@ -193,15 +193,21 @@ impl Player<'_> {
         if self.is_wanted(&key) {
             // The copy of a held message is held too.
             let copy = self.duplicate(message)?;
-            self.held.push((key, copy));
+            self.held.extend(copy.map(|copy| (key, copy)));
         }
         self.world.apply(Input::Release { message })?;
         self.wait(HALF_HOP_US)
     }
 
-    fn duplicate(&mut self, message: u64) -> Result<u64, ProgramError> {
-        self.seen = self.world.state.network.next_number();
-        self.world.apply(Input::Duplicate { message }).map(|()| self.seen)
+    /// Returns the number of the copy. The world makes none while the sender is down.
+    fn duplicate(&mut self, message: u64) -> Result<Option<u64>, ProgramError> {
+        let copy = self.world.state.network.next_number();
+        self.world.apply(Input::Duplicate { message })?;
+        if self.world.in_flight(copy).is_none() {
+            return Ok(None);
+        }
+        self.seen = copy;
+        Ok(Some(copy))
     }
 
     fn is_wanted(&self, key: &MessageKey) -> bool {
@@ -223,7 +229,8 @@ impl Player<'_> {
                 any_passes |= passes;
                 if self.is_wanted(&key) {
                     self.delayed.extend((key.reply && !passes).then_some(key.from));
-                    let message = if passes { self.duplicate(message)? } else { message };
+                    let kept = if passes { self.duplicate(message)? } else { Some(message) };
+                    let Some(message) = kept else { continue };
                     self.world.apply(Input::Hold { message })?;
                     self.held.push((key, message));
                 } else if !passes {

@@ -7,7 +7,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 
 use super::story::{Quiet, Story, VERSION, check_servers};
-use super::{Comparison, Ending, Verdict, WhatIf, narration, player};
+use super::{Comparison, Doubt, Ending, Verdict, WhatIf, narration, player};
+use crate::checkers::Conclusion;
 use crate::format::value::{FieldError, check_range};
 use crate::hosted::handlers::Guest;
 use crate::hosted::program::ProgramError;
@@ -20,9 +21,9 @@ const SPEED_RUN: u64 = 300;
 /// From this run on, every so many runs are checked for violations that do no harm.
 const SAMPLES_FROM_RUN: u64 = 2_000;
 const RUNS_PER_SAMPLE: u64 = 25;
-/// A stall or random code depends on draws that the search does not share with the replay.
+/// A quiet period depends on delays that the search does not share with the replay.
 const SEEDS_PER_STORY: u32 = 3;
-/// A kind of story is no longer asked for once the replay has refuted this many.
+/// Stalls or errors are no longer asked for once the replay has refuted this many.
 const REFUTED_MAX: u32 = 20;
 /// The most answers for one run. The search shrinks a story with one answer per attempt.
 const ANSWERS_PER_RUN_MAX: u32 = 200_000;
@@ -44,6 +45,50 @@ pub struct Findings {
     /// The `kind`, `text` and `line` of a failure that has ended the search, and that no replay shows.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub problem: Option<Value>,
+    /// What could not be checked, and may hide a graver verdict.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub doubts: Vec<Doubt>,
+}
+
+impl Findings {
+    /// Whether the runs so far are free of harm, stalls and errors.
+    #[must_use]
+    pub fn conclusion(&self) -> Conclusion {
+        if self.verdict >= Verdict::Throws {
+            Conclusion::Violated
+        } else if !self.doubts.is_empty() {
+            Conclusion::Undecided
+        } else if self.runs == 0 {
+            Conclusion::NotChecked
+        } else {
+            Conclusion::Holds
+        }
+    }
+}
+
+/// The numbers of runs that gave no result.
+#[derive(Default)]
+struct Unconfirmed {
+    /// The claims that the replay has refuted.
+    harms: u64,
+    stalls: u32,
+    errors: u32,
+    cut_short: u64,
+}
+
+impl Unconfirmed {
+    /// Only what could outrank the verdict is a doubt. A few refuted stalls and errors are none: the search waits less
+    /// than the replay, and has other delays.
+    fn doubts(&self, verdict: Verdict) -> Vec<Doubt> {
+        let may_be_unsafe = verdict < Verdict::Unsafe;
+        let doubts = [
+            (may_be_unsafe && self.harms > 0).then_some(Doubt::RefutedHarm { runs: self.harms }),
+            (may_be_unsafe && self.cut_short > 0).then_some(Doubt::CutShort { runs: self.cut_short }),
+            (verdict < Verdict::Stalls && self.stalls >= REFUTED_MAX).then_some(Doubt::StallsAbandoned),
+            (verdict < Verdict::Throws && self.errors >= REFUTED_MAX).then_some(Doubt::ErrorsAbandoned),
+        ];
+        doubts.into_iter().flatten().collect()
+    }
 }
 
 /// A search for the gravest thing that a change does. The same seed gives the same findings.
@@ -54,8 +99,7 @@ pub struct WhatIfSearch<G> {
     findings: Findings,
     /// The number of times that the evidence was replaced.
     revision: u32,
-    refuted_stalls: u32,
-    refuted_errors: u32,
+    unconfirmed: Unconfirmed,
     /// The number of answers since the last run.
     answers: u32,
     has_timed: bool,
@@ -76,6 +120,8 @@ enum Claim {
 struct Answer {
     /// Whether a run is complete.
     ran: bool,
+    /// Whether that run has reached the search's limit of calls.
+    cut_short: bool,
     claim: Option<Claim>,
     story: Value,
     /// The interpreter has stopped the search.
@@ -90,9 +136,9 @@ impl<G: Guest> WhatIfSearch<G> {
     pub fn new(proposer: G, servers: &[u32], seed: u32) -> Result<Self, Box<FieldError>> {
         check_range("servers.length", servers.len() as u64, 1, SIZES_MAX)?;
         servers.iter().copied().try_for_each(check_servers)?;
-        let (findings, revision, refuted_stalls, refuted_errors, answers, has_timed) = Default::default();
+        let (findings, revision, unconfirmed, answers, has_timed) = Default::default();
         let servers = servers.to_vec();
-        Ok(Self { proposer, servers, seed, findings, revision, refuted_stalls, refuted_errors, answers, has_timed })
+        Ok(Self { proposer, servers, seed, findings, revision, unconfirmed, answers, has_timed })
     }
 
     /// The result so far.
@@ -110,6 +156,12 @@ impl<G: Guest> WhatIfSearch<G> {
     /// # Errors
     /// If a guest is broken.
     pub fn advance(&mut self, rafts: &mut WhatIf<G>, runs_max: u64) -> Result<bool, ProgramError> {
+        let goes_on = self.work(rafts, runs_max);
+        self.findings.doubts = self.unconfirmed.doubts(self.findings.verdict);
+        goes_on
+    }
+
+    fn work(&mut self, rafts: &mut WhatIf<G>, runs_max: u64) -> Result<bool, ProgramError> {
         let Findings { runs, verdict, is_final, .. } = self.findings;
         if is_final {
             return Ok(false);
@@ -126,12 +178,17 @@ impl<G: Guest> WhatIfSearch<G> {
         let answer = self.ask(&self.request(rafts))?;
         self.answers = if answer.ran { 0 } else { self.answers + 1 };
         self.findings.runs += u64::from(answer.ran);
+        self.unconfirmed.cut_short += u64::from(answer.cut_short);
         if let Some(problem) = answer.error {
             self.end_with(rafts, problem)?;
         } else if self.answers > ANSWERS_PER_RUN_MAX {
             self.end_with(rafts, disturbed())?;
-        } else if let (Some(claim), Some(story)) = (answer.claim, story_in(&answer.story)) {
-            self.check(rafts, claim, story)?;
+        } else if let Some(claim) = answer.claim {
+            match story_in(&answer.story) {
+                Some(story) => self.check(rafts, claim, story)?,
+                // It exceeds a limit of stories, such as the length of a timer's name.
+                None => self.refute(claim),
+            }
         }
         Ok(true)
     }
@@ -141,9 +198,9 @@ impl<G: Guest> WhatIfSearch<G> {
         json!({
             "do": "search", "servers": self.servers, "seed": self.seed, "timeout_ms": rafts.pace.timeout_us / 1_000,
             // After a refuted stall, the search waits longer before it claims the next.
-            "patience": rafts.pace.stretch * u64::from(1 + self.refuted_stalls.min(4)),
-            "stalls": verdict < Verdict::Stalls && self.refuted_stalls < REFUTED_MAX,
-            "errors": verdict < Verdict::Throws && self.refuted_errors < REFUTED_MAX,
+            "patience": rafts.pace.stretch * u64::from(1 + self.unconfirmed.stalls.min(4)),
+            "stalls": verdict < Verdict::Stalls && self.unconfirmed.stalls < REFUTED_MAX,
+            "errors": verdict < Verdict::Throws && self.unconfirmed.errors < REFUTED_MAX,
             "sample": comparison.is_none() && runs >= SAMPLES_FROM_RUN && runs.is_multiple_of(RUNS_PER_SAMPLE),
         })
     }
@@ -160,26 +217,32 @@ impl<G: Guest> WhatIfSearch<G> {
             Claim::Error => Verdict::Throws,
             Claim::Sample => return self.check_sample(rafts, story),
         };
-        for seed in 1..=SEEDS_PER_STORY {
-            story.seed = seed;
+        for _ in 0..SEEDS_PER_STORY {
             let comparison = rafts.judge(&story)?;
             let is_at_limit = comparison.changed.ending.is_at_limit();
             self.keep(rafts, comparison)?;
             if is_at_limit {
                 // Each further quiet period would take seconds to end alike.
-                self.refuted_stalls = REFUTED_MAX;
+                self.unconfirmed.stalls = REFUTED_MAX;
             }
-            if self.findings.verdict >= claimed
-                || self.findings.is_final
-                || is_at_limit
-                || !self.servers.contains(&story.servers)
-            {
+            if self.findings.verdict >= claimed || !self.servers.contains(&story.servers) {
                 return Ok(());
+            } else if self.findings.is_final || is_at_limit {
+                break;
             }
+            story.seed = story.seed.wrapping_add(1);
         }
-        self.refuted_stalls += u32::from(claim == Claim::Stall);
-        self.refuted_errors += u32::from(claim == Claim::Error);
+        self.refute(claim);
         Ok(())
+    }
+
+    const fn refute(&mut self, claim: Claim) {
+        match claim {
+            Claim::Harm => self.unconfirmed.harms += 1,
+            Claim::Stall => self.unconfirmed.stalls += 1,
+            Claim::Error => self.unconfirmed.errors += 1,
+            Claim::Sample => {}
+        }
     }
 
     /// Keeps a comparison if it is graver than the findings.

@@ -2,7 +2,7 @@
 
 use std::fmt::{self, Display};
 
-use super::{Comparison, Ending, Measure, RanLine};
+use super::{Comparison, Ending, Measure, RanLine, Side};
 use crate::hosted::failure::Symptom;
 
 impl Display for Ending {
@@ -24,6 +24,14 @@ impl Display for Ending {
             }
             Self::NoHarm => f.write_str("Nobody is harmed."),
         }
+    }
+}
+
+impl Side {
+    /// The ending with its pattern, in English.
+    #[must_use]
+    pub fn ending_text(&self) -> String {
+        self.pattern.map_or_else(|| self.ending.to_string(), |pattern| format!("{} {pattern}", self.ending))
     }
 }
 
@@ -55,6 +63,6 @@ impl Display for Comparison {
                 writeln!(f, "    Unchanged: {usual}")?;
             }
         }
-        write!(f, "{}\nUnchanged: {}", self.changed.ending, self.unchanged.ending)
+        write!(f, "{}\nUnchanged: {}", self.changed.ending_text(), self.unchanged.ending_text())
     }
 }

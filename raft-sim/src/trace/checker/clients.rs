@@ -44,7 +44,7 @@ impl TraceChecker {
             }
             TraceEvent::Answer(_, value) => self.history.answered(now, which, value.clone()),
             _ => {
-                self.history.ended(now, which);
+                self.history.ended(which);
                 Ok(())
             }
         };

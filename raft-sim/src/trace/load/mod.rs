@@ -11,6 +11,7 @@ pub use error::{LoadError, LoadErrorKind, Skipped};
 use early::EarlyLines;
 
 use super::convert::{self, Builder, Converter};
+use super::verdicts::EarlierRuns;
 use super::version_2::FullHeader;
 use super::{Format, Limits, OnError, Source, TraceCheck, syntax};
 use crate::checkers::Property;
@@ -77,6 +78,7 @@ pub struct Loader {
     selected_run: Option<u32>,
     /// The earlier run that is the result.
     result: Option<Box<TraceCheck>>,
+    pub(super) earlier_runs: EarlierRuns,
     converter: Option<(Format, Box<dyn Converter>)>,
     decoder: Decoder,
     file_names: Vec<String>,
@@ -105,6 +107,7 @@ impl Loader {
             run: 1,
             selected_run: None,
             result: None,
+            earlier_runs: EarlierRuns::default(),
             lines_used: Vec::new(),
             converter: options.format.map(|format| (format, format.converter())),
             decoder: Decoder::default(),
@@ -262,6 +265,7 @@ impl Loader {
             if self.selected_run.is_some() || check.finds_violation() {
                 self.result = Some(Box::new(check));
             } else {
+                self.earlier_runs.add(check.input.run, &check.check.verdicts());
                 self.problems = check.input.problems;
             }
         }

@@ -32,7 +32,7 @@ const ANY: u32 = 0;
 #[derive(Debug, Default)]
 pub(super) struct Causes {
     sorted: Vec<(Key, EventId)>,
-    /// Whether the simulator wrote the trace. It gives a duplicated message the next number and no `send`.
+    /// Whether the simulator wrote the trace. Up to 0.1.3 it gave a duplicated message the next number and no `send`.
     simulated: bool,
 }
 
@@ -46,7 +46,7 @@ fn term_ends(from: Index, entries: &[Entry]) -> impl Iterator<Item = EntryId> {
 
 impl Causes {
     pub(super) fn new<'a>(header: &Header, events: &Events, lanes: impl Iterator<Item = &'a [EventId]>) -> Self {
-        let mut causes = Self { sorted: Vec::new(), simulated: header.about.starts_with("raft-sim ") };
+        let mut causes = Self { sorted: Vec::new(), simulated: header.is_simulated() };
         for lane in lanes {
             causes.add_lane(events, lane, header.observed.contains(&Observed::Save));
         }

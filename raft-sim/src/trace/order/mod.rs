@@ -40,7 +40,7 @@ pub struct TraceCheck {
     servers: usize,
     /// The corrected time and the next event of each lane.
     heads: Vec<Option<(Time, EventId)>>,
-    check: OrderedCheck,
+    pub(super) check: OrderedCheck,
     order: Vec<EventId>,
     /// Whether the order so far differs from the written one.
     reordered: bool,
@@ -302,6 +302,9 @@ impl TraceCheck {
             return Err(error);
         }
         let mut verdicts = self.check.verdicts();
+        for verdict in &mut verdicts {
+            self.input.earlier_runs.amend(verdict);
+        }
         for held in verdicts.iter_mut().filter(|verdict| verdict.verdict == Outcome::Holds) {
             let early_commit = self.early_commit.filter(|_| held.property == Property::CommittedIsDurable);
             held.gaps.extend(early_commit.map(|source| Gap::CommitOrder { source }));
@@ -336,6 +339,7 @@ impl TraceCheck {
             untimed: self.input.builder.untimed,
             full_header: self.check.header,
             verdicts,
+            earlier_runs: self.input.earlier_runs.conclusion,
             events: self.events,
             order: self.order,
             annotations: self.input.builder.annotations,

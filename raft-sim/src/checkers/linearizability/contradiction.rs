@@ -1,0 +1,88 @@
+//! Reduces a history without an order to the operations that contradict each other.
+//!
+//! An operation is innocent if there is still no order when it constrains nothing. For a read, that means leaving it out.
+//! A write or append becomes optional. If a named read shows its text, it may also take effect at any time, and repeatedly.
+
+use super::problem::{Failure, Item, Problem, Work};
+use super::search::find_order;
+use super::{ClientOperation, NEVER, OperationKind, occurrences};
+
+/// The most operations in an explanation. Of a larger contradiction, the latest ones are named.
+const NAMED_MAX: usize = 16;
+
+/// The operations that contradict the read with the request `read`, in the order of their requests, and then that read.
+pub(super) fn contradiction(problem: &Problem<'_>, read: u64, work: &mut Work) -> Vec<ClientOperation> {
+    let mut is_named = vec![true; problem.items.len()];
+    // Reads go first: a missed write is a plainer explanation than another read that shows it.
+    for reads in [true, false] {
+        let suspects = problem.positions(&|_, item| item.operation.is_read() == reads && item.asked != read);
+        acquit(problem, &suspects, &mut is_named, work);
+    }
+    let mut named = Problem { items: Vec::new(), ..*problem };
+    for at in problem.positions(&|at, _| is_named[at]) {
+        let item = problem.items[at];
+        let sort_key = if item.asked == read { NEVER } else { item.asked };
+        named.add(Item { answered: sort_key, ..item });
+    }
+    // The other operations only exclude that an unknown earlier value had the same text.
+    if let [earlier @ .., read] = &named.items[..]
+        && let Some(append) = earlier.iter().find(|item| is_applied_twice(problem, item.operation, read.operation))
+    {
+        return vec![append.operation.clone(), read.operation.clone()];
+    }
+    let latest = &named.items[named.items.len().saturating_sub(NAMED_MAX)..];
+    latest.iter().map(|item| item.operation.clone()).collect()
+}
+
+/// Whether `read` shows the text of an append twice, and no other change has it.
+fn is_applied_twice(problem: &Problem<'_>, append: &ClientOperation, read: &ClientOperation) -> bool {
+    let text = append.text();
+    let sources =
+        problem.positions(&|_, item| !item.operation.is_read() && occurrences(item.operation.text(), text) > 0);
+    append.kind == OperationKind::Append && sources.len() == 1 && occurrences(read.text(), text) > 1
+}
+
+/// Removes the innocent ones among `suspects` from `is_named`: all at once if possible, or else by halves.
+fn acquit(problem: &Problem<'_>, suspects: &[usize], is_named: &mut [bool], work: &mut Work) {
+    for &at in suspects {
+        is_named[at] = false;
+    }
+    let order = relaxed(problem, is_named, work).and_then(|relaxed| find_order(&relaxed, work));
+    if matches!(order, Err(Failure::Impossible)) {
+        return;
+    }
+    for &at in suspects {
+        is_named[at] = true;
+    }
+    if suspects.len() > 1 {
+        let (older, newer) = suspects.split_at(suspects.len() / 2);
+        acquit(problem, older, is_named, work);
+        acquit(problem, newer, is_named, work);
+    }
+}
+
+/// The problem in which only the named operations constrain the order.
+fn relaxed<'a>(problem: &Problem<'a>, is_named: &[bool], work: &mut Work) -> Result<Problem<'a>, Failure> {
+    work.spend(problem.items.len())?;
+    let reads = problem.positions(&|at, item| is_named[at] && item.operation.is_read());
+    let mut relaxed = Problem { items: Vec::new(), ..*problem };
+    for (at, &item) in problem.items.iter().enumerate() {
+        if is_named[at] {
+            relaxed.add(item);
+        } else if !item.operation.is_read() {
+            work.spend(reads.len())?;
+            relaxed.add(Item { is_required: false, ..item });
+            let shown_by = |&read: &usize| occurrences(problem.items[read].operation.text(), item.operation.text());
+            let shown: usize = reads.iter().map(shown_by).sum();
+            // Of several equal changes, naming the latest is enough.
+            let is_repeated =
+                || problem.items[at + 1..].iter().any(|later| later.operation.has_effect_of(item.operation));
+            if shown > 0 && !is_repeated() {
+                for _ in 0..shown.min(NAMED_MAX) {
+                    relaxed.add(Item { asked: 0, answered: NEVER, is_required: false, ..item });
+                }
+            }
+        }
+    }
+    Ok(relaxed)
+}

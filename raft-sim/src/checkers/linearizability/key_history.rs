@@ -1,0 +1,336 @@
+//! Keeps an order of one key's operations while requests and answers arrive, and discards old ones.
+
+use std::sync::Arc;
+
+use raft_core::Time;
+
+use super::contradiction::contradiction;
+use super::need::Need;
+use super::problem::{Failure, Item, Problem, Work};
+use super::search::find_order;
+use super::{ClientOperation, Limits, NEVER, OperationKind, Verdict};
+
+/// The most operations in the order, in windows. It bounds the memory while one operation stays open.
+const WINDOWS_MAX: usize = 32;
+/// Spent work returns over this number of requests. That bounds the time for a history of many hard reads.
+const REQUESTS_PER_REFILL: usize = 256;
+
+/// A key's value.
+#[derive(Clone, Debug)]
+pub(crate) enum Value {
+    /// `None` if the key was never written.
+    Known(Option<String>),
+    Unknown,
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+enum Place {
+    /// It has not taken effect in the order.
+    Pending,
+    Ordered,
+    /// It precedes the part of the order that can still change.
+    Fixed,
+}
+
+/// A stored operation. The tick of its request identifies it.
+#[derive(Clone, Debug)]
+struct Stored {
+    /// Shared between the clones of a world.
+    operation: Arc<ClientOperation>,
+    asked: u64,
+    answered: u64,
+    place: Place,
+    is_abandoned: bool,
+    /// Whether it overlaps no other operation.
+    is_alone: bool,
+}
+
+impl Stored {
+    /// The item for a history that starts after the tick `start`.
+    fn item(&self, start: u64) -> Item<'_> {
+        let Self { asked, answered, .. } = *self;
+        Item { operation: &self.operation, asked, answered, is_required: asked > start && answered != NEVER }
+    }
+}
+
+/// The recent operations on one key, and an order that explains their answers.
+#[derive(Clone, Debug)]
+pub(crate) struct KeyHistory {
+    limits: Limits,
+    /// Counts requests and answers.
+    clock: u64,
+    /// In the order of their requests.
+    operations: Vec<Stored>,
+    order: Vec<u64>,
+    /// The value before the first operation of `order`.
+    base: Value,
+    /// Whether every valid order has the same fixed operations first, and `base` after them.
+    is_base_certain: bool,
+    /// Every operation that may take effect after this tick is stored. [`NEVER`] once an abandoned one was discarded.
+    complete_after: u64,
+    restarted_at: u64,
+    /// The number of operations that may still take effect.
+    unanswered: usize,
+    /// Old operations are discarded when this number is stored.
+    discard_at: usize,
+    work_left: usize,
+}
+
+impl KeyHistory {
+    pub(crate) const fn new(base: Value, limits: Limits) -> Self {
+        Self {
+            limits,
+            clock: 0,
+            operations: Vec::new(),
+            order: Vec::new(),
+            base,
+            is_base_certain: true,
+            complete_after: 0,
+            restarted_at: 0,
+            unanswered: 0,
+            discard_at: 0,
+            work_left: limits.work,
+        }
+    }
+
+    /// The number of stored operations.
+    #[cfg(test)]
+    pub(crate) const fn stored(&self) -> usize {
+        self.operations.len()
+    }
+
+    /// Records a request, and returns its number.
+    pub(crate) fn ask(&mut self, operation: ClientOperation) -> u64 {
+        if self.operations.len() >= self.discard_at {
+            self.fix_old_order();
+            self.discard_old_operations();
+        }
+        self.work_left = self.limits.work.min(self.work_left + self.limits.work / REQUESTS_PER_REFILL);
+        self.clock += 1;
+        self.unanswered += 1;
+        self.operations.push(Stored {
+            operation: Arc::new(operation),
+            asked: self.clock,
+            answered: NEVER,
+            place: Place::Pending,
+            is_abandoned: false,
+            is_alone: false,
+        });
+        self.clock
+    }
+
+    /// An operation that is still stored.
+    pub(crate) fn get(&self, number: u64) -> Option<&ClientOperation> {
+        Some(&self.operations[self.find(number)?].operation)
+    }
+
+    /// Notes that a server has applied an operation. This is only a hint: with it, correct servers need no search.
+    pub(crate) fn apply(&mut self, number: u64) {
+        let Some(at) = self.find(number) else { return };
+        let stored = &mut self.operations[at];
+        if stored.place == Place::Pending && !stored.operation.is_read() {
+            stored.place = Place::Ordered;
+            self.order.push(number);
+        }
+    }
+
+    /// Checks an answer. `shows` is the result of a read.
+    pub(crate) fn answer(&mut self, number: u64, now: Time, shows: Option<String>) -> Verdict {
+        let Some(at) = self.find(number) else { return Verdict::Undecided };
+        let stored = &mut self.operations[at];
+        self.unanswered -= 1;
+        stored.is_alone = self.unanswered == 0 && stored.asked == self.clock;
+        self.clock += 1;
+        (stored.answered, stored.is_abandoned) = (self.clock, false);
+        let operation = Arc::make_mut(&mut stored.operation);
+        operation.answered_us = Some(now);
+        if !operation.is_read() {
+            self.apply(number);
+            return Verdict::Ok;
+        }
+        operation.value = shows;
+        if number <= self.restarted_at {
+            self.operations.remove(at);
+            return Verdict::Ok;
+        }
+        let verdict = self.place_read(at);
+        if !matches!(verdict, Verdict::Ok) {
+            self.restart();
+        }
+        verdict
+    }
+
+    /// Records that a client no longer waits for an answer.
+    pub(crate) fn abandon(&mut self, number: u64) {
+        let Some(at) = self.find(number) else { return };
+        if self.operations[at].operation.is_read() {
+            self.operations.remove(at);
+            self.unanswered -= 1;
+        } else {
+            self.operations[at].is_abandoned = true;
+        }
+    }
+
+    #[inline(never)]
+    fn position(&self, number: u64) -> usize {
+        self.operations.partition_point(|stored| stored.asked < number)
+    }
+
+    fn find(&self, number: u64) -> Option<usize> {
+        let at = self.position(number);
+        (self.operations.get(at)?.asked == number).then_some(at)
+    }
+
+    /// The operation at a position of the order.
+    fn ordered(&self, at: usize) -> &Stored {
+        &self.operations[self.position(self.order[at])]
+    }
+
+    /// The first position of the order that follows all operations which were answered before `tick`.
+    fn first_position_after(&self, tick: u64) -> usize {
+        (0..self.order.len()).rfind(|&at| self.ordered(at).answered < tick).map_or(0, |at| at + 1)
+    }
+
+    /// Whether the value before a position of the order meets a need. `None` if that depends on an unknown value.
+    fn meets(&self, position: usize, need: &Need<'_>) -> Option<bool> {
+        let mut need = need.clone();
+        for at in (0..position).rev() {
+            let operation = &self.ordered(at).operation;
+            match need.before(operation, self.limits.appends) {
+                Some(earlier) if operation.kind == OperationKind::Append => need = earlier,
+                earlier => return Some(earlier.is_some()),
+            }
+        }
+        let Value::Known(base) = &self.base else { return None };
+        Some(need.allows(base.as_deref()))
+    }
+
+    fn place_read(&mut self, at: usize) -> Verdict {
+        let Stored { operation, asked: read, .. } = &self.operations[at];
+        let (read, need) = (*read, Need::of_read(operation));
+        let first = self.first_position_after(read);
+        if let Some(position) = (first..=self.order.len()).find(|&position| self.meets(position, &need) == Some(true)) {
+            self.order.insert(position, read);
+            self.operations[at].place = Place::Ordered;
+            return Verdict::Ok;
+        }
+        let (mut work, mut depth) = (Work(self.work_left), 8);
+        loop {
+            let kept = first.saturating_sub(depth);
+            let verdict = self.reorder(kept, read, &mut work);
+            if kept == 0 || !matches!(verdict, Verdict::Undecided) {
+                self.work_left = work.0;
+                return verdict;
+            }
+            depth *= 3;
+        }
+    }
+
+    /// Searches for an order that keeps the first `kept` operations, or else for a violation in about the others.
+    fn reorder(&mut self, kept: usize, read: u64, work: &mut Work) -> Verdict {
+        let start_meets = |need: &Need<'_>| self.meets(kept, need) != Some(false);
+        let mut problem = Problem { items: Vec::new(), appends: self.limits.appends, start_meets: &start_meets };
+        for at in kept..self.order.len() {
+            problem.add(self.ordered(at).item(self.restarted_at));
+        }
+        for stored in &self.operations {
+            if stored.place == Place::Pending && (stored.asked == read || !stored.operation.is_read()) {
+                problem.add(stored.item(self.restarted_at));
+            }
+        }
+        match find_order(&problem, work) {
+            Ok(end) => {
+                self.replace_end(kept, &end);
+                return Verdict::Ok;
+            }
+            _ if self.complete_after == NEVER => return Verdict::Undecided,
+            Err(Failure::Impossible) if kept == 0 && self.is_base_certain => {}
+            Err(_) => {
+                let start = self.order[..kept].last().map_or(0, |&asked| asked).max(self.complete_after);
+                if !matches!(find_order(&self.history_after(start, start), work), Err(Failure::Impossible)) {
+                    return Verdict::Undecided;
+                }
+                // The explanation may name an older write, whose value the read returned.
+                problem = self.history_after(start, 0);
+            }
+        }
+        Verdict::Violated(contradiction(&problem, read, &mut Work(self.limits.work)))
+    }
+
+    /// The history after the tick `start`, from any value. Earlier changes are optional, if answered after `oldest`.
+    fn history_after(&self, start: u64, oldest: u64) -> Problem<'_> {
+        let mut problem = Problem { items: Vec::new(), appends: self.limits.appends, start_meets: &|_| true };
+        for stored in &self.operations {
+            let item = stored.item(start);
+            if item.is_required || (item.answered > oldest && !item.operation.is_read()) {
+                problem.add(item);
+            }
+        }
+        problem
+    }
+
+    /// Replaces all after the first `kept` operations of the order. `end` starts with the last one.
+    fn replace_end(&mut self, kept: usize, end: &[u64]) {
+        for &number in &self.order[kept..] {
+            let at = self.position(number);
+            let stored = &mut self.operations[at];
+            // An answered operation stays out of the new order only if it took effect before a restart.
+            stored.place = if stored.answered == NEVER { Place::Pending } else { Place::Fixed };
+        }
+        self.order.truncate(kept);
+        for &number in end.iter().rev() {
+            let at = self.position(number);
+            self.operations[at].place = Place::Ordered;
+            self.order.push(number);
+        }
+    }
+
+    fn restart(&mut self) {
+        self.operations.retain_mut(|stored| {
+            stored.place = Place::Pending;
+            stored.answered == NEVER
+        });
+        self.order.clear();
+        (self.base, self.is_base_certain) = (Value::Unknown, false);
+        self.restarted_at = self.clock;
+        self.complete_after = self.complete_after.max(self.clock);
+    }
+
+    /// Moves the part of the order that precedes the window into `base`.
+    fn fix_old_order(&mut self) {
+        let Limits { window, appends, .. } = self.limits;
+        let oldest_open = self.operations.iter().find(|stored| stored.answered == NEVER && !stored.is_abandoned);
+        let before_open = self.first_position_after(oldest_open.map_or(NEVER, |stored| stored.asked));
+        let count = before_open.saturating_sub(window).max(self.order.len().saturating_sub(window * WINDOWS_MAX));
+        for &number in &self.order[..count] {
+            let at = self.position(number);
+            let Stored { operation, place, is_alone, .. } = &mut self.operations[at];
+            *place = Place::Fixed;
+            let is_append = operation.kind == OperationKind::Append;
+            match &mut self.base {
+                Value::Unknown if is_append => {}
+                Value::Known(Some(value)) if is_append && !appends.replaces(value.len() + operation.text().len()) => {
+                    value.push_str(operation.text());
+                }
+                base => *base = Value::Known(operation.value.clone()),
+            }
+            self.is_base_certain = *is_alone && (self.is_base_certain || !is_append);
+            self.complete_after = self.complete_after.max(number);
+        }
+        self.order.drain(..count);
+    }
+
+    fn discard_old_operations(&mut self) {
+        let is_spare = |stored: &Stored| stored.is_abandoned && stored.place != Place::Ordered;
+        let mut spare = self.operations.iter().filter(|stored| is_spare(stored)).count();
+        self.operations.retain_mut(|stored| {
+            if spare > self.limits.abandoned && is_spare(stored) {
+                spare -= 1;
+                self.complete_after = NEVER;
+                return false;
+            }
+            stored.place != Place::Fixed || stored.answered >= self.complete_after
+        });
+        self.discard_at = self.operations.len() + self.limits.window;
+    }
+}

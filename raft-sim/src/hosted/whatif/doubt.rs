@@ -1,0 +1,38 @@
+//! The reasons for which a search without a find is undecided.
+
+use std::fmt;
+
+use serde::Serialize;
+
+/// Something that a search could not check.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[non_exhaustive]
+#[expect(missing_docs, reason = "each variant explains its field")]
+pub enum Doubt {
+    /// The search saw harm in this many `runs`, and their replays showed none.
+    RefutedHarm { runs: u64 },
+    /// This many `runs` reached the limit of calls before their last step.
+    CutShort { runs: u64 },
+    /// Stalls are no longer searched for.
+    StallsAbandoned,
+    /// Errors are no longer searched for.
+    ErrorsAbandoned,
+}
+
+impl fmt::Display for Doubt {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::RefutedHarm { runs } => write!(
+                f,
+                "In {runs} of the runs the search saw harm that the replay did not repeat. \
+                 Search longer, and check that the servers share no objects."
+            ),
+            Self::CutShort { runs } => {
+                write!(f, "{runs} of the runs ended early, because the servers send too many messages.")
+            }
+            Self::StallsAbandoned => f.write_str("The search for stalls ended early, because no replay confirmed one."),
+            Self::ErrorsAbandoned => f.write_str("The search for errors ended early, because no replay confirmed one."),
+        }
+    }
+}

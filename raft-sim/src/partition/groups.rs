@@ -1,0 +1,220 @@
+//! The groups of a partitioned network, and whether each can commit (P§5.2, P§5.3, P§6).
+
+use raft_core::{Configuration, Index, ServerId, Term};
+use serde::Serialize;
+
+use crate::net::Link;
+use crate::util::index_of;
+use crate::world::World;
+use crate::world::node::Node;
+
+/// Servers that links join, directly or through each other, and that are cut off from all other servers.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Group {
+    /// Its servers in order, including crashed ones and those without a vote.
+    pub servers: Vec<ServerId>,
+    /// Its running leader with the highest term.
+    pub leader: Option<ServerId>,
+    /// The voters that it can count on; in joint consensus, the new ones. `None` if no member of the cluster runs in it.
+    pub voters: Option<VoterCount>,
+    /// The same for the old voters, in joint consensus only.
+    pub old_voters: Option<VoterCount>,
+    /// What becomes of a write.
+    pub outlook: Outlook,
+}
+
+/// A share of one set of voters.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+pub struct VoterCount {
+    /// The voters that run, and exchange messages with the server that leads or is best placed to.
+    pub have: usize,
+    /// All voters of the set.
+    pub of: usize,
+}
+
+/// What a group can do while links and servers stay as they are.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Outlook {
+    /// Its leader reaches a quorum.
+    Commits,
+    /// It needs a new leader, and a server can get the votes of a quorum.
+    CanElect,
+    /// It can neither commit nor elect.
+    Waits,
+    /// It has a quorum. Nothing more is known, because a rule is disabled or the servers run other code.
+    Majority,
+    /// It has no quorum. Nothing more is known, for the same reasons.
+    NoMajority,
+}
+
+/// A server that is neither crashed nor paused.
+#[derive(Clone, Copy)]
+pub(crate) struct Running<'a> {
+    pub(crate) id: ServerId,
+    pub(crate) term: Term,
+    pub(crate) leads: bool,
+    pub(crate) can_start_election: bool,
+    /// In the order that decides a vote (P§5.4.1).
+    pub(crate) log_end: (Term, Index),
+    pub(crate) configuration: &'a Configuration,
+}
+
+/// The servers and links of one moment.
+pub(crate) struct Connections<'a> {
+    /// One place for each server.
+    pub(crate) servers: Vec<Option<Running<'a>>>,
+    /// Whether neither a cut nor a wall blocks the link from one server to another.
+    pub(crate) is_open: &'a dyn Fn(ServerId, ServerId) -> bool,
+    /// Whether it is open and does not lose every message.
+    pub(crate) delivers: &'a dyn Fn(ServerId, ServerId) -> bool,
+    /// Whether the servers are known to follow all rules of Raft.
+    pub(crate) is_correct: bool,
+}
+
+impl World {
+    /// The groups into which cuts and walls divide the servers, in the order of their first servers. A connected cluster
+    /// is one group. A link that is open in one direction, flaps or loses messages still joins its servers.
+    #[must_use]
+    pub fn groups(&self) -> Vec<Group> {
+        let cluster = Connections {
+            servers: self.servers().iter().map(running).collect(),
+            is_open: &|from, to| self.link(from, to).is_some_and(Link::is_open),
+            delivers: &|from, to| self.link(from, to).is_some_and(Link::delivers),
+            is_correct: self.options().rules_off.is_empty(),
+        };
+        cluster.groups()
+    }
+}
+
+fn running(node: &Node) -> Option<Running<'_>> {
+    let server = node.server().filter(|_| !node.is_paused())?;
+    let last = server.log().last();
+    Some(Running {
+        id: server.id(),
+        term: server.current_term(),
+        leads: server.is_leader(),
+        can_start_election: server.can_start_election(),
+        log_end: (last.term, last.index),
+        configuration: server.configuration(),
+    })
+}
+
+impl<'a> Connections<'a> {
+    pub(crate) fn groups(mut self) -> Vec<Group> {
+        self.copy_leaders_logs();
+        let ids = || (1..self.servers.len() as u32 + 1).map(ServerId);
+        let mut groups = Vec::new();
+        // For each server, the first server of its group.
+        let mut first_of = vec![None; self.servers.len()];
+        for first in ids() {
+            if first_of[index_of(first)].is_some() {
+                continue;
+            }
+            first_of[index_of(first)] = Some(first);
+            let mut unvisited = vec![first];
+            while let Some(server) = unvisited.pop() {
+                for other in ids() {
+                    let is_new = first_of[index_of(other)].is_none();
+                    if is_new && ((self.is_open)(server, other) || (self.is_open)(other, server)) {
+                        first_of[index_of(other)] = Some(first);
+                        unvisited.push(other);
+                    }
+                }
+            }
+            groups.push(self.judge(ids().filter(|&id| first_of[index_of(id)] == Some(first)).collect()));
+        }
+        groups
+    }
+
+    /// A follower gets its leader's log, and with it the configuration, before it could time out. Judging it by its
+    /// present log would promise an election that never happens.
+    fn copy_leaders_logs(&mut self) {
+        for place in 0..self.servers.len() {
+            let Some(leader) = self.servers[place].filter(|server| server.leads) else { continue };
+            for id in leader.configuration.members() {
+                let follows = |peer: &Running<'_>| !peer.leads && peer.term <= leader.term;
+                let Some(mut follower) = self.peer(leader.id, id).filter(follows) else { continue };
+                follower.term = leader.term;
+                follower.log_end = leader.log_end;
+                follower.configuration = leader.configuration;
+                follower.can_start_election |= leader.configuration.is_voter(id);
+                self.servers[index_of(id)] = Some(follower);
+            }
+        }
+    }
+
+    /// The other server, if it runs and messages pass in both directions. A running server is its own peer.
+    fn peer(&self, server: ServerId, other: ServerId) -> Option<Running<'a>> {
+        let peer = (*self.servers.get(index_of(other))?)?;
+        (server == other || (self.delivers)(server, other) && (self.delivers)(other, server)).then_some(peer)
+    }
+
+    /// Whether the server's peers that `agree` are a quorum of its configuration.
+    fn has_quorum(&self, server: &Running<'_>, agree: &dyn Fn(Running<'_>) -> bool) -> bool {
+        server.configuration.tally(|voter| self.peer(server.id, voter).is_some_and(agree)).reached()
+    }
+
+    fn commits(&self, server: &Running<'_>) -> bool {
+        // One reply with a later term ends the leadership (P§5.1).
+        let deposes = |&member: &ServerId| self.peer(server.id, member).is_some_and(|peer| peer.term > server.term);
+        // So does the commit of its own removal (D§4.2.2).
+        let stays_leader = server.leads && server.configuration.is_voter(server.id);
+        stays_leader && self.has_quorum(server, &|_| true) && !server.configuration.members().iter().any(deposes)
+    }
+
+    fn can_win(&self, server: &Running<'_>) -> bool {
+        server.can_start_election && self.has_quorum(server, &|voter| voter.log_end <= server.log_end)
+    }
+
+    fn count(&self, server: &Running<'_>, voters: &[ServerId]) -> VoterCount {
+        let have = voters.iter().filter(|&&voter| self.peer(server.id, voter).is_some()).count();
+        VoterCount { have, of: voters.len() }
+    }
+
+    fn outlook(&self, server: &Running<'_>) -> Outlook {
+        if !self.is_correct {
+            return if self.has_quorum(server, &|_| true) { Outlook::Majority } else { Outlook::NoMajority };
+        }
+        if self.commits(server) {
+            Outlook::Commits
+        } else if self.can_win(server) {
+            Outlook::CanElect
+        } else {
+            Outlook::Waits
+        }
+    }
+
+    /// The group does as well as its best-placed server.
+    fn judge(&self, servers: Vec<ServerId>) -> Group {
+        let outlook = if self.is_correct { Outlook::Waits } else { Outlook::NoMajority };
+        let mut group = Group { servers, leader: None, voters: None, old_voters: None, outlook };
+        let mut leader_term = None;
+        let mut best_rank = None;
+        for &id in &group.servers {
+            let Some(server) = &self.servers[index_of(id)] else { continue };
+            if server.leads && Some(server.term) > leader_term {
+                leader_term = Some(server.term);
+                group.leader = Some(id);
+            }
+            let voters = self.count(server, server.configuration.voters());
+            let outlook = self.outlook(server);
+            let success = match outlook {
+                Outlook::Commits => 2,
+                Outlook::CanElect | Outlook::Majority => 1,
+                Outlook::Waits | Outlook::NoMajority => 0,
+            };
+            // Among equals, the newest log has the configuration that counts.
+            let rank = Some((success, server.log_end, voters.have));
+            if voters.of > 0 && rank > best_rank {
+                best_rank = rank;
+                group.outlook = outlook;
+                group.voters = Some(voters);
+                group.old_voters = server.configuration.old_voters().map(|old| self.count(server, old));
+            }
+        }
+        group
+    }
+}
