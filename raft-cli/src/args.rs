@@ -6,7 +6,6 @@ mod traces;
 use std::num::NonZeroUsize;
 use std::ops::Range;
 use std::path::PathBuf;
-use std::str::FromStr;
 
 use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
 use clap::{Parser, Subcommand, ValueEnum};
@@ -14,6 +13,7 @@ use raft_core::Rule;
 use raft_sim::explore::{FeatureSet, Shares, SmallWorld};
 use raft_sim::soak::profiles::Plan;
 
+pub(crate) use shards::Shard;
 pub(crate) use traces::{Check, Open, TraceInput};
 
 use crate::explore_harm::Sought;
@@ -44,7 +44,8 @@ impl Args {
 }
 
 const EXIT_CODES: &str = "Exit codes: 0 all properties hold, 1 one does not or an expectation is not met, 2 there is \
-    no verdict (wrong arguments, unreadable files, output closed before a violation was found).";
+    no verdict (an undecided check, nothing to check, wrong arguments, unreadable files, output closed \
+    before a violation was found).";
 
 #[derive(Subcommand, Debug)]
 pub(crate) enum Task {
@@ -123,7 +124,8 @@ The exit code is then 0 if the state was reached, and 1 otherwise.";
 const EXHAUST_HELP: &str = "\
 The search is breadth-first, so a counterexample has the fewest possible steps. The summary states the bounds reached \
 and the features not covered. A lost message is one that is never delivered, so a loss takes no step.
-The exit code is 0 if no violation was found, even if the time or memory limit stopped the search.";
+The exit code is 0 if no violation was found, even if the time or memory limit stopped the search. The result then \
+reads \"undecided\".";
 
 const RULES_HELP: &str = "\
 Prints one line of JSON per rule. For each search it has the first seed, the number of runs, the CPU time, and the check \
@@ -135,7 +137,8 @@ violated property, the number of steps after shrinking, and the time spent shrin
 counterexample, encoded as in a page link after #r=. The exit code is 1 if a search reached its limit.";
 
 const SOAK_HELP: &str = "\
-Prints one line of JSON per run, with its verdict. With --out, an interrupted soak resumes where it stopped.";
+Prints one line of JSON per run, with its verdict. With --out, an interrupted soak resumes where it stopped. \
+A file of other settings or of another version is refused. If no run fails but one is undecided, the exit code is 2.";
 
 /// Run many randomly generated scenarios and report the result of each.
 #[derive(clap::Args, Debug)]
@@ -158,7 +161,7 @@ pub(crate) struct Soak {
     /// Names of the rules to disable on all servers.
     #[arg(long, value_name = "RULE,...", value_delimiter = ',', value_parser = rule)]
     pub(crate) rules_off: Vec<Rule>,
-    /// Version of the scenarios. With 2, servers replicate as those of raft-node do, and repeated data fails a run.
+    /// Version of the scenarios. With 3, servers replicate as those of raft-node do. From 2, repeated data fails a run.
     #[arg(long, value_name = "N", default_value = "1")]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(raft_sim::Scenario::VERSION_MAX)))]
     pub(crate) scenario_version: u32,
@@ -205,10 +208,10 @@ pub(crate) struct Explore {
     /// Seed for all random choices.
     #[arg(long, default_value = "0")]
     pub(crate) seed: u64,
-    /// Range of epochs; B is excluded. With `--goal harm`, whose epochs are longer, the default is 0..250.
-    #[arg(long, value_name = "A..B", default_value = "0..10000", value_parser = seeds)]
-    #[arg(default_value_if("goal", "harm", "0..250"))]
-    pub(crate) epochs: Range<u64>,
+    /// Range of epochs; B is excluded. Default: 0..10000, or 0..250 with `--goal harm`, whose epochs are longer.
+    /// With --merge, the files must cover it, and the default is the range that they name.
+    #[arg(long, value_name = "A..B", value_parser = seeds)]
+    pub(crate) epochs: Option<Range<u64>>,
     /// Feature set to explore.
     #[arg(long, value_name = "FEATURES", value_parser = on())]
     pub(crate) on: Option<FeatureSet>,
@@ -317,7 +320,7 @@ fn on() -> impl TypedValueParser<Value = FeatureSet> {
         .map(|name| FeatureSet::ALL.iter().find(|(known, _)| *known == name).map_or(FeatureSet::Rule, |&(_, on)| on))
 }
 
-fn shares(text: &str) -> Result<[u32; 5], String> {
+pub(crate) fn shares(text: &str) -> Result<[u32; 5], String> {
     let numbers: Option<Vec<u32>> = text.split(',').map(|number| number.parse().ok()).collect();
     let shares = numbers.and_then(|numbers| <[u32; 5]>::try_from(numbers).ok());
     let fits =
@@ -380,7 +383,7 @@ pub(crate) struct Merge {
     /// Result files of `soak`. Each must contain at least one result.
     #[arg(required = true)]
     pub(crate) results: Vec<PathBuf>,
-    /// Range of seeds that the files must cover; B is excluded.
+    /// Range of seeds that the files must cover with each setting; B is excluded. Default: the range that they name.
     #[arg(long, value_name = "A..B", value_parser = seeds)]
     pub(crate) seeds: Option<Range<u64>>,
 }
@@ -391,32 +394,6 @@ fn plan() -> impl TypedValueParser<Value = Plan> {
     // Whatever else is not let through.
     PossibleValuesParser::new(values)
         .map(|name| Plan::ALL.iter().copied().find(|plan| plan.name() == name).unwrap_or(Plan::Calm))
-}
-
-/// A part of all seeds: those that leave `at` when divided by `of`.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(crate) struct Shard {
-    at: u64,
-    of: u64,
-}
-
-impl Shard {
-    pub(crate) const fn holds(self, seed: u64) -> bool {
-        seed % self.of == self.at
-    }
-}
-
-impl FromStr for Shard {
-    type Err = String;
-
-    fn from_str(text: &str) -> Result<Self, String> {
-        let parse = || {
-            let (at, of) = text.split_once('/')?;
-            Some(Self { at: at.parse().ok()?, of: of.parse().ok()? })
-        };
-        let shard = parse().filter(|shard| shard.at < shard.of);
-        shard.ok_or_else(|| "expected I/N with I from 0 to N - 1, such as 0/8".to_owned())
-    }
 }
 
 /// The largest range of seeds.
@@ -433,7 +410,7 @@ fn seeds(text: &str) -> Result<Range<u64>, String> {
     parse().filter(fits).ok_or_else(|| expected.to_owned())
 }
 
-fn rule(name: &str) -> Result<Rule, String> {
+pub(crate) fn rule(name: &str) -> Result<Rule, String> {
     let found = Rule::ALL.iter().find(|rule| rule.name() == name);
     let names = || Rule::ALL.iter().map(|rule| rule.name()).collect::<Vec<_>>().join(", ");
     found.copied().ok_or_else(|| format!("expected one of {}", names()))
@@ -534,6 +511,11 @@ mod tests {
         let shards: Vec<Shard> = ["0/3", "1/3", "2/3"].iter().map(|text| text.parse().unwrap()).collect();
         for seed in 0..20 {
             assert_eq!(shards.iter().filter(|shard| shard.holds(seed)).count(), 1, "{seed}");
+        }
+        for shard in shards.into_iter().chain([format!("1/{}", u64::MAX).parse().unwrap()]) {
+            for range in [0..9, 1..2, 5..20] {
+                assert!(shard.within(&range).eq(range.filter(|&seed| shard.holds(seed))), "{shard:?}");
+            }
         }
         for text in ["", "3/3", "0/0", "1", "-1/3", "1/3/5"] {
             assert!(text.parse::<Shard>().is_err(), "{text}");

@@ -8,7 +8,7 @@ use raft_sim::trace::{
     Content, Departure, Finding, Format, Gap, LeadershipTable, LoadOptions, PropertyVerdict, Source, Trace,
     Verdict as Known,
 };
-use raft_sim::{Harm, Linearizability, Property, Violation};
+use raft_sim::{Conclusion, Harm, Linearizability, Property, Violation};
 use serde::Serialize;
 
 use crate::args::Check;
@@ -25,7 +25,9 @@ const LISTED_MAX: usize = 20;
 /// The result as a line of JSON.
 #[derive(Serialize)]
 struct Outcome<'a> {
+    /// The released field, which only tells whether a violation was found.
     verdict: &'static str,
+    conclusion: Conclusion,
     lines: u64,
     facts: usize,
     left_out_count: u64,
@@ -72,6 +74,7 @@ struct Row {
     property: Property,
     #[serde(flatten)]
     known: Known,
+    conclusion: Conclusion,
     gaps: Vec<Gap>,
 }
 
@@ -133,7 +136,11 @@ pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error
         }
         report(&trace, &files, out)?;
     }
-    Ok(if holds(&trace) { Verdict::Holds } else { Verdict::Fails })
+    Ok(match trace.conclusion() {
+        // The result for a log is its table of leaders, also if it has no terms to check.
+        Conclusion::NotChecked if is_log(&trace) => Verdict::Holds,
+        conclusion => conclusion.into(),
+    })
 }
 
 /// Whether the input is the ordinary log of a system.
@@ -141,17 +148,18 @@ const fn is_log(trace: &Trace) -> bool {
     !trace.statements.is_empty()
 }
 
-const fn holds(trace: &Trace) -> bool {
-    trace.findings.is_empty() && trace.failures.is_empty()
-}
-
 fn outcome<'a>(trace: &'a Trace, table: &'a LeadershipTable, files: &[PathBuf]) -> Outcome<'a> {
     let failures = trace.failures.iter().map(|one| Failure { source: one.source, server: one.server, text: &one.text });
     let violations = Evidence::all(trace);
-    let rows =
-        trace.verdicts().into_iter().map(|one| Row { property: one.property, known: one.in_words(), gaps: one.gaps });
+    let rows = trace.verdicts().into_iter().map(|one| Row {
+        property: one.property,
+        known: one.in_words(),
+        conclusion: one.conclusion(),
+        gaps: one.gaps,
+    });
     Outcome {
-        verdict: if holds(trace) { "holds" } else { "violated" },
+        verdict: if trace.conclusion() == Conclusion::Violated { "violated" } else { "holds" },
+        conclusion: trace.conclusion(),
         lines: trace.lines,
         facts: trace.len(),
         left_out_count: trace.skipped_count,
@@ -221,16 +229,7 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
     let verdicts = trace.verdicts();
     let is_folded = |verdict: &&PropertyVerdict| is_log(trace) && is_beyond_logs(verdict);
     for verdict in verdicts.iter().filter(|verdict| !is_folded(verdict)) {
-        let (word, rest) = match verdict.in_words() {
-            Known::Holds { but } if but.is_empty() || (is_log(trace) && trace.skipped_count == 0) => {
-                ("holds", String::new())
-            }
-            Known::Holds { .. } if is_log(trace) => ("holds", "; not checked: the skipped lines".to_owned()),
-            Known::Holds { but } => ("holds", format!("; not checked: {}", but.join("; "))),
-            Known::Violated => ("violated", String::new()),
-            Known::NotChecked { because } => ("not checked", format!(": {because}")),
-        };
-        writeln!(out, "{:<28} {word}{rest}", verdict.property.name())?;
+        writeln!(out, "{:<28} {}{}", verdict.property.name(), verdict.conclusion(), gaps_text(trace, verdict))?;
     }
     if let folded @ 1.. = verdicts.iter().filter(is_folded).count() {
         let properties = format!("{folded} other properties");
@@ -252,10 +251,27 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
     if let Some(harm) = trace.harm() {
         writeln!(out, "harm: {}", escape(harm))?;
     }
-    if holds(trace) {
-        writeln!(out, "no checked property is violated")?;
+    match trace.conclusion() {
+        Conclusion::Holds => writeln!(out, "no checked property is violated")?,
+        Conclusion::Undecided => writeln!(out, "undecided: no violation was found, but a check is incomplete")?,
+        Conclusion::NotChecked => writeln!(out, "no property was checked")?,
+        Conclusion::Violated => {}
     }
     write_failures(trace, files, out)
+}
+
+/// The text after a verdict.
+fn gaps_text(trace: &Trace, verdict: &PropertyVerdict) -> String {
+    if let Some(gap) = verdict.gaps.iter().find(|gap| matches!(gap, Gap::UndecidedRun { .. })) {
+        return format!(": {gap}; --run N shows it");
+    }
+    match verdict.in_words() {
+        Known::Holds { but } if but.is_empty() || (is_log(trace) && trace.skipped_count == 0) => String::new(),
+        Known::Holds { .. } if is_log(trace) => "; not checked: the skipped lines".to_owned(),
+        Known::Holds { but } => format!("; not checked: {}", but.join("; ")),
+        Known::Violated => String::new(),
+        Known::NotChecked { because } => format!(": {because}"),
+    }
 }
 
 /// Whether a property is not checked for a reason that all ordinary logs share.

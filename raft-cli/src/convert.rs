@@ -6,7 +6,9 @@ use raft_sim::trace::{Gap, LoadOptions};
 
 use crate::args::TraceInput;
 use crate::error::Error;
+use crate::interrupt::until_interrupted;
 use crate::output::note;
+use crate::progress::Progress;
 use crate::{check, trace_input};
 
 pub(crate) fn convert(input: &TraceInput, out: &mut impl Write) -> Result<(), Error> {
@@ -20,7 +22,8 @@ pub(crate) fn convert(input: &TraceInput, out: &mut impl Write) -> Result<(), Er
         return Err(Error::unreadable(&input.files[0], why));
     }
     let files: Vec<String> = files.iter().map(|path| path.display().to_string()).collect();
-    for line in trace.to_json_lines(&files) {
+    let _progress = Progress::waiting("Writing");
+    for line in until_interrupted(trace.to_json_lines(&files)) {
         writeln!(out, "{line}")?;
     }
     Ok(())

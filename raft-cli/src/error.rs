@@ -18,6 +18,8 @@ pub(crate) enum Error {
     Program(String),
     /// The output could not be written.
     Output(io::Error),
+    /// Ctrl+C came before there was anything to report.
+    Interrupted,
 }
 
 impl Error {
@@ -45,6 +47,7 @@ impl fmt::Display for Error {
             }
             Self::Unreadable { path, why } => write!(f, "{}: {why}", path.display()),
             Self::Scenario(why) | Self::Program(why) => f.write_str(why),
+            Self::Interrupted => f.write_str("interrupted"),
             Self::Output(error) => write!(f, "the output could not be written: {error}"),
         }
     }

@@ -1,7 +1,6 @@
 //! `raft-sim explore-rules`: how soon a search finds out that a rule of Raft is switched off, and how short its story is.
 
 use std::io::Write;
-use std::mem;
 
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
@@ -14,7 +13,8 @@ use crate::args::ExploreRules;
 use crate::cpu_time::CpuTime;
 use crate::error::Error;
 use crate::explore::shortest_story;
-use crate::parallel::in_parallel;
+use crate::interrupt::interrupted;
+use crate::rule_searches::{Detection, search_each};
 use crate::{Verdict, write_line};
 
 /// What the searches for one rule's absence came to.
@@ -39,6 +39,12 @@ struct Searched {
     found: Option<Told>,
 }
 
+impl Detection for Searched {
+    fn has_detected(&self) -> bool {
+        self.found.is_some()
+    }
+}
+
 /// The shortest story of the epoch that found something.
 #[derive(Clone, Serialize, Debug)]
 struct Told {
@@ -53,36 +59,13 @@ struct Told {
 }
 
 pub(crate) fn explore_rules(args: &ExploreRules, out: &mut impl Write) -> Result<Verdict, Error> {
-    let rules: &[Rule] = if args.rules.is_empty() { Rule::ALL } else { &args.rules };
-    let seeds = args.seeds.clone();
-    let each = (seeds.end - seeds.start) as usize;
-    let wanted: Vec<(Rule, u64)> = rules.iter().flat_map(|&rule| seeds.clone().map(move |seed| (rule, seed))).collect();
-    let mut verdict = Verdict::Holds;
-    let mut done: Vec<Searched> = Vec::new();
-    let mut turn = rules.iter();
-    let ended = in_parallel(
-        args.jobs,
-        &wanted,
-        |&(rule, seed)| search(args, rule, seed).map_err(|why| Error::Scenario(why.to_string())),
-        |searched| {
-            let searched = searched?;
-            if searched.found.is_none() {
-                verdict = Verdict::Fails;
-            }
-            done.push(searched);
-            if done.len() == each
-                && let Some(&rule) = turn.next()
-            {
-                let searches = mem::take(&mut done);
-                let told = searches.iter().filter_map(|searched| searched.found.as_ref());
-                let story = told.min_by_key(|told| told.steps).map(|told| told.story.clone());
-                write_line(out, &Explored { rule, searches, story })?;
-                out.flush()?;
-            }
-            Ok::<_, Error>(())
-        },
-    );
-    verdict.after(ended)
+    let search = |rule, seed| search(args, rule, seed).map_err(|why| Error::Scenario(why.to_string()));
+    search_each(&args.rules, args.seeds.clone(), args.jobs, search, |rule, searches| {
+        let told = searches.iter().filter_map(|searched| searched.found.as_ref());
+        let story = told.min_by_key(|told| told.steps).map(|told| told.story.clone());
+        write_line(out, &Explored { rule, searches, story })?;
+        Ok(out.flush()?)
+    })
 }
 
 fn search(args: &ExploreRules, rule: Rule, seed: u64) -> Result<Searched, ScenarioError> {
@@ -104,7 +87,7 @@ fn search(args: &ExploreRules, rule: Rule, seed: u64) -> Result<Searched, Scenar
             count(epoch.runs, epoch.actions);
             tell(&search, &epoch.found)?
         };
-        if searched.found.is_some() || begun.passed().as_micros() >= args.cpu_max.into() {
+        if searched.found.is_some() || begun.passed().as_micros() >= args.cpu_max.into() || interrupted() {
             break;
         }
     }

@@ -1,9 +1,8 @@
-//! What is read from files: scenarios, and what soaks have written.
+//! Reads scenarios and other text files.
 
-mod decode;
+pub(crate) mod decode;
 mod export;
 mod link;
-mod results;
 mod source;
 
 use std::fs::File;
@@ -12,11 +11,9 @@ use std::path::Path;
 
 use encoding_rs::Encoding;
 pub(crate) use export::older_encoding;
-pub(crate) use results::{append_to, json_lines, require_results};
 pub(crate) use source::{Loaded, MINUTE_US, Source};
 
 use crate::error::Error;
-use crate::outcome::Outcome;
 
 /// The largest file that is read.
 const FILE_BYTES_MAX: u64 = 5_000_000;
@@ -64,9 +61,4 @@ fn describe(text: &str, error: &serde_json::Error) -> String {
         }
         _ => error.to_string(),
     }
-}
-
-/// The results of a soak.
-pub(crate) fn outcomes(path: &Path) -> Result<Vec<Outcome>, Error> {
-    json_lines(path)
 }

@@ -5,6 +5,8 @@
 //! - [`trace_input`] reads traces, [`convert`] rewrites them, and [`open`] shows them in the page with [`serve`].
 //! - [`cluster`] starts real servers, and connects them to the page.
 //! - [`diagnosis`] reports what a run did not do, and why. [`output`] escapes all output and handles closed pipes.
+//! - [`output_file`] opens every file that is written. [`results`] reads stored results, to resume or merge them.
+//! - [`shrink`] removes the inputs that a violation does not need.
 //! - [`expect`] reports the results of a scenario's expectations.
 //! - [`test`] searches for bugs in a program of any language, or runs the stages on it. [`new`] writes its skeleton.
 //! - [`whatif`] searches for the harm that a change of Raft does.
@@ -12,8 +14,9 @@
 //! - [`process_group`] ends the programs that [`test`] and [`lab`] start.
 //! - [`solve`] answers questions about typed logs, and prints exercises.
 //! - `schema` prints [`raft_sim::Scenario::schema`].
-//! - [`soak`] lives many, drawn from seeds; [`outcome`] is what each and all of them came to, [`parallel`] how threads share them, [`progress`] how far they are.
-//! - [`rules`] switches off rules of Raft and searches for runs that show it; [`cpu_time`] measures how long that takes.
+//! - [`soak`] lives many, drawn from seeds; [`outcome`] is what each and all of them came to, [`parallel`] how threads share them.
+//! - [`progress`] shows how far long work is, and [`interrupt`] stops it at Ctrl+C.
+//! - [`rules`] switches off rules of Raft and searches for runs that show it; [`rule_searches`] repeats searches, and [`cpu_time`] measures them.
 //! - [`explore`] searches step by step, and makes what was found short; [`explore_rules`] measures how soon it finds out that a rule is
 //!   switched off, and writes stories as links have them; [`exhaust`] tries everything in a small world.
 //! - [`explore_harm`] prints the story of a search for harm.
@@ -36,6 +39,7 @@ mod explore;
 mod explore_harm;
 mod explore_rules;
 mod figure;
+mod interrupt;
 mod lab;
 mod leaderships;
 mod leaderships_json;
@@ -46,15 +50,19 @@ mod node_script;
 mod open;
 mod outcome;
 mod output;
+mod output_file;
 mod parallel;
 mod process_group;
 mod progress;
 mod require;
+mod results;
+mod rule_searches;
 mod rules;
 mod run;
 mod serve;
 mod serve_routes;
 mod show;
+mod shrink;
 mod soak;
 mod solve;
 mod test;
@@ -68,14 +76,27 @@ use std::process::ExitCode;
 use args::{Args, Task};
 use error::Error;
 use output::{Output, note};
+use raft_sim::Conclusion;
 use serde::Serialize;
 
-/// Whether all was well.
+/// The result of a command, which selects its exit code.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
 enum Verdict {
     Holds,
     /// A property is violated, or progress that was owed was not made.
     Fails,
+    /// Nothing failed, but the check reached a limit, was cut short or had nothing to check.
+    Undecided,
+}
+
+impl From<Conclusion> for Verdict {
+    fn from(conclusion: Conclusion) -> Self {
+        match conclusion {
+            Conclusion::Holds => Self::Holds,
+            Conclusion::Violated => Self::Fails,
+            Conclusion::Undecided | Conclusion::NotChecked => Self::Undecided,
+        }
+    }
 }
 
 impl Verdict {
@@ -97,7 +118,7 @@ fn write_line(out: &mut (impl Write + ?Sized), what: &impl Serialize) -> Result<
 
 fn main() -> ExitCode {
     let task = Args::parse_or_exit().task;
-    let mut out = Output::new(io::BufWriter::new(io::stdout().lock()));
+    let mut out = Output::new(io::BufWriter::new(progress::AboveProgress(io::stdout().lock())));
     let done = match task {
         Task::Run(args) => run::run(&args, &mut out),
         Task::Check(args) => check::check(&args, &mut out),
@@ -111,13 +132,13 @@ fn main() -> ExitCode {
         Task::New(args) => new::new(&args, &mut out).map(|()| Verdict::Holds),
         Task::Lesson(task) => lesson::lesson(&task, &mut out),
         Task::Solve(args) => solve::solve(&args, &mut out),
-        Task::Soak(args) => soak::soak(&args, &mut out),
+        Task::Soak(args) => soak::soak(&args),
         Task::Merge(args) => soak::merge(&args, &mut out),
         Task::Rules(args) => rules::rules(&args, &mut out),
         Task::Explore(args) => explore::explore(&args, &mut out),
         Task::ExploreRules(args) => explore_rules::explore_rules(&args, &mut out),
         Task::Exhaust(args) => exhaust::exhaust(&args, &mut out),
-        Task::Shrink(args) => explore::shrink(&args, &mut out),
+        Task::Shrink(args) => shrink::shrink(&args),
         Task::Show(args) => show::show(&args, &mut out).map(|()| Verdict::Holds),
         Task::Figure(args) => figure::figure(&args, &mut out).map(|()| Verdict::Holds),
         Task::Schema => {
@@ -125,9 +146,16 @@ fn main() -> ExitCode {
         }
     };
     let done = done.and_then(|verdict| verdict.after(out.flush()));
+    let is_interrupted = interrupt::interrupted();
+    if is_interrupted {
+        note!("interrupted before all work was done");
+    }
     match done {
+        Ok(Verdict::Holds) if is_interrupted => ExitCode::from(args::EXIT_ERROR),
+        Err(Error::Interrupted) => ExitCode::from(args::EXIT_ERROR),
         Ok(Verdict::Holds) => ExitCode::SUCCESS,
         Ok(Verdict::Fails) => ExitCode::from(args::EXIT_FAILS),
+        Ok(Verdict::Undecided) => ExitCode::from(args::EXIT_ERROR),
         // No message: readers such as `head` close the pipe on purpose.
         Err(error) if error.is_closed_pipe() => ExitCode::from(args::EXIT_ERROR),
         Err(Error::Program(text)) => {

@@ -4,11 +4,11 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 use raft_sim::soak::profiles::{Plan, Planned, SoakResult};
-use raft_sim::{ExcessTraffic, QuietPeriod, Scenario, Stall, Violation};
+use raft_sim::{Conclusion, ExcessTraffic, QuietPeriod, Scenario, Stall, Violation};
 use serde::{Deserialize, Serialize};
 
-use crate::Verdict;
 use crate::output::escape;
+use crate::results::{Experiment, Stored};
 
 /// What one run came to.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize, Deserialize)]
@@ -19,7 +19,8 @@ pub(crate) struct Outcome {
     pub(crate) duration_us: u64,
     #[serde(default = "default_version", skip_serializing_if = "is_default_version")]
     pub(crate) scenario_version: u32,
-    pub(crate) verdict: Kind,
+    /// Read it with [`Self::kind`].
+    verdict: Kind,
     /// What was wrong, in a sentence.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) why: Option<String>,
@@ -40,6 +41,26 @@ pub(crate) struct Outcome {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub(crate) slowest_us: Option<[u64; 3]>,
     pub(crate) fingerprint: String,
+    /// Lines up to version 0.1.3 have neither this nor `range`.
+    pub(crate) experiment: Option<Experiment>,
+    pub(crate) range: Option<[u64; 2]>,
+}
+
+impl Stored for Outcome {
+    const UNIT: &str = "seed";
+    const UNRECORDED: &str = "its version, --seeds or --rules-off";
+
+    fn number(&self) -> u64 {
+        self.seed
+    }
+
+    fn fingerprint(&self) -> String {
+        self.fingerprint.clone()
+    }
+
+    fn range(&self) -> Option<[u64; 2]> {
+        self.range
+    }
 }
 
 const fn default_version() -> u32 {
@@ -56,6 +77,8 @@ const fn is_default_version(version: &u32) -> bool {
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Kind {
     Holds,
+    /// Nothing failed, but a check reached its limit.
+    Undecided,
     Violated,
     Stalled,
     ExcessTraffic,
@@ -65,9 +88,24 @@ pub(crate) enum Kind {
     Unlivable,
 }
 
+impl Kind {
+    const fn conclusion(self) -> Conclusion {
+        match self {
+            Self::Holds => Conclusion::Holds,
+            Self::Undecided => Conclusion::Undecided,
+            Self::Violated | Self::Stalled | Self::ExcessTraffic | Self::Panicked | Self::Unlivable => {
+                Conclusion::Violated
+            }
+        }
+    }
+}
+
+const UNDECIDED: &str = "the check of Linearizability reached its limit";
+
 /// How a run ended.
 pub(crate) enum Ended {
     Holds,
+    Undecided,
     Violated { violation: Violation },
     Stalled { calm: QuietPeriod, stall: Stall },
     ExcessTraffic { excess: ExcessTraffic },
@@ -80,6 +118,7 @@ impl Outcome {
     pub(crate) fn of(plan: Plan, planned: &Planned, ended: Ended) -> Self {
         let (verdict, why, property) = match ended {
             Ended::Holds => (Kind::Holds, None, None),
+            Ended::Undecided => (Kind::Undecided, Some(UNDECIDED.to_owned()), None),
             Ended::Violated { violation } => {
                 (Kind::Violated, Some(violation.sentence()), Some(violation.property.name().to_owned()))
             }
@@ -107,6 +146,8 @@ impl Outcome {
             inputs: BTreeMap::new(),
             slowest_us: None,
             fingerprint: String::new(),
+            experiment: None,
+            range: None,
         }
     }
 
@@ -116,7 +157,11 @@ impl Outcome {
         let ended = match (world.violation(), stalled) {
             (Some(violation), _) => Ended::Violated { violation: violation.clone() },
             (None, Some((calm, stall))) => Ended::Stalled { calm: *calm, stall: stall.clone() },
-            (None, None) => world.excess_traffic().map_or(Ended::Holds, |excess| Ended::ExcessTraffic { excess }),
+            (None, None) => match world.excess_traffic() {
+                Some(excess) => Ended::ExcessTraffic { excess },
+                None if world.conclusion() == Conclusion::Holds => Ended::Holds,
+                None => Ended::Undecided,
+            },
         };
         let mut inputs = BTreeMap::new();
         for timed in world.applied() {
@@ -137,10 +182,9 @@ impl Outcome {
         }
     }
 
-    /// As a line of JSON, without its end.
-    pub(crate) fn line(&self) -> String {
-        // It has no map with keys that are no texts, so it can be written.
-        serde_json::to_string(self).unwrap_or_default()
+    /// The verdict. Versions up to 0.1.3 stored an undecided run as `holds`.
+    pub(crate) fn kind(&self) -> Kind {
+        if self.verdict == Kind::Holds && self.undecided > 0 { Kind::Undecided } else { self.verdict }
     }
 }
 
@@ -158,6 +202,8 @@ pub(crate) struct Sum {
     slowest_us: [u64; 3],
     /// Those that did not end well, with their seeds.
     bad: Vec<(u64, String)>,
+    /// Listed apart, so that they cannot displace a failure.
+    undecided_seeds: Vec<u64>,
 }
 
 /// How many bad runs are named.
@@ -171,21 +217,28 @@ impl Sum {
         self.answered += outcome.answered;
         self.undecided += outcome.undecided;
         self.time_us += outcome.time_us;
-        *self.verdicts.entry(outcome.verdict).or_default() += 1;
+        *self.verdicts.entry(outcome.kind()).or_default() += 1;
         for (kind, count) in &outcome.inputs {
             *self.inputs.entry(kind.clone()).or_default() += count;
         }
         for (slowest, &this) in self.slowest_us.iter_mut().zip(outcome.slowest_us.iter().flatten()) {
             *slowest = (*slowest).max(this);
         }
-        if outcome.verdict != Kind::Holds && self.bad.len() < NAMED_MAX {
+        if outcome.kind() == Kind::Undecided && self.undecided_seeds.len() < NAMED_MAX {
+            self.undecided_seeds.push(outcome.seed);
+        }
+        if outcome.kind().conclusion() == Conclusion::Violated && self.bad.len() < NAMED_MAX {
             let property = outcome.property.as_ref().map(|property| format!("{property}: ")).unwrap_or_default();
             self.bad.push((outcome.seed, format!("{property}{}", outcome.why.as_deref().unwrap_or_default())));
         }
     }
 
-    pub(crate) fn verdict(&self) -> Verdict {
-        if self.verdicts.keys().all(|&verdict| verdict == Kind::Holds) { Verdict::Holds } else { Verdict::Fails }
+    pub(crate) fn conclusion(&self) -> Conclusion {
+        Conclusion::of_all(self.verdicts.keys().map(|kind| kind.conclusion()))
+    }
+
+    pub(crate) fn failures(&self) -> u64 {
+        self.verdicts.iter().filter(|(kind, _)| kind.conclusion() == Conclusion::Violated).map(|(_, count)| count).sum()
     }
 }
 
@@ -212,6 +265,12 @@ impl fmt::Display for Sum {
         )?;
         for (seed, why) in &self.bad {
             writeln!(f, "seed {seed}: {}", escape(why))?;
+        }
+        for seed in &self.undecided_seeds {
+            writeln!(f, "seed {seed}: undecided: {UNDECIDED}")?;
+        }
+        if self.conclusion() == Conclusion::NotChecked {
+            writeln!(f, "not checked: there was no run")?;
         }
         for (kind, count) in &self.verdicts {
             writeln!(f, "{count} {}", serde_json::json!(kind).as_str().unwrap_or_default())?;

@@ -3,6 +3,8 @@
 use std::fmt::Display;
 use std::io::{self, Write};
 
+use crate::progress::AboveProgress;
+
 /// Returns a text as one line that a terminal displays and does not interpret.
 ///
 /// Control characters, line separators and bidirectional controls become `\u001b` and so on. This is JSON's notation, so
@@ -67,7 +69,7 @@ pub(crate) fn stderr() -> Output<io::Stderr> {
 
 /// Writes one escaped line to standard error. A failure is ignored, because there is nowhere left to report it.
 pub(crate) fn write_note(text: impl Display) {
-    drop(writeln!(io::stderr(), "{}", escape(text)));
+    drop(AboveProgress(io::stderr()).write_all((escape(text) + "\n").as_bytes()));
 }
 
 /// Formats a line for [`write_note`]. Replaces `eprintln!`, which panics on a closed pipe.

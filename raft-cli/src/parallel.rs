@@ -2,29 +2,28 @@
 
 use std::collections::BTreeMap;
 use std::num::NonZeroUsize;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::sync::mpsc;
+use std::sync::{Mutex, PoisonError, mpsc};
 use std::thread;
 
 /// Does the work of each item, by so many threads, or by as many as there are processors; what came of each is handed on in the
 /// order of the items. Each item is one thread's from its beginning to its end. Ends early where handing on fails.
-pub(crate) fn in_parallel<T: Sync, R: Send, E>(
+pub(crate) fn in_parallel<T, R: Send, E>(
     jobs: Option<NonZeroUsize>,
-    items: &[T],
-    work: impl Fn(&T) -> R + Sync,
+    items: impl Iterator<Item = T> + Send,
+    work: impl Fn(T) -> R + Sync,
     mut hand_on: impl FnMut(R) -> Result<(), E>,
 ) -> Result<(), E> {
-    let next = AtomicUsize::new(0);
+    let items = Mutex::new((0_u64..).zip(items).fuse());
     let jobs = jobs.or_else(|| thread::available_parallelism().ok()).map_or(1, NonZeroUsize::get);
     thread::scope(|scope| {
         // Whoever is far ahead waits: what is done out of turn is held in memory.
         let (sender, receiver) = mpsc::sync_channel(jobs * 4);
         for _ in 0..jobs {
-            let (sender, next, work) = (sender.clone(), &next, &work);
+            let (sender, items, work) = (sender.clone(), &items, &work);
             scope.spawn(move || {
                 loop {
-                    let at = next.fetch_add(1, Ordering::Relaxed);
-                    let Some(item) = items.get(at) else { break };
+                    let next = items.lock().unwrap_or_else(PoisonError::into_inner).next();
+                    let Some((at, item)) = next else { break };
                     if sender.send((at, work(item))).is_err() {
                         // Nobody listens any more: the output is gone.
                         break;
@@ -48,6 +47,8 @@ pub(crate) fn in_parallel<T: Sync, R: Send, E>(
 
 #[cfg(test)]
 mod tests {
+    use std::sync::atomic::{AtomicUsize, Ordering};
+
     use super::*;
 
     #[test]
@@ -57,7 +58,7 @@ mod tests {
             let mut results = Vec::new();
             let ended = in_parallel(
                 NonZeroUsize::new(jobs),
-                &items,
+                items.iter(),
                 |&item| {
                     // The first ones take longest.
                     thread::sleep(std::time::Duration::from_micros(200 - item));
@@ -79,7 +80,7 @@ mod tests {
         let done = AtomicUsize::new(0);
         let work = |_: &u64| done.fetch_add(1, Ordering::Relaxed);
         let mut left = 10;
-        let ended = in_parallel(NonZeroUsize::new(3), &items, work, |_| {
+        let ended = in_parallel(NonZeroUsize::new(3), items.iter(), work, |_| {
             left -= 1;
             if left == 0 { Err("full") } else { Ok(()) }
         });

@@ -1,18 +1,20 @@
 //! `raft-sim run`: one life of a scenario, its trace, and how it ends.
 
-use std::fs::File;
 use std::io::{self, Write};
 use std::path::Path;
 
 use raft_core::{ServerId, Term};
 use raft_sim::solve::Impossibility;
-use raft_sim::{ExpectationResult, Harm, Violation, World};
+use raft_sim::{Conclusion, ExpectationResult, Harm, Violation, World};
 use serde::Serialize;
 
 use crate::args::Run;
 use crate::diagnosis::Diagnosis;
 use crate::error::Error;
+use crate::interrupt::interrupted;
 use crate::load::{Loaded, MINUTE_US};
+use crate::output_file::{Kind, OutputFile};
+use crate::progress::Progress;
 use crate::{Verdict, expect, output, write_line};
 
 /// How a run ended.
@@ -24,6 +26,7 @@ struct Ending<'a> {
     committed: u64,
     leader: Option<(ServerId, Term)>,
     fingerprint: String,
+    conclusion: Conclusion,
     violation: Option<&'a Violation>,
     #[serde(skip_serializing_if = "Option::is_none")]
     harm: Option<&'a Harm>,
@@ -41,17 +44,22 @@ pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
         None => simulate(args, &loaded, until_us, &mut io::sink())?,
         Some(path) if path == Path::new("-") => simulate(args, &loaded, until_us, out)?,
         Some(path) => {
-            let named = |error| Error::File { path: path.clone(), error };
-            let mut file = io::BufWriter::new(File::create(path).map_err(named)?);
+            let mut file = OutputFile::open(path, Kind::Trace, args.source.file().as_slice())?;
             let simulated = simulate(args, &loaded, until_us, &mut file)?;
-            file.flush().map_err(named)?;
+            file.finish()?;
             simulated
         }
     };
     let mut errors = output::stderr();
     let out: &mut dyn Write = if args.trace.as_deref() == Some(Path::new("-")) { &mut errors } else { out };
 
-    let expectations = loaded.file.judge(&world).map_err(|why| Error::unreadable(&loaded.name, why))?;
+    let is_cut_short = interrupted() && world.now().0 < until_us;
+    // An expectation may be about a moment that the run has not reached.
+    let expectations = if is_cut_short {
+        Vec::new()
+    } else {
+        loaded.file.judge(&world).map_err(|why| Error::unreadable(&loaded.name, why))?
+    };
     let ending = Ending {
         seed: loaded.file.scenario.seed,
         time_us: world.now().0,
@@ -59,6 +67,7 @@ pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
         committed: world.committed().0,
         leader: world.leader().map(|server| (server.id(), server.current_term())),
         fingerprint: format!("{:016x}", world.fingerprint()),
+        conclusion: if is_cut_short { world.conclusion().max(Conclusion::Undecided) } else { world.conclusion() },
         violation: world.violation(),
         harm: world.harm(),
         impossible_start: loaded.impossible_start.as_ref(),
@@ -75,7 +84,7 @@ pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
 }
 
 fn verdict(world: &World) -> Verdict {
-    if world.violation().is_some() { Verdict::Fails } else { Verdict::Holds }
+    world.conclusion().into()
 }
 
 /// So many events are lived before what they wrote down is passed on.
@@ -97,12 +106,14 @@ fn simulate(args: &Run, loaded: &Loaded, until_us: u64, trace: &mut impl Write) 
         world.judge_harm();
         world.continue_after_violation();
     }
+    let progress = Progress::start(until_us / 1_000_000, "virtual seconds");
     loop {
         let advanced = world.advance(until_us - world.now().0, STEPS);
         for line in world.take_trace() {
             writeln!(trace, "{}", line.to_json())?;
         }
-        if advanced.reached || advanced.violation {
+        progress.set_position(world.now().0 / 1_000_000);
+        if advanced.reached || advanced.violation || interrupted() {
             return Ok(world);
         }
         if let Err(error) = trace.flush() {
@@ -136,6 +147,12 @@ fn write_for_people(args: &Run, ending: &Ending<'_>, world: &World, out: &mut dy
             writeln!(out, "verdict      the initial state is impossible, so Raft is not at fault: {violation}")?;
         }
         (Some(violation), _) => writeln!(out, "verdict      {violation}")?,
+        (None, 0) if ending.conclusion == Conclusion::Undecided && interrupted() => {
+            writeln!(out, "verdict      undecided: no violation was found before the interruption")?;
+        }
+        (None, 0) if ending.conclusion == Conclusion::Undecided => {
+            writeln!(out, "verdict      undecided: no violation was found, but Linearizability was not fully checked")?;
+        }
         (None, 0) => writeln!(out, "verdict      every property holds")?,
         (None, 1) => writeln!(out, "verdict      1 expectation is not met; no property is violated")?,
         (None, unmet) => writeln!(out, "verdict      {unmet} expectations are not met; no property is violated")?,

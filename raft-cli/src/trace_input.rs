@@ -9,12 +9,17 @@ use regex::Regex;
 
 use crate::args::TraceInput;
 use crate::error::Error;
+use crate::progress::Progress;
 use crate::trace_files::{self, Listed};
+
+/// The number of events between two updates of the progress.
+const SLICE_EVENTS: usize = 1_000;
 
 /// Reads, orders and checks a trace. `options` supplies what `input` does not set.
 ///
 /// Also returns the files that its sources count, with those inside folders and archives.
 pub(crate) fn load(input: &TraceInput, options: LoadOptions) -> Result<(Trace, Vec<PathBuf>), Error> {
+    let progress = Progress::waiting("Reading");
     let mut listed = trace_files::list(&input.files)?;
     measure(&mut listed, options.limits)?;
     let on_error = if input.keep_going { OnError::LeaveOut } else { OnError::Refuse };
@@ -28,12 +33,25 @@ pub(crate) fn load(input: &TraceInput, options: LoadOptions) -> Result<(Trace, V
         reading.loader.select_run(run);
     }
     for file in &mut listed {
+        progress.set_status(&file.path.to_string_lossy());
         reading.read(file).map_err(|error| explain(input, &reading.files, &file.path, &error))?;
     }
-    match reading.loader.finish().and_then(TraceCheck::finish) {
+    let loaded = reading.loader.finish();
+    drop(progress);
+    match loaded.and_then(check_all) {
         Ok(trace) => Ok((trace, reading.files)),
         Err(error) => Err(explain(input, &reading.files, &input.files[0], &error)),
     }
+}
+
+/// The check counts as one step, which the first Ctrl+C lets finish: only its end shows whether a finding stands.
+fn check_all(mut check: TraceCheck) -> Result<Trace, LoadError> {
+    let progress = Progress::start(check.progress().1 as u64, "events");
+    for _ in 0..check.progress().1 / SLICE_EVENTS {
+        check.advance(SLICE_EVENTS);
+        progress.advance(SLICE_EVENTS as u64);
+    }
+    check.finish()
 }
 
 /// Refuses packed files that are too large, before their lines take any memory.

@@ -108,7 +108,7 @@ fn results_of_two_scenario_versions_are_kept_apart() {
     assert!(!fs::read_to_string(first).unwrap().contains("scenario_version"));
     assert!(fs::read_to_string(second).unwrap().contains(r#""scenario_version":2"#));
     assert!(out(&raft_sim(&["merge", first, second])).starts_with("4 runs"));
-    assert!(err(&soak("2", first)).contains("contains runs with --scenario-version 1; expected 2"));
+    assert!(err(&soak("2", first)).contains("--scenario-version is 1, expected 2"));
     assert_eq!(soak("3", first).status.code(), Some(2));
 }
 
@@ -166,7 +166,7 @@ fn shards_together_are_the_whole_and_a_soak_that_was_stopped_goes_on() {
 
     // What belongs to another soak is not mixed in.
     let other = raft_sim(&["soak", "--seeds", "0..12", "--duration", "11s", "--out", names[0]]);
-    assert!(other.status.code() == Some(2) && err(&other).contains("contains runs of plan swarm over 10000000 us"));
+    assert!(other.status.code() == Some(2) && err(&other).contains("--duration is 10s, expected 11s"));
     assert_eq!(fs::read_to_string(&paths[0]).unwrap(), stopped);
 
     // The same run with another end is a sign of something very wrong.
@@ -322,9 +322,11 @@ fn trying_everything_comes_to_the_same_however_many_share_the_work_and_says_how_
     assert_eq!(counts("1"), counts("2"));
     let stopped = raft_sim(&["exhaust", "--depth", "9", "--memory", "40kB", "--jobs", "2"]);
     assert_eq!(stopped.status.code(), Some(0));
+    assert!(out(&stopped).contains("Undecided: "), "{}", out(&stopped));
     assert!(err(&stopped).contains("stopped: memory limit of 40000 bytes reached"), "{}", err(&stopped));
     assert!(out(&stopped).contains("were expanded"), "{}", out(&stopped));
     let late = raft_sim(&["exhaust", "--depth", "9", "--time", "0s"]);
+    assert_eq!(late.status.code(), Some(0));
     assert!(err(&late).contains("stopped: time limit reached"), "{}", err(&late));
     assert!(out(&late).contains("any run of up to 0 steps"), "{}", out(&late));
     let large = raft_sim(&["exhaust", "--servers", "5"]);
@@ -369,7 +371,7 @@ fn shards_of_a_search_are_taken_up_again_and_merged() {
     assert!(err(&merge("0..9", "full")).contains("3 epochs are missing"));
     let other = merge("0..6", "plain");
     assert_eq!(other.status.code(), Some(2));
-    assert!(err(&other).contains("contains epochs of another search"), "{}", err(&other));
+    assert!(err(&other).contains("--on is full, expected plain"), "{}", err(&other));
 }
 
 #[test]

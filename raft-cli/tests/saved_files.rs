@@ -64,7 +64,7 @@ fn traces_give_the_same_verdict_in_every_encoding() {
     assert_all_forms_agree("trace", "check -", &client_trace("é", "共识🦀"), 1);
     // Long enough for a surrogate pair to span two reads.
     let about = format!("{{\"about\":\"{}\",", "a🦀".repeat(6_000));
-    assert_all_forms_agree("trace", "check FILE", &HEADER.replace('{', &about), 0);
+    assert_all_forms_agree("trace", "check FILE", &client_trace("é", "é").replacen('{', &about, 1), 0);
 }
 
 #[test]
@@ -72,7 +72,7 @@ fn a_utf16_trace_may_be_cut_off_within_a_character() {
     let bytes = utf16(&format!("{HEADER}{{\"value\":\"🦀"));
     for missing in 0..4 {
         let (code, out, _) = run("cut", "check -", &bytes[..bytes.len() - missing]);
-        assert!(code == 0 && out.contains("line 2: the last line is cut off"), "{out}");
+        assert!(code == 2 && out.contains("line 2: the last line is cut off"), "{out}");
     }
 }
 

@@ -16,6 +16,7 @@ const SIM_LAYERS: &[&str] = &[
     "history",
     "soak",
     "progress",
+    "partition",
     "world",
     "net",
     "checkers",
@@ -27,7 +28,7 @@ const SIM_LAYERS: &[&str] = &[
 /// The modules of raft-core, in the same order.
 const CORE_LAYERS: &[&str] = &[
     // Rules.
-    "step election replication durability membership snapshots reads transfer leader_contact message_checks start_state",
+    "step election replication durability membership snapshots tail reads transfer leader_contact message_checks start_state",
     // State.
     "server quorum progress pending",
     // API: the values that callers pass and receive.

@@ -47,6 +47,14 @@ fn compact_without_s3(cluster: &mut Cluster, command: &str) {
     cluster.compact(1, entry.index.0).unwrap();
 }
 
+const fn is_chunk(message: &Message) -> bool {
+    matches!(message.body, Body::InstallSnapshot { .. })
+}
+
+fn installed(cluster: &Cluster) -> usize {
+    cluster.events.iter().filter(|(_, event)| matches!(event, Event::SnapshotInstalled { .. })).count()
+}
+
 #[test]
 fn a_follower_gets_a_snapshot_only_if_it_lacks_more_than_the_tail() {
     for (tail, missed, snapshots) in [(0, 1, 1), (5, 1, 0), (5, 5, 0), (5, 6, 1)] {
@@ -56,8 +64,7 @@ fn a_follower_gets_a_snapshot_only_if_it_lacks_more_than_the_tail() {
         }
         cluster.beat(1);
         assert_eq!(cluster.applied(3), cluster.applied(1));
-        let installed = cluster.events.iter().filter(|(_, event)| matches!(event, Event::SnapshotInstalled { .. }));
-        assert_eq!(installed.count(), snapshots, "tail {tail}, missed {missed}");
+        assert_eq!(installed(&cluster), snapshots, "tail {tail}, missed {missed}");
     }
 }
 
@@ -72,9 +79,56 @@ fn the_tail_keeps_only_the_entries_that_fit_its_bytes() {
             cluster.step(1, Input::Compact { upto: entry.index, data: [].into() }).unwrap();
         }
         cluster.step(1, Input::Heartbeat).unwrap();
-        let is_chunk = |message: &Message| matches!(message.body, Body::InstallSnapshot { .. });
         cluster.deliver(|message| !is_chunk(message));
         assert_eq!(cluster.network.iter().any(is_chunk), needs_snapshot, "with {} bytes more", last.len());
+    }
+}
+
+/// S3 installs a snapshot that was in flight while S1 compacted five commands of one byte. The later appends are lost.
+fn after_slow_snapshot(adaptive_tail: bool, tail_bytes_max: Option<usize>) -> Cluster {
+    let mut cluster = limited(&Options::default(), |limits| {
+        (limits.tail_entries, limits.adaptive_tail, limits.tail_bytes_max) = (1, adaptive_tail, tail_bytes_max);
+    });
+    for command in ["a", "b"] {
+        compact_without_s3(&mut cluster, command);
+    }
+    cluster.step(1, Input::Heartbeat).unwrap();
+    cluster.deliver(|message| !is_chunk(message));
+    let in_flight = std::mem::take(&mut cluster.network);
+    for command in ["c", "d", "e", "f", "g"] {
+        compact_without_s3(&mut cluster, command);
+    }
+    cluster.network = in_flight;
+    cluster.deliver(|message| !matches!(message.body, Body::AppendEntries { .. }));
+    cluster.lose_all();
+    cluster
+}
+
+/// Lets S3 catch up, and returns the number of snapshots since the start.
+fn catch_up(cluster: &mut Cluster) -> usize {
+    cluster.beat(1);
+    assert_eq!(cluster.applied(3), cluster.applied(1));
+    installed(cluster)
+}
+
+#[test]
+fn an_adaptive_tail_keeps_the_entries_after_a_snapshot_in_flight_if_they_fit() {
+    for (adaptive, bytes_max, snapshots) in
+        [(true, Some(205), 1), (true, Some(204), 2), (true, None, 2), (false, Some(205), 2)]
+    {
+        let mut cluster = after_slow_snapshot(adaptive, bytes_max);
+        assert_eq!(catch_up(&mut cluster), snapshots, "adaptive: {adaptive}, {bytes_max:?} bytes");
+    }
+}
+
+#[test]
+fn an_adaptive_tail_shrinks_only_when_the_follower_has_caught_up() {
+    let mut cluster = after_slow_snapshot(true, Some(1_000));
+    for snapshots in [1, 2] {
+        for command in ["h", "i"] {
+            compact_without_s3(&mut cluster, command);
+        }
+        assert_eq!(catch_up(&mut cluster), snapshots);
     }
 }
 
@@ -145,6 +199,9 @@ fn random_runs_with_small_limits_violate_no_property() {
         (limits.uncommitted_bytes_max, limits.tail_entries, limits.snapshot_chunks_ahead) = (Some(200), seed % 4, 3);
         limits.tail_bytes_max = Some(seed as usize % 20);
         limits.heartbeats_repeat_data = seed % 3 == 0;
+        if seed % 7 < 3 {
+            (limits.adaptive_tail, limits.tail_bytes_max) = (true, Some(seed as usize % 500));
+        }
         let cluster = journey.run_prepared(seed, |cluster| cluster.set_limits(limits)).unwrap();
         assert!(cluster.violations.is_empty(), "seed {seed}: {:?}", cluster.violations);
         assert_eq!(refused_messages(&cluster), [], "seed {seed}");

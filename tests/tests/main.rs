@@ -37,6 +37,7 @@ mod saved_at_once;
 mod scenario_schema;
 mod sequences;
 mod serialization;
+mod service;
 mod snapshots;
 mod soak;
 mod start_state;

@@ -50,6 +50,7 @@ const TYPES: &[(&str, Part, &str)] = &[
     ("raft-sim/src/trace/events.rs", Part::Internal, "Source"),
     ("raft-sim/src/trace/convert/mod.rs", Part::Internal, "Format"),
     ("raft-sim/src/trace/version_2.rs", Part::Internal, "Content"),
+    ("raft-sim/src/checkers/conclusion.rs", Part::Internal, "Conclusion"),
     ("raft-sim/src/trace/verdicts.rs", Part::Internal, "PropertyVerdict Gap"),
     ("raft-sim/src/trace/departures/mod.rs", Part::Internal, "Departure DepartureKind"),
     ("raft-sim/src/trace/clock.rs", Part::Internal, "Clock"),
@@ -59,6 +60,9 @@ const TYPES: &[(&str, Part, &str)] = &[
     ("raft-sim/src/trace/leaderships/table.rs", Part::Internal, "LeadershipTable TableRow=LeadershipRow"),
     ("raft-sim/src/trace/leaderships/bounds.rs", Part::Internal, "Bound"),
     ("raft-sim/src/trace/duration.rs", Part::Internal, "RoundedDuration"),
+    ("raft-sim/src/partition/groups.rs", Part::Internal, "Group VoterCount Outlook"),
+    ("raft-sim/src/partition/stroke.rs", Part::Internal, "Stroke"),
+    ("raft-sim/src/partition/path.rs", Part::Internal, "Pixel"),
     ("raft-sim/src/progress/stall.rs", Part::Internal, "Stall Pattern"),
     ("raft-sim/src/hosted/clue.rs", Part::Internal, "StepClue"),
     ("raft-sim/src/hosted/cluster.rs", Part::Internal, "Cluster"),
@@ -96,7 +100,7 @@ const KNOWN: &[(&str, &str)] = &[
 /// Fields that differ from their declaration. `?` makes a field optional, and `...` moves its fields up one level.
 const FIELDS: &[(&str, &str)] = &[
     // The parsers have defaults for these.
-    ("Scenario.version", "?1 | 2"),
+    ("Scenario.version", "?1 | 2 | 3"),
     ("Scenario.seed", "?"),
     ("Scenario.servers", "?"),
     ("Scenario.options", "?Partial<WorldOptions>"),

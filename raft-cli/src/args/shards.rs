@@ -1,4 +1,41 @@
-//! Help texts for running shards on Slurm and Kubernetes.
+//! Shards, and the help texts for running them on Slurm and Kubernetes.
+
+use std::iter::StepBy;
+use std::ops::Range;
+use std::str::FromStr;
+
+/// A part of all seeds: those that leave `at` when divided by `of`.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(crate) struct Shard {
+    at: u64,
+    of: u64,
+}
+
+impl Shard {
+    pub(crate) const fn holds(self, seed: u64) -> bool {
+        seed % self.of == self.at
+    }
+
+    /// Its numbers in a range.
+    pub(crate) fn within(self, range: &Range<u64>) -> StepBy<Range<u64>> {
+        let remainder = range.start % self.of;
+        let skipped = if remainder <= self.at { self.at - remainder } else { self.of - remainder + self.at };
+        (range.start.saturating_add(skipped)..range.end).step_by(usize::try_from(self.of).unwrap_or(usize::MAX))
+    }
+}
+
+impl FromStr for Shard {
+    type Err = String;
+
+    fn from_str(text: &str) -> Result<Self, String> {
+        let parse = || {
+            let (at, of) = text.split_once('/')?;
+            Some(Self { at: at.parse().ok()?, of: of.parse().ok()? })
+        };
+        let shard = parse().filter(|shard| shard.at < shard.of);
+        shard.ok_or_else(|| "expected I/N with I from 0 to N - 1, such as 0/8".to_owned())
+    }
+}
 
 /// The examples for a subcommand. `options` select the work, and `merge` is the command that takes the result files.
 ///

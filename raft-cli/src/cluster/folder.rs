@@ -37,7 +37,8 @@ impl Folder {
     pub(super) fn open(path: &Path, servers: Option<u32>) -> Result<Self, Error> {
         let in_folder = |error| Error::File { path: path.into(), error };
         fs::create_dir_all(path).map_err(in_folder)?;
-        let lock = File::create(path.join("cluster.lock")).map_err(in_folder)?;
+        let lock = File::options().create(true).write(true).truncate(false).open(path.join("cluster.lock"));
+        let lock = lock.map_err(in_folder)?;
         lock.try_lock().map_err(|error| match error {
             TryLockError::Error(error) => in_folder(error),
             TryLockError::WouldBlock => Error::unreadable(

@@ -1,5 +1,6 @@
 //! `raft-sim figure`: draws the `<raft-figure>` tags of a page of notes, with the element's own code.
 
+pub(crate) mod mark;
 mod markdown;
 mod notes;
 mod start_tag;
@@ -17,6 +18,9 @@ use serde::Deserialize;
 use serde_json::json;
 
 use crate::error::Error;
+use crate::interrupt::interrupted;
+use crate::output_file::{Kind, OutputFile};
+use crate::progress::Progress;
 use crate::test::process::Process;
 use crate::{load, node_script};
 use notes::Notes;
@@ -83,19 +87,25 @@ pub(crate) fn figure(args: &Args, out: &mut impl Write) -> Result<(), Error> {
     if tags.figures.is_empty() {
         return Err(Error::unreadable(&args.file, "found no <raft-figure> tag outside of comments and code"));
     }
+    let files = if !args.embed || args.out.is_some() { open_pictures(args, &tags.figures)? } else { Vec::new() };
     let drawings = draw_all(args, &tags.figures, args.lang.as_deref().or(tags.language.as_deref()))?;
-    if !args.embed || args.out.is_some() {
-        save_pictures(args, &tags.figures, &drawings, out)?;
-    }
-    if args.embed {
-        let pictures = tags.figures.iter().zip(drawings.iter().map(|drawing| drawing.inline.as_str()));
-        let text = still::embed(&notes.text, pictures, syntax);
-        let is_changed = text != notes.text;
-        if is_changed {
-            notes.replace(&text)?;
+    let pictures = tags.figures.iter().zip(drawings.iter().map(|drawing| drawing.inline.as_str()));
+    let changed = args.embed.then(|| still::embed(&notes.text, pictures, syntax)).filter(|text| *text != notes.text);
+    // Notes that are up to date may be read-only, so they are opened only now, but before anything is written.
+    if let Some(text) = &changed {
+        let file = OutputFile::open(&args.file, Kind::Notes, &[])?;
+        if Notes::read(&args.file)?.text != notes.text {
+            return Err(Error::unreadable(
+                &args.file,
+                "the notes were edited while their figures were drawn; run again",
+            ));
         }
+        file.save(notes.encode(text))?;
+    }
+    save_pictures(args, &tags.figures, &drawings, files, out)?;
+    if args.embed {
         for figure in &tags.figures {
-            let result = match (figure.has_own_still, is_changed) {
+            let result = match (figure.has_own_still, changed.is_some()) {
                 (true, _) => "kept the tag's own slot=\"still\"",
                 (false, true) => "embedded",
                 (false, false) => "up to date",
@@ -122,7 +132,12 @@ fn draw_all(args: &Args, figures: &[Found], language: Option<&str>) -> Result<Ve
     let command = node_script::command("figure", args.page.as_deref(), RUNNER, ". The page has the code that draws")?;
     let mut runner = Process::start(&command, PATIENCE).map_err(broken)?;
     let (mut drawings, mut mistakes) = (Vec::new(), Vec::new());
+    let progress = Progress::start(figures.len() as u64, "figures");
     for figure in figures {
+        if interrupted() {
+            mistakes.push(args.at(figure.line, "stopped before this figure; nothing was written"));
+            break;
+        }
         let answer = match scenario_file(args, figure) {
             Ok(source) => {
                 let request = json!({"attributes": figure.attributes, "source": source, "language": language});
@@ -132,6 +147,7 @@ fn draw_all(args: &Args, figures: &[Found], language: Option<&str>) -> Result<Ve
             }
             Err(why) => Answer::Mistake(why),
         };
+        progress.advance(1);
         match answer {
             Answer::Drawing(drawing) => drawings.push(drawing),
             Answer::Mistake(why) => mistakes.push(args.at(figure.line, &why)),
@@ -152,13 +168,16 @@ fn scenario_file(args: &Args, figure: &Found) -> Result<Option<String>, String> 
     load::text(&Path::new(".").join(args.folder()).join(&*path)).map(Some).map_err(|error| format!("src: {error}"))
 }
 
-fn save_pictures(args: &Args, figures: &[Found], drawings: &[Drawing], out: &mut impl Write) -> Result<(), Error> {
-    let folder = args.out.as_deref().unwrap_or_else(|| args.folder());
-    let paths = picture_paths(args, folder, figures)?;
-    std::fs::create_dir_all(folder).map_err(|error| Error::File { path: folder.into(), error })?;
-    for ((figure, drawing), path) in figures.iter().zip(drawings).zip(paths) {
-        std::fs::write(&path, still::marked(&drawing.file) + "\n")
-            .map_err(|error| Error::File { path: path.clone(), error })?;
+fn save_pictures(
+    args: &Args,
+    figures: &[Found],
+    drawings: &[Drawing],
+    files: Vec<OutputFile>,
+    out: &mut impl Write,
+) -> Result<(), Error> {
+    for ((figure, drawing), file) in figures.iter().zip(drawings).zip(files) {
+        let path = file.path().to_owned();
+        file.save(mark::marked(&drawing.file, &path, &args.file)?)?;
         match &args.site {
             Some(site) => {
                 writeln!(out, "{}", linked_picture(drawing, path.strip_prefix(args.folder()).unwrap_or(&path), site))?
@@ -170,24 +189,24 @@ fn save_pictures(args: &Args, figures: &[Found], drawings: &[Drawing], out: &mut
 }
 
 /// Refuses a name that two tags share, or that a file of somebody else has.
-fn picture_paths(args: &Args, folder: &Path, figures: &[Found]) -> Result<Vec<PathBuf>, Error> {
+fn open_pictures(args: &Args, figures: &[Found]) -> Result<Vec<OutputFile>, Error> {
+    let folder = args.out.as_deref().unwrap_or_else(|| args.folder());
     let stem = args.file.file_stem().unwrap_or_default().to_string_lossy();
     let mut taken = BTreeSet::new();
-    let path_of = |(number, figure): (usize, &Found)| {
+    let open = |(number, figure): (usize, &Found)| {
         let id = figure.attributes.get("id").filter(|id| !id.is_empty());
         let name = id.map_or_else(|| number.to_string(), |id| id.replace(|sign: char| !sign.is_alphanumeric(), "-"));
         let path = folder.join(format!("{stem}-{name}.svg"));
         // Some file systems ignore the case.
-        let why = if !taken.insert(name.to_lowercase()) {
-            "is the picture of an earlier tag too; give this tag another id"
-        } else if std::fs::read(&path).is_ok_and(|bytes| !still::is_marked(&bytes)) {
-            "exists and is no picture of this command; move it, or choose a directory with --out"
+        let opened = if taken.insert(name.to_lowercase()) {
+            OutputFile::open(&path, Kind::Picture { notes: args.file.clone() }, &[&args.file])
+                .map_err(|why| why.to_string())
         } else {
-            return Ok(path);
+            Err(format!("{} is the picture of an earlier tag too; give this tag another id", path.display()))
         };
-        Err(Error::Scenario(args.at(figure.line, &format!("{} {why}", path.display()))))
+        opened.map_err(|why| Error::Scenario(args.at(figure.line, &why)))
     };
-    (1..).zip(figures).map(path_of).collect()
+    (1..).zip(figures).map(open).collect()
 }
 
 fn linked_picture(drawing: &Drawing, picture: &Path, site: &str) -> String {

@@ -1,8 +1,6 @@
-//! Reads a file of notes, and writes it back in its own encoding.
+//! Reads a file of notes, and encodes a changed text in the same way.
 
-use std::fs;
-use std::io::{self, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 
 use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 
@@ -13,7 +11,6 @@ use crate::load;
 const DECLARED_WITHIN_BYTES: usize = 1_024;
 
 pub(super) struct Notes {
-    path: PathBuf,
     /// With its byte order mark, if it has one.
     pub(super) text: String,
     encoding: &'static Encoding,
@@ -25,27 +22,13 @@ impl Notes {
             return Err(Error::unreadable(path, "expected a regular file of HTML or Markdown"));
         }
         let (text, encoding) = decode(&load::bytes(path)?).map_err(|why| Error::unreadable(path, why))?;
-        Ok(Self { path: path.into(), text, encoding })
+        Ok(Self { text, encoding })
     }
 
-    /// Replaces the file as a whole or not at all. A symbolic link to it, and its permissions, stay.
-    pub(super) fn replace(&self, text: &str) -> Result<(), Error> {
-        replace_file(&self.path, &encode(text, self.encoding))
-            .map_err(|error| Error::File { path: self.path.clone(), error })
+    /// Another text as the bytes of this file.
+    pub(super) fn encode(&self, text: &str) -> Vec<u8> {
+        encode(text, self.encoding)
     }
-}
-
-fn replace_file(path: &Path, bytes: &[u8]) -> io::Result<()> {
-    let path = path.canonicalize()?;
-    let permissions = fs::metadata(&path)?.permissions();
-    if permissions.readonly() {
-        return Err(io::Error::other("the file is read-only"));
-    }
-    let temporary = path.with_extension(format!("raft-sim-{}", std::process::id()));
-    let mut file = fs::File::create_new(&temporary)?;
-    let written = file.set_permissions(permissions).and_then(|()| file.write_all(bytes)).and_then(|()| file.sync_all());
-    drop(file);
-    written.and_then(|()| fs::rename(&temporary, &path)).inspect_err(|_| drop(fs::remove_file(&temporary)))
 }
 
 /// Succeeds only if [`encode`] gives the same bytes back.

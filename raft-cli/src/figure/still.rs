@@ -11,10 +11,6 @@ pub(super) fn marked(svg: &str) -> String {
     svg.replacen("<svg", &format!("<svg {MARK}=\"\""), 1)
 }
 
-pub(super) fn is_marked(file: &[u8]) -> bool {
-    file.starts_with(marked("<svg").as_bytes())
-}
-
 /// The text with each picture as the first child of its tag, or in the place of an earlier picture.
 pub(super) fn embed<'a>(text: &str, pictures: impl Iterator<Item = (&'a Found, &'a str)>, syntax: Syntax) -> String {
     let (mut result, mut copied) = (String::new(), 0);

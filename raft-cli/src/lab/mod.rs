@@ -8,20 +8,19 @@ mod run;
 use std::fs;
 use std::io::Write;
 use std::path::PathBuf;
-use std::sync::Arc;
 use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::Instant;
 
 use clap::value_parser;
-use signal_hook::consts::{SIGINT, SIGTERM};
 
 use crate::Verdict;
 use crate::error::Error;
+use crate::interrupt::{self, interrupted, until_interrupted};
 use crate::output::note;
 use crate::parallel::in_parallel;
-use crate::progress::progress;
+use crate::progress::Progress;
 use program::Program;
-use run::{Run, Tests, kept_path, run_and_check};
+use run::{Run, Tests, check_outputs, kept_path, run_and_check};
 
 const HELP: &str = "\
 Example: raft-sim lab --times 100 --jobs 2 -- go test -run 3B
@@ -61,34 +60,33 @@ pub(crate) struct Lab {
 }
 
 pub(crate) fn lab(args: &Lab, out: &mut impl Write) -> Result<Verdict, Error> {
-    let stop = Arc::new(AtomicBool::new(false));
-    for signal in [SIGINT, SIGTERM] {
-        signal_hook::flag::register(signal, Arc::clone(&stop))?;
-    }
-    let interrupted = || Error::Scenario("interrupted before all runs were done".to_owned());
+    check_outputs(args)?;
+    interrupt::catch_termination();
     note!("Compiling the tests to WebAssembly");
+    let compiling = Progress::waiting("Compiling");
     let program = Program::compile(&args.command, !args.no_trace)
-        .map_err(|error| if stop.load(Ordering::Relaxed) { interrupted() } else { error })?;
+        .map_err(|error| if interrupted() { Error::Interrupted } else { error })?;
+    drop(compiling);
 
     let started = Instant::now();
-    let seeds: Vec<u32> = (args.seed..args.seed + args.times).collect();
-    let bar = progress(seeds.len(), "{pos} of {len} runs");
-    bar.tick();
+    // An error in one run stops the others.
+    let stop = AtomicBool::new(false);
+    let progress = Progress::start(args.times.into(), "runs");
     let mut runs = Vec::new();
     let mut report = |run: Option<Run>| {
         let Some(run) = run else { return Ok(()) };
-        bar.inc(1);
-        let written = bar.suspend(|| run.write(out));
+        progress.advance(1);
+        let written = run.write(out);
         runs.push(run);
         written
     };
     let work = in_parallel(
         args.jobs.and_then(|jobs| usize::from(jobs).try_into().ok()),
-        &seeds,
-        |&seed| run_and_check(args, &program, seed, &stop),
+        until_interrupted(args.seed..args.seed + args.times),
+        |seed| run_and_check(args, &program, seed, &stop),
         |run| run.and_then(&mut report).inspect_err(|_| stop.store(true, Ordering::Relaxed)),
     );
-    bar.finish_and_clear();
+    drop(progress);
 
     if work.is_ok() || !runs.is_empty() {
         write_summary(args, &runs, started, out)?;
@@ -98,8 +96,8 @@ pub(crate) fn lab(args: &Lab, out: &mut impl Write) -> Result<Verdict, Error> {
     }
     work?;
     out.flush()?;
-    if runs.len() < seeds.len() {
-        Err(interrupted())
+    if runs.len() < args.times as usize {
+        Ok(Verdict::Undecided)
     } else if runs.iter().any(|run| matches!(run.tests, Tests::Limited(_))) {
         Err(Error::Scenario("a run reached a limit of this command; run its tests with `go test`".to_owned()))
     } else if runs.iter().any(Run::has_invalid_trace) {
@@ -138,6 +136,7 @@ fn repeat(args: &Lab, program: &Program, seed: u32, stop: &AtomicBool, out: &mut
     let tracing = if args.no_trace { " --no-trace" } else { "" };
     writeln!(out, "To repeat the first failure: raft-sim lab --seed {seed} --times 1{tracing} -- {}", words.join(" "))?;
     out.flush()?;
+    let _progress = Progress::waiting("Repeating the first failure");
     if args.times > 1 && program.run(seed, args.stall_seconds, stop)?.is_some() {
         let is_same = |extension| {
             let again = fs::read(program.file(seed, extension)).ok();

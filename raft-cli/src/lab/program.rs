@@ -11,6 +11,7 @@ use serde::Deserialize;
 
 use super::compile::Go;
 use crate::error::Error;
+use crate::interrupt::interrupted;
 use crate::process_group::ProcessGroup;
 use crate::require::require;
 
@@ -61,9 +62,9 @@ impl Program {
         self.folder.join(format!("{seed}.{extension}"))
     }
 
-    /// Runs the tests with one seed. Returns `None` once `stop` is set.
+    /// Runs the tests with one seed. Returns `None` once `stop` is set, or after Ctrl+C.
     pub(super) fn run(&self, seed: u32, stall_seconds: u32, stop: &AtomicBool) -> Result<Option<Exit>, Error> {
-        let is_stopped = || stop.load(Ordering::Relaxed);
+        let is_stopped = || stop.load(Ordering::Relaxed) || interrupted();
         if is_stopped() {
             return Ok(None);
         }

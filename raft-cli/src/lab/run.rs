@@ -11,7 +11,8 @@ use super::Lab;
 use super::program::{Exit, Program, in_file};
 use crate::args::TraceInput;
 use crate::error::Error;
-use crate::output::escape;
+use crate::output::{escape, note};
+use crate::output_file::{Kind, OutputFile};
 use crate::trace_input;
 
 /// The beginnings of the lines that the code in added/ prints.
@@ -90,6 +91,29 @@ pub(super) fn kept_path(args: &Lab, seed: u32, extension: &str) -> PathBuf {
     args.out.join(format!("seed-{seed}.{extension}"))
 }
 
+fn open_kept(path: &Path, extension: &str) -> Result<OutputFile, Error> {
+    OutputFile::open(path, if extension == "jsonl" { Kind::LabTrace } else { Kind::LabFile }, &[])
+}
+
+/// Checks before the work that the files of every run could be kept.
+pub(super) fn check_outputs(args: &Lab) -> Result<(), Error> {
+    for seed in args.seed..args.seed + args.times {
+        for extension in ["log", "jsonl"] {
+            let path = kept_path(args, seed, extension);
+            if path.is_file() {
+                open_kept(&path, extension)?;
+            }
+        }
+    }
+    match open_kept(&kept_path(args, args.seed, "log"), "log") {
+        Err(error) if args.keep => return Err(error),
+        // Runs that pass write nothing, so a lab in a read-only folder can be tested.
+        Err(error) => note!("warning: failed runs cannot be kept; choose another folder with --out. {error}"),
+        Ok(_) => {}
+    }
+    Ok(())
+}
+
 pub(super) fn run_and_check(args: &Lab, program: &Program, seed: u32, stop: &AtomicBool) -> Result<Option<Run>, Error> {
     let Some(exit) = program.run(seed, args.stall_seconds, stop)? else { return Ok(None) };
     let mut output = TestOutput::read(&program.file(seed, "log"))?;
@@ -107,11 +131,14 @@ pub(super) fn run_and_check(args: &Lab, program: &Program, seed: u32, stop: &Ato
     let (virtual_us, untraced) = (exit.virtual_us, std::mem::take(&mut output.untraced));
     let mut run = Run { seed, virtual_us, tests: output.judge(exit), trace, untraced, kept: Vec::new() };
     if args.keep || !matches!(run.tests, Tests::Passed) || run.violates() || run.has_invalid_trace() {
-        fs::create_dir_all(&args.out).map_err(in_file(&args.out))?;
         for extension in ["log", "jsonl", "files"] {
             let (from, to) = (program.file(seed, extension), kept_path(args, seed, extension));
-            if copy(&from, &to).map_err(in_file(&to))? {
-                run.kept.push(to);
+            match copy(&from, &to, extension) {
+                Ok(true) => run.kept.push(to),
+                Ok(false) => {}
+                // The failure of a run stands without its files.
+                Err(error) if run.fails() => note!("warning: not kept: {error}"),
+                Err(error) => return Err(error),
             }
         }
     }
@@ -120,16 +147,17 @@ pub(super) fn run_and_check(args: &Lab, program: &Program, seed: u32, stop: &Ato
 }
 
 /// Copies a file or a folder. Returns whether there was any file.
-fn copy(from: &Path, to: &Path) -> io::Result<bool> {
+fn copy(from: &Path, to: &Path, extension: &str) -> Result<bool, Error> {
     if from.is_dir() {
-        return fs::read_dir(from)?.try_fold(false, |any, entry| {
-            let name = entry?.file_name();
-            Ok(copy(&from.join(&name), &to.join(&name))? || any)
+        return fs::read_dir(from).map_err(in_file(from))?.try_fold(false, |any, entry| {
+            let name = entry.map_err(in_file(from))?.file_name();
+            Ok(copy(&from.join(&name), &to.join(&name), extension)? || any)
         });
     }
     if from.is_file() {
-        to.parent().map_or(Ok(()), fs::create_dir_all)?;
-        fs::copy(from, to)?;
+        let mut kept = open_kept(to, extension)?;
+        io::copy(&mut File::open(from).map_err(in_file(from))?, &mut kept)?;
+        kept.finish()?;
     }
     Ok(from.is_file())
 }

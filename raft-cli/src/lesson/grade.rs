@@ -11,6 +11,8 @@ use super::report::{self, Row};
 use super::submissions::{self, Submission};
 use super::{definition, original_of, shipped};
 use crate::error::Error;
+use crate::interrupt::until_interrupted;
+use crate::progress::Progress;
 use crate::{Verdict, load, write_line};
 
 const LINES_MAX: usize = 5_000;
@@ -67,7 +69,8 @@ pub(super) fn grade(args: &Grade, out: &mut impl Write) -> Result<Verdict, Error
         return Err(Error::unreadable(&args.codes, why));
     }
     let mut rows: Vec<Row> = Vec::new();
-    for Submission { line, name, email, code } in entries {
+    let progress = Progress::start(entries.len() as u64, "codes");
+    for Submission { line, name, email, code } in until_interrupted(entries) {
         let mut row = Row { line, name, email, result: "no code".into(), ..Row::default() };
         if let Some(code) = code {
             row.result = replay(&mut row, &code, &lessons, steps).unwrap_or_else(|error| format!("invalid: {error}"));
@@ -77,7 +80,9 @@ pub(super) fn grade(args: &Grade, out: &mut impl Write) -> Result<Verdict, Error
             row.same_as = Some(first.line);
         }
         rows.push(row);
+        progress.advance(1);
     }
+    drop(progress);
     if args.json {
         rows.iter().try_for_each(|row| write_line(out, row))?;
     } else if args.csv {

@@ -11,7 +11,9 @@ use std::path::{Path, PathBuf};
 use raft_sim::lesson::{Definition, Lesson, LessonError};
 
 use crate::error::Error;
+use crate::interrupt::until_interrupted;
 use crate::output::escape;
+use crate::progress::Progress;
 use crate::{Verdict, load};
 
 const SUFFIX: &str = ".lesson.md";
@@ -45,7 +47,8 @@ pub(crate) fn lesson(task: &Task, out: &mut impl Write) -> Result<Verdict, Error
 
 fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error> {
     let mut verdict = Verdict::Holds;
-    for path in &args.files {
+    let progress = Progress::start(args.files.len() as u64, "files");
+    for path in until_interrupted(&args.files) {
         let original = original_of(path);
         let lesson_path = original.as_ref().unwrap_or(path);
         let (path, result) = match definition(lesson_path)? {
@@ -55,6 +58,7 @@ fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error> {
             }
             Ok(lesson) => (path, check_lesson(lesson, args.steps).map_err(|error| vec![error])),
         };
+        progress.advance(1);
         let name = escape(path.display());
         match result {
             Ok(report) => writeln!(out, "{name}: ok, {report}")?,

@@ -5,11 +5,11 @@ use std::io;
 use raft_sim::trace::Decoder;
 
 /// Decodes a file. Invalid text stays invalid.
-pub(super) fn utf8(bytes: &[u8]) -> io::Result<Vec<u8>> {
+pub(crate) fn utf8(bytes: &[u8]) -> io::Result<Vec<u8>> {
     Decoder::default().decode(bytes, true).map_err(io::Error::other)
 }
 
-pub(super) fn is_utf16(bytes: &[u8]) -> io::Result<bool> {
+pub(crate) fn is_utf16(bytes: &[u8]) -> io::Result<bool> {
     let mut decoder = Decoder::default();
     decoder.decode(&bytes[..bytes.len().min(4)], true).map_err(io::Error::other)?;
     Ok(decoder.is_utf16())

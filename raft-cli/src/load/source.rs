@@ -37,6 +37,11 @@ pub(crate) struct Loaded {
 }
 
 impl Source {
+    /// The file that is read, or `-`. A scene or a link has none.
+    pub(crate) fn file(&self) -> Option<&Path> {
+        self.scenario.as_deref().filter(|&path| path.is_file() || path == Path::new("-"))
+    }
+
     /// Reads the scenario, with another seed if one is given. A file takes precedence over a scene of the same name.
     pub(crate) fn load(&self, seed: Option<u64>) -> Result<Loaded, Error> {
         let mut loaded = match &self.scenario {

@@ -1,10 +1,10 @@
 //! `raft-sim new`: writes the skeleton of a Raft, with its adapter for the handler protocol (docs/handlers.md).
 
-use std::fs::{self, File};
 use std::io::Write;
 use std::path::PathBuf;
 
 use crate::error::Error;
+use crate::output_file::{Kind, OutputFile};
 
 #[derive(clap::Args, Debug)]
 pub(crate) struct New {
@@ -91,10 +91,10 @@ pub(crate) fn new(args: &New, out: &mut impl Write) -> Result<(), Error> {
     if let Some((path, _)) = files.iter().find(|(path, _)| path.symlink_metadata().is_ok()) {
         return Err(Error::unreadable(path, "the file exists, so nothing was written; name another folder"));
     }
-    for (path, text) in files {
-        let folder_made = path.parent().map_or(Ok(()), fs::create_dir_all);
-        let written = folder_made.and_then(|()| File::create_new(&path)?.write_all(text.as_bytes()));
-        written.map_err(|error| Error::File { path, error })?;
+    let outputs = files.iter().map(|(path, _)| OutputFile::open(path, Kind::Skeleton, &[]));
+    let outputs: Vec<_> = outputs.collect::<Result<_, _>>()?;
+    for (output, (_, text)) in outputs.into_iter().zip(files) {
+        output.save(text)?;
     }
     let folder = args.folder.display();
     Ok(writeln!(out, "Wrote {folder}. Write stage 1 in {own_file}, and test it in that folder:\n\n    {test}")?)

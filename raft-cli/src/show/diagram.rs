@@ -62,9 +62,9 @@ pub(super) enum End {
 }
 
 impl Diagram {
-    /// Lives a world from its beginning and draws what happens from one moment to another, both included. Without `all`,
+    /// Lives a world from its beginning and draws what happens from a moment until `step` returns false. Without `all`,
     /// decisions that change nothing are left out.
-    pub(super) fn of(world: &mut World, from_us: u64, until_us: u64, all: bool) -> Self {
+    pub(super) fn of(world: &mut World, from_us: u64, all: bool, step: impl Fn(&mut World) -> bool) -> Self {
         let mut sent_at = BTreeMap::new();
         let mut standing = vec![Standing::Is(RoleName::Follower); world.servers().len()];
         let mut first_standing = None;
@@ -90,8 +90,7 @@ impl Diagram {
             }
             rows.drain(..rows.partition_point(|row: &Row| row.at.0 < from_us));
             seen = world.event_count();
-            let goes_on = world.next_event_at().is_some_and(|next| next.0 <= until_us);
-            if !goes_on || !world.step_event() {
+            if !step(world) {
                 break;
             }
         }

@@ -12,6 +12,8 @@ use raft_sim::World;
 
 use crate::args::{As, Show};
 use crate::error::Error;
+use crate::interrupt::interrupted;
+use crate::progress::Progress;
 use diagram::Diagram;
 
 /// The default length of the interval.
@@ -25,10 +27,15 @@ pub(crate) fn show(args: &Show, out: &mut impl Write) -> Result<(), Error> {
     if args.continue_after_violation {
         world.continue_after_violation();
     }
+    let progress = Progress::start(until_us / 1_000_000, "virtual seconds");
+    let step = |world: &mut World| {
+        progress.set_position(world.now().0 / 1_000_000);
+        !interrupted() && world.next_event_at().is_some_and(|next| next.0 <= until_us) && world.step_event()
+    };
     match args.r#as {
-        As::Text => text::draw(&Diagram::of(&mut world, from_us, until_us, args.all), out),
+        As::Text => text::draw(&Diagram::of(&mut world, from_us, args.all, step), out),
         As::Mermaid => {
-            let rows = sequence::rows(&mut world, from_us, until_us, args.all);
+            let rows = sequence::rows(&mut world, from_us, args.all, step);
             mermaid::draw(rows, world.servers().len() as u32, out)
         }
     }

@@ -38,15 +38,15 @@ pub(super) struct Row {
     pub(super) request: Option<u64>,
 }
 
-/// Runs a world from its start, and returns the rows from one moment to another, both included.
-pub(super) fn rows(world: &mut World, from_us: u64, until_us: u64, all: bool) -> Vec<Row> {
+/// Runs a world from its start, and returns the rows from a moment until `step` returns false.
+pub(super) fn rows(world: &mut World, from_us: u64, all: bool, step: impl Fn(&mut World) -> bool) -> Vec<Row> {
     let (mut sequence, mut seen) = (Sequence::default(), 0);
     loop {
         for record in world.events_since(seen).filter(|record| record.at.0 >= from_us) {
             sequence.add(record, all);
         }
         seen = world.event_count();
-        if world.next_event_at().is_none_or(|next| next.0 > until_us) || !world.step_event() {
+        if !step(world) {
             break;
         }
     }

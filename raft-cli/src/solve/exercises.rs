@@ -8,6 +8,8 @@ use serde::Serialize;
 use super::text::{names, verdict, write_grid};
 use super::{Solve, Solved};
 use crate::error::Error;
+use crate::interrupt::until_interrupted;
+use crate::progress::Progress;
 use crate::write_line;
 
 #[derive(clap::ValueEnum, Clone, Copy, PartialEq, Eq, Debug)]
@@ -26,18 +28,27 @@ struct Line<'a> {
     changed: Solved<'a>,
 }
 
+/// After Ctrl+C, the key has the answers to the questions that were printed.
 pub(super) fn write(args: &Solve, out: &mut impl Write) -> Result<(), Error> {
-    let all: Vec<(usize, Exercise)> =
-        (1..).zip(exercises(args.seed).take(args.exercises.unwrap_or(0).into())).collect();
-    if args.json {
-        return all.iter().try_for_each(|(number, exercise)| write_json(*number, exercise, out));
+    let count = args.exercises.unwrap_or(0);
+    let has_key = !args.json && args.only != Some(Part::Questions);
+    let mut key = Vec::new();
+    let progress = Progress::start(count.into(), "exercises");
+    for (number, exercise) in until_interrupted(1..=count.into()).zip(exercises(args.seed)) {
+        if args.json {
+            write_json(number, &exercise, out)?;
+        } else if args.only != Some(Part::Key) {
+            write_question(number, &exercise, out)?;
+        }
+        if has_key {
+            write_key(number, &exercise, &mut key)?;
+        }
+        out.flush()?;
+        progress.advance(1);
     }
-    if args.only != Some(Part::Key) {
-        all.iter().try_for_each(|(number, exercise)| write_question(*number, exercise, out))?;
-    }
-    if args.only != Some(Part::Questions) {
+    if has_key {
         writeln!(out, "Answer key (seed {})\nc: certain to survive, o: open, d: doomed\n", args.seed)?;
-        all.iter().try_for_each(|(number, exercise)| write_key(*number, exercise, out))?;
+        out.write_all(&key)?;
     }
     Ok(())
 }

@@ -10,6 +10,8 @@ use raft_sim::solve::{self, Answer, EXERCISES_MAX, Row};
 use serde::Serialize;
 
 use crate::error::Error;
+use crate::output_file::{Kind, OutputFile};
+use crate::progress::Progress;
 use crate::{Verdict, load, write_line};
 
 const HELP: &str = "\
@@ -66,27 +68,37 @@ pub(crate) fn solve(args: &Solve, out: &mut impl Write) -> Result<Verdict, Error
         return exercises::write(args, out).map(|()| Verdict::Holds);
     };
     let rows = read(argument)?;
+    let file = OutputFile::open_if_given(args.scenario.as_deref(), Kind::Scenario, &[Path::new(argument)])?;
+    let _progress = Progress::waiting("Solving");
     let answer = solve::solve(&rows);
     if args.json {
         write_line(out, &Solved::new(&rows, &answer))?;
     } else {
         text::write(&rows, &answer, out)?;
     }
-    if let (Some(path), Some(history)) = (&args.scenario, &answer.history) {
-        let playback = solve::playback(&rows, history, &[]);
-        let playback = playback.ok_or_else(|| Error::Scenario("the engine did not follow the history".into()))?;
-        let mut json = Vec::new();
-        write_line(&mut json, &playback.scenario)?;
-        std::fs::write(path, json).map_err(|error| Error::File { path: path.clone(), error })?;
+    let printed = out.flush();
+    if let Some(file) = file {
+        save_scenario(file, &rows, &answer)?;
     }
     match answer.possible {
         Some(true) => Ok(Verdict::Holds),
         Some(false) => Ok(Verdict::Fails),
         None => {
-            out.flush()?;
+            printed?;
             Err(Error::Scenario("the rows are undecided".into()))
         }
     }
+}
+
+fn save_scenario(mut file: OutputFile, rows: &[Row], answer: &Answer) -> Result<(), Error> {
+    let Some(history) = &answer.history else {
+        file.skip("no history was found that leads to the rows");
+        return Ok(());
+    };
+    let playback = solve::playback(rows, history, &[]);
+    let playback = playback.ok_or_else(|| Error::Scenario("the engine did not follow the history".into()))?;
+    write_line(&mut file, &playback.scenario)?;
+    file.finish()
 }
 
 /// A file takes precedence over rows of the same spelling.

@@ -29,6 +29,9 @@ pub(super) struct Grade {
     pub(super) failure: Option<FailedTest>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub(super) notes: Vec<PassNote>,
+    /// Whether Ctrl+C has ended the tests early.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) interrupted: bool,
 }
 
 #[derive(Serialize)]
@@ -88,6 +91,7 @@ impl Grade {
             problem: None,
             failure: None,
             notes: Vec::new(),
+            interrupted: false,
         }
     }
 

@@ -14,14 +14,15 @@ mod story;
 use std::ffi::OsString;
 use std::io::Write;
 use std::num::NonZeroUsize;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 use clap::value_parser;
 use raft_sim::hosted::{Failure, SERVERS_MAX, STAGES};
 
 use crate::args::Open;
 use crate::error::Error;
-use crate::{Verdict, open};
+use crate::output_file::{Kind, OutputFile};
+use crate::{Verdict, interrupt, open};
 use pool::Pool;
 
 const SCHEDULES_MAX: u64 = 10_000_000;
@@ -79,19 +80,33 @@ pub(crate) struct Test {
 }
 
 pub(crate) fn test(args: &Test, out: &mut impl Write) -> Result<Verdict, Error> {
+    let trace_file = open_trace(args)?;
     let pool = Pool::new(args)?;
     let is_staged = args.stage.is_some() || args.file.is_some();
     let (verdict, failure) = if is_staged { stages::run(args, &pool, out)? } else { search::run(args, &pool, out)? };
     drop(pool);
-    failure.map_or(Ok(()), |failure| keep_trace(args, &failure, out)).map(|()| verdict)
+    let printed = out.flush();
+    match (trace_file, failure) {
+        (Some(file), Some(failure)) => keep_trace(args, file, &failure, out)?,
+        (Some(file), None) if args.trace.is_some() => file.skip("there is no failed run"),
+        _ => {}
+    }
+    verdict.after(printed)
 }
 
-fn keep_trace(args: &Test, failure: &Failure, out: &mut impl Write) -> Result<(), Error> {
+fn open_trace(args: &Test) -> Result<Option<OutputFile>, Error> {
     let temporary = || std::env::temp_dir().join(format!("raft-sim-test-{}.jsonl", std::process::id()));
-    let Some(path) = args.trace.clone().or_else(|| args.open.then(temporary)) else { return Ok(()) };
-    std::fs::write(&path, failure.trace.join("\n") + "\n")
-        .map_err(|error| Error::File { path: path.clone(), error })?;
-    if args.open {
+    let path = args.trace.clone().or_else(|| args.open.then(temporary));
+    let program_files = args.program.iter().map(Path::new).filter(|word| word.is_file());
+    let inputs: Vec<&Path> = program_files.chain(args.file.as_deref()).collect();
+    OutputFile::open_if_given(path.as_deref(), Kind::Trace, &inputs)
+}
+
+fn keep_trace(args: &Test, file: OutputFile, failure: &Failure, out: &mut impl Write) -> Result<(), Error> {
+    let path = file.path().to_owned();
+    file.save(failure.trace.join("\n") + "\n")?;
+    if args.open && !interrupt::interrupted() {
+        interrupt::release();
         open::open(&Open { files: vec![path], page: args.page.clone(), port: None, no_open: false }, out)
     } else {
         Ok(())

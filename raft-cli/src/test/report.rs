@@ -28,6 +28,9 @@ pub(super) struct Summary {
     pub(super) passed: u64,
     pub(super) coverage: Coverage,
     pub(super) findings: Vec<Finding>,
+    /// Whether Ctrl+C has ended the tests early.
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    pub(super) interrupted: bool,
 }
 
 impl Finding {
@@ -69,7 +72,13 @@ pub(super) fn moment(us: u64) -> String {
 
 impl Summary {
     pub(super) fn new(search: &Search) -> Self {
-        Self { search: search.clone(), passed: 0, coverage: Coverage::default(), findings: Vec::new() }
+        Self {
+            search: search.clone(),
+            passed: 0,
+            coverage: Coverage::default(),
+            findings: Vec::new(),
+            interrupted: false,
+        }
     }
 
     pub(super) fn write(&self, out: &mut impl Write) -> Result<(), Error> {

@@ -1,6 +1,7 @@
 //! Searches random schedules for bugs.
 
 use std::io::Write;
+use std::ops::Range;
 
 use raft_sim::hosted::{Coverage, Failure, Outcome, Profile, Search};
 
@@ -9,8 +10,9 @@ use super::harm::with_harm;
 use super::pool::Pool;
 use super::report::{Finding, Summary};
 use crate::error::Error;
+use crate::interrupt::{interrupted, until_interrupted};
 use crate::parallel::in_parallel;
-use crate::progress::progress;
+use crate::progress::Progress;
 use crate::{Verdict, write_line};
 
 const SCHEDULES: u64 = 500;
@@ -23,13 +25,16 @@ enum Stop {
 
 /// Returns the first finding too.
 pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<(Verdict, Option<Failure>), Error> {
+    let starting = Progress::waiting("Starting the program");
     let mut search = pool.with(|program| Search::measure(program, args.servers, Profile::General))?;
+    drop(starting);
     search.stretch = args.stretch;
     let mut summary = Summary::new(&search);
     let first_seed = u64::from(args.seed.unwrap_or(0));
-    let seeds: Vec<u64> = (first_seed..first_seed + args.schedules.unwrap_or(SCHEDULES)).collect();
+    let end_seed = first_seed + args.schedules.unwrap_or(SCHEDULES);
     // After a finding, its schedule runs again, because it may hide another one.
-    while let Some(failure) = first_failure(pool, &search, &seeds[summary.passed as usize..], &mut summary)? {
+    while let Some(failure) = first_failure(pool, &search, first_seed + summary.passed..end_seed, &mut summary)? {
+        let _progress = Progress::waiting("Shortening a failed schedule");
         let shorter = pool.with(|program| search.shorten(program, &failure, &mut |_| {}))?;
         let finding =
             Finding { repeats: shorter.is_some(), failure: with_harm(pool, &search, shorter.unwrap_or(*failure)) };
@@ -43,6 +48,7 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
             break;
         }
     }
+    summary.interrupted = interrupted();
     if args.json { write_line(out, &summary) } else { summary.write(out) }?;
     let first = summary.findings.into_iter().next().map(|finding| finding.failure);
     Ok((if first.is_some() { Verdict::Fails } else { Verdict::Holds }, first))
@@ -52,24 +58,25 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
 fn first_failure(
     pool: &Pool<'_>,
     search: &Search,
-    seeds: &[u64],
+    seeds: Range<u64>,
     summary: &mut Summary,
 ) -> Result<Option<Box<Failure>>, Error> {
-    let bar = progress(seeds.len(), "{pos} of {len} schedules");
+    let progress = Progress::start(seeds.end - seeds.start, "schedules");
     let mut count = |coverage: Coverage| {
-        bar.inc(1);
+        progress.advance(1);
         summary.passed += 1;
         summary.coverage += coverage;
     };
-    let run = |&seed: &u64| pool.with(|program| search.run(program, seed));
-    let ended = in_parallel(pool.args.jobs, seeds, run, |outcome| {
+    let run = |seed| pool.with(|program| search.run(program, seed));
+    let ended = in_parallel(pool.args.jobs, until_interrupted(seeds), run, |outcome| {
         let Outcome { coverage, failure, .. } = outcome.map_err(|error| Stop::Error(error.into()))?;
         failure.map(Stop::Found).map_or(Ok(()), Err).map(|()| count(coverage))
     });
-    bar.finish_and_clear();
     match ended {
         Ok(()) => Ok(None),
         Err(Stop::Found(failure)) => Ok(Some(failure)),
+        // On Windows, Ctrl+C also ends the program.
+        Err(Stop::Error(_)) if interrupted() => Ok(None),
         Err(Stop::Error(error)) => Err(error),
     }
 }

@@ -14,8 +14,9 @@ use super::pool::{NoResult, Pool};
 use super::protocol::Connection;
 use super::report::Finding;
 use crate::error::Error;
+use crate::interrupt::{interrupted, until_interrupted};
 use crate::parallel::in_parallel;
-use crate::progress::progress;
+use crate::progress::Progress;
 use crate::{Verdict, write_line};
 
 const PRINTED_LINES_MAX: usize = 20;
@@ -31,6 +32,11 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
     for (at, stage) in stages.iter().enumerate() {
         let tests: Vec<_> = stage.tests(seed.into(), args.schedules).collect();
         match first_failure(pool, &mut workshop, stage, &tests) {
+            // The stage has neither passed nor failed. On Windows, Ctrl+C also ends the program.
+            Ok(None) | Err(_) if interrupted() => {
+                grade.interrupted = true;
+                break;
+            }
             Ok(failure) => grade.failure = failure,
             Err(NoResult::Code(problem)) => grade.problem = Some(problem),
             Err(error) => return Err(error.into()),
@@ -49,7 +55,13 @@ pub(super) fn run(args: &Test, pool: &Pool<'_>, out: &mut impl Write) -> Result<
         grade.notes = pool.with(|program| workshop.notes(program, stages.len())).unwrap_or_default();
     }
     if args.json { write_line(out, &grade) } else { grade.write_end(out) }?;
-    let verdict = if grade.highest_passed == stages.len() { Verdict::Holds } else { Verdict::Fails };
+    let verdict = if grade.interrupted {
+        Verdict::Undecided
+    } else if grade.highest_passed == stages.len() {
+        Verdict::Holds
+    } else {
+        Verdict::Fails
+    };
     Ok((verdict, grade.failure.map(|failed| failed.finding.failure)))
 }
 
@@ -60,18 +72,20 @@ fn first_failure(
     stage: &Stage,
     tests: &[hosted::Test],
 ) -> Result<Option<FailedTest>, NoResult> {
+    let progress = Progress::start(tests.len() as u64, "tests");
+    progress.set_status(stage.name);
     let workshop = *measured.insert(measured.map_or_else(|| pool.with(|program| Workshop::measure(program)), Ok)?);
-    let bar = progress(tests.len(), "{pos} of {len} tests");
     let run = |test: &hosted::Test| {
         let outcome = pool.with(|program| workshop.run(program, stage, test))?;
         Ok(outcome.failure.map(|failure| (test.clone(), failure)))
     };
-    let ended = in_parallel(pool.args.jobs, tests, run, |result: Result<_, NoResult>| {
-        bar.inc(1);
+    let ended = in_parallel(pool.args.jobs, until_interrupted(tests), run, |result: Result<_, NoResult>| {
+        progress.advance(1);
         result.transpose().map_or(Ok(()), Err)
     });
-    bar.finish_and_clear();
+    drop(progress);
     let Some((test, failure)) = ended.err().transpose()? else { return Ok(None) };
+    let _progress = Progress::waiting("Shortening a failed test");
     explain(pool, workshop, stage, &test, *failure).map(Some)
 }
 

@@ -1,6 +1,7 @@
 //! Runs the command with a text on its standard input.
 
 pub(crate) mod cluster;
+pub(crate) mod folder;
 pub(crate) mod logs;
 
 use std::io::Write;

@@ -1,0 +1,51 @@
+//! The question that a result answers: the effective settings, and the program's version.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::fmt;
+
+use raft_core::Rule;
+use serde::{Deserialize, Serialize};
+
+/// Values by the names of their flags. Settings with the same effect have the same text.
+#[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
+pub(crate) struct Experiment(BTreeMap<String, String>);
+
+impl Experiment {
+    /// An experiment of this program.
+    pub(crate) fn new(rules_off: &[Rule]) -> Self {
+        let names: BTreeSet<&str> = rules_off.iter().map(|rule| rule.name()).collect();
+        let rules = if names.is_empty() { "none".to_owned() } else { Vec::from_iter(names).join(",") };
+        Self::default().with("version", env!("CARGO_PKG_VERSION")).with("rules-off", rules)
+    }
+
+    pub(crate) fn with(mut self, flag: &str, value: impl ToString) -> Self {
+        self.0.insert(flag.to_owned(), value.to_string());
+        self
+    }
+
+    /// Leaves out the settings that `part` has.
+    pub(crate) fn without(mut self, part: &Self) -> Self {
+        self.0.retain(|flag, _| !part.0.contains_key(flag));
+        self
+    }
+
+    /// Fails with every difference. Settings that an old result does not record cannot differ.
+    pub(crate) fn require(&self, expected: &Self, remedy: &str) -> Result<(), String> {
+        let difference = |(flag, found): (&String, &String)| {
+            let expected = expected.0.get(flag).map_or("no such setting", String::as_str);
+            (found != expected).then(|| format!("--{flag} is {found}, expected {expected}"))
+        };
+        let differences: Vec<String> = self.0.iter().filter_map(difference).collect();
+        if differences.is_empty() {
+            return Ok(());
+        }
+        Err(format!("the result is of another experiment: {}. {remedy}", differences.join("; ")))
+    }
+}
+
+impl fmt::Display for Experiment {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let flags: Vec<String> = self.0.iter().map(|(flag, value)| format!("--{flag} {value}")).collect();
+        f.write_str(&flags.join(" "))
+    }
+}

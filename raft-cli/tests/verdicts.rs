@@ -1,0 +1,137 @@
+//! "Holds" needs a complete check, and a violation of Linearizability names its operations (docs/checks.md).
+
+use std::collections::BTreeSet;
+
+use serde_json::{Value, json};
+
+use crate::support::assert_contains;
+use crate::support::folder::Folder;
+
+/// A trace of clients only. `operations` is written as in `contradictions.tsv`.
+fn client_trace(about: &str, operations: &str) -> String {
+    let mut lines = Vec::new();
+    for operation in operations.split("; ") {
+        let [client, kind, value, asked, answered] = operation.split(' ').collect::<Vec<_>>()[..] else {
+            panic!("{operation}")
+        };
+        let line = |event: &str, time: &str, has_value: bool| {
+            let (time, client): (u64, u32) = (time.parse().ok()?, client.parse().unwrap());
+            let mut line = json!({"time_us": time, "event": event, "client": client, "sequence": 1});
+            if has_value && value != "-" {
+                line["value"] = json!(value);
+            }
+            Some(line)
+        };
+        let mut ask = line("ask", asked, kind != "read").unwrap();
+        (ask["kind"], ask["key"]) = (json!(kind), json!("x"));
+        lines.push(ask);
+        lines.extend(line("answer", answered, kind == "read"));
+    }
+    lines.sort_by_key(|line| line["time_us"].as_u64());
+    let header = format!(r#"{{"raft_trace":2,"servers":1,"one_clock":true,"observed":["client"],"about":"{about}"}}"#);
+    lines.iter().fold(header + "\n", |text, line| text + &line.to_string() + "\n")
+}
+
+/// The text and the JSON of `check`, which must exit with `code`.
+fn check(folder: &Folder, code: i32, trace: &str) -> (String, Value) {
+    folder.write("trace.jsonl", trace);
+    let json = serde_json::from_str(&folder.run(code, "check trace.jsonl --json").out).unwrap();
+    (folder.run(code, "check trace.jsonl").out, json)
+}
+
+fn conclusions(json: &Value) -> Vec<&str> {
+    json["properties"].as_array().unwrap().iter().map(|row| row["conclusion"].as_str().unwrap()).collect()
+}
+
+#[test]
+fn an_explanation_names_only_the_operations_that_contradict_each_other() {
+    let folder = Folder::new("contradictions");
+    for row in include_str!("../../tests/fixtures/contradictions.tsv").lines().filter(|row| !row.starts_with('#')) {
+        let [operations, clients, explanation] = row.split('\t').collect::<Vec<_>>()[..] else { panic!("{row}") };
+        let (text, json) = check(&folder, 1, &client_trace("", operations));
+        assert_contains(&text, &format!("is violated: {explanation} No order"));
+        // The request of each named operation, and the last answer.
+        assert_eq!(json["evidence"]["lines"].as_array().unwrap().len(), clients.split(' ').count() + 1, "{row}");
+    }
+}
+
+#[test]
+fn the_harm_names_a_write_only_if_the_read_missed_it() {
+    let folder = Folder::new("missed-write");
+    for (operations, harm) in [
+        ("2 write 1 0 1; 3 write 2 2 3; 4 read 1 4 5", "The client was told that x=2 is stored."),
+        ("2 write 1 0 1; 3 write 2 2 7; 4 read 2 3 4; 5 read 1 5 6", "A read returned x=1, which contradicts"),
+        ("2 append a 0 1; 3 read aa 2 3", "A read returned x=aa, which contradicts"),
+    ] {
+        assert_contains(&check(&folder, 1, &client_trace("", operations)).0, &format!("harm: {harm}"));
+    }
+}
+
+#[test]
+fn only_in_the_simulators_traces_does_an_append_replace_a_long_value() {
+    let (folder, long) = (Folder::new("long-values"), "a".repeat(256));
+    let both = format!("{long}b");
+    for (about, shown, code) in [("", &*both, 0), ("", "b", 1), ("raft-sim 0", &both, 1), ("raft-sim 0", "b", 0)] {
+        check(&folder, code, &client_trace(about, &format!("2 write {long} 0 1; 3 append b 2 3; 4 read {shown} 4 5")));
+    }
+}
+
+#[test]
+fn a_stale_read_among_ten_clients_is_found() {
+    let folder = Folder::new("ten-clients");
+    let scenario = json!({
+        "seed": 8,
+        "servers": 3,
+        "initial": {"servers": [{"server": 1, "term": 1, "role": "leader"}]},
+        "options": {
+            "clients": 10, "client_keys": 1, "client_reads_by": "local",
+            "client_reads_ppm": 500_000, "client_appends_ppm": 500_000,
+        },
+        "inputs": [{"at_us": 1_000_000, "input": {"kind": "partition", "groups": [[1]]}}],
+    });
+    folder.write("stale.json", scenario.to_string());
+    assert_contains(&folder.run(1, "run stale.json --until 3s").out, "Linearizability (D§6.3) is violated");
+}
+
+#[test]
+fn a_property_without_events_is_not_checked() {
+    let folder = Folder::new("no-events");
+    let (_, json) = check(&folder, 0, &client_trace("", "2 write 1 0 1; 3 read 1 2 3"));
+    assert_eq!(conclusions(&json), [vec!["not_checked"; 15], vec!["holds"]].concat());
+
+    let (text, json) = check(&folder, 2, &client_trace("", "2 write 1 0 -"));
+    assert_eq!((conclusions(&json), &json["conclusion"]), (vec!["not_checked"; 16], &json!("not_checked")));
+    assert!(text.ends_with("no property was checked\n"), "{text}");
+}
+
+#[test]
+fn a_read_beyond_the_limits_is_undecided_also_in_an_earlier_run() {
+    let folder = Folder::new("undecided-trace");
+    // The order of the first two writes is fixed long before the only read, which needs the other order.
+    let appends: Vec<String> = (4..2_500).map(|at| format!("{at} append <{at}> {} {}", 2 * at, 2 * at + 1)).collect();
+    let shown = (4..2_500).fold("a".to_owned(), |value, at| format!("{value}<{at}>"));
+    let operations = format!("2 write a 0 2; 3 write b 1 3; {}; 9000 read {shown} 9000 9001", appends.join("; "));
+    let undecided = client_trace("", &operations);
+    let (text, json) = check(&folder, 2, &undecided);
+    assert_contains(&text, "Linearizability              undecided");
+    assert_eq!(json["conclusion"], "undecided");
+
+    let (text, _) = check(&folder, 2, &(undecided + &client_trace("", "2 write 1 0 1")));
+    assert_contains(&text, "run 1 of this file is undecided");
+}
+
+#[test]
+fn a_duplicate_is_received_under_the_number_of_its_send() {
+    let folder = Folder::new("duplicates");
+    folder.write("copies.json", r#"{"servers": 3, "options": {"duplicate_ppm": 500000}}"#);
+    folder.run(0, "run copies.json --until 2s --trace trace.jsonl");
+    let lines: Vec<Value> =
+        folder.read("trace.jsonl").lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    let numbers = |event: &str| -> Vec<u64> {
+        lines.iter().filter(|line| line["event"] == event).map(|line| line["message"].as_u64().unwrap()).collect()
+    };
+    let (sent, received) = (BTreeSet::from_iter(numbers("send")), numbers("receive"));
+    assert!(received.len() > sent.len());
+    assert!(received.iter().all(|number| sent.contains(number)));
+    folder.run(0, "check trace.jsonl");
+}
