@@ -24,7 +24,7 @@ async function timeOfKeys(page) {
   return page.evaluate(() => performance.getEntriesByName('raft-edit').map(({ duration }) => duration));
 }
 
-/** The gzipped bytes that stage 1 fetches after the first screen. @param {import('@playwright/test').Browser} browser @param {string} address */
+/** The gzipped bytes that stage 1 fetches after the front page. @param {import('@playwright/test').Browser} browser @param {string} address */
 async function download(browser, address) {
   const { context, page, host } = await openPage(browser, address);
   await page.waitForLoadState('networkidle');

@@ -18,7 +18,7 @@ export const ms = (value) => value.toFixed(2);
 export const LONG_MS = 50;
 
 /**
- * A page as somebody has it who was here before: without the first screen.
+ * A page as somebody has it who was here before: at rest, with Details open.
  * @param {import('@playwright/test').Browser} browser
  * @param {string} address
  * @param {number} [density]

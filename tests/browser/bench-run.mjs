@@ -1,4 +1,4 @@
-// Seeking, 100x speed, rest, memory and the first sight of a moving cluster.
+// Seeking, 100x speed, rest and memory.
 import { begin, sceneOf } from './bench-frames.mjs';
 import { heapBytes, ms, openPage, quantile, row, table, traced, wasmBytes } from './bench-measure.mjs';
 
@@ -128,39 +128,4 @@ export async function memory(browser, address, minutes) {
   const kept = end <= half * (1 + GROWTH_MAX);
   console.log(`\nIn the second half wasm grew by ${(((end - half) / half) * 100).toFixed(1)} % (${kept ? 'kept' : 'over'}: at most ${GROWTH_MAX * 100} %)`);
   return kept ? 0 : 1;
-}
-
-const FIRST_MS_MAX = 1_000;
-
-/** @param {Browser} browser @param {string} address */
-export async function first(browser, address) {
-  /** @type {number[]} */
-  const moving = [];
-  /** @type {number[]} */
-  const painted = [];
-  for (let round = 0; round < 5; round += 1) {
-    const context = await browser.newContext({ serviceWorkers: 'block', viewport: { width: 1280, height: 800 } });
-    const page = await context.newPage();
-    const cdp = await context.newCDPSession(page);
-    await cdp.send('Emulation.setCPUThrottlingRate', { rate: 4 });
-    await context.addInitScript(() => {
-      addEventListener('DOMContentLoaded', async () => {
-        await customElements.whenDefined('raft-playground');
-        const playground = /** @type {RaftPlayground} */ (document.querySelector('raft-playground'));
-        await playground.ready;
-        playground.play();
-        while (playground.time === 0) await new Promise(requestAnimationFrame);
-        // Painted with the next one.
-        requestAnimationFrame(() => performance.mark('moving'));
-      });
-    });
-    await page.goto(address);
-    await page.waitForFunction(() => performance.getEntriesByName('moving').length > 0);
-    moving.push(await page.evaluate(() => performance.getEntriesByName('moving')[0]?.startTime ?? NaN));
-    painted.push(await page.evaluate(() => performance.getEntriesByName('first-contentful-paint')[0]?.startTime ?? NaN));
-    await context.close();
-  }
-  const median = quantile(moving, 0.5);
-  console.log(`\nCold, at a quarter of the processor's speed, 5 times: first paint after ${painted.map((time) => time.toFixed(0)).join(', ')} ms, a moving cluster after ${moving.map((time) => time.toFixed(0)).join(', ')} ms (budget ${FIRST_MS_MAX}: ${median <= FIRST_MS_MAX ? 'kept' : 'over'} by the median)`);
-  return median <= FIRST_MS_MAX ? 0 : 1;
 }

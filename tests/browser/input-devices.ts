@@ -35,7 +35,7 @@ export function byMouse(playground: Playground): Hands {
     async propose(value) {
       await click(playground.valueField);
       await page.keyboard.type(value);
-      await click(playground.host.getByRole('button', { name: /^Propose/ }));
+      await click(playground.host.locator('.deck').getByRole('button', { name: /^Write/ }));
     },
     async wallOff(servers) {
       const { from, to } = await playground.wallAround(servers);
@@ -108,7 +108,7 @@ export function byTouch(playground: Playground): Hands {
     async propose(value) {
       await tap(playground.valueField);
       await page.keyboard.insertText(value);
-      await tap(playground.host.getByRole('button', { name: /^Propose/ }));
+      await tap(playground.host.locator('.deck').getByRole('button', { name: /^Write/ }));
     },
     async wallOff(servers) {
       await this.chooseNothing();

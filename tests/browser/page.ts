@@ -14,7 +14,7 @@ export { expect, FRESH };
 export type { ClusterState, Point, RaftPlayground, Scenario, Segment };
 
 interface Fixtures {
-  /** Whether somebody was on the page before: then there is no first screen, and "Details" is open with all its tabs. */
+  /** Whether somebody was on the page before: then the run is at rest, and "Details" is open with all its tabs. */
   visited: boolean;
   /** Complaints that a test provokes on purpose. */
   expected: RegExp[];
@@ -132,7 +132,7 @@ export class Playground {
     this.help = this.host.locator('dialog.help');
     this.violationCard = this.host.locator('.violation');
     this.panicSheet = this.host.locator('dialog.panic');
-    this.valueField = this.host.getByRole('textbox', { name: 'Value to propose' });
+    this.valueField = this.host.getByRole('textbox', { name: 'Value to write' });
   }
 
   // ---- by the element's own methods ----
@@ -336,25 +336,34 @@ export class Playground {
   // ---- hands ----
 
   async dragByMouse(from: Point, to: Point, steps = 8): Promise<void> {
-    const { mouse } = this.page;
-    await mouse.move(from.x, from.y);
-    await mouse.down();
-    await mouse.move(to.x, to.y, { steps });
-    await this.settled();
-    await mouse.up();
-    await this.settled();
+    await this.drawByMouse(Array.from({ length: steps + 1 }, (_, step) => between(from, to, step / steps)));
   }
 
   /** With `secondFinger`, another finger moves along at that offset. */
   async dragByTouch(from: Point, to: Point, steps = 8, secondFinger?: Point): Promise<void> {
+    await this.drawByTouch(Array.from({ length: steps + 1 }, (_, step) => between(from, to, step / steps)), secondFinger);
+  }
+
+  /** `beforeRelease` runs while the button is still down. */
+  async drawByMouse(path: readonly Point[], beforeRelease?: () => Promise<unknown>): Promise<void> {
+    const { mouse } = this.page;
+    for (const [at, { x, y }] of path.entries()) {
+      await mouse.move(x, y);
+      if (at === 0) await mouse.down();
+    }
+    await this.settled();
+    await beforeRelease?.();
+    await mouse.up();
+    await this.settled();
+  }
+
+  async drawByTouch(path: readonly Point[], secondFinger?: Point): Promise<void> {
     this.touchSession ??= await this.page.context().newCDPSession(this.page);
     const fingers = ({ x, y }: Point): Point[] => [{ x, y }, ...(secondFinger ? [{ x: x + secondFinger.x, y: y + secondFinger.y }] : [])];
     const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', points: Point[]): Promise<unknown> =>
       (this.touchSession as CDPSession).send('Input.dispatchTouchEvent', { type, touchPoints: points.flatMap(fingers) });
     // Sent without waiting for the page: on a busy machine, the finger would rest long enough to open a menu.
-    const stroke = [touch('touchStart', [from])];
-    for (let step = 1; step <= steps; step += 1) stroke.push(touch('touchMove', [between(from, to, step / steps)]));
-    await Promise.all(stroke);
+    await Promise.all(path.map((point, at) => touch(at === 0 ? 'touchStart' : 'touchMove', [point])));
     await this.settled();
     // Where a finger is lifted at full speed, Chromium takes the next tap for the one that stops a fling.
     await this.page.waitForTimeout(120);

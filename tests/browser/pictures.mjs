@@ -142,7 +142,7 @@ await withSite(async (browser, address) => {
       for (const lang of LANGUAGES) {
         const context = await browser.newContext({ viewport: { width, height }, colorScheme: theme, hasTouch: phone, isMobile: phone });
         await context.addInitScript(() => localStorage.setItem('raft-playground.visited', location.search.endsWith('=first') ? '' : '1'));
-        await context.addInitScript(() => localStorage.setItem('raft-playground.details', 'all'));
+        await context.addInitScript(() => localStorage.setItem('raft-playground.details', location.search.endsWith('=first') ? '' : 'all'));
         const page = await context.newPage();
         const host = page.locator('raft-playground');
         page.on('pageerror', (error) => console.error(`${size} ${theme} ${lang}: ${error.message}`));

@@ -57,6 +57,27 @@ test('the code sees no global of its host', () => {
   assert.equal(printed(source)[0], '[]');
 });
 
+test('structuredClone works as in Node.js', () => {
+  function observe() {
+    const entry = { term: 1, none: undefined };
+    const own = new (class Own { n = NaN; })();
+    const value = { log: [entry], set: new Set([entry]), map: new Map([[1, entry]]), own, bytes: new Uint16Array([1, 2, 3]).subarray(1) };
+    const clone = structuredClone(Object.assign(value, { value, text: /a/g, error: new RangeError('e'), boxed: Object('ab') }));
+    entry.term = value.bytes[0] = 9;
+    const facts = [clone.value === clone, Object.entries(clone.log[0]), clone.set.has(clone.log[0]), clone.map.get(1).term];
+    facts.push(clone.own.constructor.name, clone.own.n, clone.bytes, clone.text, clone.error, clone.boxed);
+    for (const opaque of [observe, Symbol(), new WeakMap()]) {
+      try {
+        structuredClone({ opaque });
+      } catch ({ name }) {
+        facts.push(name);
+      }
+    }
+    return facts.join(' ');
+  }
+  assert.equal(printed(onStart(`console.log((${observe})());`))[0], observe());
+});
+
 test('each server has top-level variables and random numbers of its own, and the same ones in every run', () => {
   const source = `let starts = 0;\n${onStart('console.log(++starts, Date.now(), Math.random());')}`;
   const lines = printed(source);

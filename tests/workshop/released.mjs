@@ -6,11 +6,14 @@ import { RAFT_SIM, ROOT, run } from '../go/support.mjs';
 
 const RELEASES = join(ROOT, 'tests/releases');
 
-/** The name and the folder `programs` of each release that has one. */
-export const RELEASED = readdirSync(RELEASES)
-  .map((release) => ({ release, folder: join(RELEASES, release, 'programs') }))
-  .filter(({ folder }) => existsSync(folder));
-assert.notEqual(RELEASED.length, 0, 'no release has programs');
+/** Each release that has this file or folder: its name, the path, and its folder `programs`. */
+export function releasesWith(name) {
+  const found = readdirSync(RELEASES)
+    .map((release) => ({ release, path: join(RELEASES, release, name), folder: join(RELEASES, release, 'programs') }))
+    .filter(({ path }) => existsSync(path));
+  assert.notEqual(found.length, 0, `no release has ${name}`);
+  return found;
+}
 
 /** `subject` is a file, or `--` and a program. */
 export async function assertPassesAllStages(folder, ...subject) {

@@ -1,8 +1,32 @@
-// The classes of each release pass all stages in the page's interpreters.
+// The classes, stories and commands of each release still work with the page's interpreters.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
-import { RELEASED, assertPassesAllStages } from './released.mjs';
+import { DIST, RAFT_SIM, ROOT, run } from '../go/support.mjs';
+import { assertPassesAllStages, releasesWith } from './released.mjs';
+import { jobs } from './whatif.mjs';
 
-for (const { release, folder } of RELEASED) {
-  for (const file of ['raft.js', 'handlers-python/raft.py'])
+for (const file of ['raft.js', 'handlers-python/raft.py']) {
+  for (const { release, folder } of releasesWith(`programs/${file}`))
     test(`${file} from ${release} passes all stages`, () => assertPassesAllStages(folder, file));
+}
+
+for (const { release, path } of releasesWith('page-commands.sh')) {
+  test(`the commands of ${release} that need the page still work`, { skip: process.platform === 'win32' }, async () => {
+    const { code, text } = await run(ROOT, ['sh', path, RAFT_SIM, DIST]);
+    assert.equal(code, 0, text);
+  });
+}
+
+for (const { release, path, folder } of releasesWith('whatif/stories.json')) {
+  test(`the stories of ${release} keep their verdicts and endings`, () => {
+    const base = readFileSync(join(folder, 'raft.js'), 'utf8');
+    for (const { name, change, story, result } of JSON.parse(readFileSync(path, 'utf8'))) {
+      const source = base.slice(0, change.from) + change.text + base.slice(change.to);
+      const { verdict, changed, unchanged } = jobs.replay({ source, base }, story);
+      const endings = [changed, unchanged].map(({ ending }) => ending.harm?.kind ?? ending.kind);
+      assert.deepEqual({ name, verdict, endings }, { name, ...result });
+    }
+  });
 }

@@ -39,6 +39,19 @@ test('one fast server does not shorten the measured timeout', () => {
   assert.equal(javascript.test(hasty, { stage: 1, situation: 'alone' }).timeout_us, 300_000);
 });
 
+test('rare heartbeats fail the test of a lasting leader, and pass that of commits', () => {
+  const source = REFERENCE.replace("'heartbeat', 50", "'heartbeat', 400");
+  assert.equal(javascript.test(source, { stage: 3, situation: 'quiet' }).failure.symptom.stall.kind, 'unstable');
+  assert.equal(javascript.test(source, { stage: 6, situation: 'late_replies' }).failure?.symptom, undefined);
+});
+
+test('a search for harm counts the runs that an error has ended', () => {
+  // Only that search proposes such commands.
+  const source = mutant('leader does not save entries').source.replace('onPropose(command) {', "$& if (command[0] === 'z') this.missing();");
+  const failed = javascript.test(source, { stage: 10, seed: 1 });
+  assert.deepEqual(javascript.harm(source, failed.test, failed.schedule), { runs: 40, cut_short: 40, found: null });
+});
+
 let runs = 0;
 async function shown(source, { test: { stage }, cluster, schedule }, untilUs) {
   const number = (runs += 1);

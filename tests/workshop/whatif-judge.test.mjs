@@ -42,6 +42,22 @@ test('servers that fail in the quiet period throw, and do not stall', () => {
   assert.equal(jobs.replay({ source }, storyOf(3, [], {})).verdict, 'throws');
 });
 
+test('a cluster that commits under changing leaders does not stall', () => {
+  const { changed } = jobs.replay({ source: replaced("'heartbeat', 50", "'heartbeat', 400") }, storyOf(3, [], {}));
+  assert.deepEqual([changed.ending.kind, changed.pattern], ['progress', { kind: 'leaders_replaced', leaders: 48 }]);
+});
+
+test('under changing leaders, a stall names the server that applies nothing', () => {
+  const source = replaced("'heartbeat', 50", "'heartbeat', 400", 'this.apply(', 'if (this.id !== 3) this.apply(');
+  const { verdict, changed } = jobs.replay({ source }, storyOf(3, [], {}));
+  assert.deepEqual([verdict, changed.ending.stall.server, changed.ending.stall.applied], ['stalls', 3, 0]);
+});
+
+test('a cluster that stops after its first commands stalls', () => {
+  const source = replaced("'heartbeat', 50", "'heartbeat', 400", 'this.isMajority(copies)', 'n < 5 && $&');
+  assert.equal(jobs.replay({ source }, storyOf(3, [], {})).verdict, 'stalls');
+});
+
 test('very long timeouts are no stall', () => {
   const source = replaced('150 + Math.random() * 150', '13000 + Math.random() * 2000');
   assert.equal(jobs.replay({ source }, storyOf(3, [], {})).changed.ending.kind, 'progress');

@@ -7,12 +7,12 @@ export const jobs = new page.WhatIfJobs(glue, loadJavaScript);
 export const caseOf = (id) => CASES.find((it) => it.id === id);
 export const verdictOf = ({ expected }) => (expected === 'harmless' ? 'no_harm_found' : expected);
 
-/** The findings after `runsMax` runs, or once `isEnough` holds. */
-export function search(variant, options, isEnough = () => false) {
+/** The findings after `runsMax` runs, or once they are final. */
+export function search(variant, options) {
   jobs.begin(variant, options);
   for (;;) {
     const { findings, isDone } = jobs.advance(1000);
-    if (isDone || isEnough(findings)) return findings;
+    if (isDone) return findings;
   }
 }
 
@@ -22,8 +22,12 @@ export function onPropose(statement) {
   return { source: BASE_RAFT.replace(head, `${head}\n${statement}`), line: BASE_RAFT.split('\n').indexOf(head) + 2 };
 }
 
-/** The base Raft with one piece of text replaced. */
-export function replaced(old, text) {
-  if (!BASE_RAFT.includes(old)) throw new RangeError(`The base Raft lacks "${old}".`);
-  return BASE_RAFT.replace(old, text);
+/** The base Raft with pieces of text replaced. Each old text is followed by its replacement. */
+export function replaced(...texts) {
+  let source = BASE_RAFT;
+  for (let at = 0; at < texts.length; at += 2) {
+    if (!source.includes(texts[at])) throw new RangeError(`The base Raft lacks "${texts[at]}".`);
+    source = source.replace(texts[at], texts[at + 1]);
+  }
+  return source;
 }

@@ -20,6 +20,8 @@ input-404 = ""
 print.enable = false
 playground.runnable = false
 `;
+/** mdBook adds this to the head of every page. */
+const HEAD = '<script type="module" src="{{ path_to_root }}../raft-manual.js"></script>\n';
 const CODE_BLOCK = /(^````[^]*?^````$|^```[^]*?^```$)/m;
 /** Also matches a code span, without groups, so that a link in it is passed over. */
 const RELATIVE_LINK = /`[^`\n]*`|(!?)\[([^\]]*)\]\((?![a-z]+:)([^)#\s]+)(#[^)\s]*)?\)/g;
@@ -59,7 +61,7 @@ function withLinkedFiles(text, chapter) {
     if (!found) throw new Error(`${chapter} links to ${path}, which does not exist.`);
     if (found.isDirectory()) return title;
     // Browsers show a text file, and mdBook would take a name with ".md" for a chapter.
-    const copy = /\.(png|svg|json)$/.test(target) ? target : `${target.replaceAll('.', '-')}.txt`;
+    const copy = /\.(png|gif|svg|json)$/.test(target) ? target : `${target.replaceAll('.', '-')}.txt`;
     stage(copy, readFileSync(join(root, target)));
     return `${isImage}[${title}](${posix.relative(posix.dirname(chapter), copy)})`;
   });
@@ -81,6 +83,8 @@ try {
   }
   stage('SUMMARY.md', summary);
   writeFileSync(join(book, 'book.toml'), BOOK);
+  mkdirSync(join(book, 'theme'));
+  writeFileSync(join(book, 'theme/head.hbs'), HEAD);
   execFileSync(mdbook(), ['build', book, '--dest-dir', out], { stdio: 'inherit' });
 } finally {
   rmSync(book, { recursive: true });

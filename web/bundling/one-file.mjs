@@ -1,5 +1,5 @@
 // The whole page as one file that opens by a double-click, without a server: its script lies in it, packed.
-import { transform } from 'esbuild';
+import { build, transform } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -21,12 +21,18 @@ const policy = (scripts, style) =>
     'trusted-types lit-html raft-playground-file',
   ].join('; ');
 
+async function compiled(name, format) {
+  const { target, minify } = shared;
+  const { outputFiles } = await build({ entryPoints: [join(web, 'src/build/single-file', name)], bundle: true, write: false, format, target, minify });
+  return outputFiles[0].text.trim();
+}
+
 /** The page as a file, by its classic script. */
 export async function oneFile(script, pack = packed) {
-  const { target, minify } = shared;
-  const loader = (await transform(await readFile(join(web, 'src/build/single-file/loader.ts'), 'utf8'), { target, minify, loader: 'ts' })).code.trim();
+  const loader = await compiled('loader.ts', 'iife');
+  const { encodeBase85 } = await import(`data:text/javascript,${encodeURIComponent(await compiled('base85.ts', 'esm'))}`);
   const style = (await transform(await readFile(join(web, 'src/page.css'), 'utf8'), { loader: 'css', minify: true })).code.trim();
   const page = await readFile(join(web, 'src/build/single-file/page.html'), 'utf8');
-  const parts = { policy: policy([loader, script], style), style, packed: await pack(script), loader };
+  const parts = { policy: policy([loader, script], style), style, packed: encodeBase85(Buffer.from(await pack(script), 'base64')), loader };
   return page.replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]);
 }

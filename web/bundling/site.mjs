@@ -62,6 +62,17 @@ export async function writeSmaller(files) {
   }
 }
 
+/**
+ * With this hint, Chromium compiles a script's functions in the background while the engine is still downloading.
+ * Otherwise it compiles each on the main thread at its first call. Other browsers ignore it.
+ */
+async function hintEagerCompilation(script) {
+  await writeFile(script, `//# allFunctionsCalledOnLoad\n${await readFile(script, 'utf8')}`);
+  // In a source map, a semicolon skips a line.
+  const map = JSON.parse(await readFile(`${script}.map`, 'utf8'));
+  await writeFile(`${script}.map`, JSON.stringify({ ...map, mappings: `;${map.mappings}` }));
+}
+
 /** Builds the scripts; returns what the pages open with: a browser that is told need not find out one by one. */
 export async function buildSite(pkg, out, { preview }) {
   const beside = { ...shared, outdir: out, define: CONSTANTS, sourcemap: 'linked', legalComments: 'linked' };
@@ -96,6 +107,7 @@ export async function buildSite(pkg, out, { preview }) {
   const named = (pattern) => Object.keys(outputs).find((path) => pattern.test(basename(path)));
   const script = named(/^raft-playground\.js$/);
   const page = withNeeded(outputs, [script]);
+  for (const name of page) await hintEagerCompilation(join(out, name));
   // Most frames have little room, and what they show there comes late.
   const frame = withNeeded(outputs, [script, named(/^compact-controls-.*\.js$/)]);
   const onDemand = Object.keys(outputs).filter((path) =>

@@ -392,6 +392,19 @@ export type Content =
   | 'text';
 
 // prettier-ignore
+/**
+ * The verdict on a property, a run, a trace or a set of runs. Commands, their JSON and the page derive from it.
+ *
+ * The variants are ordered by weight, so the verdict on several parts is their maximum. A part that was not checked
+ * has the least weight: the whole is "not checked" only if every part is.
+ */
+export type Conclusion =
+  | 'not_checked'
+  | 'holds'
+  | 'undecided'
+  | 'violated';
+
+// prettier-ignore
 /** The verdict on one property. */
 export type PropertyVerdict = {
   readonly property: Property;
@@ -417,7 +430,10 @@ export type Gap =
   | { readonly kind: 'client_clocks' }
   | { readonly kind: 'commit_order'; readonly source: Source }
   | { readonly kind: 'missing_lines' }
-  | { readonly kind: 'silent_server'; readonly server: number };
+  | { readonly kind: 'silent_server'; readonly server: number }
+  | { readonly kind: 'no_server_events' }
+  | { readonly kind: 'no_answers' }
+  | { readonly kind: 'undecided_run'; readonly run: number };
 
 // prettier-ignore
 /** A step that Raft's rules do not allow. */
@@ -647,6 +663,54 @@ export type RoundedDuration = {
   readonly us: number;
   /** The rounded value with the symbols of its units: `4 ms`, `7.0 s`, `3 min 20 s`, `5 h 2 min` or `6 d 1 h`. */
   readonly text: string;
+};
+
+// prettier-ignore
+/** Servers that links join, directly or through each other, and that are cut off from all other servers. */
+export type Group = {
+  /** Its servers in order, including crashed ones and those without a vote. */
+  readonly servers: readonly number[];
+  /** Its running leader with the highest term. */
+  readonly leader: number | null;
+  /** The voters that it can count on; in joint consensus, the new ones. null if no member of the cluster runs in it. */
+  readonly voters: VoterCount | null;
+  /** The same for the old voters, in joint consensus only. */
+  readonly old_voters: VoterCount | null;
+  /** What becomes of a write. */
+  readonly outlook: Outlook;
+};
+
+// prettier-ignore
+/** A share of one set of voters. */
+export type VoterCount = {
+  /** The voters that run, and exchange messages with the server that leads or is best placed to. */
+  readonly have: number;
+  /** All voters of the set. */
+  readonly of: number;
+};
+
+// prettier-ignore
+/** What a group can do while links and servers stay as they are. */
+export type Outlook =
+  | 'commits'
+  | 'can_elect'
+  | 'waits'
+  | 'majority'
+  | 'no_majority';
+
+// prettier-ignore
+/** The meaning of a stroke. */
+export type Stroke =
+  | { readonly kind: 'encloses'; readonly servers: readonly number[] }
+  | { readonly kind: 'divides'; readonly servers: readonly number[]; readonly wall: readonly Pixel[] }
+  | { readonly kind: 'cuts_link'; readonly servers: readonly number[]; readonly wall: readonly Pixel[] }
+  | { readonly kind: 'nothing' };
+
+// prettier-ignore
+/** A point on the screen. Strokes are read there, because a stage is rarely square. */
+export type Pixel = {
+  readonly x: number;
+  readonly y: number;
 };
 
 // prettier-ignore

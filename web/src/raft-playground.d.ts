@@ -302,10 +302,10 @@ declare global {
 /** A scenario with its expectations, as in a file (docs/scenario.md). */
 export interface Scenario {
   /**
-   * The version, 1 (the default) or 2. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks. In
-   * version 2, servers replicate as those of raft-node do.
+   * The version, 1 (the default) to 3. In version 1, heartbeats repeat unacknowledged probes and snapshot chunks. In
+   * version 2, they are empty. In version 3, a leader also avoids needless snapshots, as those of raft-node do.
    */
-  version?: 1 | 2;
+  version?: 1 | 2 | 3;
   /** The name, 1 to 64 characters. */
   title?: string;
   /** A description, 1 to 1,000 characters. */

@@ -75,7 +75,7 @@ test('an election, a redirect and a commit are named in order, each long enough 
   );
   assert.match(
     run.play(300, { kind: 'propose', value: 'x=1' }),
-    /is a follower: it sends the client to the leader, S4[^]*x=1 is committed: 3 of 5 servers have it/,
+    /is a follower: it sends the client to the leader, S4[^]*x=1 is committed: 5 of 5 servers have it/,
   );
   run.shown
     .slice(1)
@@ -121,6 +121,98 @@ test('a cut-off leader cannot commit, and its value is lost by name, also after 
   assert.match(run.caption(), /^x=1 is lost/);
 });
 
+test('each write is named at once, and a heal names the lost value and the kept one', () => {
+  const run = withLeader();
+  run.play(4, { kind: 'partition', groups: [[4, 5]] });
+  assert.equal(
+    run.play(2, { kind: 'propose', value: 'x=1', server: 4 }),
+    'S4 accepts x=1, but cannot commit it. It reaches 2 of 5 servers, counting itself, and needs 3.',
+  );
+  run.play(500);
+  assert.match(
+    run.play(200, { kind: 'propose', value: 'x=2', server: run.scene.leader()?.id ?? 0 }),
+    /x=2 is committed: 3 of 5/,
+  );
+  assert.match(run.play(120, { kind: 'heal' }), /x=1 is lost, and x=2 is kept\..*$/);
+});
+
+/** Cuts S4 off with its companions, and writes a=1, a=2, … to it and b=1, b=2, … to the next leader. */
+function withDivergedLogs(group: number[], lost: number, kept: number): Watched {
+  const run = withLeader();
+  const writes = (key: string, length: number, server: number): Input[] =>
+    Array.from({ length }, (_, at) => ({ kind: 'propose', value: `${key}=${at + 1}`, server }));
+  run.play(500, { kind: 'partition', groups: [group] }, ...writes('a', lost, 4));
+  run.play(100, ...writes('b', kept, run.scene.leader()?.id ?? 0));
+  return run;
+}
+
+test('a loss is named as soon as the first log drops the entry, and stays while it is struck out', () => {
+  for (const group of [[4], [4, 5]]) {
+    const run = withDivergedLogs(group, 1, 1);
+    run.simulation.apply({ kind: 'heal' });
+    while (group.every((id) => run.simulation.entries(id, 2, 1)[0]?.command === 'a=1')) run.play(2);
+    assert.match(run.shown.at(-1)?.text ?? '', /^a=1 is lost, and b=1 is kept/);
+    assert.equal(run.play(120), '');
+  }
+});
+
+test('a heal accounts for every lost value and every kept one', () => {
+  for (const [lost, kept, expected] of [
+    [3, 3, 'a=1, a=2 and a=3 are lost. They were never committed. b=1, b=2 and b=3 are kept.'],
+    [1, 2, 'a=1 is lost. It was never committed. b=1 and b=2 are kept.'],
+    [2, 0, 'a=1 and a=2 are lost. They were never committed.'],
+    [5, 12, 'a=1, a=2 and more are lost. They were never committed. b=1, b=2 and more are kept.'],
+  ] as const) {
+    const shown = withDivergedLogs([4, 5], lost, kept).play(200, { kind: 'heal' }).split('\n');
+    assert.deepEqual(
+      shown.filter((text) => text.includes('lost')),
+      [expected],
+    );
+  }
+});
+
+test('a leader that is heard but gets no answers is said to lack answers', () => {
+  const run = withLeader();
+  const cuts = [1, 2, 3].flatMap((from) => [4, 5].map((to): Input => ({ kind: 'cut', from, to })));
+  assert.equal(run.play(400, ...cuts), '6 links are cut in one direction. No majority can answer the leader, S4.');
+  assert.match(run.play(100, { kind: 'propose', value: 'x=1', server: 4 }), /Only 2 of 5 servers can answer/);
+  assert.equal(run.play(2, { kind: 'crash', server: 5 }), 'S5 has crashed. No majority can answer the leader, S4.');
+});
+
+test('a single cut link is named, with its direction', () => {
+  const run = withLeader();
+  assert.match(run.play(2, { kind: 'cut', from: 2, to: 1 }), /^Messages from S2 to S1 are blocked/);
+  assert.equal(
+    run.play(2, { kind: 'cut', from: 1, to: 2 }),
+    'The link between S1 and S2 is cut. The leader, S4, still has links to a majority.',
+  );
+  assert.match(run.play(2, { kind: 'cut', from: 1, to: 3 }), /^2 links are cut\./);
+});
+
+test('a wall that becomes lossy has its own caption', () => {
+  const run = withLeader();
+  run.play(2, { kind: 'wall', wall: 1, ax: 4_000, ay: 0, bx: 4_000, by: 10_000 });
+  run.simulation.apply({ kind: 'set_wall', wall: 1, loss_ppm: 800_000 });
+  assert.match(run.caption(), /^A wall stops 80 % of the messages\./);
+});
+
+test('a leader that steps down after a heal is given the one cause', () => {
+  const run = withLeader();
+  run.play(700, { kind: 'partition', groups: [[4, 5]] });
+  run.simulation.apply({ kind: 'heal' });
+  while (run.scene.server(4)?.role === 'leader') run.simulation.step();
+  const { text, why = '' } = new CaptionPicker(run.simulation, true).pick(run.scene, 0, 0);
+  assert.equal(text, 'S4 is no longer the leader.');
+  assert.match(why, /^A newer term/);
+});
+
+test('a value is not said to be committed again by the next leader', () => {
+  const run = withLeader();
+  run.simulation.apply({ kind: 'propose', value: 'x=1', server: 4 });
+  while (run.scene.server(4)?.commitIndex !== 2) run.simulation.step();
+  assert.match(run.play(800, { kind: 'crash', server: 4 }), /is the new leader.*$/);
+});
+
 test('a candidate in a minority is said to be unable to win', () => {
   assert.match(withLeader().play(500, { kind: 'partition', groups: [[1, 2]] }), /S[12] cannot win.* 2 of the 3 voters/);
 });
@@ -154,6 +246,8 @@ test('under random faults, what a caption says about leaders, votes and values h
       if (text.includes('is the new leader')) assert.deepEqual(leaders, [subject], context);
       if (text.startsWith('Two leaders')) assert.equal(leaders.length, 2, context);
       if (text.includes(' is committed:')) assert.ok(committed.includes(subject), context);
+      const [, kept] = /(\S+) is kept/.exec(text) ?? [];
+      if (kept) assert.ok(committed.includes(kept), context);
       if (text.includes(' is lost')) lost.add(subject);
       assert.ok(!committed.some((value) => lost.has(value)), context);
     }

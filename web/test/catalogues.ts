@@ -22,7 +22,7 @@ import { FAULTS, MENU } from '../src/i18n/en/faults';
 import { FEATURES } from '../src/i18n/en/features';
 import { HAPPENINGS, INPUTS } from '../src/i18n/en/world-events';
 import { HELP } from '../src/i18n/en/help';
-import { FIRST_SCREEN } from '../src/i18n/en/first-screen';
+import { INVITATION } from '../src/i18n/en/invitation';
 import { SCENE_CONTROLS } from '../src/i18n/en/scene-controls';
 import { SEARCH_WORDS } from '../src/i18n/en/search-words';
 import { STORIES } from '../src/i18n/en/stories';
@@ -51,6 +51,7 @@ import { RULES } from '../src/i18n/en/rules';
 import { DEFINITIONS, EDIT, STATE } from '../src/i18n/en/state';
 import { SWITCHES } from '../src/i18n/en/setup';
 import { VIOLATION } from '../src/i18n/en/switches';
+import { PARTITION } from '../src/i18n/en/partition';
 import { HARM } from '../src/i18n/en/harm';
 import { VIOLATIONS } from '../src/i18n/en/violations';
 import { WRONG } from '../src/i18n/en/argument-errors';
@@ -82,6 +83,7 @@ export const english: Catalogue = {
   switches: SWITCHES,
   violation: VIOLATION,
   violations: VIOLATIONS,
+  partition: PARTITION,
   harm: HARM,
   features: FEATURES,
   eventList: EVENT_LIST,
@@ -103,7 +105,7 @@ export const english: Catalogue = {
   past: PAST,
   pageMenus: PAGE_MENUS,
   help: HELP,
-  firstScreen: FIRST_SCREEN,
+  invitation: INVITATION,
   sceneControls: SCENE_CONTROLS,
   searchWords: SEARCH_WORDS,
   stories: STORIES,

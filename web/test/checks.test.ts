@@ -59,3 +59,10 @@ test('the verdict on clients claims nothing that is not known', () => {
   assert.equal(kind({ asked: 3, answered: 2, undecided: 1 }, true), 'broken');
   assert.match(verdict({ ...clients, asked: 9, answered: 9, undecided: 2, undecided_since_us: 5_000 }, false).text, /since 5\.0 ms.*2 times.*neither a violation nor a proof/);
 });
+
+test('nothing holds beyond the limit of its search, or after the checks have ended', () => {
+  const facts = { ...begun, elections: 1, clients: { ...clients, asked: 2, answered: 2 } };
+  assert.deepEqual(of({ ...facts, clients: { ...facts.clients, undecided: 1 } }, 'undecided'), ['linearizability']);
+  assert.deepEqual(of({ ...facts, broken: 'Election Safety', isPastViolation: true }, 'holds'), []);
+  assert.equal(verdict(facts.clients, false, true).kind, 'undecided');
+});

@@ -131,9 +131,9 @@ test('a figure leaves out what it is told to hide', () => {
     labelsOf(still({ ...tag, hide }).svg)
       .map(({ text }) => text)
       .join();
-  assert.match(labels(''), /^1,S1,x=1,leads term 1,S2/);
+  assert.match(labels(''), /^1,S1,x=1,1,leads term 1,S2/);
   assert.match(labels('terms'), /^1,S1,x=1,leads,S2/);
-  assert.match(labels('logs leader'), /^S1,x=1,S2/);
+  assert.match(labels('logs leader'), /^S1,x=1,1,S2/);
 });
 
 test('under reduced motion, a write can still be destroyed in flight', () => {

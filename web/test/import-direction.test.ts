@@ -32,6 +32,7 @@ const VIEWS = [
   'editor',
   'recording',
   'compare',
+  'partition',
   'clients',
   'diagram',
   'checks',

@@ -11,7 +11,7 @@ test('a jump to a commit names the entry, and explains a new leader’s no-op', 
   assert.match(await page.press('m'), /^S\d commits entry 2: x=1\.$/);
   assert.match(await page.press('M'), /entry 1: no-op/);
   page.advance(2_000);
-  assert.equal(await page.press('m'), 'Nothing is committed in the next ten virtual seconds: P proposes a value.');
+  assert.equal(await page.press('m'), 'Nothing is committed in the next ten virtual seconds: P writes a value.');
 });
 
 test('in a healthy cluster, Next election gives up after ten virtual seconds and stays at its moment', async (t) => {

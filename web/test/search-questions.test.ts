@@ -231,7 +231,7 @@ for (const [language, tag, column] of [
   });
 }
 
-test('a question of the first screen is listed once, and opens its lesson or, in a build without lessons, its story', async () => {
+test('a question that is also a scene is listed once, and opens its lesson or, in a build without lessons, its story', async () => {
   await speak('en');
   const opened: string[] = [];
   for (const hasLessons of [true, false]) {

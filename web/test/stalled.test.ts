@@ -25,7 +25,7 @@ test('a missing quorum is named by the servers that it lacks', () => {
 });
 
 test('a proposal is suggested only if the leader has nothing to commit', () => {
-  assert.match(stalledText('commit', idle), /P proposes a value/);
+  assert.match(stalledText('commit', idle), /P writes a value/);
   assert.match(stalledText('commit', { ...idle, leader: undefined }), /there is no leader/);
   assert.match(
     stalledText('commit', { ...idle, leader: { id: 2, commitIndex: 4, lastIndex: 6 } }),

@@ -3,9 +3,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { SPEED } from '../src/engine/player';
 import type { Glue, Input, Scenario, ServerState } from '../src/engine/types';
-import { FIRST_SCREEN } from '../src/i18n/en/first-screen';
 import { type SceneName, STORIES } from '../src/i18n/en/stories';
-import { catalogue as chinese } from '../src/i18n/zh-Hans';
 import {
   type BuiltInScene,
   builtInScene,
@@ -36,18 +34,9 @@ test('every scene has a story with one step per bookmark, short enough for a cap
   }
 });
 
-test('the questions of the first screen are the titles of their scenes, in both languages', () => {
-  for (const [name, question] of Object.entries(FIRST_SCREEN.questions))
-    assert.equal(load(name).scenario.title, question);
-  assert.deepEqual(
-    Object.values(FIRST_SCREEN.questions).map(chinese.page.scenes.title),
-    Object.values(chinese.firstScreen.questions),
-  );
-});
-
 test('each step has time to be read, and a story takes at most a minute', () => {
   const FRAME_SECONDS = 1 / 60;
-  for (const { name, steps } of scenes) {
+  for (const { name, steps, scenario } of scenes) {
     const seconds: number[] = [];
     for (let us = 0, at = 0; at < steps.length - 1; at = stepIndexAt(steps, us)) {
       seconds[at] = (seconds[at] ?? 0) + FRAME_SECONDS;
@@ -56,7 +45,7 @@ test('each step has time to be read, and a story takes at most a minute', () => 
     const [first = 0, ...others] = seconds;
     assert.ok(first < 5 && others.every((it) => it > 6 && it < 8), `${name}: ${seconds.join()}`);
     const total = seconds.reduce((sum, it) => sum + it);
-    assert.ok(total <= 60 && (total >= 20 || !(name in FIRST_SCREEN.questions)), `${name}: ${total} s`);
+    assert.ok(total <= 60 && (total >= 20 || !scenario.title?.endsWith('?')), `${name}: ${total} s`);
   }
 });
 

@@ -21,10 +21,19 @@ function sample([, variant = '', fields = '', released = '', plain = '']: RegExp
   return { details: details as ViolationKind, text, servers: [2, 3, 4], operations: [], english };
 }
 
-const operation = (client: number, kind: ClientOperation['kind'], value: string | null): ClientOperation => ({
-  ...{ client, kind, key: 'k1', value },
-  ...{ sequence: 1, asked_us: 0, answered_us: 1 },
-});
+/** `written` is an operation of contradictions.tsv. */
+function operation(written: string): ClientOperation {
+  const [client, kind, value = '', asked, answered] = written.split(' ');
+  return {
+    client: Number(client),
+    sequence: 1,
+    kind: kind as ClientOperation['kind'],
+    key: 'x',
+    value: value === '-' ? null : value,
+    asked_us: Number(asked),
+    answered_us: answered === '-' ? null : Number(answered),
+  };
+}
 
 const notLinearizable = (english: string, ...operations: ClientOperation[]): Sample => ({
   details: { kind: 'not_linearizable' },
@@ -34,17 +43,24 @@ const notLinearizable = (english: string, ...operations: ClientOperation[]): Sam
   english: `${english} No order of the operations explains this read.`,
 });
 
+/** raft-cli's tests require the same explanation of the command. */
+function contradiction(row: string): Sample {
+  const [history = '', clients = '', explanation = ''] = row.split('\t');
+  const isNamed = ({ client }: ClientOperation): boolean => clients.split(' ').includes(String(client));
+  return notLinearizable(
+    explanation.replace(/"(.*?)"/g, '“$1”'),
+    ...history.split('; ').map(operation).filter(isNamed),
+  );
+}
+
+const CONTRADICTIONS = readFileSync('../tests/fixtures/contradictions.tsv', 'utf8').match(/^\d.*/gm) ?? [];
+
 export const VIOLATION_SAMPLES = [
   ...[...source.matchAll(ROW)].map(sample),
+  ...CONTRADICTIONS.map(contradiction),
   notLinearizable(
-    'Client 7 completed the write k1=5. Client 8 then read k1 and got no value.',
-    operation(7, 'write', '5'),
-    operation(8, 'read', null),
+    'Your client completed the write x=5. You then read x and got no value.',
+    operation('1 write 5 0 1'),
+    operation('0 read - 2 3'),
   ),
-  notLinearizable(
-    'Your client completed the append k1+=5. You then read k1 and got “55”.',
-    operation(1, 'append', '5'),
-    operation(0, 'read', '55'),
-  ),
-  notLinearizable('Client 8 read k1 and got “6”.', operation(8, 'read', '6')),
 ];

@@ -9,7 +9,7 @@ pub(crate) enum Request {
     Help(String),
     Setup { test: bool },
     Play { port: Option<u16>, open: bool },
-    Build { go: bool },
+    Build { go: bool, record_sizes: bool },
     Dist { since: Option<String> },
     Serve { port: Option<u16>, dir: Option<PathBuf> },
     Test { chosen: Vec<&'static str>, selection: Selection },
@@ -77,14 +77,15 @@ fn dist(options: &mut Options<'_>) -> Result<Request, Error> {
 }
 
 fn build(options: &mut Options<'_>) -> Result<Request, Error> {
-    let mut go = true;
+    let (mut go, mut record_sizes) = (true, false);
     while let Some(option) = options.next()? {
         match option.name {
+            "--record-sizes" => record_sizes = options.flag(&option, true)?,
             "--no-go" => go = options.flag(&option, false)?,
             _ => return options.help_or_unknown(&option, BUILD_HELP),
         }
     }
-    Ok(Request::Build { go })
+    Ok(Request::Build { go, record_sizes })
 }
 
 fn setup(options: &mut Options<'_>) -> Result<Request, Error> {
@@ -256,11 +257,13 @@ Usage: cargo xtask serve [--port N] [--dir PATH]
 const BUILD_HELP: &str =
     "Install missing tools and build the static site in dist/, ready for any web server and any path.
 
-Usage: cargo xtask build [--no-go]
+Usage: cargo xtask build [--no-go] [--record-sizes]
 
-  --no-go   Do not install Go or add its compiler, which only a dropped raft.go needs
+  --no-go          Do not install Go or add its compiler, which only a dropped raft.go needs
+  --record-sizes   Write the sizes to xtask/sizes.tsv
 
-Prints the size of every module and script, raw and gzipped, against the project's budgets.";
+Prints the size of every module and script, raw and gzipped, against the project's budgets.
+Each budget's row shows its change against xtask/sizes.tsv.";
 
 const DIST_HELP: &str = "Build all release artifacts into release/, which is replaced.
 
@@ -327,6 +330,12 @@ mod tests {
         assert_eq!(parsed("dist").unwrap(), Request::Dist { since: None });
         assert_eq!(parsed("dist --since v0.1.0").unwrap(), Request::Dist { since: Some("v0.1.0".to_owned()) });
         assert!(refusal("dist --since").contains("`--since` needs a git revision"));
+    }
+
+    #[test]
+    fn a_build_records_its_sizes_only_on_request() {
+        assert_eq!(parsed("build").unwrap(), Request::Build { go: true, record_sizes: false });
+        assert_eq!(parsed("build --record-sizes --no-go").unwrap(), Request::Build { go: false, record_sizes: true });
     }
 
     #[test]

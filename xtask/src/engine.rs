@@ -41,6 +41,11 @@ const WASM_PASSES: [&str; 13] = [
     "--strip-target-features",
 ];
 
+/// Each is set to 1. The first three copy or fill a struct with one instruction instead of a row of stores, which saves
+/// 4 kB gzipped. The last keeps a loop from getting a counter for each address that it uses, which saves 2 kB.
+const LLVM_SIZE_OPTIONS: [&str; 4] =
+    ["--max-store-memcpy", "--max-store-memmove", "--max-store-memset", "--disable-lsr"];
+
 const ORDER_FUNCTIONS: &str = "web/bundling/order-functions.mjs";
 
 /// What the modules are made from. This file is among them, because it says how.
@@ -180,7 +185,7 @@ fn compile(tools: &Tools, module: &Module) -> Result<(), Error> {
         }
         cargo.arg("--");
     } else {
-        cargo.arg("--").args(size_option(&toolchain));
+        cargo.arg("--").args(size_options(&toolchain));
     }
     cargo.args(module.flags.iter().map(|flag| format!("--cfg={flag}")));
     step(&format!("Compile {} to WebAssembly (cargo rustc)", module.about), |step| {
@@ -210,11 +215,12 @@ fn optimize(tools: &Tools, module: &Module) -> Result<(), Error> {
     })
 }
 
-/// Makes LLVM copy a struct with one `memory.copy` instead of a row of loads and stores, which saves 4 kB gzipped.
-/// LLVM's options are not stable, so it is passed only to a compiler that lists it.
-fn size_option(toolchain: &Toolchain) -> Option<&'static str> {
+/// LLVM's options are not stable, so each is passed only to a compiler that lists it.
+fn size_options(toolchain: &Toolchain) -> Vec<String> {
     let mut rustc = Command::new("rustc");
     toolchain.prepare(&mut rustc);
-    let help = rustc.arg("-Cllvm-args=--help-hidden").output().ok()?;
-    String::from_utf8_lossy(&help.stdout).contains("--max-store-memcpy=").then_some("-Cllvm-args=-max-store-memcpy=1")
+    let help = rustc.arg("-Cllvm-args=--help-hidden").output().map(|output| output.stdout).unwrap_or_default();
+    let help = String::from_utf8_lossy(&help);
+    let is_listed = |name: &&str| help.split([' ', '=']).any(|word| word == *name);
+    LLVM_SIZE_OPTIONS.into_iter().filter(is_listed).map(|name| format!("-Cllvm-args={name}=1")).collect()
 }

@@ -67,7 +67,9 @@ fn run(request: Request) -> Result<ExitCode, Error> {
             setup::everything(&tools, test)?;
             println!("Set-up is complete.");
         }
-        Request::Build { go } => site::build_and_report(&Tools::new(Workspace::find()?), go)?,
+        Request::Build { go, record_sizes } => {
+            site::build_and_report(&Tools::new(Workspace::find()?), go, record_sizes)?
+        }
         Request::Dist { since } => release::make(&Tools::new(Workspace::find()?), since.as_deref())?,
         Request::Play { port, open } => play::play(Tools::new(Workspace::find()?), port, open)?,
         Request::Test { chosen, selection } => {

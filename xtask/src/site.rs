@@ -42,10 +42,16 @@ impl Build {
 }
 
 /// `cargo xtask build`. The rest of the site works without Go's compiler, so a failure to add it is only reported.
-pub(crate) fn build_and_report(tools: &Tools, with_go: bool) -> Result<(), Error> {
+pub(crate) fn build_and_report(tools: &Tools, with_go: bool, record_sizes: bool) -> Result<(), Error> {
     let add_go = || Ok(if with_go { tools.go_compiler(Build::Shipped) } else { Ok(()) });
     let ((), go) = both(|| build(tools), add_go)?;
-    println!("\n{}", sizes::weigh(&tools.workspace.dist())?);
+    let recorded = tools.workspace.recorded_sizes();
+    let report = sizes::weigh(&tools.workspace.dist())?.compared_with(&recorded);
+    println!("\n{report}");
+    if record_sizes {
+        report.record(&recorded)?;
+        println!("The sizes are recorded in {}.", recorded.display());
+    }
     println!("The site is in {}.", tools.workspace.dist().display());
     if let Err(error) = go {
         println!("It lacks Go's compiler, so it cannot run a dropped raft.go: {error}");

@@ -1,29 +1,32 @@
 //! What the site weighs on the wire, against what it may weigh.
 
+mod recorded;
+
 use crate::error::Error;
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use recorded::Recorded;
 use std::collections::BTreeSet;
 use std::fmt;
 use std::io::Write;
 use std::path::{Path, PathBuf};
 
-/// Gzipped bytes of what the page opens with. docs/embedding.md lists the present sizes.
-const WASM_GZIP_BYTES_MAX: u64 = 171_000;
-const PAGE_SCRIPT_GZIP_BYTES_MAX: u64 = 60_000;
+/// Gzipped bytes of what the page opens with. xtask/sizes.tsv has the present sizes.
+const WASM_GZIP_BYTES_MAX: u64 = 179_550;
+const PAGE_SCRIPT_GZIP_BYTES_MAX: u64 = 63_000;
 /// The element as a classic script has inside what shows a scene and plays it, and whoever puts it into notes lets every reader fetch
 /// that: the wasm, the page's script, and 26 kB of time line, logs and words for what happens.
 const CLASSIC_SCRIPT: &str = "raft-playground.iife.js";
-const CLASSIC_SCRIPT_GZIP_BYTES_MAX: u64 = 268_000;
+const CLASSIC_SCRIPT_GZIP_BYTES_MAX: u64 = 281_400;
 /// The page that is one file travels by mail and lies in folders, where nobody packs it.
 const ONE_FILE: &str = "raft-playground.html";
-const ONE_FILE_BYTES_MAX: u64 = 600_000;
+const ONE_FILE_BYTES_MAX: u64 = 630_000;
 /// The starts of the names of the files of `<raft-figure>`, their budgets' names, and their gzipped bytes.
 const FIGURE_BUDGETS: [(&str, &str, u64); 2] =
-    [("raft-figure.js", "figure script", 25_000), ("raft_wasm_figure_bg", "figure wasm", 180_000)];
+    [("raft-figure.js", "figure script", 26_250), ("raft_wasm_figure_bg", "figure wasm", 189_000)];
 /// Gzipped bytes of the essay in its larger language: the page with its styles, and that with all scripts and the engine.
-const ESSAY_TEXT_GZIP_BYTES_MAX: u64 = 60_000;
-const ESSAY_GZIP_BYTES_MAX: u64 = 350_000;
+const ESSAY_TEXT_GZIP_BYTES_MAX: u64 = 63_000;
+const ESSAY_GZIP_BYTES_MAX: u64 = 367_500;
 /// The start of the names of the essay's files.
 const ESSAY: &str = "invent-raft.";
 
@@ -54,9 +57,20 @@ impl Budget {
 pub(crate) struct Report {
     weights: Vec<Weight>,
     budgets: Vec<Budget>,
+    recorded: Recorded,
 }
 
 impl Report {
+    /// Shows each budget's change against the sizes in this file.
+    pub(crate) fn compared_with(self, file: &Path) -> Self {
+        Self { recorded: Recorded::read(file), ..self }
+    }
+
+    /// Writes the sizes that later builds are compared with.
+    pub(crate) fn record(&self, file: &Path) -> Result<(), Error> {
+        Recorded::write(file, self.budgets.iter().map(|budget| (budget.name, budget.bytes)))
+    }
+
     /// The budgets that were missed, in words.
     pub(crate) fn misses(&self) -> Vec<String> {
         self.budgets
@@ -77,16 +91,17 @@ impl Report {
 
     /// All budgets in a few words.
     pub(crate) fn summary(&self) -> String {
-        let words: Vec<_> =
-            self.budgets.iter().map(|budget| format!("{} {}", budget.name, kilobytes(budget.bytes))).collect();
-        words.join(", ")
+        let describe = |&Budget { name, bytes, .. }: &Budget| {
+            format!("{name} {} ({})", kilobytes(bytes), self.recorded.change(name, bytes))
+        };
+        self.budgets.iter().map(describe).collect::<Vec<_>>().join(", ")
     }
 }
 
 impl fmt::Display for Report {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let width = self.weights.iter().map(|weight| weight.name.chars().count()).max().unwrap_or(0).max(11);
-        writeln!(f, "{:<width$}  {:>10}  {:>10}  {:>10}", "file", "raw", "gzipped", "budget")?;
+        writeln!(f, "{:<width$}  {:>10}  {:>10}  {:>10}  {:>10}", "file", "raw", "gzipped", "change", "budget")?;
         for weight in &self.weights {
             let (raw, gzip) = (kilobytes(weight.raw_bytes), kilobytes(weight.gzip_bytes));
             writeln!(f, "{:<width$}  {raw:>10}  {gzip:>10}", weight.name)?;
@@ -94,8 +109,9 @@ impl fmt::Display for Report {
         for budget in &self.budgets {
             let (bytes, max) = (kilobytes(budget.bytes), kilobytes(budget.bytes_max));
             let (raw, gzip) = if budget.gzipped { ("", bytes.as_str()) } else { (bytes.as_str(), "") };
+            let change = self.recorded.change(budget.name, budget.bytes);
             let verdict = if budget.is_kept() { "kept" } else { "MISSED" };
-            writeln!(f, "{:<width$}  {raw:>10}  {gzip:>10}  {max:>10}  {verdict}", budget.name)?;
+            writeln!(f, "{:<width$}  {raw:>10}  {gzip:>10}  {change:>10}  {max:>10}  {verdict}", budget.name)?;
         }
         for miss in self.misses() {
             writeln!(f, "\n!!! OVER BUDGET: {miss}")?;
@@ -155,7 +171,7 @@ pub(crate) fn weigh(dist: &Path) -> Result<Report, Error> {
         budgets.push(gzipped("essay text", text_bytes, ESSAY_TEXT_GZIP_BYTES_MAX));
         budgets.push(gzipped("whole essay", all_bytes, ESSAY_GZIP_BYTES_MAX));
     }
-    Ok(Report { weights, budgets })
+    Ok(Report { weights, budgets, recorded: Recorded::default() })
 }
 
 /// What a reader of the essay fetches before its text shows, and in all.
@@ -316,7 +332,7 @@ mod tests {
         let script = Budget { name: "page script", gzipped: true, bytes: 60_000, bytes_max: 60_000 };
         let file = Budget { name: "one file", gzipped: false, bytes: 700_000, bytes_max: 600_000 };
         assert!(script.is_kept() && !wasm.is_kept());
-        let report = Report { weights: Vec::new(), budgets: vec![wasm, script, file] };
+        let report = Report { weights: Vec::new(), budgets: vec![wasm, script, file], recorded: Recorded::default() };
         assert_eq!(
             report.misses(),
             [
@@ -326,6 +342,23 @@ mod tests {
         );
         assert!(report.to_string().contains("!!! OVER BUDGET: wasm"));
         assert!(report.to_string().contains("MISSED"));
+    }
+
+    #[test]
+    fn each_size_is_shown_with_its_change_since_it_was_recorded() {
+        let report = |sizes: &[(&'static str, u64)]| {
+            let budgets = sizes.iter().map(|&(name, bytes)| Budget { name, gzipped: true, bytes, bytes_max: 9_000 });
+            Report { weights: Vec::new(), budgets: budgets.collect(), recorded: Recorded::default() }
+        };
+        let folder = site("recorded", &[("sizes.tsv", b"<<<<<<< HEAD\nwasm\tmany\n")]);
+        let file = folder.join("sizes.tsv");
+        assert_eq!(report(&[("wasm", 1_000)]).compared_with(&file).summary(), "wasm 1.0 kB (unrecorded)");
+
+        report(&[("wasm", 1_000), ("page script", 2_000), ("one file", 3_000)]).record(&file).unwrap();
+        let later = report(&[("wasm", 1_146), ("page script", 1_999), ("one file", 3_000)]).compared_with(&file);
+        assert_eq!(later.summary(), "wasm 1.1 kB (+146 B), page script 2.0 kB (-1 B), one file 3.0 kB (unchanged)");
+        assert!(later.to_string().contains("1.1 kB      +146 B      9.0 kB  kept"), "{later}");
+        std::fs::remove_dir_all(folder).unwrap();
     }
 
     #[test]

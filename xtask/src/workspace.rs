@@ -69,6 +69,11 @@ impl Workspace {
         self.root.join("dist")
     }
 
+    /// The committed sizes that each build of the site is compared with.
+    pub(crate) fn recorded_sizes(&self) -> PathBuf {
+        self.root.join("xtask").join("sizes.tsv")
+    }
+
     /// All that is given to others.
     pub(crate) fn release(&self) -> PathBuf {
         self.root.join("release")

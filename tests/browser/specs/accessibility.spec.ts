@@ -168,7 +168,7 @@ test('Tab goes through everything that can be pressed, and the focus is always s
     seen.push(focused.name);
     things.add(focused.thing);
   }
-  for (const name of ['Skip to the controls', 'Setup', 'Go to', 'S1, follower, term 0, commit index 0', 'S5, follower, term 0, commit index 0', 'Value to propose', 'Events', '▶ Play']) {
+  for (const name of ['Skip to the controls', 'Setup', 'Go to', 'S1, follower, term 0, commit index 0', 'S5, follower, term 0, commit index 0', 'Value to write', 'Events', '▶ Play']) {
     expect(seen, 'reached by Tab').toContain(name);
   }
   expect(things.size, 'no trap, nothing twice').toBe(seen.length);
@@ -213,6 +213,7 @@ test('the help lists every shortcut, and every shortcut works', async ({ playgro
   await expect(playground.help).toHaveCount(0);
 
   const up = async (id: number) => (await playground.serverState(id)).up;
+  const allUp = async () => (await playground.state()).servers.every((server) => server.up);
   const time = () => playground.time();
   const playing = () => playground.call((element) => element.playing);
   const speed = () => playground.call((element) => element.speed);
@@ -416,6 +417,14 @@ test('the help lists every shortcut, and every shortcut works', async ({ playgro
     'Shift O': async () => {
       await playground.filePicker(() => playground.press('O'));
     },
+    'Shift C': async () => {
+      await playground.call((element) => element.reset({ seed: 1 }));
+      const { id } = await playground.elect();
+      await changed(() => up(id), 'C');
+      await playground.advance(10);
+    },
+    'Shift H': () => changed(allUp, 'H'),
+    'Ctrl Z': () => changed(allUp, 'Control+z'),
   };
   expect(keys.sort(), 'the shortcuts that are listed are those tried here').toEqual(Object.keys(works).sort());
   for (const [key, act] of Object.entries(works)) await test.step(key, act);
@@ -491,8 +500,6 @@ for (const [width, height] of [[320, 640], [390, 844], [640, 400], [768, 1_024],
   test(`nothing is cut off at the side at ${width} pixels`, async ({ playground, page }) => {
     await page.setViewportSize({ width, height });
     await membersAndSnapshot(playground);
-    await playground.call((element) => void element.wall({ ax: 500, ay: 5_000, bx: 9_500, by: 5_000 }));
-    await playground.settled();
     await expect(playground.host.locator('.legend li', { hasText: 'snapshot' })).toBeVisible();
     await expect(playground.host.locator('.legend li', { hasText: 'read' })).toBeVisible();
     const over = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
@@ -506,6 +513,9 @@ for (const [width, height] of [[320, 640], [390, 844], [640, 400], [768, 1_024],
       width,
     );
     expect(await outside()).toEqual([]);
+    await playground.call((element) => void element.wall({ ax: 500, ay: 5_000, bx: 9_500, by: 5_000 }));
+    await playground.settled();
+    expect(await outside(), 'with a wall').toEqual([]);
     await playground.call((element) => {
       element.seek(element.time - 1);
       element.crash(2);
@@ -536,7 +546,7 @@ test.describe('at 200 %', () => {
 });
 
 test('axe reports a text that only the dark scheme makes unreadable', async ({ playground, page }) => {
-  await playground.host.locator('h1').evaluate((heading) => (heading.style.color = 'black'));
+  await playground.host.locator('h1 span').evaluate((heading) => (heading.style.color = 'black'));
   expect(await axeViolationsInBothSchemes(page)).toEqual([expect.stringMatching(/^in the dark, color-contrast: /)]);
 });
 

@@ -2,7 +2,7 @@
 import type { Locator } from '@playwright/test';
 import { expect, Playground, test } from '../page';
 
-const CONTROLS_MAX = 20;
+const CONTROLS_MAX = 21;
 const DEVICES = {
   laptop: { viewport: { width: 1280, height: 800 } },
   phone: { viewport: { width: 375, height: 667 }, hasTouch: true, isMobile: true },
@@ -11,9 +11,7 @@ const DEVICES = {
 const part = (playground: Playground, name: string): Locator => playground.host.locator(`[data-part="${name}"]`);
 const tabs = (playground: Playground): Locator => playground.host.getByRole('tab');
 
-/** Leaves the first screen by "Break it", and pauses with a leader. */
-async function breakIt(playground: Playground): Promise<number> {
-  await part(playground, 'explore').click();
+async function pauseWithLeader(playground: Playground): Promise<number> {
   await playground.call((element) => element.pause());
   const { id } = await playground.elect();
   await playground.settled();
@@ -24,10 +22,11 @@ async function breakIt(playground: Playground): Promise<number> {
 function controls(playground: Playground): Promise<string[]> {
   return playground.call((element) => {
     const interactive = 'a, button, input, select, textarea, summary, [tabindex]:not([tabindex="-1"]), [role="tab"]';
-    // The skip link is clipped until it has the focus.
-    const isShown = (it: Element): boolean =>
-      it.checkVisibility({ visibilityProperty: true }) && getComputedStyle(it).clipPath === 'none';
-    const all = [...(element.shadowRoot?.querySelectorAll(interactive) ?? [])];
+    const isShown = (it: Element): boolean => it.checkVisibility({ visibilityProperty: true });
+    const all = [
+      ...(element.shadowRoot?.querySelectorAll(interactive) ?? []),
+      ...element.querySelectorAll(interactive),
+    ];
     return all.filter(isShown).map((it) => it.ariaLabel ?? it.textContent.trim());
   });
 }
@@ -54,7 +53,7 @@ for (const [name, device] of Object.entries(DEVICES)) {
     test.use(device);
 
     test(`at rest, at most ${CONTROLS_MAX} controls are shown`, async ({ playground }) => {
-      await breakIt(playground);
+      await pauseWithLeader(playground);
       await expect(playground.host.locator('header')).toBeInViewport();
       await expect(playground.host.locator('.caption-why')).toBeVisible();
       await expect(playground.host.getByRole('slider')).toBeVisible();
@@ -70,9 +69,8 @@ test('Details moves the logs to the grid, shows tabs as they are needed, and is 
   page,
 }) => {
   const { host } = playground;
-  const leader = await breakIt(playground);
-  await expect(host.locator('.legend')).toContainText('Drag between servers');
-  await expect(host.locator('.legend ul')).toBeVisible();
+  const leader = await pauseWithLeader(playground);
+  await expect(host.locator('.legend')).toContainText('Circle servers');
   await playground.call((element, id) => element.propose('x=1', id), leader);
   await playground.advance(200);
   expect(await timesPainted(playground, 'x=1'), 'in five logs, and at the client').toBe(6);
@@ -82,6 +80,7 @@ test('Details moves the logs to the grid, shows tabs as they are needed, and is 
   await part(playground, 'details').click();
   expect(await timesPainted(playground, 'x=1'), 'only at the client').toBe(1);
   await expect(tabs(playground)).toHaveText(['Events', 'Server', 'Diagram']);
+  await expect(host.locator('.legend ul')).toBeVisible();
   await expect(host.locator('.filters')).toBeHidden();
   const ring = (): Promise<string> =>
     host
@@ -92,7 +91,7 @@ test('Details moves the logs to the grid, shows tabs as they are needed, and is 
   await playground.press(String(leader));
   expect(await ring()).toBe('block');
   await playground.press('w');
-  await expect(host.locator('.legend')).not.toContainText('Drag between servers');
+  await expect(host.locator('.legend')).not.toContainText('Circle servers');
   await playground.call((element) => element.propose('x=2'));
   await expect(tabs(playground)).toHaveText(['Events', `S${leader}`, 'Diagram', 'Clients']);
 
@@ -104,7 +103,7 @@ test('Details moves the logs to the grid, shows tabs as they are needed, and is 
 
 test('keys and the search box reach what Details hides', async ({ playground }) => {
   const { host } = playground;
-  await breakIt(playground);
+  await pauseWithLeader(playground);
   await playground.press('F');
   await expect(host.getByRole('tab', { name: 'Faults' })).toBeFocused();
   for (const [query, target] of [
@@ -121,7 +120,7 @@ test('keys and the search box reach what Details hides', async ({ playground }) 
 
 test('the numbers of an explanation leave the stage with its list', async ({ playground }) => {
   const { host } = playground;
-  const leader = await breakIt(playground);
+  const leader = await pauseWithLeader(playground);
   const leave = [
     () => playground.press('Escape'),
     () => host.getByRole('tab', { name: 'Server' }).click(),

@@ -25,7 +25,7 @@ test('captions, logs and events name an election, a value and a partition, and t
   await playground.valueField.fill('x=1');
   await playground.valueField.press('Enter');
   await playground.advance(300);
-  await expect(caption).toHaveText('x=1 is committed: 3 of 5 servers have it.');
+  await expect(caption).toHaveText('x=1 is committed: 5 of 5 servers have it.');
   await expect(host.locator('[aria-live=polite]')).toContainText('x=1 is committed');
   await expect(host.locator('.cell [data-value="x=1"]:visible')).toHaveCount(5);
   await expect(host.locator('.cell.no-op [data-value]:visible')).toHaveCount(0);

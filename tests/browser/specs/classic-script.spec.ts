@@ -212,6 +212,16 @@ test.describe('where somebody has copied the first script only', () => {
     expect(names).toEqual([FIRST, LATE, LATE, LATE]);
   });
 
+  test('a drag still draws a wall', async ({ page }) => {
+    await without(page, LATE);
+    await openHostPage(page, `${SCRIPT}${FULL}`);
+    const playground = new Playground(page);
+    await playground.ready();
+    const { from, to } = await playground.wallAround([4, 5]);
+    await playground.dragByMouse(from, to);
+    await expect.poll(async () => (await playground.state()).links_cut.length).toBe(12);
+  });
+
   test('methods that need it reject with the same words', async ({ page }) => {
     await without(page, LATE);
     await openHostPage(page, `${SCRIPT}${FULL}`);

@@ -122,6 +122,7 @@ test('walls, crashes and changes of members act on real processes', FRESH, async
   await test.step('a wall around the leader, a new leader, and a write by HTTP', async () => {
     const { from, to } = await playground.wallAround([first.id]);
     await Promise.all([page.waitForResponse('**/cluster/input'), playground.dragByMouse(from, to)]);
+    await expect(playground.host.locator('.group-label:not(.stuck) b')).toHaveText(/^\d of \d: majority$/);
     await leader(playground, ({ id, current_term }) => id !== first.id && current_term > first.current_term);
     await expect(async () => {
       const [url = ''] = /http:\S+/.exec(await bar(playground).locator('code').innerText()) ?? [];

@@ -92,7 +92,7 @@ test('the translation is linked both ways, and has the same rules and figures', 
 test.describe('a first visit', () => {
   test.use({ visited: false });
 
-  test('the first screen leads to the essay', FRESH, async ({ page }) => {
+  test('the front page leads to the essay', FRESH, async ({ page }) => {
     await page.goto('./');
     await page.getByRole('link', { name: /Invent Raft/ }).click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Invent Raft');

@@ -86,7 +86,7 @@ const BUILDS: Readonly<Record<string, readonly string[]>> = {
   'raft-playground.widget.js': ['recordings', 'stories'],
   'raft-playground.lessons.widget.js': ['lessons', 'recordings', 'stories'],
   'raft-playground.html': [],
-  'raft-playground.lessons.html': ['lessons'],
+  'raft-playground.lessons.html': ['lessons', 'stories'],
 };
 
 type Way = readonly [name: string, address: string, act?: (playground: Playground) => Promise<unknown>];

@@ -1,4 +1,4 @@
-/** A newcomer's path: the first screen, the introduction, the six questions, and the next visit. */
+/** A newcomer's path: the card, the introduction, the six questions, and the next visit. */
 import type { Locator } from '@playwright/test';
 import { axeViolations } from '../axe';
 import { expect, Playground, test } from '../page';
@@ -19,7 +19,7 @@ interface Sentence {
  * Clicks a button that starts a story, and returns the captions until playback stops or a minute is over. Playback takes its time
  * from the timestamps of animation frames, so supplying ten frames per second without waiting gives the durations that a person sees.
  */
-async function watch(playground: Playground, button: Locator): Promise<Sentence[]> {
+async function watch(playground: Playground, button: Locator, pressesPlay = false): Promise<Sentence[]> {
   await playground.call((element) => element.pause());
   await playground.settled();
   const frames = await playground.page.evaluateHandle(() => {
@@ -29,7 +29,8 @@ async function watch(playground: Playground, button: Locator): Promise<Sentence[
   });
   await expect(button).toBeInViewport({ ratio: 1 });
   await button.click();
-  await expect(playground.host.locator('.first-screen')).toHaveCount(0);
+  await expect(playground.host.locator('.scene-bar')).toBeVisible();
+  await playground.call((element, presses) => presses && element.play(), pressesPlay);
   await expect.poll(() => playground.call((element) => element.playing)).toBe(true);
   return frames.evaluate(async ({ waiting, request }) => {
     const element = document.querySelector('raft-playground');
@@ -124,11 +125,12 @@ test('each of the six questions is a lesson that gives its answer after one pred
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   const { host } = playground;
-  await host.locator('.first-screen summary').click();
   const read = async (phase: string): Promise<string> =>
     host.locator(`.lesson[data-phase="${phase}"] .lesson-now`).innerText();
   for (const [question, prediction, answer] of QUESTIONS) {
-    await host.locator('.first-screen').getByRole('button', { name: question }).click();
+    await part(playground, 'scenes').click();
+    await host.getByRole('tab', { name: 'Questions' }).click();
+    await host.getByRole('button', { name: question }).click();
     const texts = [await read('question'), ...(await host.locator('[data-answer]').allInnerTexts())];
     await host.getByRole('button', { name: prediction }).click();
     if (question === QUESTIONS[0][0]) {
@@ -140,8 +142,6 @@ test('each of the six questions is a lesson that gives its answer after one pred
     texts.push(await read('end'));
     await expect(host.locator('.lesson-now').getByText(answer)).toBeInViewport({ ratio: 1 });
     expect(texts.join(' ').split(/\s+/).length, question).toBeLessThanOrEqual(WORDS_MAX);
-    await part(playground, 'scenes').click();
-    await part(playground, 'first-screen').click();
   }
 });
 
@@ -149,9 +149,9 @@ test('without lessons, each of the six questions is answered on the stage after 
   const playground = new Playground(page);
   await page.goto('raft-playground.html');
   await playground.ready();
-  await playground.host.locator('.first-screen summary').click();
+  await part(playground, 'scenes').click();
   for (const [question, , answer] of QUESTIONS) {
-    const seen = await watch(playground, playground.host.getByRole('button', { name: question }));
+    const seen = await watch(playground, playground.host.getByRole('button', { name: question }), true);
     const last = seen.at(-1);
     expect(last).toMatchObject({ text: expect.stringContaining(answer), readable: true });
     expect(last?.seconds).toBeGreaterThanOrEqual(20);
@@ -163,10 +163,7 @@ test('without lessons, each of the six questions is answered on the stage after 
   }
 });
 
-test('a returning visitor finds the page as it was left, and can call the first screen back', async ({
-  playground,
-  page,
-}) => {
+test('a returning visitor finds the page as it was left', async ({ playground, page }) => {
   const start = part(playground, 'start');
   await page.reload();
   await expect(start, 'a mere reload keeps it').toBeVisible();
@@ -181,20 +178,13 @@ test('a returning visitor finds the page as it was left, and can call the first 
   expect(await playground.fingerprint()).toBe(fingerprint);
   await expect(start).toHaveCount(0);
 
-  await part(playground, 'scenes').click();
-  await part(playground, 'first-screen').click();
-  await expect(start).toBeVisible();
-  await page.keyboard.press('Escape');
-  await expect(playground.host.locator('.controls [data-action="play"]')).toBeFocused();
-  expect(await playground.fingerprint()).toBe(fingerprint);
-
   await page.addInitScript(() => localStorage.setItem('raft-playground.visited', '0.02#r=AAAA&t=5'));
   await page.reload();
   await playground.ready();
   expect(await playground.time(), 'damaged storage gives a fresh run').toBe(0);
 });
 
-test('links skip the first screen, and a frame shows it or a story only on request', async ({ page }) => {
+test('links skip the card, and a frame shows it or a story only on request', async ({ page }) => {
   const playground = new Playground(page);
   for (const [address, screens, stories] of [
     ['./#r=AQUCCBA4DA0CEhaAurcDFQIZK3AaeT0y&t=1100000&n=0', 0, 0],

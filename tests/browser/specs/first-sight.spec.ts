@@ -33,23 +33,22 @@ test.describe('on a phone', () => {
   test.describe('for the first time', () => {
     test.use({ visited: false });
 
-    test('the first screen is there with all else, and moves nothing', async ({ page }) => {
+    test('the card comes late, and moves nothing', async ({ page }) => {
       const shifted = await watchShifts(page);
-      await delay(page, 'first-screen');
+      await delay(page, 'invitation');
       await page.goto('./');
       await isThere(page);
-      await expect(page.locator('.first-screen')).toBeVisible();
+      await expect(page.locator('.invitation')).toBeVisible();
       await page.waitForTimeout(300);
       expect(await shifted()).toBeLessThan(0.01);
     });
 
-    test('the first screen needs one script besides those that the page preloads', async ({ page }) => {
-      const response = page.waitForResponse(/first-screen-\w+\.js$/);
-      await page.goto('./');
-      const imported = [...(await (await response).text()).matchAll(/(?:from|import)"\.\/([^"]+)"/g)].map(([, name]) => name);
-      const preloaded = await page.locator('link[rel="modulepreload"]').evaluateAll((links) => links.map((link) => link.getAttribute('href')));
-      expect(imported).not.toEqual([]);
-      expect(preloaded).toEqual(expect.arrayContaining(imported));
+    test('the cluster plays without waiting for the card', async ({ page }) => {
+      const requested = page.waitForRequest(/invitation-\w+\.js$/);
+      await page.route('**/invitation-*.js', () => undefined);
+      await page.goto('./', { waitUntil: 'commit' });
+      await requested;
+      await expect.poll(() => page.locator('raft-playground').evaluate((element: RaftPlayground) => element.time)).toBeGreaterThan(0);
     });
   });
 

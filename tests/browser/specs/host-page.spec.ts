@@ -78,6 +78,8 @@ test('the page and a frame in a tab behind another rest and cost nothing, and go
       const isHidden = (): Promise<boolean> => page.evaluate(() => document.hidden);
       await element.evaluate(async (it: RaftPlayground) => {
         await it.ready;
+        // Without a majority no leader appears, so a first visit's demonstration keeps waiting for one.
+        it.reset({ servers: 3, inputs: [2, 3].map((server) => ({ at_us: 0, input: { kind: 'crash', server } })) });
         it.speed = 1;
         it.play();
       });
@@ -196,7 +198,7 @@ test.describe('under a finger', () => {
     const walls = async (): Promise<number> => (await playground.state()).walls.length;
     const box = await playground.stage.boundingBox();
     if (!box) throw new Error('no stage');
-    const [x, top, bottom] = [box.x + box.width / 2, box.y + 150, box.y + box.height - 60];
+    const [x, top, bottom] = [box.x + box.width / 2 - 40, box.y + 150, box.y + box.height - 60];
     await playground.dragByTouch({ x, y: bottom }, { x, y: top });
     await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(40);
     expect(await walls()).toBe(0);

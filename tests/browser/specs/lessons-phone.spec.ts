@@ -60,12 +60,12 @@ async function walk(strip: HTMLElement): Promise<Findings> {
     await draw();
     // The laboratory is loaded on demand.
     while (/laboratory/.test(text) && all('.laboratory form').length === 0) await new Promise(request).then(draw);
-    const control = all(':is(.deck, .controls, .lesson-row, .laboratory form) button').find((it) =>
-      it.innerText.includes(label),
+    const control = all(':is(.deck, .controls, .lesson-row, .laboratory form) button, .hit-remove').find(
+      (it) => it.checkVisibility() && it.innerText.includes(label),
     );
     for (const part of [...all('.lesson-now .lesson-prompt'), ...all('.lesson-help')]) expectInView(part);
     expectInView(control, label);
-    if (!control?.closest('.deck') || control.hasAttribute('popovertarget')) return false;
+    if (!control?.closest('.deck, .stage') || control.hasAttribute('popovertarget')) return false;
     const [field] = all('.propose input') as HTMLInputElement[];
     if (field) field.value = /type (\S+)/.exec(text)?.[1] ?? '';
     control.click();

@@ -62,6 +62,7 @@ test('dropped Go servers survive a wall and a crash, go back in time, and give t
   const first = leaderOf(await runUntil(playground, leaderOf))?.id ?? 0;
   const wall = await playground.wallAround([first]);
   await playground.dragByMouse(wall.from, wall.to);
+  await expect(playground.host.locator('.group-label.stuck b')).toHaveText(/^1 of \d: no majority$/);
   await runUntil(playground, (state) => (leaderOf(state)?.id ?? first) !== first);
   await playground.valueField.fill('x=7');
   await playground.valueField.press('Enter');

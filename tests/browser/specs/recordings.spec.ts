@@ -211,7 +211,7 @@ test('bad files leave the run unchanged, and any text opens by a regular express
 test.describe('on a first visit', () => {
   test.use({ visited: false });
 
-  test('the first screen gives way to the error of a dropped file', async ({ page }) => {
+  test('the front page shows the error of a dropped file', async ({ page }) => {
     await page.goto('./');
     const playground = new Playground(page);
     await playground.call((element) => element.ready);
@@ -317,4 +317,31 @@ test('a trace too long to view shows the stretch around each violation', async (
   await playground.call((element) => element.seek(0));
   await tab(playground, 'events');
   await expect((await tab(playground, 'diagram')).locator('canvas').first()).toBeVisible();
+});
+
+test('a trace of clients checks no server, and a read beyond the limits is undecided', async ({ playground }) => {
+  const ask = (client: number, kind: string, value?: string): object => ({
+    event: 'ask',
+    client,
+    kind,
+    key: 'x',
+    value,
+  });
+  const answer = (client: number, value?: string): object => ({ event: 'answer', client, value });
+  // The order of the two writes is fixed long before the only read, which needs the other order.
+  const appends = Array.from({ length: 2_500 }, (_, at) => `<${at}>`);
+  const events = [
+    ...[ask(2, 'write', 'a'), ask(3, 'write', 'b'), answer(2), answer(3)],
+    ...appends.flatMap((text, at) => [ask(5 + at, 'append', text), answer(5 + at)]),
+    ...[ask(4, 'read'), answer(4, `a${appends.join('')}`)],
+  ];
+  const lines = events.map((event, time_us) => ({ time_us, sequence: 1, ...event }));
+  await open(playground, 'clients.jsonl', jsonLines({ ...HEADER, observed: ['client'] }, ...lines));
+  await expect(bar(playground)).toContainText('Linearizability is undecided');
+  const checks = await tab(playground, 'checks');
+  await expect(checks.locator('.is-undecided')).toHaveCount(1);
+  await expect(checks.locator('.is-off')).toHaveCount(15);
+  await playground.call((element) => element.seek(5.005));
+  const list = await tab(playground, 'events');
+  await expect(list).toContainText('Client 4 asks to read x.');
 });

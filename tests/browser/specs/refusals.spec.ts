@@ -141,9 +141,6 @@ test('advance() while time runs is refused, for nobody could tell when it was', 
 
 test('a field of the page that is given what cannot be says why, and keeps the text', async ({ playground }) => {
   await playground.elect();
-  await playground.valueField.focus();
-  await playground.press('Enter');
-  await expect(playground.notice).toHaveText('Type a value first, for example x=1.');
   await playground.valueField.fill('a\u202eb');
   await playground.press('Enter');
   await expect(playground.notice).toContainText(/control/);

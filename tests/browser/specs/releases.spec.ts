@@ -54,6 +54,21 @@ interface LearnerData {
   links: SharedLink[];
 }
 
+/** The links and the `localStorage` of "Change Raft", with "Details". A `mark` is a comment in the changed line. */
+interface ChangeData {
+  items: Record<string, string>;
+  /** Newest first. */
+  drafts: { mark: string }[];
+  links: { name: string; fragment: string; mark: string; has_story: boolean }[];
+}
+
+/** A `#logs=` link, with its text or the logs of its question. */
+interface SolverLink {
+  fragment: string;
+  text?: string;
+  logs?: number[][];
+}
+
 interface CheckResult {
   name?: string;
   why?: string;
@@ -139,6 +154,12 @@ for (const { name: release } of readdirSync(RELEASES, { withFileTypes: true }).f
 
   const learner = readFixture<LearnerData>(release, 'build.json');
   if (learner) testLearnerData(release, learner);
+
+  const changes = readFixture<ChangeData>(release, 'whatif/changes.json');
+  if (changes) testChanges(release, changes);
+
+  const solverLinks = readFixture<SolverLink[]>(release, 'solve/links.json');
+  if (solverLinks) testSolverLinks(release, solverLinks);
 
   // tests/go/releases.test.mjs compiles the code and replays these runs.
   const [goRun] = readFixture<{ file: string; fragment: string }[]>(release, 'go/runs.json') ?? [];
@@ -254,5 +275,51 @@ function testLearnerData(release: string, learner: LearnerData): void {
       await expect(new LessonStrip(playground).root).toHaveAttribute('data-step', String(learner.begun_lesson.step));
       await expect(playground.host.locator('.page')).toHaveAttribute('data-depth', 'all');
     });
+  });
+}
+
+function testChanges(release: string, { items, drafts, links }: ChangeData): void {
+  test.describe(`changes of Raft from ${release}`, () => {
+    useStorage(items);
+
+    for (const { name, fragment, mark, has_story } of links) {
+      test(`a link with ${name} opens`, async ({ page }) => {
+        await page.goto(`./${fragment}`);
+        if (has_story) {
+          await page.locator('.story-ending').click();
+          await expect(page.locator('.twin-caption.broken'), 'the harm').toHaveCount(1);
+          await page.locator('[data-part="story-list"]').click();
+        }
+        // Against another base, more than one line would differ.
+        await expect(page.locator('.change-lines .added')).toHaveText([new RegExp(mark)]);
+      });
+    }
+
+    test('the drafts are restored, without a second warning', async ({ page }) => {
+      const [latest, ...others] = drafts.map(({ mark }) => mark);
+      await page.goto('./?break=own');
+      await expect(page.locator('.change-lines .added')).toContainText(latest as string);
+      await expect(page.locator('[data-part="change-draft"]')).toContainText(others);
+    });
+
+    test('"Details" stays open', async ({ page }) => {
+      await page.goto('./');
+      await new Playground(page).ready();
+      await expect(page.locator('[part~="side"]')).toBeVisible();
+    });
+  });
+}
+
+function testSolverLinks(release: string, links: SolverLink[]): void {
+  test(`the #logs= links of ${release} open their text or their question`, async ({ page }) => {
+    for (const { fragment, text, logs = [] } of links) {
+      await page.goto('about:blank');
+      await page.goto(`./${fragment}`);
+      if (text) await expect(page.locator('#solver-text')).toHaveValue(text);
+      for (const [at, log] of logs.entries()) {
+        const entries = page.locator(`.solver-quiz [data-cell^="${at + 1},"]:not([data-cell$=",0"])`);
+        await expect(entries, fragment).toHaveText(log.map(String));
+      }
+    }
   });
 }

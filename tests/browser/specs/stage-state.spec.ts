@@ -56,7 +56,9 @@ test('a write goes to the leader while the server that was crashed or restarted 
   await write(playground, 'hello');
   expect(valuesOf(await playground.serverState(leader))).toEqual(['hello']);
   await playground.action('restart').click();
-  await expect(playground.host.getByRole('button', { name: `Propose to S${leader}` })).toBeVisible();
+  await expect(
+    playground.host.getByRole('button', { name: new RegExp(`^Write (x=\\d+ )?to S${leader}$`) }),
+  ).toBeVisible();
   await write(playground, 'again');
   await playground.server(old.id).click();
   await write(playground, 'addressed');

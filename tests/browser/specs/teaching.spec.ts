@@ -287,11 +287,10 @@ test('the classic script plays a shipped lesson from disk, and the command grade
 test.describe('at a first visit', () => {
   test.use({ visited: false });
 
-  test('the single file without lessons says so, and its first screen opens scenes', async ({ page }) => {
+  test('the single file without lessons says so, and its card opens the tour', async ({ page }) => {
     const file = pathToFileURL(resolve(DIST, 'raft-playground.html')).href;
     await page.goto(file);
-    await page.locator('.first-screen summary').click();
-    await page.locator('.first-screen [data-question]').first().click();
+    await page.locator('.invitation button').click();
     await expect(page.locator('.scene-bar')).toBeVisible();
     await page.goto(`${file}?lesson=figure-8`);
     await expect(page.locator('.notice')).toContainText('This file has no lessons; use raft-playground.lessons.html');

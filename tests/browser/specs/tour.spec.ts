@@ -38,8 +38,7 @@ function visitorWith(name: BrowserName, args: readonly string[] = []): () => Vis
 
 async function openWithLeader(visitor: Visitor): Promise<void> {
   await visitor.open();
-  await visitor.click('[data-part="explore"]');
-  await visitor.poll(({ root }) => root.querySelector('.first-screen') === null, 'the first screen is gone').toBe(true);
+  await visitor.visible('.invitation');
   await visitor.run(({ element }) => {
     element.pause();
     element.advance(1_000);

@@ -71,6 +71,9 @@ test('"Play on" continues to the harm, and the timeline marks both moments', asy
   await expect(playground.host.locator('.track .broken')).toHaveCount(1);
   await expect(playground.host.locator('.track .harm')).toHaveCount(1);
   expect(await playground.call((element) => element.playing)).toBe(true);
+  await playground.host.getByRole('tab', { name: 'Checks', exact: true }).click();
+  await expect(playground.host.locator('.checks-count')).toContainText(/1 violated · \d+ undecided/);
+  await expect(playground.host.locator('.checks .is-holds')).toHaveCount(0);
 });
 
 test('in a small element the line covers no server, and leads to the harm', async ({ playground }) => {

@@ -66,7 +66,7 @@ test('why an entry is committed: the copies that were counted, back to who propo
   await playground.host.getByRole('button', { name: 'Why is index 2 committed?' }).click();
   const chain = playground.host.locator('.chain li');
   await expect(chain.first()).toContainText(`S${leader} commits entry 2`);
-  await expect(chain.last()).toContainText(`“x=1” is proposed to S${leader}.`);
+  await expect(chain.last()).toContainText(`A client writes “x=1” to S${leader}.`);
   await expect(playground.host.locator('.why')).toContainText('This was a manual action');
 });
 
@@ -212,7 +212,7 @@ test('a message, a vote, a role and an entry can be asked about where they are s
   await playground.logCell(voter, 2).click();
   await host.getByRole('button', { name: `Why does S${voter} hold it?` }).click();
   await expect(chain.first()).toContainText(new RegExp(`S${voter} copies entry \\d from S${leader}`));
-  await expect(chain.last()).toContainText('“x=1” is proposed');
+  await expect(chain.last()).toContainText('A client writes “x=1”');
 
   // A message: in its menu, by keys from its server's.
   await playground.advanceUntil(({ messages_in_flight }) => messages_in_flight.length > 0, 500);

@@ -234,10 +234,10 @@ test('Python is fetched only when it is chosen, and has its own code', FRESH, as
 test.describe('on a first visit', () => {
   test.use({ visited: false });
 
-  test('the first screen, the header and the search lead here, and Leave leads back', async ({ playground, page }) => {
+  test('the main menu, Your Raft and the search lead here, and Leave leads back', async ({ playground, page }) => {
     const workshop = new Workshop(page);
     const ways = [
-      () => workshop.part('build').click(),
+      async () => (await playground.openMenu('menu')).getByRole('button', { name: 'Build your own Raft' }).click(),
       async () => {
         await workshop.host.locator('[data-part="menu"]').click();
         await workshop.host.getByRole('button', { name: 'Your Raft', exact: true }).click();

@@ -183,10 +183,14 @@ const DEFINED: readonly Defined[] = [
   {
     id: 'undo',
     group: 'time',
-    keys: ['u'],
+    keys: ['u', 'Mod+z'],
     refusal: ({ lastDone }) =>
       lastDone === 'something' ? null : lastDone === 'nothing' ? REFUSALS.nothingDone : REFUSALS.doneAtBeginning,
-    run: (ui) => ui.paused().undo(),
+    run: (ui) => {
+      const playsOn = ui.isFree && ui.playing;
+      ui.paused().undo();
+      if (playsOn) import('./play-after-undo').then(({ playAfterUndo }) => playAfterUndo(ui)).catch((error: unknown) => ui.showError(error));
+    },
   },
   {
     id: 'bookmark',
@@ -210,6 +214,13 @@ const DEFINED: readonly Defined[] = [
     keys: ['c'],
     refusal: forTargets(isUp, (names, many) => REFUSALS.downAlready(names, many)),
     run: each(isUp, 'crash'),
+  },
+  {
+    id: 'crash-leader',
+    group: 'server',
+    keys: ['C'],
+    refusal: (ui) => ended(ui) ?? (leaderOf(ui) ? null : REFUSALS.noLeader),
+    run: (ui) => ui.dispatch({ kind: 'crash', server: (leaderOf(ui) as ServerItem).id }),
   },
   {
     id: 'restart',
@@ -250,7 +261,11 @@ const DEFINED: readonly Defined[] = [
     group: 'server',
     keys: ['p'],
     refusal: always,
-    run: (ui) => valueField(ui)?.focus(),
+    run: (ui) => {
+      // The calm page hides the field until it is asked for.
+      valueField(ui)?.classList.add('asked');
+      valueField(ui)?.focus();
+    },
   },
   {
     id: 'read',
@@ -308,6 +323,17 @@ const DEFINED: readonly Defined[] = [
     keys: ['h'],
     refusal: (ui) => (ui.anyCut ? null : REFUSALS.nothingCut),
     run: (ui) => ui.heal(),
+  },
+  {
+    id: 'heal-all',
+    group: 'network',
+    keys: ['H'],
+    refusal: (ui) => ended(ui) ?? (ui.anyCut || ui.everyServer.some(isDown) ? null : REFUSALS.nothingCut),
+    run: (ui) => {
+      const restarts = ui.everyServer.filter(isDown).map(({ id }) => ({ kind: 'restart', server: id }) as const);
+      if (ui.anyCut) ui.heal();
+      if (restarts.length > 0) ui.dispatch(...restarts);
+    },
   },
   { id: 'reset', group: 'run', keys: ['R'], refusal: always, run: (ui) => ui.reset() },
   {

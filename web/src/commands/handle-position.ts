@@ -25,6 +25,8 @@ export function handlePosition(
   ]);
   const cost = (place: Point): number =>
     [...occupied, ...labels].reduce((sum, box) => sum + covered(place, box), 0) +
+    // Of two free places, one that the stage's edge has not moved is better.
+    (Math.min(place.x, width - place.x) > HALF_PX ? 0 : 1) +
     // The server's own words count most.
     4 * covered(place, [server.x - radius * 0.8, server.y - radius * 0.8, radius * 1.6, radius * 1.6]);
   const [diagonal, beside] = [radius + HALF_PX, radius * 1.25 + HALF_PX + 4];

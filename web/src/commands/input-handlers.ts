@@ -9,6 +9,12 @@ function presenterAction({ key, ctrlKey, altKey, metaKey }: KeyboardEvent): Acti
   return key === 'PageDown' ? action('next-bookmark') : key === 'PageUp' ? action('previous-bookmark') : undefined;
 }
 
+/** Ctrl Z belongs to a field or an editor, and outside an embedded element to its host. With Shift it means redo. */
+function ownsUndo(ui: UiController, event: KeyboardEvent, target: Element): boolean {
+  const isInside = ui.fillsPage || event.composedPath().includes(ui.element);
+  return isInside && !event.shiftKey && !target.closest(':read-write, .cm-editor, dialog');
+}
+
 export function handleKey(ui: UiController, event: KeyboardEvent): void {
   if (event.defaultPrevented || event.isComposing) return;
   const target = event.composedPath()[0];
@@ -16,6 +22,7 @@ export function handleKey(ui: UiController, event: KeyboardEvent): void {
   // Wherever somebody writes: this is no letter.
   const found = (ui.presenting ? presenterAction(event) : undefined) ?? actionForKey(event);
   if (found && (event.ctrlKey || event.metaKey)) {
+    if (found.id === 'undo' && !ownsUndo(ui, event, target)) return;
     event.preventDefault();
     ui.run(found);
     return;

@@ -35,6 +35,10 @@ export abstract class RunController {
         readonly name: string;
         readonly view: string | undefined;
         readonly wantsWall: boolean;
+        /** The input that the task expects next. */
+        readonly nextInput?: Input | undefined;
+        /** The inputs with which the solution of the present task cuts links. */
+        readonly plannedCuts?: readonly Input[];
         render(): unknown;
         frame(colours: Colours): void;
         close(): void;
@@ -321,6 +325,16 @@ export abstract class RunController {
   /** Whether the address of the page and what its browser remembers are this element's. */
   get ownsPage(): boolean {
     return this.element.getAttribute('fragment') === 'page';
+  }
+
+  /** Whether this is the free playground: the standalone page, outside scenes, lessons and recordings. */
+  get isFree(): boolean {
+    return this.ownsPage && !this.sceneTitle && !this.lesson && !this.recording;
+  }
+
+  /** Whether the current branch has an input. */
+  get isUsed(): boolean {
+    return this.live?.marks.all.some(({ input }) => input) ?? false;
   }
 
   /** The run as it is kept when it is left: where something was done to it. */

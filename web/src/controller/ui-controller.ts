@@ -181,7 +181,8 @@ export class UiController extends RunController implements StageHost {
     }
     this.notice = notice;
     this.news = news;
-    this.invalidate();
+    // Each step of a drag clears the notice. Redrawing all panels for that would overrun the frame.
+    this.invalidate(this.stage?.hands.dragging);
   }
 
   get atBeginning(): boolean {

@@ -1,3 +1,4 @@
+import type { Gesture } from '../stage/pointer-input';
 import type { Question } from '../engine/types';
 import type { Place } from '../storage/format-link';
 
@@ -14,11 +15,9 @@ export interface UiEvents {
   /** Open a built-in scene and play it. */
   openScene: [name: string];
   /** Open a built-in lesson or question. */
-  openLesson: [name: string];
+  openLesson: [name: string, onTour?: boolean];
   /** Open the timeout laboratory. The scene library has to be loaded. */
   openLaboratory: [];
-  showFirstScreen: [];
-  closeFirstScreen: [];
   showTab: [tab: 'events' | 'server' | 'diagram' | 'checks' | 'clients' | 'faults'];
   focusTab: [tab: 'events' | 'diagram' | 'checks' | 'file'];
   /** A tab of the side panel was chosen, so the panel has to be visible. */
@@ -44,6 +43,8 @@ export interface UiEvents {
   /** Open a scenario or traces. */
   openFiles: [files: readonly File[], entries?: readonly (FileSystemEntry | null)[]];
   copyLink: [];
+  /** A stroke or the drag of a server has ended. */
+  gesture: [gesture: Gesture];
   print: [];
 }
 

@@ -193,6 +193,8 @@ export class RaftPlaygroundElement extends PublicApi {
 
   private async load(): Promise<void> {
     this.asked = true;
+    // A request can record its call stack. With the script's top level on it, V8 would parse the whole script again.
+    await Promise.resolve();
     try {
       const settings = (): Promise<PlaybackAttributes> | undefined => (this.readonly || featureOfParameters(this.ui) || SETTINGS.some((name) => this.getAttribute(name)) ? this.playbackAttributes() : undefined);
       // Fetched in parallel with the engine, and checked again afterwards: frameworks set attributes in the meantime.

@@ -9,6 +9,8 @@ const STEPS = ['events', 'captions', 'page', 'logs'] as const;
 const STEP_MS = 20;
 /** If frames are this far apart, each takes a step, so that the panels keep up with the stage. */
 const SLOW_FRAME_MS = 50;
+/** During a drag, the eye is on the stage, and the frames need their time for the preview. */
+const DRAG_STEP_MS = 500;
 /** The reader's settings that change the picture. */
 const MEDIA = ['(prefers-color-scheme: dark)', '(forced-colors: active)', '(prefers-reduced-motion: reduce)'];
 
@@ -30,8 +32,10 @@ export class RenderLoop {
   /** A page's own switch of themes sets an attribute of its root or its body. */
   private readonly page = new MutationObserver(() => this.followPage());
   private readonly sight = new IntersectionObserver((entries) => {
+    const wasInSight = this.inSight;
     this.inSight = entries[entries.length - 1]?.isIntersecting ?? true;
-    this.wake();
+    // The first report usually changes nothing, and waking would hold the run for a frame.
+    if (this.inSight !== wasInSight) this.wake();
   });
 
   constructor(
@@ -117,7 +121,7 @@ export class RenderLoop {
     const { live: session, stage } = this.ui;
     const waitedMs = timestamp - this.panelsAt;
     const tabIsDue = this.stepped || waitedMs === Infinity;
-    this.stepped = waitedMs >= (this.stepped ? SLOW_FRAME_MS : STEP_MS);
+    this.stepped = waitedMs >= (stage?.hands.dragging ? DRAG_STEP_MS : this.stepped ? SLOW_FRAME_MS : STEP_MS);
     if (session && stage) {
       try {
         stage.hands.flush();
@@ -130,7 +134,8 @@ export class RenderLoop {
       session.frame(timestamp);
       session.guarded(() => stage.readValues(session));
       this.colours ??= worn(this.theme, getComputedStyle(this.ui.element));
-      stage.paint(this.colours, this.ui.playing, this.shell.showsLogsBeside);
+      // Playback makes images of the servers, which pay off only in later frames.
+      stage.paint(this.colours, this.ui.playing && !this.shell.isOpening, this.shell.showsLogsBeside);
       const { colours } = this;
       this.drawSafely(() => this.shell.frame(timestamp, colours, tabIsDue || !this.stepped || !this.ui.playing));
       this.ui.clock.frame(timestamp);
@@ -138,7 +143,8 @@ export class RenderLoop {
     // The first time they are drawn once all is there that they wait for.
     if (this.ui.element.hasUpdated) {
       if (this.ui.playing ? this.panelsAt === -Infinity : !this.paintOnly) this.drawPanels(timestamp, undefined);
-      else if (this.ui.playing && this.stepped) this.drawPanels(timestamp, STEPS[(this.turn += 1) % STEPS.length]);
+      else if (this.ui.playing && this.stepped && !this.shell.isOpening)
+        this.drawPanels(timestamp, STEPS[(this.turn += 1) % STEPS.length]);
     }
     this.paintOnly = false;
     if (from >= 0) performance.measure('raft-frame', { start: from, end: performance.now() });

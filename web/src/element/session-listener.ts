@@ -26,6 +26,7 @@ export class SessionListener implements Listener {
 
   moved(): void {
     this.ui.setViolation(null);
+    this.ui.stage?.replaced?.clear();
   }
 
   happened(): void {

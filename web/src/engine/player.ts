@@ -3,7 +3,8 @@
 import { WRONG } from '../i18n/en/argument-errors';
 import { refuse } from './refusal';
 
-export const SPEED = { min: 0.001, max: 100, opening: 0.02 } as const;
+/** At `live`, the front page's speed, an election timeout takes three to six seconds. */
+export const SPEED = { min: 0.001, max: 100, opening: 0.02, live: 0.05 } as const;
 
 /** After a longer pause between two frames, time goes on as though only this had passed. */
 const FRAME_MS_MAX = 100;

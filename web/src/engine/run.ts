@@ -1,3 +1,4 @@
+import type { Group } from '../engine-data';
 import type { Settings } from './fault-settings';
 import { Frame } from './frame';
 import { FLAG } from './frame-layout';
@@ -37,6 +38,7 @@ export type RunEngine = Pick<
   | 'state'
   | 'standing'
   | 'linearizability'
+  | 'groups'
   | 'server'
   | 'cells'
   | 'entries'
@@ -133,6 +135,11 @@ export abstract class Run {
   /** How the clients' history stands. */
   linearizability(): Linearizability {
     return this.call('linearizability');
+  }
+
+  /** The groups of servers that cannot reach each other; one if the cluster is connected. */
+  groups(): Group[] {
+    return this.call('groups');
   }
 
   /** What is known of a server beside its log. */

@@ -1,3 +1,4 @@
+import type { Stroke } from '../engine-data';
 import { Refusal } from './refusal';
 import type { Frame } from './frame';
 import { FLAG } from './frame-layout';
@@ -202,6 +203,11 @@ export class Simulation extends Run {
   /** Null if no member is up. */
   connectedVoters(): ConnectedVoters | null {
     return this.call('connected_voters');
+  }
+
+  /** `path` has x and y of each point, and `discs` has x, y and the group of each server, in pixels. */
+  readStroke(path: Uint16Array, discs: Uint16Array, radius: number): Stroke {
+    return this.call('read_stroke', path, discs, radius);
   }
 
   scenario(): Scenario {

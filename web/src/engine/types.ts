@@ -1,6 +1,6 @@
 /** The classes of raft-wasm's first module. The types of their data are generated from Rust. */
 
-import type { Difference, Harm, Tally, TimelineMark as EngineMark, UserRequest } from '../engine-data';
+import type { Difference, Group, Harm, Stroke, Tally, TimelineMark as EngineMark, UserRequest } from '../engine-data';
 import type {
   Branch,
   ClusterState,
@@ -66,6 +66,8 @@ export interface Playground {
   /** How the clients' history stands, without the rest. */
   linearizability(): Linearizability;
   connected_voters(): ConnectedVoters | null;
+  groups(): Group[];
+  read_stroke(path: Uint16Array, discs: Uint16Array, radius: number): Stroke;
   /** One server of it, with an empty log. */
   server(server: number): ServerState | null;
   /** The cells of a window on the logs, log by log: each a lane as in a frame, 0 where there is no entry. */

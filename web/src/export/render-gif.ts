@@ -9,7 +9,9 @@ import { EntryValues } from '../stage/entry-values';
 import { layoutFor } from '../stage/geometry';
 import '../stage/paint-fault-badges';
 import { type Marks, paint } from '../stage/paint';
+import { ReplacedEntries } from '../stage/log-extras';
 import { Scene } from '../stage/scene';
+import { Outlines } from '../views/partition/outlines';
 import { NOTHING_MARKED } from '../stage/no-marks';
 import { type Colours, FONT } from '../ui/theme';
 import { LAST_HUNDREDTHS, PICTURE_HUNDREDTHS } from './gif-plan';
@@ -111,7 +113,9 @@ async function live(cluster: Simulation, ...[momentsUs, look, rest]: Plan): Prom
 
 class Camera {
   private readonly ctx: CanvasRenderingContext2D;
+  private readonly outlines = new Outlines();
   private readonly scene = new Scene();
+  private readonly replaced = new ReplacedEntries();
 
   constructor(
     private readonly colours: Colours,
@@ -130,8 +134,10 @@ class Camera {
     scene.build(frame, layout, 0);
     new EntryValues().fill(scene, cluster);
     const evidence = frame.violated ? new Set(cluster.standing().violation?.servers) : new Set<number>();
-    const marks: Marks = { ...NOTHING_MARKED(), evidence };
+    const marks: Marks = { ...NOTHING_MARKED(), evidence, paintGroups: this.outlines.of(cluster, scene, layout, colours) };
     this.painter(ctx, scene, layout, colours, marks);
+    this.replaced.read(scene, cluster);
+    this.replaced.paint(ctx, scene, layout, colours, { moves: true });
     const client = new Client();
     client.read(cluster, 0);
     client.paint(ctx, scene, layout, colours);

@@ -23,7 +23,7 @@ export const FEATURES: readonly Feature[] = [
   { ...cluster, load: BUILD_KIND === 'site' && (() => import('./cluster/open')) },
   { ...solver, load: BUILD_KIND === 'site' && (() => import('./solver/open')) },
   { ...recordings, load: BUILD_KIND !== 'file' && (() => import('./recordings/open')) },
-  { ...stories, load: BUILD_KIND !== 'file' && (() => import('./stories/open')) },
+  { ...stories, load: (BUILD_KIND !== 'file' || WITH_LESSONS) && (() => import('./stories/open')) },
   { ...changes, load: BUILD_KIND === 'site' && (() => import('./stories/changes/open')) },
 ];
 

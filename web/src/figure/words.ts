@@ -1,5 +1,6 @@
 /** What a figure says: its verdict, its sentence for screen readers, the names of its steps, and its mistakes. */
 
+import { NO_OP } from '../ui/look';
 import type { Cell, Election, FigureState, Harm, Mistake, Outline, Picture, Side } from './data';
 import { EN, type Texts } from './texts/en';
 import { RULE_WORDS } from './texts/rules';
@@ -99,7 +100,7 @@ export const downForms = ({ controls }: Outline, server: number, texts: Texts): 
   controls.destroy && server === 1 ? texts.destroyed : texts.crashed;
 
 export const cellText = (cell: Cell, showsTerms: boolean): string =>
-  showsTerms && !cell.text.startsWith('{') ? String(cell.term) : cell.text || '–';
+  showsTerms && !cell.text.startsWith('{') ? String(cell.term) : cell.text || NO_OP;
 
 function detailsOf({ outline, moment }: FigureState, picture: Picture, texts: Texts): string[] {
   const { sentence } = texts;

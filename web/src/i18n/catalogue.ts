@@ -19,9 +19,10 @@ import type { EXPORTS } from './en/exports';
 import type { FAULTS, MENU } from './en/faults';
 import type { FEATURES } from './en/features';
 import type { HAPPENINGS, INPUTS } from './en/world-events';
+import type { PARTITION } from './en/partition';
 import type { HARM } from './en/harm';
 import type { HELP } from './en/help';
-import type { FIRST_SCREEN } from './en/first-screen';
+import type { INVITATION } from './en/invitation';
 import type { SCENE_CONTROLS } from './en/scene-controls';
 import type { SEARCH_WORDS } from './en/search-words';
 import type { STORIES } from './en/stories';
@@ -80,6 +81,7 @@ export interface Catalogue {
   readonly properties: typeof PROPERTIES;
   readonly rules: typeof RULES;
   readonly switches: typeof SWITCHES;
+  readonly partition: typeof PARTITION;
   readonly harm: typeof HARM;
   readonly violation: typeof VIOLATION;
   readonly violations: typeof VIOLATIONS;
@@ -103,7 +105,7 @@ export interface Catalogue {
   readonly past: typeof PAST;
   readonly pageMenus: typeof PAGE_MENUS;
   readonly help: typeof HELP;
-  readonly firstScreen: typeof FIRST_SCREEN;
+  readonly invitation: typeof INVITATION;
   readonly sceneControls: typeof SCENE_CONTROLS;
   readonly searchWords: typeof SEARCH_WORDS;
   readonly stories: typeof STORIES;

@@ -67,7 +67,8 @@ function textOf(kind: string, record: EventRecord): string {
     case 'progress':
       return words.progress(server, n('follower'), n('match'));
     case 'ask':
-      return (record['reads'] ? words.askRead : words.askWrite)(n('client'), value);
+      // A read is recorded as its key and a question mark.
+      return record['reads'] ? words.askRead(n('client'), value.slice(0, -1)) : words.askWrite(n('client'), value);
     case 'answer':
     case 'give_up':
       return words[kind](n('client'));

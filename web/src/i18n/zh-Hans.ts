@@ -22,7 +22,7 @@ import { eventList } from './zh-Hans/event-list';
 import { features } from './zh-Hans/features';
 import { happenings, inputs } from './zh-Hans/world-events';
 import { help } from './zh-Hans/help';
-import { firstScreen } from './zh-Hans/first-screen';
+import { invitation } from './zh-Hans/invitation';
 import { sceneControls } from './zh-Hans/scene-controls';
 import { searchWords } from './zh-Hans/search-words';
 import { stories } from './zh-Hans/stories';
@@ -50,6 +50,7 @@ import { refused } from './zh-Hans/rejected-messages';
 import { rules } from './zh-Hans/rules';
 import { definitions, edit, state } from './zh-Hans/state';
 import { switches, violation } from './zh-Hans/switches';
+import { partition } from './zh-Hans/partition';
 import { harm } from './zh-Hans/harm';
 import { violations } from './zh-Hans/violations';
 import { twin } from './zh-Hans/compare';
@@ -186,6 +187,7 @@ export const catalogue: Catalogue = {
   logRecording,
   rules,
   switches,
+  partition,
   harm,
   violation,
   violations,
@@ -209,7 +211,7 @@ export const catalogue: Catalogue = {
   past,
   pageMenus,
   help,
-  firstScreen,
+  invitation,
   sceneControls,
   searchWords,
   stories,

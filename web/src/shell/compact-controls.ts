@@ -26,6 +26,9 @@ export function compactBar(ui: UiController): TemplateResult | undefined {
   return ui.element.hasAttribute('autoplay') ? html`<div class="lone-play" part="play">${signed(ui, 'play', ui.playing ? '❚❚' : '▶')}</div>` : undefined;
 }
 
+/** A loop has no × that removes it. A lesson has Heal in its selection bar. */
+const offersHeal = (ui: UiController): boolean => ui.anyCut && !ui.lesson && !ui.element.hasAttribute('readonly') && !ui.recording?.refusal('heal');
+
 /** What a reader needs who looks at a run in between: time, what is chosen, and the way to the full page. */
 function slimBar(ui: UiController, timeUs: number): TemplateResult {
   // The address is made when it is asked for: it holds the whole run.
@@ -38,6 +41,7 @@ function slimBar(ui: UiController, timeUs: number): TemplateResult {
     ${playButton(ui)} ${signed(ui, 'step-back', '‹')} ${signed(ui, 'step', '›')} ${signed(ui, 'next-election', '›|')}
     ${clock(ui, timeUs)}
     <span class="grow"></span>
+    ${offersHeal(ui) ? actionButton(ui, 'heal', 'heal') : nothing}
     ${ui.elsewhere === null || ui.recording
       ? nothing
       : html`<a class="remix" part="remix" href=${ui.elsewhere} target="_blank" rel="noopener" title=${BAR.remixTells} @pointerdown=${leave} @focus=${leave} @click=${leave}>

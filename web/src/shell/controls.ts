@@ -9,23 +9,23 @@ import type { UiController } from '../controller/ui-controller';
 export const clock = (ui: UiController, timeUs: number): TemplateResult => html`<span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${ui.recording?.clock?.text(timeUs) ?? timeText(timeUs)}</span>`;
 
 /** Undo and "Go to". Without the full control bar, they stand beside the timeline. */
-export const jumpButtons = (ui: UiController): TemplateResult =>
-  html`${ui.recording?.refusal('undo') ? nothing : actionButton(ui, 'undo', 'plain')}${popoverButton('go-to', 'plain', WORDS.controls.goTo, WORDS.controls.goToAbout)}`;
+export const jumpButtons = (ui: UiController, label: unknown = WORDS.controls.goTo): TemplateResult =>
+  html`${ui.recording?.refusal('undo') ? nothing : actionButton(ui, 'undo', 'plain')}${popoverButton('go-to', 'plain', label, WORDS.controls.goToAbout)}`;
 
-/** The bar below the stage: time, and how fast it runs. A recording is read in both directions, so it also has "Step back". */
-export function controlBar(ui: UiController, details: unknown): TemplateResult {
+/** The bar below the stage: time, and how fast it runs. A recording is read in both directions, so it also has "Step back". On the calm page, the speed opens "Go to". */
+export function controlBar(ui: UiController, details: unknown, calm: boolean): TemplateResult {
   const { live, speed } = ui;
   // A few dropped frames are not worth a message.
   const slowed = live?.player.slowed && live.player.reachedSpeed < speed / 2;
   return html`<div class="controls" part="controls" role="group" aria-label=${WORDS.controls.time}>
-    <div class="transport">
-      ${actionButton(ui, 'play', 'primary', html`<span aria-hidden="true">${ui.playing ? '❚❚' : '▶'}</span> ${action('play').label(ui)}`)}
-      ${ui.recording && actionButton(ui, 'step-back', 'round', icon('‹', action('step-back').label(ui)))} ${actionButton(ui, 'step')}
-      ${clock(ui, live?.cluster.timeUs ?? 0)}
+    <div class="transport${ui.playing ? ' playing' : ''}">
+      ${calm ? actionButton(ui, 'play') : actionButton(ui, 'play', 'primary', html`<span aria-hidden="true">${ui.playing ? '❚❚' : '▶'}</span> ${action('play').label(ui)}`)}
+      ${ui.recording && actionButton(ui, 'step-back', 'round', icon('‹', action('step-back').label(ui)))} ${actionButton(ui, 'step', calm ? 'plain' : '')}
+      ${calm ? nothing : clock(ui, live?.cluster.timeUs ?? 0)}
     </div>
     <div class="jumps">
-      ${jumpButtons(ui)}
-      <span class="speed-text" title=${WORDS.controls.speedAbout(live?.player.minSpeed ?? SPEED.min, SPEED.max)}>${slowed ? WORDS.controls.slowed(speedText(live.player.reachedSpeed)) : speedText(speed)}</span>
+      ${jumpButtons(ui, calm ? html`<span class="unseen">${WORDS.controls.goTo} </span>${speedText(slowed ? live.player.reachedSpeed : speed)}` : undefined)}
+      ${calm ? nothing : html`<span class="speed-text" title=${WORDS.controls.speedAbout(live?.player.minSpeed ?? SPEED.min, SPEED.max)}>${slowed ? WORDS.controls.slowed(speedText(live.player.reachedSpeed)) : speedText(speed)}</span>`}
       ${details} ${ui.depth?.()}
     </div>
   </div>`;

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../controller/ui-controller';
 import { SCENE_CONTROLS } from '../i18n/en/scene-controls';
 import styles from '../styles/depth.css';
+import phoneStyles from '../styles/depth-phone.css';
 import { adopt } from '../ui/adopt-styles';
 
 /** What is shown besides the stage. `watch` also omits the selection bar, `view` is the open tab, `tabs` adds its row. */
@@ -29,6 +30,7 @@ export class Depth {
 
   constructor(private readonly ui: UiController) {
     adopt(ui.renderRoot, styles);
+    adopt(ui.renderRoot, phoneStyles);
     ui.depth = () => this.render();
     ui.subscribe({
       tabShown: () => this.setOpened(true),

@@ -21,13 +21,19 @@ export class Details {
   }
 
   /** Embedded elements, scenes, lessons and recordings decide about the panel themselves. */
-  get isFree(): boolean {
-    const { ownsPage, sceneTitle, lesson, recording } = this.ui;
-    return ownsPage && !sceneTitle && !lesson && !recording;
+  get folded(): boolean {
+    return this.ui.isFree && !this.extent;
   }
 
-  get folded(): boolean {
-    return this.isFree && !this.extent;
+  /** Whether the page has the layout of calm.css. The parts named here lay it out themselves. */
+  get calm(): boolean {
+    const { presenting, layoutMode, renderRoot } = this.ui;
+    return (
+      this.folded &&
+      !presenting &&
+      layoutMode === 'full' &&
+      !renderRoot.querySelector('[data-workshop], .twin, .laboratory-place, .page > .change')
+    );
   }
 
   get brief(): boolean {
@@ -38,7 +44,7 @@ export class Details {
   open(): void {
     if (!this.folded) return;
     this.extent = 'brief';
-    this.ui.renderRoot.querySelector('.page')?.classList.remove('folded');
+    this.ui.renderRoot.querySelector('.page')?.classList.remove('folded', 'calm');
   }
 
   /** The user's choice, which later visits keep. */
@@ -54,8 +60,14 @@ export class Details {
     }
   }
 
+  private readonly toggle = ({ target }: Event): void => {
+    this.choose(this.folded ? 'brief' : '');
+    // On a phone, the panel opens below the window's edge.
+    requestAnimationFrame(() => (target as Element).scrollIntoView({ block: 'center' }));
+  };
+
   button(): unknown {
-    if (!this.isFree) return nothing;
-    return html`<button type="button" data-part="details" aria-expanded=${!this.folded} @click=${() => this.choose(this.folded ? 'brief' : '')}>${WORDS.controls.details}</button>`;
+    if (!this.ui.isFree) return nothing;
+    return html`<button type="button" data-part="details" aria-expanded=${!this.folded} @click=${this.toggle}>${WORDS.controls.details}</button>`;
   }
 }

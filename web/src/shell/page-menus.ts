@@ -21,6 +21,8 @@ import type { TimelineState } from '../views/timeline/timeline';
 const NEXT_THEME = { auto: 'light', light: 'dark', dark: 'auto' } as const;
 const JUMPS = ['election', 'commit', 'input'].flatMap((kind) => [`previous-${kind}`, `next-${kind}`]);
 const SERVER_ACTIONS = ['join', 'learn', 'leave', 'snapshot', 'read'];
+/** The calm page's selection bar may lack these. */
+const BAR_ACTIONS = ['timeout', 'transfer', 'part'];
 const CLUSTER_ACTIONS = ['read', 'add-server'];
 
 export class PageMenus {
@@ -39,7 +41,7 @@ export class PageMenus {
       ? html`<button type="button" data-part="solver" @click=${() => openByButton(ui, 'solver')}>${PAGE_MENUS.solver}</button>`
       : nothing;
     return html`<div class="items" @click=${closesMenu}>
-        ${['search', 'share', 'present'].map(this.item)} ${ownRaft} ${solver} ${this.item('help')}
+        ${['search', 'share', 'present'].map(this.item)} ${ui.ownsPage ? this.waysToLearn() : nothing} ${ownRaft} ${solver} ${this.item('help')}
       </div>
       <div class="items" id="languages" role="group" aria-label=${PAGE_MENUS.language} @click=${closesMenu}>
         ${LANGUAGES.map(this.language)}
@@ -58,15 +60,25 @@ export class PageMenus {
   }
 
   /** Each action stands above its description, or above the reason why it would change nothing. */
-  more(): TemplateResult {
+  more(calm: boolean): TemplateResult {
     const { ui } = this;
     const described = (id: string): TemplateResult => {
       const it = action(id);
       return html`${this.button(id, `why-${id}`)}<p class="quiet" id="why-${id}">${it.refusal(ui) ?? ACTION_HELP[it.id]}</p>`;
     };
     // In a lesson, the selection bar itself has the cluster's actions.
-    const ids = ui.targets.length > 0 ? SERVER_ACTIONS : ui.lesson ? [] : CLUSTER_ACTIONS;
+    const ofServer = calm ? [...BAR_ACTIONS, ...SERVER_ACTIONS] : SERVER_ACTIONS;
+    const ids = ui.targets.length > 0 ? ofServer : ui.lesson ? [] : CLUSTER_ACTIONS;
     return html`<div @click=${closesMenu}>${ids.map(described)}</div>`;
+  }
+
+  /** The card that offers the tour and the essay is not always shown. */
+  private waysToLearn(): TemplateResult {
+    const { ui } = this;
+    const essay = ui.element.querySelector<HTMLAnchorElement>(`a[slot="essay"]:lang(${spokenLanguage().tag})`);
+    return html`<button type="button" data-part="introduction" @click=${() => ui.emit('openScene', 'introduction')}>${PAGE_MENUS.tour}</button>
+      ${essay ? html`<a href=${essay.href}>${essay.textContent}</a>` : nothing}
+      <button type="button" data-part="build" @click=${() => ui.emit('openAddress', '#build=')}>${PAGE_MENUS.build}</button>`;
   }
 
   private readonly item = (id: string): TemplateResult => this.button(id);

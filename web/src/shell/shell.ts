@@ -20,23 +20,30 @@ import type { Lazy } from '../ui/lazy';
 import { Dialogs } from './dialogs';
 import { CaptionSection } from '../views/captions/section';
 import { legend } from './legend';
+import type { PartitionView } from '../views/partition/partition-view';
 import { TimelineSection } from '../views/timeline/section';
 import { lazyPopover } from '../commands/action-buttons';
 import { LazyRegistry } from '../ui/lazy-registry';
 import type { Setup } from './setup';
 import type { PageMenus } from './page-menus';
+import { FrontPage } from './scenes/front-page';
 import { Scenes } from './scenes/scenes';
 import { SidePanel } from './side-panel';
 import type { UiController } from '../controller/ui-controller';
 
 /** Up to this width, the side panel stands far below the stage. */
 const NARROW_PX = 760;
+/** Below this height, the page with all its panels scrolls. */
+const LOW_PX = 560;
+/** The first frame shows the cluster, and the second its first move, which reaches the screen during the third. */
+const OPENING_FRAMES = 3;
 
 /** Everything around the stage: fetches what it shows, at its own pace, and lays it out. */
 export class Shell {
   private readonly places: Places = {};
   readonly parts: LazyRegistry;
   private readonly scenes: Scenes;
+  private readonly front: FrontPage;
   private readonly sheets: Dialogs;
   private readonly timeline: TimelineSection;
   private readonly captions: CaptionSection;
@@ -45,14 +52,20 @@ export class Shell {
   private readonly pageMenus: Lazy<PageMenus>;
   private readonly violation: Lazy<typeof import('../views/checks/violation')>;
   private readonly client: Lazy<Client>;
+  private readonly partition: Lazy<PartitionView>;
   private readonly past: Lazy<typeof import('../views/timeline/timeline-views')>;
   private readonly pair: Lazy<BranchComparison>;
   private readonly menus: Lazy<Menus>;
   readonly paper: Lazy<Print>;
   private readonly bars: Lazy<typeof import('./compact-controls')>;
+  private readonly signs: Lazy<typeof import('./message-legend')>;
   private readonly presenter: Lazy<typeof import('./presenter-bar')>;
   private readonly faultBadges: Lazy<unknown>;
+  /** Until then, the classic script draws a scene's cut links without outlines, and spares its second file. */
+  private fetchesAhead = false;
   private presented = false;
+  private calm = false;
+  private frames = 0;
   /** Whether the network has been cut, so that the hint on how to do that can go. */
   private hasCut = false;
   private generation = 0;
@@ -68,9 +81,11 @@ export class Shell {
       await ahead();
       return ((ui.stage as Stage).client = new (await import('../stage/client')).Client());
     }, () => WORDS.stage);
+    this.partition = parts.late(async () => ((ui.stage as Stage).partition = new (await import('../views/partition/partition-view')).PartitionView(ui, ui.stage as Stage)), () => WORDS.stage);
     this.menus = parts.late(async () => new (await import('./menus-and-faults')).Menus(ui), () => WORDS.panels.menus);
     this.pair = parts.late(async () => new (await import('../views/compare/branch-comparison')).BranchComparison(ui), () => ACTION_NAMES.pair);
     this.bars = parts.late(() => import('./compact-controls'), () => WORDS.controls.time);
+    this.signs = parts.late(() => import('./message-legend'), () => WORDS.stage);
     this.presenter = parts.late(() => import('./presenter-bar'), () => ACTION_NAMES.present);
     this.faultBadges = parts.late(() => import('../stage/paint-fault-badges'), () => WORDS.panels.faults);
     this.past = parts.late(() => import('../views/timeline/timeline-views'), () => WORDS.panels.past);
@@ -80,14 +95,17 @@ export class Shell {
     this.side = new SidePanel(ui, parts);
     const diagram = (): Diagram | undefined => this.side.diagram;
     this.paper = parts.quiet(async () => new (await import('../export/print/print')).Print(ui, () => diagram()?.stretch), () => undefined);
-    this.scenes = new Scenes(ui, parts, this.places);
+    this.scenes = new Scenes(ui, this.places);
+    this.front = new FrontPage(ui, parts);
     // The search finds settings and languages in Setup and the menus, so they load together.
     const search = parts.late(async () => new (await Promise.all([import('../commands/palette/search'), this.setup.want(), this.pageMenus.want()]))[0].Search(ui, this.scenes.library, () => this.menus.want(), () => this.menus.part), () => WORDS.sheets.search);
     this.sheets = new Dialogs(ui, parts, search, diagram);
+    void ahead().then(() => (this.fetchesAhead = true));
     ui.subscribe({
       runReplaced: () => this.forget(),
       openMenu: () => this.menus.want().then((menus) => menus?.openChosen()),
       compareBranches: (branches) => this.pair.want().then((pair) => pair?.show(branches)),
+      gesture: (gesture) => this.partition.want().then((view) => (view ? view.finish(gesture) : ui.stage?.hands.drawWall(gesture))),
       print: () => this.print(),
     });
   }
@@ -102,10 +120,15 @@ export class Shell {
     for (const part of [this.menus.part, this.side, this.sheets]) part?.onLanguageChange();
   }
 
+  /** While a page that plays at once draws its first frames, the card, the caption and the hidden panel wait. */
+  get isOpening(): boolean {
+    return this.frames <= OPENING_FRAMES && this.calm && this.ui.playing;
+  }
+
   /** Reads from the run what the panels show: everything, or one part. */
   refresh(only?: 'events' | 'captions' | 'page' | 'logs'): void {
     const { live } = this.ui;
-    if (!live) return;
+    if (!live || this.isOpening) return;
     try {
       live.guarded(() => {
         if (this.generation !== live.generation) this.forget();
@@ -135,8 +158,7 @@ export class Shell {
   /** Whether the free playground has the grid of logs beside the stage, which then leaves them out. A violation's evidence stays there. */
   get showsLogsBeside(): boolean {
     const { ui } = this;
-    const { isFree, folded } = this.side.details;
-    return isFree && !folded && !ui.violation && !ui.presenting && ui.layoutMode === 'full' && ui.size.width > NARROW_PX && !ui.renderRoot.querySelector('.beside, .twin');
+    return ui.isFree && !this.side.details.folded && !ui.violation && !ui.presenting && ui.layoutMode === 'full' && ui.size.width > NARROW_PX && !ui.renderRoot.querySelector('.twin');
   }
 
   /** After rendering: focus and scrollers. */
@@ -147,6 +169,8 @@ export class Shell {
       if (play) this.presented = this.ui.presenting;
       play?.focus();
     }
+    // This render may have added or removed a part with a layout of its own.
+    if (this.calm !== this.side.details.calm) this.ui.invalidate();
     this.side.mount(root);
     this.timeline.adoptStyles(root);
   }
@@ -154,7 +178,10 @@ export class Shell {
   /** With each frame: what is drawn as smoothly as the stage. */
   frame(timestamp: number, colours: Colours, withTab: boolean): void {
     const { stage, everyServer } = this.ui;
+    if (this.isOpening && this.frames === OPENING_FRAMES) this.ui.invalidate();
+    this.frames += 1;
     if (stage?.scene.links.count || everyServer.some(({ ails, paused }) => ails || paused)) this.parts.unasked(this.faultBadges);
+    if (stage?.hands.dragging || (this.fetchesAhead && this.ui.anyCut)) this.parts.unasked(this.partition);
     this.scenes.frame();
     this.ui.lesson?.frame(colours);
     if (withTab) this.side.frame(timestamp, colours);
@@ -168,6 +195,8 @@ export class Shell {
     await ahead();
     if (this.ui.disposed) return;
     void this.paper.want();
+    // The first stroke is then drawn without a wait.
+    import('../views/partition/partition-view').catch(this.parts.reportIfBug);
     if (this.ui.ownsPage) void import('../storage/offline/register').then(({ keepForLater }) => keepForLater(), this.parts.reportIfBug);
   };
 
@@ -182,39 +211,44 @@ export class Shell {
     const { ui } = this;
     const { live } = ui;
     const poster = ui.element.getAttribute('poster');
-    const { oldVoters = 0, voters = 0, seen = { snapshot: false, read: false } } = ui.stage?.scene ?? {};
+    const { oldVoters = 0, voters = 0 } = ui.stage?.scene ?? {};
     const joint = oldVoters > 0 ? WORDS.twoMajorities(oldVoters, voters) : '';
     const look = ui.presenting ? 'presenting' : ui.layoutMode;
     const full = look === 'full';
     const { details } = this.side;
     const folded = full && details.folded;
+    const calm = (this.calm = details.calm);
+    // One finger draws where the page has nothing to scroll.
+    const draws = calm || (ui.ownsPage && ui.size.width > NARROW_PX && ui.size.height >= LOW_PX);
     this.hasCut ||= ui.anyCut;
-    const hint = ui.recording?.hint ?? (this.hasCut ? '' : this.coarse.matches ? WORDS.hintTouch : WORDS.hint);
+    const hint = ui.recording?.hint ?? (this.hasCut ? '' : this.coarse.matches && !draws ? WORDS.hintTouch : WORDS.hint);
+    // The calm stage has no free line, so a notice stands in the caption.
+    const noticeAbove = calm && this.captions.isShown;
     const menus = this.pageMenus.part;
     const loadMenus = (): Promise<unknown> => this.pageMenus.want();
     return html`
-      <div class=${`page ${look}${live ? ' live' : ''}${folded ? ' folded' : ''}${live?.ownSimulation.touched ? ' used' : ''}`} part="page">
+      <div class=${`page ${look}${live ? ' live' : ''}${folded ? ' folded' : ''}${calm ? ' calm' : ''}${draws ? ' draws' : ''}${this.front.invitation ? ' invites' : ''}${ui.anyCut ? ' parted' : ''}${ui.isUsed ? ' used' : ''}`} part="page">
         ${!full ? html`<div class="unseen"><slot name="title">${WORDS.title}</slot></div>` : topBar(ui, this.scenes.button())}
         <div class="bar-place">${ui.recording?.bar() ?? this.places.bar?.()}</div>
-        ${this.places.cover?.()}
-        <div class="caption-place">${this.places.caption?.()}</div>
+        <div class="caption-place">${noticeAbove ? this.captions.render(ui.notice) : this.places.caption?.()}</div>
+        ${this.front.card(calm && !this.isOpening)}
         ${ui.lesson?.render()}
         <div class="stage" part="stage">
-          ${legend(hint, ui.notice, ui.news, joint, { preVote: ui.options.pre_vote ?? false, ...seen, held: ui.everyServer.some(({ timerHeld }) => timerHeld) }, Math.max(1, ...ui.everyServer.map(({ term }) => term)))} ${live || ui.failed ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
+          ${legend(hint, noticeAbove ? '' : ui.notice, ui.news, joint, live && !calm ? this.parts.unasked(this.signs)?.messageLegend(ui) : nothing)} ${live || ui.failed ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
           ${ui.violation && !ui.recording ? this.parts.unasked(this.violation)?.violationLine(ui, ui.violation) : nothing}
           ${ui.failed ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined) : nothing}
         </div>
-        ${(full || ui.lesson || ui.presenting) && !ui.recording?.refusal('propose') ? selectionBar(ui) : nothing}
-        ${full || (ui.presenting ? ui.presentsLogs : ui.lesson?.view) ? this.side.render(this.timeline.number, this.places.story?.()) : nothing}
+        ${(full || ui.lesson || ui.presenting) && !ui.recording?.refusal('propose') ? selectionBar(ui, calm) : nothing}
+        ${(full && !this.isOpening) || (ui.presenting ? ui.presentsLogs : ui.lesson?.view) ? this.side.render(this.timeline.number, this.places.story?.()) : nothing}
         ${look === 'none' ? nothing : html`<div class="line-place" part="line">${this.timeline.line(full ? nothing : jumpButtons(ui))}</div>`}
-        ${full ? controlBar(ui, details.button()) : ui.presenting ? this.parts.unasked(this.presenter)?.presenterBar(ui) : this.parts.unasked(this.bars)?.compactBar(ui)}
+        ${full ? controlBar(ui, details.button(), calm) : ui.presenting ? this.parts.unasked(this.presenter)?.presenterBar(ui) : this.parts.unasked(this.bars)?.compactBar(ui)}
       </div>
       <div class="told"><slot></slot></div>
       <p class="unseen" role="status" aria-live="polite">${ui.said}</p>
       ${lazyPopover('rules', WORDS.rules.head, 420, this.setup.part?.render(), () => this.setup.want())}
       ${lazyPopover('menu', WORDS.controls.menu, 260, menus?.main(), loadMenus)}
       ${lazyPopover('go-to', WORDS.controls.goTo, 480, menus?.goTo(this.timeline.view), loadMenus)}
-      ${lazyPopover('more', WORDS.deck.moreAbout, 300, menus?.more(), loadMenus)}
+      ${lazyPopover('more', WORDS.deck.moreAbout, 300, menus?.more(calm), loadMenus)}
       ${this.scenes.sheet()}
       ${this.sheets.render()} ${this.timeline.branches()}
       <div class="menus"></div>
@@ -231,7 +265,7 @@ export class Shell {
 
   /** What would move all else if it came after that: there is something to wait for where it is needed. */
   first(): Promise<unknown> | undefined {
-    const screen = this.scenes.first();
+    const screen = this.front.begin();
     return this.ui.layoutMode === 'full' ? screen : Promise.all([screen, this.bars.want()]);
   }
 

@@ -158,7 +158,8 @@ export class SidePanel {
 
   /** Mounts the lazily loaded views after rendering. */
   mount(root: ParentNode): void {
-    const logs = root.querySelector('.logs-place');
+    // The calm page hides this panel.
+    const logs = root.querySelector('.page:not(.calm) .logs-place');
     const grid = logs ? this.parts.unasked(this.logs) : undefined;
     if (logs && grid) {
       grid.mount(logs);

@@ -4,6 +4,7 @@ import type { Run } from '../engine/run';
 import type { Harm, UserRequest } from '../engine/types';
 import { HARM } from '../i18n/en/harm';
 import { type Colours, FONT, TEXT_PX_MIN } from '../ui/theme';
+import { clientRoute, pointsOf } from './client-route';
 import { type ClientRow, clientRows, requestText } from './client-rows';
 import type { Layout, Point } from './geometry';
 import type { Scene } from './scene';
@@ -93,7 +94,14 @@ function paintCard(ctx: CanvasRenderingContext2D, rows: readonly ClientRow[], li
     ctx.fillStyle = colours[tone];
     ctx.fillText(result, resultsLeft, y);
     if (lost)
-      stroke(ctx, { x: left - 2, y: y + line / 4 }, { x: left + width(request) + 2, y: y - line / 4 }, colours[tone]);
+      stroke(
+        ctx,
+        [
+          { x: left - 2, y: y + line / 4 },
+          { x: left + width(request) + 2, y: y - line / 4 },
+        ],
+        colours[tone],
+      );
   }
   return { x: right + margin, y: height / 2 + margin };
 }
@@ -111,15 +119,10 @@ function paintMessage(
   const server = scene.server(request.server);
   const share = (scene.timeUs - request.sent_us) / (request.arrives_us - request.sent_us || DIRECT_US);
   if (!server || (share >= 1 && request.status !== 'waiting')) return;
-  const reach = 1 - (layout.radius * 1.3) / Math.max(1, Math.hypot(server.x - from.x, server.y - from.y));
-  const at = (part: number): Point => ({
-    x: from.x + (server.x - from.x) * reach * part,
-    y: from.y + (server.y - from.y) * reach * part,
-  });
+  const at = clientRoute(from, server, scene.servers.items.slice(0, scene.servers.count), layout);
   ctx.save();
-  clipOutServers(ctx, scene, layout);
   ctx.setLineDash([2, 4]);
-  stroke(ctx, from, at(1), colours.soft);
+  stroke(ctx, pointsOf(at), colours.soft);
   ctx.restore();
   if (share >= 1) return;
 
@@ -127,29 +130,20 @@ function paintMessage(
   const words = HARM.client;
   const text = message === 'request' ? requestText(request) : message === 'answer' ? words.ok : words.refusal(leader);
   const colour = message === 'answer' ? colours.good : colours.ink;
-  const { x, y } = at(0.15 + 0.7 * (message === 'request' ? share : 1 - share));
   const width = ctx.measureText(text).width + line * 0.6;
+  // The plate keeps clear of the card and of the server. Where it cannot, the card alone reports the message.
+  const margin = (width / 2 + 2) / Math.hypot(at(1).x - from.x, at(1).y - from.y);
+  if (margin > 0.5) return;
+  const { x, y } = at(margin + (1 - 2 * margin) * (message === 'request' ? share : 1 - share));
   plate(ctx, x - width / 2, y - line / 2, width, line, line / 2, colours.panel, colour);
   ctx.textAlign = 'center';
   ctx.fillStyle = colour;
   ctx.fillText(text, x, y);
 }
 
-/** What is drawn next passes behind the servers. */
-function clipOutServers(ctx: CanvasRenderingContext2D, { servers }: Scene, { width, height, radius }: Layout): void {
+function stroke(ctx: CanvasRenderingContext2D, points: readonly Point[], colour: string): void {
   ctx.beginPath();
-  ctx.rect(0, 0, width, height);
-  for (const { x, y } of servers.items.slice(0, servers.count)) {
-    ctx.moveTo(x + radius * 1.3, y);
-    ctx.arc(x, y, radius * 1.3, 0, 2 * Math.PI);
-  }
-  ctx.clip('evenodd');
-}
-
-function stroke(ctx: CanvasRenderingContext2D, from: Point, to: Point, colour: string): void {
-  ctx.beginPath();
-  ctx.moveTo(from.x, from.y);
-  ctx.lineTo(to.x, to.y);
+  for (const { x, y } of points) ctx.lineTo(x, y);
   ctx.strokeStyle = colour;
   ctx.stroke();
 }

@@ -38,6 +38,8 @@ export interface Layout {
   readonly unit: number;
 }
 
+/** A narrower stage keeps more room below its servers. */
+export const NARROW_PX = 520;
 const RADIUS_MIN = 13;
 /** Where that would hide the neighbours. */
 const CROWDED_RADIUS_MIN = 8;
@@ -49,14 +51,14 @@ const RING = 0.34;
 
 /** Lays the stage out for its size and number of servers: small stages get fewer entries and larger discs by share. */
 export function layoutFor(width: number, height: number, servers: number): Layout {
-  const floor = Math.max(80, height - (width < 520 ? 58 : 40));
+  const floor = Math.max(80, height - (width < NARROW_PX ? 58 : 40));
   const a = width * RING;
   const b = floor * RING;
   // Ramanujan's estimate of an ellipse's perimeter.
   const perimeter = Math.PI * (3 * (a + b) - Math.sqrt((3 * a + b) * (a + 3 * b)));
   const spacing = perimeter / Math.max(servers, 3);
-  // On a low stage the uppermost server keeps room for its crown.
-  const wanted = Math.max(Math.sqrt(width * floor) * 0.054, Math.min(34, floor * 0.105));
+  // On a low stage the uppermost server keeps room for its crown. On a narrow one, a finger passes between the discs.
+  const wanted = Math.max(Math.sqrt(width * floor) * 0.054, Math.min(width < 400 ? 30 : 34, floor * 0.105));
   // At the ends of the longer axis neighbours stand closest.
   const closest = ((2 * Math.PI) / Math.max(servers, 3)) * Math.min(a, b);
   // A log fits between two discs, as long as the discs keep their words.
@@ -75,7 +77,8 @@ export function layoutFor(width: number, height: number, servers: number): Layou
     nameSize: roomy ? Math.max(14, Math.round(radius * 0.46)) : 11,
     termSize: Math.max(radius < 30 ? 11 : 12, Math.round(radius * 0.32)),
     slot,
-    slots: fit < 3 ? 0 : Math.min(fit, 12),
+    // In a large cluster, a log would lie on the next server.
+    slots: fit < 3 || (servers > 9 && closest < 2 * (radius + slot)) ? 0 : Math.min(fit, 12),
     unit,
   };
 }

@@ -7,6 +7,6 @@ export const NOTHING_MARKED = (): Marks => ({
   hovered: 0,
   litMessage: 0,
   hoveredWall: 0,
-  draft: null,
+  draft: false,
   evidence: new Set(),
 });

@@ -1,6 +1,7 @@
 import { STAGE_EXTENT } from '../engine/frame-layout';
 import { serverLabel, WORDS } from '../i18n/format';
-import { clamp, type Layout, standable } from './geometry';
+import { freePlace } from './free-place';
+import { clamp, type Layout } from './geometry';
 import { ARROW_STEP, shifted } from './pointer-input';
 import type { Scene, ServerItem, WallItem } from './scene';
 import type { Stage } from './stage';
@@ -171,7 +172,7 @@ export class Overlay {
   };
 
   private nudge(server: ServerItem, dx: number, dy: number): void {
-    const place = standable(this.stage.layout, { x: server.stageX + dx, y: server.stageY + dy });
+    const place = freePlace(this.stage.scene, this.stage.layout, server.id, { x: server.stageX + dx, y: server.stageY + dy });
     if (place.x !== server.stageX || place.y !== server.stageY) this.stage.host.tryDispatch({ kind: 'move', server: server.id, ...place });
   }
 

@@ -22,7 +22,7 @@ export function paintMessages(ctx: CanvasRenderingContext2D, scene: Scene, layou
     if (message.id === names.litMessage) paintLit(ctx, message, unit, colours);
     if (message.state === 1) paintBurst(ctx, message, unit, colours);
     else {
-      if (message.state === 2) ctx.globalAlpha = (1 - message.gone) * 0.55;
+      if (message.state === 2) ctx.globalAlpha = Math.max(0, 0.55 - 3 * message.gone);
       if (message.kind === 'timeout_now') paintPill(ctx, message, unit, colours, WORDS.timeoutNow);
       else if (message.kind === 'read') paintPill(ctx, message, unit, colours, WORDS.legend.read);
       else if (message.kind === 'snapshot') paintStack(ctx, message, unit, colours);
@@ -65,8 +65,8 @@ function paintHeld(ctx: CanvasRenderingContext2D, message: MessageItem, unit: nu
 }
 
 function paintTail(ctx: CanvasRenderingContext2D, message: MessageItem, unit: number, colours: Colours): void {
-  const length = Math.min(34 * unit, message.travelled);
-  ctx.lineWidth = (message.kind === 'append' && message.entries === 0 ? 2.5 : 4) * unit;
+  const length = Math.min((message.entries > 0 && !message.reply ? 32 : 18) * unit, message.travelled);
+  ctx.lineWidth = 1.5 * unit;
   ctx.strokeStyle = mixed(hue(message, colours), message.reply ? 0.34 : 0.42);
   ctx.beginPath();
   ctx.moveTo(message.x - message.dx * length, message.y - message.dy * length);
@@ -80,19 +80,19 @@ function paintBody(ctx: CanvasRenderingContext2D, message: MessageItem, unit: nu
   const append = message.kind === 'append';
   if (append && !message.reply) {
     const beats = message.entries === 0;
-    disc(ctx, x, y, (beats ? 5.5 : 12) * unit);
+    disc(ctx, x, y, (beats ? 4.5 : 10) * unit);
     ctx.fillStyle = colour;
     ctx.fill();
     if (!beats) label(ctx, String(message.entries), x, y, 12 * unit, colours.forced ? colours.stage : colours.onAccent);
   } else if (append) {
     const bare = message.verdict === 1 && message.entries === 0;
-    disc(ctx, x, y, (bare ? 5.5 : 7.5) * unit);
+    disc(ctx, x, y, (bare ? 4 : 7) * unit);
     ctx.fillStyle = colours.stage;
     ctx.fill();
-    ctx.lineWidth = 2.25 * unit;
+    ctx.lineWidth = 1.5 * unit;
     ctx.strokeStyle = colour;
     ctx.stroke();
-    paintVerdict(ctx, message, unit * (bare ? 0.72 : 1), colours.ink);
+    if (!bare) paintVerdict(ctx, message, unit, colours.ink);
   } else if (message.kind === 'pre_vote') {
     paintPreVote(ctx, message, unit, colours);
   } else {
@@ -100,17 +100,11 @@ function paintBody(ctx: CanvasRenderingContext2D, message: MessageItem, unit: nu
     ctx.fillStyle = message.reply ? colours.stage : colour;
     ctx.fill();
     if (message.reply) {
-      ctx.lineWidth = 5 * unit;
-      ctx.strokeStyle = colours.ink;
-      ctx.stroke();
-      ctx.lineWidth = 3 * unit;
+      ctx.lineWidth = 2 * unit;
       ctx.strokeStyle = colour;
       ctx.stroke();
       paintVerdict(ctx, message, unit, colours.ink);
     } else {
-      ctx.lineWidth = 1.25 * unit;
-      ctx.strokeStyle = colours.ink;
-      ctx.stroke();
       label(ctx, String(message.term), x, y, 11 * unit, colours.forced ? colours.stage : ON_TERM);
     }
   }
@@ -120,13 +114,13 @@ function paintBody(ctx: CanvasRenderingContext2D, message: MessageItem, unit: nu
 function paintValue(ctx: CanvasRenderingContext2D, { x, y, value, entries }: MessageItem, unit: number, colours: Colours): void {
   const size = Math.round(12 * unit);
   ctx.font = `700 ${size}px ${FONT}`;
-  const width = textWidth(ctx, value, size) + size * 1.4;
+  const width = textWidth(ctx, value, size) + size;
   ctx.fillStyle = colours.forced ? colours.ink : colours.accent;
   ctx.strokeStyle = colours.stage;
   ctx.lineWidth = unit;
   for (let offset = entries > 1 ? 4 : 0; offset >= 0; offset -= 4) {
     ctx.beginPath();
-    ctx.roundRect(x - width / 2 - offset * unit, y - size - offset * unit, width, size * 2, size);
+    ctx.roundRect(x - width / 2 - offset * unit, y - size * 0.85 - offset * unit, width, size * 1.7, size);
     ctx.fill();
     ctx.stroke();
   }
@@ -168,16 +162,10 @@ function paintPill(ctx: CanvasRenderingContext2D, message: MessageItem, unit: nu
   ctx.fillStyle = message.reply ? colours.stage : hue(message, colours);
   ctx.fill();
   if (message.reply) {
-    ctx.lineWidth = 4 * unit;
-    ctx.strokeStyle = colours.ink;
-    ctx.stroke();
     ctx.lineWidth = 2 * unit;
     ctx.strokeStyle = hue(message, colours);
-  } else {
-    ctx.lineWidth = 1.25 * unit;
-    ctx.strokeStyle = colours.ink;
+    ctx.stroke();
   }
-  ctx.stroke();
   label(ctx, text, message.x, message.y, size, message.reply ? colours.ink : colours.forced ? colours.stage : ON_TERM);
 }
 
@@ -247,10 +235,10 @@ function paintBurst(ctx: CanvasRenderingContext2D, message: MessageItem, unit: n
 
 /** A blocked one ends at the wall, with a cross. */
 function paintCross(ctx: CanvasRenderingContext2D, message: MessageItem, unit: number, colours: Colours): void {
-  const arm = 8.5 * unit;
+  const arm = 6 * unit;
   ctx.globalAlpha = Math.min(1, (1 - message.gone) * 1.6);
   ctx.strokeStyle = colours.warning;
-  ctx.lineWidth = 3.5 * unit;
+  ctx.lineWidth = 2 * unit;
   ctx.lineCap = 'round';
   ctx.beginPath();
   ctx.moveTo(message.x - arm, message.y - arm);

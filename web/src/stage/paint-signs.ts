@@ -1,11 +1,30 @@
 /** Small signs that several painters use. */
 
-import { type Colours, FONT } from '../ui/theme';
+import type { Stroke } from '../ui/look';
+import { type Colours, FONT, mixed, termColour } from '../ui/theme';
 import type { Layout } from './geometry';
 
-/** Empty until `paint-fault-badges.ts` is loaded, which the first screen does not need. */
-export const faultPainters: Partial<Pick<typeof import('./paint-fault-badges'), 'paintLinks' | 'paintFaultBadges'>> =
-  {};
+type LatePainters = typeof import('./paint-fault-badges') & typeof import('./strip-places');
+
+/** Empty until `paint-fault-badges.ts` and `log-extras.ts` are loaded, which the first screen does not need. */
+export const faultPainters: Partial<Pick<LatePainters, 'paintLinks' | 'paintFaultBadges' | 'placeStrips'>> = {};
+
+export function strokePath(ctx: CanvasRenderingContext2D, stroke: Stroke, colour: string, { unit }: Layout): void {
+  ctx.lineWidth = stroke.width * unit;
+  ctx.strokeStyle = mixed(colour, stroke.opacity);
+  ctx.setLineDash(stroke.dash.map((length) => length * unit));
+  ctx.stroke();
+  ctx.setLineDash([]);
+}
+
+/** Fills the path with a term's colour. An opaque base keeps links and messages from showing through a tint. */
+export function fillWithTerm(ctx: CanvasRenderingContext2D, term: number, opacity: number, colours: Colours): void {
+  ctx.fillStyle = colours.stage;
+  ctx.fill();
+  if (colours.forced || opacity === 0) return;
+  ctx.fillStyle = mixed(termColour(term), opacity);
+  ctx.fill();
+}
 
 /** Two bars, in the colour that is set. */
 export function paintPause(ctx: CanvasRenderingContext2D, x: number, y: number, half: number): void {

@@ -1,5 +1,6 @@
 import { STAGE_EXTENT } from '../engine/frame-layout';
-import { clamp, distanceToLine, type Layout, type Line, type Point, standable, toStage } from './geometry';
+import { freePlace } from './free-place';
+import { clamp, distanceToLine, type Layout, type Line, type Point, toStage } from './geometry';
 import type { Scene, WallItem } from './scene';
 import type { Stage } from './stage';
 
@@ -13,8 +14,15 @@ export type Target =
 const REACH = { mouse: { end: 13, wall: 12, server: 12, slip: 4 }, touch: { end: 24, wall: 22, server: 22, slip: 9 } } as const;
 type Reach = (typeof REACH)[keyof typeof REACH];
 
-/** A wall shorter than this was no wall but a slip. */
-const WALL_PX_MIN = 24;
+/** A stroke, or the drag of a server. views/partition/ decides what it means. */
+export interface Gesture {
+  /** The dragged server; 0 for a stroke. */
+  readonly server: number;
+  /** Where the server was, in pixels. */
+  readonly home: Point;
+  /** The pointer's way, in pixels. */
+  readonly path: readonly Point[];
+}
 
 /** What a press of the arrow keys moves by, in stage units. */
 export const ARROW_STEP = { small: 200, large: 1_000 } as const;
@@ -52,8 +60,6 @@ export function shifted(line: Line, dx: number, dy: number): Line {
   return { ax: line.ax + mx, ay: line.ay + my, bx: line.bx + mx, by: line.by + my };
 }
 
-const length = ({ ax, ay, bx, by }: Line): number => Math.hypot(bx - ax, by - ay);
-
 interface Drag {
   readonly pointer: number;
   readonly target: Target;
@@ -66,6 +72,8 @@ interface Drag {
   /** Where a wall that is moved as a whole stood. */
   readonly from: Line | null;
   readonly add: boolean;
+  readonly home: Point;
+  readonly path: Point[];
   /** A swipe that is left to the browser. */
   scrolls: boolean;
   /** The position of a second finger. */
@@ -89,7 +97,8 @@ export class PointerInput {
     private readonly stage: Stage,
   ) {
     root.addEventListener('pointerdown', this.down);
-    root.addEventListener('pointermove', this.move);
+    // On a slow device, one event per frame would turn a quick loop into a triangle.
+    root.addEventListener('pointermove', (event) => [...((this.drag && event.getCoalescedEvents?.().slice(0, -1)) || []), event].forEach(this.move));
     root.addEventListener('pointerup', this.up);
     root.addEventListener('pointercancel', () => {
       if (this.drag?.scrolls) stage.host.swiped();
@@ -110,14 +119,18 @@ export class PointerInput {
     this.root.classList.toggle('cutting', on);
   }
 
-  /** The wall being drawn, in pixels, or null. */
-  get draft(): Line | null {
-    const drag = this.drag;
-    if (!drag?.moved || drag.scrolls || drag.target.kind !== 'empty') return null;
-    const path = { ax: drag.startX, ay: drag.startY, bx: drag.x, by: drag.y };
-    // Two fingers either hold the ends of the wall or move along it together.
-    const span = drag.second ? { ...path, ax: drag.second.x, ay: drag.second.y } : path;
-    return length(span) > length(path) ? span : path;
+  get dragging(): boolean {
+    return this.drag?.moved === true && !this.drag.scrolls;
+  }
+
+  /** The gesture so far, or null. */
+  get gesture(): Gesture | null {
+    if (!this.drag || !this.dragging) return null;
+    const { target, path, second, x, y, home } = this.drag;
+    if (target.kind !== 'empty') return target.kind === 'server' ? { server: target.id, home, path } : null;
+    // Two fingers either hold the ends of a line or move along the stroke together.
+    const distance = (point: Point): number => Math.hypot(point.x - x, point.y - y);
+    return { server: 0, home, path: second && path.every((point) => distance(point) < distance(second)) ? [second, { x, y }] : path };
   }
 
   /** What rests on the stage without having moved: a press that may become a long one. */
@@ -140,7 +153,7 @@ export class PointerInput {
     const { scene, layout } = this.stage;
     const target = drag.target;
     if (target.kind === 'server') {
-      const place = standable(layout, toStage(layout, drag.x + drag.holdX, drag.y + drag.holdY));
+      const place = freePlace(scene, layout, target.id, toStage(layout, drag.x + drag.holdX, drag.y + drag.holdY));
       const server = scene.server(target.id);
       if (server && (server.stageX !== place.x || server.stageY !== place.y)) {
         this.stage.host.tryDispatch({ kind: 'move', server: target.id, ...place });
@@ -181,8 +194,8 @@ export class PointerInput {
     const held = target.kind === 'server' ? scene.server(target.id) : target.kind === 'end' && wall ? { x: wall[`${target.end}x`], y: wall[`${target.end}y`] } : undefined;
     const from = wall ? { ...wall.stage } : null;
     const add = event.shiftKey || event.ctrlKey || event.metaKey;
-    const scrolls = reach === REACH.touch && !this.root.matches('.cutting, .wants-wall') && (target.kind === 'empty' || getComputedStyle(event.target as Element).touchAction !== 'none');
-    this.drag = { pointer: event.pointerId, target, reach, startX: x, startY: y, holdX: (held?.x ?? x) - x, holdY: (held?.y ?? y) - y, from, add, scrolls, x, y, moved: false, dirty: false };
+    const scrolls = reach === REACH.touch && !this.root.matches('.cutting, .wants-wall') && ![this.root, event.target as Element].some((it) => getComputedStyle(it).touchAction === 'none');
+    this.drag = { pointer: event.pointerId, target, reach, startX: x, startY: y, holdX: (held?.x ?? x) - x, holdY: (held?.y ?? y) - y, from, add, home: { x: held?.x ?? x, y: held?.y ?? y }, path: [{ x, y }], scrolls, x, y, moved: false, dirty: false };
     this.root.setPointerCapture(event.pointerId);
   };
 
@@ -200,14 +213,15 @@ export class PointerInput {
     if (!drag.moved && Math.hypot(x - drag.startX, y - drag.startY) < drag.reach.slip) return;
     drag.moved = true;
     drag.dirty = true;
-    const { width, floor } = this.stage.layout;
+    const { width, height, floor } = this.stage.layout;
     drag.x = clamp(x, 0, width);
     drag.y = clamp(y, 0, floor);
+    drag.path.push({ x: drag.x, y: clamp(y, 0, height) });
     this.stage.host.invalidate(true);
   };
 
   private readonly up = (event: PointerEvent): void => {
-    const { drag, draft } = this;
+    const { drag, gesture } = this;
     if (!drag || (event.pointerId !== drag.pointer && !drag.second)) return;
     this.flush();
     this.drag = null;
@@ -217,21 +231,20 @@ export class PointerInput {
       if (target.kind === 'server') this.stage.host.choose(target.id, drag.add);
       else if (target.kind === 'empty') this.stage.host.chooseNothing();
       else this.stage.host.chooseWall(target.wall);
-    } else if (draft && length(draft) >= WALL_PX_MIN) {
-      this.drawWall(draft);
+    } else if (gesture) {
+      this.stage.host.emit('gesture', gesture);
     } else if (drag.scrolls) {
       this.stage.host.swiped();
     }
     this.stage.host.invalidate(true);
   };
 
-  private drawWall({ ax, ay, bx, by }: Line): void {
+  /** Joins the ends of a stroke. For a page that cannot load the reader of strokes, such as one with only the first classic script. */
+  drawWall({ server, path }: Gesture): void {
     const { layout, scene } = this.stage;
-    const a = toStage(layout, ax, ay);
-    const b = toStage(layout, bx, by);
-    const wall = scene.freeWall;
-    this.stage.host.tryDispatch({ kind: 'wall', wall, ax: a.x, ay: a.y, bx: b.x, by: b.y });
-    this.stage.host.chooseWall(wall);
+    const [a, ...rest] = path.map(({ x, y }) => toStage(layout, x, y));
+    const b = rest.pop();
+    if (server === 0 && a && b) this.stage.host.tryDispatch({ kind: 'wall', wall: scene.freeWall, ax: a.x, ay: a.y, bx: b.x, by: b.y });
   }
 
   private readonly leave = (): void => this.hover({ kind: 'empty' });

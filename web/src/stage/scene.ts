@@ -96,6 +96,8 @@ export class ServerItem {
   readonly entryValues: string[] = [];
   /** The left edge of each entry, then the right edge of the last one, as last painted. */
   readonly entryEdges: number[] = [];
+  /** How far the strip has moved out of a wall's way, as last painted. */
+  declare stripShift?: { x: number; y: number } | undefined;
   /** Entries before the strip. */
   declare elided: number;
 }
@@ -232,6 +234,12 @@ export class Scene {
       if (this.walls.at(i).id === id) return this.walls.at(i);
     }
     return undefined;
+  }
+
+  /** The state of the link between two different servers. */
+  way(one: number, other: number): Way {
+    const low = Math.min(one, other) - 1;
+    return this.ways[low * this.servers.count - (low * (low + 1)) / 2 + Math.abs(one - other) - 1] as Way;
   }
 
   /** The lowest number that no wall has. */

@@ -32,7 +32,7 @@ export class ServerImages {
     paint: (ctx: CanvasRenderingContext2D) => void,
   ): void {
     const { x, y } = server;
-    let key = [x, y, server.up, server.unknown, server.role, server.term].join();
+    let key = [x, y, server.up, server.unknown, server.role, server.term, !server.stripShift].join();
     for (let at = 0; at < server.shown; at += 1) key += ` ${server.entryTerms[at]} ${server.entryValues[at]}`;
     if (slots > 0)
       key += [
@@ -47,7 +47,8 @@ export class ServerImages {
     const changed = image.key !== key;
     image.key = key;
     image.ready &&= !changed;
-    if (changed || (!image.ready && this.allowance === 0)) return paint(ctx);
+    // A log that has moved out of a wall's way may leave the image's box.
+    if (changed || server.stripShift || (!image.ready && this.allowance === 0)) return paint(ctx);
 
     // The box holds the disc, the crown with a label above it, and the log below. Its corner is on a device pixel.
     const density = devicePixelRatio;

@@ -7,9 +7,10 @@ import { spokenVersion } from '../i18n/registry';
 import type { Client } from './client';
 import { EntryValues, READABLE } from './entry-values';
 import { type Box, type Layout, layoutFor } from './geometry';
-import { PointerInput, type Target, targetAt } from './pointer-input';
+import { type Gesture, PointerInput, type Target, targetAt } from './pointer-input';
 import { Overlay } from './overlay';
 import { type Marks, paint } from './paint';
+import type { ReplacedEntries } from './replaced-entries';
 import { Scene } from './scene';
 import { ServerImages } from './server-images';
 
@@ -18,12 +19,23 @@ export interface StageHost {
   readonly lesson: { readonly wantsWall: boolean } | undefined;
   /** One finger was dragged across the stage, and drew nothing. */
   swiped(): void;
+  emit(name: 'gesture', gesture: Gesture): void;
   tryDispatch(input: Input): void;
   choose(server: number, add: boolean): void;
   chooseWall(wall: number): void;
   chooseNothing(): void;
   removeWall(wall: number): void;
   invalidate(soon: boolean): void;
+  showError(error: unknown): void;
+}
+
+/** The groups of a partition and the stroke that makes them; see views/partition/. */
+export interface StagePartition {
+  /** Whether the groups have labels. These report the client's writes, in place of its card. */
+  readonly labelled: boolean;
+  read(): void;
+  painter(colours: Colours, withoutLogs: boolean): Marks['paintGroups'];
+  paintAbove(ctx: CanvasRenderingContext2D, colours: Colours): void;
 }
 
 /** A painter that adds labels lists the boxes of its latest ones, so that no button covers them. */
@@ -53,8 +65,12 @@ export class Stage {
   declare plates?: ReadonlyMap<number, string>;
   /** Paints both. `setPlates` sets all three, so that the first script does without them. */
   declare paintPlates?: (ctx: CanvasRenderingContext2D, colours: Colours) => void;
+  /** Loaded with the first gesture or cut. */
+  declare partition?: StagePartition;
   /** Loaded with the user's first request. */
   declare client?: Client;
+  /** Loaded with the first wall or the second term. Null while it loads. */
+  declare replaced?: ReplacedEntries | null;
   /** What is pointed at elsewhere: a message's number, a server's, or 0. */
   lit = { message: 0, server: 0 };
   /** Says what it is, in the language that is spoken. */
@@ -71,7 +87,7 @@ export class Stage {
   private servers = 5;
 
   constructor(
-    private readonly root: HTMLElement,
+    readonly root: HTMLElement,
     readonly host: StageHost,
   ) {
     this.canvas = document.createElement('canvas');
@@ -114,8 +130,17 @@ export class Stage {
   readValues({ cluster, player, generation }: Session): void {
     // While paused, each event empties the cache: editing a disk can change a value without changing its term.
     const version = (generation + spokenVersion()) * 2 ** 32 + (player.playing ? 0 : cluster.frame.events);
+    this.partition?.read();
     this.client?.read(cluster, generation);
     if (!player.playing || player.speed <= READABLE.speedMax) this.values.fill(this.scene, cluster, version);
+    this.replaced?.read(this.scene, cluster, generation);
+    if (this.replaced === undefined && this.scene.servers.items.some(({ term, shown }) => shown > 0 && (term > 1 || this.scene.walls.count > 0))) {
+      this.replaced = null;
+      import('./log-extras').then(({ ReplacedEntries }) => {
+        this.replaced = new ReplacedEntries();
+        this.host.invalidate(false);
+      }, (error: unknown) => this.host.showError(error));
+    }
   }
 
   paint(colours: Colours, playing: boolean, withoutLogs?: boolean): void {
@@ -125,7 +150,8 @@ export class Stage {
     this.root.classList.toggle('wants-wall', this.host.lesson?.wantsWall ?? false);
     this.crowded = playing && this.scene.messages.count > DETAILED_MAX / (this.crowded ? 2 : 1);
     ctx.setTransform(this.density, 0, 0, this.density, 0, 0);
-    this.paintOn(ctx, colours, playing ? this.images.begin([this.layout, colours, spokenVersion(), this.evidence, withoutLogs, [...this.chosen].join()]) : undefined, withoutLogs);
+    this.paintOn(ctx, colours, playing ? this.images.begin([this.layout, colours, spokenVersion(), this.evidence, withoutLogs, this.scene.ownView, [...this.chosen].join()]) : undefined, withoutLogs);
+    this.partition?.paintAbove(ctx, colours);
   }
 
   /** As it is seen, on any ground. */
@@ -141,11 +167,13 @@ export class Stage {
       hovered: over.kind === 'server' ? over.id : this.lit.server,
       litMessage: this.lit.message,
       hoveredWall: over.kind === 'wall' || over.kind === 'end' ? over.wall : 0,
-      draft: hands.draft,
+      draft: hands.gesture?.server === 0,
+      paintGroups: this.partition?.painter(colours, withoutLogs),
       evidence: this.evidence,
     };
     this.painter(ctx, this.scene, this.layout, colours, marks);
-    this.client?.paint(ctx, this.scene, this.layout, colours);
+    this.replaced?.paint(ctx, this.scene, this.layout, colours, { moves: !!images && !this.motion.matches, withoutLogs });
+    if (!this.partition?.labelled) this.client?.paint(ctx, this.scene, this.layout, colours);
     this.paintPlates?.(ctx, colours);
   }
 

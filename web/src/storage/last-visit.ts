@@ -1,8 +1,10 @@
-/** The state in which the page was left. It is empty before the first visit, and if the page was left at the first screen. */
+/** The state in which the page was left. It is empty until the visitor has done more than watch. */
 
 import type { Storing } from './recent-runs';
 
 const KEY = 'raft-playground.visited';
+/** Follows the speed if the run was playing. */
+export const PLAYING = '>';
 
 export function lastVisit(storing: Storing): string {
   try {

@@ -4,8 +4,6 @@ export interface Places {
   bar?: () => unknown;
   /** A band directly above the stage, so that it never covers a server. */
   caption?: () => unknown;
-  /** Beside or over the stage: the first screen, which places itself. */
-  cover?: () => unknown;
   /** At the top of the side panel: the steps of a scene. */
   story?: () => unknown;
 }

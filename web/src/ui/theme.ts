@@ -78,7 +78,7 @@ export const TERM_COLOURS = ['#56B4E9', '#E69F00', '#009E73', '#CC79A7', '#F0E44
 export const ON_TERM = '#14202B';
 
 /** Term 0, before any election, has no colour of its own. */
-export const NO_TERM = '#C9CDD2';
+export const NO_TERM = '#A3ABB5';
 
 /** The colour of a term. */
 export function termColour(term: number): string {

@@ -57,7 +57,7 @@ fn files(tools: &Tools, selection: &Selection, suite: &Suite) -> Result<Vec<Path
 }
 
 pub(super) fn budgets(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
-    let report = sizes::weigh(&tools.workspace.dist())?;
+    let report = sizes::weigh(&tools.workspace.dist())?.compared_with(&tools.workspace.recorded_sizes());
     step.note(report.summary());
     let misses = report.misses();
     if misses.is_empty() {

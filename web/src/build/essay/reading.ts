@@ -1,5 +1,6 @@
 /** invent-raft.js: fills the card of rules, copies figures, and prints their stills. The page reads well without it. */
 
+import { keepDocument } from '../../storage/offline/keep-document';
 import { copyText } from '../../ui/clipboard';
 
 const STATUS_MS = 5_000;
@@ -73,3 +74,4 @@ function printStills(): void {
 growCard();
 offerCopies();
 printStills();
+keepDocument();

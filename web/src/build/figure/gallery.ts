@@ -2,6 +2,7 @@
 
 import { make } from '../../figure/dom';
 import '../../figure/index';
+import { keepDocument } from '../../storage/offline/keep-document';
 import { Card } from './card';
 import { LINK_FRAGMENT } from './parameters';
 import { GALLERY_EN, GALLERY_ZH } from './texts/gallery';
@@ -46,3 +47,4 @@ const head = [
   make('pre', {}, script),
 ];
 document.querySelector('main')?.replaceChildren(...head, ...chapters);
+keepDocument();

@@ -64,7 +64,7 @@ export function placesIn(root: ParentNode): Place[] {
   for (const button of root.querySelectorAll<HTMLElement>('.twin-caption button')) {
     places.push({ kind: 'view', name: button.getAttribute('aria-label') ?? textOf(button), about: button.title, go: () => button.click() });
   }
-  for (const button of root.querySelectorAll<HTMLElement>('[popovertarget]:not(.first-screen *)')) {
+  for (const button of root.querySelectorAll<HTMLElement>('[popovertarget]')) {
     const sheet = root.querySelector<HTMLElement>(`[popover]#${button.getAttribute('popovertarget')}`);
     if (!sheet) continue;
     const name = textOf(sheet.querySelector('h2')) || textOf(button.querySelector('.unseen') ?? button);

@@ -96,7 +96,6 @@ export class Search {
       { ...command('build', OWN_OFFER.build[0], () => ui.emit('openAddress', '#build=')), about: OWN_OFFER.build[1] },
       { ...command('own-raft', OWN_OFFER.head, () => ui.emit('offerOwnRaft')), about: OWN_OFFER.about },
       ...(hasCourse(ui) ? [worksheetItem(ui.lesson !== undefined, () => ui.emit('print'))] : []),
-      command('first-screen', SCENE_CONTROLS.firstScreen, () => ui.emit('showFirstScreen')),
     ];
     return matching(this.query, withKeywords(items));
   }
@@ -147,7 +146,6 @@ export class Search {
     if (one.refusal !== null) return;
     (event.currentTarget as Element).closest('dialog')?.close();
     this.closed();
-    this.ui.emit('closeFirstScreen');
     if (one.kind === 'view' || one.kind === 'setting') this.ui.emit('showEverything');
     // After the render that uncovers the page, so that the result can take the focus.
     void this.ui.element.updateComplete.then(one.run);

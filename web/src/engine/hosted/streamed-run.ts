@@ -159,7 +159,7 @@ export class StreamedRun extends RecordedRun {
     const isChecked = ({ id }: Verdict): boolean => this.origin.knowsLogs || ELECTION_PROPERTIES.includes(id);
     return super
       .verdicts()
-      .map((one) => (isChecked(one) ? one : { ...one, verdict: 'not_checked', gaps: [{ kind: 'no_logs' }] }));
+      .map((one) => (isChecked(one) ? one : { ...one, conclusion: 'not_checked', gaps: [{ kind: 'no_logs' }] }));
   }
 
   /** The latest printed lines up to the current moment, newest first. */

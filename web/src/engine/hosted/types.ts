@@ -137,6 +137,8 @@ export interface Line {
 /** The runs that continued a violation, and the most harmful one. Its schedule ends at the harm. */
 export interface HarmSearch {
   readonly runs: number;
+  /** The number of those that ended early, at an error or a limit. */
+  readonly cut_short: number;
   readonly found: { readonly harm: Harm; readonly schedule: Schedule } | null;
 }
 

@@ -2,6 +2,7 @@
 
 import type {
   Clock,
+  Conclusion,
   Content,
   Departure,
   Format,
@@ -125,8 +126,9 @@ export type Cause = CauseFacts &
     readonly source: Source | null;
   };
 
-export interface Verdict extends Omit<PropertyVerdict, 'property'> {
+export interface Verdict extends Pick<PropertyVerdict, 'gaps'> {
   readonly id: PropertyVerdict['property'];
+  readonly conclusion: Conclusion;
 }
 
 export interface Recording

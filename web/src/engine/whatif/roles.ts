@@ -1,14 +1,12 @@
 /** The two ways in which "Change Raft" loads a source. Both throw a `CodeError` if it does not load. */
 
 import { CodeError, type Interpreter, type Load } from '../interpreters/interpreter';
-import { chooser } from './search/chooser';
-import { model } from './search/model';
 import { searchGuest } from './search/guest';
-import { shrinker } from './search/shrinker';
+import { scriptOf } from './search/parts';
 import { withValues } from './values';
 
 /** One line is a whole run, so it may take ten times the work of one call. */
-const SEARCH = { script: `(${String(searchGuest)})(${[model, chooser, shrinker].join()})`, pollsMax: 1_000 };
+const SEARCH = { script: scriptOf(searchGuest), pollsMax: 1_000 };
 
 export const ROLES = {
   /** The handler protocol, with lines and values. */

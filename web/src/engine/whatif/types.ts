@@ -77,6 +77,8 @@ export interface Side {
   /** Both sides have the same number of sentences. Their times rise strictly. */
   readonly steps: readonly StoryStep[];
   readonly ending: Ending;
+  /** What repeats in a quiet period that still makes progress. */
+  readonly pattern?: Pattern;
 }
 
 /** A line of one of the two sources, as it ran in a call. */
@@ -113,6 +115,11 @@ export interface Comparison {
   readonly difference: Difference | null;
 }
 
+/** Something that a search could not check. */
+export type Doubt =
+  | { readonly kind: 'refuted_harm' | 'cut_short'; readonly runs: number }
+  | { readonly kind: 'stalls_abandoned' | 'errors_abandoned' };
+
 /** What a search has found so far. */
 export interface Findings {
   readonly verdict: Verdict;
@@ -123,6 +130,8 @@ export interface Findings {
   readonly comparison: Comparison | null;
   /** Whether further runs cannot change the verdict. */
   readonly is_final: boolean;
+  /** What may hide a graver verdict. It is never empty. */
+  readonly doubts?: readonly Doubt[];
 }
 
 export interface SearchOptions {

@@ -6,6 +6,7 @@ import { EntryValues } from '../../stage/entry-values';
 import { layoutFor } from '../../stage/geometry';
 import type { paint } from '../../stage/paint';
 import { Scene } from '../../stage/scene';
+import { Outlines } from '../../views/partition/outlines';
 import { NOTHING_MARKED } from '../../stage/no-marks';
 import { painted, type Picture } from '../../ui/images';
 import { type Colours, LIGHT } from '../../ui/theme';
@@ -46,7 +47,11 @@ export function stageCanvas(
     canvas: picture({
       width,
       height: layout.floor,
-      paint: (ctx, colours) => painter?.(ctx, scene, layout, colours, marks),
+      paint: (ctx, colours) =>
+        painter?.(ctx, scene, layout, colours, {
+          ...marks,
+          paintGroups: new Outlines().of(run, scene, layout, colours),
+        }),
     }),
   };
 }

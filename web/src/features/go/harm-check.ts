@@ -57,6 +57,7 @@ export class HarmCheck {
     if (state === 'searching') return row(state, html`<p class="quiet">${words.searching}</p>`);
     const { found } = state;
     const sentence = html`<b>${harmSearchText(state)}</b>`;
+    if (!found && state.cut_short > 0) return row('undecided', html`<p>${sentence}</p>`);
     if (!found) return row('none', html`<p>${sentence} <span class="quiet">${OWN.advice.noHarm}</span></p>`);
     return row('found', html`<p>${sentence}</p>${button('watch-harm', words.watch, () => this.listener.watch(found))}`);
   }

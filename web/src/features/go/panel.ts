@@ -67,7 +67,6 @@ export class Panel {
       this.root,
     );
     if (this.root.isConnected) return;
-    this.ui.emit('closeFirstScreen');
     this.ui.renderRoot.querySelector('.bar-place')?.prepend(this.root);
     this.root.scrollIntoView({ block: 'nearest' });
   }

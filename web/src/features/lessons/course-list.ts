@@ -1,11 +1,11 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import type { Chapter, LessonIndex, LessonSummary } from '../../controller/course';
+import type { Chapter, LessonIndex, LessonSummary, NextLesson } from '../../controller/course';
 import type { UiController } from '../../controller/ui-controller';
 import { SCENE_CONTROLS } from '../../i18n/en/scene-controls';
 import { spokenVersion } from '../../i18n/registry';
 import { adopt } from '../../ui/adopt-styles';
-import { missedIn, nextUnfinished, titleOf, translated } from './course';
+import { missedIn, nextLesson, nextUnfinished, titleOf, translated } from './course';
 import type { Lessons } from './lessons';
 import { progress } from './progress';
 import { lessonIndex } from './storage/library';
@@ -20,6 +20,8 @@ type WithLessons = (use: (lessons: Lessons) => Promise<void>) => void;
 
 export const loadCourseList = async (ui: UiController, withLessons: WithLessons): Promise<CourseList> =>
   new CourseList(ui, await lessonIndex(), withLessons);
+
+export const loadNextLesson = async (): Promise<NextLesson | undefined> => nextLesson(await lessonIndex(), progress);
 
 /** The sheet under the header's "Lessons": the course, the questions and the scenes. */
 export class CourseList {

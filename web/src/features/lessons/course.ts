@@ -1,7 +1,7 @@
 /** The order of the shipped lessons, and the questions that are due for review. */
 
 import { spokenLanguage } from '../../i18n/languages';
-import type { Chapter, LessonIndex, Translated } from '../../controller/course';
+import type { Chapter, LessonIndex, NextLesson, Translated } from '../../controller/course';
 import type { Progress } from './progress';
 
 export interface MissedQuestion {
@@ -24,6 +24,17 @@ export function lessonAfter({ course }: LessonIndex, name: string, onTour: boole
 /** The lesson to offer at the top of the list: the first unfinished one of the tour, then of the whole course. */
 export function nextUnfinished({ course }: LessonIndex, progress: Progress): string | undefined {
   return [course.tour, ...course.chapters].flatMap(({ lessons }) => lessons).find((name) => !progress.get(name).done);
+}
+
+/** The place to continue: a lesson that was left halfway, or else the next unfinished one. */
+export function nextLesson(index: LessonIndex, progress: Progress): NextLesson | undefined {
+  const { chapters, tour } = index.course;
+  const isHalfway = (name: string): boolean => progress.get(name).step > 0 && !progress.get(name).done;
+  const halfway = chapters.flatMap(({ lessons }) => lessons).find(isHalfway);
+  const name = halfway ?? nextUnfinished(index, progress);
+  if (!name) return undefined;
+  const onTour = halfway ? progress.get(name).tour : tour.lessons.includes(name);
+  return { name, title: () => titleOf(index, name) ?? name, step: progress.get(name).step, onTour };
 }
 
 export const missedIn = ({ lessons }: Chapter, progress: Progress): MissedQuestion[] =>

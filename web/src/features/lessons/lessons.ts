@@ -113,8 +113,17 @@ export class Lessons {
 
   /** Whether the learner's task is to cut links. */
   get wantsWall(): boolean {
+    return this.plannedCuts.length > 0;
+  }
+
+  get plannedCuts(): Input[] {
     const { phase, plan } = this.player ?? {};
-    return phase === 'task' && !!plan?.inputs.some(({ input }) => ['wall', 'cut', 'partition'].includes(input.kind));
+    const inputs = phase === 'task' && plan ? plan.inputs.map(({ input }) => input) : [];
+    return inputs.filter(({ kind }) => ['wall', 'cut', 'partition'].includes(kind));
+  }
+
+  get nextInput(): Input | undefined {
+    return this.player?.nextInput;
   }
 
   /** `steps` selects steps, as in "3 5". If the lesson is refused, this throws and the page stays as it is. */

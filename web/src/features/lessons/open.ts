@@ -23,7 +23,8 @@ export const course: Course = {
   index: async () => (await import('./storage/library')).lessonIndex(),
   list: async (ui, start) =>
     (await import('./course-list')).loadCourseList(ui, (use) => start(() => playerOf(ui).then(use))),
-  openLesson: async (ui, name) => (await playerOf(ui)).openShipped(name),
+  openLesson: async (ui, name, onTour) => (await playerOf(ui)).openShipped(name, onTour),
+  nextLesson: async () => (await import('./course-list')).loadNextLesson(),
   openLaboratory: async (ui) => (await import('./laboratory/dialog')).openLaboratory(ui),
   teacherTools,
   lessonForNotes,

@@ -1,5 +1,6 @@
 /** The learner's progress, one storage item per lesson. Where storage is refused or full, it lasts as long as the page. */
 
+import { LESSON_STORAGE_PREFIX } from '../../controller/course';
 import type { Work } from './engine/types';
 
 export interface LessonProgress {
@@ -27,8 +28,6 @@ export const NO_PROGRESS: LessonProgress = {
   work: [],
 };
 
-const PREFIX = 'raft-playground.lesson.';
-
 const isIndex = (value: unknown): boolean => Number.isInteger(value) && (value as number) >= 0;
 
 /** Throws or returns false for damaged data. The engine validates the rest of `work`. */
@@ -47,7 +46,8 @@ export class Progress {
   get(key: string): LessonProgress {
     try {
       const stored =
-        this.unsaved.get(key) ?? (JSON.parse(this.storage().getItem(PREFIX + key) ?? 'null') as LessonProgress | null);
+        this.unsaved.get(key) ??
+        (JSON.parse(this.storage().getItem(LESSON_STORAGE_PREFIX + key) ?? 'null') as LessonProgress | null);
       return stored && isValid(stored) ? stored : NO_PROGRESS;
     } catch {
       return NO_PROGRESS;
@@ -57,7 +57,7 @@ export class Progress {
   update(key: string, change: Partial<LessonProgress>): void {
     const next = { ...this.get(key), ...change };
     try {
-      this.storage().setItem(PREFIX + key, JSON.stringify(next));
+      this.storage().setItem(LESSON_STORAGE_PREFIX + key, JSON.stringify(next));
       this.unsaved.delete(key);
     } catch {
       this.unsaved.set(key, next);

@@ -176,7 +176,6 @@ class Opener {
   }
 
   private show(content: TemplateResult): void {
-    this.ui.emit('closeFirstScreen');
     render(html`<section class="recording-opening">${content}</section>`, this.root);
     if (!this.root.isConnected) this.ui.renderRoot.querySelector('.bar-place')?.prepend(this.root);
   }

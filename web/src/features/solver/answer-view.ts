@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RowCell, TermStep, TypedRow } from '../../engine-data';
 import { WORDS } from '../../i18n/format';
-import { termClasses } from './grid';
+import { termClasses } from '../../ui/term-classes';
 import { EMPTY_ROW, termAt, withRow } from './rows';
 import { ballotText, fateOf, fateText, type Solution, stepText, verdictText } from './sentences';
 import { SOLVER } from './texts/en';
@@ -71,7 +71,7 @@ export function selection(solution: Solution, cell: RowCell | undefined, actions
 export function history(steps: readonly TermStep[], shown: number | undefined, actions: AnswerActions): TemplateResult {
   const line = (step: TermStep, at: number): TemplateResult =>
     html`<li><button type="button" data-term=${step.term} aria-pressed=${at === shown} @click=${() => actions.showStep(at)}>
-      <span class="solver-term solid ${termClasses(step.term)}">${SOLVER.term(step.term)}</span><span>${stepText(step)}</span>
+      <span class="solver-term ${termClasses(step.term)}">${SOLVER.term(step.term)}</span><span>${stepText(step)}</span>
     </button></li>`;
   return html`<section class="solver-history">
     <div class="solver-head">

@@ -198,7 +198,7 @@ export class SolverDialog implements AnswerActions {
       });
     render(
       html`<div class="solver-top">
-          <h2>${quiz ? SOLVER.quiz.head(quiz.seed) : SOLVER.title}</h2>
+          <h2>${quiz ? SOLVER.quiz.head : SOLVER.title}</h2>
           ${mode} ${ui.ownsPage || ui.elsewhere !== null ? button('link', SOLVER.link.copy, () => this.copyLink()) : nothing}
           ${button('close', SOLVER.close, () => this.close())}
         </div>

@@ -3,13 +3,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { RowCell, RowsAnswer, TypedRow } from '../../engine-data';
 import { WORDS } from '../../i18n/format';
-import { TERM_COLOURS, termHatch } from '../../ui/theme';
+import { CROWN } from '../../ui/look';
+import { termClasses } from '../../ui/term-classes';
 import { type Fate, fateOf } from './sentences';
 import { SOLVER } from './texts/en';
 
 export interface Grid {
   readonly rows: readonly TypedRow[];
-  /** Gives the fates and the crowns. */
+  /** Gives the fates and the possible winners. */
   readonly answer?: RowsAnswer;
   /** The cells of a proof, or a student's mistakes. */
   readonly blamed?: readonly RowCell[];
@@ -22,12 +23,15 @@ export interface Grid {
   readonly append?: (server: number) => void;
 }
 
-const CROWN = html`<svg class="solver-crown" viewBox="0 0 16 12" aria-hidden="true"><path d="M1.5 11 0 2l4.5 3L8 0l3.5 5L16 2l-1.5 9z" /></svg>`;
+const LEADS = html`<svg class="solver-crown" viewBox="-1 -1 2 1" preserveAspectRatio="none" aria-hidden="true"><polygon points=${CROWN.join(' ')} /></svg>`;
+const CAN_WIN = html`<svg class="solver-flag" viewBox="0 0 12 14" aria-hidden="true"><path d="M1 14V0l11 4.5L2.5 8.5V14z" /></svg>`;
 
 export const isSameCell = (a: RowCell | undefined, b: RowCell): boolean =>
   a?.server === b.server && a.index === b.index;
 
-export const termClasses = (term: number): string => `t${((term - 1) % TERM_COLOURS.length) + 1} h${termHatch(term)}`;
+/** Whether some row's commit index covers an entry. An entry that is certain to survive need not be committed yet. */
+const isCommitted = (rows: readonly TypedRow[], index: number, term: number): boolean =>
+  rows.some(({ log, commit }) => commit >= index && log?.[index - 1] === term);
 
 export function grid(view: Grid): TemplateResult {
   const columns = Math.max(view.columns ?? 0, ...view.rows.map(({ log }) => log?.length ?? 0));
@@ -43,13 +47,14 @@ function gridRow(view: Grid, row: TypedRow, server: number, columns: number): Te
   const { answer, append } = view;
   const { log } = row;
   const wins = answer?.winners?.includes(server) ?? false;
-  const name = html`<b>S${server}</b>${row.label ? html`<small>${row.label}</small>` : nothing}${wins ? CROWN : nothing}`;
+  const name = html`<b>S${server}</b>${row.label ? html`<small>${row.label}</small>` : nothing}${row.leader && !row.down ? LEADS : nothing}${wins ? CAN_WIN : nothing}`;
   const label = [`S${server}`, row.label, wins && SOLVER.legend.wins].filter(Boolean).join(WORDS.sign.list);
   const entry = (term: number, before: number): TemplateResult => {
     const cell = { server, index: before + 1 };
     const fate = answer && fateOf(answer, cell);
     const about = [SOLVER.entry(server, cell.index, term), fate && SOLVER.legend[fate]].join(WORDS.sign.gap);
-    return html`<td>${button(view, cell, ['solver-entry', termClasses(term), fate].join(' '), about, term)}</td>`;
+    const fill = isCommitted(view.rows, cell.index, term) ? 'solid' : '';
+    return html`<td>${button(view, cell, ['solver-entry', termClasses(term), fill, fate].join(' '), about, term)}</td>`;
   };
   return html`<tr class=${row.down ? 'down' : ''}>
     <th scope="row">${button(view, { server, index: 0 }, 'solver-server', label, name)}</th>
@@ -79,6 +84,7 @@ export function legend(): TemplateResult {
     html`<li><span class="solver-entry t1 ${fate}"></span>${SOLVER.legend[fate]}</li>`;
   return html`<ul class="solver-legend">
     ${(['certain', 'open', 'doomed'] as const).map(item)}
-    <li>${CROWN}${SOLVER.legend.wins}</li>
+    <li><span class="solver-entry t1 solid"></span>${SOLVER.legend.committed}</li>
+    <li>${CAN_WIN}${SOLVER.legend.wins}</li>
   </ul>`;
 }

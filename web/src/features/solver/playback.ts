@@ -43,7 +43,6 @@ export class Playback {
     const { ui } = this;
     const { scenario, term_ends_us, rows_us } = played.playback;
     ui.open(scenario);
-    ui.emit('closeFirstScreen');
     const live = ui.running();
     const [startUs, endUs] = future ? [rows_us, term_ends_us.at(-1) ?? rows_us] : [0, rows_us];
     if (future) live.pass(startUs);

@@ -69,7 +69,6 @@ export class StoryPlayer {
     if (!bounds.readonly) Object.assign(bounds, { firstUs: 0, lastUs: this.endUs });
     script.start(this.endUs);
     adopt(ui.renderRoot, styles);
-    ui.emit('closeFirstScreen');
     ui.chooseNothing();
     ui.lesson = this;
     ui.subscribe({ runReplaced: () => this.close() });

@@ -41,8 +41,7 @@ function show(ui: UiController, link: WorkshopLink | undefined): void {
   if (ui.disposed) return;
   if (ui.running().bounds.readonly) throw refuse(Error, WRONG.readonly);
   const current = (): Screen | undefined => (ui.recording instanceof Screen ? ui.recording : undefined);
-  if (!subscribed.has(ui))
-    ui.subscribe({ tabShown: () => current()?.panelShown(), showFirstScreen: () => current()?.leave() });
+  if (!subscribed.has(ui)) ui.subscribe({ tabShown: () => current()?.panelShown() });
   subscribed.add(ui);
   (current() ?? new Screen(ui)).open(link);
 }

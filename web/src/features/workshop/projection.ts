@@ -30,7 +30,6 @@ export class Projection {
     private readonly marks: CodeMarks,
   ) {
     ui.lesson?.close();
-    ui.emit('closeFirstScreen');
     makeRoom(ui);
     // A recording that was open is disposed of by now.
     replaceRun(ui, ui.running().ownSimulation);

@@ -1,8 +1,22 @@
 /** The view `cluster`: servers in a ring, or in a row if there is a wall. */
 
+import { rimOf, STROKES } from '../../ui/look';
+import { termColour, TEXT_PX_MIN } from '../../ui/theme';
 import type { Arrow, Server } from '../data';
 import { cellText, downForms, nameOf, sideSaying } from '../words';
-import { HAIRLINE, NAME_SIZE, ON_COLOUR, SMALL_SIZE, around, between, clamp, colourOf, round } from './sheet';
+import {
+  HAIRLINE,
+  NAME_SIZE,
+  SMALL_SIZE,
+  around,
+  between,
+  clamp,
+  fillOf,
+  inkOn,
+  round,
+  strokeOf,
+  tagWidth,
+} from './sheet';
 import type { Box, Pane, Point, Spot } from './sheet';
 
 const RADIUS = 21;
@@ -18,10 +32,11 @@ interface Layout {
   readonly at: (server: number) => Point;
 }
 
+/** Clockwise from the top, as on the stage. Two servers stand side by side. */
 function ring({ box, picture }: Pane): Layout {
   const count = picture.servers.length;
   const radius = clamp(Math.min(box.width / 11, count > 3 ? box.height / (count + 3.5) : box.height / 6), 13, RADIUS);
-  const angle = (at: number): number => (count === 2 ? Math.PI / 2 : 0) + (2 * Math.PI * at) / count;
+  const angle = (at: number): number => (count === 2 ? -Math.PI / 2 : 0) + (2 * Math.PI * at) / count;
   const lowest = Math.max(...picture.servers.map((_, at) => -Math.cos(angle(at))));
   const widest = Math.max(0.1, ...picture.servers.map((_, at) => Math.sin(angle(at))));
   const [top, bottom] = [box.y + radius + CROWN_ROOM, box.y + box.height - radius - LABEL_ROOM];
@@ -29,7 +44,7 @@ function ring({ box, picture }: Pane): Layout {
   return {
     radius,
     at: (server) => [
-      box.x + box.width / 2 - (Math.sin(angle(server - 1)) / widest) * reach,
+      box.x + box.width / 2 + (Math.sin(angle(server - 1)) / widest) * reach,
       count < 3 ? (top + bottom) / 2 : top + ((1 - Math.cos(angle(server - 1))) / (1 + lowest)) * (bottom - top),
     ],
   };
@@ -57,7 +72,7 @@ function drawLinks({ sheet, picture }: Pane, layout: Layout): void {
     for (const other of running.filter((id) => id > one)) {
       const [a, b] = way(layout, one, other);
       const isCut = picture.cuts.some((cut) => cut[0] === one && cut[1] === other);
-      if (isCut) sheet.line(a, b, { 'stroke-width': 1.5, 'stroke-dasharray': '2 6', opacity: 0.8 }, 'bad');
+      if (isCut) sheet.line(a, b, strokeOf(STROKES.cutLink), 'bad');
       else sheet.line(a, b, HAIRLINE);
       sheet.avoid(a, b);
     }
@@ -66,23 +81,28 @@ function drawLinks({ sheet, picture }: Pane, layout: Layout): void {
 function drawServer({ sheet, state }: Pane, { id, role, term, timer, votes }: Server, { radius, at }: Layout): void {
   const [x, y] = at(id);
   const size = radius < 17 ? SMALL_SIZE : NAME_SIZE;
-  const isFilled = role && votes;
-  const outline = { fill: 'none', stroke: colourOf(term), 'stroke-width': 2, 'stroke-dasharray': '4 3' };
-  sheet.dot([x, y], radius, isFilled ? { fill: colourOf(term) } : role ? outline : { opacity: 0.09 });
-  sheet.text(nameOf(id), [x, y], size, role ? 'ink' : 'soft', isFilled ? { fill: ON_COLOUR } : {});
+  const { hidden } = state.outline;
+  const leads = role === 'leader' && !hidden.leader;
+  const rim = rimOf(role, !votes);
+  sheet.dot([x, y], radius, {
+    ...(role ? fillOf(term, leads) : { fill: 'none' }),
+    ...(rim && strokeOf(rim, role ? termColour(term) : undefined)),
+  });
+  const showsTerm = role && !hidden.terms;
+  sheet.text(nameOf(id), [x, showsTerm ? y - 5 : y], size, role ? 'ink' : 'soft', inkOn(leads));
+  if (showsTerm) sheet.text(String(term), [x, y + size - 5], TEXT_PX_MIN, 'ink', inkOn(leads));
   // Beside a wall, only a timer that heartbeats no longer reset is of interest.
   if (timer && votes && (state.moment.wall === null || state.moment.at_us - timer.started_us > SILENCE_US)) {
     const left = clamp((timer.deadline_us - state.moment.at_us) / (timer.deadline_us - timer.started_us || 1), 0, 1);
     const length = 2 * Math.PI * (radius + TIMER_GAP);
     sheet.dot([x, y], radius + TIMER_GAP, {
       fill: 'none',
-      stroke: 'currentColor',
-      'stroke-width': 2.5,
+      ...strokeOf(STROKES.timer),
       'stroke-dasharray': `${round(left * length)} ${round(length)}`,
       transform: `rotate(-90 ${round(x)} ${round(y)})`,
     });
   }
-  if (role === 'leader' && !state.outline.hidden.leader) sheet.crown([x, y - radius - 3], radius < 17 ? 0.8 : 1);
+  if (leads) sheet.crown([x, y - radius - 3], radius < 17 ? 0.8 : 1);
   sheet.taken.push(around([x, y], 2 * radius + (timer ? 2 * TIMER_GAP : 0)));
   sheet.servers.set(id, around([x, y], 2 * radius + 8));
 }
@@ -102,15 +122,16 @@ function drawLastEntries(pane: Pane, layout: Layout): void {
     const last = log.at(-1);
     if (!last || (state.outline.shows_terms && !last.text)) return [];
     const text = cellText(last, false);
-    const width = sheet.measure(text, SMALL_SIZE, false) + 10;
+    const tag = state.outline.hidden.terms ? '' : String(last.term);
+    const width = sheet.measure(text, SMALL_SIZE, false) + tagWidth(tag) + 8;
     const boxAt = ([x, y, anchor = 0.5]: Spot): Box => around([x + width * (0.5 - anchor), y], width, 17);
-    return { last, text, places: spotsAround(pane, layout, id).map(boxAt) };
+    return { last, text, tag, places: spotsAround(pane, layout, id).map(boxAt) };
   });
   const undo = sheet.mark();
-  for (const { last, text, places } of entries) {
+  for (const { last, text, tag, places } of entries) {
     const free = places.find((place) => sheet.isFree(place, box));
     if (!free) return undo();
-    sheet.cell(free, last, text, SMALL_SIZE);
+    sheet.cell(free, last, text, SMALL_SIZE, tag);
   }
 }
 
@@ -139,7 +160,7 @@ function drawMessages(pane: Pane, layout: Layout): void {
     const [from, to] = way(layout, arrow.from, arrow.to);
     const radius = arrow.kind.startsWith('heartbeat') ? 3 : ['vote', 'ack', 'refusal'].includes(arrow.kind) ? 5 : 7;
     if (arrow.kind === 'refusal') sheet.dot(between(from, to, part), radius, {}, 'bad');
-    else sheet.dot(between(from, to, part), radius, { fill: colourOf(arrow.term) });
+    else sheet.dot(between(from, to, part), radius, { fill: termColour(arrow.term) });
     const text = arrow.text || words[arrow.kind];
     if (!text || named.has(text)) continue;
     // At the middle of the link or at the sender, since a moving label is hard to read.

@@ -2,7 +2,7 @@
 
 import type { Cell, Server } from '../data';
 import { type Saying, cellText, downForms, nameOf } from '../words';
-import { NAME_SIZE, type Pane, SMALL_SIZE, clamp } from './sheet';
+import { NAME_SIZE, type Pane, SMALL_SIZE, clamp, tagWidth } from './sheet';
 
 const NAME_ROOM = 28;
 const HEADER_HEIGHT = 19;
@@ -26,7 +26,7 @@ function gridOf({ sheet, box, state }: Pane): Grid {
   const servers = state.moment.pictures.flatMap((picture) => picture.servers);
   const last = Math.max(0, ...servers.map(lastPlace));
   const texts = servers.flatMap(({ log }) => log.map((cell) => cellText(cell, state.outline.shows_terms)));
-  const wanted = Math.max(PITCH.usual, ...texts.map((text) => sheet.measure(text, NAME_SIZE, false) + 14));
+  const wanted = Math.max(PITCH.usual, ...texts.map((text) => sheet.measure(text, NAME_SIZE, false) + 22));
   const room = box.width - NAME_ROOM - STATUS_ROOM.min;
   const most = Math.max(last, state.outline.columns + Number(state.outline.shows_next_index));
   const columns = clamp(most, 1, Math.min(24, Math.floor(room / PITCH.min)));
@@ -58,13 +58,15 @@ export function drawLogs(pane: Pane): void {
   const { left, pitch, first, last } = gridOf(pane);
   const rowPitch = Math.min(28, (box.height - HEADER_HEIGHT) / picture.servers.length);
   const [width, height] = [pitch - (pitch > 30 ? 5 : 3.5), rowPitch - (rowPitch > 22 ? 5 : 3)];
-  const size = height < 20 || width < 34 ? SMALL_SIZE : NAME_SIZE;
+  const size = height < 20 || width < 42 ? SMALL_SIZE : NAME_SIZE;
   const xOf = (index: number): number => left + (index - first) * pitch;
-  const fits = (text: string): boolean => sheet.measure(text, size, false) <= width - 1;
+  const { hidden, shows_terms } = state.outline;
+  const fits = (text: string, tag: string): boolean => sheet.measure(text, size, false) + tagWidth(tag) <= width - 1;
+  const tagOf = ({ term }: Cell): string => (hidden.terms ? '' : String(term));
   // A value without room gives way to its term, in all cells alike.
   const cells = state.moment.pictures.flatMap(({ servers }) => servers.flatMap(({ log }) => log));
-  const { hidden, shows_terms } = state.outline;
-  const showsTerms = shows_terms || cells.some(({ text }) => !text.startsWith('{') && !fits(text));
+  const showsTerms =
+    shows_terms || cells.some((cell) => !cell.text.startsWith('{') && !fits(cellText(cell, false), tagOf(cell)));
   const formsOf = (cell: Cell): string[] =>
     hidden.terms ? [cell.text] : [cellText(cell, showsTerms), cell.text.startsWith('{') ? '{…}' : String(cell.term)];
 
@@ -81,8 +83,12 @@ export function drawLogs(pane: Pane): void {
       sheet.label({ forms: [texts.snapshot], tone: 'ink' }, [[left + covered.width / 2, middle]], covered, SMALL_SIZE);
       sheet.taken.push(covered);
     }
-    for (const cell of server.log.filter(({ index }) => index >= first))
-      sheet.cell({ x: xOf(cell.index), y, width, height }, cell, formsOf(cell).find(fits) ?? '', size);
+    const shown = server.log.filter(({ index }) => index >= first);
+    for (const [at, cell] of shown.entries()) {
+      const tag = showsTerms || cell.term === shown[at - 1]?.term ? '' : tagOf(cell);
+      const text = formsOf(cell).find((form) => fits(form, tag)) ?? '';
+      sheet.cell({ x: xOf(cell.index), y, width, height }, cell, text, size, tag);
+    }
     if (server.next_index && server.next_index >= first) sheet.frame({ x: xOf(server.next_index), y, width, height });
     const status = statusOf(pane, server);
     const end = xOf(Math.max(first, lastPlace(server) + 1)) + 3;

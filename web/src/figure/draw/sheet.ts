@@ -1,5 +1,7 @@
 /** A list of SVG shapes. A label goes to the first of its places where it covers nothing. */
 
+import { CROWN, ENTRY_RADIUS, type Stroke, STROKES, TINT } from '../../ui/look';
+import { ON_TERM, termColour, TEXT_PX_MIN } from '../../ui/theme';
 import type { Cell, FigureState, Picture } from '../data';
 import type { Texts } from '../texts/en';
 import type { Saying, Tone } from '../words';
@@ -37,13 +39,24 @@ export interface Pane {
 export const NAME_SIZE = 14;
 export const LABEL_SIZE = 13;
 export const SMALL_SIZE = 12;
-/** The text on a term's colour, on any page. */
-export const ON_COLOUR = '#14202b';
-export const HAIRLINE = { opacity: 0.16, 'stroke-width': 1.5 };
-const TERM_COLOURS = ['#56b4e9', '#e69f00', '#43bf9b', '#dd9ac0', '#e8dc48', '#ee8a4e', '#b4a5f0', '#a5c965'];
 const LABEL_GAP = 3;
 
-export const colourOf = (term: number): string => TERM_COLOURS[(term - 1) % TERM_COLOURS.length] ?? '#c9ced6';
+export const strokeOf = ({ width, dash, opacity }: Stroke, stroke = 'currentColor'): ShapeAttributes => ({
+  stroke,
+  'stroke-width': width,
+  'stroke-opacity': opacity,
+  'stroke-linecap': 'butt',
+  ...(dash.length > 0 ? { 'stroke-dasharray': dash.join(' ') } : {}),
+});
+export const HAIRLINE = strokeOf(STROKES.link);
+export const fillOf = (term: number, isSolid: boolean): ShapeAttributes => ({
+  fill: termColour(term),
+  ...(isSolid ? {} : { 'fill-opacity': TINT }),
+});
+/** Text on a solid colour is dark on any page. */
+export const inkOn = (isSolid: boolean): ShapeAttributes => (isSolid ? { fill: ON_TERM } : {});
+/** The room of the small term before an entry's value. */
+export const tagWidth = (tag: string): number => tag.length * 8;
 export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(max, value));
 export const between = ([ax, ay]: Point, [bx, by]: Point, part: number): Point => [
   ax + (bx - ax) * part,
@@ -117,17 +130,17 @@ export class Sheet {
   /** `y` is its lower edge. */
   crown([x, y]: Point, scale = 1): void {
     const transform = `translate(${round(x)} ${round(y)}) scale(${round(scale)})`;
-    this.add('path', { d: 'M-10 0v-11l5 5l5-7l5 7l5-5v11z', transform });
+    this.add('polygon', { points: CROWN.map(([across, down]) => [across * 10, down * 11]).join(' '), transform });
     this.taken.push(around([x, y - 6.5 * scale], 20 * scale, 13 * scale));
   }
 
-  /** An entry: solid once it is committed. */
-  cell(box: Box, { term, committed }: Cell, text: string, size: number): void {
-    const colour = colourOf(term);
-    const open = committed ? {} : { 'fill-opacity': 0.28, 'stroke-dasharray': '4 3' };
-    this.add('rect', { ...box, rx: 4, fill: colour, stroke: colour, 'stroke-width': 1.5, ...open });
+  /** An entry: solid once it is committed. `tag` is its term, or empty. */
+  cell(box: Box, { term, committed }: Cell, text: string, size: number, tag: string): void {
+    const outline = committed ? {} : strokeOf(STROKES.uncommitted);
+    this.add('rect', { ...box, rx: ENTRY_RADIUS, ...fillOf(term, committed), ...outline });
     this.taken.push(box);
-    this.text(text, [box.x + box.width / 2, box.y + box.height / 2], size, 'ink', committed ? { fill: ON_COLOUR } : {});
+    this.text(text, [box.x + (box.width + tagWidth(tag)) / 2, box.y + box.height / 2], size, 'ink', inkOn(committed));
+    if (tag) this.text(tag, [box.x + 1.4, box.y + 7, 0], TEXT_PX_MIN, 'ink', inkOn(committed));
   }
 
   /** Marks an entry, or the place of one. */

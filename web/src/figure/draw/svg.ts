@@ -1,13 +1,15 @@
 /** Writes shapes as SVG text. */
 
+import { DARK, LIGHT } from '../../ui/theme';
 import { type Box, type Shape, round } from './sheet';
 
 /** `light` and `dark` have their own background. `page` is for inline use, and takes the page's font and colour. */
 export type Theme = 'light' | 'dark' | 'page';
 
 const THEMES: Readonly<Record<Theme, Readonly<Record<string, string>>>> = {
-  light: { paper: '#ffffff', ink: '#1c2430', good: '#0a7a57', bad: '#b23a1e', accent: '#0b6ba8' },
-  dark: { paper: '#12161c', ink: '#e8ecf1', good: '#4cc79e', bad: '#ff8a6b', accent: '#6cb8ea' },
+  light: { paper: LIGHT.panel, ink: LIGHT.ink, good: LIGHT.good, bad: LIGHT.warning, accent: LIGHT.accent },
+  dark: { paper: DARK.paper, ink: DARK.ink, good: DARK.good, bad: DARK.warning, accent: DARK.accent },
+  // Between the two themes, because the page's background is unknown.
   page: { good: '#12916a', bad: '#dc4a28', accent: '#2385c7' },
 };
 const FONT = "Arial, Helvetica, 'Liberation Sans', sans-serif";

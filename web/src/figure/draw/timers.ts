@@ -1,8 +1,9 @@
 /** The view `timers`: a column for each election, with the timer that each server had before it. */
 
+import { termColour } from '../../ui/theme';
 import type { Election } from '../data';
 import { electionSaying, nameOf } from '../words';
-import { LABEL_SIZE, NAME_SIZE, type Pane, SMALL_SIZE, clamp, colourOf, round } from './sheet';
+import { LABEL_SIZE, NAME_SIZE, type Pane, SMALL_SIZE, clamp, round } from './sheet';
 
 const NAME_ROOM = 28;
 const COLUMN_WIDTH = { min: 96, max: 230 };
@@ -40,7 +41,7 @@ export function drawTimers(pane: Pane): void {
   for (const [at, column] of columns.entries()) {
     const left = box.x + NAME_ROOM + at * width + 4;
     const xOf = (us: number): number => left + (us - startOf(column)) * scale;
-    const bar = { stroke: colourOf(column.term), 'stroke-width': 7 };
+    const bar = { stroke: termColour(column.term), 'stroke-width': 7 };
     for (const { server, started_us, deadline_us, ended_us, fired } of column.timers) {
       const y = yOf(server);
       sheet.line([xOf(started_us), y], [xOf(deadline_us), y], { ...bar, opacity: 0.35 });

@@ -21,11 +21,12 @@ export const ACTION_NAMES = spoken('actions', {
   slower: 'Slower',
   faster: 'Faster',
   crash: 'Crash',
+  'crash-leader': 'Crash the leader',
   restart: 'Restart',
   timeout: 'Time out now',
   'split-vote': 'Split vote',
   transfer: 'Make leader',
-  propose: 'Propose a value',
+  propose: 'Write a value',
   read: 'Read',
   snapshot: 'Take a snapshot',
   'add-server': 'Add server',
@@ -35,6 +36,7 @@ export const ACTION_NAMES = spoken('actions', {
   part: 'Wall off',
   'remove-wall': 'Remove the wall',
   heal: 'Heal',
+  'heal-all': 'Heal all',
   reset: 'Reset',
   'fresh-seed': 'New seed',
   break: 'Break Raft',
@@ -76,6 +78,7 @@ export const REFUSALS = spoken('refusals', {
   leadsNoMore: (leader: number, id: number) => `S${leader}, which S${id} follows, is no longer the leader.`,
   asksNobody: (id: number) => `S${id} has no leader to ask.`,
   onlyLeaderAppends: (id: number, role: string, leader?: number) => `S${id} is a ${role} and cannot accept writes. ${leader ? `Select the leader, S${leader}` : 'There is no leader'}.`,
+  noLeader: 'There is no leader now.',
   nobodyLeads: 'There is no leader: only a leader changes the members.',
   changing: 'Another membership change is in progress.',
   noVoterLeft: 'No voter would be left.',
@@ -93,7 +96,7 @@ export const REFUSALS = spoken('refusals', {
   /** So far the page lives on to look for it. */
   noneAhead: {
     leader: 'No election is won in the next ten virtual seconds.',
-    commit: 'Nothing is committed in the next ten virtual seconds: P proposes a value.',
+    commit: 'Nothing is committed in the next ten virtual seconds: P writes a value.',
     input: 'There is no action after this moment.',
   },
   noBookmark: {

@@ -27,6 +27,8 @@ export const CAPTIONS = spoken('captions', {
   cannotWin: {
     text: (id: number) => `S${id} cannot win: it is cut off from the majority.`,
     detail: (have: number, needed: number) => `It reaches ${have} of the ${needed} voters it needs, counting itself.`,
+    answers: (have: number, needed: number) =>
+      `Only ${have} of the ${needed} voters it needs can answer, counting itself.`,
   },
   rivals: {
     text: (names: string) => `${names} ask for votes at the same time.`,
@@ -58,7 +60,11 @@ export const CAPTIONS = spoken('captions', {
   steppedDown: {
     text: (id: number) => `S${id} is no longer the leader.`,
     newerTerm: (term: number) => `It learned of the newer term ${term} and became a follower.`,
-    why: 'A leader steps down on a newer term, on its removal, or when CheckQuorum fails.',
+    why: {
+      higher_term: 'A newer term may have another leader, so a leader that hears of one steps down.',
+      no_quorum: 'With CheckQuorum, a leader steps down when it no longer hears from a majority.',
+      removed: 'A leader steps down once its removal from the cluster is committed.',
+    },
   },
   sent: {
     text: (id: number, value: string) => `S${id}, the leader, sends ${value} to the others.`,
@@ -67,6 +73,11 @@ export const CAPTIONS = spoken('captions', {
   },
   stuck: {
     text: (id: number, value: string) => `S${id} accepts ${value}, but cannot commit it.`,
+    reaches: (have: number, voters: number, needed: number) =>
+      `It reaches ${have} of ${voters} servers, counting itself, and needs ${needed}.`,
+    answers: (have: number, voters: number, needed: number) =>
+      `Only ${have} of ${voters} servers can answer, counting itself. It needs ${needed}.`,
+    unanswered: (id: number) => `No majority can answer the leader, S${id}.`,
     cutOff: (id: number) => `The leader, S${id}, cannot reach a majority.`,
   },
   committed: {
@@ -84,6 +95,14 @@ export const CAPTIONS = spoken('captions', {
   },
   lost: {
     text: (value: string) => `${value} is lost: it was never committed.`,
+    kept: (lost: string, kept: string) => `${lost} is lost, and ${kept} is kept.`,
+    keptDetail: (lost: string, kept: string) =>
+      `A majority committed ${kept}, but not ${lost}, so the new leader replaced ${lost}.`,
+    several: (values: string, count: number) => `${values} ${count === 1 ? 'is' : 'are'} lost.`,
+    severalKept: (values: string, count: number) => `${values} ${count === 1 ? 'is' : 'are'} kept.`,
+    uncommitted: (count: number) => `${count === 1 ? 'It was' : 'They were'} never committed.`,
+    entries: (count: number) => `${count} entries`,
+    others: 'more',
     deleted: (value: string, id: number) => `${value} is deleted from the log of S${id}.`,
     detail: 'The new leader’s entries replace it.',
     why: 'Only committed entries are safe. No client was told that this one succeeded.',
@@ -109,7 +128,15 @@ export const CAPTIONS = spoken('captions', {
     split: (names: string, count: number) => `The network is split: ${names} ${count === 1 ? 'is' : 'are'} cut off.`,
     parts: (parts: number) => `The network is split into ${parts} parts.`,
     detail: 'Only the side with a majority can elect a leader and commit.',
-    partial: 'Some links are cut.',
+    link: (a: number, b: number) => `The link between S${a} and S${b} is cut.`,
+    links: (count: number) => `${count} links are cut.`,
+    oneWayLink: (from: number, to: number) => `Messages from S${from} to S${to} are blocked.`,
+    oneWayLinks: (count: number) => `${count} links are cut in one direction.`,
+    connected: (id: number) => `The leader, S${id}, still has links to a majority.`,
+    lossy: (percent: number, isOneWay: boolean) =>
+      `A wall stops ${percent} % of the messages${isOneWay ? ' one way' : ''}.`,
+    lossyDetail: 'A follower that misses too many heartbeats times out.',
+    lossyWhy: 'A leader sends entries again until they are confirmed, so a lost message costs time.',
     healed: 'The network is whole again.',
     healedDetail: 'No link is cut.',
     healedWhy: 'Each message carries a term, so servers that are behind find out and catch up.',

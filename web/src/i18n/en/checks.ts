@@ -10,11 +10,13 @@ const operations = (count: number): string => plural(count, 'operation', 'operat
 export const CHECKS = spoken('checks', {
   properties: 'Properties',
   about: 'Checked after every relevant event. Time stops at a violation.',
-  standings: { holds: 'holds', open: 'nothing to check yet', off: 'not checked', broken: 'violated' },
+  ended: 'The checks ended at the first violation. Later events are not checked.',
+  standings: { holds: 'holds', open: 'nothing to check yet', off: 'not checked', undecided: 'undecided', broken: 'violated' },
   counts: {
     holds: (count: number) => `${count} hold`,
     open: (count: number) => `${count} have nothing to check yet`,
     off: (count: number) => `${count} not checked`,
+    undecided: (count: number) => `${count} undecided`,
     broken: (count: number) => `${count} violated`,
   },
   /** What has to happen before there is anything to check. */
@@ -32,8 +34,9 @@ export const CHECKS = spoken('checks', {
   },
   clients: {
     head: 'Client history',
-    none: 'No client requests yet. Propose a value, or read.',
+    none: 'No client requests yet. Write a value, or read.',
     noAnswer: 'No request has been answered yet.',
+    ended: 'Undecided: answers after the violation are not checked.',
     explained: 'Linearizable so far: one order of the operations explains every answer.',
     broken: 'Not linearizable: no order of the operations explains the answers.',
     undecided: (times: number, since: number | null) =>

@@ -13,7 +13,7 @@ export const CLIENTS = spoken('clients', {
   who: (client: number, slot: number): readonly [string, string] =>
     client === 0 ? [slot > 0 ? `You, directly (${slot + 1})` : 'You, directly', 'direct'] : client === 1 ? ['Your client', 'yours'] : [`Client ${client}`, `client ${client}`],
   legend: { write: 'write', read: 'read', unknown: 'no answer', open: 'waits', stale: 'stale' },
-  none: 'No client requests yet. Propose a value, or read.',
+  none: 'No client requests yet. Write a value, or read.',
   gone: 'Earlier operations are not kept.',
   /** What is written in a bar. */
   text: ({ kind, key, value, outcome }: Operation): string => (kind !== 'read' ? `${key}${value}` : outcome === 'answered' ? `${key} → ${value ?? nothing}` : `${key}?`),

@@ -13,7 +13,7 @@ const kinds: HarmTexts = {
     const read = v.value === null ? `no value for ${v.key}` : `${v.key}=${v.value}`;
     return v.acknowledged
       ? `${told(v.acknowledged)} A later read returned ${read}.`
-      : `A read returned ${read}, which contradicts an earlier answer.`;
+      : `A read returned ${read}, which contradicts the other operations on ${v.key}.`;
   },
   applied_twice: (v) => `The client asked for ${v.command} once. S${v.server} applied it twice.`,
   different_commands: ({ index, servers: [one, other], commands }) => {

@@ -54,6 +54,8 @@ export const HOSTED = spoken('hosted', {
     lostWrite: 'This loses a write.',
     other: 'This does harm.',
     none: (runs: number) => `This breaks Figure 2; no harm was found in ${runs} runs.`,
+    undecided: (cut: number, runs: number) =>
+      `This breaks Figure 2. Its harm is undecided: ${cut} of ${runs} runs ended early, at an error or a limit.`,
     watch: 'Watch it',
   },
   stall: {

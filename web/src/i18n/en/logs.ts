@@ -50,7 +50,7 @@ export const LOGS = spoken('logs', {
   more: 'What do the symbols mean?',
   marks: {
     unsaved: 'open below: not on disk yet',
-    'no-op': 'folded corner: no-op, the empty first entry of a new leader',
+    'no-op': 'dash: no-op, the empty first entry of a new leader',
     members: 'three dots: a configuration',
     snapshot: 'band: covered by a snapshot',
     commit: 'commitIndex',

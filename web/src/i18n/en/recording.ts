@@ -25,6 +25,7 @@ export const RECORDING = spoken('recording', {
     violated: (name: string) => `${name} is violated`,
     position: (at: number, count: number) => `violation ${at} of ${count}`,
     holds: 'No violation found',
+    undecided: (name: string) => `${name} is undecided`,
     unchecked: 'Nothing was checked',
     counts: (held: number, unchecked: number) => `Properties that hold: ${held}. Not checked: ${unchecked}.`,
     doubt: (why: string) => `This may be a false alarm. ${why}`,
@@ -55,6 +56,9 @@ export const RECORDING = spoken('recording', {
     commit_order: (line: number) =>
       `The commit in line ${line} precedes its saves; this was taken as a clock difference.`,
     missing_lines: 'A server’s lines end early; check that its file is complete.',
+    no_server_events: 'The trace has no event of a server.',
+    no_answers: 'The trace has no answer to a client.',
+    undecided_run: (run: number) => `Run ${run} of this file is undecided.`,
     silent_server: (server: number) => `S${server} has no lines; add its file.`,
   },
   stage: {

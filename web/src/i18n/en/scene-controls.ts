@@ -6,7 +6,6 @@ export const SCENE_CONTROLS = spoken('sceneControls', {
   pick: 'Pick a story, then press Play.',
   paper: 'From the paper and after',
   laboratory: 'Timeout laboratory',
-  firstScreen: 'Show the first screen',
   steps: 'Steps of the scene',
   next: 'Next step',
   more: 'More questions',

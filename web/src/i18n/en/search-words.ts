@@ -34,12 +34,11 @@ export const SEARCH_WORDS = spoken('searchWords', {
     'action:heal': 'reconnect, end the partition',
     'action:crash': 'stop a server, shut down',
     'action:restart': 'revive, recover, reboot',
-    'action:propose': 'write, put, set',
+    'action:propose': 'propose, put, set',
     'action:slower': 'slow motion, slow down, speed',
     'action:faster': 'fast forward, speed up',
     'action:present': 'full screen, fullscreen, presentation, slides, projector',
     'action:hunt': 'find a bug',
-    'action:first-screen': 'welcome, guide, home',
     'action:own-raft':
       'raft.go, run my raft.go, 6.824, 6.5840, MIT lab, Go lab, debug, debug my raft, test my implementation, my code',
     'action:build': 'implement raft, write raft, editor, programming',

@@ -12,7 +12,7 @@ export const PAST = spoken('past', {
   committed: 'an entry is committed',
   /** Told where one has gone to a commit. */
   committedHere: (server: number, first: number, last: number, entries: string, nobodys: boolean) =>
-    `S${server} commits ${first === last ? `entry ${first}` : `entries ${first} to ${last}`}: ${entries}.${nobodys ? ' A new leader appends this entry itself (§8). M goes to the next commit, P proposes a value.' : ''}`,
+    `S${server} commits ${first === last ? `entry ${first}` : `entries ${first} to ${last}`}: ${entries}.${nobodys ? ' A new leader appends this entry itself (§8). M goes to the next commit, P writes a value.' : ''}`,
   /** Why a jump found no election or commit. */
   noQuorum: {
     leader: {

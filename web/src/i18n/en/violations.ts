@@ -2,15 +2,23 @@
 
 import type { ClientOperation } from '../../raft-playground';
 import type { ViolationTexts } from '../engine-values';
+import { contradictionText, type ContradictionWords } from '../contradiction';
 import { s } from '../event-fields';
 import { spoken } from '../registry';
 import { listed } from './grammar';
 
 const who = ({ client }: ClientOperation): string => ['You', 'Your client'][client] ?? `Client ${client}`;
-const described = (operation: ClientOperation, at: number): string =>
-  operation.kind === 'read'
-    ? `${who(operation)}${at > 0 ? ' then' : ''} read ${operation.key} and got ${operation.value === null ? 'no value' : `“${operation.value}”`}. `
-    : `${who(operation)} completed the ${operation.kind} ${operation.key}${operation.kind === 'append' ? '+=' : '='}${operation.value}. `;
+const CONTRADICTION: ContradictionWords = {
+  operation(operation) {
+    const { kind, key, value, when, isComplete } = operation;
+    const subject = when === 'first' ? who(operation) : `${who(operation)} ${when}`;
+    if (kind === 'read') return `${subject} read ${key} and got ${value === null ? 'no value' : `“${value}”`}. `;
+    return `${subject} ${isComplete ? 'completed' : 'started'} the ${kind} ${key}${kind === 'append' ? '+=' : '='}${value}. `;
+  },
+  noSource: 'No write or append can have produced that value at that time. ',
+  lacks: (text) => `That value lacks “${text}”. `,
+  repeats: (text, count) => `That value has “${text}” ${count} times. `,
+};
 
 export const VIOLATIONS = spoken<ViolationTexts>('violations', {
   two_leaders: (v) => `S${v.first} and S${v.second} were both elected leader in term ${v.term}.`,
@@ -85,5 +93,5 @@ export const VIOLATIONS = spoken<ViolationTexts>('violations', {
   stale_read: (v) =>
     `S${v.server} answered a read with stale data from index ${v.index}. The operation at index ${v.answered} had completed before the read began.`,
   not_linearizable: (_, { operations }) =>
-    `${operations.map(described).join('')}No order of the operations explains this read.`,
+    `${contradictionText(operations, CONTRADICTION)}No order of the operations explains this read.`,
 });

@@ -106,7 +106,7 @@ export const INPUTS = spoken('inputs', {
   leave_joint: (input: InputOf<'leave_joint'>) => `You ask ${input.server ? s(input.server) : 'the leader'} to leave joint consensus.`,
   read: (input: InputOf<'read'>) => `You ask ${input.server ? s(input.server) : 'the cluster'} for ${quoted(input.key ?? 'x')}.`,
   transfer: (input: InputOf<'transfer'>) => `You ask S${input.server} to transfer leadership to S${input.to}.`,
-  propose: (input: InputOf<'propose'>) => `${quoted(input.value)} is proposed to ${input.server ? s(input.server) : 'the cluster'}.`,
+  propose: (input: InputOf<'propose'>) => `A client writes ${quoted(input.value)} to ${input.server ? s(input.server) : 'the cluster'}.`,
   cut: (input: InputOf<'cut'>) => `You cut the link from S${input.from} to S${input.to}.`,
   uncut: (input: InputOf<'uncut'>) => `You repair the link from S${input.from} to S${input.to}.`,
   partition: (input: InputOf<'partition'>) => `The network splits: ${input.groups.map((group) => serverNames(group)).join(' | ')}${input.groups.length === 1 ? ' cannot reach the rest' : ''}.`,

@@ -26,6 +26,7 @@ export const captions: Catalogue['captions'] = {
   cannotWin: {
     text: (id) => `S${id} 无法当选：它与多数派失联。`,
     detail: (have, needed) => `连同自己，它只能联系到 ${have} 个投票成员，而需要 ${needed} 个。`,
+    answers: (have, needed) => `算上自己，只有 ${have} 个投票成员能回复，需要 ${needed} 个。`,
   },
   rivals: {
     text: (names) => `${names}${/\d$/.test(names) ? ' ' : ''}同时请求投票。`,
@@ -53,7 +54,11 @@ export const captions: Catalogue['captions'] = {
   steppedDown: {
     text: (id) => `S${id} 不再是领导者。`,
     newerTerm: (term) => `它得知了更新的任期 ${term}，成为跟随者。`,
-    why: '得知更新的任期、被移出集群或多数派检查失败时，领导者就会下台。',
+    why: {
+      higher_term: '更新的任期里可能另有领导者，所以领导者一得知就会下台。',
+      no_quorum: '开启多数派检查后，领导者收不到多数派的响应就会下台。',
+      removed: '把领导者移出集群的配置一旦提交，它就会下台。',
+    },
   },
   sent: {
     text: (id, value) => `领导者 S${id} 把 ${value} 发给其他服务器。`,
@@ -62,6 +67,9 @@ export const captions: Catalogue['captions'] = {
   },
   stuck: {
     text: (id, value) => `S${id} 接受了 ${value}，但无法提交。`,
+    reaches: (have, voters, needed) => `算上自己，它只能联系到 ${voters} 台中的 ${have} 台，需要 ${needed} 台。`,
+    answers: (have, voters, needed) => `算上自己，${voters} 台中只有 ${have} 台能回复，需要 ${needed} 台。`,
+    unanswered: (id) => `领导者 S${id} 收不到多数派的回复。`,
     cutOff: (id) => `领导者 S${id} 联系不到多数派。`,
   },
   committed: {
@@ -77,6 +85,13 @@ export const captions: Catalogue['captions'] = {
   },
   lost: {
     text: (value) => `${value} 丢失了：它从未提交。`,
+    kept: (lost, kept) => `${lost} 丢失了，${kept} 保留了下来。`,
+    keptDetail: (lost, kept) => `${kept} 已由多数派提交；${lost} 从未提交，所以被覆盖。`,
+    several: (values) => `已丢失：${values}。`,
+    severalKept: (values) => `已保留：${values}。`,
+    uncommitted: () => '丢失的条目从未提交。',
+    entries: (count) => `${count} 个条目`,
+    others: '其他条目',
     deleted: (value, id) => `${value} 已从 S${id} 的日志中删除。`,
     detail: '新领导者的条目覆盖了它。',
     why: '只有已提交的条目才安全；客户端从未收到这个条目写入成功的响应。',
@@ -102,7 +117,14 @@ export const captions: Catalogue['captions'] = {
     split: (names) => `网络分区：${names} 被隔开了。`,
     parts: (parts) => `网络分区：集群被分成 ${parts} 部分。`,
     detail: '只有拥有多数派的一侧才能选出领导者并提交。',
-    partial: '部分链路被切断。',
+    link: (a, b) => `S${a} 和 S${b} 之间的链路被切断。`,
+    links: (count) => `${count} 条链路被切断。`,
+    oneWayLink: (from, to) => `S${from} 发给 S${to} 的消息被阻断。`,
+    oneWayLinks: (count) => `${count} 条链路被单向切断。`,
+    connected: (id) => `领导者 S${id} 仍与多数派相连。`,
+    lossy: (percent, isOneWay) => `一堵墙${isOneWay ? '单向' : ''}挡住 ${percent}% 的消息。`,
+    lossyDetail: '跟随者错过太多心跳就会超时。',
+    lossyWhy: '领导者会重发条目，直到收到确认，所以丢失消息会拖慢进度。',
     healed: '网络已恢复。',
     healedDetail: '没有被切断的链路。',
     healedWhy: '每条消息都带有任期，落后的服务器会由此发现并赶上。',

@@ -6,11 +6,13 @@ import type { Catalogue } from '../catalogue';
 export const checks: Catalogue['checks'] = {
   properties: '性质',
   about: '凡是可能破坏性质的事件，发生时都会检查；一旦有性质被破坏，时间立即停止。',
-  standings: { holds: '成立', open: '尚未触发', off: '不检查', broken: '被破坏' },
+  ended: '检查在第一次违反处结束，之后的事件未经检查。',
+  standings: { holds: '成立', open: '尚未触发', off: '不检查', undecided: '无法判定', broken: '被破坏' },
   counts: {
     holds: (count) => `${count} 条成立`,
     open: (count) => `${count} 条尚未触发`,
     off: (count) => `${count} 条不检查`,
+    undecided: (count) => `${count} 条无法判定`,
     broken: (count) => `${count} 条被破坏`,
   },
   needs: {
@@ -27,8 +29,9 @@ export const checks: Catalogue['checks'] = {
   },
   clients: {
     head: '客户端得到的响应',
-    none: '还没有客户端发出请求。请提议一个值，或者读取。',
+    none: '还没有客户端发出请求。请写入一个值，或者读取。',
     noAnswer: '还没有任何响应，所以没有什么需要解释。',
+    ended: '无法判定：违反之后的响应未经检查。',
     explained: '到目前为止符合线性一致性：有一种操作顺序能解释每一个响应。',
     broken: '不符合线性一致性：没有任何操作顺序能解释这些响应。',
     undecided: (times, since) =>

@@ -11,7 +11,7 @@ export const clients: Catalogue['clients'] = {
   about: '方向键在时间中前后移动，并在操作之间移动；+ 和 − 缩放，Enter 转到所标的操作，End 回到现在。',
   who: (client, slot) => (client === 0 ? [slot > 0 ? `你，直接（${slot + 1}）` : '你，直接', '直接'] : client === 1 ? ['你的客户端', '你的'] : [`客户端 ${client}`, `客户端 ${client}`]),
   legend: { write: '写入', read: '读取', unknown: '没有响应', open: '等待中', stale: '过期' },
-  none: '还没有客户端发出请求。请提议一个值，或者读取。',
+  none: '还没有客户端发出请求。请写入一个值，或者读取。',
   gone: '更早的操作没有保留。',
   text: ({ kind, key, value, outcome }) => (kind !== 'read' ? `${key}${value}` : outcome === 'answered' ? `${key} → ${value ?? nothing}` : `${key}?`),
   did: ({ kind, key, value, outcome }) =>

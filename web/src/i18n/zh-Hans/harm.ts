@@ -9,7 +9,7 @@ export const harm: Catalogue['harm'] = {
       const read = v.value === null ? `没有读到 ${v.key} 的值` : `返回了 ${v.key}=${v.value}`;
       return v.acknowledged
         ? `${told(v.acknowledged)}之后的一次读取却${read}。`
-        : `一次读取${read}，与之前的答复矛盾。`;
+        : `一次读取${read}，与对 ${v.key} 的其他操作矛盾。`;
     },
     applied_twice: (v) => `客户端只请求了一次 ${v.command}，S${v.server} 却应用了两次。`,
     different_commands: ({ index, servers: [one, other], commands }) => {

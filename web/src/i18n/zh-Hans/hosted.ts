@@ -54,6 +54,7 @@ export const hosted: Catalogue['hosted'] = {
     lostWrite: '这会丢失一次写入。',
     other: '这会造成危害。',
     none: (runs) => `这违反了图 2；在 ${runs} 次运行中没有发现危害。`,
+    undecided: (cut, runs) => `这违反了图 2。危害无法判定：${runs} 次运行中有 ${cut} 次因出错或达到上限而提前结束。`,
     watch: '观看这次运行',
   },
   stall: {

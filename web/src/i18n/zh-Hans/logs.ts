@@ -49,7 +49,7 @@ export const logs: Catalogue['logs'] = {
   more: '这些符号是什么意思？',
   marks: {
     unsaved: '底边敞开：还没有写到磁盘上',
-    'no-op': '折角：新领导者的空操作',
+    'no-op': '短横线：新领导者的空操作',
     members: '三个点：配置',
     snapshot: '色带：由快照代替',
     commit: 'commitIndex',

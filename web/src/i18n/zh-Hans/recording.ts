@@ -25,6 +25,7 @@ export const recording: Catalogue['recording'] = {
     violated: (name) => `违反了“${name}”`,
     position: (at, count) => `第 ${at} 处违反，共 ${count} 处`,
     holds: '未发现违反',
+    undecided: (name) => `无法判定“${name}”`,
     unchecked: '未做任何检查',
     counts: (held, unchecked) => `成立的性质：${held}。未检查：${unchecked}。`,
     doubt: (why) => `这可能是误报。${why}`,
@@ -54,6 +55,9 @@ export const recording: Catalogue['recording'] = {
     client_clocks: '客户端请求的顺序取决于互不一致的时钟。',
     commit_order: (line) => `第 ${line} 行的提交早于相应的写盘；这被视为时钟偏差。`,
     missing_lines: '有服务器的记录提前结束；请检查它的文件是否完整。',
+    no_server_events: '轨迹中没有服务器的事件。',
+    no_answers: '轨迹中没有给客户端的响应。',
+    undecided_run: (run) => `此文件中的第 ${run} 次运行无法判定。`,
     silent_server: (server) => `没有 S${server} 的任何行；请加入它的文件。`,
   },
   stage: {

@@ -6,7 +6,6 @@ export const sceneControls: Catalogue['sceneControls'] = {
   pick: '选择一个场景，然后按“播放”。',
   paper: '来自论文及其后续',
   laboratory: '超时实验室',
-  firstScreen: '显示起始页',
   steps: '场景的步骤',
   next: '下一步',
   more: '更多问题',

@@ -10,7 +10,7 @@ export const past: Catalogue['past'] = {
   elected: (leader, term) => `S${leader} 当选，任期 ${term}`,
   committed: '有条目被提交',
   committedHere: (server, first, last, entries, nobodys) =>
-    `S${server} 提交${first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`}：${entries}。${nobodys ? '领导者以它开始任期（§8），它不是客户端写入的：M 转到下一次提交，P 提议一个值。' : ''}`,
+    `S${server} 提交${first === last ? `条目 ${first}` : `条目 ${first} 到 ${last}`}：${entries}。${nobodys ? '领导者以它开始任期（§8），它不是客户端写入的：M 转到下一次提交，P 写入一个值。' : ''}`,
   noQuorum: {
     leader: {
       servers: (needed) => `无法选出领导者：找不到 ${needed} 台能互相通信的服务器。`,

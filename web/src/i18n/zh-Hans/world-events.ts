@@ -95,7 +95,7 @@ export const inputs: Catalogue['inputs'] = {
   leave_joint: ({ server }) => `你请${leader(server)}退出联合共识。`,
   read: ({ server, key }) => `你向${server ? ` ${s(server)} ` : '集群'}读取${quoted(key ?? 'x')}。`,
   transfer: ({ server, to }) => `你请 S${server} 把领导权移交给 S${to}。`,
-  propose: ({ server, value }) => `向${server ? ` ${s(server)} ` : '集群'}提议${quoted(value)}。`,
+  propose: ({ server, value }) => `向${server ? ` ${s(server)} ` : '集群'}写入${quoted(value)}。`,
   cut: (link) => `你切断${direction(link)}的链路。`,
   uncut: (link) => `你修复${direction(link)}的链路。`,
   partition: ({ groups }) => `网络分区：${groups.map((group) => servers(group)).join(' | ')}${groups.length === 1 ? ' 与其余服务器断开' : ''}。`,

@@ -1,4 +1,5 @@
 import type { UiController } from '../../controller/ui-controller';
+import { PLAYING } from '../../storage/last-visit';
 import { arrive, scenarioOf } from '../../storage/open-link';
 import { readFragment } from '../../storage/parse-link';
 import { isExpected } from '../../ui/errors';
@@ -12,6 +13,8 @@ export function restoreVisit(ui: UiController, visit: string): void {
     ui.speed = parseFloat(visit);
     ui.open(scenarioOf(live, link));
     ui.tell((await arrive(live, link, ui)) ?? '');
+    const wasPlaying = visit.includes(`${PLAYING}#`);
+    if (wasPlaying && ui.isFree && !matchMedia('(prefers-reduced-motion: reduce)').matches) ui.play();
   };
   ui.element.addEventListener(
     'ready',

@@ -20,6 +20,7 @@ import { isExpected } from '../../ui/errors';
 import { Lazy } from '../../ui/lazy';
 import type { Places } from '../../ui/places';
 import { focusPlay } from './focus-play';
+import { playLive } from './front-page';
 import { Story } from './story';
 import { type BuiltInScene, builtInScene } from './story-steps';
 
@@ -39,6 +40,8 @@ export class SceneLibrary {
   /** False in a build without lessons, and after the list has failed to load. */
   private expectsCourse: boolean;
   private listed = false;
+  /** Whether the free playground was playing when a scene replaced it. */
+  private resumesPlaying = false;
 
   constructor(
     private readonly ui: UiController,
@@ -67,10 +70,10 @@ export class SceneLibrary {
   }
 
   /** If lessons cannot be fetched, as when offline, a scene of the same name plays instead. */
-  openLesson(name: string): void {
+  openLesson(name: string, onTour?: boolean): void {
     const hasScene = this.scenes.some((scene) => scene.name === name);
     this.startLesson(
-      async () => (await loadCourse(this.ui)).openLesson(this.ui, name),
+      async () => (await loadCourse(this.ui)).openLesson(this.ui, name, onTour),
       (error) => (hasScene && isExpected(error) ? this.play(name) : this.lessonFailed(error)),
     );
   }
@@ -79,6 +82,8 @@ export class SceneLibrary {
     const { ui } = this;
     if (!ui.live) return ui.element.addEventListener('ready', () => this.startLesson(open, failed), { once: true });
     ui.element.setAttribute('aria-busy', 'true');
+    // Lessons are timed for the usual speed.
+    if (ui.isFree && ui.speed === SPEED.live) ui.speed = SPEED.opening;
     void open()
       .catch(failed)
       .finally(() => ui.element.removeAttribute('aria-busy'));
@@ -111,8 +116,7 @@ export class SceneLibrary {
       ${this.scenes.filter(isBasic).map(line)}
       <p class="quiet">${SCENE_CONTROLS.paper}</p>
       ${this.scenes.filter((scene) => !isBasic(scene)).map(line)}`;
-    return html`${this.course.part?.render(scenes) ?? scenes}
-      <button type="button" data-part="first-screen" @click=${closing(() => ui.emit('showFirstScreen'))}>${SCENE_CONTROLS.firstScreen}</button>`;
+    return this.course.part?.render(scenes) ?? scenes;
   }
 
   /** While the open list was loading, Tab has passed it by. */
@@ -135,11 +139,15 @@ export class SceneLibrary {
   }
 
   leave(): void {
-    if (this.open(this.ui.beforeScene)) focusPlay(this.ui);
+    const { ui } = this;
+    if (!this.open(ui.beforeScene)) return;
+    if (this.resumesPlaying) playLive(ui);
+    focusPlay(ui);
   }
 
   private openScene({ scenario }: BuiltInScene): boolean {
     const { ui } = this;
+    if (ui.isFree) this.resumesPlaying = ui.playing;
     if (!this.open(scenario)) return false;
     this.story.requested = true;
     // At a higher speed, the sentences would pass unread.

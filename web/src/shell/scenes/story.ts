@@ -52,12 +52,13 @@ export class Story {
     const { ui, scene } = this;
     if (!scene || ui.layoutMode === 'none') return undefined;
     const next = (): Step | undefined => scene.steps.find((step) => step.at_us > ui.running().cluster.timeUs);
-    const offersMore = !ui.live?.bounds.readonly && (ui.ownsPage || this.requested);
+    const hasList = ui.layoutMode === 'full' && !ui.presenting;
+    const offersMore = hasList && !ui.live?.bounds.readonly && (ui.ownsPage || this.requested);
     const upcoming = scene.steps.find((step) => step.at_us > this.timeUs);
     const press = (): void => {
       const step = next();
       if (step) this.goTo(step);
-      else if (offersMore) ui.emit('showFirstScreen');
+      else if (offersMore) ui.renderRoot.querySelector<HTMLElement>('header [data-part="scenes"]')?.click();
     };
     const enabled = upcoming ? upcoming.at_us < this.divergesUs : offersMore;
     const last = scene.name === TOUR ? SCENE_CONTROLS.afterTour : SCENE_CONTROLS.more;

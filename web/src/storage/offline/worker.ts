@@ -3,11 +3,14 @@
  * whoever has a network gets what the host has now, so that nothing here is ever an old page in the way of a new one.
  */
 
+import { cacheDocumentFiles, documentFileName } from './document-files';
+
 /** Put here by bundling/offline.mjs: the files of the set, and the hash of all that is in them. */
 declare const FILES: readonly string[];
 declare const VERSION: string;
 /** Cached only when the page asks for it. */
 declare const LESSON_FILES: readonly string[];
+declare const FIGURE_ENGINE_FILES: readonly string[];
 
 /** Of a service worker's own scope, what is used here: the page's types know another one. */
 interface Scope {
@@ -82,16 +85,27 @@ async function fixed(request: Request): Promise<Response> {
   return response;
 }
 
+const keepFixed = (names: readonly string[]): Promise<unknown> => Promise.allSettled(names.map((name) => fixed(new Request(new URL(name, scope.registration.scope)))));
+
+async function keepDocument(urls: readonly string[]): Promise<void> {
+  const hasFigures = await cacheDocumentFiles(await caches.open(CACHE), urls, scope.registration.scope);
+  // A figure fetches its engine only when the reader comes near it.
+  if (hasFigures) await keepFixed(FIGURE_ENGINE_FILES);
+}
+
 scope.addEventListener('install', (event) => event.waitUntil(fill()));
 scope.addEventListener('activate', (event) => event.waitUntil(clear()));
 scope.addEventListener('message', (event) => {
-  if (event.data === 'lessons') event.waitUntil(Promise.allSettled(LESSON_FILES.map((name) => fixed(new Request(new URL(name, scope.registration.scope))))));
+  if (event.data === 'lessons') event.waitUntil(keepFixed(LESSON_FILES));
+  else if (Array.isArray(event.data)) event.waitUntil(keepDocument(event.data));
 });
 scope.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || !request.url.startsWith(scope.registration.scope)) return;
   const name = request.url.slice(scope.registration.scope.length).replace(/[?#].*$/, '') || 'index.html';
-  if (isFixed(name)) event.respondWith(fixed(request));
+  const documentFile = documentFileName(request.url, scope.registration.scope);
+  if (documentFile) event.respondWith(fresh(request, documentFile));
+  else if (isFixed(name)) event.respondWith(fixed(request));
   else if (known.has(name)) event.respondWith(fresh(request, name));
   // Such hosts also redirect embed.html to embed.
   else if (known.has(name + '.html')) event.respondWith(fresh(request, name + '.html'));

@@ -10,6 +10,8 @@ import { adopt } from '../../ui/adopt-styles';
 import { CaptionPicker } from './caption-picker';
 import type { Caption } from './sentences';
 
+const NARROW_PX = 760;
+
 /** The caption above the stage. */
 export class CaptionBand {
   private picker: CaptionPicker | undefined;
@@ -47,9 +49,11 @@ export class CaptionBand {
     this.caption = caption;
   }
 
-  render(): TemplateResult {
+  /** A notice takes the place of the second line. */
+  render(notice?: string): TemplateResult {
     const { text, detail, why } = this.caption ?? {};
     return html`<p class="caption-text">${text}</p>
+      ${notice ? html`<p class="notice ${this.ui.news ? 'news' : ''}">${notice}</p>` : nothing}
       <p class="caption-more">
         <span class="caption-detail">${this.showsReason ? why : detail}</span>
         ${why ? html`<button type="button" class="caption-why" @click=${this.toggleReason}>${this.showsReason ? CAPTIONS.back : CAPTIONS.why}</button>` : nothing}
@@ -73,7 +77,9 @@ export class CaptionBand {
     this.askedAt = ui.paused().cluster.eventCount;
     this.showsReason = !this.showsReason;
     if (!this.showsReason) return ui.emit('closeExplanation');
-    if (caption?.event?.cause && ui.layoutMode === 'full' && !ui.presenting)
+    // On a phone, the list would open out of sight and make the calm page scroll.
+    const lacksRoom = ui.size.width <= NARROW_PX && ui.renderRoot.querySelector('.calm');
+    if (caption?.event?.cause && !lacksRoom && ui.layoutMode === 'full' && !ui.presenting)
       ui.emit('explainEvent', caption.event.number);
     ui.say(caption?.why ?? '');
   };

@@ -4,7 +4,7 @@ import { type KeyEvent, RecentEvents } from './recent-events';
 import { blockingCaption, type Caption, eventCaption, stateCaption } from './sentences';
 import { Situation } from './situation';
 
-/** During playback, a caption stays for this much real time, unless a fault occurs or it is out of date. */
+/** During playback, a caption stays for this much real time, unless a fault, a write or a loss occurs, or it is out of date. */
 export const READING_MS = { opening: 2_000, other: 3_000 } as const;
 /** Records that one update may read. Above real time there are too many, and captions describe only the state. */
 const RECORDS_MAX = { paused: 2_000, playing: 200, fast: 0 } as const;
@@ -12,7 +12,12 @@ const RECORDS_MAX = { paused: 2_000, playing: 200, fast: 0 } as const;
 const WAITING_MAX = 3;
 const TRIED_MAX = 60;
 
-const isFault = ({ kind }: KeyEvent): boolean => kind === 'network' || kind === 'crashed' || kind === 'restarted';
+/** Faults, and the loss of an entry, which the stage shows only briefly. */
+const URGENT_KINDS = new Set(['network', 'crashed', 'restarted', 'entries_removed']);
+
+/** The append of a value that was written directly to a leader. The user expects to read of it at once. */
+const isDirectWrite = ({ kind, cause }: KeyEvent, now: Situation): boolean =>
+  kind === 'entries_appended' && now.events.some((event) => event.number === cause && event.kind === 'propose');
 
 /** Chooses the one caption to show, for one branch of a run. */
 export class CaptionPicker {
@@ -55,8 +60,10 @@ export class CaptionPicker {
 
   private nextInTurn(now: Situation, nowMs: number): Caption | undefined {
     const { shown } = this;
-    const fault = now.events.filter((event) => event.number > this.passed && isFault(event)).pop();
-    const urgent = fault && eventCaption(fault, now);
+    const latest = now.events
+      .filter((event) => event.number > this.passed && (URGENT_KINDS.has(event.kind) || isDirectWrite(event, now)))
+      .pop();
+    const urgent = latest && eventCaption(latest, now);
     if (urgent) return urgent;
     const current = shown?.event && eventCaption(shown.event, now);
     const held = current ?? (shown?.opening ? shown : undefined);

@@ -29,10 +29,14 @@ export class CaptionSection {
     return ownsPage || wanted !== null ? 'small' : undefined;
   }
 
+  get isShown(): boolean {
+    return !!(this.size && this.band.part);
+  }
+
   refresh(session: Session): void {
     if (this.size) this.parts.unasked(this.band)?.refresh(session);
   }
 
-  readonly render = (): TemplateResult | undefined =>
-    this.size && html`<div class="caption ${this.size}" part="caption">${this.band.part?.render()}</div>`;
+  readonly render = (notice?: string): TemplateResult | undefined =>
+    this.size && html`<div class="caption ${this.size}" part="caption">${this.band.part?.render(notice)}</div>`;
 }

@@ -6,7 +6,8 @@ import { because, type DecisionOf, type EntryId, type Fields, n, rounded, tally 
 import { serverNames, WORDS } from '../../i18n/format';
 import { harmText } from '../../i18n/harm-text';
 import { shorten } from '../../stage/entry-values';
-import { type ServerItem, Way } from '../../stage/scene';
+import type { ServerItem } from '../../stage/scene';
+import { cutLinksText, cutOffText, leaderLinksText, lossyWallText } from './connectivity';
 import type { KeyEvent } from './recent-events';
 import type { Situation } from './situation';
 
@@ -20,6 +21,8 @@ export interface Caption {
 }
 
 const VALUE_LENGTH_MAX = 16;
+const SEARCHED_ENTRIES_MAX = 8;
+const NAMED_VALUES_MAX = 3;
 const NAMED_SERVERS_MAX = 4;
 /** The client that sends the user's requests. */
 const USER_CLIENT = 1;
@@ -53,7 +56,7 @@ export function stateCaption(now: Situation): Caption {
   }
   if (!leader) return CAPTIONS.noLeader;
   if (now.isCutOff(leader))
-    return { text: CAPTIONS.stuck.cutOff(leader.id), detail: CAPTIONS.network.detail, why: CAPTIONS.noMajority.why };
+    return { text: cutOffText(now, leader), detail: CAPTIONS.network.detail, why: CAPTIONS.noMajority.why };
   return {
     text: CAPTIONS.leads.text(leader.id, leader.term),
     detail: leader.paused ? '' : CAPTIONS.leads.detail,
@@ -100,7 +103,7 @@ function candidate(event: KeyEvent, now: Situation, server: ServerItem): Caption
     const voters = now.peers(server).filter(({ membership }) => membership === 'voter').length;
     return {
       text: CAPTIONS.cannotWin.text(id),
-      detail: CAPTIONS.cannotWin.detail(voters, votesNeeded),
+      detail: CAPTIONS.cannotWin[now.missesAnswers(server) ? 'answers' : 'detail'](voters, votesNeeded),
       why: CAPTIONS.noMajority.why,
     };
   }
@@ -161,10 +164,11 @@ function elected(event: KeyEvent, now: Situation, server: ServerItem): Caption |
 function steppedDown({ fields }: KeyEvent, _now: Situation, server: ServerItem): Caption | undefined {
   const words = CAPTIONS.steppedDown;
   if (server.role === 'leader') return undefined;
+  const cause = because(fields).because;
   return {
     text: words.text(server.id),
-    detail: because(fields).because === 'higher_term' ? words.newerTerm(n(fields['term'])) : '',
-    why: words.why,
+    detail: cause === 'higher_term' ? words.newerTerm(n(fields['term'])) : '',
+    why: words.why[cause === 'no_quorum' || cause === 'removed' ? cause : 'higher_term'],
   };
 }
 
@@ -177,21 +181,37 @@ function appended({ fields }: KeyEvent, now: Situation, server: ServerItem): Cap
   if (now.isCutOff(server))
     return {
       text: CAPTIONS.stuck.text(server.id, value),
-      detail: CAPTIONS.stuck.cutOff(server.id),
+      detail: now.allVote
+        ? CAPTIONS.stuck[now.missesAnswers(server) ? 'answers' : 'reaches'](
+            now.peers(server).length,
+            now.scene.voters,
+            server.votesNeeded,
+          )
+        : cutOffText(now, server),
       why: CAPTIONS.noMajority.why,
     };
   return { ...CAPTIONS.sent, text: CAPTIONS.sent.text(server.id, value), opening: true };
 }
 
-function committed({ fields }: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {
+function committed(event: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {
+  const { fields } = event;
   const [from, to] = [n(fields['from']), n(fields['to'])];
   if (!now.sound && server.commitIndex < to) return undefined;
   // A new leader's no-op has no caption, but the value that is committed with it has.
-  const command = now.entry(server.id, to)?.command ?? (to - 1 > from ? now.entry(server.id, to - 1)?.command : null);
-  if (!command) return undefined;
+  const index = now.entry(server.id, to)?.command ? to : to - 1;
+  const { command, term } = now.entry(server.id, index) ?? {};
+  if (!command || index <= from) return undefined;
+  // The previous leader may have committed it without telling this one.
+  if (now.sound && now.before(event, (earlier) => earlier.kind === 'committed' && n(earlier.fields['to']) >= index))
+    return undefined;
   const words = CAPTIONS.committed;
   const value = shorten(command, VALUE_LENGTH_MAX);
-  const holders = plainCount(because(fields as DecisionOf<'committed'>).holders, now);
+  const counted = plainCount(because(fields as DecisionOf<'committed'>).holders, now);
+  // The stage shows every copy, also those that the leader had not counted yet.
+  const copies = now.servers.filter(
+    ({ id, snapshotIndex }) => snapshotIndex >= index || now.entry(id, index)?.term === term,
+  );
+  const holders = counted && Math.max(counted, copies.length);
   return {
     text: holders ? words.text(value, holders, now.scene.voters) : words.joint(value),
     detail: guarantee(now, words.detail),
@@ -226,9 +246,56 @@ function requestedValue(append: KeyEvent, now: Situation): string | undefined {
   return request?.fields['value'] as string | undefined;
 }
 
+/** The first committed values at or after an index. A new leader's no-op may stand before them. */
+function committedValuesFrom(index: number, now: Situation): string[] {
+  const { id, commitIndex } = now.servers.reduce((a, b) => (b.commitIndex > a.commitIndex ? b : a));
+  return now.simulation
+    .entries(id, index, SEARCHED_ENTRIES_MAX)
+    .flatMap((entry) => (entry.command && entry.index <= commitIndex ? shorten(entry.command, VALUE_LENGTH_MAX) : []));
+}
+
+/** The values of a lost entry and of the later ones of its term. A log with one of those has that entry too (P §5.3). */
+function valuesLostWith({ index, term }: EntryId, now: Situation): string[] {
+  return now.events.flatMap((event) => {
+    const first = event.kind === 'entries_appended' && (event.fields['first'] as EntryId);
+    const value = first && first.term === term && first.index >= index && requestedValue(event, now);
+    return value ? shorten(value, VALUE_LENGTH_MAX) : [];
+  });
+}
+
+const valueList = (values: string[], hasMore = values.length > NAMED_VALUES_MAX): string =>
+  WORDS.list(hasMore ? [...values.slice(0, NAMED_VALUES_MAX - 1), CAPTIONS.lost.others] : values);
+
+/** Names what is lost from an entry on, and what was committed in its place. */
+function loss(event: KeyEvent, now: Situation, entry: EntryId): Caption {
+  const words = CAPTIONS.lost;
+  const { why } = words;
+  const values = valuesLostWith(entry, now);
+  const count = Math.max(values.length, n(event.fields['last']) - entry.index + 1);
+  const [value] = values;
+  if (value === undefined)
+    return count > 1
+      ? { text: words.several(words.entries(count), count), detail: words.uncommitted(count), why }
+      : { text: words.text(CAPTIONS.entry(entry.index)), detail: words.detail, why };
+  // A client may have repeated a lost write on the other side.
+  const kept = committedValuesFrom((event.fields['first'] as EntryId).index, now).filter((it) => !values.includes(it));
+  if (count > 1 || kept.length > 1) {
+    const names = valueList(values, count > Math.min(values.length, NAMED_VALUES_MAX));
+    const keptText = kept.length > 0 ? [words.severalKept(valueList(kept), kept.length)] : [];
+    return {
+      text: words.several(names, count),
+      detail: [words.uncommitted(count), ...keptText].join(WORDS.sign.gap),
+      why,
+    };
+  }
+  return kept[0]
+    ? { text: words.kept(value, kept[0]), detail: words.keptDetail(value, kept[0]), why }
+    : { text: words.text(value), detail: words.detail, why };
+}
+
 function removed(event: KeyEvent, now: Situation, server: ServerItem): Caption | undefined {
   const first = event.fields['first'] as EntryId;
-  const append = now.before(event, (earlier) => {
+  const append = now.events.find((earlier) => {
     if (earlier.kind !== 'entries_appended') return false;
     const { index, term } = earlier.fields['first'] as EntryId;
     // The event has only the first entry's term. Later entries are known if this server appended them itself.
@@ -246,11 +313,8 @@ function removed(event: KeyEvent, now: Situation, server: ServerItem): Caption |
   const lost =
     holders.length === 0 ||
     now.servers.some((other) => other.commitIndex >= index && other.snapshotIndex < index && !holders.includes(other));
-  return {
-    text: lost && now.sound ? words.text(value) : words.deleted(value, server.id),
-    detail: words.detail,
-    why: guarantee(now, words.why),
-  };
+  if (lost && now.sound) return loss(event, now, { index, term });
+  return { text: words.deleted(value, server.id), detail: words.detail, why: guarantee(now, words.why) };
 }
 
 function redirect(now: Situation, asked: number, next: number): Caption {
@@ -292,7 +356,9 @@ function crashed(event: KeyEvent, now: Situation, { id, up }: ServerItem): Capti
     const detail = rivals.length > 1 ? CAPTIONS.rivals.text(namesOf(rivals)) : words.noHeartbeats;
     return { text: words.leader(id), detail, why: CAPTIONS.noLeader.why };
   }
-  return { text: words.text(id), detail: words.detail, why: CAPTIONS.noMajority.why };
+  // With cut links, a running majority can still be stuck behind a leader that it hears but cannot answer.
+  const detail = now.cuts().length > 0 ? leaderLinksText(now) : words.detail;
+  return { text: words.text(id), detail, why: CAPTIONS.noMajority.why };
 }
 
 const restarted = (_event: KeyEvent, _now: Situation, { id, up }: ServerItem): Caption | undefined =>
@@ -310,10 +376,12 @@ function network(event: KeyEvent, now: Situation): Caption | undefined {
       parts.length === 2 && smallest.length <= NAMED_SERVERS_MAX
         ? words.split(serverNames(smallest), smallest.length)
         : words.parts(parts.length);
-    return { text, detail: leader && now.isCutOff(leader) ? CAPTIONS.stuck.cutOff(leader.id) : words.detail, why };
+    return { text, detail: leader && now.isCutOff(leader) ? cutOffText(now, leader) : words.detail, why };
   }
-  if (now.scene.ways.some((way: Way) => way !== Way.open))
-    return { text: words.partial, detail: CAPTIONS.crashed.detail, why };
+  const cut = cutLinksText(now);
+  if (cut) return { text: cut, detail: leaderLinksText(now), why };
+  const lossy = lossyWallText(now);
+  if (lossy) return { text: lossy, detail: words.lossyDetail, why: words.lossyWhy };
   const repaired =
     ['heal', 'uncut', 'remove_wall'].includes(String(event.fields['kind'])) && now.scene.walls.count === 0;
   return repaired ? { text: words.healed, detail: words.healedDetail, why: words.healedWhy } : undefined;

@@ -49,6 +49,21 @@ export class Situation {
     return this.peers(server).length < server.votesNeeded;
   }
 
+  /** Whether a running server gets this one's messages, but cannot answer. "Reaches" would then count too few. */
+  missesAnswers({ id }: ServerItem): boolean {
+    const frame = this.simulation.look();
+    return this.servers.some(
+      (peer) => peer.up && !frame.isCut(id - 1, peer.id - 1) && frame.isCut(peer.id - 1, id - 1),
+    );
+  }
+
+  /** The directions in which no message passes. */
+  cuts(): { from: number; to: number }[] {
+    const frame = this.simulation.look();
+    const ids = this.servers.map(({ id }) => id);
+    return ids.flatMap((from) => ids.filter((to) => frame.isCut(from - 1, to - 1)).map((to) => ({ from, to })));
+  }
+
   /** The groups of servers between which no message passes, smallest first. */
   parts(): number[][] {
     const frame = this.simulation.look();

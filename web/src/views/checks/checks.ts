@@ -18,7 +18,7 @@ import type { UiController } from '../../controller/ui-controller';
 
 /** While time runs, they are looked at about this often. */
 const LOOK_MS = 250;
-const SIGNS: Readonly<Record<PropertyStatus, string>> = { holds: '✓', open: '○', off: '–', broken: '✕' };
+const SIGNS: Readonly<Record<PropertyStatus, string>> = { holds: '✓', open: '○', off: '–', undecided: '?', broken: '✕' };
 const NOTHING_ASKED: Linearizability = { asked: 0, answered: 0, unknown: 0, undecided: 0, undecided_since_us: null };
 
 export class Checks implements TabView {
@@ -90,7 +90,8 @@ export class Checks implements TabView {
       if (violation) this.evidence.set(breaks, gather(cluster, violation));
     }
     const found = breaks && this.evidence.get(breaks);
-    const broken = live.ended ? (found?.violation.property ?? '') : '';
+    const broken = (breaks && cluster.standing().violation?.property) ?? '';
+    const isPastViolation = broken !== '' && !live.ended;
     const past = marks.all.filter((mark) => mark.us <= us);
     const { options = {}, initial } = this.started;
     const checked = propertyStatuses({
@@ -102,12 +103,13 @@ export class Checks implements TabView {
       clients: this.clients,
       rulesOff: options.rules_off ?? [],
       broken,
+      isPastViolation,
     });
     render(
       html`${breaks ? evidenceCard(breaks.us, live.ended, found, chosen, this.ui) : nothing}
         <p class="checks-count">${countText(checked)}</p>
-        <p class="quiet">${CHECKS.about}</p>
-        ${this.history(broken.startsWith('Lineariz'))}
+        <p class="quiet">${isPastViolation ? CHECKS.ended : CHECKS.about}</p>
+        ${this.history(broken.startsWith('Lineariz'), isPastViolation)}
         <h3 class="head">${CHECKS.properties}</h3>
         <ul class="properties" aria-label=${CHECKS.properties}>
           ${checked.map(line)}
@@ -116,13 +118,13 @@ export class Checks implements TabView {
     );
   }
 
-  private history(broken: boolean): TemplateResult {
+  private history(broken: boolean, isPastViolation: boolean): TemplateResult {
     const words = CHECKS.clients;
-    const { kind, text } = verdict(this.clients, broken);
+    const { kind, text } = verdict(this.clients, broken, isPastViolation);
     const { asked, answered, unknown } = this.clients;
-    const sign = kind === 'none' ? 'open' : kind === 'undecided' ? 'off' : kind;
+    const sign = kind === 'none' ? 'open' : kind;
     return html`<h3 class="head">${words.head}</h3>
-      <p class=${`verdict is-${sign}`}><i aria-hidden="true">${kind === 'undecided' ? '?' : SIGNS[sign]}</i> ${text}</p>
+      <p class=${`verdict is-${sign}`}><i aria-hidden="true">${SIGNS[sign]}</i> ${text}</p>
       ${asked > 0 ? html`<p class="quiet">${words.counts(asked, answered, unknown)}</p>` : nothing}`;
   }
 }

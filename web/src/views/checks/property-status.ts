@@ -20,9 +20,11 @@ export interface Facts {
   readonly rulesOff: readonly string[];
   /** The name of the property that is broken, as its violation has it, or nothing. */
   readonly broken: string;
+  /** Whether the run has continued after its violation, without checks. */
+  readonly isPastViolation?: boolean;
 }
 
-export type PropertyStatus = 'holds' | 'open' | 'off' | 'broken';
+export type PropertyStatus = 'holds' | 'open' | 'off' | 'undecided' | 'broken';
 
 export interface Checked {
   readonly property: string;
@@ -85,12 +87,19 @@ function met(need: Need, facts: Facts): boolean {
   }
 }
 
+function statusOf(property: Property, need: Need, facts: Facts): PropertyStatus {
+  if (facts.broken === inEnglish(PROPERTIES).list[property][0]) return 'broken';
+  if (property === 'own_term_commit' && facts.rulesOff.includes('commit_only_own_term_by_count')) return 'off';
+  if (!met(need, facts)) return 'open';
+  const isAtLimit = property === 'linearizability' && facts.clients.undecided > 0;
+  return isAtLimit || facts.isPastViolation ? 'undecided' : 'holds';
+}
+
 export function propertyStatuses(facts: Facts): Checked[] {
   return (Object.keys(PROPERTY_NOTES) as Property[]).map((property) => {
     const [name, says] = PROPERTIES.list[property];
     const [section, need] = PROPERTY_NOTES[property];
-    const unchecked = property === 'own_term_commit' && facts.rulesOff.includes('commit_only_own_term_by_count');
-    const standing = facts.broken === inEnglish(PROPERTIES).list[property][0] ? 'broken' : unchecked ? 'off' : met(need, facts) ? 'holds' : 'open';
+    const standing = statusOf(property, need, facts);
     const note = standing === 'open' ? CHECKS.needs[need] : standing === 'off' ? CHECKS.needs.rule : '';
     return { property, name, says, section, standing, note };
   });
@@ -98,7 +107,7 @@ export function propertyStatuses(facts: Facts): Checked[] {
 
 /** "9 hold · 7 have nothing to check yet". */
 export function countText(checked: readonly Checked[]): string {
-  const all: readonly PropertyStatus[] = ['broken', 'holds', 'open', 'off'];
+  const all: readonly PropertyStatus[] = ['broken', 'undecided', 'holds', 'open', 'off'];
   return all
     .map((standing) => [checked.filter((one) => one.standing === standing).length, CHECKS.counts[standing]] as const)
     .filter(([count]) => count > 0)
@@ -107,11 +116,12 @@ export function countText(checked: readonly Checked[]): string {
 }
 
 /** What can be said of the clients' history: a verdict only where there is one. */
-export function verdict(clients: Linearizability, broken: boolean): { readonly kind: 'none' | 'holds' | 'undecided' | 'broken'; readonly text: string } {
+export function verdict(clients: Linearizability, broken: boolean, isPastViolation = false): { readonly kind: 'none' | 'holds' | 'undecided' | 'broken'; readonly text: string } {
   const words = CHECKS.clients;
   if (broken) return { kind: 'broken', text: words.broken };
   if (clients.asked === 0) return { kind: 'none', text: words.none };
   if (clients.undecided > 0) return { kind: 'undecided', text: words.undecided(clients.undecided, clients.undecided_since_us) };
   if (clients.answered === 0) return { kind: 'none', text: words.noAnswer };
+  if (isPastViolation) return { kind: 'undecided', text: words.ended };
   return { kind: 'holds', text: words.explained };
 }

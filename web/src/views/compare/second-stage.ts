@@ -11,7 +11,9 @@ import { Client } from '../../stage/client';
 import { EntryValues } from '../../stage/entry-values';
 import { layoutFor } from '../../stage/geometry';
 import { paint } from '../../stage/paint';
+import { ReplacedEntries } from '../../stage/replaced-entries';
 import { Scene } from '../../stage/scene';
+import { Outlines } from '../partition/outlines';
 import { paintPlates } from '../../stage/paint-plates';
 import { NOTHING_MARKED } from '../../stage/no-marks';
 import recordsStyle from '../../styles/event-records.css';
@@ -59,7 +61,9 @@ export class SecondStage<Shown extends Run = Simulation> {
   private readonly canvas = document.createElement('canvas');
   private readonly button = document.createElement('button');
   private readonly ctx: CanvasRenderingContext2D | null;
+  private readonly outlines = new Outlines();
   private readonly scene = new Scene();
+  private readonly replaced = new ReplacedEntries();
   private readonly sizes: ResizeObserver;
   private values = new EntryValues();
   private client = new Client();
@@ -119,7 +123,9 @@ export class SecondStage<Shown extends Run = Simulation> {
     canvas.width = Math.round(width * density);
     canvas.height = Math.round(height * density);
     ctx.setTransform(density, 0, 0, density, 0, 0);
-    this.painter(ctx, scene, layout, colours, NOTHING_MARKED());
+    this.painter(ctx, scene, layout, colours, { ...NOTHING_MARKED(), paintGroups: this.outlines.of(cluster, scene, layout, colours) });
+    this.replaced.read(scene, cluster);
+    this.replaced.paint(ctx, scene, layout, colours);
     this.client.read(cluster, 0);
     this.client.paint(ctx, scene, layout, colours);
     paintPlates(ctx, scene, layout, colours, plates);
@@ -130,6 +136,7 @@ export class SecondStage<Shown extends Run = Simulation> {
     this.cluster.restart(scenario);
     this.values = new EntryValues();
     this.client = new Client();
+    this.replaced.clear();
     this.painted = '';
   }
 

@@ -28,7 +28,7 @@ export interface EditorOptions {
   /** The longest text, in UTF-16 code units. */
   readonly lengthMax?: number;
   readonly wrapsLines?: boolean;
-  /** Whether `goTo` also scrolls the page around the editor. */
+  /** Whether `goTo` also scrolls the page around the editor, when the editor has the focus. */
   readonly scrollsPage?: boolean;
 }
 
@@ -46,12 +46,13 @@ const KEYS = keymap.of([
 const FILE_DROPS = EditorView.domEventHandlers({ drop: (event) => (event.dataTransfer?.files.length ?? 0) > 0 });
 
 /** CodeMirror centres a line in every ancestor that scrolls. This centres it only in the editor. */
-const OWN_SCROLLING = EditorView.scrollHandler.of((view, { head }, { y }) => {
-  if (y !== 'center') return false;
-  const { top, height } = view.lineBlockAt(head);
-  view.scrollDOM.scrollTo(0, top + (height - view.scrollDOM.clientHeight) / 2);
-  return true;
-});
+const ownScrolling = (scrollsPage = false): Extension =>
+  EditorView.scrollHandler.of((view, { head }, { y }) => {
+    if (y !== 'center' || (scrollsPage && view.hasFocus)) return false;
+    const { top, height } = view.lineBlockAt(head);
+    view.scrollDOM.scrollTo(0, top + (height - view.scrollDOM.clientHeight) / 2);
+    return true;
+  });
 
 export class Editor {
   /** It fills the height of its parent. */
@@ -145,7 +146,7 @@ export class Editor {
       [lineNumbers(), history(), indentOnInput(), bracketMatching(), closeBrackets(), search({ top: true })],
       completion(completions),
       [KEYS, FILE_DROPS, marks, look],
-      [wrapsLines ? EditorView.lineWrapping : [], scrollsPage ? [] : OWN_SCROLLING],
+      [wrapsLines ? EditorView.lineWrapping : [], ownScrolling(scrollsPage)],
       EditorState.transactionFilter.of((transaction) => (this.admits(transaction) ? transaction : [])),
       EditorView.updateListener.of((update) => {
         if (update.docChanged) this.options.onChange(this.source);

@@ -2,7 +2,7 @@
 
 import type { EntryState } from '../../engine/types';
 import { entryLabel } from '../../stage/entry-values';
-import { termHatch } from '../../ui/theme';
+import { termClasses } from '../../ui/term-classes';
 import { WORDS } from '../../i18n/format';
 import { LOGS } from '../../i18n/en/logs';
 import { cellLabel, classesOf, type EntryName, type Evidence, type Known, type LogServer, MARK, marksOf, roleText, rowLabel, termOf } from './cells';
@@ -148,5 +148,3 @@ export class RowView {
     band.choose(isChosen);
   }
 }
-
-const termClasses = (term: number): string => `t${((term - 1) % 6) + 1} h${termHatch(term)}`;

@@ -10,6 +10,7 @@ export function gapText(gap: Gap): string {
   const text = RECORDING.gaps[gap.kind] as string | ((value: unknown) => string);
   if (typeof text === 'string') return text;
   if ('event' in gap) return text(gap.event);
+  if ('run' in gap) return text(gap.run);
   if ('property' in gap) return text(PROPERTIES.list[gap.property][0]);
   return text('server' in gap ? gap.server : 'source' in gap ? gap.source.line : undefined);
 }

@@ -134,9 +134,8 @@ function paintDoubt(
   ctx.beginPath();
   if (unknown & UNKNOWN.inferred) {
     ctx.arc(x, y, radius, 0, TURN);
-    // Gaps in the rim.
-    ctx.strokeStyle = colours.stage;
-    ctx.lineWidth = Math.max(3, radius * 0.13) + unit;
+    ctx.strokeStyle = colours.ink;
+    ctx.lineWidth = 2 * unit;
     ctx.setLineDash([(radius * TURN) / 40, (radius * TURN) / 40]);
     ctx.stroke();
     ctx.setLineDash([]);

@@ -27,7 +27,12 @@ import { PROPERTY_NOTES } from '../checks/property-status';
 import { failureList } from './failures';
 import { adjustments, gapText } from './notes';
 
-const LOOKS = { violated: ['broken', '✕'], holds: ['holds', '✓'], not_checked: ['off', '–'] } as const;
+const LOOKS = {
+  violated: ['broken', '✕'],
+  undecided: ['undecided', '?'],
+  holds: ['holds', '✓'],
+  not_checked: ['off', '–'],
+} as const;
 const ORDER = Object.keys(LOOKS);
 
 interface Results {
@@ -53,6 +58,18 @@ export function causeButton(ui: UiController, cause: Cause | null | undefined): 
     ui.choose(server, false);
   };
   return html`<button type="button" data-part="go-to-cause" @click=${go}>${RECORDING.verdict.goToCause}</button>`;
+}
+
+function totalWithoutViolation(verdicts: readonly Verdict[]): { title: string; note: string; isGood: boolean } {
+  const words = RECORDING.verdict;
+  const undecided = verdicts.find(({ conclusion }) => conclusion === 'undecided');
+  if (undecided) {
+    const [name] = PROPERTIES.list[undecided.id];
+    return { title: words.undecided(name), note: undecided.gaps.map(gapText).join(WORDS.sign.gap), isGood: false };
+  }
+  const held = verdicts.filter(({ conclusion }) => conclusion === 'holds').length;
+  if (held > 0) return { title: words.holds, note: words.counts(held, verdicts.length - held), isGood: true };
+  return { title: words.unchecked, note: gapText(verdicts[0]?.gaps[0] ?? { kind: 'text_only' }), isGood: false };
 }
 
 export class Verdicts {
@@ -99,13 +116,10 @@ export class Verdicts {
     if (!current && info.failures.length > 0)
       return html`<div class="recording-row">${failures}${all}</div><p class="quiet">${limits.join(WORDS.sign.gap)}</p>`;
     if (!current) {
-      const held = verdicts.filter(({ verdict }) => verdict === 'holds').length;
-      const notes = [
-        held > 0 ? words.counts(held, verdicts.length - held) : gapText(verdicts[0]?.gaps[0] ?? { kind: 'text_only' }),
-        ...limits,
-      ];
+      const { title, note, isGood } = totalWithoutViolation(verdicts);
+      const notes = [note, ...limits];
       return html`<div class="recording-row">
-        <div class="recording-verdict" role="status">${headline ?? html`<h2 class=${held > 0 ? 'good' : ''}>${held > 0 ? words.holds : words.unchecked}</h2>`}<p class="quiet">${notes.join(WORDS.sign.gap)}</p></div>${all}
+        <div class="recording-verdict" role="status">${headline ?? html`<h2 class=${isGood ? 'good' : ''}>${title}</h2>`}<p class="quiet">${notes.join(WORDS.sign.gap)}</p></div>${all}
       </div>`;
     }
     const at = violations.indexOf(current);
@@ -139,15 +153,15 @@ export class Verdicts {
     return html`<div class="checks recorded">${guard([results, evidence, ui.choice, spokenVersion()], content)}</div>`;
   }
 
-  private row({ id, verdict, gaps }: Verdict): TemplateResult {
+  private row({ id, conclusion, gaps }: Verdict): TemplateResult {
     const [name, says] = PROPERTIES.list[id as Property];
-    const [look, sign] = LOOKS[verdict];
+    const [look, sign] = LOOKS[conclusion];
     const violation = this.results.violations.find((one) => one.id === id);
     return html`<li class=${`is-${look}`} data-property=${id}>
       <i aria-hidden="true">${sign}</i>
       <div>
         <p><b>${name}</b> <span class="section">${sectionText(PROPERTY_NOTES[id as Property][0])}</span>
-          <span class="standing">${verdict === 'holds' && gaps.length > 0 ? RECORDING.verdict.partly : CHECKS.standings[look]}</span></p>
+          <span class="standing">${conclusion === 'holds' && gaps.length > 0 ? RECORDING.verdict.partly : CHECKS.standings[look]}</span></p>
         <p class="quiet">${says}</p>
         ${violation ? html`<p>${violationText(violation)}</p>${this.causeLine(violation.cause)}<button type="button" @click=${() => this.goTo(violation)}>${CHECKS.broken.goThere}${WORDS.sign.colon}${this.where(violation.time_ms * 1_000, violation.source)}</button>` : nothing}
         ${gaps.length > 0 ? html`<p>${gaps.map(gapText).join(WORDS.sign.gap)}</p>` : nothing}
@@ -169,7 +183,7 @@ export class Verdicts {
     const { run } = this;
     const key = Number.isFinite(run.endUs) ? '' : [run.livedUs, run.eventCount, this.ui.live?.generation].join();
     if (this.cached?.key !== key) {
-      const verdicts = run.verdicts().sort((a, b) => ORDER.indexOf(a.verdict) - ORDER.indexOf(b.verdict));
+      const verdicts = run.verdicts().sort((a, b) => ORDER.indexOf(a.conclusion) - ORDER.indexOf(b.conclusion));
       this.cached = { key, info: run.info(), violations: run.violations(), verdicts };
     }
     return this.cached;

@@ -6,6 +6,7 @@ import { PAST } from '../../i18n/en/timeline';
 import { lazyPopover } from '../../commands/action-buttons';
 import type { Lazy } from '../../ui/lazy';
 import type { LazyRegistry } from '../../ui/lazy-registry';
+import { termColour } from '../../ui/theme';
 import type { BranchList } from './branch-list';
 import { layOut, markText, momentText, nearest, placeOn } from './timeline-layout';
 import { branchText } from '../../i18n/branch-text';
@@ -84,6 +85,7 @@ export class TimeLine {
         <svg class="ticks" viewBox="0 0 1000 36" preserveAspectRatio="none" aria-hidden="true">
           <path class="rail" d="M0 23H1000" />
           <path class="past" d=${`M0 23H${now * 1000}`} />
+          ${elections.filter(({ at }) => at < now).map(({ at, term }) => svg`<path class="led" stroke=${termColour(term)} d=${`M${at * 1000} 23H${now * 1000}`} />`)}
           ${forkedUs === undefined ? nothing : svg`<path class="fork" d=${`M${Math.min(1, forkedUs / livedUs) * 1000} 14V34`} />`}
           <path class="commits" d=${ticks(commits, 14, 20)} />
           <path class="inputs" d=${ticks(inputs, 26, 34)} />

@@ -12,6 +12,7 @@ import { CodeError, type Interpreter, type Load } from '../interpreter';
 import { type CodeProblem, SOURCE_LENGTH_MAX } from '../types';
 import { guest } from './guest';
 import { HOOKS, instrument } from './instrument';
+import { structuredClone } from './structured-clone';
 
 /** QuickJS asks about every 10,000 jumps and calls whether to stop. A usual step needs less than one such poll. */
 const POLLS_MAX = 100;
@@ -22,6 +23,7 @@ const STACK_BYTES_MAX = 128 << 10;
 /** In pages of 64 KiB. QuickJS counts only some of its allocations, so this is the real limit. */
 const MEMORY = { initial: 256, maximum: 1024 };
 const LOAD_PROBLEMS = ['loop', 'recursion', 'memory', 'no_class'] as const;
+const GLOBALS = `globalThis.structuredClone = Object.freeze(${String(structuredClone)});`;
 const FIRST_START = '{"server":1,"now_ms":0,"random":1,"do":"create","peers":[2,3,4,5],"disk":{}}';
 
 export async function javascriptLoader(wasm: WebAssembly.Module): Promise<Load> {
@@ -87,7 +89,7 @@ class QuickJs implements Interpreter {
     const head = `(function (Server, ${HOOKS}) { 'use strict'; `;
     const wrapped = `${head}${source}\n;return typeof Raft === 'undefined' ? undefined : Raft; })`;
     // A source can close its wrapper and run at once, so the clock and the random numbers are replaced before it.
-    const bind = context.unwrapResult(context.evalCode(this.script, 'guest.js'));
+    const bind = context.unwrapResult(context.evalCode(GLOBALS + this.script, 'guest.js'));
     const compiled = context.evalCode(wrapped, 'raft.js');
     const bound = compiled.error
       ? compiled

@@ -3,7 +3,7 @@
  * shortest run that has met a rare situation or broken a rule.
  */
 
-import type { Body, Host, Message, Model, Move, Observer, Raft, Run, Saved, World } from './types';
+import type { Host, Message, Model, Move, Observer, Raft, Run, Saved, World } from './types';
 
 /** A situation, with the shortest run that has met it. */
 interface Situation {
@@ -12,6 +12,7 @@ interface Situation {
   met: number;
   tried: number;
   latestRun: number;
+  seed: number;
   moves: readonly Move[];
   length: number;
 }
@@ -47,14 +48,17 @@ export function chooser(model: Model, random: () => number): Choose {
   function weighted<T>(list: readonly T[], weightOf: (item: T) => number): T | undefined {
     const weights = list.map(weightOf);
     let rest = random() * weights.reduce((sum, weight) => sum + weight, 0);
-    return list.find((_, at) => (rest -= weights[at] as number) < 0);
+    return list.find((_, at) => {
+      rest -= weights[at] as number;
+      return rest < 0;
+    });
   }
 
   /** A message as its receiver sees it: the receiver's role, and how terms and indexes compare. */
-  function situationOf(raft: Raft, message: Body, request: Body): number {
+  function situationOf(raft: Raft, { request, reply }: Message): number {
     const { lastLogIndex, lastIncludedIndex, prevLogIndex = 0, entries } = request;
     const index = lastLogIndex ?? lastIncludedIndex ?? prevLogIndex + (entries?.length ?? 0);
-    const says = message === request ? 1 : message.success || message.voteGranted ? 3 : 2;
+    const says = reply === undefined ? 1 : reply?.success || reply?.voteGranted ? 3 : 2;
     const role = raft.role === 'leader' ? 2 : raft.role === 'candidate' ? 1 : 0;
     const code = ((says * 3 + role) * 3 + order(request.term, raft.currentTerm)) * 3 + order(index, endOf(raft));
     return code * 2 + (index > raft.commitIndex ? 1 : 0);
@@ -65,28 +69,54 @@ export function chooser(model: Model, random: () => number): Choose {
     if (!table) known.byName.set(name, (table = []));
     let it = table[code];
     if (!it) {
-      it = table[code] = { isWarning: name === 'warning', met: 0, tried: 0, latestRun: 0, moves, length: moves.length };
+      it = table[code] = {
+        isWarning: name === 'warning',
+        met: 0,
+        tried: 0,
+        latestRun: 0,
+        seed: world.seed,
+        moves,
+        length: moves.length,
+      };
       known.all.push(it);
     }
     if (it.latestRun === runs) return;
     it.latestRun = runs;
     if (isFresh) it.met += 1;
     // A prefix that has often led nowhere gives way to a longer one.
-    if (moves.length <= it.length + (it.tried >> 4)) [it.moves, it.length] = [moves, moves.length];
+    if (moves.length > it.length + (it.tried >> 4)) return;
+    it.seed = world.seed;
+    it.moves = moves;
+    it.length = moves.length;
   }
 
+  /** The receiver of the latest message, before its call. */
+  const receiver = { situation: 0, end: 0, commit: 0 };
   const observer: Observer = {
-    before(raft, message, request) {
-      const situation = situationOf(raft, message, request);
-      let counts = arrivals.get(request.type);
-      if (!counts) arrivals.set(request.type, (counts = []));
+    before(raft, message) {
+      const situation = situationOf(raft, message);
+      const { type } = message.request;
+      if (!arrivals.has(type)) arrivals.set(type, []);
+      const counts = arrivals.get(type) as number[];
       counts[situation] = (counts[situation] ?? 0) + 1;
-      return situation;
+      receiver.situation = situation;
+      receiver.end = endOf(raft);
+      receiver.commit = raft.commitIndex;
     },
-    after: (raft, handler, situation, end, commit) =>
-      meet(handler, situation * 9 + order(endOf(raft), end) * 3 + order(raft.commitIndex, commit)),
-    sent: (raft, type) =>
-      meet(type, Math.min(2, endOf(raft) - raft.commitIndex) * 3 + Math.min(2, raft.log.length - 1)),
+    after(raft, { request }) {
+      const { situation, end, commit } = receiver;
+      // These codes are higher than those of `sent`.
+      meet(request.type, situation * 9 + order(endOf(raft), end) * 3 + order(raft.commitIndex, commit));
+    },
+    sent(raft, first) {
+      let previousType;
+      for (let at = first; at < world.sent.length; at += 1) {
+        const { request, reply } = world.sent[at] as Message;
+        if (reply !== undefined || request.type === previousType) continue;
+        previousType = request.type;
+        meet(request.type, Math.min(2, endOf(raft) - raft.commitIndex) * 3 + Math.min(2, raft.log.length - 1));
+      }
+    },
     failed: (raft) => meet('failure', raft.votedFor === null ? 1 : 2),
   };
 
@@ -123,14 +153,14 @@ export function chooser(model: Model, random: () => number): Choose {
     warn();
   }
 
-  function prefix(): readonly Move[] {
+  function prefix(): { seed: number; moves: Move[] } | undefined {
     const it = weighted(
       known.all,
       (it) => (it.isWarning ? WARNING_WEIGHT : 1 / (1 + it.met)) / Math.sqrt(1 + it.tried),
     );
-    if (!it) return [];
+    if (!it) return undefined;
     it.tried += 1;
-    return it.moves.slice(0, it.length - (random() < 0.2 ? 1 : 0));
+    return { seed: it.seed, moves: it.moves.slice(0, it.length - (random() < 0.2 ? 1 : 0)) };
   }
 
   function newStyle() {
@@ -145,12 +175,13 @@ export function chooser(model: Model, random: () => number): Choose {
   /** The rarer the situation that a message would meet, the likelier it is chosen. */
   function lateMessage(): Message | undefined {
     // A reply that arrives twice meets no rare situation, so the latest replies get a share of their own.
-    if (random() < 0.15) return pick(world.sent.filter(({ by, reply }) => reply && by === moves.length));
+    if (random() < 0.15) return pick(world.sent.filter(({ by, reply }) => reply !== undefined && by === moves.length));
     const allowsCopies = random() < 0.3;
-    return weighted(world.sent, ({ to, request, reply, life, hasArrived }) => {
+    return weighted(world.sent, (message) => {
+      const { to, request, reply, life, hasArrived } = message;
       const host = world.hosts[to - 1] as Host;
-      if ((hasArrived && !allowsCopies) || (reply && life !== host.life)) return 0;
-      return 1 / (1 + (arrivals.get(request.type)?.[situationOf(host.raft, reply ?? request, request)] ?? 0));
+      if ((hasArrived && !allowsCopies) || (reply !== undefined && life !== host.life)) return 0;
+      return 1 / (1 + (arrivals.get(request.type)?.[situationOf(host.raft, message)] ?? 0));
     });
   }
 
@@ -198,8 +229,9 @@ export function chooser(model: Model, random: () => number): Choose {
     } else if (kind === 'late') {
       const message = lateMessage();
       if (!message) return undefined;
-      const { by, from, to, request, reply } = message;
-      const key = { by, from, to, type: request.type, reply: Boolean(reply), nth: 0 };
+      const { by, from, to, request } = message;
+      const reply = message.reply !== undefined;
+      const key = { by, from, to, type: request.type, reply, nth: 0 };
       key.nth = world.sent.filter((other) => model.fits(other, key)).indexOf(message);
       [move.kind, move.key, move.server, size] = [kind, key, reply ? to : from, reply ? pick([0, size]) : 0];
       if (!reply && random() < 0.7) move.reach = 1 << to;
@@ -222,19 +254,21 @@ export function chooser(model: Model, random: () => number): Choose {
   return (servers, length, isGuided) => {
     runs += 1;
     known = knowledge[servers] ??= { byName: new Map(), all: [] };
-    world = model.reset(servers);
-    moves = isGuided && random() < 0.6 ? [...prefix()] : [];
+    const start = isGuided && random() < 0.6 ? prefix() : undefined;
+    const seed = start?.seed ?? runs;
+    world = model.reset(servers, seed);
+    moves = start?.moves ?? [];
     moves.forEach(model.perform);
     isFresh = moves.length === 0;
     if (isGuided) world.observer = observer;
     const style = newStyle();
-    for (let left = isFresh ? length : MOVES_AFTER_PREFIX; left > 0 && !world.isHarmed; left -= 1) {
+    for (let left = isFresh ? length : MOVES_AFTER_PREFIX; left > 0 && !world.isHarmed && !world.hasEnded; left -= 1) {
       const move = nextMove(style);
       if (!move) continue;
       moves.push(move);
       if (isGuided) performAndWarn(move);
       else model.perform(move);
     }
-    return [{ servers, moves }, world];
+    return [{ servers, seed, moves }, world];
   };
 }

@@ -1,9 +1,7 @@
 /** The search's loop, and its side of the exchange with raft-sim/src/hosted/whatif/search.rs. A line does at most one run. */
 
 import type { Story } from '../types';
-import type { chooser } from './chooser';
-import type { model } from './model';
-import type { shrinker } from './shrinker';
+import type { Parts } from './parts';
 import type { Run, Source, World } from './types';
 
 interface Request {
@@ -25,13 +23,9 @@ interface Proposal {
   readonly story: Story;
 }
 
-type Work<T> = Generator<({ readonly ran: true } & Partial<Proposal>) | undefined, T>;
+type Work<T> = Generator<({ readonly ran: true; readonly cut_short: boolean } & Partial<Proposal>) | undefined, T>;
 
-export function searchGuest(
-  newModel: typeof model,
-  newChooser: typeof chooser,
-  newShrinker: typeof shrinker,
-): (source: Source) => (line: string) => string {
+export function searchGuest(parts: Parts): (source: Source) => (line: string) => string {
   'use strict';
   const MOVES = 20;
   const STALL_TIMEOUTS = 8;
@@ -42,8 +36,8 @@ export function searchGuest(
   const RUNS_FOR_SHORTER = 60;
   const RUNS_FOR_DAMAGE = 300;
   const { parse, stringify } = JSON;
-  const modelOf = newModel();
-  const { shrink, storyOf } = newShrinker();
+  const modelOf = parts.model(parts);
+  const { shrink, storyOf } = parts.shrinker();
   let request: Request;
 
   /** Mulberry32. */
@@ -56,14 +50,22 @@ export function searchGuest(
 
   function* search(cluster: ReturnType<typeof modelOf>): Work<never> {
     const random = generator(request.seed);
-    const choose = newChooser(cluster, random);
+    const choose = parts.chooser(cluster, random);
+    /** Whether the present run has reached the limit of calls. */
+    let isCutShort = false;
     const replay = (run: Run): World => {
-      const world = cluster.reset(run.servers);
+      const world = cluster.reset(run.servers, run.seed);
       run.moves.forEach(cluster.perform);
       return world;
     };
     const stalls = (down = 0, delays = 1): boolean =>
-      cluster.stalls(down, generator(delays), STALL_TIMEOUTS * request.timeout_ms * request.patience);
+      cluster.stalls({
+        down,
+        random: generator(delays),
+        timeoutMs: request.timeout_ms,
+        timeouts: STALL_TIMEOUTS * request.patience,
+      });
+    const isUnsafe = (world: World): boolean => world.isHarmed || world.hasTwoLeaders;
     const harms = (run: Run): boolean => replay(run).isHarmed;
 
     function* harmStory(found: Run, isHarmed: boolean): Work<Proposal> {
@@ -89,14 +91,18 @@ export function searchGuest(
       const { servers } = request;
       const size = servers[(number >> 1) % servers.length] as number;
       const length = number < 2 * servers.length ? 0 : 1 + Math.floor(random() * 7);
-      const [{ moves }, world] = choose(size, length, false);
+      const [steps, world] = choose(size, length, false);
+      isCutShort = world.isCutShort;
+      if (isUnsafe(world)) return yield* harmStory(steps, world.isHarmed);
       let down = 0;
       for (let left = number % 2 ? (size - 1) >> 1 : 0, id = size; left > 0; id -= 1) {
         const bit = 1 << (length === 0 ? id : 1 + Math.floor(random() * size));
         if (!(down & bit)) [down, left] = [down | bit, left - 1];
       }
-      const run = { servers: size, moves, down };
-      if (!stalls(down)) return world.hasFailed && request.errors ? { claim: 'error', story: storyOf(run) } : undefined;
+      const run = { ...steps, down };
+      const isStalled = stalls(down);
+      if (isUnsafe(world)) return { claim: 'harm', story: storyOf(run) };
+      if (!isStalled) return world.failures > 0 && request.errors ? { claim: 'error', story: storyOf(run) } : undefined;
       // The replay has other delays, so a stall must not depend on them.
       const shows = (run: Run): boolean => [1, 2].every((delays) => replay(run) && stalls(run.down, delays));
       if (length === 0 && down === 0) return { claim: 'stall', story: storyOf(run) };
@@ -109,11 +115,12 @@ export function searchGuest(
       // The first size gets two runs of three, as small clusters give short stories.
       const size = servers[number % 3 === 2 && servers[1] ? 1 + (Math.floor(number / 3) % (servers.length - 1)) : 0];
       const [run, world] = choose(size as number, MOVES, true);
-      if (world.isHarmed || world.hasTwoLeaders) return yield* harmStory(run, world.isHarmed);
-      if (world.hasFailed && request.errors)
+      isCutShort = world.isCutShort;
+      if (isUnsafe(world)) return yield* harmStory(run, world.isHarmed);
+      if (world.failures > 0 && request.errors)
         return {
           claim: 'error',
-          story: storyOf(yield* shrink(run, (it) => it.moves.length > 0 && replay(it).hasFailed)),
+          story: storyOf(yield* shrink(run, (it) => it.moves.length > 0 && replay(it).failures > 0)),
         };
       if (!request.sample) return undefined;
       // The checks of properties take a step as atomic.
@@ -122,7 +129,9 @@ export function searchGuest(
 
     for (let number = 0, stallRuns = 0; ; number += 1) {
       const isStallRun = request.stalls && !request.sample && number % (number < EARLY_RUNS ? 3 : 10) === 1;
-      yield { ran: true, ...(yield* isStallRun ? stallRun(stallRuns++) : harmRun(number - stallRuns)) };
+      const proposal = yield* isStallRun ? stallRun(stallRuns) : harmRun(number - stallRuns);
+      if (isStallRun) stallRuns += 1;
+      yield { ran: true, cut_short: isCutShort, ...proposal };
     }
   }
 

@@ -14,7 +14,7 @@ export function shrinker(): Shrinker {
   const idsOf = (mask: number): number[] => [1, 2, 3, 4, 5, 6, 7, 8, 9].filter((id) => (mask >> id) & 1);
 
   /** Numbers the servers in the order in which they appear. */
-  function renumbered({ servers, moves, down }: Run): Run {
+  function renumbered({ servers, moves, down }: Run): Partial<Run> {
     const named = moves.flatMap(({ server, reach, deaf }) => [server, ...idsOf(reach), ...idsOf(deaf)]);
     const order = [...new Set([0, ...named, ...idsOf((2 << servers) - 1)])];
     const id = (old: number): number => order.indexOf(old);
@@ -27,7 +27,7 @@ export function shrinker(): Shrinker {
       deaf: mask(move.deaf),
       tornServer: id(move.tornServer),
     });
-    return { servers, moves: moves.map(moved), ...(down !== undefined && { down: mask(down) }) };
+    return { moves: moves.map(moved), ...(down !== undefined && { down: mask(down) }) };
   }
 
   function simplifications({ tornServer, reach, deaf, rounds, times, key, random }: Move): Partial<Move>[] {
@@ -47,7 +47,9 @@ export function shrinker(): Shrinker {
     function* take(change: Partial<Run>): Generator<undefined, boolean> {
       const other = { ...run, ...change };
       yield;
-      return shows(other) && Boolean((run = other));
+      if (!shows(other)) return false;
+      run = other;
+      return true;
     }
     const without = (drops: (at: number) => boolean): Partial<Run> => ({
       moves: run.moves.filter((_, at) => !drops(at)),
@@ -59,7 +61,9 @@ export function shrinker(): Shrinker {
         for (let end = run.moves.length; end > 0; end -= size)
           yield* take(without((at) => at >= end - size && at < end));
       for (let at = 0; at < run.moves.length; at += 1) {
-        for (let tried = 0, change; (change = simplifications(run.moves[at] as Move)[tried]);) {
+        for (let tried = 0; ;) {
+          const change = simplifications(run.moves[at] as Move)[tried];
+          if (!change) break;
           const moves = run.moves.map((move, other) => (other === at ? { ...move, ...change } : move));
           if (!(yield* take({ moves }))) tried += 1;
         }
@@ -70,10 +74,11 @@ export function shrinker(): Shrinker {
     }
     for (const id of idsOf(run.down ?? 0)) yield* take({ down: (run.down ?? 0) & ~(1 << id) });
     yield* take(renumbered(run));
+    yield* take({ seed: 1 });
     return run;
   }
 
-  function storyOf({ servers, moves, down }: Run): Story {
+  function storyOf({ servers, seed, moves, down }: Run): Story {
     const stepOf = ({
       kind,
       server,
@@ -102,6 +107,7 @@ export function shrinker(): Shrinker {
     return {
       version: 1,
       servers,
+      seed,
       steps: moves.map(stepOf),
       ...(down !== undefined && { quiet: { down: idsOf(down) } }),
     };

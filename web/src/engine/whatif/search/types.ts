@@ -6,6 +6,7 @@
 import type { Step } from '../types';
 
 export interface Entry {
+  readonly term: number;
   readonly command?: unknown;
 }
 
@@ -22,13 +23,13 @@ export interface Body {
 }
 
 export interface Saved {
+  currentTerm?: number;
+  votedFor?: number | null;
   log?: Entry[];
   snapshotIndex?: number;
 }
 
 export interface Raft extends Required<Saved> {
-  currentTerm: number;
-  votedFor: number | null;
   role: string;
   commitIndex: number;
 }
@@ -39,17 +40,28 @@ export interface Host {
   raft: Raft;
   /** The number of its starts. */
   life: number;
-  ledTerm: number;
+  isUp: boolean;
+  /** It crashes after this many saves of a call that has more; 0 if it does not. */
+  tearsAfter: number;
   /** Its own clock and its timers, in milliseconds. */
   now: number;
   timers: Map<string, number>;
   applied: number;
+  /** Its commit index after its latest call. */
+  commit: number;
+  /** The time of its latest call, and the number of earlier calls at that time. */
+  calledAt: number;
+  turn: number;
+  /** The partial results of draws.ts for this start and for that time. */
+  lifeDraw: bigint | undefined;
+  momentDraw: bigint | undefined;
 }
 
 export interface Message {
   readonly from: number;
   readonly to: number;
   readonly request: Body;
+  /** Undefined in a request. A handler may reply with any other value, such as `false`. */
   readonly reply: Body | undefined;
   /** That of the sender of the request. */
   readonly life: number;
@@ -76,6 +88,8 @@ export interface Move {
 
 export interface Run {
   readonly servers: number;
+  /** The seed of the servers' random numbers. */
+  readonly seed: number;
   readonly moves: readonly Move[];
   /** The servers that are down in the quiet period, if there is one. */
   readonly down?: number;
@@ -83,34 +97,49 @@ export interface Run {
 
 /** Is told of the calls of a run. */
 export interface Observer {
-  /** Returns a number for `after`. */
-  before(raft: Raft, message: Body, request: Body): number;
-  after(raft: Raft, handler: string, situation: number, end: number, commit: number): void;
-  sent(raft: Raft, type: string): void;
+  before(raft: Raft, message: Message): void;
+  after(raft: Raft, message: Message): void;
+  /** A call has sent the world's messages from this position on. */
+  sent(raft: Raft, first: number): void;
   failed(raft: Raft): void;
 }
 
 export interface World {
+  readonly seed: number;
   /** S1 is the first. */
   readonly hosts: Host[];
   readonly sent: Message[];
   /** The first command that was applied at each index, and the winner of each term. */
-  readonly applied: unknown[];
+  readonly applied: (string | null | undefined)[];
   readonly winners: Map<number, number>;
   observer: Observer | undefined;
+  /** In a quiet period, this seeds the random numbers of each call. */
+  quietSeed: (() => number) | undefined;
+  moveId: number;
   commands: number;
   calls: number;
+  failures: number;
   isHarmed: boolean;
   hasTwoLeaders: boolean;
-  hasFailed: boolean;
+  /** Whether no handler is called any more, and whether the limit of calls is the reason. */
+  hasEnded: boolean;
+  isCutShort: boolean;
+}
+
+export interface Quiet {
+  readonly down: number;
+  readonly random: () => number;
+  /** The election timeout of the unchanged Raft, and the period's length in such timeouts. */
+  readonly timeoutMs: number;
+  readonly timeouts: number;
 }
 
 export interface Model {
   /** Starts a run. */
-  reset(servers: number): World;
+  reset(servers: number, seed: number): World;
   perform(move: Move): void;
-  /** Whether a quiet period of this length has no progress. */
-  stalls(down: number, random: () => number, ms: number): boolean;
+  /** Whether a quiet period has no progress. */
+  stalls(quiet: Quiet): boolean;
   fits(message: Message, key: NonNullable<Move['key']>): boolean;
   /** The run so far. */
   current(): Run;

@@ -202,7 +202,9 @@ export class ClusterRun extends RecordedRun {
 
   override verdicts(): Verdict[] {
     const violated = this.violations().map(({ id }) => id);
-    return super.verdicts().map((one) => (violated.includes(one.id) ? { ...one, verdict: 'violated', gaps: [] } : one));
+    return super
+      .verdicts()
+      .map((one) => (violated.includes(one.id) ? { ...one, conclusion: 'violated', gaps: [] } : one));
   }
 
   private wiredInputs(): WiredInputs {

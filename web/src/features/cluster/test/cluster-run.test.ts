@@ -151,7 +151,7 @@ test('a violation stays reported when its window is gone, and so does one that o
       ['log_matching', null],
     ],
   );
-  assert.equal(run.verdicts().filter(({ verdict }) => verdict === 'violated').length, 2);
+  assert.equal(run.verdicts().filter(({ conclusion }) => conclusion === 'violated').length, 2);
 });
 
 test('a drag is shown at once, sends only its latest step, and keeps its place among other inputs', async (t) => {

@@ -68,7 +68,9 @@ function stepsOf(input: Input, hands: Hands): string[] {
         { mouse: how.drag, touch: how.dragFinger, keys: how.wallKeys(ACTION_NAMES.part, MENU.server.links) }[device],
       ];
     case 'remove_wall':
-      return [device === 'keys' ? how.tabToWall : point(how.theWall, device), press('remove-wall', device)];
+      return device === 'keys'
+        ? [how.tabToWall, press('remove-wall', device)]
+        : [point(how.theWall, device), how.press('×')];
     default:
       return inMenu(input, server, hands);
   }

@@ -57,7 +57,6 @@ function openRun(ui: UiController, { scenario, crashUs, endUs }: Replay): void {
         ],
       },
     });
-    ui.emit('closeFirstScreen');
     ui.emit('runTo', { time_us: endUs });
   });
 }

@@ -37,7 +37,13 @@ export const SOLVER = translatable({
     commit: (index: number) => `commit ${index}`,
     down: 'down',
   },
-  legend: { certain: 'certain to survive', open: 'open', doomed: 'doomed', wins: 'can win next' },
+  legend: {
+    committed: 'committed',
+    certain: 'certain to survive',
+    open: 'open',
+    doomed: 'doomed',
+    wins: 'can win next',
+  },
   edit: {
     append: (server: number) => `Append an entry to S${server}`,
     lower: 'Term −',
@@ -139,7 +145,7 @@ export const SOLVER = translatable({
   },
   quiz: {
     start: 'Quiz me',
-    head: (seed: number) => `Question ${seed}`,
+    head: 'Log quiz',
     ask: {
       possible: 'Can Raft produce these logs?',
       winners: 'Which servers can win the next election?',

@@ -36,7 +36,7 @@ export const SOLVER: typeof en.SOLVER = {
     commit: (index) => `已提交到 ${index}`,
     down: '已崩溃',
   },
-  legend: { certain: '必定保留', open: '未定', doomed: '必定丢失', wins: '下次可能当选' },
+  legend: { committed: '已提交', certain: '必定保留', open: '未定', doomed: '必定丢失', wins: '下次可能当选' },
   edit: {
     append: (server) => `给 S${server} 追加一个条目`,
     lower: '任期 −',
@@ -131,7 +131,7 @@ export const SOLVER: typeof en.SOLVER = {
   },
   quiz: {
     start: '考考我',
-    head: (seed) => `第 ${seed} 题`,
+    head: '日志测验',
     ask: {
       possible: 'Raft 可能产生这些日志吗？',
       winners: '哪些服务器可能赢得下一次选举？',

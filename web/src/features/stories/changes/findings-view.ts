@@ -18,11 +18,14 @@ export function problemIn({ problem, findings }: Search): Problem | undefined {
   return findings?.comparison ? problemAtEnd(findings.comparison.changed.ending) : undefined;
 }
 
+const isUndecided = (findings?: Findings): boolean => findings?.verdict === 'no_harm_found' && Boolean(findings.doubts);
+
 /** One sentence for screen readers. It has no count of runs, which changes all the time. */
 export function announcement(search: Search): string {
   const { findings, problem } = search;
   if (problem) return problemOf(problem).headline;
   if (!findings) return '';
+  if (isUndecided(findings)) return OUTCOMES.undecided;
   return joined(OUTCOMES.verdicts[findings.verdict], findings.comparison ? endingOf(findings.comparison).off : '');
 }
 
@@ -32,7 +35,7 @@ function verdictView(findings: Findings): TemplateResult {
     const remark = comparison && remarkOf(comparison);
     return html`<h3>${runsText(findings)}</h3>
       ${remark ? html`<p>${OUTCOMES.remark(remark)}</p>` : nothing}
-      <p class="quiet">${OUTCOMES.noProof}</p>`;
+      ${findings.doubts ? nothing : html`<p class="quiet">${OUTCOMES.noProof}</p>`}`;
   }
   const { off, detail, on } = endingOf(comparison);
   return html`<h3>${OUTCOMES.verdicts[verdict]}</h3>
@@ -48,7 +51,9 @@ function statusView({ findings, problem, obstacle }: Search): TemplateResult {
     return html`<h3>${headline}</h3>${message ? html`<p>${message}</p>` : nothing}`;
   }
   if (!findings) return html`<h3>${OUTCOMES.starting}</h3>`;
-  return html`${verdictView(findings)} ${findings.assumes_five ? html`<p class="quiet">${OUTCOMES.onlyFive}</p>` : nothing}`;
+  return html`${verdictView(findings)}
+    ${findings.doubts?.map(({ kind }) => html`<p>${OUTCOMES.doubts[kind]}</p>`)}
+    ${findings.assumes_five ? html`<p class="quiet">${OUTCOMES.onlyFive}</p>` : nothing}`;
 }
 
 function searchButton(search: Search): unknown {
@@ -61,8 +66,9 @@ export function findingsView(search: Search, actions: FindingsActions): Template
   const { findings, problem } = search;
   const comparison = problem ? undefined : findings?.comparison;
   const line = problemIn(search)?.line;
+  const verdict = isUndecided(findings) ? 'undecided' : findings?.verdict;
   const watch = actions.isOpeningStory ? ASKING.opening : ASKING.story;
-  return html`<div class="change-answer" data-verdict=${problem ? 'throws' : (findings?.verdict ?? nothing)}>${statusView(search)}</div>
+  return html`<div class="change-answer" data-verdict=${problem ? 'throws' : (verdict ?? nothing)}>${statusView(search)}</div>
     <div class="change-buttons">
       ${comparison ? button('change-story', 'primary', watch, () => actions.play(comparison)) : nothing}
       ${line ? button('change-line', '', OUTCOMES.atLine(line), () => actions.goToLine(line)) : nothing}

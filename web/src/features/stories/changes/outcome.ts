@@ -50,7 +50,8 @@ function headline(ending: Ending): string {
 export const remarkOf = ({ changed, unchanged }: Comparison): string | undefined =>
   stepTexts({ off: changed, on: unchanged }).find(({ violates }) => violates)?.violates;
 
-function detail({ changed: { ending, steps }, story, verdict }: Comparison): string {
+function detail({ changed: { ending, steps, pattern }, story, verdict }: Comparison): string {
+  if (pattern) return HOSTED.stall.pattern(pattern);
   if (verdict === 'no_harm_found') return steps.some(({ violates }) => violates) ? OUTCOMES.onlyViolated : '';
   if (ending.kind === 'harm' && ending.harm.kind === 'lost_write') {
     const { leader, instead, index, command } = ending.harm;
@@ -128,7 +129,8 @@ export function storyAsText(heading: readonly string[], hunks: readonly Hunk[], 
 }
 
 /** What the runs so far have not shown. */
-export function runsText({ verdict, runs }: Findings): string {
+export function runsText({ verdict, runs, doubts }: Findings): string {
   const count = runs.toLocaleString('en');
+  if (doubts) return OUTCOMES.undecidedIn(count);
   return verdict === 'no_harm_found' ? OUTCOMES.noHarmIn(count) : OUTCOMES.goesOn(count);
 }

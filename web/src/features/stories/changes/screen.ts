@@ -92,7 +92,6 @@ export abstract class Screen {
     const takesFocus = ui.ownsPage || ui.element.matches(':focus-within');
     showSimulation(ui);
     ui.pause();
-    ui.emit('closeFirstScreen');
     for (const sheet of [storyStyles, styles]) adopt(ui.renderRoot, sheet);
     if (!subscribed.has(ui)) ui.subscribe({ runReplaced: () => ui.lesson instanceof Screen && ui.lesson.close() });
     subscribed.add(ui);

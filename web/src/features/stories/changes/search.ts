@@ -6,11 +6,7 @@ import type { CodeProblem } from '../../../engine/interpreters/types';
 import { WhatIfClient } from '../../../engine/whatif/client';
 import type { Findings, SearchOptions, Variant, Verdict } from '../../../engine/whatif/types';
 import { messageOf } from '../../../ui/errors';
-
-/** From the mildest to the worst. */
-const VERDICTS: readonly Verdict[] = ['no_harm_found', 'slower', 'throws', 'stalls', 'unsafe'];
-
-const weightOf = ({ verdict, comparison }: Findings): number => 2 * VERDICTS.indexOf(verdict) + (comparison ? 1 : 0);
+import { combined } from './combined';
 
 export class Search {
   findings: Findings | undefined;
@@ -42,8 +38,7 @@ export class Search {
     const isCurrent = (): boolean => round === this.round;
     const take = (findings: Findings): void => {
       if (!isCurrent()) return;
-      const worst = earlier && !findings.is_final && weightOf(earlier) >= weightOf(findings) ? earlier : findings;
-      this.findings = { ...worst, runs: (earlier?.runs ?? 0) + findings.runs };
+      this.findings = combined(earlier, findings);
       if (this.isDone) this.pause();
       if (this.ui.disposed) this.end();
       this.ui.invalidate();

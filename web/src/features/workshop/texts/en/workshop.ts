@@ -84,7 +84,7 @@ export const WORKSHOP = translatable({
   },
   fromStart: 'From the start',
   takeOver: 'Take over',
-  takeOverAbout: 'Crash servers, propose commands and cut the network from this moment on',
+  takeOverAbout: 'Crash servers, write values and cut the network from this moment on',
   backToTest: 'Back to the test',
   origins: {
     role: (line: number) => `Role set by your line ${line}`,

@@ -72,7 +72,7 @@ export const WORKSHOP: typeof en.WORKSHOP = {
   },
   fromStart: '从头播放',
   takeOver: '接管',
-  takeOverAbout: '从此刻起，自己让服务器崩溃、提议命令、切断网络',
+  takeOverAbout: '从此刻起，自己让服务器崩溃、写入值、切断网络',
   backToTest: '回到测试',
   origins: {
     role: (line) => `角色由第 ${line} 行设置`,

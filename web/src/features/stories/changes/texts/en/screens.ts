@@ -86,6 +86,15 @@ export const OUTCOMES = translatable({
   noHarmIn: (runs: string) => `No harm found in ${runs} runs.`,
   goesOn: (runs: string) => `Nothing worse found in ${runs} runs.`,
   noProof: 'That is no proof: rare harm can take minutes to find, or be missed.',
+  undecided: 'Undecided',
+  undecidedIn: (runs: string) => `Undecided after ${runs} runs.`,
+  doubts: {
+    refuted_harm:
+      'The search saw harm that the replay did not repeat. Search longer, and check that the servers share no objects.',
+    cut_short: 'Some runs ended early, because the servers send too many messages.',
+    stalls_abandoned: 'The search for stalls ended early, because no replay confirmed one.',
+    errors_abandoned: 'The search for errors ended early, because no replay confirmed one.',
+  },
   onlyFive: 'This code does not work with two of three servers, so only five servers are searched.',
   remark: (property: string) => `One run violates ${property}, but nobody is hurt in it.`,
   onlyViolated: 'The violated properties are means of preventing harm. A violation alone hurts nobody.',
@@ -140,7 +149,7 @@ export const CHANGE_STORY = translatable({
   copied: 'Copied.',
   notCopied: 'The browser did not allow copying.',
   takenOver: 'The run is yours, and the servers still run the changed code.',
-  refused: 'This is not available with changed code. You can propose, crash, restart and cut links.',
+  refused: 'This is not available with changed code. You can write, crash, restart and cut links.',
   again: 'Back to the story',
 });
 

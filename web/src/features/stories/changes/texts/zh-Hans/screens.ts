@@ -76,6 +76,14 @@ export const OUTCOMES: typeof en.OUTCOMES = {
   noHarmIn: (runs) => `运行了 ${runs} 次，没有找到损害。`,
   goesOn: (runs) => `运行了 ${runs} 次，没有找到更严重的后果。`,
   noProof: '这不是证明：罕见的损害可能要几分钟才能找到，也可能漏掉。',
+  undecided: '无法判定',
+  undecidedIn: (runs) => `运行了 ${runs} 次，仍无法判定。`,
+  doubts: {
+    refuted_harm: '搜索发现了损害，但重放没有复现。请继续搜索，并检查服务器之间是否共用了对象。',
+    cut_short: '服务器发送的消息太多，部分运行提前结束。',
+    stalls_abandoned: '重放没有证实任何停滞，已不再搜索停滞。',
+    errors_abandoned: '重放没有证实任何错误，已不再搜索错误。',
+  },
   onlyFive: '这份代码在 3 台服务器只剩 2 台时无法工作，所以只搜索 5 台的集群。',
   remark: (property) => `有一次运行破坏了“${property}”，但没有造成损害。`,
   onlyViolated: '被破坏的性质只是防止损害的手段，破坏本身并不是损害。',
@@ -129,7 +137,7 @@ export const CHANGE_STORY: typeof en.CHANGE_STORY = {
   copied: '已复制。',
   notCopied: '浏览器不允许复制。',
   takenOver: '现在由你操作，服务器运行的仍是改动后的代码。',
-  refused: '运行改动后的代码时不支持此操作。可以提议、崩溃、重启和切断链路。',
+  refused: '运行改动后的代码时不支持此操作。可以写入、崩溃、重启和切断链路。',
   again: '重看过程',
 };
 

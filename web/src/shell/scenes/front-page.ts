@@ -1,0 +1,65 @@
+import { featureOfAttributes, featureOfParameters } from '../../controller/feature';
+import type { UiController } from '../../controller/ui-controller';
+import { SPEED } from '../../engine/player';
+import { lastVisit, PLAYING, storeVisit } from '../../storage/last-visit';
+import type { Lazy } from '../../ui/lazy';
+import type { LazyRegistry } from '../../ui/lazy-registry';
+import type { Invitation } from './invitation';
+
+/** The attribute `first-screen`: starts the cluster or restores the last visit, and shows the card. */
+export class FrontPage {
+  /** Undefined unless the visit began here. */
+  invitation: Lazy<Invitation> | undefined;
+  private requested: unknown;
+
+  constructor(
+    private readonly ui: UiController,
+    private readonly parts: LazyRegistry,
+  ) {}
+
+  /** Does nothing if a run is named. Returns what the first render has to wait for. */
+  begin(): Promise<unknown> | undefined {
+    const { ui, parts } = this;
+    const { element, ownsPage } = ui;
+    const inAddress = featureOfParameters(ui);
+    if (!element.matches('[first-screen]:not([src],[readonly],[autoplay])') || element.getAttribute('scenario'))
+      return undefined;
+    if ((ownsPage && top !== self) || (inAddress && !inAddress.guides)) return undefined;
+    if (ownsPage) ui.subscribe({ pageHidden: () => this.store() });
+    if ((ownsPage && location.hash) || inAddress || featureOfAttributes(ui)) return undefined;
+
+    const visit = ownsPage ? lastVisit(() => localStorage) : '';
+    this.invitation = parts.quiet(async () => new (await import('./invitation')).Invitation(ui, !visit));
+    if (visit.includes('#'))
+      return import('./restore-visit').then(({ restoreVisit }) => restoreVisit(ui, visit), parts.reportIfBug);
+    if (ownsPage && !visit) {
+      playLive(ui);
+    }
+    return undefined;
+  }
+
+  /** The card loads after the engine, so that it does not delay the first frame. An embedded element shows it until it is used. */
+  card(isCalm: boolean): unknown {
+    const { ownsPage, live, time, isUsed, sceneTitle, lesson, recording } = this.ui;
+    const isShown = ownsPage ? isCalm : !(time || isUsed || sceneTitle || lesson || recording);
+    if (isShown && live) this.requested ??= this.invitation?.want();
+    return this.invitation?.part?.render(isShown);
+  }
+
+  /** A visitor who has only watched is still new at the next visit. */
+  private store(): void {
+    const { ui } = this;
+    if (ui.recording || ui.lesson) return;
+    const hasOnlyWatched = !ui.isUsed && !ui.live?.runs && (ui.playing || !ui.time);
+    storeVisit(
+      () => localStorage,
+      () => (hasOnlyWatched ? '' : ui.speed + (ui.playing ? PLAYING : '') + ui.linkFragment()),
+    );
+  }
+}
+
+/** Plays the free playground at the front page's speed, unless the user has chosen a speed or reduced motion. */
+export function playLive(ui: UiController): void {
+  if (ui.speed === SPEED.opening) ui.speed = SPEED.live;
+  if (!matchMedia('(prefers-reduced-motion: reduce)').matches) ui.play();
+}
