@@ -5,7 +5,8 @@
 //! - header: the event count (a trace has other events) and the addresses; walls and links;
 //! - servers: timers, `saving`, `snapshot_bytes`, `ails`, pauses, the answers to Pre-Votes, and positions after a drag;
 //! - followers: `flow`, `on_the_way` and `next_index`, which also changes with each send, without a `progress` event;
-//! - messages: `entries`, the verdicts of Pre-Vote and ReadIndex replies, copies, and all that are never received.
+//! - messages: `entries`, the verdicts of Pre-Vote and ReadIndex replies, all that are never received, and duplicated
+//!   ones, because a trace does not show which copy arrives.
 //!
 //! Other lanes are unknown for a while. The comparisons below say when.
 #![allow(clippy::unwrap_used)]
@@ -16,7 +17,7 @@ use raft_core::Time;
 use raft_sim::recording::{Options, Recorder};
 use raft_sim::soak::profiles::Plan;
 use raft_sim::trace::{Line, TraceEvent};
-use raft_sim::{Input, Moment, Node, Scenario, World};
+use raft_sim::{EventKind, Input, Moment, Node, Scenario, World};
 use wasm_bindgen_test::{console_log, wasm_bindgen_test};
 
 use super::{ENTRY_SLOTS, Frame, RecordedFrame};
@@ -50,13 +51,23 @@ struct Traced {
     /// By message number: the number of its `send` event, and the time of its `receive`.
     sends: BTreeMap<u64, u32>,
     receives: BTreeMap<u64, Time>,
+    /// The messages that the network has copied.
+    duplicated: BTreeSet<u64>,
     recorder: Recorder,
 }
 
 fn traced(scenario: Scenario) -> Traced {
     let (mut world, header) = World::traced(scenario).unwrap();
-    world.observe(false);
-    let steps: Vec<_> = (0..STEPS_MAX).map_while(|_| world.step_event().then(|| world.take_trace())).collect();
+    let (mut steps, mut duplicated, mut last_record) = (Vec::new(), BTreeSet::new(), 0);
+    while steps.len() < STEPS_MAX && world.step_event() {
+        steps.push(world.take_trace());
+        for record in world.events_since(last_record) {
+            last_record = record.number;
+            if let EventKind::Duplicated { copy_of, .. } = record.happening {
+                duplicated.insert(copy_of);
+            }
+        }
+    }
     let (mut sends, mut receives, mut text) = (BTreeMap::new(), BTreeMap::new(), header.to_json() + "\n");
     for (number, line) in (1..).zip(steps.iter().flatten()) {
         text += &(line.to_json() + "\n");
@@ -70,7 +81,7 @@ fn traced(scenario: Scenario) -> Traced {
     recorder.push(text.as_bytes()).unwrap();
     while !recorder.finish().unwrap() {}
     recorder.recording_mut().extend(world.now());
-    Traced { steps, sends, receives, recorder }
+    Traced { steps, sends, receives, duplicated, recorder }
 }
 
 impl Comparison {
@@ -97,9 +108,8 @@ impl Comparison {
             let recorded = &recorded.frame;
             for line in &lines {
                 let Some(server) = line.fact.server().map(|id| &run.servers[id.0 as usize - 1]) else { continue };
-                // The content of a copy is unknown. A Pre-Vote that has waited for the disk may be out of date.
+                // A Pre-Vote that has waited for the disk may be out of date.
                 let misleads = match &line.fact {
-                    TraceEvent::Receive(_, message) => !traced.sends.contains_key(message),
                     TraceEvent::Send { kind: Some(kind), .. } => kind == "PreVote" && server.role != PRE_CANDIDATE,
                     _ => false,
                 };
@@ -153,7 +163,7 @@ impl Comparison {
     }
 
     fn messages(&mut self, run: &Frame, recorded: &Frame, traced: &Traced) {
-        for run in &run.messages {
+        for run in run.messages.iter().filter(|message| !traced.duplicated.contains(&message.id.into())) {
             let id = u64::from(run.id);
             let (Some(&send), Some(&received)) = (traced.sends.get(&id), traced.receives.get(&id)) else { continue };
             let Ok(at) = recorded.messages.binary_search_by_key(&send, |message| message.id) else {
