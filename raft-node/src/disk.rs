@@ -53,7 +53,10 @@ fn locked(dir: &Path, attempt: Result<(), TryLockError>, lock: Option<File>) -> 
     match attempt {
         Ok(()) => Ok(LockedDir { path: dir.to_owned(), _lock: lock }),
         Err(TryLockError::WouldBlock) => {
-            bail!("another process uses {}; each server needs its own folder", dir.display())
+            bail!(
+                "another process uses {}; each server needs its own folder. If that is its server, stop it",
+                dir.display()
+            )
         }
         Err(TryLockError::Error(error)) => Err(error).with_context(context),
     }

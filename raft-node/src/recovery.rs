@@ -15,7 +15,7 @@ use raft_core::{Configuration, Durable, EntryId, Index, Log, Payload, ServerId, 
 use serde::{Deserialize, Serialize};
 
 use crate::disk::{self, LockedDir};
-use crate::identity::Identity;
+use crate::identity::{Identity, REFUSAL_FILE};
 use crate::records::Content;
 use crate::rivals::Search;
 use crate::store::{Operation, Store};
@@ -115,12 +115,23 @@ impl Survivor {
     }
 }
 
+/// Locking would create a mistyped folder.
+fn require_folder(settings: &Settings) -> Result<(), Error> {
+    ensure!(
+        settings.dir.is_dir(),
+        "there is no folder {}; expected a member's folder in --dir",
+        settings.dir.display()
+    );
+    Ok(())
+}
+
 /// Describes what [`recover`] would take from a stopped server's folder, and changes nothing.
 ///
 /// # Errors
 /// Fails if the folder is in use, has no entries or is damaged.
 pub fn inspect(settings: &Settings) -> Result<String, Error> {
     settings.check()?;
+    require_folder(settings)?;
     let survivor = Survivor::read(settings, &disk::lock_for_reading(&settings.dir)?)?;
     let EntryId { index, term } = survivor.position();
     let (server, keys, explanation) = (ServerId(settings.id), survivor.store.len(), survivor.explain_position());
@@ -154,6 +165,7 @@ pub fn restore(settings: &Settings, backup: &Path) -> Result<(), Error> {
 /// Fails if the folder is in use, has no entries, is damaged or cannot be written.
 pub fn recover(settings: &Settings) -> Result<(), Error> {
     settings.check()?;
+    require_folder(settings)?;
     let dir = disk::lock(&settings.dir)?;
     let survivor = Survivor::read(settings, &dir)?;
     let (position, keys) = (survivor.position(), survivor.store.len());
@@ -174,6 +186,10 @@ pub fn recover(settings: &Settings) -> Result<(), Error> {
     }
     if let Some(copy) = dir.latest_old_files()? {
         report(format_args!("{} has the old files", copy.display()));
+    }
+    let refusal = settings.dir.join(REFUSAL_FILE);
+    if refusal.exists() {
+        report(format_args!("{} still prevents a start. Stop the other cluster, and delete it", refusal.display()));
     }
     warn_of_peers(settings)
 }

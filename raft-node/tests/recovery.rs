@@ -122,6 +122,9 @@ fn a_wrong_file_or_folder_is_refused_and_nothing_changes() {
         fs::write(cluster.dir.join("backup"), content).unwrap();
         assert_refuses(with(&cluster, 2, &["--restore", "backup"]), error);
     }
+    assert_refuses(with(&cluster, 2, &["--recover"]), "there is no folder 2");
+    assert!(!cluster.folder(2).exists());
+    fs::create_dir(cluster.folder(2)).unwrap();
     assert_refuses(with(&cluster, 2, &["--recover"]), "2 has no entries");
     assert!(!cluster.log_path(2).exists());
     assert_refuses(with(&cluster, 1, &["--recover"]), "another process uses 1");
@@ -174,7 +177,7 @@ fn an_inspection_changes_nothing_even_with_a_torn_record() {
         command.arg("--inspect");
         command
     };
-    assert_refuses(inspect(&cluster, 1), "another process uses 1");
+    assert_refuses(inspect(&cluster, 1), "If that is its server, stop it");
     cluster.kill(1);
     fs::remove_file(cluster.folder(1).join("lock")).unwrap();
     fs::File::options().append(true).open(cluster.log_path(1)).unwrap().write_all(&[1]).unwrap();
@@ -183,7 +186,7 @@ fn an_inspection_changes_nothing_even_with_a_torn_record() {
     assert!(printed.contains("torn") && printed.contains("index 2. Number of keys: 1"), "{printed}");
     assert!(files_in(&cluster.folder(1)) == before);
 
-    assert_refuses(inspect(&cluster, 2), "2 has no entries");
+    assert_refuses(inspect(&cluster, 2), "there is no folder 2");
     assert!(!cluster.folder(2).exists());
 }
 
@@ -198,6 +201,11 @@ fn a_repeated_recovery_changes_nothing_until_a_client_writes() {
         assert!(files_in(&cluster.folder(1)) == before);
     };
     assert_repeats(&cluster);
+
+    let refusal = cluster.folder(1).join("refused.txt");
+    fs::write(&refusal, "a second cluster runs").unwrap();
+    assert!(prepare_folder(&cluster, 1, &["--recover"]).contains("refused.txt still prevents a start"));
+    fs::remove_file(refusal).unwrap();
 
     // Version 0.1.3 wrote the same files without this field.
     let path = cluster.folder(1).join("identity.json");
