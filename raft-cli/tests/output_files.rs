@@ -29,7 +29,8 @@ const WRITERS: [&str; 8] = [
 fn a_file_of_another_kind_is_not_replaced() {
     let folder = Folder::new("other-kind");
     let recording = r#"{"raft_trace":1,"servers":3,"about":"etcd/raft"}"#;
-    for content in [MINE, VIOLATING, recording, "{\"servers\":3,}", "notes\n", "\0\0\0\0\u{1}"] {
+    let unnamed = r#"{"raft_trace":1,"servers":3,"observed":["send","apply"]}"#;
+    for content in [MINE, VIOLATING, recording, unnamed, "{\"servers\":3,}", "notes\n", "\0\0\0\0\u{1}"] {
         folder.write("mine.json", content);
         for writer in WRITERS {
             assert_contains(&folder.refuses(&format!("{writer} mine.json"), "mine.json"), "error: mine.json: ");

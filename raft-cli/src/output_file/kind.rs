@@ -4,7 +4,7 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use serde_json::Value;
+use serde_json::{Value, json};
 
 use crate::figure::mark;
 use crate::load::decode;
@@ -87,9 +87,17 @@ fn trace_header(text: &str) -> Option<Value> {
     serde_json::from_str(text.lines().next()?).ok().filter(|header: &Value| header["raft_trace"].is_u64())
 }
 
-/// The recording of another program may be the only copy. The traces of `test` name no origin.
+/// The recording of another program may be the only copy.
 fn is_simulated(header: &Value) -> bool {
-    header["about"].as_str().is_none_or(|about| about.is_empty() || about.starts_with("raft-sim "))
+    header["about"].as_str().is_some_and(|about| about.starts_with("raft-sim ")) || is_header_of_test(header)
+}
+
+/// The traces of `test` name no origin, so their whole header is compared.
+fn is_header_of_test(header: &Value) -> bool {
+    [json!(["send", "apply"]), json!(["send", "apply", "save"])].into_iter().any(|observed| {
+        *header
+            == json!({"raft_trace": 1, "servers": header["servers"], "observed": observed, "own_term_commit": false})
+    })
 }
 
 /// Only people add expectations.
