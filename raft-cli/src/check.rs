@@ -15,7 +15,7 @@ use crate::args::Check;
 use crate::error::Error;
 use crate::leaderships::{Table, quote};
 use crate::leaderships_json;
-use crate::output::escape;
+use crate::output::{counted, escape};
 use crate::trace_input::{self, place};
 use crate::{Verdict, write_line};
 
@@ -139,8 +139,15 @@ pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error
     Ok(match trace.conclusion() {
         // The result for a log is its table of leaders, also if it has no terms to check.
         Conclusion::NotChecked if is_log(&trace) => Verdict::Holds,
+        // This flag asks for the result of the other lines.
+        Conclusion::Undecided if args.input.keep_going && is_decided_without_skipped_events(&trace) => Verdict::Holds,
         conclusion => conclusion.into(),
     })
+}
+
+fn is_decided_without_skipped_events(trace: &Trace) -> bool {
+    let mut gaps = trace.verdicts().into_iter().flat_map(|verdict| verdict.gaps);
+    gaps.all(|gap| gap == Gap::SkippedEvents || !gap.is_undecided())
 }
 
 /// Whether the input is the ordinary log of a system.
@@ -185,10 +192,11 @@ fn outcome<'a>(trace: &'a Trace, table: &'a LeadershipTable, files: &[PathBuf]) 
 
 /// Lines that report what was read, corrected and skipped. They are not escaped.
 pub(crate) fn describe_input(trace: &Trace, files: &[PathBuf]) -> Vec<String> {
-    let mut lines =
-        vec![format!("{} lines, {} events, {} initial servers", trace.lines, trace.len(), trace.header.servers)];
+    let counts =
+        [(trace.lines, "line"), (trace.len() as u64, "event"), (trace.header.servers.into(), "initial server")];
+    let mut lines = vec![counts.map(|(count, noun)| counted(count, noun)).join(", ")];
     if trace.format != Format::RaftTrace || trace.lines_used != trace.lines {
-        lines.push(format!("format: {}, {} lines used", trace.format.name(), trace.lines_used));
+        lines.push(format!("format: {}, {} used", trace.format.name(), counted(trace.lines_used, "line")));
     }
     if trace.run_names.len() > 1 {
         lines.push(format!("run {} of {} is shown; --run N shows another:", trace.run, trace.runs));
@@ -197,7 +205,8 @@ pub(crate) fn describe_input(trace: &Trace, files: &[PathBuf]) -> Vec<String> {
         lines.extend((trace.run_names.len() > LISTED_MAX).then(|| "  `check --json` lists all runs".to_owned()));
     } else if trace.runs > 1 {
         let others = if trace.findings.is_empty() { "" } else { " (--run N checks another)" };
-        lines.push(format!("run {} of {}: {}{others}", trace.run, trace.runs, trace.header.about));
+        let colon = if trace.header.about.is_empty() { "" } else { ": " };
+        lines.push(format!("run {} of {}{colon}{}{others}", trace.run, trace.runs, trace.header.about));
     }
     let names = (1..).zip(&trace.names).filter(|(server, name)| server.to_string() != **name);
     let describe = |(server, name)| match trace.member_name(ServerId(server)) {
@@ -245,6 +254,11 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
             writeln!(out, "If all servers share one clock, that is a violation: check again with --one-clock.")?;
         }
     }
+    if let Some((source, key)) = trace.first_undecided_read() {
+        let (line, key) = (escape(place(files, source)), escape(key));
+        writeln!(out, "line {line}: the search for an order that explains this read of {key} reached its limit.")?;
+        writeln!(out, "Use distinct values, more keys or fewer clients. docs/checks.md lists the limits.")?;
+    }
     for evidence in Evidence::all(trace) {
         write_evidence(&evidence, files, out)?;
     }
@@ -262,8 +276,10 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
 
 /// The text after a verdict.
 fn gaps_text(trace: &Trace, verdict: &PropertyVerdict) -> String {
-    if let Some(gap) = verdict.gaps.iter().find(|gap| matches!(gap, Gap::UndecidedRun { .. })) {
-        return format!(": {gap}; --run N shows it");
+    for gap in &verdict.gaps {
+        if let Gap::UndecidedRun { run } = gap {
+            return format!(": {gap}; --run {run} shows it");
+        }
     }
     match verdict.in_words() {
         Known::Holds { but } if but.is_empty() || (is_log(trace) && trace.skipped_count == 0) => String::new(),

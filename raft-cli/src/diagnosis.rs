@@ -7,6 +7,7 @@ use raft_core::{Index, ServerId, Tally, Term, Time};
 use raft_sim::{Node, RefusedInput, UnansweredRequests, World};
 use serde::Serialize;
 
+use crate::output::counted;
 use crate::run::milliseconds;
 
 /// The fields are documented in docs/run.md.
@@ -135,8 +136,4 @@ fn describe(Tally { voters, old }: Tally) -> String {
         Some(old) => format!("new voters: {new}; old voters: {} connected, {} needed", old.have, old.needed),
         None => new,
     }
-}
-
-fn counted(count: u64, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }

@@ -48,6 +48,7 @@ pub(crate) struct Outcome {
 
 impl Stored for Outcome {
     const UNIT: &str = "seed";
+    const MERGE: &str = "merge";
     const UNRECORDED: &str = "its version, --seeds or --rules-off";
 
     fn number(&self) -> u64 {
@@ -77,7 +78,7 @@ const fn is_default_version(version: &u32) -> bool {
 #[serde(rename_all = "snake_case")]
 pub(crate) enum Kind {
     Holds,
-    /// Nothing failed, but a check reached its limit.
+    /// Nothing failed, but a check reached its limit, or the run was too short for it.
     Undecided,
     Violated,
     Stalled,
@@ -105,7 +106,7 @@ const UNDECIDED: &str = "the check of Linearizability reached its limit";
 /// How a run ended.
 pub(crate) enum Ended {
     Holds,
-    Undecided,
+    Undecided { why: String },
     Violated { violation: Violation },
     Stalled { calm: QuietPeriod, stall: Stall },
     ExcessTraffic { excess: ExcessTraffic },
@@ -113,12 +114,20 @@ pub(crate) enum Ended {
     Unlivable { why: String },
 }
 
+/// Correct servers may need the whole quiet period, so a shorter run proves no stall.
+fn too_short(plan: Plan, state: impl fmt::Display) -> Ended {
+    let seconds = plan.quiet_period_us() / 1_000_000;
+    Ended::Undecided {
+        why: format!("{state}, but the run is too short to judge; use a --duration of {seconds}s or more"),
+    }
+}
+
 impl Outcome {
     /// Of a run that has no world to look at.
     pub(crate) fn of(plan: Plan, planned: &Planned, ended: Ended) -> Self {
         let (verdict, why, property) = match ended {
             Ended::Holds => (Kind::Holds, None, None),
-            Ended::Undecided => (Kind::Undecided, Some(UNDECIDED.to_owned()), None),
+            Ended::Undecided { why } => (Kind::Undecided, Some(why), None),
             Ended::Violated { violation } => {
                 (Kind::Violated, Some(violation.sentence()), Some(violation.property.name().to_owned()))
             }
@@ -156,11 +165,13 @@ impl Outcome {
         let SoakResult { world, progress, stalled } = lived;
         let ended = match (world.violation(), stalled) {
             (Some(violation), _) => Ended::Violated { violation: violation.clone() },
+            (None, _) if world.events() == 0 => too_short(plan, "nothing has happened"),
+            (None, Some((_, stall))) if planned.until_us < plan.quiet_period_us() => too_short(plan, stall),
             (None, Some((calm, stall))) => Ended::Stalled { calm: *calm, stall: stall.clone() },
             (None, None) => match world.excess_traffic() {
                 Some(excess) => Ended::ExcessTraffic { excess },
                 None if world.conclusion() == Conclusion::Holds => Ended::Holds,
-                None => Ended::Undecided,
+                None => Ended::Undecided { why: UNDECIDED.to_owned() },
             },
         };
         let mut inputs = BTreeMap::new();
@@ -203,7 +214,7 @@ pub(crate) struct Sum {
     /// Those that did not end well, with their seeds.
     bad: Vec<(u64, String)>,
     /// Listed apart, so that they cannot displace a failure.
-    undecided_seeds: Vec<u64>,
+    undecided_runs: Vec<(u64, String)>,
 }
 
 /// How many bad runs are named.
@@ -224,8 +235,8 @@ impl Sum {
         for (slowest, &this) in self.slowest_us.iter_mut().zip(outcome.slowest_us.iter().flatten()) {
             *slowest = (*slowest).max(this);
         }
-        if outcome.kind() == Kind::Undecided && self.undecided_seeds.len() < NAMED_MAX {
-            self.undecided_seeds.push(outcome.seed);
+        if outcome.kind() == Kind::Undecided && self.undecided_runs.len() < NAMED_MAX {
+            self.undecided_runs.push((outcome.seed, outcome.why.as_deref().unwrap_or(UNDECIDED).to_owned()));
         }
         if outcome.kind().conclusion() == Conclusion::Violated && self.bad.len() < NAMED_MAX {
             let property = outcome.property.as_ref().map(|property| format!("{property}: ")).unwrap_or_default();
@@ -266,8 +277,8 @@ impl fmt::Display for Sum {
         for (seed, why) in &self.bad {
             writeln!(f, "seed {seed}: {}", escape(why))?;
         }
-        for seed in &self.undecided_seeds {
-            writeln!(f, "seed {seed}: undecided: {UNDECIDED}")?;
+        for (seed, why) in &self.undecided_runs {
+            writeln!(f, "seed {seed}: undecided: {}", escape(why))?;
         }
         if self.conclusion() == Conclusion::NotChecked {
             writeln!(f, "not checked: there was no run")?;

@@ -21,6 +21,11 @@ pub(crate) fn escape(text: impl Display) -> String {
     escaped
 }
 
+/// A number with a regular noun: "1 line", "2 lines".
+pub(crate) fn counted(count: u64, noun: &str) -> String {
+    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
+}
+
 fn is_control(character: char) -> bool {
     character.is_control()
         || matches!(character, '\u{61c}' | '\u{200e}' | '\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2066}'..='\u{2069}')

@@ -93,6 +93,15 @@ fn a_missing_shard_fails_a_merge_even_without_a_range() {
 }
 
 #[test]
+fn the_wrong_merge_names_the_right_one() {
+    let folder = Folder::new("wrong-merge");
+    folder.run(0, &format!("{SOAK} --seeds 0..1 --out soaked"));
+    folder.run(0, &format!("{EXPLORE} --epochs 0..1 --out explored"));
+    assert_contains(&folder.run(2, "merge explored").err, "`raft-sim explore --merge` reads");
+    assert_contains(&folder.run(2, &format!("{EXPLORE} --merge soaked")).err, "`raft-sim merge` reads");
+}
+
+#[test]
 fn each_setting_of_a_merge_must_cover_the_seeds() {
     let folder = Folder::new("two-profiles");
     folder.run(0, &format!("{SOAK} --faults hunt --seeds 0..2 --out a"));

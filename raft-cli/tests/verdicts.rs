@@ -28,7 +28,7 @@ fn client_trace(about: &str, operations: &str) -> String {
         lines.extend(line("answer", answered, kind == "read"));
     }
     lines.sort_by_key(|line| line["time_us"].as_u64());
-    let header = format!(r#"{{"raft_trace":2,"servers":1,"one_clock":true,"observed":["client"],"about":"{about}"}}"#);
+    let header = format!(r#"{{"raft_trace":2,"servers":1,"observed":["client"],"about":"{about}"}}"#);
     lines.iter().fold(header + "\n", |text, line| text + &line.to_string() + "\n")
 }
 
@@ -115,9 +115,11 @@ fn a_read_beyond_the_limits_is_undecided_also_in_an_earlier_run() {
     let (text, json) = check(&folder, 2, &undecided);
     assert_contains(&text, "Linearizability              undecided");
     assert_eq!(json["conclusion"], "undecided");
+    let last_line = undecided.lines().count();
+    assert_contains(&text, &format!("line {last_line}: the search for an order that explains this read of x reached"));
 
     let (text, _) = check(&folder, 2, &(undecided + &client_trace("", "2 write 1 0 1")));
-    assert_contains(&text, "run 1 of this file is undecided");
+    assert_contains(&text, "run 1 of this file is undecided; --run 1 shows it");
 }
 
 #[test]
@@ -134,4 +136,74 @@ fn a_duplicate_is_received_under_the_number_of_its_send() {
     assert!(received.len() > sent.len());
     assert!(received.iter().all(|number| sent.contains(number)));
     folder.run(0, "check trace.jsonl");
+}
+
+#[test]
+fn a_property_whose_required_events_are_missing_is_not_checked() {
+    let folder = Folder::new("few-events");
+    let mut trace = "{\"raft_trace\":1,\"servers\":1,\"observed\":[]}\n".to_owned();
+    for (event, holding) in [
+        (r#""term","term":1"#, 1),
+        (r#""leader","term":1"#, 3),
+        (r#""append","from":1,"entries":[[1]]"#, 6),
+        (r#""commit","index":1"#, 10),
+    ] {
+        trace += &format!("{{\"time_us\":1,\"server\":1,\"event\":{event}}}\n");
+        let (text, json) = check(&folder, 0, &trace);
+        assert_eq!(conclusions(&json).iter().filter(|&&one| one == "holds").count(), holding, "{text}");
+    }
+}
+
+#[test]
+fn a_header_after_the_events_of_clients_starts_a_run_unless_a_server_follows() {
+    let folder = Folder::new("client-runs");
+    let correct = client_trace("", "2 write 1 0 1; 3 write 2 2 3; 4 read 2 4 5");
+    let stale = client_trace("", "2 write 1 0 1; 3 write 2 2 3; 4 read 1 4 5");
+    assert_contains(&check(&folder, 1, &format!("{correct}{stale}{correct}")).0, "run 2 of 3 (");
+    folder.run(1, "check trace.jsonl --keep-going");
+    // The second run starts with an empty store.
+    assert_contains(&check(&folder, 0, &(correct.clone() + &client_trace("", "9 read - 8 9"))).0, "run 2 of 2\n");
+
+    let header = correct.lines().next().unwrap();
+    let server = r#"{"time_us":1,"server":1,"event":"term","term":1}"#;
+    let (_, json) = check(&folder, 0, &format!("{correct}{header}\n{server}\n"));
+    assert_eq!((&json["runs"], &json["facts"]), (&json!(1), &json!(7)));
+}
+
+#[test]
+fn a_skipped_event_makes_the_verdict_undecided_but_other_output_does_not() {
+    let folder = Folder::new("skipped");
+    let correct = client_trace("", "2 write 1 0 1; 3 read 1 2 3");
+    let unrequested = "{\"time_us\":4,\"event\":\"answer\",\"client\":9,\"sequence\":1,\"value\":\"0\"}\n";
+    for (end, conclusion) in [(unrequested, "undecided"), ("PASS\n", "holds"), (&unrequested[..20], "holds")] {
+        folder.write("trace.jsonl", format!("{correct}{end}"));
+        let json: Value = serde_json::from_str(&folder.run(0, "check trace.jsonl --keep-going --json").out).unwrap();
+        assert_eq!((&json["conclusion"], &json["left_out_count"]), (&json!(conclusion), &json!(1)), "{end}");
+    }
+}
+
+#[test]
+fn a_soak_that_is_too_short_neither_holds_nor_accuses() {
+    let folder = Folder::new("short-soak");
+    for (arguments, state) in [("0s --seeds 0..1", "nothing has happened"), ("1s --seeds 8..9", "there is no leader")] {
+        let soak = folder.run(2, &format!("soak --duration {arguments}"));
+        assert_contains(&soak.out, r#""verdict":"undecided""#);
+        assert_contains(&soak.err, &format!("{state}, but the run is too short to judge; use a --duration of 12s"));
+    }
+}
+
+#[test]
+fn a_long_write_is_shortened_in_the_harm() {
+    let (folder, long) = (Folder::new("long-harm"), "a".repeat(1_000));
+    let (text, _) = check(&folder, 1, &client_trace("", &format!("2 write {long} 0 1; 3 read - 2 3")));
+    assert_contains(&text, &format!("harm: The client was told that x=…{} is stored.", &long[..60]));
+}
+
+#[test]
+fn an_append_is_not_blamed_for_a_text_that_two_others_can_form() {
+    let folder = Folder::new("formed-text");
+    // "xa" and "by" form the second "ab". The read is wrong only because they were appended in the other order.
+    let trace = client_trace("", "2 append ab 0 1; 3 append by 2 3; 4 append xa 4 5; 5 read abxaby 6 7");
+    let (text, _) = check(&folder, 1, &trace);
+    assert_contains(&text, "the append x+=by. Client 4 then completed the append x+=xa.");
 }

@@ -61,7 +61,6 @@ fn correct_servers_stay_linearizable_through_storms_however_clients_read() {
         let took = started.elapsed();
         println!("reads by {name}: {answered} answered, {unknown} unknown, {undecided} times undecided, in {took:?}");
         assert!(answered > 5_000 && unknown > 100, "the test says little");
-        // Where many outcomes are unknown, the search is now and then too large.
         assert_eq!(undecided, 0);
     }
 }

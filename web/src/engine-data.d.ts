@@ -433,7 +433,8 @@ export type Gap =
   | { readonly kind: 'silent_server'; readonly server: number }
   | { readonly kind: 'no_server_events' }
   | { readonly kind: 'no_answers' }
-  | { readonly kind: 'undecided_run'; readonly run: number };
+  | { readonly kind: 'undecided_run'; readonly run: number }
+  | { readonly kind: 'skipped_events' };
 
 // prettier-ignore
 /** A step that Raft's rules do not allow. */

@@ -39,6 +39,12 @@ test('a run that begins in the middle may have had its elections before', () => 
   assert.deepEqual(of(facts, 'open'), ['acknowledged_writes_survive', 'linearizable_reads', 'linearizability']);
 });
 
+test('a commit still counts after crashes have reset every commit index', () => {
+  const facts = { ...begun, servers: [{ ...server, term: 1, lastIndex: 1 }], elections: 1 };
+  assert.ok(of(facts, 'open').includes('committed_is_durable'));
+  assert.ok(of({ ...facts, hasCommitted: true }, 'holds').includes('committed_is_durable'));
+});
+
 test('a property that is not looked at is not said to hold', () => {
   const facts = { ...begun, servers: [{ ...server, commitIndex: 3 }], rulesOff: ['commit_only_own_term_by_count'] };
   assert.deepEqual(of(facts, 'off'), ['own_term_commit']);

@@ -47,10 +47,8 @@ const notLinearizable = (english: string, ...operations: ClientOperation[]): Sam
 function contradiction(row: string): Sample {
   const [history = '', clients = '', explanation = ''] = row.split('\t');
   const isNamed = ({ client }: ClientOperation): boolean => clients.split(' ').includes(String(client));
-  return notLinearizable(
-    explanation.replace(/"(.*?)"/g, '“$1”'),
-    ...history.split('; ').map(operation).filter(isNamed),
-  );
+  const operations = history.split('; ').map(operation).filter(isNamed);
+  return { ...notLinearizable(explanation.replace(/"(.*?)"/g, '“$1”'), ...operations), isRecorded: true };
 }
 
 const CONTRADICTIONS = readFileSync('../tests/fixtures/contradictions.tsv', 'utf8').match(/^\d.*/gm) ?? [];

@@ -67,6 +67,7 @@ impl Line {
 
 impl Stored for Line {
     const UNIT: &str = "epoch";
+    const MERGE: &str = "explore --merge";
     const UNRECORDED: &str = "its version, --epochs or undecided runs";
 
     fn number(&self) -> u64 {

@@ -12,7 +12,7 @@ use raft_sim::lesson::{Definition, Lesson, LessonError};
 
 use crate::error::Error;
 use crate::interrupt::until_interrupted;
-use crate::output::escape;
+use crate::output::{counted, escape};
 use crate::progress::Progress;
 use crate::{Verdict, load};
 
@@ -77,8 +77,7 @@ fn check_lesson(definition: Definition, with_steps: bool) -> Result<String, Less
     lesson.check_seeds()?;
     let questions = steps.iter().filter(|step| step.question.is_some()).count();
     let counts = [(steps.len(), "step"), (questions, "question"), (seeds, "seed")];
-    let mut report =
-        counts.map(|(count, noun)| format!("{count} {noun}{}", if count == 1 { "" } else { "s" })).join(", ");
+    let mut report = counts.map(|(count, noun)| counted(count as u64, noun)).join(", ");
     for (number, step) in steps.iter().enumerate().filter(|_| with_steps) {
         report += &format!("\n{:>3}. {}: {}", number + 1, step.heading, lesson.describe(number)?.join("\n     "));
     }

@@ -5,20 +5,21 @@ use std::io::Read;
 use std::path::Path;
 
 use raft_sim::trace::Decoder;
-use serde::de::{DeserializeOwned, IgnoredAny};
+use serde::de::IgnoredAny;
 
+use super::Stored;
 use crate::error::Error;
 use crate::output::note;
 
 pub(crate) const LINE_BYTES_MAX: usize = 1_000_000;
 const CHUNK_BYTES: usize = 65_536;
-/// The beginnings of the lines of `soak` and of `explore`.
-const LINE_STARTS: [&[u8]; 2] = [br#"{"plan":""#, br#"{"search":""#];
+/// How the lines of `soak` and of `explore` begin, and the command that merges them.
+const LINE_STARTS: [(&[u8], &str); 2] = [(br#"{"plan":""#, "merge"), (br#"{"search":""#, "explore --merge")];
 
 /// Whether a last line is a result that a killed process left unfinished. Other broken JSON is somebody's file.
 pub(crate) fn is_cut_off(line: &[u8]) -> bool {
     let line = without_mark(line);
-    let starts_as_result = LINE_STARTS.iter().any(|start| line.starts_with(start) || start.starts_with(line));
+    let starts_as_result = LINE_STARTS.iter().any(|(start, _)| line.starts_with(start) || start.starts_with(line));
     !line.is_empty() && starts_as_result && serde_json::from_slice::<IgnoredAny>(line).is_err()
 }
 
@@ -28,10 +29,7 @@ fn without_mark(line: &[u8]) -> &[u8] {
 }
 
 /// Blank lines are ignored; a last line that is cut off is skipped with a warning.
-pub(super) fn for_each<T: DeserializeOwned>(
-    path: &Path,
-    mut take: impl FnMut(T) -> Result<(), String>,
-) -> Result<(), Error> {
+pub(super) fn for_each<T: Stored>(path: &Path, mut take: impl FnMut(T) -> Result<(), String>) -> Result<(), Error> {
     let in_file = |error| Error::File { path: path.into(), error };
     let mut file = File::open(path).map_err(in_file)?;
     let mut number = 0_u64;
@@ -70,7 +68,10 @@ pub(super) fn for_each<T: DeserializeOwned>(
     take_line(&pending)
 }
 
-fn parse<T: DeserializeOwned>(line: &[u8]) -> Result<T, String> {
+fn parse<T: Stored>(line: &[u8]) -> Result<T, String> {
+    if let Some((_, merge)) = LINE_STARTS.iter().find(|&&(start, merge)| merge != T::MERGE && line.starts_with(start)) {
+        return Err(format!("expected a result of this command, found one that `raft-sim {merge}` reads"));
+    }
     serde_json::from_slice(line).map_err(|error| {
         let start: String = String::from_utf8_lossy(line.trim_ascii()).chars().take(40).collect();
         // The parser sees one line at a time, so its line number is always 1.

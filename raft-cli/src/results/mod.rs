@@ -19,6 +19,8 @@ pub(crate) use lines::{LINE_BYTES_MAX, is_cut_off};
 pub(crate) trait Stored: DeserializeOwned {
     /// "seed" or "epoch".
     const UNIT: &str;
+    /// The command that merges such lines.
+    const MERGE: &str;
     /// The facts that lines up to version 0.1.3 lack.
     const UNRECORDED: &str;
 

@@ -110,6 +110,12 @@ impl Plan {
         }
     }
 
+    /// The length of its quiet periods, in which correct servers recover. A shorter run has a shorter one.
+    #[must_use]
+    pub const fn quiet_period_us(self) -> u64 {
+        if matches!(self, Self::Hunt) { dense_faults::CALM_US } else { CALM_US }
+    }
+
     /// Generates the run for a seed, with the rules in `rules_off` disabled. It ends with a quiet period. Most `Swarm`
     /// and `Hunt` runs also have earlier ones.
     #[must_use]
@@ -125,8 +131,7 @@ impl Plan {
             Self::Hunt => dense_faults::conditions(seed),
         };
         options.rules_off = rules_off.to_vec();
-        let calm_us = if self == Self::Hunt { dense_faults::CALM_US } else { CALM_US };
-        let last = QuietPeriod { from_us: until_us.saturating_sub(calm_us), until_us };
+        let last = QuietPeriod { from_us: until_us.saturating_sub(self.quiet_period_us()), until_us };
         let (mut calms, mut inputs) = (Vec::new(), Vec::new());
         if let Some(intensities) = intensities {
             inputs = random_inputs(seed, servers, last.from_us, &intensities);

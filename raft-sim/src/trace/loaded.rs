@@ -7,6 +7,7 @@ use super::statement::Untimed;
 use super::version_2::{Annotation, FullHeader};
 use super::{
     Clock, Content, Event, Finding, Format, Header, PropertyVerdict, RecordedFailure, Skipped, Source, Stated,
+    TraceEvent,
 };
 use crate::checkers::client_history::Linearizability;
 use crate::checkers::{Conclusion, ConfigurationFrom};
@@ -58,6 +59,8 @@ pub struct Trace {
     pub run_names: Vec<String>,
     /// In the order of the files.
     pub(super) untimed: Vec<Untimed>,
+    /// The position of the first answer that the check of Linearizability could not decide.
+    pub(super) first_undecided: Option<usize>,
     pub(super) full_header: FullHeader,
     pub(super) verdicts: Vec<PropertyVerdict>,
     /// The verdict on the runs before this one, if they were checked.
@@ -121,6 +124,17 @@ impl Trace {
             return Conclusion::Violated;
         }
         Conclusion::of_all(self.verdicts.iter().map(PropertyVerdict::conclusion).chain(self.earlier_runs))
+    }
+
+    /// The line and the key of the first read for which the search for an order reached its limit.
+    #[must_use]
+    pub fn first_undecided_read(&self) -> Option<(Source, &str)> {
+        let answer = self.event(self.first_undecided?)?;
+        let Some(TraceEvent::Answer(read, _)) = answer.fact else { return None };
+        self.events().find_map(|event| match &event.fact {
+            Some(TraceEvent::Ask { which, key, .. }) if *which == read => Some((answer.source, key.as_str())),
+            _ => None,
+        })
     }
 
     pub(crate) const fn configuration_from(&self) -> ConfigurationFrom {

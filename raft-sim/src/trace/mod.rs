@@ -28,6 +28,7 @@ pub(crate) mod log_tree;
 mod order;
 mod ordered_check;
 mod parse_line;
+mod reached;
 mod reader;
 mod record_fields;
 mod report;

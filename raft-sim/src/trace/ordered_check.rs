@@ -5,6 +5,7 @@ use serde::Serialize;
 
 use super::checker::TraceChecker;
 use super::convert::parse_json;
+use super::reached::Reached;
 use super::reader::check_begin;
 use super::version_2::FullHeader;
 use super::{
@@ -46,7 +47,9 @@ pub struct OrderedCheck {
     pub(super) assumed: bool,
     begins: Vec<(u64, Time, ServerId, Begin)>,
     accepted: usize,
-    has_server_events: bool,
+    reached: Reached,
+    /// The position of the first answer that the check of Linearizability could not decide.
+    pub(super) first_undecided: Option<usize>,
     lines: u32,
     now: Time,
 }
@@ -74,7 +77,8 @@ impl OrderedCheck {
             assumed: false,
             begins,
             accepted: 0,
-            has_server_events: false,
+            reached: Reached::default(),
+            first_undecided: None,
             lines: 1,
             now: Time::ZERO,
         })
@@ -133,8 +137,13 @@ impl OrderedCheck {
                 });
             }
         }
+        if self.linearizability().undecided > 0 {
+            self.first_undecided.get_or_insert(self.accepted);
+        }
         self.accepted += 1;
-        self.has_server_events |= event.fact.as_ref().is_some_and(|fact| fact.server().is_some());
+        if let Some(fact) = &event.fact {
+            self.reached.add(fact);
+        }
         self.now = event.at;
         Ok(())
     }
@@ -152,7 +161,7 @@ impl OrderedCheck {
     fn missing_events(&self, property: Property) -> Option<Gap> {
         match property {
             Property::Linearizability => (self.linearizability().answered == 0).then_some(Gap::NoAnswers),
-            _ => (!self.has_server_events).then_some(Gap::NoServerEvents),
+            _ => self.reached.missing(property, self.header.content),
         }
     }
 

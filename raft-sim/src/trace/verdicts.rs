@@ -15,9 +15,9 @@ use crate::checkers::{Conclusion, Property};
 #[serde(tag = "kind", rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Gap {
-    /// The trace lacks an optional event.
+    /// The trace lacks an event.
     NotObserved {
-        /// Its name in the header's `observed`.
+        /// Its name; for an optional event, that in the header's `observed`.
         event: &'static str,
     },
     /// The trace has no votes.
@@ -66,6 +66,8 @@ pub enum Gap {
         /// The first such run, from 1.
         run: u32,
     },
+    /// Some of the [skipped lines](Self::SkippedLines) are invalid events, which may hide a violation.
+    SkippedEvents,
 }
 
 impl fmt::Display for Gap {
@@ -101,12 +103,17 @@ impl Gap {
             Self::NoServerEvents => "the trace has no event of a server",
             Self::NoAnswers => "the trace has no answer to a client",
             Self::UndecidedRun { .. } => "parts of an earlier run of this file",
+            Self::SkippedEvents => "the invalid events",
         }
     }
 
     /// Whether the check gave up on events that it had. Other gaps are data that it never had.
-    const fn is_undecided(self) -> bool {
-        matches!(self, Self::SearchLimit | Self::AfterViolation { .. } | Self::UndecidedRun { .. })
+    #[must_use]
+    pub const fn is_undecided(self) -> bool {
+        matches!(
+            self,
+            Self::SearchLimit | Self::AfterViolation { .. } | Self::UndecidedRun { .. } | Self::SkippedEvents
+        )
     }
 }
 
@@ -156,8 +163,10 @@ impl PropertyVerdict {
                 None => gap.phrase(),
             }
         };
+        // The words for the skipped lines include these events.
+        let parts = self.gaps.iter().filter(|&&gap| gap != Gap::SkippedEvents).map(part);
         match self.verdict {
-            Outcome::Holds => Verdict::Holds { but: self.gaps.iter().map(part).collect() },
+            Outcome::Holds => Verdict::Holds { but: parts.collect() },
             Outcome::Violated => Verdict::Violated,
             Outcome::NotChecked => Verdict::NotChecked { because: self.gaps.iter().map(Gap::to_string).collect() },
         }

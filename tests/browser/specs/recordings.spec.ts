@@ -345,3 +345,28 @@ test('a trace of clients checks no server, and a read beyond the limits is undec
   const list = await tab(playground, 'events');
   await expect(list).toContainText('Client 4 asks to read x.');
 });
+
+test('a wrong read of a trace names clients by number, and their lanes show its operations', async ({ playground }) => {
+  const events = [
+    { event: 'ask', client: 0, kind: 'write', key: 'x', value: '1' },
+    { event: 'answer', client: 0 },
+    { event: 'ask', client: 1, kind: 'read', key: 'x' },
+    { event: 'answer', client: 1 },
+  ];
+  const lines = events.map((event, at) => ({ time_us: 10 * at, sequence: 1, ...event }));
+  await open(playground, 'stale.jsonl', jsonLines({ ...HEADER, observed: ['client'] }, ...lines));
+  await expect(bar(playground)).toContainText('Client 0 completed the write x=1. Client 1 then read x');
+  await expect((await tab(playground, 'checks')).locator('.operations')).toContainText('Client 1: read x');
+  const lanes = await tab(playground, 'clients');
+  await expect(lanes.locator('tbody tr').first()).toContainText('Client 1');
+  // The write fills the first quarter of the first lane, although it takes only 10 µs.
+  await lanes.locator('canvas').hover({ position: { x: 100, y: 19 } });
+  await expect(lanes.locator('.diagram-tip')).toContainText('Client 0: write x=1');
+});
+
+test('a skipped event leaves the properties undecided', async ({ playground }) => {
+  const leader = { time_us: 2, server: 1, event: 'leader', term: 2 };
+  const unknownServer = { ...leader, server: 9 };
+  await open(playground, 'skipped.jsonl', jsonLines(HEADER, ...SECOND_VOTE.slice(0, 1), leader, unknownServer));
+  await expect(bar(playground)).toContainText(/properties are undecided.*An event among them may hide a violation/s);
+});

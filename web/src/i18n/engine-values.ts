@@ -14,7 +14,10 @@ export type TextTable<Table> = { readonly [Kind in keyof Table]: (values: Table[
 type ByKind<Union extends { kind: string }> = { [Kind in Union['kind']]: OfKind<Union, Kind> };
 
 /** The part of a violation that its sentence needs besides the kind. */
-export type ViolationFacts = Pick<Violation, 'servers' | 'operations'>;
+export type ViolationFacts = Pick<Violation, 'servers' | 'operations'> & {
+  /** In a recording, no client is the user's. */
+  readonly isRecorded?: boolean;
+};
 
 export type ViolationTexts = {
   readonly [Kind in ViolationKind['kind']]: (details: OfKind<ViolationKind, Kind>, violation: ViolationFacts) => string;

@@ -1,6 +1,7 @@
 /** Sentences for the events of a recording. A trace holds no reasons, so these state only what happened. */
 
 import type { EventRecord } from '../raft-playground';
+import { shortenedCommand } from './contradiction';
 import { PROPERTIES, type Property } from './en/properties';
 import { RECORDING } from './en/recording';
 import type { Sentence, Subject } from './event-category';
@@ -68,7 +69,8 @@ function textOf(kind: string, record: EventRecord): string {
       return words.progress(server, n('follower'), n('match'));
     case 'ask':
       // A read is recorded as its key and a question mark.
-      return record['reads'] ? words.askRead(n('client'), value.slice(0, -1)) : words.askWrite(n('client'), value);
+      if (record['reads']) return words.askRead(n('client'), value.slice(0, -1));
+      return words.askWrite(n('client'), shortenedCommand(value));
     case 'answer':
     case 'give_up':
       return words[kind](n('client'));

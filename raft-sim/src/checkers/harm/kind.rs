@@ -5,7 +5,7 @@ use std::fmt;
 use raft_core::{Index, ServerId, Term, Time};
 use serde::Serialize;
 
-use crate::checkers::operation_sentences::shortened;
+use crate::checkers::operation_sentences::{shortened, shortened_command};
 
 /// Damage that a run does to its clients or their data. A [`Violation`](crate::Violation) is a step that leads there.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -112,7 +112,7 @@ impl fmt::Display for Harm {
             HarmKind::StaleRead { key, value, acknowledged } => {
                 let value = value.as_deref().map(shortened);
                 let read = value.map_or(format!("no value for {key}"), |value| format!("{key}={value}"));
-                match acknowledged {
+                match acknowledged.as_deref().map(shortened_command) {
                     Some(write) => {
                         write!(f, "The client was told that {write} is stored. A later read returned {read}.")
                     }

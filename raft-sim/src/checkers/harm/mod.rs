@@ -201,7 +201,7 @@ impl HarmJudge {
         };
         let text = |write: &ClientOperation| {
             let sign = if write.kind == OperationKind::Append { "+=" } else { "=" };
-            [&write.key, sign, write.value.as_deref().unwrap_or_default()].concat()
+            [&write.key, sign, write.text()].concat()
         };
         let is_missed = |change: &&ClientOperation| match change.kind {
             _ if !change.precedes(read) => false,

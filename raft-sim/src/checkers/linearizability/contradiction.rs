@@ -3,6 +3,7 @@
 //! An operation is innocent if there is still no order when it constrains nothing. For a read, that means leaving it out.
 //! A write or append becomes optional. If a named read shows its text, it may also take effect at any time, and repeatedly.
 
+use super::need::Need;
 use super::problem::{Failure, Item, Problem, Work};
 use super::search::find_order;
 use super::{ClientOperation, NEVER, OperationKind, occurrences};
@@ -26,7 +27,7 @@ pub(super) fn contradiction(problem: &Problem<'_>, read: u64, work: &mut Work) -
     }
     // The other operations only exclude that an unknown earlier value had the same text.
     if let [earlier @ .., read] = &named.items[..]
-        && let Some(append) = earlier.iter().find(|item| is_applied_twice(problem, item.operation, read.operation))
+        && let Some(append) = earlier.iter().find(|append| is_applied_twice(problem, append, read, work))
     {
         return vec![append.operation.clone(), read.operation.clone()];
     }
@@ -34,12 +35,24 @@ pub(super) fn contradiction(problem: &Problem<'_>, read: u64, work: &mut Work) -
     latest.iter().map(|item| item.operation.clone()).collect()
 }
 
-/// Whether `read` shows the text of an append twice, and no other change has it.
-fn is_applied_twice(problem: &Problem<'_>, append: &ClientOperation, read: &ClientOperation) -> bool {
-    let text = append.text();
-    let sources =
-        problem.positions(&|_, item| !item.operation.is_read() && occurrences(item.operation.text(), text) > 0);
-    append.kind == OperationKind::Append && sources.len() == 1 && occurrences(read.text(), text) > 1
+/// Whether `read` shows the text of an append twice, and the other changes cannot have produced that text.
+fn is_applied_twice(problem: &Problem<'_>, append: &Item<'_>, read: &Item<'_>, work: &mut Work) -> bool {
+    let text = append.operation.text();
+    if append.operation.kind != OperationKind::Append || occurrences(read.operation.text(), text) < 2 {
+        return false;
+    }
+    let lacks_text = |need: &Need<'_>| !matches!(need, Need::Value(Some(value)) if occurrences(value, text) > 0);
+    let mut is_named = vec![false; problem.items.len()];
+    for at in problem.positions(&|_, item| item.asked == append.asked || item.asked == read.asked) {
+        is_named[at] = true;
+    }
+    is_impossible(&Problem { items: problem.items.clone(), start_meets: &lacks_text, ..*problem }, &is_named, work)
+}
+
+/// Whether the named operations have no order, whatever the others do.
+fn is_impossible(problem: &Problem<'_>, is_named: &[bool], work: &mut Work) -> bool {
+    let order = relaxed(problem, is_named, work).and_then(|relaxed| find_order(&relaxed, work));
+    matches!(order, Err(Failure::Impossible))
 }
 
 /// Removes the innocent ones among `suspects` from `is_named`: all at once if possible, or else by halves.
@@ -47,8 +60,7 @@ fn acquit(problem: &Problem<'_>, suspects: &[usize], is_named: &mut [bool], work
     for &at in suspects {
         is_named[at] = false;
     }
-    let order = relaxed(problem, is_named, work).and_then(|relaxed| find_order(&relaxed, work));
-    if matches!(order, Err(Failure::Impossible)) {
+    if is_impossible(problem, is_named, work) {
         return;
     }
     for &at in suspects {

@@ -11,6 +11,9 @@ pub(super) struct RaftTrace {
     /// One bit for each server with an event so far, and for each whose latest event precedes the latest header.
     seen: u64,
     seen_before_header: u64,
+    has_client_events: bool,
+    /// A header after events of clients only. The next event shows whether it starts a run, or a server's lines.
+    undecided_header: Option<FullHeader>,
 }
 
 fn missing_header() -> LoadError {
@@ -29,12 +32,21 @@ impl RaftTrace {
         let differs = comparable != *first;
         let had_whole_cluster = first.one_clock || (self.seen & !self.seen_before_header).count_ones() > 1;
         if out.source.file == 0 && (differs || had_whole_cluster) {
-            (out.ended_run, self.seen) = (self.header.replace(header), 0);
-        } else if differs {
+            self.end_run(None, out);
+            return Ok(());
+        }
+        if differs {
             return Err(LoadError::mixed("a second, different header"));
         }
         (self.latest_header, self.seen_before_header) = (out.source, self.seen);
+        let had_only_clients = out.source.file == 0 && self.has_client_events && self.seen == 0;
+        self.undecided_header = had_only_clients.then_some(header);
         Ok(())
+    }
+
+    /// The loader then passes the current line again, as a part of the next run.
+    fn end_run(&mut self, next_header: Option<FullHeader>, out: &mut Builder) {
+        out.ended_run = std::mem::replace(self, Self { header: next_header, ..Self::default() }).header;
     }
 
     /// Within a run, a header may repeat only for another server or a restarted process.
@@ -65,6 +77,12 @@ impl Converter for RaftTrace {
             return self.add_header(header, out).map(|()| true);
         }
         let (event, annotation) = self.header.as_ref().ok_or_else(missing_header)?.event(tree, out.source)?;
+        let is_of_client = event.server.is_none();
+        if let Some(header) = self.undecided_header.take().filter(|_| is_of_client && out.source.file == 0) {
+            self.end_run(Some(header), out);
+            return Ok(true);
+        }
+        self.has_client_events |= is_of_client;
         self.check_same_run(&event)?;
         match &event.fact {
             Some(TraceEvent::Append(_, _, entries)) => out.count_entries(entries.len() as u64)?,

@@ -93,6 +93,8 @@ pub(crate) struct Problems {
     /// The earliest skipped lines, in order.
     pub(crate) skipped: Vec<Skipped>,
     pub(crate) count: u64,
+    /// Whether a skipped line may be an event. Other output is none, and a last line that is cut off only ends the run.
+    pub(crate) has_skipped_events: bool,
     /// The earliest error that refuses the trace unless a violation precedes it.
     pub(crate) refusal: Option<LoadError>,
 }
@@ -105,6 +107,11 @@ impl Problems {
     }
 
     pub(crate) fn add(&mut self, error: LoadError, on_error: OnError) {
+        self.has_skipped_events = true;
+        self.add_other_output(error, on_error);
+    }
+
+    pub(crate) fn add_other_output(&mut self, error: LoadError, on_error: OnError) {
         let one_line = error.kind == LoadErrorKind::InvalidLine;
         let rest = if one_line { "" } else { "; the rest of the trace is skipped too" };
         self.skip(error.source.unwrap_or_default(), [&error.message, rest].concat());

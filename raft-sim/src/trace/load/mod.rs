@@ -307,12 +307,14 @@ impl Loader {
         line.pop_if(|byte| *byte == b'\r');
         self.lines += 1;
         self.source.line = self.source.line.saturating_add(1);
-        let used = self.convert(&line, terminated);
-        line.clear();
-        self.partial = line;
+        let mut used = self.convert(&line, terminated);
         if let Some(header) = self.builder.ended_run.take() {
             self.end_run(header)?;
+            // The line that has ended a run belongs to the next one.
+            used = self.convert(&line, terminated);
         }
+        line.clear();
+        self.partial = line;
         self.record(used);
         Ok(())
     }
@@ -358,7 +360,8 @@ impl Loader {
         self.strict_file |= self.options.strict && used && self.source.line == 1 && *format == Format::RaftTrace;
         if self.strict_file && !used {
             let found = format!("the text {}", quoted(&String::from_utf8_lossy(line)));
-            return Err(LoadError::new(LoadErrorKind::InvalidLine, "an event in JSON", &found));
+            let error = LoadError::new(LoadErrorKind::InvalidLine, "an event in JSON", &found);
+            self.problems.add_other_output(error.at(self.source), self.options.on_error);
         }
         Ok(used)
     }

@@ -305,10 +305,13 @@ impl TraceCheck {
         for verdict in &mut verdicts {
             self.input.earlier_runs.amend(verdict);
         }
+        // An ordinary log is incomplete in any case.
+        let has_skipped_events = self.input.problems.has_skipped_events && !self.format.is_log();
         for held in verdicts.iter_mut().filter(|verdict| verdict.verdict == Outcome::Holds) {
             let early_commit = self.early_commit.filter(|_| held.property == Property::CommittedIsDurable);
             held.gaps.extend(early_commit.map(|source| Gap::CommitOrder { source }));
             held.gaps.extend((self.input.problems.count > 0).then_some(Gap::SkippedLines));
+            held.gaps.extend(has_skipped_events.then_some(Gap::SkippedEvents));
         }
         let lanes = &self.lanes[..self.check.checker.servers()];
         let offset = |lane: &Lane| (!lane.events.is_empty()).then_some(lane.offset_us);
@@ -330,6 +333,7 @@ impl TraceCheck {
             skipped: self.input.problems.skipped,
             skipped_count: self.input.problems.count,
             linearizability: self.check.linearizability(),
+            first_undecided: self.check.first_undecided,
             findings: self.check.findings,
             clock: self.input.builder.clock,
             statements,

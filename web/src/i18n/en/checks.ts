@@ -2,6 +2,7 @@
 
 import type { ClientOperation } from '../../raft-playground';
 import { timeText } from '../format';
+import { clientName } from './client-name';
 import { plural } from './grammar';
 import { spoken } from '../registry';
 
@@ -62,8 +63,8 @@ export const CHECKS = spoken('checks', {
     operations: 'Operations',
     odd: 'cannot be explained',
     events: 'Events that led to it',
-    operation: ({ client, kind, key, value }: ClientOperation) =>
-      `${client === 0 ? 'You' : client === 1 ? 'Your client' : `Client ${client}`}: ${kind} ${key}${kind === 'read' ? ` → ${value ?? 'nothing'}` : ` ${kind === 'append' ? '+=' : '='} ${value ?? ''}`}`,
+    operation: ({ client, kind, key, value }: ClientOperation, isRecorded: boolean) =>
+      `${clientName(client, isRecorded)}: ${kind} ${key}${kind === 'read' ? ` → ${value ?? 'nothing'}` : ` ${kind === 'append' ? '+=' : '='} ${value ?? ''}`}`,
     asked: (us: number) => `asked at ${timeText(us)}`,
     answered: (us: number | null) => (us === null ? 'no answer' : `answered at ${timeText(us)}`),
   },

@@ -10,8 +10,8 @@ export const CLIENTS = spoken('clients', {
   kind: 'lanes over time',
   about: 'Arrow keys go back and forth in time and from operation to operation, + and − zoom, Enter goes to the marked one, End to the present.',
   /** Whose lane it is; the second name is the short one. */
-  who: (client: number, slot: number): readonly [string, string] =>
-    client === 0 ? [slot > 0 ? `You, directly (${slot + 1})` : 'You, directly', 'direct'] : client === 1 ? ['Your client', 'yours'] : [`Client ${client}`, `client ${client}`],
+  who: (client: number, slot: number, isRecorded: boolean): readonly [string, string] =>
+    isRecorded || client > 1 ? [`Client ${client}`, `client ${client}`] : client === 1 ? ['Your client', 'yours'] : [slot > 0 ? `You, directly (${slot + 1})` : 'You, directly', 'direct'],
   legend: { write: 'write', read: 'read', unknown: 'no answer', open: 'waits', stale: 'stale' },
   none: 'No client requests yet. Write a value, or read.',
   gone: 'Earlier operations are not kept.',

@@ -1,21 +1,23 @@
 /** One sentence for each kind of violation. In English they equal those of raft-sim's `Violation::sentence`. */
 
-import type { ClientOperation } from '../../raft-playground';
 import type { ViolationTexts } from '../engine-values';
 import { contradictionText, type ContradictionWords } from '../contradiction';
 import { s } from '../event-fields';
 import { spoken } from '../registry';
+import { clientName } from './client-name';
 import { listed } from './grammar';
 
-const who = ({ client }: ClientOperation): string => ['You', 'Your client'][client] ?? `Client ${client}`;
 const CONTRADICTION: ContradictionWords = {
-  operation(operation) {
-    const { kind, key, value, when, isComplete } = operation;
-    const subject = when === 'first' ? who(operation) : `${who(operation)} ${when}`;
+  operation({ client, kind, key, value, when, isComplete }, isRecorded) {
+    const who = clientName(client, isRecorded);
+    const subject = when === 'first' ? who : `${who} ${when}`;
     if (kind === 'read') return `${subject} read ${key} and got ${value === null ? 'no value' : `“${value}”`}. `;
     return `${subject} ${isComplete ? 'completed' : 'started'} the ${kind} ${key}${kind === 'append' ? '+=' : '='}${value}. `;
   },
   noSource: 'No write or append can have produced that value at that time. ',
+  emptyValue: 'A key that was never written has no value, not an empty one. ',
+  replaced: 'That value had already been replaced. ',
+  differs: (position) => `That value differs from the earlier one at character ${position}. `,
   lacks: (text) => `That value lacks “${text}”. `,
   repeats: (text, count) => `That value has “${text}” ${count} times. `,
 };
@@ -92,6 +94,6 @@ export const VIOLATIONS = spoken<ViolationTexts>('violations', {
     `S${v.server} has a new configuration at index ${v.index}, although the one at index ${v.previous} is not committed.`,
   stale_read: (v) =>
     `S${v.server} answered a read with stale data from index ${v.index}. The operation at index ${v.answered} had completed before the read began.`,
-  not_linearizable: (_, { operations }) =>
-    `${contradictionText(operations, CONTRADICTION)}No order of the operations explains this read.`,
+  not_linearizable: (_, violation) =>
+    `${contradictionText(violation, CONTRADICTION)}No order of the operations explains this read.`,
 });

@@ -2,6 +2,7 @@
 
 import { timeText } from '../format';
 import type { Catalogue } from '../catalogue';
+import { clientName } from './client-name';
 
 export const checks: Catalogue['checks'] = {
   properties: '性质',
@@ -56,8 +57,8 @@ export const checks: Catalogue['checks'] = {
     operations: '操作',
     odd: '无法解释',
     events: '事情的经过',
-    operation: ({ client, kind, key, value }) => {
-      const who = client === 0 ? '你' : client === 1 ? '你的客户端' : `客户端 ${client}`;
+    operation: ({ client, kind, key, value }, isRecorded) => {
+      const who = clientName(client, isRecorded).trim();
       const did = kind === 'read' ? `读取 ${key} → ${value ?? '空'}` : kind === 'append' ? `追加 ${key} += ${value ?? ''}` : `写入 ${key} = ${value ?? ''}`;
       return `${who}：${did}`;
     },

@@ -9,7 +9,7 @@ export const clients: Catalogue['clients'] = {
   name: '客户端的操作',
   kind: '按时间排列的泳道',
   about: '方向键在时间中前后移动，并在操作之间移动；+ 和 − 缩放，Enter 转到所标的操作，End 回到现在。',
-  who: (client, slot) => (client === 0 ? [slot > 0 ? `你，直接（${slot + 1}）` : '你，直接', '直接'] : client === 1 ? ['你的客户端', '你的'] : [`客户端 ${client}`, `客户端 ${client}`]),
+  who: (client, slot, isRecorded) => (isRecorded || client > 1 ? [`客户端 ${client}`, `客户端 ${client}`] : client === 1 ? ['你的客户端', '你的'] : [slot > 0 ? `你，直接（${slot + 1}）` : '你，直接', '直接']),
   legend: { write: '写入', read: '读取', unknown: '没有响应', open: '等待中', stale: '过期' },
   none: '还没有客户端发出请求。请写入一个值，或者读取。',
   gone: '更早的操作没有保留。',

@@ -1,20 +1,21 @@
 /** 每一种违反性质的情形各有一句话。 */
 
-import type { ClientOperation } from '../../raft-playground';
 import type { Catalogue } from '../catalogue';
 import { contradictionText, type ContradictionWords } from '../contradiction';
 import { s } from '../event-fields';
+import { clientName } from './client-name';
 import { listed } from './common';
 
-const who = ({ client }: ClientOperation): string => ['你', '你的客户端'][client] ?? `客户端 ${client} `;
 const CONTRADICTION: ContradictionWords = {
-  operation(operation) {
-    const { kind, key, value, when, isComplete } = operation;
-    const subject = { first: '', then: '随后', meanwhile: '其间' }[when] + who(operation);
+  operation({ client, kind, key, value, when, isComplete }, isRecorded) {
+    const subject = { first: '', then: '随后', meanwhile: '其间' }[when] + clientName(client, isRecorded);
     if (kind === 'read') return `${subject}读取 ${key}，${value === null ? '没有读到值' : `得到“${value}”`}。`;
     return `${subject}${isComplete ? '完成' : '发起'}了${kind === 'append' ? `追加 ${key}+=` : `写入 ${key}=`}${value}。`;
   },
   noSource: '当时没有任何写入或追加能产生这个值。',
+  emptyValue: '从未写入的键没有值，而不是空字符串。',
+  replaced: '这个值当时已经被覆盖。',
+  differs: (position) => `这个值与前面的值在第 ${position} 个字符处不同。`,
   lacks: (text) => `这个值缺少“${text}”。`,
   repeats: (text, count) => `“${text}”在这个值中出现了 ${count} 次。`,
 };
@@ -77,6 +78,6 @@ export const violations: Catalogue['violations'] = {
   concurrent_changes: (v) => `索引 ${v.previous} 处的配置还没有提交，S${v.server} 就在索引 ${v.index} 处有了新配置。`,
   stale_read: (v) =>
     `S${v.server} 用索引 ${v.index} 处的旧数据响应了读请求。而读请求发出之前，索引 ${v.answered} 处的操作已经完成。`,
-  not_linearizable: (_, { operations }) =>
-    `${contradictionText(operations, CONTRADICTION)}没有任何一种操作顺序能解释这次读取。`,
+  not_linearizable: (_, violation) =>
+    `${contradictionText(violation, CONTRADICTION)}没有任何一种操作顺序能解释这次读取。`,
 };

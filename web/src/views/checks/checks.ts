@@ -97,6 +97,7 @@ export class Checks implements TabView {
     const checked = propertyStatuses({
       servers: every,
       elections: past.filter(({ kind }) => kind === 'leader').length,
+      hasCommitted: cluster.frame.commits > 0,
       begunWithState: initial !== undefined,
       done: new Set(past.flatMap(({ input }) => input?.kind ?? [])),
       clientsRead: (options.clients ?? 0) > 0 && (options.client_reads_ppm ?? 0) > 0,

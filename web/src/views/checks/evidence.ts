@@ -6,6 +6,7 @@ import type { EventRecord, Violation } from '../../engine/types';
 import { line, stop } from '../events/event-lines';
 import { placed } from '../events/events';
 import { chain } from '../timeline/cause-chain';
+import { shortened } from '../../i18n/contradiction';
 import { violationText } from '../../i18n/violation-text';
 import { propertyName } from '../../engine/properties';
 import { sentence } from '../../i18n/event-text';
@@ -25,6 +26,7 @@ interface Held {
 
 export interface Evidence {
   readonly violation: Violation;
+  readonly isRecorded: boolean;
   /** The events that brought it about, the latest first. */
   readonly events: readonly EventRecord[];
   readonly entries: readonly { readonly index: number; readonly held: readonly Held[] }[];
@@ -51,7 +53,7 @@ export function gather(cluster: Run, violation: Violation): Evidence {
     .filter((index) => index > 0)
     .slice(0, ENTRIES_MAX)
     .map((index) => ({ index, held: heldAt(cluster, index, violation.servers) }));
-  return { violation, events, entries };
+  return { violation, isRecorded: Boolean(cluster.refusal?.('simulation')), events, entries };
 }
 
 const termOf = (record: EventRecord): number => Number((record['event'] as { term?: unknown } | undefined)?.term ?? 0);
@@ -71,11 +73,12 @@ function heldAt(cluster: Run, index: number, servers: readonly number[]): Held[]
 /** What broke, with ways to what shows it. */
 export function evidenceCard(us: number, here: boolean, evidence: Evidence | undefined, chosen: ReadonlySet<number>, ui: UiController): TemplateResult {
   const words = CHECKS.broken;
-  const { violation, entries = [], events = [] } = evidence ?? {};
+  const { violation, isRecorded = false, entries = [], events = [] } = evidence ?? {};
+  const isLater = !here && us >= (ui.stage?.scene.timeUs ?? 0);
   const head = (text: string): TemplateResult => html`<h4 class="head">${text}</h4>`;
   return html`<section class="evidence" aria-labelledby="evidence-head">
     <h3 id="evidence-head"><i aria-hidden="true">✕</i> ${violation ? words.head(propertyName(violation.property)) : words.some} <span class="section">${violation ? sectionText(violation.section) : ''}</span></h3>
-    <p>${violation ? violationText(violation) : ''}${WORDS.sign.gap}${here ? words.at(us) : words.later(us)}</p>
+    <p>${violation ? violationText({ ...violation, isRecorded }) : ''}${WORDS.sign.gap}${isLater ? words.later(us) : words.at(us)}</p>
     ${here ? nothing : html`<button type="button" data-part="go-to-violation" @click=${() => ui.goToTime(us)}>${words.goThere}</button>`}
     ${violation && violation.servers.length > 0
       ? html`${head(words.servers)}
@@ -107,7 +110,7 @@ export function evidenceCard(us: number, here: boolean, evidence: Evidence | und
           <ul class="operations">
             ${violation.operations.map(
               (operation, at, all) => html`<li class=${at === all.length - 1 ? 'odd' : ''}>
-                <b>${words.operation(operation)}</b>${at === all.length - 1 ? html` <span class="standing">${words.odd}</span>` : nothing}
+                <b>${words.operation({ ...operation, value: operation.value && shortened(operation.value) }, isRecorded)}</b>${at === all.length - 1 ? html` <span class="standing">${words.odd}</span>` : nothing}
                 <span class="quiet"
                   ><button type="button" @click=${() => ui.goToTime(operation.asked_us)}>${words.asked(operation.asked_us)}</button>${operation.answered_us === null
                     ? html`${WORDS.sign.comma}${words.answered(null)}`

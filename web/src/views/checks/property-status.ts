@@ -10,6 +10,8 @@ export interface Facts {
   readonly servers: readonly { readonly term: number; readonly lastIndex: number; readonly commitIndex: number; readonly snapshotIndex: number; readonly role: string }[];
   /** How many elections were won. */
   readonly elections: number;
+  /** Whether an entry was ever committed. A server's commit index is lost when it crashes. */
+  readonly hasCommitted?: boolean;
   /** Whether the run began with logs and terms of its own. */
   readonly begunWithState: boolean;
   /** The kinds of what was done to it. */
@@ -64,13 +66,13 @@ function met(need: Need, facts: Facts): boolean {
   const some = (test: (server: Facts['servers'][number]) => boolean): boolean => servers.some(test);
   switch (need) {
     case 'candidate':
-      return some(({ term }) => term > 0);
+      return elections > 0 || some(({ term }) => term > 0);
     case 'leader':
       return begunWithState || elections > 0 || some(({ role }) => role === 'leader');
     case 'entry':
-      return some(({ lastIndex }) => lastIndex > 0);
+      return met('commit', facts) || some(({ lastIndex }) => lastIndex > 0);
     case 'commit':
-      return some(({ commitIndex, snapshotIndex }) => commitIndex > 0 || snapshotIndex > 0);
+      return facts.hasCommitted === true || some(({ commitIndex, snapshotIndex }) => commitIndex > 0 || snapshotIndex > 0);
     case 'nextLeader':
       return met('commit', facts) && (begunWithState || elections > 1);
     case 'answeredWrite':

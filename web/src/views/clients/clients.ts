@@ -40,6 +40,8 @@ export class Clients implements TabView, DiagramPointerTarget {
   private follows = true;
   private pointer = { x: -1, y: -1 };
   private walked: Operation | null = null;
+  private shownOperations: unknown;
+  private shownRun: unknown;
   private painted = '';
   private listedAt = -Infinity;
   private dressed = false;
@@ -101,6 +103,7 @@ export class Clients implements TabView, DiagramPointerTarget {
     const { nowUs } = this;
     this.measure();
     if (playing) this.follows = true;
+    else this.showWhatMatters(live);
     if (this.follows) this.view = following(this.plan, this.view, nowUs, this.motion.matches);
     const bar = this.pointed();
     const marked = bar?.operation ?? null;
@@ -173,7 +176,7 @@ export class Clients implements TabView, DiagramPointerTarget {
       this.view = { ...this.view, startUs: next.fromUs - spanUs(this.plan, this.view) / 2 };
     }
     this.plot.scrollTop = Math.max(0, yOf(this.plan, laneOf(this.source.model.lanes, next)) - this.plot.clientHeight / 2);
-    this.ui.say(tell(next).join('. '));
+    this.ui.say(tell(next, this.source.model.isRecorded).join('. '));
     this.ui.repaint();
   }
 
@@ -195,6 +198,22 @@ export class Clients implements TabView, DiagramPointerTarget {
 
   private get nowUs(): number {
     return this.ui.stage?.scene.timeUs ?? 0;
+  }
+
+  /** Zooms once to the operations of a violation, or else to a whole recording, whose times may have any scale. */
+  private showWhatMatters({ cluster }: Session): void {
+    const { behind, model } = this.source;
+    const operations = this.ui.violation?.operations ?? [];
+    if (behind || model.operations.length === 0) return;
+    if (operations.length > 0 && operations !== this.shownOperations) {
+      [this.shownOperations, this.shownRun, this.follows] = [operations, cluster, false];
+      const fromUs = Math.min(...operations.map(({ asked_us }) => asked_us));
+      // The last read's label needs a place beside its bar.
+      this.view = fitted(this.plan, fromUs, fromUs + Math.max(1, this.nowUs - fromUs) * 1.4);
+    } else if (model.isRecorded && cluster !== this.shownRun) {
+      this.shownRun = cluster;
+      this.fit();
+    }
   }
 
   private catchUp(live: Session): void {
@@ -229,7 +248,7 @@ export class Clients implements TabView, DiagramPointerTarget {
     const { tip, plan } = this;
     tip.hidden = !bar;
     if (!bar) return;
-    const [head, more] = tell(bar.operation);
+    const [head, more] = tell(bar.operation, this.source.model.isRecorded);
     const strong = document.createElement('b');
     strong.textContent = head;
     tip.replaceChildren(strong, more);
@@ -272,7 +291,7 @@ export class Clients implements TabView, DiagramPointerTarget {
             const seen = over ? operation : { ...operation, outcome: 'open' as const, stale: false };
             const what = CLIENTS.did(seen);
             return html`<tr class=${seen.stale ? 'stale' : ''}>
-              <td>${CLIENTS.who(operation.client, operation.slot)[0]}</td>
+              <td>${CLIENTS.who(operation.client, operation.slot, model.isRecorded)[0]}</td>
               <th scope="row">${what}</th>
               <td><button type="button" class="go" tabindex=${at === 0 ? 0 : -1} aria-label=${CLIENTS.goTo(what, operation.fromUs)} @click=${() => this.go(operation.fromUs)}>${short(operation.fromUs)}</button></td>
               <td>${over && operation.outcome === 'answered' ? short(operation.toUs) : '–'}</td>
@@ -288,11 +307,11 @@ export class Clients implements TabView, DiagramPointerTarget {
 const short = (us: number): string => timeText(us).replace(' ms', '');
 
 /** An operation in words: what it is, and when. */
-function tell(operation: Operation): readonly [string, string] {
+function tell(operation: Operation, isRecorded: boolean): readonly [string, string] {
   const { client, slot, fromUs, toUs, outcome, by, tries, stale } = operation;
   const ended = outcome === 'answered' ? CLIENTS.answered(toUs, by) : outcome === 'unknown' ? CLIENTS.ended(toUs) : '';
   const what = stale ? CLIENTS.stale : outcome === 'answered' ? '' : CLIENTS.outcomes[outcome];
-  return [CLIENTS.named(CLIENTS.who(client, slot)[0], CLIENTS.did(operation)), CLIENTS.story(fromUs, ended, tries, what)];
+  return [CLIENTS.named(CLIENTS.who(client, slot, isRecorded)[0], CLIENTS.did(operation)), CLIENTS.story(fromUs, ended, tries, what)];
 }
 
 /** Up and down go from row to row. */

@@ -42,7 +42,7 @@ export function paint(ctx: CanvasRenderingContext2D, plan: Plan, view: View, mod
   ctx.textAlign = 'left';
   ctx.font = `600 11px ${FONT}`;
   ctx.fillStyle = colours.ink;
-  model.lanes.forEach(({ client, slot }, at) => ctx.fillText(CLIENTS.who(client, slot)[1], 0, yOf(plan, at + 1), plan.left - 4));
+  model.lanes.forEach(({ client, slot }, at) => ctx.fillText(CLIENTS.who(client, slot, model.isRecorded)[1], 0, yOf(plan, at + 1), plan.left - 4));
 }
 
 function times(ctx: CanvasRenderingContext2D, plan: Plan, view: View, colours: Colours): void {

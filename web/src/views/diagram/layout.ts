@@ -33,7 +33,8 @@ const LANE_PX_MIN = 5;
 const LANE_PX_MAX = 64;
 const NAME_PX_MIN = 14;
 
-export const US_PER_PX = { min: 4, max: 400_000, opening: 700, log: 50_000 } as const;
+/** The times of a trace may only count its events, a microsecond apart. */
+export const US_PER_PX = { min: 0.01, max: 400_000, opening: 700, log: 50_000 } as const;
 
 /** The lowest that so many servers can be told apart in. */
 export const heightFor = (servers: number): number => TOP_PX + BOTTOM_PX + Math.max(2, servers) * LANE_PX_MIN;
@@ -106,7 +107,7 @@ export function ticks(plan: Plan, view: View, apartPx = 64, originUs = 0): numbe
       break;
     }
   }
-  step = Math.max(100, step);
+  step = Math.max(1, step);
   const list: number[] = [];
   const end = timeAt(plan, view, plan.right);
   const phase = originUs % step;
@@ -120,7 +121,7 @@ export function tickText(us: number, stepUs: number): string {
     const digits = stepUs >= 1_000_000 ? 0 : stepUs >= 100_000 ? 1 : stepUs >= 10_000 ? 2 : 3;
     return `${(us / 1_000_000).toFixed(digits)} s`;
   }
-  return `${Number((us / 1_000).toFixed(1))} ms`;
+  return `${Number((us / 1_000).toFixed(3))} ms`;
 }
 
 /** A message as a line. */

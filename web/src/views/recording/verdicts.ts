@@ -62,15 +62,19 @@ export function causeButton(ui: UiController, cause: Cause | null | undefined): 
 
 function totalWithoutViolation(verdicts: readonly Verdict[]): { title: string; note: string; isGood: boolean } {
   const words = RECORDING.verdict;
-  const undecided = verdicts.find(({ conclusion }) => conclusion === 'undecided');
-  if (undecided) {
-    const [name] = PROPERTIES.list[undecided.id];
-    return { title: words.undecided(name), note: undecided.gaps.map(gapText).join(WORDS.sign.gap), isGood: false };
+  const undecided = verdicts.filter(({ conclusion }) => conclusion === 'undecided');
+  const [first] = undecided;
+  if (first) {
+    const [name] = PROPERTIES.list[first.id];
+    const title = undecided.length > 1 ? words.severalUndecided(undecided.length) : words.undecided(name);
+    return { title, note: first.gaps.map(gapText).join(WORDS.sign.gap), isGood: false };
   }
   const held = verdicts.filter(({ conclusion }) => conclusion === 'holds').length;
   if (held > 0) return { title: words.holds, note: words.counts(held, verdicts.length - held), isGood: true };
   return { title: words.unchecked, note: gapText(verdicts[0]?.gaps[0] ?? { kind: 'text_only' }), isGood: false };
 }
+
+const recordedText = (violation: RecordedViolation): string => violationText({ ...violation, isRecorded: true });
 
 export class Verdicts {
   private cached: Results | undefined;
@@ -131,7 +135,7 @@ export class Verdicts {
     ];
     return html`<div class="recording-verdict" role="alert">
         <h2 class="bad">${words.violated(propertyName(current.property))} <span class="quiet">${facts.join(' · ')}</span></h2>
-        <p class="recording-sentence">${violationText(current)}</p>
+        <p class="recording-sentence">${recordedText(current)}</p>
         ${this.harmLine()} ${this.causeLine(current.cause)}
         ${current.doubt ? html`<p class="quiet">${words.doubt(gapText(current.doubt))}</p>` : nothing}
       </div>
@@ -163,7 +167,7 @@ export class Verdicts {
         <p><b>${name}</b> <span class="section">${sectionText(PROPERTY_NOTES[id as Property][0])}</span>
           <span class="standing">${conclusion === 'holds' && gaps.length > 0 ? RECORDING.verdict.partly : CHECKS.standings[look]}</span></p>
         <p class="quiet">${says}</p>
-        ${violation ? html`<p>${violationText(violation)}</p>${this.causeLine(violation.cause)}<button type="button" @click=${() => this.goTo(violation)}>${CHECKS.broken.goThere}${WORDS.sign.colon}${this.where(violation.time_ms * 1_000, violation.source)}</button>` : nothing}
+        ${violation ? html`<p>${recordedText(violation)}</p>${this.causeLine(violation.cause)}<button type="button" @click=${() => this.goTo(violation)}>${CHECKS.broken.goThere}${WORDS.sign.colon}${this.where(violation.time_ms * 1_000, violation.source)}</button>` : nothing}
         ${gaps.length > 0 ? html`<p>${gaps.map(gapText).join(WORDS.sign.gap)}</p>` : nothing}
         ${gaps.some(({ kind }) => kind === 'commit_order' || kind === 'client_clocks') ? html`<button type="button" @click=${() => this.readAgain?.({ one_clock: true })}>${RECORDING.verdict.oneClock}</button>` : nothing}
       </div>
