@@ -60,6 +60,7 @@ const inPieces = (texts) => ({
     plugin.onLoad({ filter: /[\\/]engine[\\/]wasm-url\.ts$/ }, () => ({ contents: "import { unpack } from './unpack'; export const engine = () => unpack(packedEngine);" }));
     plugin.onLoad({ filter: /[\\/]src[\\/].*\.ts$/ }, async ({ path }) => {
       const source = await readFile(path, 'utf8');
+      if (/^export (let|var) /m.test(source)) throw new Error(`Expected only constant exports, found a variable in ${path}`);
       const asked = source.replace(IMPORT, (_, name) => `askedPart('${pathOf(path, name)}')`);
       return asked === source ? undefined : { contents: `${asked}\nimport { part as askedPart } from ${JSON.stringify(join(src, 'build/iife/chunk-loader'))};\n`, loader: 'ts' };
     });
@@ -71,6 +72,18 @@ async function wrapped(text, before, after) {
   const { target, charset, logLevel } = shared;
   const { code } = await transform(text, { format: 'cjs', minify: true, legalComments: 'none', target, charset, logLevel });
   return `${before}\n${code}\n${after}\n${/\/\*! Bundled license information:.*?\n\*\/\s*$/s.exec(text)?.[0] ?? ''}`;
+}
+
+/**
+ * Replaces the first piece's exports by a list of their values, which `firstPiece` returns. Every reader loads that piece,
+ * so the names go into the later ones. A value is read once, so no module may export a variable that changes.
+ */
+function withListedExports(text) {
+  const statement = /export\{([^}]*)\};?(?=\s*(\/\*! Bundled license|$))/.exec(text);
+  if (!statement) throw new Error('Expected the first piece to end with its exports');
+  const pairs = statement[1].split(',').map((pair) => pair.split(' as '));
+  const list = `function firstPiece(){return[${pairs.map(([value]) => value)}]}`;
+  return { text: text.replace(statement[0], () => list), names: pairs.map((pair) => pair.at(-1)) };
 }
 
 /** Makes the scripts: their texts by the names of their files. */
@@ -100,7 +113,8 @@ export async function classicScripts(pkg, out) {
   const holds = ([, { inputs }]) => Object.keys(inputs).some((path) => path.endsWith('src/main.ts'));
   const others = common.filter((each) => !holds(each)).flatMap(([, { inputs }]) => Object.keys(inputs));
   if (others.length > 0) throw new Error(`Late parts and a language share what the first piece lacks; expected an import of it there: ${others.join(', ')}`);
-  const first = basename(common[0][0]);
+  const first = withListedExports(made.get(basename(common[0][0])));
+  const named = `Object.fromEntries(${JSON.stringify(first.names)}.map((name, at) => [name, first[at]]))`;
 
   const hash = createHash('sha256');
   for (const text of made.values()) hash.update(text);
@@ -110,12 +124,12 @@ export async function classicScripts(pkg, out) {
   const scripts = {};
   const integrity = {};
   for (const name of later) {
-    const laid = `(globalThis[Symbol.for('raft-playground.pieces')] ??= {})['${name} ${BUILD}'] = (first) => { const module = {}, require = () => first;`;
+    const laid = `(globalThis[Symbol.for('raft-playground.pieces')] ??= {})['${name} ${BUILD}'] = (first) => { const module = {}, require = () => ${named};`;
     const text = await finished(await wrapped(made.get(`${name}.js`), laid, '; return module.exports.modules; };'));
     scripts[`raft-playground.${name}.iife.js`] = text;
     integrity[name] = `sha384-${createHash('sha384').update(text).digest('base64')}`;
   }
-  let text = await finished(await wrapped(made.get(first), '(() => { const module = {}, firstPiece = () => module.exports;', '})();'));
+  let text = await finished(await wrapped(first.text, '(() => {', '})();'));
   for (const name of later) text = text.replaceAll(integrityMark(name), integrity[name]);
   // The engine goes last: in the middle of the code, it makes the gzipped script 4 kB larger. The byte-order mark stays first.
   text = `\ufeff((packedEngine)=>{${text.slice(1)}\n})("${await packed(await readFile(join(pkg, 'raft_wasm_bg.wasm')))}");\n`;

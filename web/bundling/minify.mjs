@@ -31,7 +31,7 @@ export async function smaller(script, { module, map }) {
 export async function packed(bytes) {
   if (QUICK) return packedQuickly(bytes);
   const key = Buffer.from(bytes).toString('latin1');
-  if (!packedBefore.has(key)) packedBefore.set(key, Buffer.from(await deflate(Buffer.from(bytes), { numiterations: 15 })).toString('base64'));
+  if (!packedBefore.has(key)) packedBefore.set(key, Buffer.from(await deflate(Buffer.from(bytes), { numiterations: 15, blocksplittingmax: 0 })).toString('base64'));
   return packedBefore.get(key);
 }
 
