@@ -199,3 +199,24 @@ test.describe('a first visit', () => {
     expect(await groupsOf(playground)).toBe('12345');
   });
 });
+
+test.describe('after a violation', () => {
+  test.use({ visited: false });
+
+  test('no label lies on its line', async ({ playground }) => {
+    await playground.call((element) => {
+      element.pause();
+      element.reset({ servers: 4, seed: 7, options: { rules_off: ['quorum_is_more_than_half'] } });
+      element.partition([[1, 4]]);
+    });
+    await expect(titles(playground)).toHaveCount(2);
+    await playground.advance(1_000);
+    const line = await playground.violationCard.boundingBox();
+    await playground.settled();
+    for (const label of await playground.host.locator('.group-label').all()) {
+      const box = await label.boundingBox();
+      expect(box && box.y + box.height).toBeLessThanOrEqual(line?.y ?? 0);
+    }
+    await playground.violationCard.getByRole('button', { name: 'Play on' }).click();
+  });
+});

@@ -25,6 +25,8 @@ const ROW = { labelsMax: 4, height: LABEL_ROW_PX } as const;
 const DIGITS_PX = 28;
 /** The front page's card reaches this far into the stage. It can load after the labels are placed. */
 const CARD = { width: 340, height: 48 } as const;
+/** The line of a violation lies over the foot of the stage. */
+const VIOLATION_LINE_PX = 44;
 const NAMES_PX = 16;
 const WALL_STEP_PX = 16;
 
@@ -33,7 +35,7 @@ export class Labels {
   private hadGroups = false;
   private written = '';
   /** The regions that the labels were placed for, and the servers' places at that time. */
-  private placed: { regions: unknown; arrangement: string } | undefined;
+  private placed: { regions: unknown; isViolated: boolean; arrangement: string } | undefined;
 
   constructor(
     private readonly root: HTMLElement,
@@ -87,15 +89,17 @@ export class Labels {
   private place(groups: readonly Group[]): void {
     const { layout, scene } = this.stage;
     const { regions, footprints } = this.outlines;
-    if (regions === this.placed?.regions) return;
+    const isViolated = this.ui.violation !== null;
+    if (regions === this.placed?.regions && isViolated === this.placed.isViolated) return;
     const arrangement = JSON.stringify([
       layout,
+      isViolated,
       scene.walls,
       groups.map(({ servers }) => servers),
       footprints.map(({ x, y }) => [x, y]),
     ]);
     if (arrangement !== this.placed?.arrangement) this.boxes = [];
-    this.placed = { regions, arrangement };
+    this.placed = { regions, isViolated, arrangement };
 
     if (layout.width < NARROW_PX && groups.length <= ROW.labelsMax) this.placeInRow(groups);
     else this.placeBeside(groups);
@@ -155,6 +159,7 @@ export class Labels {
     }
     if (this.ui.renderRoot.querySelector('.calm.invites'))
       boxes.push([layout.width - CARD.width, 0, CARD.width, CARD.height]);
+    if (this.ui.violation) boxes.push([0, layout.height - VIOLATION_LINE_PX, layout.width, VIOLATION_LINE_PX]);
     return [...boxes, ...(painter.labels ?? [])];
   }
 }
