@@ -139,8 +139,8 @@ pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error
     Ok(match trace.conclusion() {
         // The result for a log is its table of leaders, also if it has no terms to check.
         Conclusion::NotChecked if is_log(&trace) => Verdict::Holds,
-        // This flag asks for the result of the other lines.
-        Conclusion::Undecided if args.input.keep_going && is_decided_without_skipped_events(&trace) => Verdict::Holds,
+        // Released scripts rely on this code after `--keep-going`, and for the last line of a killed process.
+        Conclusion::Undecided if is_decided_without_skipped_events(&trace) => Verdict::Holds,
         conclusion => conclusion.into(),
     })
 }
@@ -267,6 +267,10 @@ pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> 
     }
     match trace.conclusion() {
         Conclusion::Holds => writeln!(out, "no checked property is violated")?,
+        Conclusion::Undecided if is_decided_without_skipped_events(trace) => writeln!(
+            out,
+            "undecided: a skipped event may hide a violation. The other lines have none, so the exit code is 0"
+        )?,
         Conclusion::Undecided => writeln!(out, "undecided: no violation was found, but a check is incomplete")?,
         Conclusion::NotChecked => writeln!(out, "no property was checked")?,
         Conclusion::Violated => {}

@@ -85,7 +85,8 @@ fn a_missing_shard_fails_a_merge_even_without_a_range() {
         folder.write("old", folder.read("even").lines().map(as_released).collect::<String>());
         for (arguments, count) in [("even", 2), ("old", 1), (&format!("even --{unit} 0..1000"), 998)] {
             let finished = folder.run(1, &format!("{merge} {arguments}"));
-            assert_contains(&(finished.out + &finished.err), &format!("{count} {unit} are missing, the first is 1\n"));
+            let missing = if count == 1 { format!("{} is", unit.trim_end_matches('s')) } else { format!("{unit} are") };
+            assert_contains(&(finished.out + &finished.err), &format!("{count} {missing} missing, the first is 1\n"));
         }
         folder.run(0, &format!("{merge} even odd old"));
         assert_contains(&folder.run(2, &format!("{command} --{unit} 0..4 --shard 5/6")).err, "not checked");

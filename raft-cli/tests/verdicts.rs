@@ -175,7 +175,7 @@ fn a_skipped_event_makes_the_verdict_undecided_but_other_output_does_not() {
     let folder = Folder::new("skipped");
     let correct = client_trace("", "2 write 1 0 1; 3 read 1 2 3");
     let unrequested = "{\"time_us\":4,\"event\":\"answer\",\"client\":9,\"sequence\":1,\"value\":\"0\"}\n";
-    for (end, conclusion) in [(unrequested, "undecided"), ("PASS\n", "holds"), (&unrequested[..20], "holds")] {
+    for (end, conclusion) in [(unrequested, "undecided"), ("PASS\n", "holds"), (&unrequested[..20], "undecided")] {
         folder.write("trace.jsonl", format!("{correct}{end}"));
         let json: Value = serde_json::from_str(&folder.run(0, "check trace.jsonl --keep-going --json").out).unwrap();
         assert_eq!((&json["conclusion"], &json["left_out_count"]), (&json!(conclusion), &json!(1)), "{end}");
@@ -197,6 +197,11 @@ fn a_long_write_is_shortened_in_the_harm() {
     let (folder, long) = (Folder::new("long-harm"), "a".repeat(1_000));
     let (text, _) = check(&folder, 1, &client_trace("", &format!("2 write {long} 0 1; 3 read - 2 3")));
     assert_contains(&text, &format!("harm: The client was told that x=…{} is stored.", &long[..60]));
+
+    let operations = format!("2 write {long}1{long} 0 1; 3 write {long}2{long} 2 3; 4 read {long}1{long} 4 5");
+    let [stored, read] = [2, 1].map(|digit| format!("x=…{}{digit}{}…", &long[..20], &long[..39]));
+    let (text, _) = check(&folder, 1, &client_trace("", &operations));
+    assert_contains(&text, &format!("told that {stored} is stored. A later read returned {read}."));
 }
 
 #[test]

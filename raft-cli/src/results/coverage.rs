@@ -6,6 +6,7 @@ use std::path::{Path, PathBuf};
 
 use super::Stored;
 use crate::args::Shard;
+use crate::output::counted;
 
 #[derive(Default)]
 pub(crate) struct Coverage {
@@ -59,6 +60,7 @@ impl Coverage {
                 counted_until = end;
             }
         }
-        first.map(|first| format!("{count} {}s are missing, the first is {first}", T::UNIT))
+        let (units, verb) = (counted(count, T::UNIT), if count == 1 { "is" } else { "are" });
+        first.map(|first| format!("{units} {verb} missing, the first is {first}"))
     }
 }

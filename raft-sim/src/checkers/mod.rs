@@ -16,6 +16,7 @@ mod committed_log;
 mod conclusion;
 mod durability;
 mod elections;
+mod excerpt;
 #[cfg(feature = "harm")]
 pub(crate) mod harm;
 mod hash_cache;

@@ -66,7 +66,7 @@ pub enum Gap {
         /// The first such run, from 1.
         run: u32,
     },
-    /// Some of the [skipped lines](Self::SkippedLines) are invalid events, which may hide a violation.
+    /// Some of the [skipped lines](Self::SkippedLines) are invalid or incomplete events, which may hide a violation.
     SkippedEvents,
 }
 
@@ -103,7 +103,7 @@ impl Gap {
             Self::NoServerEvents => "the trace has no event of a server",
             Self::NoAnswers => "the trace has no answer to a client",
             Self::UndecidedRun { .. } => "parts of an earlier run of this file",
-            Self::SkippedEvents => "the invalid events",
+            Self::SkippedEvents => "the skipped events",
         }
     }
 

@@ -74,7 +74,7 @@ test('"Play on" continues to the harm, and the timeline marks both moments', asy
   await playground.host.getByRole('tab', { name: 'Checks', exact: true }).click();
   await expect(playground.host.locator('.checks-count')).toContainText(/1 violated · \d+ undecided/);
   await expect(playground.host.locator('.checks .is-holds')).toHaveCount(0);
-  await expect(playground.host.locator('.checks .evidence')).not.toContainText('after this moment');
+  await expect(playground.host.locator('.checks .evidence')).toContainText(/Leader Completeness is violated.*At \d/s);
 });
 
 test('in a small element the line covers no server, and leads to the harm', async ({ playground }) => {

@@ -44,6 +44,8 @@ export function serverLabel(server: Labelled): string {
 
 /** "1 238.4 ms": tabular, grouped by thin spaces. */
 export function timeText(us: number): string {
+  // The times of a trace may only count its events.
+  if (us > 0 && us < 1_000) return `${Math.round(us) / 1_000} ms`;
   const tenths = Math.round(us / 100);
   const whole = String(Math.floor(tenths / 10)).replace(/\B(?=(\d{3})+$)/g, ' ');
   return `${whole}.${tenths % 10} ms`;

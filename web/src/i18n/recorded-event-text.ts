@@ -1,10 +1,10 @@
 /** Sentences for the events of a recording. A trace holds no reasons, so these state only what happened. */
 
 import type { EventRecord } from '../raft-playground';
-import { shortenedCommand } from './contradiction';
 import { PROPERTIES, type Property } from './en/properties';
 import { RECORDING } from './en/recording';
 import type { Sentence, Subject } from './event-category';
+import { excerpt, splitCommand } from './excerpt';
 import { serverNames, WORDS } from './format';
 import { loggedText } from './logged-event-text';
 
@@ -67,10 +67,12 @@ function textOf(kind: string, record: EventRecord): string {
       return words.configuration(server, WORDS.entry.members(names('voters'), names('old_voters'), names('learners')));
     case 'progress':
       return words.progress(server, n('follower'), n('match'));
-    case 'ask':
+    case 'ask': {
       // A read is recorded as its key and a question mark.
       if (record['reads']) return words.askRead(n('client'), value.slice(0, -1));
-      return words.askWrite(n('client'), shortenedCommand(value));
+      const [key, written] = splitCommand(value);
+      return words.askWrite(n('client'), key + excerpt(written));
+    }
     case 'answer':
     case 'give_up':
       return words[kind](n('client'));

@@ -5,7 +5,7 @@ use std::fmt;
 use raft_core::{Index, ServerId, Term, Time};
 use serde::Serialize;
 
-use crate::checkers::operation_sentences::{shortened, shortened_command};
+use crate::checkers::excerpt::Excerpt;
 
 /// Damage that a run does to its clients or their data. A [`Violation`](crate::Violation) is a step that leads there.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -110,9 +110,13 @@ impl fmt::Display for Harm {
                 write!(f, "The client was told that {command} is stored. It is gone.")
             }
             HarmKind::StaleRead { key, value, acknowledged } => {
-                let value = value.as_deref().map(shortened);
+                // A command is the key, a sign and the value.
+                let write = acknowledged.as_deref().and_then(|command| command.split_once('='));
+                let values = [write.unwrap_or_default().1, value.as_deref().unwrap_or_default()];
+                let excerpt = Excerpt::for_values(&values);
+                let value = value.as_deref().map(|value| excerpt.of(value));
                 let read = value.map_or(format!("no value for {key}"), |value| format!("{key}={value}"));
-                match acknowledged.as_deref().map(shortened_command) {
+                match write.map(|(key, value)| format!("{key}={}", excerpt.of(value))) {
                     Some(write) => {
                         write!(f, "The client was told that {write} is stored. A later read returned {read}.")
                     }

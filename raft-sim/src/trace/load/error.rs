@@ -93,7 +93,7 @@ pub(crate) struct Problems {
     /// The earliest skipped lines, in order.
     pub(crate) skipped: Vec<Skipped>,
     pub(crate) count: u64,
-    /// Whether a skipped line may be an event. Other output is none, and a last line that is cut off only ends the run.
+    /// Whether a skipped line may be an event, as opposed to other output.
     pub(crate) has_skipped_events: bool,
     /// The earliest error that refuses the trace unless a violation precedes it.
     pub(crate) refusal: Option<LoadError>,

@@ -352,6 +352,7 @@ impl Loader {
         if !terminated && format.is_json() && convert::is_cut_off(line) && self.lines_used.iter().any(|&used| used > 0)
         {
             self.problems.skip(self.source, syntax::CUT_OFF.to_owned());
+            self.problems.has_skipped_events = true;
             return Ok(false);
         }
         self.builder.start_line(self.source);

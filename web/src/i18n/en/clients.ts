@@ -12,7 +12,7 @@ export const CLIENTS = spoken('clients', {
   /** Whose lane it is; the second name is the short one. */
   who: (client: number, slot: number, isRecorded: boolean): readonly [string, string] =>
     isRecorded || client > 1 ? [`Client ${client}`, `client ${client}`] : client === 1 ? ['Your client', 'yours'] : [slot > 0 ? `You, directly (${slot + 1})` : 'You, directly', 'direct'],
-  legend: { write: 'write', read: 'read', unknown: 'no answer', open: 'waits', stale: 'stale' },
+  legend: { write: 'write', read: 'read', unknown: 'no answer', open: 'waits', stale: 'wrong' },
   none: 'No client requests yet. Write a value, or read.',
   gone: 'Earlier operations are not kept.',
   /** What is written in a bar. */
@@ -20,7 +20,7 @@ export const CLIENTS = spoken('clients', {
   did: ({ kind, key, value, outcome }: Operation): string =>
     kind === 'write' ? `write ${key}${value ?? ''}` : kind === 'append' ? `append ${key}${value ?? ''}` : outcome === 'answered' ? `read ${key} → ${value ?? nothing}` : `read ${key}`,
   outcomes: { open: 'waiting for an answer', answered: 'answered', unknown: 'no answer: the client cannot know whether it succeeded', unseen: 'outcome not recorded: the simulation ran too fast' },
-  stale: 'stale: no order of the operations explains it',
+  stale: 'wrong: no order of the operations explains it',
   named: (who: string, did: string) => `${who}: ${did}`,
   /** `ended` and `what` may be empty; it was asked so many times. */
   story: (us: number, ended: string, tries: number, what: string) => `Asked at ${timeText(us)}${ended ? `, ${ended}` : ''}${tries > 1 ? `, asked ${tries} times` : ''}${what ? `; ${what}` : ''}.`,

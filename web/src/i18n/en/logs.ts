@@ -9,6 +9,7 @@ export const LOGS = spoken('logs', {
   latest: 'Latest',
   latestAbout: 'show the end of the logs, and follow it',
   empty: 'The logs are empty. Values that you write to a leader appear here.',
+  noneRecorded: 'No entry is recorded so far.',
   whyCommitted: 'Why is it committed?',
   cell: {
     entry: (index: number, term: number, what: string) => `index ${index}, term ${term}: ${what}`,

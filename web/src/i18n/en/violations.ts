@@ -17,7 +17,6 @@ const CONTRADICTION: ContradictionWords = {
   noSource: 'No write or append can have produced that value at that time. ',
   emptyValue: 'A key that was never written has no value, not an empty one. ',
   replaced: 'That value had already been replaced. ',
-  differs: (position) => `That value differs from the earlier one at character ${position}. `,
   lacks: (text) => `That value lacks “${text}”. `,
   repeats: (text, count) => `That value has “${text}” ${count} times. `,
 };

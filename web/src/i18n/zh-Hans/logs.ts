@@ -9,6 +9,7 @@ export const logs: Catalogue['logs'] = {
   latest: '最新',
   latestAbout: '显示日志的末尾，并跟随它',
   empty: '日志还是空的。你向领导者写入的值会显示在这里。',
+  noneRecorded: '到目前为止没有记录任何条目。',
   whyCommitted: '它为什么已提交？',
   cell: {
     entry: (index, term, what) => `索引 ${index}，任期 ${term}：${what}`,

@@ -15,7 +15,6 @@ const CONTRADICTION: ContradictionWords = {
   noSource: '当时没有任何写入或追加能产生这个值。',
   emptyValue: '从未写入的键没有值，而不是空字符串。',
   replaced: '这个值当时已经被覆盖。',
-  differs: (position) => `这个值与前面的值在第 ${position} 个字符处不同。`,
   lacks: (text) => `这个值缺少“${text}”。`,
   repeats: (text, count) => `“${text}”在这个值中出现了 ${count} 次。`,
 };

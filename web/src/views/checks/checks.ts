@@ -89,8 +89,11 @@ export class Checks implements TabView {
       const { violation } = cluster.standing();
       if (violation) this.evidence.set(breaks, gather(cluster, violation));
     }
-    const found = breaks && this.evidence.get(breaks);
-    const broken = (breaks && cluster.standing().violation?.property) ?? '';
+    const violation = breaks && cluster.standing().violation;
+    // After "Play on", the entries and events of that moment are gone, unless this tab has seen them.
+    const bare = violation ? { violation, isRecorded: false, events: [], entries: [] } : undefined;
+    const found = (breaks && this.evidence.get(breaks)) ?? bare;
+    const broken = violation?.property ?? '';
     const isPastViolation = broken !== '' && !live.ended;
     const past = marks.all.filter((mark) => mark.us <= us);
     const { options = {}, initial } = this.started;

@@ -108,9 +108,9 @@ export function evidenceCard(us: number, here: boolean, evidence: Evidence | und
     ${violation && violation.operations.length > 0
       ? html`${head(words.operations)}
           <ul class="operations">
-            ${violation.operations.map(
+            ${shortened(violation.operations).map(
               (operation, at, all) => html`<li class=${at === all.length - 1 ? 'odd' : ''}>
-                <b>${words.operation({ ...operation, value: operation.value && shortened(operation.value) }, isRecorded)}</b>${at === all.length - 1 ? html` <span class="standing">${words.odd}</span>` : nothing}
+                <b>${words.operation(operation, isRecorded)}</b>${at === all.length - 1 ? html` <span class="standing">${words.odd}</span>` : nothing}
                 <span class="quiet"
                   ><button type="button" @click=${() => ui.goToTime(operation.asked_us)}>${words.asked(operation.asked_us)}</button>${operation.answered_us === null
                     ? html`${WORDS.sign.comma}${words.answered(null)}`
