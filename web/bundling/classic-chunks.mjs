@@ -86,6 +86,9 @@ function withListedExports(text) {
   return { text: text.replace(statement[0], () => list), names: pairs.map((pair) => pair.at(-1)) };
 }
 
+/** Removes the indentation beside the tags of templates. The line break stays, so the page looks the same. */
+const withoutIndentation = (text) => text.replace(/(?<=>\n) +|(?<=\n) +(?=<)/g, '');
+
 /** Makes the scripts: their texts by the names of their files. */
 export async function classicScripts(pkg, out) {
   const { texts, names: later } = await beginnings();
@@ -129,7 +132,7 @@ export async function classicScripts(pkg, out) {
     scripts[`raft-playground.${name}.iife.js`] = text;
     integrity[name] = `sha384-${createHash('sha384').update(text).digest('base64')}`;
   }
-  let text = await finished(await wrapped(first.text, '(() => {', '})();'));
+  let text = await finished(await wrapped(withoutIndentation(first.text), '(() => {', '})();'));
   for (const name of later) text = text.replaceAll(integrityMark(name), integrity[name]);
   // The engine goes last: in the middle of the code, it makes the gzipped script 4 kB larger. The byte-order mark stays first.
   text = `\ufeff((packedEngine)=>{${text.slice(1)}\n})("${await packed(await readFile(join(pkg, 'raft_wasm_bg.wasm')))}");\n`;

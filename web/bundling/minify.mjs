@@ -19,7 +19,7 @@ export async function smaller(script, { module, map }) {
   const { code, map: made } = await minify(script, {
     module,
     ecma: 2020,
-    compress: { passes: 2, lhs_constants: false },
+    compress: { passes: 3, lhs_constants: false },
     // What licenses say stays.
     format: { comments: 'some' },
     sourceMap: map ? { content: map.content, url: map.name, asObject: false } : false,

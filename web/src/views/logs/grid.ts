@@ -473,7 +473,6 @@ export class LogGrid {
   /** What the marks mean. */
   private key(): HTMLElement {
     const key = div('key');
-    this.empty.textContent = LOGS.empty;
     for (const look of ['solid', 'dashed'] as const) {
       const item = span('');
       item.append(look === 'solid' ? LOGS.solid : this.dashed);
