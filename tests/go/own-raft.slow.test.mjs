@@ -132,7 +132,7 @@ test('code whose log cannot be read is judged from outside, and from inside with
   assert.deepEqual([outside.trial.layout, outside.trial.commits, kindOf(firstFinding(outside, 20))], [undefined, true, 'diverged']);
   const run = await openRun(outside, { ...scheduleOf(), time_us: 1e6 });
   run.dispose();
-  assert.deepEqual(run.verdicts().filter(({ verdict }) => verdict === 'holds').map(({ id }) => id).sort(), ['election_safety', 'one_vote_per_term', 'terms_never_fall']);
+  assert.deepEqual(run.verdicts().filter(({ conclusion }) => conclusion === 'holds').map(({ id }) => id).sort(), ['election_safety', 'one_vote_per_term', 'terms_never_fall']);
 
   const described = await compile({ ...outside.sources, 'state.go': `package raft\n${hidden(page.STATE_METHOD)}` });
   // The method, as it is offered, reports no snapshot index.
