@@ -26,6 +26,8 @@ pub(crate) fn cargo_program(package: &str, program: &str, version: &str) -> Resu
             let mut cargo = Command::new("cargo");
             // These programs work for a second and take minutes to optimise: unoptimised is faster in all.
             cargo.args(["install", "--force", "--config", "profile.release.opt-level=0", "--version", version]);
+            // wasm-bindgen's default is TLS, which its test runner does not need for a local browser.
+            cargo.arg("--no-default-features");
             cargo.arg("--root").arg(&root).args(more).arg(package);
             step.run(&mut cargo)
         };

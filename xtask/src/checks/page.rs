@@ -77,11 +77,9 @@ pub(super) fn unit_tests(tools: &Tools, selection: &Selection, step: &Step) -> R
 pub(super) fn user_code(tools: &Tools, selection: &Selection, step: &Step) -> Result<Verdict, Error> {
     let mut node = tools.go()?.node(&tools.workspace)?;
     node.args(["--test", "--test-reporter=spec"]);
-    if selection.tier == Tier::Slow {
-        // Node leaves one core free, but in this tier the other checks end long before this one.
-        let cores = std::thread::available_parallelism().map_or(1, usize::from);
-        node.arg(format!("--test-concurrency={cores}"));
-    }
+    // Node leaves one core free, but the other checks end before this one.
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    node.arg(format!("--test-concurrency={cores}"));
     node.args(files(tools, selection, &USER_CODE_TESTS)?).envs(locations(tools, selection.tier));
     tested(step, [node], counts::node)
 }
