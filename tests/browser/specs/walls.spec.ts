@@ -75,6 +75,15 @@ test('a wall that goes before the message reaches it stops nothing', async ({ pl
   expect((await playground.state()).messages_in_flight.map((other) => other.id)).toContain(message.id);
 });
 
+test('a wall that is undone is no longer selected', async ({ playground }) => {
+  await playground.elect();
+  await wallAcross(playground, 1, 2);
+  const selection = playground.host.locator('.deck .who');
+  await expect(selection).toHaveText('Wall 1');
+  await playground.call((element) => element.undo());
+  await expect(selection).toHaveText('The cluster');
+});
+
 test('a server dragged across a wall has changed sides', async ({ playground }) => {
   await byMouse(playground).wallOff([1, 2]);
   const cutTo = async (id: number) =>
