@@ -30,7 +30,7 @@ fn a_story_is_found_written_replayed_and_checked() {
 #[test]
 fn correct_raft_does_no_harm() {
     let searched = raft_sim("explore --goal harm --shard 0/250", "");
-    assert_contains(&searched.err, "1 epochs, 4000 runs");
+    assert_contains(&searched.err, "1 epoch, 4000 runs");
     assert_eq!((searched.code, searched.out.as_str()), (Some(0), ""));
     assert_contains(&searched.err, "no harm was found");
     let run = raft_sim("run - --continue-after-violation --until 1s", r#"{"version":1}"#);

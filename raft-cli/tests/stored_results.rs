@@ -70,7 +70,7 @@ fn a_resumed_search_counts_only_its_range() {
     let folder = Folder::new("range");
     folder.run(0, &format!("{EXPLORE} --epochs 0..1 --out f"));
     folder.write("f", folder.read("f").replace(r#""found":{}"#, r#""found":{"Election Safety":1}"#));
-    assert_contains(&folder.run(0, &format!("{EXPLORE} --epochs 500..501 --out f")).err, "1 epochs, 64 runs");
+    assert_contains(&folder.run(0, &format!("{EXPLORE} --epochs 500..501 --out f")).err, "1 epoch, 64 runs");
     assert_contains(&folder.read("f"), "\"epoch\":500");
     folder.run(1, &format!("{EXPLORE} --epochs 500..501 --merge f"));
 }

@@ -6,7 +6,7 @@ use raft_sim::explore::Search;
 use raft_sim::{Conclusion, Property, ScenarioError};
 use serde::{Deserialize, Serialize};
 
-use crate::output::note;
+use crate::output::{counted, note};
 use crate::results::{Experiment, Stored};
 
 #[derive(Clone, Default, Serialize, Deserialize, Debug)]
@@ -136,9 +136,9 @@ impl Sum {
     }
 
     pub(super) fn report(&self) {
-        note!("{} epochs, {} runs, {} steps", self.epochs, self.runs, self.actions);
+        note!("{}, {}, {}", counted(self.epochs, "epoch"), counted(self.runs, "run"), counted(self.actions, "step"));
         for (strategy, StrategySum { epochs, findings }) in &self.strategies {
-            note!("  {strategy}: {epochs} epochs, {findings} findings");
+            note!("  {strategy}: {}, {}", counted(*epochs, "epoch"), counted(*findings, "finding"));
         }
         for (property, count) in &self.found {
             note!("{count} times {property}");

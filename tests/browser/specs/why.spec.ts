@@ -42,7 +42,7 @@ test('why a server leads: the votes it counted, the guard with its values, back 
   await expect(chain.first()).toContainText(`S${leader} becomes leader in term 1 with 3 votes`);
   await expect(chain.first()).toContainText('§5.2');
   const texts = await chain.allTextContents();
-  expect(texts.filter((text) => text.includes('And earlier:')).length, 'the votes before the last').toBe(2);
+  expect(texts.filter((text) => text.includes('Earlier:')).length, 'the votes before the last').toBe(2);
   expect(texts.some((text) => /Because:.*grants its vote.*at least as up-to-date as its own.*§5\.4\.1/s.test(text)), texts.join('\n')).toBe(true);
   expect(texts.at(-1)).toMatch(/timer/);
 
@@ -76,7 +76,7 @@ test('any event can be asked about, and what else it needed in its turn', async 
   await won.getByRole('button', { name: 'why?' }).click();
   const chain = playground.host.locator('.chain li');
   await expect(chain.first()).toContainText('becomes leader');
-  const also = chain.filter({ hasText: 'And earlier:' }).first();
+  const also = chain.filter({ hasText: 'Earlier:' }).first();
   const number = await also.getAttribute('data-number');
   await also.getByRole('button', { name: 'why?' }).click();
   await expect(chain.first()).toHaveAttribute('data-number', String(number));

@@ -8,7 +8,7 @@ export const EXPLANATION = spoken('explanation', {
   diagram: 'On the diagram',
   diagramTells: 'the same steps, numbered, on the space-time diagram',
   because: 'Because:',
-  also: 'And earlier:',
+  also: 'Earlier:',
   ends: {
     input: 'This was a manual action: the causes end here.',
     other: 'The causes end here: earlier events are not needed to explain it.',
