@@ -78,6 +78,8 @@ export const GUIDE_VIEWS = {
     await page.getByRole('button', { name: 'Find and play' }).click();
   },
   outage: async (page) => {
+    // The table needs room above the stage.
+    await page.setViewportSize({ ...VIEWPORT, height: 780 });
     await page.goto('?code');
     await page.locator('[data-start="logs"] button:has-text("example")').click();
     await page.locator('#tab-file').waitFor();
