@@ -7,7 +7,7 @@ use raft_sim::soak::profiles::{Plan, Planned, SoakResult};
 use raft_sim::{Conclusion, ExcessTraffic, QuietPeriod, Scenario, Stall, Violation};
 use serde::{Deserialize, Serialize};
 
-use crate::output::escape;
+use crate::output::{counted, escape};
 use crate::results::{Experiment, Stored};
 
 /// What one run came to.
@@ -258,14 +258,14 @@ impl fmt::Display for Sum {
         let hours = self.time_us / 36_000_000;
         writeln!(
             f,
-            "{} runs, {}.{:02} virtual hours, {} events, {} entries committed",
-            self.runs,
+            "{}, {}.{:02} virtual hours, {} events, {} entries committed",
+            counted(self.runs, "run"),
             hours / 100,
             hours % 100,
             self.events,
             self.committed
         )?;
-        writeln!(f, "{} operations answered, {} times undecided", self.answered, self.undecided)?;
+        writeln!(f, "{} answered, {} undecided", counted(self.answered, "operation"), counted(self.undecided, "time"))?;
         for (kind, count) in &self.inputs {
             writeln!(f, "  {count:>12} {}", escape(kind))?;
         }

@@ -8,7 +8,7 @@ use raft_sim::explore::shorten_while;
 use crate::args::Shrink;
 use crate::error::Error;
 use crate::explore::save_scenario;
-use crate::output::note;
+use crate::output::{counted, note};
 use crate::output_file::{Kind, OutputFile};
 use crate::progress::Progress;
 use crate::{Verdict, interrupt, load};
@@ -43,6 +43,7 @@ pub(crate) fn shrink(args: &Shrink) -> Result<Verdict, Error> {
         return Ok(conclusion.into());
     };
     let after = shortened.scenario.inputs.len();
-    note!("{property}: {before} inputs before, {after} now, {} runs", shortened.replays);
+    let (inputs, runs) = (counted(before as u64, "input"), counted(shortened.replays, "run"));
+    note!("{property}: {inputs} before, {after} now, {runs}");
     Verdict::Fails.after(save_scenario(file, &shortened.scenario))
 }

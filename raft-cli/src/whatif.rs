@@ -13,7 +13,7 @@ use serde_json::{Value, json};
 
 use crate::error::Error;
 use crate::interrupt::interrupted;
-use crate::output::note;
+use crate::output::{counted, note};
 use crate::progress::Progress;
 use crate::test::process::Process;
 use crate::{Verdict, load, node_script, write_line};
@@ -193,16 +193,17 @@ fn headline(findings: &Findings) -> String {
     let &Findings { verdict, runs, .. } = findings;
     let name = name_of(verdict);
     let is_undecided = !findings.doubts.is_empty() || interrupted();
-    let no_harm = format!("No harm was found in {runs} runs.");
+    let all_runs = counted(runs, "run");
+    let no_harm = format!("No harm was found in {all_runs}.");
     match verdict {
         whatif::Verdict::Unsafe => format!("{name}. Run {runs} does harm."),
         whatif::Verdict::Throws if runs == 0 => format!("{name}, before the first run is complete."),
-        whatif::Verdict::NoHarmFound if is_undecided => format!("Undecided after {runs} runs."),
+        whatif::Verdict::NoHarmFound if is_undecided => format!("Undecided after {all_runs}."),
         whatif::Verdict::NoHarmFound if findings.comparison.is_some() => {
             format!("{no_harm} One of them violates a property.")
         }
         whatif::Verdict::NoHarmFound => format!("{no_harm} That is no proof of safety."),
-        _ if is_undecided => format!("{name}. Anything worse is undecided after {runs} runs."),
+        _ if is_undecided => format!("{name}. Anything worse is undecided after {all_runs}."),
         _ => format!("{name}. {no_harm}"),
     }
 }

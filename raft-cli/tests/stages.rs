@@ -50,7 +50,7 @@ fn a_class_passes_all_stages_and_the_search_through_the_handler_protocol() {
     let staged = test_class("reference", "--stage 12 --seed 1 --schedules 1", Some(REFERENCE));
     assert_eq!(staged.code, Some(0), "{staged:?}");
     let searched = test_class("reference", "--servers 3 --seed 1 --schedules 1", Some(REFERENCE));
-    assert_contains(&searched.out, "No bug was found in 1 schedules.");
+    assert_contains(&searched.out, "No bug was found in 1 schedule.");
 }
 
 #[test]

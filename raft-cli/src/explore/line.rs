@@ -141,10 +141,11 @@ impl Sum {
             note!("  {strategy}: {}, {}", counted(*epochs, "epoch"), counted(*findings, "finding"));
         }
         for (property, count) in &self.found {
-            note!("{count} times {property}");
+            note!("{} {property}", counted(*count, "time"));
         }
         if self.undecided > 0 {
-            note!("{} runs are undecided: the check of Linearizability reached its limit", self.undecided);
+            let runs_are = if self.undecided == 1 { "run is" } else { "runs are" };
+            note!("{} {runs_are} undecided: the check of Linearizability reached its limit", self.undecided);
         }
         if self.conclusion() == Conclusion::NotChecked {
             note!("not checked: there was no run");

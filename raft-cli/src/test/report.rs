@@ -7,7 +7,7 @@ use serde::Serialize;
 use serde_json::Value;
 
 use crate::error::Error;
-use crate::output::escape;
+use crate::output::{counted, escape};
 use crate::risk::risk_text;
 use crate::run::milliseconds;
 
@@ -105,7 +105,7 @@ impl Summary {
         if snapshots == 0 {
             writeln!(out, "Not checked: snapshots, because the program took none.")?;
         }
-        Ok(writeln!(out, "No bug was found in {} schedules.", self.passed)?)
+        Ok(writeln!(out, "No bug was found in {}.", counted(self.passed, "schedule"))?)
     }
 }
 
