@@ -62,6 +62,27 @@ export class Workshop extends Playground {
     await this.host.locator('#workshop-files').getByRole('button', { name }).first().click();
   }
 
+  /** Holds back all requests to workers, as a slow machine does. Returns the function that sends them. */
+  async holdWorkers(): Promise<() => Promise<void>> {
+    const release = await this.page.evaluateHandle(() => {
+      const send = Reflect.get(Worker.prototype, 'postMessage');
+      const held: [Worker, unknown[]][] = [];
+      Worker.prototype.postMessage = function (this: Worker, ...request: unknown[]) {
+        held.push([this, request]);
+      };
+      return () => {
+        Worker.prototype.postMessage = send;
+        for (const [worker, request] of held) Reflect.apply(send, worker, request);
+      };
+    });
+    return () => release.evaluate((sendAll) => sendAll());
+  }
+
+  async upload(text: string): Promise<void> {
+    const picker = await this.filePicker(() => this.fromMenu('Upload'));
+    await picker.setFiles({ name: 'raft.js', mimeType: 'text/plain', buffer: Buffer.from(text) });
+  }
+
   stored(): Promise<Record<string, string>> {
     return this.page.evaluate(() => Object.fromEntries(Object.entries<string>(localStorage)));
   }

@@ -23,13 +23,9 @@ test('code survives a reload, an upload and a restart', FRESH, async ({ page }) 
   expect(readFileSync(await download.path(), 'utf8')).toBe(`// mine\n${written(1)}`);
   await page.keyboard.press('Escape');
 
-  const upload = async (text: string): Promise<void> => {
-    const picker = await workshop.filePicker(() => workshop.fromMenu('Upload'));
-    await picker.setFiles({ name: 'raft.js', mimeType: 'text/plain', buffer: Buffer.from(text) });
-  };
-  await upload(`// uploaded\n${written(1)}`);
+  await workshop.upload(`// uploaded\n${written(1)}`);
   await expect(workshop.code).toContainText('// uploaded');
-  await upload('/'.repeat(100_001));
+  await workshop.upload('/'.repeat(100_001));
   await expect(workshop.notice).toContainText('100001 characters; expected at most 100000');
   await page.keyboard.press('Escape');
   await workshop.fromMenu('Start again');
@@ -38,6 +34,38 @@ test('code survives a reload, an upload and a restart', FRESH, async ({ page }) 
   await expect(workshop.code).toContainText('// uploaded');
   await workshop.fromMenu(/^Passed stage 1/);
   await expect(workshop.code).toContainText('// mine');
+});
+
+test('a notice outlasts the runs that were under way, and ends with the next request', FRESH, async ({ page }) => {
+  // Notices expire after seven seconds, which a busy machine may need for one run. Here they wait for a signal.
+  await page.addInitScript(() => {
+    const start = setTimeout;
+    const onSignal = (act: () => void) => setInterval(() => 'noticesExpire' in window && act(), 50);
+    const startOrWait = (act: () => void, ms?: number) => (ms === 7_000 ? onSignal(act) : start(act, ms));
+    Object.assign(window, { setTimeout: startOrWait });
+  });
+  const workshop = await Workshop.open(page, './#build=2');
+  const requests = [
+    // The first test passes and a later one fails, so the page asks for a second run by itself.
+    [() => workshop.upload(written(2).replace('this.votedFor = null;', '')), 'failed'],
+    [() => workshop.write(written(2)), 'passed'],
+    [() => workshop.row('late_votes').click(), 'passed'],
+    [() => workshop.openStage(1), 'passed'],
+  ] as const;
+  for (const [request, verdict] of requests) {
+    const release = await workshop.holdWorkers();
+    await request();
+    await expect(workshop.notice).toHaveCount(0);
+    await workshop.upload('/'.repeat(100_001));
+    await expect(workshop.notice).toContainText('100001 characters');
+    await page.keyboard.press('Escape');
+    await release();
+    await workshop.expectVerdict(verdict);
+    await expect(workshop.headline).toHaveAttribute('aria-busy', 'false');
+    await expect(workshop.notice).toContainText('100001 characters');
+  }
+  await page.evaluate(() => Object.assign(window, { noticesExpire: true }));
+  await expect(workshop.notice).toHaveCount(0);
 });
 
 test('unfinished work that an edit removes has a version, and a hidden task stays hidden', FRESH, async ({ page }) => {

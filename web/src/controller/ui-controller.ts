@@ -360,8 +360,8 @@ export class UiController extends RunController implements StageHost {
     this.wallChosen = 0;
     this.entry = null;
     this.choice += 1;
+    // Its timer runs on, so that a notice that is put back still expires.
     this.notice = '';
-    clearTimeout(this.noticeTimer);
   }
 
   dispose(): void {

@@ -20,8 +20,6 @@ const SPEED = 0.05;
 export class Projection {
   /** The page's selection after the latest replay, which is no choice by the learner. */
   choice = 0;
-  /** It is shown with the next run, because replacing a run clears the notice. */
-  notice = '';
   private readonly restore: () => void;
 
   constructor(
@@ -47,9 +45,7 @@ export class Projection {
   /** Without a target, the new run takes the moment of the previous one. */
   show(shown: Shown, previous: Shown | undefined, target: Target | undefined): void {
     const { ui } = this;
-    const { playing } = ui;
-    // A refused link is reported before the first run arrives.
-    if (!previous && !ui.news) this.notice ||= ui.notice;
+    const { playing, notice } = ui;
     const chosen = [...ui.chosen];
     const us = target || !previous ? target?.us : keptMoment(shown, previous);
     if (ui.stage) ui.stage.painter = this.painter(shown);
@@ -60,8 +56,8 @@ export class Projection {
     if (target) this.marks.reveal();
     else for (const server of chosen) ui.choose(server, true);
     this.choice = ui.choice;
-    if (this.notice) ui.tell(this.notice);
-    this.notice = '';
+    // Replacing a run clears the notice. This one is newer than the learner's request, and may still be unread.
+    ui.notice = notice;
     const startsOver = us === undefined && !first && !matchMedia('(prefers-reduced-motion: reduce)').matches;
     const goesOn = playing && (shown.own || shown.run.timeUs < shown.result.schedule.time_us);
     if (target ? startsOver : goesOn) ui.play();

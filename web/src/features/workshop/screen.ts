@@ -83,7 +83,7 @@ export class Screen implements ShownRecording {
       show: (shown, previous, target) => this.projection.show(shown, previous, target),
       problemChanged: () => this.showProblem(),
       passed: () => this.pass(),
-      refusedLink: () => (this.projection.notice = WORKSHOP.link.badTest),
+      refusedLink: () => ui.tell(WORKSHOP.link.badTest),
     });
     for (const sheet of [columnStyle, referenceStyle, style]) adopt(root, sheet);
     this.listen(this.closing.signal);

@@ -119,10 +119,8 @@ export class Trial {
   }
 
   choose(target: Target): void {
-    this.seeksFailure = false;
-    this.target = target;
-    this.ui.invalidate();
-    this.request();
+    this.ui.tell('');
+    this.turnTo(target);
   }
 
   /** Passes the result to `keep`, or null if the search could not run. */
@@ -168,7 +166,16 @@ export class Trial {
     this.notes = [];
     this.isGradingDue = true;
     this.grader.reset(this.outline, this.stage);
+    this.ui.tell('');
     this.ui.invalidate();
+  }
+
+  /** Unlike a choice by the learner, this leaves the notice. */
+  private turnTo(target: Target): void {
+    this.seeksFailure = false;
+    this.target = target;
+    this.ui.invalidate();
+    this.request();
   }
 
   private request(): void {
@@ -260,7 +267,7 @@ export class Trial {
     const shownTest = this.shown?.result.test;
     const isShownLonger = row.longer && JSON.stringify(row.longer.test) === JSON.stringify(shownTest);
     const isFirstFailure = this.seeksFailure && !this.shown?.result.failure;
-    if (failed && !row.shortening && (isFirstFailure || isShownLonger)) this.choose({ test: failed.test });
+    if (failed && !row.shortening && (isFirstFailure || isShownLonger)) this.turnTo({ test: failed.test });
     if (this.grader.passed) this.listener.passed();
     this.ui.invalidate(true);
   }
