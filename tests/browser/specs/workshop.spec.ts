@@ -51,10 +51,13 @@ test('typing passes stage 1, triggers no shortcut, and a syntax error keeps the 
       .click();
     await page.keyboard.type(text);
   };
+  // A run of half-typed code can end before the chosen moment, which then moves.
+  const release = await workshop.holdWorkers();
   await type(14, 'this.currentTerm += 1;');
   await type(16, 'this.votedFor = this.id;');
   await type(18, 'this.resetElectionTimer();');
   await type(25, 'this.send(peer, request); // k c / ? o');
+  await release();
   await workshop.expectVerdict('passed');
   const state = await workshop.state();
   expect([state.time_ms, await workshop.call((element) => element.playing)]).toEqual([700, false]);
