@@ -15,9 +15,9 @@ const COMMAND: &str = env!("CARGO_BIN_EXE_raft-sim");
 pub(crate) const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../examples/any-language");
 pub(crate) const PYTHON: &str = if cfg!(windows) { "python" } else { "python3" };
 
-/// The packages are those of the test command, so that the example shares its compiled dependencies.
+/// The packages are those of `cargo test` in the root, so that the example shares its compiled dependencies.
 static BUILT: LazyLock<PathBuf> = LazyLock::new(|| {
-    let build = "build --quiet --workspace --exclude raft-wasm --example program --example skeleton".split(' ');
+    let build = "build --quiet --manifest-path ../Cargo.toml --example program --example skeleton".split(' ');
     // The test command sets this variable for test programs. With it, cargo would compile everything again.
     assert!(Command::new(env!("CARGO")).args(build).env_remove("RUSTC_BOOTSTRAP").status().unwrap().success());
     Path::new(COMMAND).with_file_name("examples")

@@ -9,7 +9,7 @@ pub(crate) enum Request {
     Help(String),
     Setup { test: bool },
     Play { port: Option<u16>, open: bool },
-    Build { go: bool, record_sizes: bool },
+    Build { go: bool, record_sizes: bool, reason: Option<String> },
     FastBuild { go: bool },
     Dist { since: Option<String> },
     Wheel { scripts: Option<PathBuf> },
@@ -92,10 +92,11 @@ fn wheel(options: &mut Options<'_>) -> Result<Request, Error> {
 }
 
 fn build(options: &mut Options<'_>) -> Result<Request, Error> {
-    let (mut go, mut record_sizes, mut fast) = (true, false, false);
+    let (mut go, mut record_sizes, mut reason, mut fast) = (true, false, None, false);
     while let Some(option) = options.next()? {
         match option.name {
             "--record-sizes" => record_sizes = options.flag(&option, true)?,
+            "--reason" => reason = Some(options.value(&option, "the reason for the growth")?.to_owned()),
             "--fast" => fast = options.flag(&option, true)?,
             "--no-go" => go = options.flag(&option, false)?,
             _ => return options.help_or_unknown(&option, BUILD_HELP),
@@ -107,7 +108,13 @@ fn build(options: &mut Options<'_>) -> Result<Request, Error> {
             "Only a full build's sizes are recorded.",
         ));
     }
-    Ok(if fast { Request::FastBuild { go } } else { Request::Build { go, record_sizes } })
+    if reason.is_some() && !record_sizes {
+        return Err(Error::usage("--reason was given alone.", "Add --record-sizes, which stores the reason."));
+    }
+    if reason.as_ref().is_some_and(|text| text.trim().is_empty()) {
+        return Err(Error::usage("--reason is empty.", "Say why the downloads have grown."));
+    }
+    Ok(if fast { Request::FastBuild { go } } else { Request::Build { go, record_sizes, reason } })
 }
 
 fn setup(options: &mut Options<'_>) -> Result<Request, Error> {
@@ -122,10 +129,11 @@ fn setup(options: &mut Options<'_>) -> Result<Request, Error> {
 }
 
 fn test(options: &mut Options<'_>) -> Result<Request, Error> {
-    let (mut only, mut skip, mut scopes, mut slow) = (Vec::new(), Vec::new(), Vec::new(), false);
+    let (mut only, mut skip, mut scopes, mut tiers) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     while let Some(option) = options.next()? {
         match option.name {
-            "--slow" => slow = options.flag(&option, true)?,
+            "--static" => tiers.push(options.flag(&option, Tier::Static)?),
+            "--slow" => tiers.push(options.flag(&option, Tier::Slow)?),
             "--crate" => scopes.push(Scope::Crate(options.crate_name(&option)?)),
             "--feature" => scopes.push(Scope::Feature(options.value(&option, "the name of a feature")?.to_owned())),
             "--only" => only.extend(options.checks(&option)?),
@@ -137,10 +145,13 @@ fn test(options: &mut Options<'_>) -> Result<Request, Error> {
     if scopes.len() > 1 {
         return Err(Error::usage("--crate and --feature were given more than once.", "Expected one of them, once."));
     }
-    let tier = if slow { Tier::Slow } else { Tier::First };
+    if tiers.contains(&Tier::Static) && (tiers.contains(&Tier::Slow) || !scopes.is_empty()) {
+        return Err(Error::usage("--static was given with --slow, --crate or --feature.", "Run them one at a time."));
+    }
+    let tier = tiers.pop().unwrap_or(Tier::First);
     let mut chosen: Vec<_> = checks::list(tier).map(|(name, _)| name).collect();
     if !only.is_empty() {
-        // A check of the other tier can be named too.
+        // A check of another tier can be named too.
         chosen.extend(checks::names().into_iter().filter(|name| !checks::list(tier).any(|(own, _)| own == *name)));
         chosen.retain(|name| only.contains(name));
     }
@@ -194,7 +205,7 @@ impl<'a> Options<'a> {
             .map_err(|_| Error::usage(format!("`{}` got `{value}`.", option.name), format!("Expected {expected}.")))
     }
 
-    fn flag(&self, option: &Given<'a>, meaning: bool) -> Result<bool, Error> {
+    fn flag<T>(&self, option: &Given<'a>, meaning: T) -> Result<T, Error> {
         match option.attached {
             None => Ok(meaning),
             Some(value) => {
@@ -279,14 +290,15 @@ Usage: cargo xtask serve [--port N] [--dir PATH]
 const BUILD_HELP: &str =
     "Install missing tools and build the static site in dist/, ready for any web server and any path.
 
-Usage: cargo xtask build [--no-go] [--fast | --record-sizes]
+Usage: cargo xtask build [--no-go] [--fast | --record-sizes [--reason TEXT]]
 
   --no-go          Do not install Go or add its compiler, which only a dropped raft.go needs
-  --fast           Build in a fraction of the time, with larger files and no table of sizes
+  --fast           Build in less time, with larger files and no table of sizes
   --record-sizes   Write the sizes to xtask/sizes.tsv
+  --reason TEXT    Why a download has grown by over 2 %. Such a size is recorded only with a reason
 
-Prints the size of every module and script, raw and gzipped, against the project's budgets.
-Each budget's row shows its change against xtask/sizes.tsv.";
+Prints the size of every module and script, raw and gzipped.
+Each download's row shows its limit, and its change against xtask/sizes.tsv.";
 
 const DIST_HELP: &str = "Build all release artifacts into release/, which is replaced.
 
@@ -321,18 +333,21 @@ fn test_help() -> String {
     let mut help = format!(
         "Install missing tools, then run one tier of the tests. Prints a table and a line `N passed, N failed`.
 
-Usage: cargo xtask test [--slow] [--crate NAME | --feature NAME] [--only NAME,...] [--skip NAME,...]
+Usage: cargo xtask test [--static | --slow] [--crate NAME | --feature NAME] [--only NAME,...] [--skip NAME,...]
 
+  --static         Run the static checks instead: format, lint and types
   --slow           Run the slow tier instead of the first. No test is in both
   --crate NAME     Run only the tests of one crate: {crates}
   --feature NAME   Run only the tests of one feature of the page: {features},
                    or the start of the name of a test file, such as `walls`
-  --only NAMES     Run only these checks, also those that only the other tier has
+  --only NAMES     Run only these checks, also those that only another tier has
   --skip NAMES     Skip these checks
   --changed        Has no effect"
     );
-    for (tier, title) in [(Tier::First, "first"), (Tier::Slow, "slow")] {
-        help.push_str(&format!("\n\nChecks of the {title} tier, in the order in which they start:"));
+    for (tier, title) in
+        Tier::ALL.into_iter().zip(["Static checks", "Checks of the first tier", "Checks of the slow tier"])
+    {
+        help.push_str(&format!("\n\n{title}, in the order in which they start:"));
         help.extend(checks::list(tier).map(|(name, about)| format!("\n  {name:<14} {about}")));
     }
     help
@@ -366,8 +381,12 @@ mod tests {
 
     #[test]
     fn a_build_records_its_sizes_only_on_request() {
-        assert_eq!(parsed("build").unwrap(), Request::Build { go: true, record_sizes: false });
-        assert_eq!(parsed("build --record-sizes --no-go").unwrap(), Request::Build { go: false, record_sizes: true });
+        let build = |go, record_sizes, reason| Request::Build { go, record_sizes, reason };
+        assert_eq!(parsed("build").unwrap(), build(true, false, None));
+        assert_eq!(parsed("build --record-sizes --no-go").unwrap(), build(false, true, None));
+        assert_eq!(parsed("build --record-sizes --reason Leases").unwrap(), build(true, true, Some("Leases".into())));
+        assert!(refusal("build --reason Leases").contains("Add --record-sizes"));
+        assert!(parsed("build --record-sizes --reason=").is_err());
         assert_eq!(parsed("build --no-go --fast").unwrap(), Request::FastBuild { go: false });
         assert!(parsed("build --fast --record-sizes").is_err());
     }
@@ -407,9 +426,16 @@ mod tests {
 
     #[test]
     fn only_also_takes_a_check_of_the_other_tier() {
-        assert_eq!(tests("test --only clippy,types,site").0, ["types", "clippy", "site"]);
+        assert_eq!(tests("test --only clippy,types,site").0, ["clippy", "site", "types"]);
         assert_eq!(tests("test --slow --only types"), (vec!["types"], Tier::Slow, Scope::All));
         assert!(!tests("test").0.contains(&"clippy"));
+    }
+
+    #[test]
+    fn the_static_checks_are_a_tier_of_the_whole_project() {
+        assert_eq!(tests("test --static --only clippy,fmt"), (vec!["fmt", "clippy"], Tier::Static, Scope::All));
+        assert!(refusal("test --static --slow").contains("one at a time"));
+        assert!(refusal("test --static --crate xtask").contains("one at a time"));
     }
 
     #[test]

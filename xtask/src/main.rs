@@ -2,9 +2,9 @@
 //!
 //! - [`args`] reads the command line. [`error`] is what can go wrong, with its facts.
 //! - [`workspace`] has the paths. [`step`] runs a piece of work, and [`progress`] shows it.
-//! - [`toolchain`], [`programs`], [`apt`], [`npm`] and [`bindgen`] install what is missing; [`setup`] does each once.
+//!   [`processor_time`] measures it, with the help of [`reaper`].
+//! - [`toolchain`], [`programs`], [`apt`], [`npm`] and [`cargo_tools`] install what is missing; [`setup`] does each once.
 //! - [`engine`] and [`site`] build `dist/`, skipping what [`stamp`] finds unchanged. [`sizes`] weighs it.
-//!   [`import_names`] makes the modules and their bindings smaller.
 //! - [`go`] finds or installs Go, and adds its compiler to the site.
 //! - [`release`] fills `release/`. [`promises`] checks the packed crates. [`wheel`] packs the Python package.
 //! - [`serve`] serves a built site. [`play`] serves one while it is being built.
@@ -14,17 +14,19 @@
 mod apt;
 mod args;
 mod bindgen;
+mod cargo_tools;
 mod checks;
 mod engine;
 mod error;
 mod go;
-mod import_names;
 mod npm;
 mod play;
+mod processor_time;
 mod programs;
 mod progress;
 mod promises;
 mod python;
+mod reaper;
 mod release;
 mod serve;
 mod setup;
@@ -43,6 +45,9 @@ use std::process::ExitCode;
 use workspace::Workspace;
 
 fn main() -> ExitCode {
+    if let Some(code) = reaper::run_if_requested() {
+        return code;
+    }
     let words: Vec<String> = std::env::args().skip(1).collect();
     match args::parse(&words).and_then(run) {
         Ok(code) => code,
@@ -65,11 +70,11 @@ fn run(request: Request) -> Result<ExitCode, Error> {
         }
         Request::Setup { test } => {
             let tools = Tools::new(Workspace::find()?);
-            setup::everything(&tools, test)?;
+            setup::everything(&tools, &if test { checks::needs() } else { Vec::new() })?;
             println!("Set-up is complete.");
         }
-        Request::Build { go, record_sizes } => {
-            site::build_and_report(&Tools::new(Workspace::find()?), go, record_sizes)?
+        Request::Build { go, record_sizes, reason } => {
+            site::build_and_report(&Tools::new(Workspace::find()?), go, record_sizes, reason.as_deref())?
         }
         Request::FastBuild { go } => site::build_fast_and_report(&Tools::new(Workspace::find()?), go)?,
         Request::Dist { since } => release::make(&Tools::new(Workspace::find()?), since.as_deref())?,

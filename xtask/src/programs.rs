@@ -1,52 +1,19 @@
-//! Programs on this machine, and those that cargo installs for the tests.
+//! Finds programs on this machine, and the folder for those that xtask installs.
 
 use crate::error::Error;
-use crate::step::step;
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
-/// These do not affect what is shipped, so their versions stand here alone.
-pub(crate) const WASM_PACK_VERSION: &str = "0.15.1";
-pub(crate) const GECKODRIVER_VERSION: &str = "0.37.1";
-
-/// Finds or installs a program that cargo builds, in exactly this version; returns the directory it is in.
-pub(crate) fn cargo_program(package: &str, program: &str, version: &str) -> Result<PathBuf, Error> {
-    if let Some(found) = find_program(&[program]).filter(|path| is_version(path, version)) {
-        return Ok(found.parent().map(Path::to_path_buf).unwrap_or_default());
-    }
-    // Not into cargo's own directory, where another project may rely on another version.
-    let root = cache_directory()?.join(format!("{package}-{version}"));
-    let bin = root.join("bin");
-    if is_version(&bin.join(executable(program)), version) {
-        return Ok(bin);
-    }
-    step(&format!("Install {package} {version} (cargo install, once)"), |step| {
-        let install = |more: &[&str]| {
-            let mut cargo = Command::new("cargo");
-            // These programs work for a second and take minutes to optimise: unoptimised is faster in all.
-            cargo.args(["install", "--force", "--config", "profile.release.opt-level=0", "--version", version]);
-            // wasm-bindgen's default is TLS, which its test runner does not need for a local browser.
-            cargo.arg("--no-default-features");
-            cargo.arg("--root").arg(&root).args(more).arg(package);
-            step.run(&mut cargo)
-        };
-        if !install(&["--locked"])?.succeeded() {
-            // A registry mirror may lack a version that the package's own lock file names: then any that fits will do.
-            install(&[])?.ok()?;
-        }
-        Ok(bin)
-    })
-}
-
-fn is_version(program: &Path, version: &str) -> bool {
-    let output = Command::new(program).arg("--version").stdin(Stdio::null()).output();
-    output.is_ok_and(|output| says_version(&String::from_utf8_lossy(&output.stdout), version))
+/// The version that a program prints for `--version`, if it runs.
+pub(crate) fn version_of(program: &Path) -> Option<String> {
+    let output = Command::new(program).arg("--version").stdin(Stdio::null()).output().ok()?;
+    version_in(&String::from_utf8_lossy(&output.stdout)).filter(|_| output.status.success()).map(str::to_owned)
 }
 
 /// `wasm-bindgen 0.2.130` or `wasm-bindgen 0.2.130 (a1b2c3d4)`.
-fn says_version(text: &str, version: &str) -> bool {
-    text.split_whitespace().nth(1) == Some(version)
+fn version_in(text: &str) -> Option<&str> {
+    text.split_whitespace().nth(1)
 }
 
 /// The first of the names that is a program on PATH.
@@ -91,10 +58,10 @@ mod tests {
 
     #[test]
     fn the_version_must_match_exactly() {
-        assert!(says_version("wasm-bindgen 0.2.130\n", "0.2.130"));
-        assert!(says_version("wasm-bindgen 0.2.130 (a1b2c3d4)\n", "0.2.130"));
-        assert!(!says_version("wasm-bindgen 0.2.13\n", "0.2.130"));
-        assert!(!says_version("", "0.2.130"));
+        assert_eq!(version_in("wasm-bindgen 0.2.130\n"), Some("0.2.130"));
+        assert_eq!(version_in("wasm-bindgen 0.2.13 (a1b2c3d4)\n"), Some("0.2.13"));
+        assert_eq!(version_in(""), None);
+        assert_eq!(version_of(Path::new("no-such-program-anywhere")), None);
     }
 
     #[test]

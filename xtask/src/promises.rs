@@ -6,6 +6,7 @@ use crate::programs;
 use crate::setup::Tools;
 use crate::step::step;
 use crate::toolchain;
+use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
 const SEMVER_CHECKS: &str = "cargo-semver-checks";
@@ -49,7 +50,7 @@ pub(crate) fn compile_as_packed(tools: &Tools) -> Result<(), Error> {
 
 /// Compares what is public with what it was at a revision of git.
 pub(crate) fn change_as_versioned(tools: &Tools, revision: &str) -> Result<(), Error> {
-    let program = programs::cargo_program(SEMVER_CHECKS, SEMVER_CHECKS, SEMVER_CHECKS_VERSION)?.join(SEMVER_CHECKS);
+    let program = semver_checks()?;
     step(&format!("Compare the public API with {revision} ({SEMVER_CHECKS})"), |step| {
         let mut compare = Command::new(program);
         // It calls cargo, and is called as cargo calls it.
@@ -59,6 +60,24 @@ pub(crate) fn change_as_versioned(tools: &Tools, revision: &str) -> Result<(), E
             .args(["--baseline-rev", revision])
             .current_dir(tools.workspace.root());
         step.run(&mut compare)?.ok().map(drop)
+    })
+}
+
+/// Finds or installs cargo-semver-checks, from the lock file in its package.
+fn semver_checks() -> Result<PathBuf, Error> {
+    // Not into cargo's own directory, where another project may rely on another version.
+    let root = programs::cache_directory()?.join(format!("{SEMVER_CHECKS}-{SEMVER_CHECKS_VERSION}"));
+    let installed = root.join("bin").join(programs::executable(SEMVER_CHECKS));
+    let mut candidates = programs::find_program(&[SEMVER_CHECKS]).into_iter().chain([installed.clone()]);
+    if let Some(found) = candidates.find(|path| programs::version_of(path).as_deref() == Some(SEMVER_CHECKS_VERSION)) {
+        return Ok(found);
+    }
+    step(&format!("Install {SEMVER_CHECKS} {SEMVER_CHECKS_VERSION} (cargo install, once)"), |step| {
+        let mut cargo = Command::new("cargo");
+        // It would take longer to optimise than it runs.
+        cargo.args(["install", "--locked", "--force", "--no-default-features", "--config=profile.release.opt-level=0"]);
+        cargo.args([SEMVER_CHECKS, "--version", SEMVER_CHECKS_VERSION, "--root"]).arg(&root);
+        step.run(&mut cargo)?.ok().map(|_| installed)
     })
 }
 

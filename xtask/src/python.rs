@@ -57,16 +57,22 @@ pub(crate) fn environment(workspace: &Workspace) -> Result<PathBuf, Error> {
     Ok(python)
 }
 
-/// The commands that check format, rules and types. Installs their packages into the tool cache if needed.
-/// mypy reads the types of raft-figure's dependencies from `environment`.
-pub(crate) fn checks(workspace: &Workspace, environment: &Path) -> Result<[Command; 7], Error> {
-    let python = required()?;
+/// The folder of Ruff and mypy in the tool cache. Installs them if needed.
+pub(crate) fn linters() -> Result<PathBuf, Error> {
     let folder = cache_directory()?.join(PACKAGES.join("-").replace("==", "-"));
     if !folder.join("mypy").is_dir() {
         let mut pip = pip()?;
-        pip.args(["install", "--upgrade", "--only-binary", ":all:", "--target"]).arg(&folder).args(PACKAGES);
+        pip.args(["install", "--upgrade", "--no-compile", "--only-binary", ":all:", "--target"])
+            .arg(&folder)
+            .args(PACKAGES);
         step("Install Ruff and mypy (pip install, once)", |step| step.run(&mut pip)?.ok())?;
     }
+    Ok(folder)
+}
+
+/// The commands that check format, rules and types. mypy reads the types of raft-figure's dependencies from `environment`.
+pub(crate) fn checks(workspace: &Workspace, linters: &Path, environment: &Path) -> Result<[Command; 7], Error> {
+    let python = required()?;
     let (all, root, package) = (SOURCES.concat(), workspace.root(), workspace.python_package());
     let environment = environment.to_string_lossy();
     let runs: [(&Path, &[&str], &[&str]); 7] = [
@@ -81,7 +87,7 @@ pub(crate) fn checks(workspace: &Workspace, environment: &Path) -> Result<[Comma
     ];
     Ok(runs.map(|(directory, words, sources)| {
         let mut command = Command::new(&python);
-        command.arg("-m").args(words).args(sources).current_dir(directory).env("PYTHONPATH", &folder);
+        command.arg("-m").args(words).args(sources).current_dir(directory).env("PYTHONPATH", linters);
         command.env("RUFF_NO_CACHE", "true").env("MYPY_CACHE_DIR", workspace.scratch().join("mypy"));
         command
     }))

@@ -1,14 +1,16 @@
 //! What the project needs on this machine, each looked at once per run and installed when it is missing.
 
 use crate::bindgen::Bindgen;
+use crate::cargo_tools::{self, Program};
 use crate::error::Error;
 use crate::go::Go;
 use crate::site::Build;
 use crate::toolchain::{self, BareMetal, Toolchain};
 use crate::workspace::Workspace;
-use crate::{apt, npm, programs, python, site};
+use crate::{apt, npm, processor_time, programs, python, site};
 use std::path::PathBuf;
 use std::sync::OnceLock;
+use std::sync::atomic::{AtomicBool, Ordering};
 
 /// A piece of set-up, or why it could not be had: several checks may fail for the same reason.
 /// A second thread that needs it waits for the first.
@@ -18,20 +20,46 @@ fn recall<T: Clone>(memo: &Memo<T>, find: impl FnOnce() -> Result<T, Error>) -> 
     memo.get_or_init(find).clone()
 }
 
-/// Runs two pieces of work at once, and waits for both.
+/// Runs two pieces of work at once, and waits for both. The caller is charged with the processor time of both.
 pub(crate) fn both<A: Send, B>(
     first: impl FnOnce() -> Result<A, Error> + Send,
     second: impl FnOnce() -> Result<B, Error>,
 ) -> Result<(A, B), Error> {
     std::thread::scope(|scope| {
-        let first = scope.spawn(first);
+        let first = scope.spawn(|| processor_time::measure(first));
         let second = second();
-        Ok((first.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))?, second?))
+        let (first, time) = first.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic));
+        processor_time::charge(time);
+        Ok((first?, second?))
     })
 }
 
+/// Something that a check needs, and that can be installed before its turn.
+#[derive(Debug, Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Need {
+    WasmTarget,
+    BareMetalTarget,
+    /// wasm-pack and wasm-bindgen's test runner.
+    WasmPack,
+    WebPackages,
+    BrowserTestPackages,
+    LintPackages,
+    Go,
+    Chromium,
+    OtherBrowsers,
+    PythonEnvironment,
+    PythonLinters,
+    Pandoc,
+    ShellCheck,
+}
+
+/// The programs that the tests of raft-wasm need.
+const WASM_TEST_PROGRAMS: [Program; 3] = [Program::WasmPack, Program::WasmBindgen, Program::WasmTestRunner];
+
 pub(crate) struct Tools {
     pub(crate) workspace: Workspace,
+    /// Whether the generator of bindings is compiled together with [`WASM_TEST_PROGRAMS`], which share its dependencies.
+    expects_wasm_tests: AtomicBool,
     memos: Memos,
 }
 
@@ -40,8 +68,7 @@ struct Memos {
     wasm: Memo<Toolchain>,
     bare_metal: Memo<BareMetal>,
     bindgen: Memo<Bindgen>,
-    wasm_bindgen: Memo<PathBuf>,
-    wasm_pack: Memo<PathBuf>,
+    wasm_pack: Memo<WasmPack>,
     browser: Memo<Browser>,
     other_browsers: Memo<Option<PathBuf>>,
     go: Memo<Go>,
@@ -51,8 +78,16 @@ struct Memos {
     browser_test_packages: Memo<()>,
     lint_packages: Memo<()>,
     python_environment: Memo<PathBuf>,
+    python_linters: Memo<PathBuf>,
     /// By [`Build`].
     site: [Memo<()>; 2],
+}
+
+/// wasm-pack, and the wasm-bindgen that it must find on the PATH.
+#[derive(Debug, Clone)]
+pub(crate) struct WasmPack {
+    pub(crate) program: PathBuf,
+    pub(crate) wasm_bindgen: PathBuf,
 }
 
 /// A Chromium or Chrome, and the program that drives it.
@@ -64,7 +99,30 @@ pub(crate) struct Browser {
 
 impl Tools {
     pub(crate) fn new(workspace: Workspace) -> Self {
-        Self { workspace, memos: Memos::default() }
+        Self { workspace, expects_wasm_tests: AtomicBool::new(false), memos: Memos::default() }
+    }
+
+    /// Announces all that this run will install.
+    pub(crate) fn expect(&self, needs: &[Need]) {
+        self.expects_wasm_tests.store(needs.contains(&Need::WasmPack), Ordering::Relaxed);
+    }
+
+    pub(crate) fn install(&self, need: Need) -> Result<(), Error> {
+        match need {
+            Need::WasmTarget => self.wasm().map(drop),
+            Need::BareMetalTarget => self.bare_metal().map(drop),
+            Need::WasmPack => self.wasm_pack().map(drop),
+            Need::WebPackages => self.web_packages(),
+            Need::BrowserTestPackages => self.browser_test_packages(),
+            Need::LintPackages => self.lint_packages(),
+            Need::Go => self.go().map(drop),
+            Need::Chromium => self.browser().map(drop),
+            Need::OtherBrowsers => self.other_browsers().map(drop),
+            Need::PythonEnvironment => self.python_environment().map(drop),
+            Need::PythonLinters => self.python_linters().map(drop),
+            Need::Pandoc => self.pandoc(),
+            Need::ShellCheck => self.shellcheck().map(drop),
+        }
     }
 
     /// A toolchain that compiles for wasm32.
@@ -78,20 +136,19 @@ impl Tools {
     }
 
     pub(crate) fn bindgen(&self) -> Result<Bindgen, Error> {
-        recall(&self.memos.bindgen, || Bindgen::build(&self.workspace))
-    }
-
-    /// The directory of wasm-bindgen's programs, for its test runner, in the version that the engine is compiled against.
-    pub(crate) fn wasm_bindgen(&self) -> Result<PathBuf, Error> {
-        recall(&self.memos.wasm_bindgen, || {
-            let version = self.workspace.locked_version("wasm-bindgen")?;
-            programs::cargo_program("wasm-bindgen-cli", "wasm-bindgen", &version)
+        recall(&self.memos.bindgen, || {
+            let expects_wasm_tests = self.expects_wasm_tests.load(Ordering::Relaxed);
+            let companions = if expects_wasm_tests { WASM_TEST_PROGRAMS.as_slice() } else { &[] };
+            Ok(Bindgen { program: cargo_tools::find_or_compile(&self.workspace, Program::Generator, companions)? })
         })
     }
 
-    /// The directory of wasm-pack.
-    pub(crate) fn wasm_pack(&self) -> Result<PathBuf, Error> {
-        recall(&self.memos.wasm_pack, || programs::cargo_program("wasm-pack", "wasm-pack", programs::WASM_PACK_VERSION))
+    pub(crate) fn wasm_pack(&self) -> Result<WasmPack, Error> {
+        recall(&self.memos.wasm_pack, || {
+            let companions = [WASM_TEST_PROGRAMS.as_slice(), &[Program::Generator]].concat();
+            let find = |program| cargo_tools::find_or_compile(&self.workspace, program, &companions);
+            Ok(WasmPack { program: find(Program::WasmPack)?, wasm_bindgen: find(Program::WasmBindgen)? })
+        })
     }
 
     pub(crate) fn go(&self) -> Result<Go, Error> {
@@ -102,11 +159,11 @@ impl Tools {
         recall(&self.memos.web_packages, || npm::ensure(&self.workspace.web(), "the page"))
     }
 
-    pub(crate) fn browser_test_packages(&self) -> Result<(), Error> {
+    fn browser_test_packages(&self) -> Result<(), Error> {
         recall(&self.memos.browser_test_packages, || npm::ensure(&self.workspace.browser_tests(), "the browser tests"))
     }
 
-    pub(crate) fn lint_packages(&self) -> Result<(), Error> {
+    fn lint_packages(&self) -> Result<(), Error> {
         recall(&self.memos.lint_packages, || npm::ensure(&self.workspace.lint(), "the linter"))
     }
 
@@ -115,7 +172,12 @@ impl Tools {
         recall(&self.memos.python_environment, || python::environment(&self.workspace))
     }
 
-    pub(crate) fn pandoc(&self) -> Result<(), Error> {
+    /// The folder with Ruff and mypy.
+    pub(crate) fn python_linters(&self) -> Result<PathBuf, Error> {
+        recall(&self.memos.python_linters, python::linters)
+    }
+
+    fn pandoc(&self) -> Result<(), Error> {
         match programs::find_program(&["pandoc"]) {
             Some(_) => Ok(()),
             None if cfg!(target_os = "linux") => apt::ensure(&["pandoc"], "to test the filter raft-figure"),
@@ -157,8 +219,8 @@ impl Tools {
             if cfg!(target_os = "linux") && !(has(&firefox) && has(&["WebKitWebDriver"]) && has(&["Xvfb"])) {
                 apt::ensure(&["firefox-esr", "webkit2gtk-driver", "xvfb"], "to test the page in Firefox and WebKit")?;
             }
-            let driver = || programs::cargo_program("geckodriver", "geckodriver", programs::GECKODRIVER_VERSION);
-            has(&firefox).then(|| Ok(driver()?.join(programs::executable("geckodriver")))).transpose()
+            let driver = || cargo_tools::find_or_compile(&self.workspace, Program::Geckodriver, &[]);
+            has(&firefox).then(driver).transpose()
         })
     }
 
@@ -192,24 +254,14 @@ fn find_browser() -> Option<Browser> {
     Some(Browser { program, driver: programs::find_program(&["chromedriver"])? })
 }
 
-/// `cargo xtask setup`: what `play` needs, and what `test` needs besides.
-pub(crate) fn everything(tools: &Tools, test: bool) -> Result<(), Error> {
+/// `cargo xtask setup`: what `play` needs, and the needs of the tests if they are given.
+pub(crate) fn everything(tools: &Tools, of_tests: &[Need]) -> Result<(), Error> {
+    tools.expect(of_tests);
     tools.wasm()?;
     tools.bindgen()?;
     tools.web_packages()?;
-    if test {
-        tools.go()?;
-        tools.bare_metal()?;
-        tools.wasm_bindgen()?;
-        tools.wasm_pack()?;
-        tools.browser()?;
-        tools.other_browsers()?;
-        tools.browser_test_packages()?;
-        tools.lint_packages()?;
-        tools.shellcheck()?;
-        python::checks(&tools.workspace, &tools.python_environment()?)?;
-        tools.pandoc()?;
-    } else if let Err(error) = tools.go() {
+    of_tests.iter().try_for_each(|need| tools.install(*need))?;
+    if let Err(error) = tools.go() {
         println!("The page will not run a dropped raft.go: {error}");
     }
     Ok(())

@@ -4,6 +4,7 @@
 
 use crate::error::Error;
 use crate::progress::Entry;
+use crate::{processor_time, reaper};
 use std::cell::Cell;
 use std::io::{BufRead, BufReader, Read, Write};
 use std::path::PathBuf;
@@ -39,9 +40,12 @@ pub(crate) fn logged_step<T>(
 ) -> Result<T, Error> {
     let began = Instant::now();
     let step = Step { entry: Entry::begin(title), note: Cell::default(), log };
-    let result = work(&step);
+    let (result, processor) = processor_time::measure(|| work(&step));
     let note = step.note.take();
-    let took = seconds(began.elapsed());
+    let mut took = seconds(began.elapsed());
+    if processor_time::IS_MEASURED {
+        took += &format!(" (processor {})", seconds(processor));
+    }
     let ending = match (&result, note.is_empty()) {
         (Ok(_), true) => took,
         (Ok(_), false) => format!("{took}, {note}"),
@@ -104,7 +108,19 @@ impl Step {
 
     /// The same, but a command that takes longer than `limit` is stopped.
     pub(crate) fn run_within(&self, limit: Duration, command: &mut Command) -> Result<Finished, Error> {
-        let line = command_line(command);
+        self.run_as(command_line(command), limit, command)
+    }
+
+    /// Like [`Self::run`], for a command that may start a browser: the processor time of its orphans counts too.
+    pub(crate) fn run_with_orphans(&self, command: &mut Command) -> Result<Finished, Error> {
+        match reaper::around(command) {
+            Some(mut reaper) => self.run_as(command_line(command), PATIENCE, &mut reaper),
+            None => self.run(command),
+        }
+    }
+
+    /// `line` stands for the command in errors and logs.
+    fn run_as(&self, line: String, limit: Duration, command: &mut Command) -> Result<Finished, Error> {
         let mut child = command
             .stdin(Stdio::null())
             .stdout(Stdio::piped())
@@ -118,7 +134,7 @@ impl Step {
 
         let deadline = Instant::now() + limit;
         let status = loop {
-            let waited = child.try_wait().map_err(|cause| not_started(&line, command, &cause))?;
+            let waited = processor_time::try_wait(&mut child).map_err(|cause| not_started(&line, command, &cause))?;
             match waited {
                 Some(status) => break Ok(status),
                 None if Instant::now() >= deadline => {

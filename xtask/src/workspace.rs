@@ -121,7 +121,7 @@ fn rust_version_in(manifest: &str) -> Option<&str> {
 }
 
 /// Cargo writes `name` and `version` on neighbouring lines of each `[[package]]`; that is all that is relied on.
-fn version_in_lock(lock: &str, package: &str) -> Option<String> {
+pub(crate) fn version_in_lock(lock: &str, package: &str) -> Option<String> {
     let name = format!("name = \"{package}\"");
     let mut lines = lock.lines();
     lines.find(|line| *line == name)?;

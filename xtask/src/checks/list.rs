@@ -2,18 +2,20 @@
 
 use super::selection::{BROWSER_TESTS, Scope, Selection, Suite, Tier, UNIT_TESTS, USER_CODE_TESTS, WASM_CRATE};
 use super::verdict::Verdict;
-use super::{notes, page, rust, style};
+use super::{notes, page, rust, rust_tests, style};
 use crate::error::Error;
-use crate::setup::Tools;
+use crate::release;
+use crate::setup::{Need, Tools};
 use crate::site::Build;
 use crate::step::Step;
-use crate::{python, release};
 
 pub(super) struct Check {
     pub(super) name: &'static str,
     pub(super) about: &'static str,
     subject: Subject,
-    /// Installs and builds what the check needs; has lines of its own.
+    /// Their installation starts with the run, before the check's turn.
+    pub(super) needs: &'static [Need],
+    /// Builds what the check needs; has lines of its own.
     pub(super) prepare: fn(&Tools, &Selection) -> Result<(), Error>,
     pub(super) run: fn(&Tools, &Selection, &Step) -> Result<Verdict, Error>,
 }
@@ -41,57 +43,41 @@ impl Check {
 /// The check that runs last and alone: it fills both cores, and its tests have time limits.
 pub(super) const ALONE: &str = "browser";
 
-pub(super) const LEFT_TO_SLOW_TIER: &str = "the shipped site and its size budgets, formatting, clippy and the other \
-    linters, the other browser tests, Firefox and WebKit, long Rust and Go runs, the Python package, and compiling \
-    raft-core without std, the benchmarks and examples/raft-rs";
+/// After this check has failed, no other starts. The rest of the slow tier tests its build, and takes much longer.
+pub(super) const GATE: &str = "site";
 
-/// In the order in which they start. The long ones come early, so that the short ones fill the gaps.
+pub(super) const LEFT_TO_SLOW_TIER: &str = "the shipped site and its size budgets, the other browser tests, Firefox \
+    and WebKit, long Rust and Go runs, the Python package, and compiling the benchmarks and examples/raft-rs";
+
+pub(super) const LEFT_TO_STATIC_CHECKS: &str = "formatting, linters, types, packaging, and raft-core without std";
+
+/// In the order in which they start.
 pub(super) fn checks(tier: Tier) -> &'static [Check] {
     match tier {
-        Tier::First => &[NATIVE, QUICK_SITE, WASM, TYPES, WEB, CRATES, GO, LAYOUT, BROWSER],
+        // The cheap ones come first, so that their faults show first.
+        Tier::Static => &[FMT, TYPES, CRATES, LINT, NO_STD, CLIPPY_WASM, CLIPPY],
+        // The long ones come early, so that the short ones fill the gaps. `go` has work to do until the site is built.
+        Tier::First => &[NATIVE, QUICK_SITE, GO, WASM, WEB, LAYOUT, BROWSER],
         // Checks that wait for the site come last. The others use the core that its last steps leave idle.
-        Tier::Slow => {
-            &[SHIPPED_SITE, SLOW_NATIVE, CLIPPY, OUTSIDE, CLIPPY_WASM, NO_STD, FMT, LINT, GO, PYTHON, WEB, SLOW_BROWSER]
-        }
+        Tier::Slow => &[SHIPPED_SITE, SLOW_NATIVE, OUTSIDE, GO, PYTHON, WEB, SLOW_BROWSER],
     }
 }
 
-/// The check of this name in a tier, or else in the other tier. A check that only one tier has ignores the tier.
+/// The check of this name in a tier, or else in another tier. A check that only one tier has ignores the tier.
 pub(super) fn find(tier: Tier, name: &str) -> Option<&'static Check> {
-    [tier, Tier::First, Tier::Slow].into_iter().flat_map(checks).find(|check| check.name == name)
+    [tier].into_iter().chain(Tier::ALL).flat_map(checks).find(|check| check.name == name)
 }
 
-const NATIVE: Check = Check {
-    name: "native",
-    about: "Tests of the crates and of their documentation (cargo test)",
-    subject: Subject::NativeCrates,
-    prepare: rust::compile_tests,
-    run: rust::native,
-};
-
-const SLOW_NATIVE: Check = Check { about: "Long tests of the crates (cargo test slow::)", ..NATIVE };
-
-const QUICK_SITE: Check = Check {
-    name: "quick-site",
-    about: "All files of the site build, without optimisation",
-    subject: Subject::Project,
-    prepare: |tools, _| tools.site(Build::Quick),
-    run: |_, _, _| Ok(Verdict::Holds),
-};
-
-const SHIPPED_SITE: Check = Check {
-    name: "site",
-    about: "The site builds as shipped, within its size budgets",
-    subject: Subject::Project,
-    prepare: |tools, _| tools.site(Build::Shipped),
-    run: page::budgets,
-};
+fn nothing(_: &Tools, _: &Selection) -> Result<(), Error> {
+    Ok(())
+}
 
 const FMT: Check = Check {
     name: "fmt",
     about: "Rust and TypeScript are formatted (cargo fmt, Prettier)",
     subject: Subject::Project,
-    prepare: |tools, _| tools.lint_packages(),
+    needs: &[Need::LintPackages],
+    prepare: nothing,
     run: style::format,
 };
 
@@ -99,126 +85,152 @@ const TYPES: Check = Check {
     name: "types",
     about: "Strict type check of the page and its tests (npm run check)",
     subject: Subject::Project,
-    prepare: |tools, _| tools.browser_test_packages().and_then(|()| tools.web_packages()),
+    needs: &[Need::WebPackages, Need::BrowserTestPackages],
+    prepare: nothing,
     run: style::types,
-};
-
-const LINT: Check = Check {
-    name: "lint",
-    about: "Scripts and workflows follow the usual rules (ESLint, Ruff, mypy, action-validator, ShellCheck)",
-    subject: Subject::Project,
-    prepare: |tools, _| {
-        tools.lint_packages()?;
-        python::checks(&tools.workspace, &tools.python_environment()?)?;
-        tools.shellcheck().map(drop)
-    },
-    run: style::lint,
-};
-
-const WEB: Check = Check {
-    name: "web",
-    about: "Unit tests of the page (npm test)",
-    subject: Subject::Files(UNIT_TESTS),
-    prepare: |tools, selection| tools.web_packages().and_then(|()| page::build_site(tools, selection)),
-    run: page::unit_tests,
-};
-
-const WASM: Check = Check {
-    name: "wasm",
-    about: "Tests of raft-wasm in a browser (wasm-pack test)",
-    subject: Subject::WasmCrate,
-    prepare: |tools, _| {
-        tools.wasm()?;
-        tools.wasm_bindgen()?;
-        tools.wasm_pack()?;
-        tools.browser().map(drop)
-    },
-    run: rust::wasm,
-};
-
-const CLIPPY: Check = Check {
-    name: "clippy",
-    about: "No warning in native Rust, with all features and with none (clippy)",
-    subject: Subject::Project,
-    prepare: |_, _| Ok(()),
-    run: rust::clippy,
-};
-
-const GO: Check = Check {
-    name: "go",
-    about: "Users' code: Go labs, and the stages of \"Build your own Raft\" (node --test)",
-    subject: Subject::Files(USER_CODE_TESTS),
-    prepare: page::build_site_with_go_and_command,
-    run: page::user_code,
-};
-
-const PYTHON: Check = Check {
-    name: "python",
-    about: "The installed wheel in MkDocs, Sphinx, Pandoc and IPython (pytest)",
-    subject: Subject::Project,
-    prepare: notes::install_wheel,
-    run: notes::pytest,
-};
-
-const CLIPPY_WASM: Check = Check {
-    name: "clippy-wasm",
-    about: "No warning in raft-wasm, compiled for wasm32 (clippy)",
-    subject: Subject::Project,
-    prepare: |tools, _| tools.wasm().map(drop),
-    run: rust::clippy_wasm,
-};
-
-const NO_STD: Check = Check {
-    name: "no-std",
-    about: "raft-core compiles without std and has no dependencies",
-    subject: Subject::Project,
-    prepare: |tools, _| tools.bare_metal().map(drop),
-    run: rust::no_std,
 };
 
 const CRATES: Check = Check {
     name: "crates",
     about: "The crates can be packaged with their licenses (cargo package)",
     subject: Subject::Project,
-    prepare: |_, _| Ok(()),
+    needs: &[],
+    prepare: nothing,
     run: |tools, _, step| release::pack(tools, step).map(|_| Verdict::Holds),
+};
+
+const LINT: Check = Check {
+    name: "lint",
+    about: "Scripts and workflows follow the usual rules (ESLint, Ruff, mypy, action-validator, ShellCheck)",
+    subject: Subject::Project,
+    needs: &[Need::LintPackages, Need::PythonEnvironment, Need::PythonLinters, Need::ShellCheck],
+    prepare: nothing,
+    run: style::lint,
+};
+
+const NO_STD: Check = Check {
+    name: "no-std",
+    about: "raft-core compiles without std and has no dependencies",
+    subject: Subject::Project,
+    needs: &[Need::BareMetalTarget],
+    prepare: nothing,
+    run: rust::no_std,
+};
+
+const CLIPPY_WASM: Check = Check {
+    name: "clippy-wasm",
+    about: "No warning in raft-wasm, compiled for wasm32 (clippy)",
+    subject: Subject::Project,
+    needs: &[Need::WasmTarget],
+    prepare: nothing,
+    run: rust::clippy_wasm,
+};
+
+const CLIPPY: Check = Check {
+    name: "clippy",
+    about: "No warning in native Rust, with all features and with none (clippy)",
+    subject: Subject::Project,
+    needs: &[],
+    prepare: nothing,
+    run: rust::clippy,
+};
+
+const NATIVE: Check = Check {
+    name: "native",
+    about: "Tests of the crates and of their documentation (cargo test)",
+    subject: Subject::NativeCrates,
+    needs: &[],
+    prepare: rust_tests::compile,
+    run: rust_tests::native,
+};
+
+const SLOW_NATIVE: Check = Check { about: "Long tests of the crates (cargo test -- --ignored slow::)", ..NATIVE };
+
+const QUICK_SITE: Check = Check {
+    name: "quick-site",
+    about: "All files of the site build, without optimisation",
+    subject: Subject::Project,
+    needs: &[Need::WasmTarget, Need::WebPackages],
+    prepare: |tools, _| tools.site(Build::Quick),
+    run: |_, _, _| Ok(Verdict::Holds),
+};
+
+const SHIPPED_SITE: Check = Check {
+    name: GATE,
+    about: "The site builds as shipped, within its size budgets",
+    prepare: |tools, _| tools.site(Build::Shipped),
+    run: page::budgets,
+    ..QUICK_SITE
+};
+
+const GO: Check = Check {
+    name: "go",
+    about: "Users' code: Go labs, and the stages of \"Build your own Raft\" (node --test)",
+    subject: Subject::Files(USER_CODE_TESTS),
+    needs: &[Need::Go],
+    prepare: page::build_site_with_go_and_command,
+    run: page::user_code,
+};
+
+const WASM: Check = Check {
+    name: "wasm",
+    about: "Tests of raft-wasm in a browser (wasm-pack test)",
+    subject: Subject::WasmCrate,
+    needs: &[Need::WasmTarget, Need::WasmPack, Need::Chromium],
+    prepare: nothing,
+    run: rust_tests::wasm,
+};
+
+const WEB: Check = Check {
+    name: "web",
+    about: "Unit tests of the page (npm test)",
+    subject: Subject::Files(UNIT_TESTS),
+    needs: &[Need::WebPackages],
+    prepare: page::build_site,
+    run: page::unit_tests,
 };
 
 const LAYOUT: Check = Check {
     name: "layout",
     about: "Imports point downwards, files are short, and generated types are current (cargo test)",
     subject: Subject::Project,
-    prepare: |_, _| Ok(()),
-    run: rust::layout,
+    needs: &[],
+    prepare: nothing,
+    run: rust_tests::layout,
 };
 
 const OUTSIDE: Check = Check {
     name: "outside",
     about: "The benchmarks and examples/raft-rs compile (cargo check)",
     subject: Subject::Project,
-    prepare: |_, _| Ok(()),
+    needs: &[],
+    prepare: nothing,
     run: rust::outside,
+};
+
+const PYTHON: Check = Check {
+    name: "python",
+    about: "The installed wheel in MkDocs, Sphinx, Pandoc and IPython (pytest)",
+    subject: Subject::Project,
+    needs: &[Need::Pandoc, Need::PythonEnvironment],
+    prepare: notes::install_wheel,
+    run: notes::pytest,
 };
 
 const BROWSER: Check = Check {
     name: ALONE,
     about: "The page in Chromium (Playwright)",
     subject: Subject::Files(BROWSER_TESTS),
-    prepare: prepare_chromium,
+    needs: &[Need::Chromium, Need::BrowserTestPackages, Need::Go],
+    prepare: page::build_for_browser,
     run: page::browser,
 };
 
 const SLOW_BROWSER: Check = Check {
     about: "The shipped page in Chromium, and a tour in Firefox and WebKit (Playwright)",
-    prepare: |tools, selection| tools.other_browsers().and_then(|_| prepare_chromium(tools, selection)),
+    needs: &[Need::Chromium, Need::BrowserTestPackages, Need::Go, Need::OtherBrowsers],
     ..BROWSER
 };
-
-fn prepare_chromium(tools: &Tools, selection: &Selection) -> Result<(), Error> {
-    tools.browser()?;
-    tools.browser_test_packages()?;
-    page::build_for_browser(tools, selection)
-}
 
 #[cfg(test)]
 mod tests {
@@ -228,7 +240,7 @@ mod tests {
 
     #[test]
     fn every_check_of_a_tier_has_a_name_of_its_own() {
-        for checks in [Tier::First, Tier::Slow].map(checks) {
+        for checks in Tier::ALL.map(checks) {
             assert_eq!(checks.iter().map(|check| check.name).collect::<BTreeSet<_>>().len(), checks.len());
         }
     }
@@ -243,6 +255,14 @@ mod tests {
     }
 
     #[test]
+    fn the_first_tier_installs_no_linter_python_package_or_other_browser() {
+        let of_others = [Need::LintPackages, Need::PythonEnvironment, Need::OtherBrowsers, Need::BareMetalTarget];
+        for check in checks(Tier::First) {
+            assert!(!check.needs.iter().any(|need| of_others.contains(need)), "{}", check.name);
+        }
+    }
+
+    #[test]
     fn a_crate_or_a_feature_selects_only_the_checks_that_test_it() {
         let tools = Tools::new(Workspace::find().unwrap());
         let selected = |scope| {
@@ -252,7 +272,7 @@ mod tests {
         };
         assert_eq!(selected(Scope::Crate("raft-sim")), "native");
         assert_eq!(selected(Scope::Crate("raft-wasm")), "wasm");
-        assert_eq!(selected(Scope::Feature("workshop".to_owned())), "web go browser");
+        assert_eq!(selected(Scope::Feature("workshop".to_owned())), "go web browser");
         assert_eq!(selected(Scope::Feature("lessons".to_owned())), "web browser");
         assert_eq!(selected(Scope::Feature("no-such-feature".to_owned())), "");
     }

@@ -1,10 +1,15 @@
-//! `cargo xtask test`: runs the checks of one tier, two at a time, and ends with the slowest tests and one table.
+//! `cargo xtask test`: runs the checks of one tier, two at a time, and ends with one table and the failures.
 
 mod counts;
+mod failures;
 mod list;
 mod notes;
+mod one_crate;
 mod page;
+mod report;
+mod runner;
 mod rust;
+mod rust_tests;
 mod selection;
 mod style;
 mod times;
@@ -13,23 +18,27 @@ mod verdict;
 pub(crate) use selection::{CRATES, FEATURES, Scope, Selection, Tier};
 
 use crate::error::Error;
+use crate::processor_time::measure;
 use crate::progress::say;
-use crate::setup::Tools;
-use crate::step::{logged_step, seconds};
+use crate::setup::{Need, Tools};
+use crate::step::logged_step;
 use counts::Counts;
-use list::{ALONE, Check};
+use failures::Failure;
+use list::{ALONE, Check, GATE};
+use report::Row;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
-use std::sync::atomic::{AtomicUsize, Ordering};
-use std::time::{Duration, Instant};
+use std::sync::atomic::{AtomicBool, AtomicUsize, Ordering};
+use std::thread::ScopedJoinHandle;
+use std::time::Instant;
 use verdict::Verdict;
 
 /// Most checks spend part of their time on one core. A second check uses the idle ones.
 const CHECKS_AT_ONCE: usize = 2;
 
-/// The names of the checks of both tiers.
+/// The names of the checks of all tiers.
 pub(crate) fn names() -> BTreeSet<&'static str> {
-    [Tier::First, Tier::Slow].into_iter().flat_map(list).map(|(name, _)| name).collect()
+    Tier::ALL.into_iter().flat_map(list).map(|(name, _)| name).collect()
 }
 
 /// The name and description of each check of a tier.
@@ -37,38 +46,33 @@ pub(crate) fn list(tier: Tier) -> impl Iterator<Item = (&'static str, &'static s
     list::checks(tier).iter().map(|check| (check.name, check.about))
 }
 
-/// One row of the table.
-struct Row {
-    name: &'static str,
-    counts: Option<Counts>,
-    has_passed: bool,
-    took: Duration,
+/// All that any check needs.
+pub(crate) fn needs() -> Vec<Need> {
+    Tier::ALL.into_iter().flat_map(list::checks).flat_map(|check| check.needs).copied().collect()
 }
 
-/// Runs the chosen checks that the selection concerns, also after one has failed. Returns whether all passed.
+/// Runs the chosen checks that the selection concerns. Returns whether all passed.
 pub(crate) fn run(tools: &Tools, chosen: &[&str], selection: &Selection) -> Result<bool, Error> {
     let began = Instant::now();
     let mut checks = Vec::new();
     for check in chosen.iter().filter_map(|name| list::find(selection.tier, name)) {
         checks.extend(check.concerns(tools, selection)?.then_some(check));
     }
-    let (alone, together): (Vec<_>, Vec<_>) = checks.into_iter().partition(|check| check.name == ALONE);
-    let run_one = |check: &&Check| one(tools, check, selection);
-    let mut rows = map_in_parallel(&together, run_one);
-    rows.extend(alone.iter().map(run_one));
-    if selection.scope != Scope::All && total(&rows) == Counts::default() {
+    let rows = run_while_installing(tools, &checks, selection);
+    if selection.scope != Scope::All && report::total(&rows) == Counts::default() {
         return Err(no_tests(selection));
     }
 
-    match times::record(&logs(tools, selection.tier), rows.iter().map(|row| row.name)) {
+    let logs = logs(tools, selection.tier);
+    match times::record(&logs, rows.iter().map(|row| row.name)) {
         Ok(slowest) => print!("{slowest}"),
         Err(error) => println!("The times of the tests were not recorded: {error}"),
     }
-    println!("\n{}", table(&rows, began.elapsed()));
-    if selection.tier == Tier::First {
-        println!("{}", left_to_slow_tier(selection));
-    }
-    Ok(rows.iter().all(|row| row.has_passed))
+    let mut not_started: Vec<_> = checks.iter().map(|check| check.name).collect();
+    not_started.retain(|name| !rows.iter().any(|row| row.name == *name));
+    println!("\n{}", report::table(&rows, began.elapsed()));
+    println!("{}", report::ending(&rows, &not_started, selection, &logs));
+    Ok(rows.iter().all(Row::has_passed))
 }
 
 fn no_tests(selection: &Selection) -> Error {
@@ -78,6 +82,44 @@ fn no_tests(selection: &Selection) -> Error {
     )
 }
 
+/// Starts all installations at once, so that their downloads overlap with the first checks' compilation.
+/// The processor time of each goes to the first check that needs it.
+fn run_while_installing(tools: &Tools, checks: &[&Check], selection: &Selection) -> Vec<Row> {
+    let (mut needs, mut payers) = (Vec::new(), Vec::new());
+    for check in checks {
+        for need in check.needs {
+            if !needs.contains(need) {
+                needs.push(*need);
+                payers.push(check.name);
+            }
+        }
+    }
+    tools.expect(&needs);
+    std::thread::scope(|scope| {
+        // An error is ignored here. Each check with that need reports it.
+        let start = |need| scope.spawn(move || measure(|| tools.install(need)).1);
+        let installations: Vec<_> = needs.into_iter().map(start).collect();
+        let mut rows = run_in_order(checks, |check| one(tools, check, selection));
+        for (payer, time) in payers.into_iter().zip(installations.into_iter().map(join)) {
+            rows.iter_mut().filter(|row| row.name == payer).for_each(|row| row.processor += time);
+        }
+        rows
+    })
+}
+
+/// Returns a row for each check that was started. Only a failure of [`GATE`] keeps the others from starting.
+fn run_in_order(checks: &[&Check], run: impl Fn(&Check) -> Row + Sync) -> Vec<Row> {
+    let is_open = AtomicBool::new(true);
+    let run_if_open = |check: &&Check| {
+        let row = is_open.load(Ordering::Relaxed).then(|| run(check))?;
+        is_open.fetch_and(check.name != GATE || row.has_passed(), Ordering::Relaxed);
+        Some(row)
+    };
+    let (alone, together): (Vec<&Check>, Vec<&Check>) = checks.iter().partition(|check| check.name == ALONE);
+    let rows = map_in_parallel(&together, run_if_open);
+    rows.into_iter().chain(alone.iter().map(run_if_open)).flatten().collect()
+}
+
 /// Starts the items in their order, and returns the results in that order.
 fn map_in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync) -> Vec<R> {
     let next = AtomicUsize::new(0);
@@ -85,33 +127,41 @@ fn map_in_parallel<T: Sync, R: Send>(items: &[T], work: impl Fn(&T) -> R + Sync)
         let indexes = std::iter::repeat_with(|| next.fetch_add(1, Ordering::Relaxed));
         indexes.map_while(|index| Some((index, work(items.get(index)?)))).collect::<Vec<_>>()
     };
-    let mut results = Vec::new();
-    std::thread::scope(|scope| {
-        for worker in [(); CHECKS_AT_ONCE].map(|()| scope.spawn(work_until_none_is_left)) {
-            results.extend(worker.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic)));
-        }
+    let mut results: Vec<_> = std::thread::scope(|scope| {
+        [(); CHECKS_AT_ONCE].map(|()| scope.spawn(work_until_none_is_left)).into_iter().flat_map(join).collect()
     });
     results.sort_by_key(|(index, _)| *index);
     results.into_iter().map(|(_, result)| result).collect()
 }
 
+fn join<T>(thread: ScopedJoinHandle<'_, T>) -> T {
+    thread.join().unwrap_or_else(|panic| std::panic::resume_unwind(panic))
+}
+
 fn one(tools: &Tools, check: &Check, selection: &Selection) -> Row {
     let began = Instant::now();
-    let mut counts = None;
-    let mut work = || {
+    let (mut counts, mut failures) = (None, Vec::new());
+    let (result, processor) = measure(|| {
         let log = new_log(tools, selection.tier, check.name)?;
         (check.prepare)(tools, selection)?;
+        // After the preparation, which waits only for the installations that it uses.
+        check.needs.iter().try_for_each(|need| tools.install(*need))?;
         logged_step(check.about, Some(log), |step| match (check.run)(tools, selection, step)? {
             Verdict::Holds => Ok(()),
-            Verdict::Tested(counted, error) => {
-                require_tests(counted, &selection.scope)?;
-                counts = Some(counted);
-                error.map_or(Ok(()), Err)
+            Verdict::Tested(results) => {
+                require_tests(results.counts, &selection.scope)?;
+                (counts, failures) = (Some(results.counts), results.failures);
+                results.error.map_or(Ok(()), Err)
             }
         })
-    };
-    let has_passed = work().inspect_err(|error| say(&format!("\n{}: {error}\n", check.name))).is_ok();
-    Row { name: check.name, counts, has_passed, took: began.elapsed() }
+    });
+    if let Err(error) = result {
+        say(&format!("\n{}: {error}\n", check.name));
+        if failures.is_empty() {
+            failures.push(Failure::without_test(&error));
+        }
+    }
+    Row { name: check.name, counts, failures, took: began.elapsed(), processor }
 }
 
 /// A check that runs no tests fails. Only one crate or feature may have no tests for some runner.
@@ -136,57 +186,9 @@ fn new_log(tools: &Tools, tier: Tier, name: &str) -> Result<PathBuf, Error> {
     Ok(log)
 }
 
-fn table(rows: &[Row], took: Duration) -> String {
-    let mut table = format!("{:<12}  {:<6}  {:>6}  {:>6}  {:>9}\n", "check", "result", "passed", "failed", "time");
-    for row in rows {
-        let result = if row.has_passed { "ok" } else { "FAILED" };
-        let number = |pick: fn(Counts) -> u64| row.counts.map_or("-".to_owned(), |counts| pick(counts).to_string());
-        let (passed, failed) = (number(|counts| counts.passed), number(|counts| counts.failed));
-        let took = seconds(row.took);
-        table.push_str(&format!("{:<12}  {result:<6}  {passed:>6}  {failed:>6}  {took:>9}\n", row.name));
-    }
-    table.push_str(&format!("{:<12}  {:>33}\n", "all", seconds(took)));
-    let total = total(rows);
-    table + &format!("\n{} passed, {} failed", total.passed, total.failed)
-}
-
-/// The last line of a run of the first tier.
-fn left_to_slow_tier(selection: &Selection) -> String {
-    let slow = Selection { tier: Tier::Slow, ..selection.clone() }.options();
-    match selection.scope {
-        Scope::All => format!("Left to `cargo xtask test{slow}`: {}.", list::LEFT_TO_SLOW_TIER),
-        _ => format!("Left to `cargo xtask test{slow}`: its slow tests, if it has any."),
-    }
-}
-
-/// All tests; a check that failed without counting any is one failure more.
-fn total(rows: &[Row]) -> Counts {
-    rows.iter()
-        .map(|row| match row.counts {
-            Some(counts) => counts,
-            None => Counts { passed: 0, failed: u64::from(!row.has_passed) },
-        })
-        .sum()
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-
-    fn row(name: &'static str, counts: Option<(u64, u64)>, has_passed: bool) -> Row {
-        let counts = counts.map(|(passed, failed)| Counts { passed, failed });
-        Row { name, counts, has_passed, took: Duration::from_millis(1_500) }
-    }
-
-    #[test]
-    fn the_line_after_the_table_counts_tests_and_failed_checks() {
-        let rows = [row("fmt", None, false), row("clippy", None, true), row("native", Some((40, 2)), false)];
-        let table = table(&rows, Duration::from_secs(3));
-        assert_eq!(table.lines().last().unwrap(), "40 passed, 3 failed");
-        assert!(table.contains("fmt           FAILED       -       -      1.5 s\n"), "{table}");
-        assert!(table.contains("native        FAILED      40       2      1.5 s\n"), "{table}");
-        assert!(table.contains("all                                       3.0 s\n"), "{table}");
-    }
 
     #[test]
     fn a_check_that_runs_no_tests_fails_unless_a_part_is_selected() {
@@ -196,10 +198,14 @@ mod tests {
     }
 
     #[test]
-    fn the_first_tier_names_the_command_for_the_rest() {
-        let line = |scope| left_to_slow_tier(&Selection { tier: Tier::First, scope });
-        assert!(line(Scope::All).starts_with("Left to `cargo xtask test --slow`: the shipped site"));
-        assert!(line(Scope::Crate("xtask")).starts_with("Left to `cargo xtask test --slow --crate xtask`: "));
+    fn only_a_failed_site_keeps_later_checks_from_starting() {
+        let started_after = |failed: &str| {
+            let checks = [failed, "browser"].map(|name| list::find(Tier::Slow, name).unwrap());
+            let rows = run_in_order(&checks, |check| report::tests::row(check.name, None, check.name != failed));
+            rows.iter().map(|row| row.name).collect::<Vec<_>>()
+        };
+        assert_eq!(started_after("site"), ["site"]);
+        assert_eq!(started_after("native"), ["native", "browser"]);
     }
 
     #[test]

@@ -1,6 +1,6 @@
 //! The Python package in the tools that build course notes.
 
-use super::counts;
+use super::runner::Runner;
 use super::selection::Selection;
 use super::verdict::{Verdict, tested};
 use crate::error::Error;
@@ -12,7 +12,6 @@ use std::process::Command;
 
 pub(super) fn install_wheel(tools: &Tools, _: &Selection) -> Result<(), Error> {
     let workspace = &tools.workspace;
-    tools.pandoc()?;
     let environment = tools.python_environment()?;
     tools.site(Build::Shipped)?;
     let wheel = wheel::pack(workspace, &workspace.dist(), &workspace.scratch().join("wheel"))?;
@@ -28,5 +27,7 @@ pub(super) fn pytest(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdic
     // `-I` keeps the working directory out of `sys.path`, so that the tests import the wheel and not its sources.
     pytest.args(["-I", "-m", "pytest", "-p", "no:cacheprovider", "--durations=0", "tests"]);
     pytest.current_dir(tools.workspace.python_package()).env_remove("PYTHONPATH");
-    tested(step, [pytest], counts::pytest)
+    // pytest cuts each error in its summary to this width.
+    pytest.env("COLUMNS", "300");
+    tested(step, [pytest], Runner::Pytest)
 }

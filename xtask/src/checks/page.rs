@@ -1,8 +1,9 @@
 //! The checks of the page, on the build of the site that their tier uses.
 
+use super::runner::Runner;
+use super::rust_tests;
 use super::selection::{BROWSER_TESTS, Scope, Selection, Suite, Tier, UNIT_TESTS, USER_CODE_TESTS, file_name};
 use super::verdict::{Verdict, tested};
-use super::{counts, rust};
 use crate::error::Error;
 use crate::setup::{Tools, both};
 use crate::site::Build;
@@ -15,7 +16,7 @@ const COMMAND_IMPORT: &str = "from '../cli'";
 
 fn build(tier: Tier) -> Build {
     match tier {
-        Tier::First => Build::Quick,
+        Tier::Static | Tier::First => Build::Quick,
         Tier::Slow => Build::Shipped,
     }
 }
@@ -26,7 +27,7 @@ pub(super) fn build_site(tools: &Tools, selection: &Selection) -> Result<(), Err
 }
 
 pub(super) fn build_site_with_go_and_command(tools: &Tools, selection: &Selection) -> Result<(), Error> {
-    both(|| tools.site_with_go(build(selection.tier)), || rust::compile_command(tools)).map(drop)
+    both(|| tools.site_with_go(build(selection.tier)), || rust_tests::compile_command(tools)).map(drop)
 }
 
 /// Compiles the command only if a selected test runs it, since that is slow after an edit to raft-sim.
@@ -48,7 +49,7 @@ fn locations(tools: &Tools, tier: Tier) -> [(&'static str, PathBuf); 4] {
         ("RAFT_TEST_DIST", site.clone()),
         ("RAFT_PLAYGROUND_PAGE", site),
         ("RAFT_TEST_PKG", engine),
-        ("RAFT_SIM", rust::command_path(tools)),
+        ("RAFT_SIM", rust_tests::command_path(tools)),
     ]
 }
 
@@ -71,25 +72,27 @@ pub(super) fn unit_tests(tools: &Tools, selection: &Selection, step: &Step) -> R
     let mut npm = npm::npm(&tools.workspace.web(), &["test", "--"]);
     npm.args(files(tools, selection, &UNIT_TESTS)?.iter().map(|file| file_name(file)));
     npm.envs(locations(tools, selection.tier));
-    tested(step, [npm], counts::node)
+    tested(step, [npm], Runner::Node)
 }
 
 pub(super) fn user_code(tools: &Tools, selection: &Selection, step: &Step) -> Result<Verdict, Error> {
     let mut node = tools.go()?.node(&tools.workspace)?;
     node.args(["--test", "--test-reporter=spec"]);
-    // Node leaves one core free, but the other checks end before this one.
+    // By default Node leaves one core free.
     let cores = std::thread::available_parallelism().map_or(1, usize::from);
     node.arg(format!("--test-concurrency={cores}"));
     node.args(files(tools, selection, &USER_CODE_TESTS)?).envs(locations(tools, selection.tier));
-    tested(step, [node], counts::node)
+    tested(step, [node], Runner::Node)
 }
 
 pub(super) fn browser(tools: &Tools, selection: &Selection, step: &Step) -> Result<Verdict, Error> {
     let mut playwright = npm::program(&tools.workspace.browser_tests(), "playwright");
     playwright.arg("test").envs(locations(tools, selection.tier)).env("CHROMIUM", tools.browser()?.program);
+    // Tests start this program's server. `cargo xtask` would take longer each time, and wait for a running cargo.
+    playwright.envs(std::env::current_exe().ok().filter(|xtask| xtask.is_file()).map(|xtask| ("RAFT_XTASK", xtask)));
     // The projects are those of tests/browser/tiers.ts.
     match selection.tier {
-        Tier::First => playwright.arg("--project=first"),
+        Tier::Static | Tier::First => playwright.arg("--project=first"),
         Tier::Slow => {
             playwright.arg("--project=slow").envs(tools.other_browsers()?.map(|driver| ("GECKODRIVER", driver)))
         }
@@ -98,5 +101,5 @@ pub(super) fn browser(tools: &Tools, selection: &Selection, step: &Step) -> Resu
         let specs = files(tools, selection, &BROWSER_TESTS)?;
         playwright.arg("--pass-with-no-tests").args(specs.iter().map(|file| format!("specs/{}", file_name(file))));
     }
-    tested(step, [playwright], counts::playwright)
+    tested(step, [playwright], Runner::Playwright)
 }

@@ -3,13 +3,19 @@
 use crate::error::Error;
 use std::path::{Path, PathBuf};
 
-/// Each test is in exactly one tier.
+/// The phases of CI, in their order. Each test is in exactly one.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Tier {
+    /// Reads and compiles the sources, and runs no tests.
+    Static,
     /// Uses the quick build of the site.
     First,
     /// Uses the site as it is shipped.
     Slow,
+}
+
+impl Tier {
+    pub(crate) const ALL: [Self; 3] = [Self::Static, Self::First, Self::Slow];
 }
 
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -93,7 +99,11 @@ impl Selection {
 
     /// The options that select this, with a leading space.
     pub(super) fn options(&self) -> String {
-        let tier = if self.tier == Tier::Slow { " --slow" } else { "" };
+        let tier = match self.tier {
+            Tier::Static => " --static",
+            Tier::First => "",
+            Tier::Slow => " --slow",
+        };
         match &self.scope {
             Scope::All => tier.to_owned(),
             Scope::Crate(name) => format!("{tier} --crate {name}"),

@@ -6,14 +6,14 @@ use super::verdict::{Verdict, holds};
 use crate::error::Error;
 use crate::setup::Tools;
 use crate::step::Step;
-use crate::{bindgen, npm, python};
+use crate::{cargo_tools, npm, python};
 use std::process::Command;
 
 const SHELL_SCRIPTS: [&str; 2] = [".ci/run", ".github/pack-downloads.sh"];
 
 pub(super) fn format(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
     holds(step, &mut cargo(tools, &["fmt", "--all", "--check"]))?;
-    holds(step, &mut cargo(tools, &["fmt", "--check", "--manifest-path", bindgen::MANIFEST]))?;
+    holds(step, &mut cargo(tools, &["fmt", "--all", "--check", "--manifest-path", cargo_tools::MANIFEST]))?;
     holds(step, &mut npm::npm(&tools.workspace.lint(), &["run", "format:check"]))
 }
 
@@ -25,7 +25,7 @@ pub(super) fn types(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict
 pub(super) fn lint(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
     holds(step, &mut npm::npm(&tools.workspace.lint(), &["run", "lint"]))?;
     holds(step, &mut npm::npm(&tools.workspace.lint(), &["run", "workflows"]))?;
-    for mut command in python::checks(&tools.workspace, &tools.python_environment()?)? {
+    for mut command in python::checks(&tools.workspace, &tools.python_linters()?, &tools.python_environment()?)? {
         holds(step, &mut command)?;
     }
     let Some(shellcheck) = tools.shellcheck()? else {

@@ -1,6 +1,8 @@
 //! Runs the commands of a check, and judges their results.
 
 use super::counts::Counts;
+use super::failures::Failure;
+use super::runner::Runner;
 use crate::error::Error;
 use crate::step::Step;
 use std::process::Command;
@@ -9,8 +11,16 @@ use std::process::Command;
 pub(super) enum Verdict {
     /// The check has no tests to count. A failure is an error instead.
     Holds,
-    /// Tests ran; the error says which failed.
-    Tested(Counts, Option<Error>),
+    Tested(Results),
+}
+
+/// The results of a check's tests.
+#[derive(Default)]
+pub(super) struct Results {
+    pub(super) counts: Counts,
+    pub(super) failures: Vec<Failure>,
+    /// The first command that failed, with its output.
+    pub(super) error: Option<Error>,
 }
 
 pub(super) fn holds(step: &Step, command: &mut Command) -> Result<Verdict, Error> {
@@ -21,17 +31,22 @@ pub(super) fn holds(step: &Step, command: &mut Command) -> Result<Verdict, Error
 pub(super) fn tested(
     step: &Step,
     commands: impl IntoIterator<Item = Command>,
-    count: fn(&str) -> Counts,
+    runner: Runner,
 ) -> Result<Verdict, Error> {
-    let (mut total, mut first_error) = (Counts::default(), None);
+    let mut results = Results::default();
     for mut command in commands {
-        let finished = step.run(&mut command)?;
-        let counted = judged(count(&finished.text), finished.succeeded());
-        total = total + counted;
-        first_error = first_error.or((counted.failed > 0).then(|| finished.into_error()));
+        let finished = step.run_with_orphans(&mut command)?;
+        let counted = judged(runner.count(&finished.text), finished.succeeded());
+        results.counts = results.counts + counted;
+        if counted.failed > 0 {
+            let named = runner.failures(&finished.text);
+            let error = finished.into_error();
+            results.failures.extend(if named.is_empty() { vec![Failure::without_test(&error)] } else { named });
+            results.error.get_or_insert(error);
+        }
     }
-    step.note(format!("{} passed, {} failed", total.passed, total.failed));
-    Ok(Verdict::Tested(total, first_error))
+    step.note(format!("{} passed, {} failed", results.counts.passed, results.counts.failed));
+    Ok(Verdict::Tested(results))
 }
 
 /// A run that ended badly has at least one failure, even when none was counted.

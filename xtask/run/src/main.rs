@@ -1,0 +1,26 @@
+//! `cargo run` in the project's root: runs `cargo xtask play` with the same options.
+//!
+//! This is a package without dependencies, because `cargo run` enables the features of all default members. With them,
+//! xtask would take longer to compile, and `cargo xtask` would compile it again.
+
+use std::process::{Command, ExitCode};
+
+fn main() -> ExitCode {
+    let mut play = Command::new("cargo");
+    play.args(["xtask", "play"]).args(std::env::args_os().skip(1));
+    run(&mut play).unwrap_or_else(|cause| {
+        eprintln!("error: `cargo xtask play` could not be started: {cause}");
+        ExitCode::FAILURE
+    })
+}
+
+/// Replaces this process, so that a signal to it reaches the server.
+#[cfg(unix)]
+fn run(command: &mut Command) -> std::io::Result<ExitCode> {
+    Err(std::os::unix::process::CommandExt::exec(command))
+}
+
+#[cfg(not(unix))]
+fn run(command: &mut Command) -> std::io::Result<ExitCode> {
+    Ok(if command.status()?.success() { ExitCode::SUCCESS } else { ExitCode::FAILURE })
+}

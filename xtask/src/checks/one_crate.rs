@@ -1,0 +1,144 @@
+//! `--crate`: the tests of one crate, within the build of a plain `cargo test`.
+//!
+//! With `--package`, cargo would resolve other features and compile the dependencies again. So this selects targets by
+//! name. Cargo selects the unit tests of libraries only all together, so the crate's test programs are then run directly.
+
+use crate::error::Error;
+use crate::step::Step;
+use crate::workspace::Workspace;
+use serde_json::Value;
+use std::path::{MAIN_SEPARATOR, Path, PathBuf};
+use std::process::Command;
+
+/// The start of the names of the crates behind the facade raft-sim.
+const PART_OF_SIMULATOR: &str = "raft-sim-";
+
+pub(super) struct OneCrate<'a> {
+    root: &'a Path,
+    name: &'a str,
+    /// As `cargo metadata` describes them: the crate first, then the crates behind it if it is a facade.
+    packages: Vec<Value>,
+}
+
+impl<'a> OneCrate<'a> {
+    pub(super) fn find(workspace: &'a Workspace, name: &'a str) -> Result<Self, Error> {
+        let root = workspace.root();
+        let metadata = json_lines(&mut cargo(root, &["metadata", "--no-deps", "--format-version=1"]))?;
+        let mut packages: Vec<Value> = metadata.iter().flat_map(|all| items(&all["packages"])).cloned().collect();
+        let is_part = |other: &str| name == "raft-sim" && other.starts_with(PART_OF_SIMULATOR);
+        packages.retain(|package| package["name"] == name || is_part(text(&package["name"])));
+        packages.sort_by_key(|package| package["name"] != name);
+        Ok(Self { root, name, packages })
+    }
+
+    /// Also compiles the crate's examples, which its tests may run.
+    pub(super) fn compile(&self, step: &Step) -> Result<(), Error> {
+        step.run(cargo(self.root, &["test", "--no-run"]).args(self.test_targets()))?.ok()?;
+        let examples = self.targets().filter(|(kind, _)| *kind == "example");
+        let examples: Vec<_> = examples.map(|(_, target)| format!("--example={}", text(&target["name"]))).collect();
+        if !examples.is_empty() {
+            step.run(cargo(self.root, &["build"]).args(examples))?.ok()?;
+        }
+        Ok(())
+    }
+
+    /// The compiled test programs, each in the folder of its crate, as cargo would start them.
+    pub(super) fn test_programs(&self) -> Result<Vec<Command>, Error> {
+        let mut list = cargo(self.root, &["test", "--no-run", "--message-format=json"]);
+        let mut programs = Vec::new();
+        for artifact in json_lines(list.args(self.test_targets()))? {
+            let package = self.packages.iter().find(|package| package["id"] == artifact["package_id"]);
+            if let Some(package) = package.filter(|_| artifact["profile"]["test"] == true) {
+                let mut program = Command::new(text(&artifact["executable"]));
+                program.current_dir(folder(package)).env("CARGO_MANIFEST_DIR", folder(package));
+                programs.push(program);
+            }
+        }
+        Ok(programs)
+    }
+
+    /// Cargo compiles the examples in the documentation of all crates, whichever are run. That would delay the result
+    /// after an edit, so those of a part of raft-sim are left to `--crate raft-sim`.
+    pub(super) fn documentation_tests(&self) -> Option<Command> {
+        if self.name.starts_with(PART_OF_SIMULATOR) || !self.targets().any(|(_, target)| target["doctest"] == true) {
+            return None;
+        }
+        // The name of such a test starts with the path of its file.
+        let folder = folder(self.packages.first()?);
+        let filter = format!("{}{MAIN_SEPARATOR}", folder.strip_prefix(self.root).ok()?.display());
+        Some(cargo(self.root, &["test", "--no-fail-fast", "--doc", "--", &filter]))
+    }
+
+    /// Each target with its kind.
+    fn targets(&self) -> impl Iterator<Item = (&str, &Value)> {
+        let targets = self.packages.iter().flat_map(|package| items(&package["targets"]));
+        targets.map(|target| (text(&target["kind"][0]), target))
+    }
+
+    /// Cargo's options that select the targets with tests.
+    fn test_targets(&self) -> Vec<String> {
+        let tested = self.targets().filter(|(_, target)| target["test"] == true);
+        let option = |(kind, target): (&str, &Value)| match kind {
+            "lib" => "--lib".to_owned(),
+            _ => format!("--{kind}={}", text(&target["name"])),
+        };
+        let mut options: Vec<String> = tested.map(option).collect();
+        options.sort();
+        options.dedup();
+        options
+    }
+}
+
+fn cargo(root: &Path, words: &[&str]) -> Command {
+    let mut cargo = Command::new("cargo");
+    cargo.args(words).current_dir(root);
+    cargo
+}
+
+/// The JSON values that a command prints, one per line.
+fn json_lines(command: &mut Command) -> Result<Vec<Value>, Error> {
+    let output = Step::default().run(command)?.ok()?;
+    Ok(output.lines().filter_map(|line| serde_json::from_str(line).ok()).collect())
+}
+
+fn folder(package: &Value) -> PathBuf {
+    Path::new(text(&package["manifest_path"])).parent().map(Path::to_path_buf).unwrap_or_default()
+}
+
+fn items(array: &Value) -> impl Iterator<Item = &Value> {
+    array.as_array().into_iter().flatten()
+}
+
+fn text(value: &Value) -> &str {
+    value.as_str().unwrap_or_default()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::checks::CRATES;
+
+    #[test]
+    fn a_crate_selects_its_own_targets_and_no_package() {
+        let workspace = Workspace::find().unwrap();
+        let targets = |name| OneCrate::find(&workspace, name).unwrap().test_targets();
+        assert_eq!(targets("raft-cli"), ["--bin=raft-sim", "--test=commands"]);
+        assert_eq!(targets("raft-core"), ["--lib", "--test=three_threads"]);
+    }
+
+    #[test]
+    fn every_listed_crate_exists() {
+        let workspace = Workspace::find().unwrap();
+        for name in CRATES {
+            assert_eq!(OneCrate::find(&workspace, name).unwrap().packages[0]["name"], name);
+        }
+    }
+
+    #[test]
+    fn only_a_library_has_documentation_tests_and_they_are_chosen_by_its_folder() {
+        let workspace = Workspace::find().unwrap();
+        let tests = |name| OneCrate::find(&workspace, name).unwrap().documentation_tests();
+        assert!(tests("xtask").is_none());
+        assert_eq!(tests("raft-core").unwrap().get_args().last().unwrap(), &*format!("raft-core{MAIN_SEPARATOR}"));
+    }
+}

@@ -1,0 +1,104 @@
+//! The checks that run Rust tests.
+//!
+//! Native tests have one configuration, that of a typed `cargo test`. Another profile, environment or selection of
+//! packages would compile the same crates again.
+
+use super::one_crate::OneCrate;
+use super::runner::Runner;
+use super::selection::{Scope, Selection, Tier, WASM_CRATE};
+use super::verdict::{Verdict, tested};
+use crate::error::Error;
+use crate::programs;
+use crate::setup::Tools;
+use crate::step::{Step, step};
+use std::path::PathBuf;
+use std::process::Command;
+
+/// The only Rust tests that read the page's sources.
+const LAYOUT_TESTS: [&str; 2] = ["layout::", "typescript::"];
+
+/// The slow tier's tests are ignored, and in modules named `slow`. Other ignored tests are run manually.
+const SLOW_TESTS: [&str; 2] = ["--ignored", "slow::"];
+
+/// A test program's options that print each test's time. They are unstable, so it needs `RUSTC_BOOTSTRAP`.
+const REPORT_TIME: [&str; 2] = ["-Zunstable-options", "--report-time"];
+
+/// Sets that variable for test programs, but not for the compiler.
+const TIMED_RUNNER: &str = r#"target."cfg(unix)".runner=["env","RUSTC_BOOTSTRAP=1"]"#;
+
+fn cargo(tools: &Tools, words: &[&str]) -> Command {
+    let mut cargo = Command::new("cargo");
+    cargo.args(words).current_dir(tools.workspace.root());
+    cargo
+}
+
+/// Also compiles the command and the examples, which tests run.
+pub(super) fn compile(tools: &Tools, selection: &Selection) -> Result<(), Error> {
+    step("Compile the Rust tests (cargo test --no-run)", |step| match selection.scope {
+        Scope::Crate(name) => OneCrate::find(&tools.workspace, name)?.compile(step),
+        _ => step.run(&mut cargo(tools, &["test", "--no-run"]))?.ok().map(drop),
+    })
+}
+
+/// Compiles the command `raft-sim` at [`command_path`].
+pub(super) fn compile_command(tools: &Tools) -> Result<(), Error> {
+    step("Compile the command raft-sim (cargo test --no-run)", |step| {
+        step.run(&mut cargo(tools, &["test", "--no-run", "--test", "commands"]))?.ok().map(drop)
+    })
+}
+
+pub(super) fn command_path(tools: &Tools) -> PathBuf {
+    tools.workspace.target().join("debug").join(programs::executable("raft-sim"))
+}
+
+pub(super) fn native(tools: &Tools, selection: &Selection, step: &Step) -> Result<Verdict, Error> {
+    let (mut commands, documentation) = match selection.scope {
+        Scope::Crate(name) => {
+            let one = OneCrate::find(&tools.workspace, name)?;
+            let mut programs = one.test_programs()?;
+            for program in &mut programs {
+                program.env("RUSTC_BOOTSTRAP", "1");
+            }
+            (programs, one.documentation_tests())
+        }
+        _ => (
+            vec![cargo(tools, &["test", "--no-fail-fast", "--tests", "--config", TIMED_RUNNER, "--"])],
+            Some(cargo(tools, &["test", "--no-fail-fast", "--doc"])),
+        ),
+    };
+    for command in &mut commands {
+        command.args(test_options(selection));
+    }
+    commands.extend(documentation.filter(|_| selection.tier != Tier::Slow));
+    tested(step, commands, Runner::Cargo)
+}
+
+/// The options of each test program.
+fn test_options(selection: &Selection) -> Vec<&'static str> {
+    let mut options = if cfg!(unix) { REPORT_TIME.to_vec() } else { Vec::new() };
+    if selection.tier == Tier::Slow {
+        options.extend(SLOW_TESTS);
+    } else if selection.scope == Scope::All {
+        options.extend(LAYOUT_TESTS.into_iter().flat_map(|name| ["--skip", name]));
+    }
+    options
+}
+
+pub(super) fn layout(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
+    let mut tests = cargo(tools, &["test", "--test", "main", "--"]);
+    tests.args(LAYOUT_TESTS);
+    tested(step, [tests], Runner::Cargo)
+}
+
+pub(super) fn wasm(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
+    let wasm_pack = tools.wasm_pack()?;
+    let mut command = Command::new(&wasm_pack.program);
+    // wasm-pack takes a driver only from its own options; left alone it would download one.
+    command.args(["test", "--headless", "--chrome", "--chromedriver"]).arg(tools.browser()?.driver).arg(WASM_CRATE);
+    // As for the quick site, so that raft-sim is compiled once for both.
+    command.args(["--all-features", "--profile", "preview"]);
+    command.current_dir(tools.workspace.root());
+    tools.wasm()?.prepare(&mut command);
+    command.env("PATH", programs::path_with(wasm_pack.wasm_bindgen.parent())?);
+    tested(step, [command], Runner::Cargo)
+}

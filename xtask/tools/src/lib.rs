@@ -1,0 +1,1 @@
+//! Empty. Cargo needs a target for the package that lists the tools.
