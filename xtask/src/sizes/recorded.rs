@@ -1,37 +1,57 @@
-//! The sizes of an earlier build, so that growth shows long before it reaches a budget.
+//! xtask/sizes.tsv: the sizes of an earlier build, so that growth shows long before it reaches a limit.
 
 use crate::error::Error;
 use std::collections::BTreeMap;
 use std::path::Path;
 
-const HEAD: &str = "# Bytes that count towards each size budget. Written by `cargo xtask build --record-sizes`.\n";
+const HEAD: &str = "# Each download, its bytes, and the reason for its latest growth over 2 %.
+# Written by `cargo xtask build --record-sizes [--reason TEXT]`.
+";
 
-/// Bytes by the name of their budget.
+#[derive(Debug)]
+struct Row {
+    bytes: u64,
+    reason: Option<String>,
+}
+
+/// The rows by the name of their download.
 #[derive(Debug, Default)]
-pub(super) struct Recorded(BTreeMap<String, u64>);
+pub(super) struct Recorded(BTreeMap<String, Row>);
 
 impl Recorded {
     /// A missing file or a damaged line only leaves sizes unrecorded. It must not stop the build that renews the file.
     pub(super) fn read(file: &Path) -> Self {
         let text = std::fs::read_to_string(file).unwrap_or_default();
-        let sizes = text.lines().filter_map(|line| {
-            let (name, bytes) = line.split_once('\t')?;
-            Some((name.to_owned(), bytes.parse().ok()?))
+        let rows = text.lines().filter_map(|line| {
+            let mut columns = line.split('\t');
+            let (name, bytes) = (columns.next()?, columns.next()?.parse().ok()?);
+            Some((name.to_owned(), Row { bytes, reason: columns.next().map(str::to_owned) }))
         });
-        Self(sizes.collect())
+        Self(rows.collect())
     }
 
-    pub(super) fn write<'a>(file: &Path, sizes: impl Iterator<Item = (&'a str, u64)>) -> Result<(), Error> {
-        let lines: Vec<_> = sizes.map(|(name, bytes)| format!("{name}\t{bytes}\n")).collect();
-        std::fs::write(file, HEAD.to_owned() + &lines.concat()).map_err(|cause| Error::file("write", file, cause))
-    }
-
-    /// The difference between `bytes` and the recorded size, in words.
-    pub(super) fn change(&self, name: &str, bytes: u64) -> String {
-        match self.0.get(name) {
-            None => "unrecorded".to_owned(),
-            Some(&before) if before == bytes => "unchanged".to_owned(),
-            Some(&before) => format!("{:+} B", i128::from(bytes) - i128::from(before)),
+    /// Each row is a name, its bytes and its reason.
+    pub(super) fn write<'a>(
+        file: &Path,
+        rows: impl Iterator<Item = (&'a str, u64, Option<&'a str>)>,
+    ) -> Result<(), Error> {
+        let mut text = HEAD.to_owned();
+        for (name, bytes, reason) in rows {
+            text += &format!("{name}\t{bytes}");
+            if let Some(reason) = reason {
+                // A tab or a line break would end the column.
+                text += &format!("\t{}", reason.split_whitespace().collect::<Vec<_>>().join(" "));
+            }
+            text.push('\n');
         }
+        std::fs::write(file, text).map_err(|cause| Error::file("write", file, cause))
+    }
+
+    pub(super) fn bytes(&self, name: &str) -> Option<u64> {
+        Some(self.0.get(name)?.bytes)
+    }
+
+    pub(super) fn reason(&self, name: &str) -> Option<&str> {
+        self.0.get(name)?.reason.as_deref()
     }
 }
