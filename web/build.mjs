@@ -1,12 +1,11 @@
 // Builds the static site: reads the engine from pkg/ (written by wasm-bindgen) and writes ../dist: the page and the element as
 // ES modules, a page for frames, the element as one classic script and as a widget, and the page as one file.
 // Relative addresses only, so that the result runs under any path of any static host.
-// `--preview` writes only the ES modules and the pages, without the slow minifier.
-// `--quick` writes all files, without the slow minifier and compressor.
-// `--fast` does the same for readers: it compresses better, and a mistake in a document stops it.
-// `--starter` is a preview that needs only the first WebAssembly module, and has no documents. `--late` adds the other modules to it.
+// `--preview` writes only the ES modules and the pages.
+// `--quick` writes all files for tests: it compresses less, and a mistake in a document does not stop it.
+// `--starter` is a preview that needs only three WebAssembly modules, and has no manual. `--late` adds the other modules to it.
 // `--essay` renews only the essays and <raft-figure> in an existing build.
-//   node build.mjs [--pkg DIR] [--out DIR] [--preview | --quick | --fast | --starter | --late] [--essay]
+//   node build.mjs [--pkg DIR] [--out DIR] [--preview | --quick | --starter | --late] [--essay]
 import { copyFile, mkdir, readFile, readdir, rm, writeFile } from 'node:fs/promises';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -19,7 +18,6 @@ import { buildFigurePages } from './bundling/figure-pages.mjs';
 import { buildRender } from './bundling/figure-render.mjs';
 import { buildHeader, slottedHeader } from './bundling/header.mjs';
 import { buildManual } from './bundling/manual/pages.mjs';
-import { packedQuickly } from './bundling/minify.mjs';
 import { serviceWorker } from './bundling/offline.mjs';
 import { oneFile } from './bundling/one-file.mjs';
 import { classicScripts } from './bundling/classic-chunks.mjs';
@@ -27,7 +25,7 @@ import { buildRunner } from './bundling/runner.mjs';
 import { writeSearchIndexes } from './bundling/search.mjs';
 import { scenes, web } from './bundling/settings.mjs';
 import { buildSite } from './bundling/site.mjs';
-import { writeLateModules } from './bundling/starter.mjs';
+import { STARTER_MODULES, writeLateModules } from './bundling/starter.mjs';
 
 const option = (name, otherwise) => {
   const at = process.argv.indexOf(`--${name}`);
@@ -39,10 +37,8 @@ const starter = process.argv.includes('--starter');
 const preview = starter || process.argv.includes('--preview');
 const onlyEssay = process.argv.includes('--essay');
 
-const has = (name) => existsSync(join(pkg, `${name}.js`));
-const FIGURE = MODULES['wasm-engine-figure'];
-const needed = starter ? [MODULES['wasm-engine']] : Object.values(MODULES);
-if (!needed.every((name) => has(name) || name === FIGURE)) {
+const needed = starter ? STARTER_MODULES : Object.values(MODULES);
+if (!needed.every((name) => existsSync(join(pkg, `${name}.js`)))) {
   console.error(
     `${pkg} holds no engine bindings. \`cargo xtask build\` at the project's root makes it and then calls this.`,
   );
@@ -64,7 +60,7 @@ async function writeSelfContained() {
   await write('raft-playground.lessons.widget.js', await widgetModule(pkg, out, { lessons: true }));
   await write('raft-playground.html', await oneFile(await wholeScript(pkg, out, { lessons: false }), ['play', 'learn']));
   const withLessons = await wholeScript(pkg, out, { lessons: true });
-  await write('raft-playground.lessons.html', await oneFile(withLessons, ['play', 'learn', 'practise'], packedQuickly));
+  await write('raft-playground.lessons.html', await oneFile(withLessons, ['play', 'learn', 'practise']));
 }
 
 /**
@@ -89,20 +85,25 @@ if (process.argv.includes('--late')) {
   process.exit(0);
 }
 if (onlyEssay) {
-  await buildFigure(pkg, out, { preview });
+  await buildFigure(pkg, out);
   await buildDocuments(pkg, out);
   await writeEssay();
   process.exit(0);
 }
 // go-toolchain.mjs writes the folder go/, possibly at the same time.
 for (const name of await readdir(out)) if (name !== 'go') await rm(join(out, name), { recursive: true });
-const { page, frame, onDemand, wasm } = await buildSite(pkg, out, { preview, starter });
+const { page, frame, onDemand, wasm } = await buildSite(pkg, out, { starter });
 await buildHeader(out);
-if (!starter) await buildRunner(out);
 await writeSearchIndexes(out);
-if (has(FIGURE)) for (const build of [buildFigure, buildRender, buildFigurePages, buildDocuments]) await build(pkg, out, { preview });
-if (has(FIGURE)) await writeEssay();
-if (!starter) await writeDocument('manual', () => buildManual(join(out, 'manual')));
+await buildFigure(pkg, out);
+await buildFigurePages(pkg, out, { preview });
+await buildDocuments(pkg, out);
+await writeEssay();
+if (!starter) {
+  await buildRunner(out);
+  await buildRender(pkg, out);
+  await writeDocument('manual', () => buildManual(join(out, 'manual')));
+}
 if (!preview) await writeSelfContained();
 for (const types of ['raft-playground.d.ts', 'raft-playground.widget.d.ts'])
   await copyFile(join(web, 'src', types), join(out, types));

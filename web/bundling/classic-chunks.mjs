@@ -12,7 +12,7 @@ import { IMPORT, lateModules, pathOf } from './lazy-imports.mjs';
 import { withLessons } from './lessons.mjs';
 import { withSearchSources } from './search.mjs';
 import { featureConstants, shared, styleTexts, web, workers } from './settings.mjs';
-import { packed, smaller } from './minify.mjs';
+import { packedModule } from './compress.mjs';
 
 const src = join(web, 'src');
 const CONSTANTS = featureConstants('script', true);
@@ -88,9 +88,6 @@ function withListedExports(text) {
   return { text: text.replace(statement[0], () => list), names: pairs.map((pair) => pair.at(-1)) };
 }
 
-/** Removes the indentation beside the tags of templates. The line break stays, so the page looks the same. */
-const withoutIndentation = (text) => text.replace(/(?<=>\n) +|(?<=\n) +(?=<)/g, '');
-
 /** Makes the scripts: their texts by the names of their files. */
 export async function classicScripts(pkg, out) {
   const { texts, names: later } = await beginnings();
@@ -125,18 +122,18 @@ export async function classicScripts(pkg, out) {
   for (const text of made.values()) hash.update(text);
   const id = hash.digest('hex').slice(0, 12);
   /** A script without a mark of what it is in it, as any host may serve it. */
-  const finished = async (script) => `\ufeff${(await smaller(script, { module: false })).code.replaceAll(BUILD, id)}`;
+  const finished = (script) => `\ufeff${script.replaceAll(BUILD, id)}`;
   const scripts = {};
   const integrity = {};
   for (const name of later) {
     const laid = `(globalThis[Symbol.for('raft-playground.pieces')] ??= {})['${name} ${BUILD}'] = (first) => { const module = {}, require = () => ${named};`;
-    const text = await finished(await wrapped(made.get(`${name}.js`), laid, '; return module.exports.modules; };'));
+    const text = finished(await wrapped(made.get(`${name}.js`), laid, '; return module.exports.modules; };'));
     scripts[`raft-playground.${name}.iife.js`] = text;
     integrity[name] = `sha384-${createHash('sha384').update(text).digest('base64')}`;
   }
-  let text = await finished(await wrapped(withoutIndentation(first.text), '(() => {', '})();'));
+  let text = finished(await wrapped(first.text, '(() => {', '})();'));
   for (const name of later) text = text.replaceAll(integrityMark(name), integrity[name]);
   // The engine goes last: in the middle of the code, it makes the gzipped script 4 kB larger. The byte-order mark stays first.
-  text = `\ufeff((packedEngine)=>{${text.slice(1)}\n})("${await packed(await readFile(join(pkg, 'raft_wasm_bg.wasm')))}");\n`;
+  text = `\ufeff((packedEngine)=>{${text.slice(1)}\n})("${await packedModule(pkg, 'raft_wasm')}");\n`;
   return { 'raft-playground.iife.js': text, ...scripts };
 }

@@ -1,17 +1,16 @@
 // The element as one script, classic or a widget's module, with the wasm and every late part inside. What few ask for, and weighs much, stays beside
 // it and is fetched from there: the modules that write traces and that search, and the worker that searches.
 import { build } from 'esbuild';
-import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { withCatalogue } from './catalogue.mjs';
 import { enginePlugin } from './engine-plugin.mjs';
 import { withLessons } from './lessons.mjs';
 import { withSearchSources } from './search.mjs';
 import { featureConstants, main, scenes, shared, styleTexts, web, workers } from './settings.mjs';
-import { packed, packedQuickly, smaller } from './minify.mjs';
+import { packedModule } from './compress.mjs';
 
 const LESSON_ENGINE = /[\\/]shipped-engine\.ts$/;
-const packedLessonModule = async (pkg) => packedQuickly(await readFile(join(pkg, 'raft_wasm_lesson_bg.wasm')));
+const packedLessonModule = (pkg) => packedModule(pkg, 'raft_wasm_lesson');
 
 /** What is a file of its own beside the module stands in the script: the engine, and the scenes. */
 export const inside = (pkg) => ({
@@ -23,7 +22,7 @@ export const inside = (pkg) => ({
     }));
     plugin.onLoad({ filter: /[\\/]src[\\/]engine[\\/]wasm-url\.ts$/ }, async ({ path }) => ({
       contents: `import { unpack } from './unpack';
-        export const engine = () => unpack('${await packed(await readFile(join(pkg, 'raft_wasm_bg.wasm')))}');`,
+        export const engine = () => unpack('${await packedModule(pkg, 'raft_wasm')}');`,
       loader: 'ts',
       watchFiles: [path],
     }));
@@ -85,9 +84,7 @@ const whole = async (pkg, out, kind, lessons, settings) => {
     ...settings,
   });
   // What it names beside itself is there already: the site's own files have the same names.
-  const { text } = made.outputFiles.find(({ path }) => path.endsWith('.js') && !path.includes('worker-'));
-  // The files with lessons have no size budget, and terser takes seconds for each.
-  return lessons ? text : (await smaller(text, { module: settings.format === 'esm' })).code;
+  return made.outputFiles.find(({ path }) => path.endsWith('.js') && !path.includes('worker-')).text;
 };
 
 /** The element as one classic script with all in it, for the page that is one file. */

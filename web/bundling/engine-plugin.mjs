@@ -3,20 +3,17 @@
 // the whole glue anew, with variables of its own. `console` is a parameter so that the page also hears what the panic
 // hook says.
 import { build } from 'esbuild';
+import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { withShortNames } from './short-names.mjs';
 
 /** The names of the modules in pkg/, by the specifiers that import them. */
 export const MODULES = { 'wasm-engine': 'raft_wasm', 'wasm-engine-trace': 'raft_wasm_trace', 'wasm-engine-hosted': 'raft_wasm_hosted', 'wasm-engine-explore': 'raft_wasm_explore', 'wasm-engine-lesson': 'raft_wasm_lesson', 'wasm-engine-figure': 'raft_wasm_figure' };
 
 const FIGURE = MODULES['wasm-engine-figure'];
 
-/** The module of figures as it is shipped. The file in `pkg` does not fit the bundled glue. @param {string} pkg */
-export const figureWasm = async (pkg) => (await withShortNames(pkg, FIGURE)).wasm;
-
 /** Figures need only two exports, and so none of the bundler's helpers. @param {string} pkg */
 async function figureGlue(pkg) {
-  const { glue } = await withShortNames(pkg, FIGURE);
+  const glue = await readFile(join(pkg, `${FIGURE}.js`), 'utf8');
   const contents = `${glue.replace(/^export (\{.*)?/gm, '')}\nglue = { Figure, initSync };`;
   // Its only warnings are about deprecated arguments.
   const { outputFiles } = await build({ stdin: { contents }, treeShaking: true, minifySyntax: true, pure: ['console.warn'], write: false });
@@ -46,7 +43,6 @@ export const enginePlugin = (pkg, first = 'raft_wasm') => ({
       plugin.onResolve({ filter: new RegExp(`^${specifier}/glue$`) }, () => ({ path: join(pkg, `${name}.js`), namespace: 'wasm-engine' }));
       plugin.onResolve({ filter: new RegExp(`^${specifier}/wasm$`) }, () => ({ path: join(pkg, `${name}_bg.wasm`) }));
     }
-    plugin.onLoad({ filter: new RegExp(`${FIGURE}_bg.wasm$`) }, async () => ({ contents: await figureWasm(pkg), loader: 'default' }));
     plugin.onLoad({ filter: new RegExp(`${FIGURE}.js$`), namespace: 'wasm-engine' }, async () => ({ contents: await figureGlue(pkg) }));
     plugin.onLoad({ filter: /.*/, namespace: 'wasm-engine' }, async ({ path }) => ({
       contents: await glueModule(path),

@@ -5,7 +5,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readCatalogue } from './catalogue.mjs';
 import { documentPage } from './documents.mjs';
-import { enginePlugin, figureWasm } from './engine-plugin.mjs';
+import { enginePlugin } from './engine-plugin.mjs';
 import { bundled } from './header.mjs';
 import { shared, web } from './settings.mjs';
 
@@ -39,7 +39,7 @@ async function loadWriter(pkg) {
  */
 export async function buildEssays(pkg, out) {
   const { LANGUAGES, essayPage, stemOf } = await loadWriter(pkg);
-  const engine = await WebAssembly.compile(await figureWasm(pkg));
+  const engine = await WebAssembly.compile(await readFile(join(pkg, 'raft_wasm_figure_bg.wasm')));
   const styles = [await bundled('build/essay/page.css')];
   const catalogue = await readCatalogue();
   /** Reported at the end, so that a mistake in one text leaves the other pages complete. @type {string[]} */

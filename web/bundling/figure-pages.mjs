@@ -1,9 +1,9 @@
 // What is built around <raft-figure>: its classic script and widget, its frame, and the script of `raft-sim figure`.
 import { build } from 'esbuild';
-import { copyFile, writeFile } from 'node:fs/promises';
+import { copyFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { enginePlugin, figureWasm } from './engine-plugin.mjs';
-import { packed, smaller } from './minify.mjs';
+import { packedModule } from './compress.mjs';
+import { enginePlugin } from './engine-plugin.mjs';
 import { shared, styleTexts, web } from './settings.mjs';
 
 const source = (name) => join(web, 'src', name);
@@ -13,23 +13,22 @@ const engineInside = (pkg) => ({
   setup(plugin) {
     plugin.onLoad({ filter: /[\\/]src[\\/]figure[\\/]wasm-url\.ts$/ }, async () => ({
       contents: `import { unpack } from '../engine/unpack';
-        export const figureEngine = () => unpack('${await packed(await figureWasm(pkg))}');`,
+        export const figureEngine = () => unpack('${await packedModule(pkg, 'raft_wasm_figure')}');`,
     }));
   },
 });
 
 /** A script that contains the engine. `address` is the module that finds the script's own URL. */
 async function writeWhole(pkg, path, { entry, format, address }) {
-  const { outputFiles } = await build({
+  await build({
     ...shared,
     entryPoints: [source(entry)],
     format,
     inject: [...shared.inject, source(address)],
     define: { 'import.meta.url': 'scriptAddress' },
     plugins: [enginePlugin(pkg), engineInside(pkg), styleTexts],
-    write: false,
+    outfile: path,
   });
-  await writeFile(path, (await smaller(outputFiles[0].text, { module: format === 'esm' })).code);
 }
 
 export async function buildFigurePages(pkg, out, { preview }) {

@@ -18,11 +18,13 @@ const STANDARD_PACKAGES = `bufio bytes cmp compress/gzip compress/zlib container
 /** Profile-guided optimization would compile every package again and enlarge the download. */
 const BUILD = ['build', '-trimpath', '-pgo=off', '-buildvcs=false', '-ldflags=-s -w'];
 const ENV = { GOOS: 'js', GOARCH: 'wasm', GOWORK: 'off', GOENV: 'off', GOFLAGS: '', GOEXPERIMENT: '', GOWASM: '', GOTOOLCHAIN: 'local' };
+/** Go's compiler spends much of its time collecting garbage. This trades memory for time, up to a limit. */
+const RARE_COLLECTIONS = { GOGC: '800', GOMEMLIMIT: '1500MiB' };
 
 const [out, cache] = process.argv.slice(2).map((path) => resolve(path));
 if (!cache) throw new Error('Usage: node go-toolchain.mjs OUT CACHE');
 const guest = fileURLToPath(new URL('../go', import.meta.url));
-const go = (...args) => execFileSync('go', args, { cwd: guest, env: { ...process.env, ...ENV }, encoding: 'utf8' }).trim();
+const go = (...args) => execFileSync('go', args, { cwd: guest, env: { ...RARE_COLLECTIONS, ...process.env, ...ENV }, encoding: 'utf8' }).trim();
 const hash = (parts) => parts.reduce((sum, part) => sum.update(part), createHash('sha256')).digest('hex').slice(0, 12);
 const [version, root] = go('env', 'GOVERSION', 'GOROOT').split('\n');
 

@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { bundled, slottedHeader, themeScript } from './header.mjs';
 import { web } from './settings.mjs';
-import { packed } from './minify.mjs';
+import { compress } from './compress.mjs';
 
 const hash = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
 
@@ -22,11 +22,11 @@ const policy = (scripts, style) =>
   ].join('; ');
 
 /** The page as a file, by its classic script. Its header links to `sections`. */
-export async function oneFile(script, sections, pack = packed) {
+export async function oneFile(script, sections) {
   const loader = await bundled('build/single-file/loader.ts', 'iife');
   const { encodeBase85 } = await import(`data:text/javascript,${encodeURIComponent(await bundled('build/single-file/base85.ts', 'esm'))}`);
   const style = await bundled('page.css');
   const page = await readFile(join(web, 'src/build/single-file/page.html'), 'utf8');
-  const parts = { policy: policy([themeScript, loader, script], style), theme: themeScript, header: slottedHeader('', sections), style, packed: encodeBase85(Buffer.from(await pack(script), 'base64')), loader };
+  const parts = { policy: policy([themeScript, loader, script], style), theme: themeScript, header: slottedHeader('', sections), style, packed: encodeBase85(await compress(script)), loader };
   return page.replace(/\{\{(\w+)\}\}/g, (_, name) => parts[name]);
 }

@@ -8,7 +8,6 @@ import { lateModules } from './lazy-imports.mjs';
 import { withLessons } from './lessons.mjs';
 import { withSearchSources } from './search.mjs';
 import { exampleTexts, featureConstants, main, shared, styleTexts, web, workers } from './settings.mjs';
-import { smaller } from './minify.mjs';
 import { lateInPage, lateInWorker } from './starter.mjs';
 
 const CONSTANTS = featureConstants('site', true);
@@ -50,21 +49,6 @@ function withNeeded(outputs, paths) {
   return [...found].map((each) => basename(each));
 }
 
-/** Writes what a build made, its modules smaller. */
-export async function writeSmaller(files) {
-  const maps = new Map(
-    files.filter(({ path }) => path.endsWith('.js.map')).map(({ path, text }) => [path.slice(0, -'.map'.length), text]),
-  );
-  for (const { path, text, contents } of files) {
-    const content = maps.get(path);
-    if (content) {
-      const { code, map } = await smaller(text, { module: true, map: { content, name: `${basename(path)}.map` } });
-      await writeFile(path, code);
-      await writeFile(`${path}.map`, map);
-    } else if (!path.endsWith('.js.map')) await writeFile(path, contents);
-  }
-}
-
 /**
  * With this hint, Chromium compiles a script's functions in the background while the engine is still downloading.
  * Otherwise it compiles each on the main thread at its first call. Other browsers ignore it.
@@ -77,13 +61,12 @@ async function hintEagerCompilation(script) {
 }
 
 /** Builds the scripts; returns what the pages open with: a browser that is told need not find out one by one. */
-export async function buildSite(pkg, out, { preview, starter = false }) {
+export async function buildSite(pkg, out, { starter }) {
   const [inPage, inWorker] = starter ? [[lateInPage], [lateInWorker]] : [[], []];
   const beside = { ...shared, outdir: out, define: CONSTANTS, sourcemap: 'linked', legalComments: 'linked' };
-  const { outputFiles, metafile } = await build({
+  const { metafile } = await build({
     ...beside,
     metafile: true,
-    write: preview,
     entryPoints: { 'raft-playground': main, page: join(web, 'src/page.css') },
     // What is not needed at first sight is imported when it is: such parts become files of their own, in the same folder, as
     // addresses are relative to them.
@@ -94,7 +77,6 @@ export async function buildSite(pkg, out, { preview, starter = false }) {
     assetNames: '[name]-[hash]',
     plugins: [...inPage, enginePlugin(pkg), styleTexts, exampleTexts, workers(pkg, inWorker), withLessons, withCatalogue, withSearchSources, oneFirstPart],
   });
-  if (!preview) await writeSmaller(outputFiles);
   const { outputs } = metafile;
   // The page in a frame sets the element up before its script comes, and knows nothing of it but its name.
   await build({

@@ -1,4 +1,4 @@
-// The starter is the page that `cargo xtask play` serves while only the first WebAssembly module exists.
+// The starter is the page that `cargo xtask play` serves while only the modules of the playground, the lessons and the figures exist.
 // It looks for the other modules and their glue in late/, which is written when they have been compiled.
 import { copyFile, mkdir, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
@@ -6,6 +6,12 @@ import { MODULES, glueModule } from './engine-plugin.mjs';
 import { web } from './settings.mjs';
 
 const LOADER = join(web, 'src/build/starter/compile.ts');
+
+/** xtask/src/engine/mod.rs compiles these for the starter. */
+export const STARTER_MODULES = [MODULES['wasm-engine'], MODULES['wasm-engine-lesson'], MODULES['wasm-engine-figure']];
+
+/** @param {string} specifier Such as `wasm-engine-trace/glue`. @returns {boolean} */
+const isLate = (specifier) => !STARTER_MODULES.includes(MODULES[specifier.split('/')[0]]);
 
 /** @param {string} specifier Such as `wasm-engine-trace/glue`. @returns {string} */
 const lateStem = (specifier) => `./late/${MODULES[specifier.split('/')[0]]}`;
@@ -20,7 +26,7 @@ export const lateInPage = {
     plugin.onResolve({ filter: /^\..*\/compile$/ }, ({ path, resolveDir, importer }) =>
       importer !== LOADER && join(resolveDir, path) === join(web, 'src/engine/compile') ? { path: LOADER } : undefined,
     );
-    plugin.onResolve({ filter: /^wasm-engine-/ }, ({ path }) => ({ path, namespace: 'late' }));
+    plugin.onResolve({ filter: /^wasm-engine-/ }, ({ path }) => (isLate(path) ? { path, namespace: 'late' } : undefined));
     plugin.onLoad({ filter: /./, namespace: 'late' }, ({ path }) => {
       const address = JSON.stringify(`${lateStem(path)}_bg.wasm`);
       const glue = `import { lateGlue } from ${JSON.stringify(LOADER)}; export const freshGlue = lateGlue(${address});`;
@@ -36,7 +42,9 @@ export const lateInPage = {
 export const lateInWorker = {
   name: 'late-in-worker',
   setup(plugin) {
-    plugin.onResolve({ filter: /^wasm-engine-\w+\/glue$/ }, ({ path }) => ({ path: `${lateStem(path)}.js`, external: true }));
+    plugin.onResolve({ filter: /^wasm-engine-\w+\/glue$/ }, ({ path }) =>
+      isLate(path) ? { path: `${lateStem(path)}.js`, external: true } : undefined,
+    );
   },
 };
 
@@ -48,7 +56,7 @@ export const lateInWorker = {
 export async function writeLateModules(pkg, out) {
   const draft = join(out, 'late.draft');
   await mkdir(draft, { recursive: true });
-  for (const name of Object.values(MODULES).filter((each) => each !== MODULES['wasm-engine'])) {
+  for (const name of Object.values(MODULES).filter((each) => !STARTER_MODULES.includes(each))) {
     await writeFile(join(draft, `${name}.js`), await glueModule(join(pkg, `${name}.js`)));
     await copyFile(join(pkg, `${name}_bg.wasm`), join(draft, `${name}_bg.wasm`));
   }

@@ -8,10 +8,10 @@ import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
 
 const EMPTY_MODULE = '\0asm\x01\0\0\0';
-const PAGE = `import { freshGlue } from 'wasm-engine-lesson/glue';
-  import { engine } from './src/features/lessons/engine/shipped-engine';
-  export const open = () => engine().then(() => freshGlue().name);`;
-const WORKER = `import { freshGlue } from 'wasm-engine-hosted/glue';
+const PAGE = `import { freshGlue } from 'wasm-engine-hosted/glue';
+  import { hostedModule } from './src/engine/hosted/instance';
+  export const open = () => hostedModule().then(() => freshGlue().name);`;
+const WORKER = `import { freshGlue } from 'wasm-engine-explore/glue';
   export const name = freshGlue().name;`;
 
 const urlOf = (...path: string[]): string => pathToFileURL(resolve(...path)).href;
@@ -29,7 +29,7 @@ test('a starter waits with a notice, and then gets the glue of the module that i
     const stdin = { contents, resolveDir: process.cwd() };
     await build({ stdin, bundle: true, format: 'esm', outfile: join(folder, name), plugins: [plugin] });
   }
-  for (const name of ['trace', 'hosted', 'explore', 'lesson', 'figure']) {
+  for (const name of ['trace', 'hosted', 'explore']) {
     fs.writeFileSync(join(folder, `raft_wasm_${name}.js`), `export const name = '${name}';`);
     fs.writeFileSync(join(folder, `raft_wasm_${name}_bg.wasm`), EMPTY_MODULE);
   }
@@ -44,7 +44,23 @@ test('a starter waits with a notice, and then gets the glue of the module that i
   };
   Object.assign(globalThis, { document, fetch });
 
-  assert.equal(await (await import(urlOf(folder, 'page.js'))).open(), 'lesson');
+  assert.equal(await (await import(urlOf(folder, 'page.js'))).open(), 'hosted');
   assert.deepEqual(seen, ['shown', 'removed']);
-  assert.equal((await import(urlOf(folder, 'worker.js'))).name, 'hosted');
+  assert.equal((await import(urlOf(folder, 'worker.js'))).name, 'explore');
+});
+
+test('a starter bundles the modules of lessons and figures, so that they open at once', async (context) => {
+  const { lateInPage, lateInWorker } = await import(urlOf('bundling/starter.mjs'));
+  const { enginePlugin } = await import(urlOf('bundling/engine-plugin.mjs'));
+  const pkg = fs.mkdtempSync(join(tmpdir(), 'raft-playground-starter-'));
+  context.after(() => fs.rmSync(pkg, { recursive: true }));
+  for (const name of ['lesson', 'figure']) {
+    fs.writeFileSync(join(pkg, `raft_wasm_${name}.js`), `export const Figure = 'the glue of ${name}';`);
+    for (const plugin of [lateInPage, lateInWorker]) {
+      const stdin = { contents: `export * from 'wasm-engine-${name}/glue';`, resolveDir: process.cwd() };
+      const plugins = [plugin, enginePlugin(pkg)];
+      const { outputFiles } = await build({ stdin, bundle: true, format: 'esm', write: false, plugins });
+      assert.match(outputFiles[0]?.text ?? '', new RegExp(`the glue of ${name}`), plugin.name);
+    }
+  }
 });

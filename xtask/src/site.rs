@@ -32,7 +32,7 @@ const SOURCES: [&str; 17] = [
 /// A build with all files of the site.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Build {
-    /// Has the preview's WebAssembly module under each module's name, and skips the slow minifier and compressor.
+    /// Has the preview's WebAssembly module under each module's name.
     Quick,
     Shipped,
 }
@@ -47,13 +47,18 @@ impl Build {
 }
 
 /// `cargo xtask build`. The rest of the site works without Go's compiler, so a failure to add it is only reported.
-pub(crate) fn build_and_report(tools: &Tools, with_go: bool, record_sizes: bool) -> Result<(), Error> {
+pub(crate) fn build_and_report(
+    tools: &Tools,
+    with_go: bool,
+    record_sizes: bool,
+    reason: Option<&str>,
+) -> Result<(), Error> {
     let ((), go) = both(|| build(tools), || Ok(add_go(tools, with_go)))?;
     let recorded = tools.workspace.recorded_sizes();
     let report = sizes::weigh(&tools.workspace.dist())?.compared_with(&recorded);
     println!("\n{report}");
     if record_sizes {
-        report.record(&recorded)?;
+        report.record(&recorded, reason)?;
         println!("The sizes are recorded in {}.", recorded.display());
     }
     report_place(tools, go);
@@ -63,8 +68,8 @@ pub(crate) fn build_and_report(tools: &Tools, with_go: bool, record_sizes: bool)
 /// `cargo xtask build --fast`. The stamp of the shipped build covers dist/, so it never takes this build for its own.
 pub(crate) fn build_fast_and_report(tools: &Tools, with_go: bool) -> Result<(), Error> {
     let build = || {
-        let ((), engine) = both(|| tools.web_packages(), || engine::fast::build(tools))?;
-        bundle(&tools.workspace, "the site", "--fast", &engine, &tools.workspace.dist())
+        let ((), engine) = both(|| tools.web_packages(), || engine::build_fast(tools))?;
+        bundle(&tools.workspace, "the site", &[], &engine, &tools.workspace.dist())
     };
     let ((), go) = both(build, || Ok(add_go(tools, with_go)))?;
     report_place(tools, go);
@@ -88,9 +93,7 @@ pub(crate) fn build(tools: &Tools) -> Result<(), Error> {
     engine::build(tools)?;
     stamp(workspace).make(|| {
         tools.web_packages()?;
-        step("Bundle the site (npm run build)", |step| {
-            step.run(&mut npm::npm(&workspace.web(), &["run", "build"]))?.ok().map(drop)
-        })
+        bundle(workspace, "the site", &[], &workspace.engine(), &workspace.dist())
     })
 }
 
@@ -105,7 +108,7 @@ fn stamp(workspace: &Workspace) -> Stamp {
 /// The starter's folder for the modules that are compiled after it. web/bundling/starter.mjs writes it.
 pub(crate) const LATE: &str = "late/";
 
-/// The page with only its first module, and without the documents.
+/// The playground, the lessons and the essays, without the other modules and the manual.
 pub(crate) fn starter_folder(workspace: &Workspace) -> PathBuf {
     workspace.scratch().join("starter")
 }
@@ -117,19 +120,20 @@ pub(crate) fn needs_starter(workspace: &Workspace) -> bool {
 
 pub(crate) fn build_starter(tools: &Tools) -> Result<(), Error> {
     let ((), engine) = both(|| tools.web_packages(), || engine::build_starter(tools))?;
-    bundle(&tools.workspace, "the playground", "--starter", &engine, &starter_folder(&tools.workspace))
+    let folder = starter_folder(&tools.workspace);
+    bundle(&tools.workspace, "the playground, lessons and essays", &["--starter"], &engine, &folder)
 }
 
 /// The modules are added once, so that a page from the starter always gets the glue that belongs to them.
 fn complete_starter(workspace: &Workspace, engine: &Path) -> Result<(), Error> {
     let folder = starter_folder(workspace);
     if folder.exists() && !folder.join(LATE).exists() {
-        bundle(workspace, "the playground's other modules", "--late", engine, &folder)?;
+        bundle(workspace, "the playground's other modules", &["--late"], engine, &folder)?;
     }
     Ok(())
 }
 
-/// The site without terser, and without the self-contained builds.
+/// The site without the self-contained builds.
 pub(crate) fn preview_folder(workspace: &Workspace) -> PathBuf {
     workspace.scratch().join("preview")
 }
@@ -146,7 +150,7 @@ pub(crate) fn build_preview(tools: &Tools) -> Result<(), Error> {
             || if engine::stamp(workspace).is_fresh() { Ok(workspace.engine()) } else { engine::build_preview(tools) };
         let ((), engine) = both(|| tools.web_packages(), any_engine)?;
         complete_starter(workspace, &engine)?;
-        bundle(workspace, "a preview of the page", "--preview", &engine, &preview_folder(workspace))
+        bundle(workspace, "a preview of the page", &["--preview"], &engine, &preview_folder(workspace))
     })
 }
 
@@ -156,13 +160,13 @@ pub(crate) fn build_quick(tools: &Tools) -> Result<(), Error> {
     let ((), engine) = both(|| tools.web_packages(), || engine::build_preview(tools))?;
     let (sources, folder) = ([SOURCES.as_slice(), &engine::SOURCES].concat(), Build::Quick.folder(workspace));
     Stamp::in_workspace(workspace, "quick", &sources, folder.clone())
-        .make(|| bundle(workspace, "a quick build of the site", "--quick", &engine, &folder))
+        .make(|| bundle(workspace, "a quick build of the site", &["--quick"], &engine, &folder))
 }
 
-fn bundle(workspace: &Workspace, what: &str, option: &str, engine: &Path, out: &Path) -> Result<(), Error> {
+fn bundle(workspace: &Workspace, what: &str, options: &[&str], engine: &Path, out: &Path) -> Result<(), Error> {
     step(&format!("Bundle {what} (npm run build)"), |step| {
-        let mut npm = npm::npm(&workspace.web(), &["run", "build", "--", option]);
-        step.run(npm.arg("--pkg").arg(engine).arg("--out").arg(out))?.ok().map(drop)
+        let mut npm = npm::npm(&workspace.web(), &["run", "build", "--"]);
+        step.run(npm.args(options).arg("--pkg").arg(engine).arg("--out").arg(out))?.ok().map(drop)
     })
 }
 

@@ -45,7 +45,7 @@ pub(crate) fn play(tools: Tools, port: Option<u16>, open: bool) -> Result<(), Er
     }
 
     if with_starter {
-        say("Lessons, essays and the other parts are still being built. They open when they are ready.");
+        say("Searches, traces, users' code and the manual are still being built. They open when they are ready.");
         if let Err(error) = builds.preview.wait() {
             say(&format!("The other parts failed to build: {error}"));
         }

@@ -84,23 +84,24 @@ fn finish(job: &Arc<Job>, outcome: &Sender<Result<(), Error>>) {
 #[test]
 fn a_new_checkout_serves_the_starter_while_all_else_waits() {
     let play = Play::in_new_checkout("starter");
-    play.add_to_starter(&["index.html", "raft-playground.js", "lesson-CCCC3333.js"]);
+    play.add_to_starter(&["index.html", "raft-playground.js", "lesson-CCCC3333.js", "invent-raft.html"]);
     assert!(play.is_building("/"));
     play.builds.starter.built.set(()).unwrap();
-    assert!(play.get("/?learn").ends_with("\nstarter"));
-    assert!(play.get("/raft-playground.js").ends_with("\nstarter"));
-    for link in ["/late/raft_wasm_lesson_bg.wasm", "/invent-raft.html", "/manual/"] {
+    for file in ["/?learn", "/raft-playground.js", "/invent-raft.html"] {
+        assert!(play.get(file).ends_with("\nstarter"), "{file}");
+    }
+    for link in ["/late/raft_wasm_trace_bg.wasm", "/manual/"] {
         assert!(play.is_building(link), "{link}");
     }
-    play.add_to_starter(&["late/raft_wasm_lesson_bg.wasm", "late/raft_wasm_lesson.js"]);
-    assert!(play.get("/late/raft_wasm_lesson_bg.wasm").ends_with("\nstarter"));
+    play.add_to_starter(&["late/raft_wasm_trace_bg.wasm", "late/raft_wasm_trace.js"]);
+    assert!(play.get("/late/raft_wasm_trace_bg.wasm").ends_with("\nstarter"));
 
     finish(&play.builds.preview, &play.preview);
     play.builds.starter.retired.set(()).unwrap();
     assert!(play.get("/").ends_with("\npreview"));
     finish(&play.builds.site, &play.site);
     // A page that was opened from the starter still gets its own files.
-    for file in ["/lesson-CCCC3333.js", "/late/raft_wasm_lesson_bg.wasm", "/late/raft_wasm_lesson.js"] {
+    for file in ["/lesson-CCCC3333.js", "/late/raft_wasm_trace_bg.wasm", "/late/raft_wasm_trace.js"] {
         assert!(play.get(file).ends_with("\nstarter"), "{file}");
     }
 }

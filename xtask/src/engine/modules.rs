@@ -1,0 +1,108 @@
+//! The WebAssembly modules of the site. Each is a build of raft-wasm.
+
+pub(super) struct Module {
+    /// Its name in the steps.
+    pub(super) about: &'static str,
+    /// The stem of its file names.
+    pub(super) name: &'static str,
+    pub(super) features: &'static str,
+    /// The `--cfg` flags of raft-wasm, which leave out classes that the features would include.
+    pub(super) flags: &'static [&'static str],
+    pub(super) goal: Goal,
+}
+
+/// The purpose of a module's optimisation.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Goal {
+    /// Readers wait for this module before they see anything.
+    FirstDownload,
+    Size,
+    Speed,
+}
+
+/// The class `Playground` keeps the whole history and its explanations in a module.
+const WITHOUT_PLAYGROUND: &str = "without_playground";
+
+pub(super) const PLAYGROUND: Module =
+    Module { about: "the engine", name: "raft_wasm", features: "", flags: &[], goal: Goal::FirstDownload };
+
+pub(super) const FIGURE: Module = Module {
+    about: "the figure engine",
+    name: "raft_wasm_figure",
+    features: "figure",
+    flags: &[WITHOUT_PLAYGROUND],
+    goal: Goal::FirstDownload,
+};
+
+pub(super) const LESSON: Module =
+    Module { about: "the lesson engine", name: "raft_wasm_lesson", features: "lesson", flags: &[], goal: Goal::Size };
+
+const TRACE: Module = Module {
+    about: "the trace engine",
+    name: "raft_wasm_trace",
+    features: "trace",
+    flags: &[WITHOUT_PLAYGROUND],
+    goal: Goal::Size,
+};
+
+const HOSTED: Module = Module {
+    about: "the engine of hosted runs",
+    name: "raft_wasm_hosted",
+    features: "hosted",
+    flags: &[WITHOUT_PLAYGROUND, "only_hosted"],
+    goal: Goal::Size,
+};
+
+const SEARCH: Module = Module {
+    about: "the search engine",
+    name: "raft_wasm_explore",
+    features: "explore",
+    flags: &[WITHOUT_PLAYGROUND],
+    goal: Goal::Speed,
+};
+
+/// In the order of their builds. The search module compiles longest, so wasm-opt finishes the others meanwhile.
+pub(super) const MODULES: [Module; 6] = [PLAYGROUND, FIGURE, LESSON, TRACE, HOSTED, SEARCH];
+
+/// Cargo compiles a library again for each set of features. With these, all modules share one build of each library
+/// from the registry.
+pub(super) const SHARED_LIBRARY_FEATURES: &str = "serde/default,serde_json/alloc";
+
+/// The same for our own crates. The linker drops the code that a module does not call.
+pub(super) const SHARED_SIMULATOR_FEATURES: &str = "raft-sim/figure,raft-sim/lesson";
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::toolchain::WASM;
+    use std::collections::{BTreeMap, BTreeSet};
+    use std::process::Command;
+
+    /// Each library of a module, with its features as cargo resolves them.
+    fn libraries(module: &Module) -> Vec<(String, String)> {
+        let mut cargo = Command::new("cargo");
+        cargo.args(["tree", "--package=raft-wasm", "--edges=normal,no-proc-macro", "--prefix=none", "--no-dedupe"]);
+        cargo.args(["--format={p}|{f}", "--target", WASM]);
+        for features in [module.features, SHARED_LIBRARY_FEATURES, SHARED_SIMULATOR_FEATURES] {
+            cargo.args(["--features", features]);
+        }
+        let output = cargo.output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        let text = String::from_utf8(output.stdout).unwrap();
+        let rows = text.lines().map(|line| line.rsplit_once('|').unwrap());
+        rows.map(|(library, features)| (library.to_owned(), features.to_owned())).collect()
+    }
+
+    #[test]
+    fn the_modules_share_one_build_of_each_library() {
+        let mut builds: BTreeMap<String, BTreeSet<String>> = BTreeMap::new();
+        for (library, features) in MODULES.iter().flat_map(libraries) {
+            builds.entry(library).or_default().insert(features);
+        }
+        assert!(builds.keys().any(|library| library.starts_with("raft-core ")));
+        // raft-sim only re-exports its crates, so it compiles at once.
+        let may_differ = |library: &str| library.starts_with("raft-wasm ") || library.starts_with("raft-sim ");
+        builds.retain(|library, features| features.len() > 1 && !may_differ(library));
+        assert!(builds.is_empty(), "add the features that differ to the shared ones: {builds:?}");
+    }
+}

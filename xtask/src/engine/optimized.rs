@@ -1,0 +1,125 @@
+//! Builds the modules for readers. The libraries are compiled once, and each module links what it needs of them.
+
+use super::modules::{Goal, Module, SHARED_LIBRARY_FEATURES, SHARED_SIMULATOR_FEATURES};
+use super::{cargo_rustc, compiled, own_crates_at_level};
+use crate::error::Error;
+use crate::npm;
+use crate::setup::{Tools, both};
+use crate::step::step;
+use crate::toolchain::{Toolchain, WASM};
+use std::path::{Path, PathBuf};
+use std::process::Command;
+use std::sync::mpsc::channel;
+
+/// The features that Rust's wasm32 target uses by default. wasm-opt refuses those that it is not given.
+const WASM_FEATURES: [&str; 6] = [
+    "--enable-bulk-memory",
+    "--enable-nontrapping-float-to-int",
+    "--enable-sign-ext",
+    "--enable-mutable-globals",
+    "--enable-reference-types",
+    "--enable-multivalue",
+];
+
+const WASM_OPT_OPTIONS: [&str; 1] = ["-Oz"];
+
+/// Each is set to 1. The first three copy or fill a struct with one instruction instead of a row of stores, which saves
+/// 4 kB gzipped. The last keeps a loop from getting a counter for each address that it uses, which saves 2 kB.
+const LLVM_SIZE_OPTIONS: [&str; 4] =
+    ["--max-store-memcpy", "--max-store-memmove", "--max-store-memset", "--disable-lsr"];
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Effort {
+    /// The shipped modules.
+    Full,
+    /// `cargo xtask build --fast`: no wasm-opt, no build for speed, and link-time optimisation only of first downloads.
+    Fast,
+}
+
+impl Effort {
+    /// All modules have one profile, so that they share the compiled libraries, macros and build scripts.
+    fn profile(self) -> &'static str {
+        match self {
+            Self::Full => "wasm",
+            Self::Fast => "wasm-fast",
+        }
+    }
+}
+
+/// Writes the modules and their bindings into `folder`.
+pub(super) fn build(tools: &Tools, modules: &[Module], effort: Effort, folder: &Path) -> Result<(), Error> {
+    // Cargo links one module at a time, on one core. The other core finishes the modules that are linked.
+    let (sender, linked) = channel();
+    let compile_all = move || {
+        for module in modules {
+            if sender.send((module, compile(tools, module, effort)?)).is_err() {
+                // The other half has failed, and reports why.
+                break;
+            }
+        }
+        Ok(())
+    };
+    let finish_all = || {
+        both(|| tools.web_packages(), || tools.bindgen())?;
+        linked.into_iter().try_for_each(|(module, file)| {
+            bind(tools, module, &file, folder)?;
+            // wasm-opt makes the search module neither faster nor much smaller.
+            if effort == Effort::Full && module.goal != Goal::Speed { shrink(tools, module, folder) } else { Ok(()) }
+        })
+    };
+    both(compile_all, finish_all).map(drop)
+}
+
+/// Returns a copy of the compiled module, which the next one does not overwrite.
+fn compile(tools: &Tools, module: &Module, effort: Effort) -> Result<PathBuf, Error> {
+    let (workspace, toolchain) = (&tools.workspace, tools.wasm()?);
+    let mut cargo = cargo_rustc(workspace, &toolchain, effort.profile());
+    cargo.args(["--features", module.features, "--features", SHARED_LIBRARY_FEATURES]);
+    if effort == Effort::Fast {
+        // With machine code and bitcode, the libraries can be linked both with and without link-time optimisation.
+        cargo.arg(format!("--config=target.{WASM}.rustflags=['-Cembed-bitcode=yes']"));
+    }
+    if effort == Effort::Full && module.goal == Goal::Speed {
+        cargo.args(own_crates_at_level(effort.profile(), 3));
+    } else {
+        cargo.args(["--features", SHARED_SIMULATOR_FEATURES]);
+    }
+
+    // These options apply only to raft-wasm, and to the code that link-time optimisation generates.
+    cargo.arg("--").args(module.flags.iter().map(|flag| format!("--cfg={flag}")));
+    match (effort, module.goal) {
+        (Effort::Full, Goal::FirstDownload | Goal::Size) => cargo.args(size_options(&toolchain)),
+        (Effort::Fast, Goal::FirstDownload) => cargo.arg("-Clto=fat").args(size_options(&toolchain)),
+        (Effort::Full, Goal::Speed) | (Effort::Fast, Goal::Size | Goal::Speed) => &mut cargo,
+    };
+    step(&format!("Compile {} to WebAssembly (cargo rustc)", module.about), |step| step.run(&mut cargo)?.ok())?;
+
+    let file = compiled(workspace, effort.profile());
+    let copy = file.with_file_name(format!("{}.linked.wasm", module.name));
+    std::fs::copy(&file, &copy).map_err(|cause| Error::file("copy", &file, cause))?;
+    Ok(copy)
+}
+
+fn bind(tools: &Tools, module: &Module, linked: &Path, folder: &Path) -> Result<(), Error> {
+    let bindgen = tools.bindgen()?;
+    step(&format!("Generate the JavaScript bindings of {}", module.about), |step| {
+        bindgen.generate(step, linked, folder, module.name)
+    })
+}
+
+fn shrink(tools: &Tools, module: &Module, folder: &Path) -> Result<(), Error> {
+    let file = folder.join(format!("{}_bg.wasm", module.name));
+    let mut wasm_opt = npm::program(&tools.workspace.web(), "wasm-opt");
+    wasm_opt.args(WASM_OPT_OPTIONS).args(WASM_FEATURES).arg(&file).arg("-o").arg(&file);
+    step(&format!("Optimize {} (wasm-opt)", module.about), |step| step.run(&mut wasm_opt)?.ok().map(drop))
+}
+
+/// LLVM's options are not stable, so each is passed only to a compiler that lists it.
+fn size_options(toolchain: &Toolchain) -> Vec<String> {
+    let mut rustc = Command::new("rustc");
+    toolchain.prepare(&mut rustc);
+    let help = rustc.arg("-Cllvm-args=--help-hidden").output().map(|output| output.stdout).unwrap_or_default();
+    let help = String::from_utf8_lossy(&help);
+    let is_listed = |name: &&str| help.split([' ', '=']).any(|word| word == *name);
+    LLVM_SIZE_OPTIONS.into_iter().filter(is_listed).map(|name| format!("-Cllvm-args={name}=1")).collect()
+}
