@@ -20,6 +20,9 @@ use peers::{Frame, Peers};
 #[path = "../../tests/releases/257bca80/rust/node.rs"]
 mod library_257bca80;
 #[allow(deprecated, clippy::all)]
+#[path = "../../tests/releases/3b037032/rust/node.rs"]
+mod library_3b037032;
+#[allow(deprecated, clippy::all)]
 #[path = "../../tests/releases/b0c44a38/rust/node.rs"]
 mod library_b0c44a38;
 

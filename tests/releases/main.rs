@@ -29,3 +29,8 @@ mod release_b0c44a38 {
     mod names;
     mod sim;
 }
+
+#[path = "3b037032/rust"]
+mod release_3b037032 {
+    mod sim;
+}

@@ -1,9 +1,10 @@
-// The classes, stories and commands of each release still work with the page's interpreters.
+// The classes, stories and commands of each release still work with the page's interpreters, and its programs with the packages.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { cpSync, readFileSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { DIST, RAFT_SIM, ROOT, run } from '../go/support.mjs';
+import { makePackage } from '../../web/bundling/package.mjs';
+import { DIST, RAFT_SIM, ROOT, folderWith, run } from '../go/support.mjs';
 import { assertPassesAllStages, releasesWith } from './released.mjs';
 import { jobs } from './whatif.mjs';
 
@@ -28,5 +29,28 @@ for (const { release, path, folder } of releasesWith('whatif/stories.json')) {
       const endings = [changed, unchanged].map(({ ending }) => ending.harm?.kind ?? ending.kind);
       assert.deepEqual({ name, verdict, endings }, { name, ...result });
     }
+  });
+}
+
+for (const { release, path } of releasesWith('npm')) {
+  test(`the npm package has render and the plugins of ${release}`, async (context) => {
+    const project = folderWith(context, {});
+    cpSync(path, project, { recursive: true });
+    await makePackage(DIST, join(project, 'node_modules/raft-playground'));
+    symlinkSync(join(ROOT, 'web/node_modules/markdown-it'), join(project, 'node_modules/markdown-it'), 'junction');
+    const { code, text } = await run(project, [process.execPath, 'use.mjs']);
+    assert.equal(code, 0, text);
+  });
+}
+
+// web/python/tests/test_releases.py runs the installed package.
+for (const { release, path } of releasesWith('python/names.txt')) {
+  test(`the Python package has the names, entry points and flags of ${release}`, async () => {
+    const { code, text } = await run(ROOT, ['python3', '-B', 'web/python/tests/public_names.py']);
+    assert.equal(code, 0, text);
+    const names = new Set(text.split(/\r?\n/));
+    const released = readFileSync(path, 'utf8').trim().split('\n');
+    const missing = released.filter((name) => !names.has(name));
+    assert.deepEqual(missing, []);
   });
 }

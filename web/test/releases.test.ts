@@ -1,4 +1,4 @@
-/** The figure tags of each release keep their runs, its seeds their quizzes, and its stories their names. See tests/releases/README.md. */
+/** The figures, blocks, seeds, names and stored progress of each release keep their meaning. See tests/releases/README.md. */
 
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
@@ -7,12 +7,34 @@ import { test } from 'node:test';
 import type { AnyGlue } from '../src/engine/instance';
 import type { Solver } from '../src/features/solver/worker';
 import { questionNamed } from '../src/features/changes/questions';
+import { Rounds, stepToContinue } from '../src/features/practise/rounds';
+import { readGameLink } from '../src/features/solver/drill/address';
+import { readLink } from '../src/features/solver/link';
 import { STORIES } from '../src/views/story/library';
 import type { FigureGlue } from '../src/figure/data';
+import { renderBlock } from '../src/figure/render';
+import type { RenderOptions } from '../src/raft-figure.render';
+import type { Kind } from '../src/storage/progress/marks';
 import { instantiate } from './engine-package';
 import { runOf, type UsedTag } from './figure-run';
+import { Device } from './progress-device';
+
+/** A block with its figure, or with its mistake. */
+interface UsedBlock {
+  text: string;
+  options?: RenderOptions;
+}
+
+/** What a browser has stored besides its `items`, which `Device.released` reads. */
+interface StoredProgress {
+  /** The most recently used first. */
+  marks: { kind: Kind; name: string; state: string }[];
+  round: { seed: number; questions: unknown[]; answered: number };
+}
 
 const RELEASES = '../tests/releases';
+const { glue } = await instantiate<FigureGlue>('raft_wasm_figure');
+const solver = (await instantiate<AnyGlue & { Solver: Solver }>('raft_wasm_explore')).glue.Solver;
 
 /** This file of each release that has it. */
 function fixtures<T>(name: string): [release: string, content: T][] {
@@ -26,8 +48,7 @@ const withMissedAnswer = (line: string): string =>
   line.replace('[1:x+=a 2:x+=a] | ', '[1:x+=a 2:x+=a]; acknowledged x+=a | ');
 
 for (const [release, tags] of fixtures<(UsedTag & { run: string[] })[]>('figures.json')) {
-  test(`the figure tags of ${release} keep their runs`, async () => {
-    const { glue } = await instantiate<FigureGlue>('raft_wasm_figure');
+  test(`the figure tags of ${release} keep their runs`, () => {
     for (const tag of tags)
       assert.deepEqual({ ...tag, run: runOf(glue, tag) }, { ...tag, run: tag.run.map(withMissedAnswer) });
   });
@@ -41,11 +62,88 @@ for (const [release, { rules, questions }] of fixtures<Record<'rules' | 'questio
 }
 
 for (const [release, questions] of fixtures<{ seed: number }[]>('solve/quiz.json')) {
-  test(`the seeds of ${release} keep their questions in the quiz`, async () => {
-    const { glue } = await instantiate<AnyGlue & { Solver: Solver }>('raft_wasm_explore');
+  test(`the seeds of ${release} keep their questions in the quiz`, () => {
     for (const recorded of questions) {
-      const { ask, rows } = glue.Solver.question(recorded.seed);
+      const { ask, rows } = solver.question(recorded.seed);
       assert.deepEqual({ seed: recorded.seed, ask, logs: rows.map(({ log }) => log) }, recorded);
+    }
+  });
+}
+
+for (const [release, questions] of fixtures<{ seed: number }[]>('solve/reads.json')) {
+  test(`the seeds of ${release} keep their questions in the read quiz`, () => {
+    for (const recorded of questions) {
+      const { seed } = recorded;
+      const { ask, text, choices } = solver.read_question(seed);
+      const possible = choices.filter(({ answer }) => answer.linearizable).map(({ value }) => value);
+      assert.deepEqual({ seed, ask, text, choices: choices.map(({ value }) => value), possible }, recorded);
+    }
+  });
+}
+
+for (const [release, games] of fixtures<{ seed: number }[]>('solve/games.json')) {
+  test(`the seeds of ${release} keep their rounds in "Be the server"`, () => {
+    for (const recorded of games) {
+      const rounds = solver.game(recorded.seed).rounds.map(({ played, right }) => {
+        const { role, term, voted, log, commit } = played.before;
+        return { before: { role, term, voted, log, commit }, request: played.step.action, right };
+      });
+      assert.deepEqual({ seed: recorded.seed, rounds }, recorded);
+    }
+  });
+}
+
+for (const [release, links] of fixtures<{ fragment: string; means: object }[]>('solve/fragments.json')) {
+  test(`the links of ${release} to games, questions and played runs keep their meaning`, () => {
+    for (const { fragment, means } of links) {
+      const read = readGameLink(fragment) ?? readLink(fragment);
+      // JSON has no undefined fields.
+      assert.deepEqual(JSON.parse(JSON.stringify(read)), means, fragment);
+    }
+  });
+}
+
+/** Leaves out what may change: the look, the wording of a mistake, and the encoding of the file that `src` names. */
+function meaningOf({ text, options }: UsedBlock): object {
+  const result = renderBlock(glue, text, options);
+  if ('mistake' in result) return { mistake: { line: result.line, ...(result.src && { src: result.src }) } };
+  const attributes = { ...result.attributes };
+  if (options?.source) delete attributes['scenario'];
+  return { caption: result.caption, attributes, run: runOf(glue, result) };
+}
+
+for (const [release, blocks] of fixtures<UsedBlock[]>('blocks.json')) {
+  test(`the blocks of ${release} keep their attributes, runs and mistakes`, () => {
+    for (const { text, options, ...meaning } of blocks)
+      assert.deepEqual({ text, ...meaningOf({ text, ...(options && { options }) }) }, { text, ...meaning });
+  });
+}
+
+const marksOf = ({ marks, progress }: Device): StoredProgress['marks'] =>
+  marks.items().map((item) => ({ ...item, state: progress.state(item) }));
+
+for (const [release, { marks, round }] of fixtures<StoredProgress>('progress/storage.json')) {
+  const releasedDevice = (): Device => Device.released(`${release}/progress/storage.json`);
+
+  test(`the marks that ${release} stored keep their states and their order`, () => {
+    assert.deepEqual(marksOf(releasedDevice()), marks);
+  });
+
+  test(`a round of ten questions from ${release} continues after its last reply`, () => {
+    const found = new Rounds(releasedDevice().storing).get(round.seed) ?? assert.fail('the round is unknown');
+    assert.deepEqual({ seed: found.seed, questions: found.questions, answered: stepToContinue(found) }, round);
+  });
+
+  test(`the progress file of ${release} gives an empty browser its marks, lessons, code and drafts`, async () => {
+    const file = readFileSync(join(RELEASES, release, 'progress/raft-progress.json'), 'utf8');
+    const device = new Device();
+    await device.load(file);
+    assert.deepEqual(marksOf(device), marks);
+    // The release saved the file from the browser of storage.json.
+    const { stored } = releasedDevice();
+    for (const name of Object.keys((JSON.parse(file) as { records: object }).records)) {
+      const key = `raft-playground.${name}`;
+      assert.deepEqual(JSON.parse(device.stored[key] ?? 'null'), JSON.parse(stored[key] ?? ''), key);
     }
   });
 }

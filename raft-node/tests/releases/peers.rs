@@ -116,8 +116,15 @@ fn introduction_in(handshake: &str) -> Value {
 /// Addresses differ from run to run, and members are announced only once they are known to be committed.
 fn check_introduction(found: &Value, recorded: &Value) {
     assert_eq!(found.is_null(), recorded.is_null(), "expected {recorded}, found {found}");
-    for name in ["raft_identity", "origin", "folders"] {
+    for name in ["raft_identity", "origin", "folders", "recovery"] {
         assert_eq!(found["identity"][name], recorded["identity"][name], "{name} of {found}");
+    }
+    // Version 0.1.3 sends no standing. Whether a server has had a leader depends on the moment of the connection.
+    if let Some(standing) = recorded.get("standing") {
+        for name in ["voters", "has_changes"] {
+            assert_eq!(found["standing"][name], standing[name], "{name} of {found}");
+        }
+        assert!(found["standing"]["has_had_leader"].is_boolean(), "has_had_leader of {found}");
     }
 }
 

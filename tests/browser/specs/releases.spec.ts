@@ -6,6 +6,7 @@ import { serveFolders } from '../folder';
 import { learnItem, openFromLearn, openLearn } from '../learn';
 import { LessonStrip } from '../lesson';
 import { expect, Playground, type RaftPlayground, type Scenario, test } from '../page';
+import { follow } from '../places';
 import { shareTab } from '../share';
 import { Workshop } from '../workshop';
 import { DIST } from '../dist';
@@ -69,6 +70,36 @@ interface SolverLink {
   fragment: string;
   text?: string;
   logs?: number[][];
+}
+
+/** The kinds of screen that `addresses.json` names. Their markup is no public API, so the fixture has no selectors. */
+const SCREENS = {
+  chapters: '[data-page="learn"]',
+  scene: '.scene-guide',
+  lesson: '.lesson-now',
+  laboratory: '.laboratory-head',
+  code: '[data-page="code"]',
+  exercises: '[data-page="practise"]',
+  changes: '[data-page="break"]',
+  question: '.change-body, .solver-quiz',
+  summary: '.round-summary',
+  game: '[data-page="drill"]',
+  reads: '.read-choices',
+  quiz: '.solver-quiz [data-cell]',
+  solver: '[data-page="logs"]',
+};
+
+/** Neighbours in the list show different screens, so that the previous place passes no check. */
+interface Address {
+  address: string;
+  section: string;
+  shows: keyof typeof SCREENS;
+}
+
+/** web/test/releases.test.ts checks the marks and the round among these `items`. */
+interface StoredProgress {
+  items: Record<string, string>;
+  theme: string;
 }
 
 interface CheckResult {
@@ -162,6 +193,9 @@ for (const { name: release } of readdirSync(RELEASES, { withFileTypes: true }).f
 
   const solverLinks = readFixture<SolverLink[]>(release, 'solve/links.json');
   if (solverLinks) testSolverLinks(release, solverLinks);
+
+  const addresses = readFixture<Address[]>(release, 'addresses.json');
+  if (addresses) testAddresses(release, addresses, readFixture<StoredProgress>(release, 'progress/storage.json'));
 
   // tests/go/releases.test.mjs compiles the code and replays these runs.
   const [goRun] = readFixture<{ file: string; fragment: string }[]>(release, 'go/runs.json') ?? [];
@@ -324,5 +358,23 @@ function testSolverLinks(release: string, links: SolverLink[]): void {
         await expect(entries, fragment).toHaveText(log.map(String));
       }
     }
+  });
+}
+
+/** The address of a round needs the round in the storage. */
+function testAddresses(release: string, addresses: Address[], stored: StoredProgress | undefined): void {
+  test.describe(`a browser that has used ${release}`, () => {
+    useStorage(stored?.items ?? {});
+
+    test('keeps its theme, and each address opens its place', async ({ page }) => {
+      await page.goto('./?code');
+      if (stored) await expect(page.locator('html')).toHaveCSS('color-scheme', stored.theme);
+      await new Playground(page).ready();
+      for (const { address, section, shows } of addresses) {
+        await follow(page, address);
+        await expect(page.locator(SCREENS[shows]).first(), address).toBeVisible();
+        await expect(page.locator('[data-section][aria-current]'), address).toHaveAttribute('data-section', section);
+      }
+    });
   });
 }
