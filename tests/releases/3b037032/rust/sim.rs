@@ -36,7 +36,9 @@ fn a_block_becomes_a_figure_or_names_its_line() {
 fn texts_of_each_kind_are_solved() {
     assert!(matches!(solve_text("1 1 / 1 / 1"), SolvedText::Solved { .. }));
     assert!(matches!(solve_text("Who can win?\n1 1 / 1 / 1"), SolvedText::Unclear { .. }));
-    let SolvedText::History { answer } = solve_text("C1: put(x,1) 0..5; put(x,2) 6..7; get(x)=1 8..9") else { panic!() };
+    let SolvedText::History { answer } = solve_text("C1: put(x,1) 0..5; put(x,2) 6..7; get(x)=1 8..9") else {
+        panic!()
+    };
     assert_eq!(answer.linearizable, Some(false));
     let SolvedText::Steps { answer } = solve_text("1 term 1 / ? / ?\nS1 times out") else { panic!() };
     assert_eq!(answer.after.term, 2);
