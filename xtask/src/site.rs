@@ -90,11 +90,8 @@ fn report_place(tools: &Tools, go: Result<(), Error>) {
 /// Brings dist/ up to date, apart from Go's compiler.
 pub(crate) fn build(tools: &Tools) -> Result<(), Error> {
     let workspace = &tools.workspace;
-    engine::build(tools)?;
-    stamp(workspace).make(|| {
-        tools.web_packages()?;
-        bundle(workspace, "the site", &[], &workspace.engine(), &workspace.dist())
-    })
+    both(|| tools.web_packages(), || engine::build(tools))?;
+    stamp(workspace).make(|| bundle(workspace, "the site", &[], &workspace.engine(), &workspace.dist()))
 }
 
 pub(crate) fn is_fresh(workspace: &Workspace) -> bool {

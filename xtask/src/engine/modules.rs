@@ -61,7 +61,6 @@ const SEARCH: Module = Module {
     goal: Goal::Speed,
 };
 
-/// In the order of their builds. The search module compiles longest, so wasm-opt finishes the others meanwhile.
 pub(super) const MODULES: [Module; 6] = [PLAYGROUND, FIGURE, LESSON, TRACE, HOSTED, SEARCH];
 
 /// Cargo compiles a library again for each set of features. With these, all modules share one build of each library

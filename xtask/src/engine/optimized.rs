@@ -3,25 +3,12 @@
 use super::modules::{Goal, Module, SHARED_LIBRARY_FEATURES, SHARED_SIMULATOR_FEATURES};
 use super::{cargo_rustc, compiled, own_crates_at_level};
 use crate::error::Error;
-use crate::npm;
 use crate::setup::{Tools, both};
 use crate::step::step;
 use crate::toolchain::{Toolchain, WASM};
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::sync::mpsc::channel;
-
-/// The features that Rust's wasm32 target uses by default. wasm-opt refuses those that it is not given.
-const WASM_FEATURES: [&str; 6] = [
-    "--enable-bulk-memory",
-    "--enable-nontrapping-float-to-int",
-    "--enable-sign-ext",
-    "--enable-mutable-globals",
-    "--enable-reference-types",
-    "--enable-multivalue",
-];
-
-const WASM_OPT_OPTIONS: [&str; 1] = ["-Oz"];
 
 /// Each is set to 1. The first three copy or fill a struct with one instruction instead of a row of stores, which saves
 /// 4 kB gzipped. The last keeps a loop from getting a counter for each address that it uses, which saves 2 kB.
@@ -32,7 +19,7 @@ const LLVM_SIZE_OPTIONS: [&str; 4] =
 pub(super) enum Effort {
     /// The shipped modules.
     Full,
-    /// `cargo xtask build --fast`: no wasm-opt, no build for speed, and link-time optimisation only of first downloads.
+    /// `cargo xtask build --fast`: no build for speed, and link-time optimisation only of first downloads.
     Fast,
 }
 
@@ -48,7 +35,7 @@ impl Effort {
 
 /// Writes the modules and their bindings into `folder`.
 pub(super) fn build(tools: &Tools, modules: &[Module], effort: Effort, folder: &Path) -> Result<(), Error> {
-    // Cargo links one module at a time, on one core. The other core finishes the modules that are linked.
+    // Cargo links one module at a time, on one core. The other core compiles the generator of bindings, and runs it.
     let (sender, linked) = channel();
     let compile_all = move || {
         for module in modules {
@@ -59,15 +46,11 @@ pub(super) fn build(tools: &Tools, modules: &[Module], effort: Effort, folder: &
         }
         Ok(())
     };
-    let finish_all = || {
-        both(|| tools.web_packages(), || tools.bindgen())?;
-        linked.into_iter().try_for_each(|(module, file)| {
-            bind(tools, module, &file, folder)?;
-            // wasm-opt makes the search module neither faster nor much smaller.
-            if effort == Effort::Full && module.goal != Goal::Speed { shrink(tools, module, folder) } else { Ok(()) }
-        })
+    let bind_all = || {
+        tools.bindgen()?;
+        linked.into_iter().try_for_each(|(module, file)| bind(tools, module, &file, folder))
     };
-    both(compile_all, finish_all).map(drop)
+    both(compile_all, bind_all).map(drop)
 }
 
 /// Returns a copy of the compiled module, which the next one does not overwrite.
@@ -105,13 +88,6 @@ fn bind(tools: &Tools, module: &Module, linked: &Path, folder: &Path) -> Result<
     step(&format!("Generate the JavaScript bindings of {}", module.about), |step| {
         bindgen.generate(step, linked, folder, module.name)
     })
-}
-
-fn shrink(tools: &Tools, module: &Module, folder: &Path) -> Result<(), Error> {
-    let file = folder.join(format!("{}_bg.wasm", module.name));
-    let mut wasm_opt = npm::program(&tools.workspace.web(), "wasm-opt");
-    wasm_opt.args(WASM_OPT_OPTIONS).args(WASM_FEATURES).arg(&file).arg("-o").arg(&file);
-    step(&format!("Optimize {} (wasm-opt)", module.about), |step| step.run(&mut wasm_opt)?.ok().map(drop))
 }
 
 /// LLVM's options are not stable, so each is passed only to a compiler that lists it.

@@ -51,7 +51,7 @@ pub(super) fn downloads(dist: &Path, files: &[Weight]) -> Result<Vec<Download>, 
         gzipped("whole essay", whole_essay, 360 * KB),
         gzipped("lesson module", site.gzipped("raft_wasm_lesson_bg")?, 380 * KB),
         gzipped("trace module", site.gzipped("raft_wasm_trace_bg")?, 690 * KB),
-        gzipped("hosted module", site.gzipped("raft_wasm_hosted_bg")?, 510 * KB),
+        gzipped("hosted module", site.gzipped("raft_wasm_hosted_bg")?, 520 * KB),
         gzipped("search module", site.gzipped("raft_wasm_explore_bg")?, 670 * KB),
     ])
 }
