@@ -66,6 +66,7 @@ pub mod solve;
 mod story;
 #[cfg(feature = "trace")]
 pub mod trace;
+mod trace_format;
 mod util;
 mod world;
 

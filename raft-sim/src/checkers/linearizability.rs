@@ -16,7 +16,6 @@ mod key_history;
 mod need;
 mod problem;
 mod search;
-#[cfg(feature = "solve")]
 pub(crate) mod whole;
 
 use raft_core::Time;
@@ -103,7 +102,6 @@ pub(crate) struct Limits {
 
 impl Limits {
     /// For a trace, which is checked once and need not tell in which order its operations were applied.
-    #[cfg(any(test, feature = "trace"))]
     pub(crate) const fn of_trace(appends: Appends) -> Self {
         Self { appends, window: 1_024, abandoned: 10_000, work: 200_000_000 }
     }

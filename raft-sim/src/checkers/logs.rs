@@ -153,10 +153,7 @@ impl Checkers {
     /// Whether logs are compared where the committed entries are unknown. A log that rests on a snapshot there has an
     /// invented hash, which differs from that of an equal log.
     const fn compares_gaps(&self) -> bool {
-        #[cfg(feature = "trace")]
-        return !self.has_snapshot_in_gap;
-        #[cfg(not(feature = "trace"))]
-        true
+        !self.has_snapshot_in_gap
     }
 
     /// The hash of a server's log up to an index, if it reaches there.

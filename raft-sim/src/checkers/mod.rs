@@ -17,7 +17,6 @@ mod conclusion;
 mod durability;
 mod elections;
 mod excerpt;
-#[cfg(feature = "harm")]
 pub(crate) mod harm;
 mod hash_cache;
 mod initial;
@@ -28,7 +27,6 @@ mod memory_size;
 pub(crate) mod operation_sentences;
 mod property;
 mod state_hash;
-#[cfg(feature = "trace")]
 mod trace_events;
 mod violation;
 mod violation_kind;
@@ -45,13 +43,11 @@ use crate::util::sorted_map::SortedMap;
 pub(crate) use committed_log::UNKNOWN;
 use committed_log::{Chunks, CommittedLog, OwnLog};
 pub use conclusion::Conclusion;
-#[cfg(feature = "trace")]
 pub(crate) use durability::OnDisk;
 pub(crate) use elections::Known;
 use elections::Leadership;
 use hash_cache::HashCache;
 pub use property::Property;
-#[cfg(feature = "trace")]
 pub(crate) use trace_events::ConfigurationFrom;
 pub use violation::Violation;
 pub use violation_kind::ViolationKind;
@@ -180,7 +176,6 @@ pub(crate) struct Checkers {
     /// Whether leaders are meant to commit only by entries of their own term.
     own_term_commit: bool,
     /// Whether a later snapshot ends among the entries that only an initial snapshot covers.
-    #[cfg(feature = "trace")]
     has_snapshot_in_gap: bool,
 }
 
@@ -204,7 +199,6 @@ impl Checkers {
             begun: Index::ZERO,
             on: true,
             own_term_commit: true,
-            #[cfg(feature = "trace")]
             has_snapshot_in_gap: false,
         }
     }

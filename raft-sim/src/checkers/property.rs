@@ -5,11 +5,12 @@ use std::fmt;
 use raft_core::Section;
 use serde::Serialize;
 
+use crate::format::value::{FieldError, Read, ValueTree};
+
 macro_rules! properties {
     ($($(#[$doc:meta])* $property:ident = $name:literal, $section:literal;)*) => {
         /// A guarantee of Raft (P Fig. 3), or an invariant that supports Raft or its extensions. Each holds always.
-        #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize)]
-        #[cfg_attr(feature = "hosted", derive(serde::Deserialize))]
+        #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug, Serialize, serde::Deserialize)]
         #[serde(rename_all = "snake_case")]
         pub enum Property {
             $($(#[$doc])* $property,)*
@@ -78,5 +79,12 @@ properties! {
 impl fmt::Display for Property {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.write_str(self.name())
+    }
+}
+
+impl Read for Property {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        let named = Self::ALL.iter().find(|property| ValueTree::of(*property).is_ok_and(|name| name == found));
+        named.copied().ok_or_else(|| FieldError::unlike(&found, "a property, such as election_safety"))
     }
 }

@@ -69,13 +69,13 @@ impl Checkers {
     }
 
     /// Replaces a server's log, as a restart does.
-    pub(crate) fn told_log(&mut self, now: Time, server: ServerId, log: &Log) -> Check {
+    pub(crate) fn traced_log(&mut self, now: Time, server: ServerId, log: &Log) -> Check {
         self.ghosts[index_of(server)].log = OwnLog::default();
         self.rests_on(now, server, log.base(), log)
     }
 
     /// Completes a leader's commit that lacks a quorum.
-    pub(crate) fn told_commit_without_quorum(&mut self, now: Time, server: ServerId, index: Index) -> Check {
+    pub(crate) fn traced_commit_without_quorum(&mut self, now: Time, server: ServerId, index: Index) -> Check {
         self.committed_in(now, self.ghosts[index_of(server)].term, index)
     }
 
@@ -91,7 +91,7 @@ impl Checkers {
     }
 
     /// A server is in this term now, and leads no more.
-    pub(crate) fn told_term(&mut self, now: Time, server: ServerId, term: Term) -> Check {
+    pub(crate) fn traced_term(&mut self, now: Time, server: ServerId, term: Term) -> Check {
         let ghost = &mut self.ghosts[index_of(server)];
         if ghost.leads.is_some_and(|leads| leads != term) {
             ghost.leads = None;
@@ -100,25 +100,25 @@ impl Checkers {
     }
 
     /// A server has saved this term, and others rely on it.
-    pub(crate) fn told_saved_term(&mut self, server: ServerId, term: Term) {
+    pub(crate) fn traced_saved_term(&mut self, server: ServerId, term: Term) {
         let spoke = &mut self.ghosts[index_of(server)].spoke;
         *spoke = term.max(*spoke);
     }
 
-    pub(crate) fn told_leader(&mut self, now: Time, server: ServerId, term: Term) -> Check {
+    pub(crate) fn traced_leader(&mut self, now: Time, server: ServerId, term: Term) -> Check {
         self.won(now, server, term)
     }
 
-    pub(crate) fn told_step_down(&mut self, server: ServerId) {
+    pub(crate) fn traced_step_down(&mut self, server: ServerId) {
         self.ghosts[index_of(server)].leads = None;
     }
 
-    pub(crate) fn told_append(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
+    pub(crate) fn traced_append(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
         self.wrote(now, server, from, entries)
     }
 
     /// A snapshot stands for a server's log up to an entry. Its log stays if it holds that entry, and is gone otherwise.
-    pub(crate) fn told_snapshot(&mut self, now: Time, server: ServerId, base: EntryId) -> Check {
+    pub(crate) fn traced_snapshot(&mut self, now: Time, server: ServerId, base: EntryId) -> Check {
         // Entries that only another server's initial snapshot covers cannot be compared, now or after a restart.
         if self.chain.term(base.index) == Some(UNKNOWN) {
             let (ghost, EntryId { index, term }) = (&self.ghosts[index_of(server)], base);
@@ -135,7 +135,7 @@ impl Checkers {
         self.rests_on(now, server, base, &Log::after(base))
     }
 
-    pub(crate) fn told_commit<D: Disks + ?Sized>(
+    pub(crate) fn traced_commit<D: Disks + ?Sized>(
         &mut self,
         now: Time,
         server: ServerId,
@@ -157,7 +157,7 @@ impl Checkers {
         self.leader_commits_with(now, server, term, index, Some(&members), disks)
     }
 
-    pub(crate) fn told_configuration(
+    pub(crate) fn traced_configuration(
         &self,
         now: Time,
         server: ServerId,
@@ -181,7 +181,7 @@ impl Checkers {
 
     /// A leader knows a follower's log to match its own up to an index, and sends another next; `before`: up to where it
     /// matched until now.
-    pub(crate) fn told_progress(
+    pub(crate) fn traced_progress(
         &mut self,
         now: Time,
         leader: ServerId,
@@ -196,7 +196,7 @@ impl Checkers {
     }
 
     /// A server applies the entry of its log at an index; the trace may say of which term.
-    pub(crate) fn told_apply(&mut self, now: Time, server: ServerId, index: Index, term: Option<Term>) -> Check {
+    pub(crate) fn traced_apply(&mut self, now: Time, server: ServerId, index: Index, term: Option<Term>) -> Check {
         let ghost = &mut self.ghosts[index_of(server)];
         let expected = ghost.applied.next();
         if index != expected {
@@ -216,12 +216,12 @@ impl Checkers {
         Ok(())
     }
 
-    pub(crate) fn told_restore(&mut self, now: Time, server: ServerId, index: Index) -> Check {
+    pub(crate) fn traced_restore(&mut self, now: Time, server: ServerId, index: Index) -> Check {
         self.restores(now, server, index)
     }
 
     /// A server's state machine has come to an index. What it was at the beginning of the trace nobody knows.
-    pub(crate) fn told_state(&mut self, now: Time, server: ServerId, index: Index, digest: u64) -> Check {
+    pub(crate) fn traced_state(&mut self, now: Time, server: ServerId, index: Index, digest: u64) -> Check {
         if index <= self.begun {
             return Ok(());
         }
@@ -229,7 +229,7 @@ impl Checkers {
     }
 
     /// A vote leaves its server: to a candidate, or with the server's own request for votes.
-    pub(crate) fn told_vote(
+    pub(crate) fn traced_vote(
         &mut self,
         now: Time,
         server: ServerId,
@@ -240,7 +240,7 @@ impl Checkers {
     }
 
     /// A message leaves its server, with a vote or an acknowledgement in it.
-    pub(crate) fn told_sent(
+    pub(crate) fn traced_sent(
         &mut self,
         now: Time,
         server: ServerId,

@@ -144,7 +144,6 @@ impl TimedRun {
     }
 
     /// Replaces the value of the next write.
-    #[cfg(feature = "harm")]
     pub(super) fn set_next_write(&mut self, text: &str) {
         let mut values = self.table.steps.iter_mut().filter_map(|(_, input)| match input {
             Some(Input::Propose { value, .. }) => Some(value),
@@ -167,7 +166,6 @@ impl TimedRun {
     }
 
     /// Loses the messages that the last step has sent, so that the scenario records their fate too.
-    #[cfg(feature = "harm")]
     pub(super) fn finish(&mut self) {
         if let Some(&(last_loss, _)) = self.lost.iter().max() {
             self.run_until(last_loss);

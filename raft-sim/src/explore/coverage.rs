@@ -6,8 +6,8 @@ use std::hash::{BuildHasherDefault, Hash, Hasher};
 use raft_core::{Index, Role, Term};
 
 use super::action::Action;
-use super::rng::Rng;
 use crate::util::fingerprint::Fingerprint;
+use crate::util::rng::Rng;
 use crate::world::World;
 
 /// Passes on what is a hash already.

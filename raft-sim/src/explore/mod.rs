@@ -31,7 +31,6 @@ mod description;
 mod exhaustive;
 pub(crate) mod expectations;
 pub(crate) mod goal;
-#[cfg(feature = "harm")]
 mod harm;
 mod hash_set;
 mod incremental;
@@ -39,7 +38,6 @@ mod incremental;
 mod injected_bug_tests;
 mod paths;
 mod request;
-pub(crate) mod rng;
 mod search;
 mod shrink_inputs;
 mod shrink_steps;
@@ -49,7 +47,6 @@ mod stepped_world;
 mod strategy;
 
 pub use crate::deprecated::explore_names::*;
-#[cfg(feature = "harm")]
 pub use crate::story::{Consequence, EntryName, LateMessage, Opening, StoryStep, Undelivered};
 pub use action::{Action, Kind, MessageSignature};
 pub use config::{SearchConfig, Weights};
@@ -57,9 +54,7 @@ pub use counterexample::Counterexample;
 pub use description::Sentence;
 pub use exhaustive::{Exhaustive, Expanded, Level, Tally};
 pub use goal::{Expression, Goal, NamedGoal, Operand, Replay, Watch};
-#[cfg(feature = "lesson")]
 pub use goal::{Reading, Unmet};
-#[cfg(feature = "harm")]
 pub use harm::{HarmEpoch, HarmStory, HarmfulRun, NarratedRun};
 pub use incremental::{Bounds, Ended, IncrementalSearch};
 pub use request::{FeatureSet, SearchRequest};

@@ -6,12 +6,12 @@ use super::action::Action;
 use super::config::SearchConfig;
 use super::coverage::Coverage;
 use super::goal::Goal;
-use super::rng::Rng;
 use super::stepped_world::SteppedWorld;
 use super::strategy::{Chooser, Strategy};
 use crate::checkers::{Conclusion, Property};
 use crate::format::value::invalid_field;
 use crate::scenario::ScenarioError;
+use crate::util::rng::Rng;
 
 /// Each strategy's relative share of the epochs.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]

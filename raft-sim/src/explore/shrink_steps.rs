@@ -8,12 +8,12 @@ use raft_core::{Server, ServerId, Term};
 use super::action::{Action, MessageSignature};
 use super::config::SearchConfig;
 use super::goal::Goal;
-use super::rng::Rng;
 use super::search::{Found, Search};
 use super::stepped_world::SteppedWorld;
 use crate::checkers::Property;
 use crate::scenario::ScenarioError;
 use crate::util::index_of;
+use crate::util::rng::Rng;
 
 /// A run that reaches the goal, after shrinking.
 #[derive(Clone, PartialEq, Eq, Debug)]

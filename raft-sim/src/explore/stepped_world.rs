@@ -77,7 +77,6 @@ impl SteppedWorld {
     }
 
     /// The same world at its beginning, which judges harm and continues after a violation.
-    #[cfg(feature = "harm")]
     pub(crate) fn judging_harm(mut self) -> Self {
         // A write is only missed if no later one replaces its value. Reads need writes to their key instead.
         if self.ground.weights.read == 0 {
@@ -136,7 +135,6 @@ impl SteppedWorld {
     }
 
     /// The time that was spent waiting, in microseconds.
-    #[cfg(feature = "harm")]
     pub(crate) const fn waited_us(&self) -> u64 {
         self.waited_us
     }

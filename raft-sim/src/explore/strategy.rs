@@ -3,11 +3,11 @@
 use raft_core::{Role, Server, ServerId};
 
 use super::action::{Action, Kind, MessageSignature};
-use super::rng::Rng;
 use super::stepped_world::SteppedWorld;
 use crate::net::InFlight;
 use crate::scenario::MILLION;
 use crate::util::index_of;
+use crate::util::rng::Rng;
 
 /// The method by which the runs of an epoch choose their steps.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]

@@ -79,7 +79,7 @@ impl History {
         let compared_at = self.branches[a].lived.min(self.branches[b].lived);
         let parted_at = self.parted_at(a, b).min(compared_at);
         let first = if a == b { None } else { self.first_difference(a, b, parted_at, compared_at) };
-        let (a, b) = (self.relive(a, compared_at), self.relive(b, compared_at));
+        let (a, b) = (self.replay(a, compared_at), self.replay(b, compared_at));
         let (mut servers, most) = (Vec::new(), a.servers().len().max(b.servers().len()));
         for at in 0..most {
             let server = ServerId(at as u32 + 1);
@@ -112,7 +112,7 @@ impl History {
     ) -> Option<(Option<Record>, Option<Record>)> {
         // One step before: what the younger was done to stands at the very moment where they part.
         let from = self.checkpoint_before(a, parted_at.just_before());
-        let [mut a, mut b] = [a, b].map(|branch| self.relive_from(from, branch, from.moment()));
+        let [mut a, mut b] = [a, b].map(|branch| self.replay_from(from, branch, from.moment()));
         let mut compared = a.event_count();
         loop {
             // Whichever is behind goes on.

@@ -42,7 +42,7 @@ impl History {
             // To the end of what one checkpoint covers.
             let next = self.checkpoint_after(from);
             let upto = next.map_or(lived, |(moment, _)| moment);
-            let mut world = self.relive(self.current, from);
+            let mut world = self.replay(self.current, from);
             if next.is_none_or(|(_, reached)| reached.commits() != world.commits())
                 && let Some(found) = find(&mut world, &is_commit, upto, true)
             {
@@ -66,7 +66,7 @@ impl History {
         let mut before = Moment { events: upto.events.saturating_add(here_too.into()), ..upto };
         while upto > Moment::default() {
             let checkpoint = self.checkpoint_before(self.current, upto.just_before());
-            let mut world = self.relive_from(checkpoint, self.current, checkpoint.moment());
+            let mut world = self.replay_from(checkpoint, self.current, checkpoint.moment());
             let at_checkpoint = count_of(&world);
             if count != at_checkpoint
                 && let Some(found) = find(&mut world, is, before, false)

@@ -17,7 +17,6 @@ impl World {
     /// The bytes of a clone that no other world shares.
     pub(super) fn own_bytes(&self) -> usize {
         let nodes: usize = self.nodes.iter().map(node_bytes).sum();
-        #[cfg(feature = "harm")]
         let nodes = nodes + self.harm.as_ref().map_or(0, |judge| judge.own_bytes());
         size_of::<Self>()
             + nodes

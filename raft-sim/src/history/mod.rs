@@ -13,7 +13,6 @@ mod find_event;
 pub(crate) mod marks;
 mod memory_size;
 mod origin;
-#[cfg(feature = "harm")]
 mod play_on;
 mod refusals;
 
@@ -228,7 +227,7 @@ impl History {
     /// Steps back to the previous event, or to the previous input with its own moment. Returns `false` at the start.
     pub fn step_back(&mut self) -> bool {
         let Some(before) = self.step_before(self.moment()) else { return false };
-        self.world = self.relive(self.current, before);
+        self.world = self.replay(self.current, before);
         true
     }
 
@@ -299,7 +298,7 @@ impl History {
         let number = self.known(branch)?;
         let moment = self.moment().min(self.branches[number].lived);
         if number != self.current {
-            self.world = self.relive(number, moment);
+            self.world = self.replay(number, moment);
             self.current = number;
         }
         Ok(())
@@ -354,16 +353,16 @@ impl History {
         if here <= to && nearest <= here {
             self.world.run_until(to);
         } else {
-            self.world = self.relive(self.current, to);
+            self.world = self.replay(self.current, to);
         }
     }
 
     /// A world at a moment that was lived in a branch.
-    fn relive(&self, branch: usize, to: Moment) -> World {
-        self.relive_from(self.checkpoint_before(branch, to), branch, to)
+    fn replay(&self, branch: usize, to: Moment) -> World {
+        self.replay_from(self.checkpoint_before(branch, to), branch, to)
     }
 
-    fn relive_from(&self, checkpoint: &Checkpoint, branch: usize, to: Moment) -> World {
+    fn replay_from(&self, checkpoint: &Checkpoint, branch: usize, to: Moment) -> World {
         let mut world = checkpoint.world.clone();
         world.set_plan(self.branches[branch].plan.clone());
         world.catch_up_with_plan();
@@ -373,13 +372,13 @@ impl History {
 
     /// A world at a moment that was lived in a branch, with all its records after a number.
     fn remembering(&self, branch: usize, to: Moment, number: u64) -> World {
-        self.relive_from(self.checkpoint_before_record(branch, to, number), branch, to)
+        self.replay_from(self.checkpoint_before_record(branch, to, number), branch, to)
     }
 
     /// A world of the present branch just behind a record, with all records after another number.
     fn replayed_to_record(&self, number: u64, after: u64) -> World {
         let checkpoint = self.checkpoint_before_record(self.current, self.moment(), after);
-        let mut world = self.relive_from(checkpoint, self.current, checkpoint.moment());
+        let mut world = self.replay_from(checkpoint, self.current, checkpoint.moment());
         while world.event_count() < number && world.step_event() {}
         world
     }
@@ -403,7 +402,7 @@ impl History {
                 return (moment > until).then_some(until);
             }
             let checkpoint = self.checkpoint_before(self.current, until.just_before());
-            let mut world = self.relive_from(checkpoint, self.current, checkpoint.moment());
+            let mut world = self.replay_from(checkpoint, self.current, checkpoint.moment());
             let mut last = world.stands_behind_a_step().then(|| world.moment());
             while world.next_event_at().is_some_and(|next| next <= Time(moment.time_us)) && world.step_event() {
                 if world.moment() >= moment {

@@ -22,7 +22,7 @@ impl History {
 
         // Only time beyond `lived` gets checkpoints.
         self.branches[self.current].lived = Moment::default();
-        self.world = self.relive(self.current, Moment::default());
+        self.world = self.replay(self.current, Moment::default());
         if let Some(before) = here.time_us.checked_sub(1) {
             self.advance(before, u64::MAX);
         }

@@ -129,7 +129,6 @@ impl<M: Packet> Network<M> {
         self.slots.iter().filter_map(|slot| slot.guest.as_ref())
     }
 
-    #[cfg(feature = "hosted")]
     pub(crate) const fn in_flight_count(&self) -> u32 {
         self.in_flight
     }
@@ -140,7 +139,6 @@ impl<M: Packet> Network<M> {
     }
 
     /// The number of the next message.
-    #[cfg(any(feature = "trace", feature = "harm"))]
     pub(crate) const fn next_number(&self) -> u64 {
         self.latest_id + 1
     }

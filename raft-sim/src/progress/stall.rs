@@ -39,7 +39,6 @@ pub enum Pattern {
 
 impl Stall {
     /// The server that falls short, if it is a single one.
-    #[cfg(feature = "hosted")]
     pub(crate) const fn server(self) -> Option<ServerId> {
         match self {
             Self::NoLeader | Self::NoCommit | Self::Unstable { .. } => None,

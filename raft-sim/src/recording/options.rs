@@ -1,6 +1,5 @@
 //! The options of a recorder, and their parser.
 
-use crate::checkers::Property;
 use crate::format::value::{FieldError, Object, Read, ValueTree, one_named};
 use crate::trace::{Format, Limits, LoadOptions, OnError};
 
@@ -70,12 +69,5 @@ impl Read for Mode {
 impl Read for Format {
     fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
         one_named(&found, Self::ALL)
-    }
-}
-
-impl Read for Property {
-    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
-        let named = Self::ALL.iter().find(|property| ValueTree::of(*property).is_ok_and(|name| name == found));
-        named.copied().ok_or_else(|| FieldError::unlike(&found, "a property, such as election_safety"))
     }
 }

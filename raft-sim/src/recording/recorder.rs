@@ -46,7 +46,6 @@ struct Summary {
     clock_shifts_us: Vec<i64>,
     verdicts: Vec<PropertyVerdict>,
     linearizability: Linearizability,
-    #[cfg(feature = "harm")]
     harm: Option<crate::Harm>,
 }
 
@@ -271,7 +270,6 @@ impl Recorder {
         self.recording.departures = None;
         self.summary = Summary {
             verdicts: trace.verdicts(),
-            #[cfg(feature = "harm")]
             harm: trace.harm(),
             format: Some(trace.format),
             content: Some(trace.content),
@@ -299,7 +297,6 @@ impl Recorder {
     }
 
     /// The harm that the whole input shows; see [`Trace::harm`]. A growing recording with a violation is read again.
-    #[cfg(feature = "harm")]
     #[must_use]
     pub fn harm(&self) -> Option<crate::Harm> {
         if self.kept.is_empty() || self.recording.violations.is_empty() {

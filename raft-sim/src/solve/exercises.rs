@@ -9,8 +9,8 @@ use super::decide::{DETAIL_STEPS_MAX, Verdict, decide};
 use super::fates::fates;
 use super::logs::{Log, elections, id, last_term, majority, rank};
 use super::{Impossibility, Row};
-use crate::explore::rng::Rng;
 use crate::util::index_of;
+use crate::util::rng::Rng;
 
 /// The most exercises of one seed.
 pub const EXERCISES_MAX: usize = 2_000;

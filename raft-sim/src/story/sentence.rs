@@ -76,10 +76,8 @@ pub enum Opening {
     /// A client starts to look for a leader that stores `command`.
     Request { command: String },
     /// A server's timer of this `name` fires, and nothing is sent.
-    #[cfg(feature = "hosted")]
     Timer { server: ServerId, name: String },
     /// From here on, the network is reliable and all timers run.
-    #[cfg(feature = "hosted")]
     Quiet,
     /// A client reads `key` from a leader.
     ReadKey { server: ServerId, key: String },
@@ -173,22 +171,16 @@ pub enum Consequence {
     /// The client has waited `ms` milliseconds for the answer to `command`.
     Waits { command: String, ms: u64 },
     /// The step fires a timer of this `name`, which is not set.
-    #[cfg(feature = "hosted")]
     NoTimer { server: ServerId, name: String },
     /// The step is a snapshot, and the server has applied nothing since its last.
-    #[cfg(feature = "hosted")]
     NothingToCompact { server: ServerId },
     /// A server refuses its vote to a `candidate`, for no reason that Figure 2 has.
-    #[cfg(feature = "hosted")]
     DeniesVote { server: ServerId, candidate: ServerId },
     /// A server's reply stays in flight until a later step.
-    #[cfg(feature = "hosted")]
     AnswerDelayed { server: ServerId },
     /// A server crashes between two saves of one step, and restarts.
-    #[cfg(feature = "hosted")]
     CrashesBetweenSaves { server: ServerId },
     /// A server's code fails, which counts as a crash.
-    #[cfg(feature = "hosted")]
     Fails { server: ServerId },
     /// A follower acknowledges the entry `sent`, and keeps its own entry `kept`, which has the same index and term.
     KeepsOwn { server: ServerId, kept: EntryName, sent: EntryName },

@@ -82,9 +82,7 @@ impl Display for Opening {
             Self::Isolate { servers } => write!(f, "The network cuts off {}", listed(servers)),
             Self::Heal => f.write_str("The network heals"),
             Self::Request { command } => write!(f, "A client asks for {command}"),
-            #[cfg(feature = "hosted")]
             Self::Timer { server, name } => write!(f, "{server}'s timer {name:?} fires"),
-            #[cfg(feature = "hosted")]
             Self::Quiet => write!(f, "From here on, every message arrives and all timers run"),
             Self::ReadKey { server, key } => write!(f, "A client reads {key} from {server}"),
             Self::Returns { server } => write!(f, "{server} restarts"),
@@ -143,17 +141,11 @@ impl Display for Consequence {
             Self::NoMessage => f.write_str("No such message is in flight"),
             Self::Served { command, ms } => write!(f, "the client gets OK for {command} after {ms} ms"),
             Self::Waits { command, ms } => write!(f, "the client has waited {ms} ms for {command}"),
-            #[cfg(feature = "hosted")]
             Self::NoTimer { server, name } => write!(f, "{server} has no timer {name:?}"),
-            #[cfg(feature = "hosted")]
             Self::NothingToCompact { server } => write!(f, "{server} has nothing new for a snapshot"),
-            #[cfg(feature = "hosted")]
             Self::DeniesVote { server, candidate } => write!(f, "{server} refuses {candidate} its vote"),
-            #[cfg(feature = "hosted")]
             Self::AnswerDelayed { server } => write!(f, "{server}'s answer is delayed"),
-            #[cfg(feature = "hosted")]
             Self::CrashesBetweenSaves { server } => write!(f, "{server} crashes between two saves and restarts"),
-            #[cfg(feature = "hosted")]
             Self::Fails { server } => write!(f, "{server}'s code fails"),
             Self::KeepsOwn { server, kept, sent } => {
                 write!(f, "{server} has {kept} with the index and term of {sent}, keeps it, and acknowledges")
@@ -170,7 +162,6 @@ impl Display for Consequence {
 fn undelivered_clauses(step: &StoryStep) -> Vec<String> {
     let mut receivers: BTreeMap<(ServerId, bool, bool), Vec<ServerId>> = BTreeMap::new();
     for &Undelivered { from, to, delayed, only_later } in &step.undelivered {
-        #[cfg(feature = "hosted")]
         if delayed && step.consequences.contains(&Consequence::AnswerDelayed { server: from }) {
             continue;
         }

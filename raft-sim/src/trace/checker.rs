@@ -21,10 +21,10 @@ use crate::checkers::linearizability::{Appends, ClientOperation, Limits};
 use crate::checkers::{Check, Checkers, ConfigurationFrom, OnDisk as Held, Property, Violation, ViolationKind};
 use crate::format::value::{FieldError, invalid_field};
 use crate::scenario::initial_state::Beginning;
+use crate::trace_format::event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 use crate::util::fingerprint::Fingerprint;
 use crate::util::index_of;
 use crate::util::sorted_map::SortedMap;
-use crate::world::trace_event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 
 /// What a line cannot say.
 pub(super) type Taken = Result<(), Box<FieldError>>;
@@ -271,7 +271,7 @@ impl TraceChecker {
         let (state, configuration_from) = (self.states[index_of(id)], self.configuration_from);
         Ok(match fact {
             TraceEvent::Term(_, term) => {
-                let check = self.ask(|checkers, _| checkers.told_term(now, id, term));
+                let check = self.ask(|checkers, _| checkers.traced_term(now, id, term));
                 if term != state.term {
                     let this = &mut self.states[index_of(id)];
                     (this.term, this.role) = (term, ServerRole::Follower);
@@ -286,7 +286,7 @@ impl TraceChecker {
                 self.known("for", candidate)?;
                 let held = self.held(&state);
                 self.votes(id, term, candidate);
-                self.ask(|checkers, _| checkers.told_vote(now, id, (term, candidate), held))
+                self.ask(|checkers, _| checkers.traced_vote(now, id, (term, candidate), held))
             }
             TraceEvent::Leader(_, term) => {
                 if term != state.term {
@@ -294,13 +294,13 @@ impl TraceChecker {
                 }
                 self.states[index_of(id)].role = ServerRole::Leader;
                 self.progress.retain(|(leader, _), _| *leader != id);
-                let check = self.ask(|checkers, _| checkers.told_leader(now, id, term));
+                let check = self.ask(|checkers, _| checkers.traced_leader(now, id, term));
                 self.won.get_or_insert(term, line);
                 check
             }
             TraceEvent::StepDown(_) => {
                 if self.judges() {
-                    self.checkers.told_step_down(id);
+                    self.checkers.traced_step_down(id);
                 }
                 self.states[index_of(id)].role = ServerRole::Follower;
                 Ok(())
@@ -309,7 +309,7 @@ impl TraceChecker {
             TraceEvent::Snapshot(_, last) => self.snapshot(line, now, id, last)?,
             TraceEvent::Configuration(_, members) => {
                 self.know_all("voters", &members)?;
-                self.ask(|checkers, _| checkers.told_configuration(now, id, &members, configuration_from))
+                self.ask(|checkers, _| checkers.traced_configuration(now, id, &members, configuration_from))
             }
             TraceEvent::Commit(_, index) if index == state.commit => Ok(()),
             TraceEvent::Commit(_, index) => {
@@ -320,8 +320,8 @@ impl TraceChecker {
                 let digest = self.digest(digest)?;
                 self.states[index_of(id)].applied = index;
                 let check = self.ask_logs(|checkers, _| {
-                    checkers.told_apply(now, id, index, term)?;
-                    digest.map_or(Ok(()), |digest| checkers.told_state(now, id, index, digest))
+                    checkers.traced_apply(now, id, index, term)?;
+                    digest.map_or(Ok(()), |digest| checkers.traced_state(now, id, index, digest))
                 });
                 if let Some(place) = self.committed.place(index) {
                     let forest = &self.moments.forest;
@@ -333,8 +333,8 @@ impl TraceChecker {
                 let digest = self.digest(digest)?;
                 self.states[index_of(id)].applied = index;
                 self.ask(|checkers, _| {
-                    checkers.told_restore(now, id, index)?;
-                    digest.map_or(Ok(()), |digest| checkers.told_state(now, id, index, digest))
+                    checkers.traced_restore(now, id, index)?;
+                    digest.map_or(Ok(()), |digest| checkers.traced_state(now, id, index, digest))
                 })
             }
             TraceEvent::Save(_, disk) => {
@@ -357,7 +357,7 @@ impl TraceChecker {
                 if let Some(candidate) = vote {
                     self.votes(id, term, candidate);
                 }
-                self.ask(|checkers, _| checkers.told_sent(now, id, term, (vote, matched), held))
+                self.ask(|checkers, _| checkers.traced_sent(now, id, term, (vote, matched), held))
             }
             TraceEvent::Progress { follower, matched, next, .. } => {
                 self.known("follower", follower)?;
@@ -365,13 +365,13 @@ impl TraceChecker {
                     return Err(invalid_field("server", format!("{id}, which does not lead"), "a leader"));
                 }
                 let before = self.progress.insert((id, follower), matched).unwrap_or_default();
-                self.ask(|checkers, _| checkers.told_progress(now, id, follower, before, (matched, next)))
+                self.ask(|checkers, _| checkers.traced_progress(now, id, follower, before, (matched, next)))
             }
             TraceEvent::Crash(_, disk) => {
                 self.write(id, disk)?;
                 // Without saves, only this shows that a restart in an earlier term has lost something.
                 if let Some((term, _)) = disk.term.filter(|_| !self.observes(Observed::Save)) {
-                    self.checkers.told_saved_term(id, term);
+                    self.checkers.traced_saved_term(id, term);
                 }
                 self.states[index_of(id)].role = ServerRole::Down;
                 self.progress.retain(|(leader, _), _| *leader != id);
@@ -443,12 +443,12 @@ impl TraceChecker {
         }
         let write = |checkers: &mut Checkers| {
             if entries.is_empty() {
-                return checkers.told_append(now, id, from, &Entries::NONE);
+                return checkers.traced_append(now, id, from, &Entries::NONE);
             }
             let mut next = from;
             for run in entries.chunk_by(|one, other| one.term == other.term) {
                 let run = Entries::new(run[0].term, run.iter().map(|entry| entry.payload.clone()));
-                checkers.told_append(now, id, next, &run)?;
+                checkers.traced_append(now, id, next, &run)?;
                 next = next.plus(run.len() as u64);
             }
             Ok(())
@@ -470,7 +470,7 @@ impl TraceChecker {
         if last == EntryId::START {
             return Err(invalid_field("last", "[0, 0]", "an entry, as [index, term]"));
         }
-        let write = |checkers: &mut Checkers| checkers.told_snapshot(now, id, last);
+        let write = |checkers: &mut Checkers| checkers.traced_snapshot(now, id, last);
         let check = self.ask_logs(|checkers, _| write(checkers));
         let check = self.recover_log(line, id, check, &write);
         let state = self.states[index_of(id)];
@@ -548,7 +548,7 @@ impl TraceChecker {
             disk_vote: vote,
         };
         let check = self.ask(|checkers, _| checkers.started(now, id, term, &log));
-        let check = self.recover_log(line, id, check, &|checkers| checkers.told_log(now, id, &log));
+        let check = self.recover_log(line, id, check, &|checkers| checkers.traced_log(now, id, &log));
         self.look(line, check);
         Ok(if is_other { self.ask_logs(|checkers, disks| checkers.disk_changed(now, id, disks)) } else { Ok(()) })
     }

@@ -46,7 +46,6 @@ fn harm_of<'a>(events: impl Iterator<Item = &'a Event>, findings: &[Finding], is
 }
 
 /// The harm in a run without clients. A leader answers a write when it applies an entry of its own term.
-#[cfg(feature = "hosted")]
 pub(crate) fn harm_of_hosted(events: &[super::Event]) -> Option<Harm> {
     let (mut pass, mut won) = (Pass::default(), std::collections::BTreeSet::new());
     for (at, fact) in events.iter().filter_map(|event| Some((event.at, event.fact.as_ref()?))) {

@@ -18,8 +18,6 @@ mod convert;
 mod departures;
 mod duration;
 mod events;
-mod format_line;
-#[cfg(feature = "harm")]
 mod harm;
 mod leaderships;
 mod load;
@@ -27,7 +25,6 @@ mod loaded;
 pub(crate) mod log_tree;
 mod order;
 mod ordered_check;
-mod parse_line;
 mod reached;
 mod reader;
 mod record_fields;
@@ -41,18 +38,16 @@ mod verdicts;
 mod version_2;
 
 pub use crate::deprecated::trace_names::*;
+pub use crate::trace_format::event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
+pub use crate::trace_format::format_line::VERSION;
 pub(crate) use crate::util::plain_command::{command_of, text_of};
-pub use crate::world::trace_event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 pub use clock::{Clock, ClockKind};
 pub use convert::Format;
 pub(crate) use departures::{Aside, WrongSteps};
-#[cfg(feature = "hosted")]
 pub(crate) use departures::{Consequence, Effect, Fault, Reach, Span, Waiting, WrongStep};
 pub use departures::{Departure, DepartureKind, Saved, likely_cause};
 pub use duration::{Relation, RoundedDuration};
 pub use events::{Event, Source};
-pub use format_line::VERSION;
-#[cfg(feature = "hosted")]
 pub(crate) use harm::harm_of_hosted;
 pub use leaderships::{
     Bound, Bounds, ChangeCause, Ending, Leadership, LeadershipTable, Leaderships, Outage, Place, Quote, Reason,
@@ -70,9 +65,3 @@ pub use statement::{Clue, Proof, RecordedFailure, Stated, Statement};
 pub use unpack::{Contents, Input, Unpacker};
 pub use verdicts::{Gap, Outcome, PropertyVerdict};
 pub use version_2::Content;
-
-use crate::checkers::linearizability::OperationKind;
-
-/// The kinds of client operations, with their names in a trace.
-const KINDS: &[(&str, OperationKind)] =
-    &[("write", OperationKind::Write), ("append", OperationKind::Append), ("read", OperationKind::Read)];

@@ -11,7 +11,7 @@ use super::syntax;
 use crate::checkers::ConfigurationFrom;
 use crate::format::value::{FieldError, ValueTree, check_range, invalid_field};
 use crate::scenario::Scenario;
-use crate::world::trace_event::{Begin, Header, Line, TraceEvent};
+use crate::trace_format::event::{Begin, Header, Line, TraceEvent};
 
 /// Size limits for a trace. A trace that exceeds one is refused, unless a violation was found before.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::server_states::ServerStates;
 use crate::checkers::client_history::Linearizability;
 use crate::checkers::{Property, Violation};
-use crate::world::trace_event::{Header, Observed};
+use crate::trace_format::event::{Header, Observed};
 
 /// The verdict on a property.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

@@ -3,11 +3,11 @@
 use raft_core::Time;
 use serde::Serialize;
 
-use super::format_line::Json;
 use super::reader::checked_header;
 use super::{Event, Header, Line, Source, TraceEvent};
 use crate::checkers::ConfigurationFrom;
 use crate::format::value::{FieldError, Object, Read, ValueTree, check_range, invalid_field, one_named};
+use crate::trace_format::format_line::Json;
 use crate::util::limits::SERVERS_MAX;
 
 /// How much of Raft's state a trace records.

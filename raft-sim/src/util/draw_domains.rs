@@ -37,13 +37,10 @@ pub(crate) const WALL: u64 = 36;
 /// What a search does next, with its epoch, run and step.
 pub(crate) const EXPLORE: u64 = 37;
 /// The time at which the leader crashes in the timeout laboratory.
-#[cfg(feature = "lesson")]
 pub(crate) const LABORATORY_CRASH: u64 = 38;
 /// The seeds of hosted servers, and the choices of their schedules.
-#[cfg(feature = "hosted")]
 pub(crate) const HOSTED: u64 = 39;
 /// The time after which a hosted server's lost call fails, with the caller, its start and the call.
-#[cfg(feature = "hosted")]
 pub(crate) const LOST_CALL: u64 = 40;
 
 /// Added to the purpose for the copy of a doubled message.

@@ -5,8 +5,8 @@ pub(crate) mod exponential;
 pub(crate) mod fingerprint;
 pub(crate) mod kv_store;
 pub(crate) mod limits;
-#[cfg(feature = "trace")]
 pub(crate) mod plain_command;
+pub(crate) mod rng;
 pub(crate) mod sorted_map;
 
 use raft_core::ServerId;

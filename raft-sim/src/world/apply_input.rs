@@ -131,7 +131,6 @@ impl World {
             self.reads.remove(&read);
             self.reads_asked = reads_before;
             self.history.take_back((DIRECT, asked.sequence), history_before);
-            #[cfg(feature = "trace")]
             self.trace.take_back((DIRECT, asked.sequence));
         }
         handed
@@ -150,7 +149,6 @@ impl World {
         self.stage.add_server();
         self.clients.add_server();
         self.checkers.add_server();
-        #[cfg(feature = "trace")]
         self.trace.joined(self.now, server);
         self.record_input(input);
         self.journal.note(self.now, || EventKind::ServerAppeared { server });
@@ -159,12 +157,12 @@ impl World {
         Ok(())
     }
 
-    fn enqueue(&mut self, input: &Input, wish: QueuedRequest) -> Result<(), InputError> {
+    fn enqueue(&mut self, input: &Input, queued: QueuedRequest) -> Result<(), InputError> {
         if self.clients.is_full(PERSON) {
             return Err(InputError::TooManyWaiting { at_most: WAITING_MAX });
         }
         self.record_input(input);
-        self.clients.enqueue(PERSON, wish);
+        self.clients.enqueue(PERSON, queued);
         self.client_begins(PERSON);
         Ok(())
     }

@@ -3,7 +3,6 @@
 use raft_core::{Durable, Entries, Index, LogWrite, Save, SaveNumber, ServerId, Term};
 
 use crate::format::value::check_range;
-#[cfg(feature = "trace")]
 use crate::format::value::invalid_field;
 use crate::scenario::initial::InitialRun;
 use crate::scenario::initial_state::put_behind;
@@ -13,7 +12,6 @@ use crate::util::index_of;
 use crate::world::World;
 use crate::world::inbox::Work;
 use crate::world::record::{EventKind, Loss};
-#[cfg(feature = "trace")]
 use crate::world::trace_recorder::UNTRACED;
 
 impl World {
@@ -91,7 +89,6 @@ impl World {
         (term, voted_for): (Option<u64>, Option<ServerId>),
         (keep, log): (Option<u64>, &[InitialRun]),
     ) -> Result<(), InputError> {
-        #[cfg(feature = "trace")]
         if self.trace.is_on() {
             return Err(InputError::Invalid(invalid_field("kind", "edit_disk", UNTRACED)));
         }

@@ -34,21 +34,24 @@ impl World {
     /// Lets a client begin with what waits next, if it is free.
     pub(crate) fn client_begins(&mut self, client: u32) {
         let Some(request) = self.clients.begin(self.now, client) else { return };
-        let Request { server, asked: Asked { sequence, .. }, ref wish } = request;
+        let Request { server, asked: Asked { sequence, .. }, ref queued } = request;
         self.journal.note(self.now, || {
-            let (value, reads) = (wish.shown().to_owned(), wish.reads().is_some());
+            let (value, reads) = (queued.shown().to_owned(), queued.reads().is_some());
             EventKind::ClientRequested { client, sequence, server, value, reads }
         });
-        let operation = Operation { client, sequence, text: &wish.text };
-        #[cfg(feature = "trace")]
-        self.trace.asked(self.now, (client, sequence), operation.wants());
-        self.history.asked(self.now, (client, sequence), operation.wants());
-        self.follow_request((client, sequence), server, wish.reads().unwrap_or(&wish.text), wish.reads().is_some());
+        let operation = Operation { client, sequence, text: &queued.text };
+        self.begin_request((client, sequence), operation.wants());
+        self.follow_request(
+            (client, sequence),
+            server,
+            queued.reads().unwrap_or(&queued.text),
+            queued.reads().is_some(),
+        );
         self.send_request(client, request);
     }
 
-    /// A background client wants something more.
-    pub(crate) fn client_wishes(&mut self, client: u32) {
+    /// A background client draws its next request.
+    pub(crate) fn client_makes_request(&mut self, client: u32) {
         let options = &self.options;
         if options.client_loop == ClientLoop::Open {
             let address = [self.seed, draw_domains::CLIENT_GAP, client.into(), self.now.0];
@@ -68,14 +71,14 @@ impl World {
                 (format!("k{key}"), format!("{client}.{sequence}"))
             }
         };
-        let wish = if chance(options.client_reads_ppm, &address(draw_domains::CLIENT_READS)) {
+        let queued = if chance(options.client_reads_ppm, &address(draw_domains::CLIENT_READS)) {
             QueuedRequest::to_read(self.now, &key)
         } else if chance(options.client_appends_ppm, &address(draw_domains::CLIENT_APPENDS)) {
             QueuedRequest::to_write(self.now, format!("{key}+=;{value}"))
         } else {
             QueuedRequest::to_write(self.now, format!("{key}={value}"))
         };
-        self.clients.enqueue(client, wish);
+        self.clients.enqueue(client, queued);
         self.client_begins(client);
     }
 
@@ -85,12 +88,12 @@ impl World {
         self.send_request(client, request);
     }
 
-    fn send_request(&mut self, client: u32, Request { server, asked, wish }: Request) {
+    fn send_request(&mut self, client: u32, Request { server, asked, queued }: Request) {
         if let Some(gives_up) = self.clients.call(client) {
             self.queue.schedule(gives_up, Due::ClientGivesUp { client });
         }
         let answered = self.answered;
-        self.send_to_or_from_client(client, ClientMessage::Request { client, server, asked, wish, answered });
+        self.send_to_or_from_client(client, ClientMessage::Request { client, server, asked, queued, answered });
     }
 
     pub(crate) fn send_to_or_from_client(&mut self, client: u32, message: ClientMessage) {
@@ -108,14 +111,14 @@ impl World {
         client: u32,
         server: ServerId,
         asked: Asked,
-        wish: &QueuedRequest,
+        queued: &QueuedRequest,
         answered: Index,
     ) {
         if !self.nodes[index_of(server)].is_up() {
             // A crashed server answers nothing.
             return;
         }
-        if let Some(key) = wish.reads() {
+        if let Some(key) = queued.reads() {
             match self.options.client_reads_by {
                 ReadsBy::ReadIndex => {
                     let read = self.new_read(server, key.to_owned(), answered, client, asked);
@@ -130,7 +133,7 @@ impl World {
                 ReadsBy::Log => {}
             }
         }
-        let command = Operation { client, sequence: asked.sequence, text: &wish.text }.encode();
+        let command = Operation { client, sequence: asked.sequence, text: &queued.text }.encode();
         match self.hand(index_of(server), CoreInput::Propose(command), None) {
             Ok(Some(EntryId { index, term })) => {
                 self.nodes[index_of(server)].awaited.insert(index, Awaited { term, client, asked });
@@ -138,18 +141,18 @@ impl World {
             // What is proposed is appended or refused.
             Ok(None) => {}
             Err(refused) => {
-                self.reads_refused += u64::from(wish.reads().is_some());
+                self.reads_refused += u64::from(queued.reads().is_some());
                 self.refuse(client, server, asked, refused);
             }
         }
     }
 
-    /// Answers a client's read from the state machine as it stands, if the server believes that it leads. What that
+    /// Answers a client's read from the state machine as it stands, if the server is in the role of leader. What that
     /// shows to clients is for their history to say.
     fn read_locally(&mut self, client: u32, server: ServerId, asked: Asked, key: &str) {
-        let Some(believes) = self.nodes[index_of(server)].server() else { return };
-        if !believes.is_leader() {
-            let leader = believes.leader();
+        let Some(running) = self.nodes[index_of(server)].server() else { return };
+        if !running.is_leader() {
+            let leader = running.leader();
             self.reads_refused += 1;
             return self.refuse(client, server, asked, Rejected::NotLeader { leader });
         }
@@ -167,7 +170,6 @@ impl World {
         self.reads_answered += 1;
         let Node { id: server, applied: index, ref store, .. } = self.nodes[node];
         let value = store.value(&key).map(str::to_owned);
-        #[cfg(feature = "lesson")]
         self.last_read.clone_from(&value);
         let answer = Answer::Done { index, value: value.clone() };
         self.journal.note(self.now, || EventKind::ReadAnswered { server, read, key, value, index });
@@ -216,56 +218,60 @@ impl World {
             Answer::Done { index, value: None }
         };
         let server = self.nodes[node].id;
-        #[cfg(feature = "harm")]
         if is_its {
             self.judge_acknowledged(node, EntryId { index, term }, payload, (client, asked.sequence));
         }
         if client != DIRECT {
             self.send_to_or_from_client(client, ClientMessage::Answer { client, server, asked, answer });
-            #[cfg(feature = "trace")]
-            if is_its {
-                self.trace.acknowledged(self.now, server, EntryId { index, term });
+            if !is_its {
+                return Ok(());
             }
-            return if is_its { self.checkers.acknowledged(self.now, server, EntryId { index, term }) } else { Ok(()) };
+            self.trace.acknowledged(self.now, server, EntryId { index, term });
+            return self.checkers.acknowledged(self.now, server, EntryId { index, term });
         }
         // Who handed it to the server stands beside it.
         let which = (client, asked.sequence);
         if let Answer::Done { value, .. } = answer {
-            #[cfg(feature = "trace")]
-            self.trace.answered(self.now, which, value.as_deref());
             return self.judge_answer(which, value);
         }
-        #[cfg(feature = "trace")]
-        self.trace.ended(self.now, which);
-        self.history.ended(which);
+        // Another entry has taken this index, so the request gets no answer.
+        self.end_request(which);
         Ok(())
     }
 
-    /// A client receives an answer, which for a read has the value.
+    /// Records a new request in the trace and in the clients' history.
+    fn begin_request(&mut self, which: Which, wanted: Wanted<'_>) {
+        self.trace.asked(self.now, which, wanted);
+        self.history.asked(self.now, which, wanted);
+    }
+
+    /// Records in both that a request gets no answer.
+    pub(super) fn end_request(&mut self, which: Which) {
+        self.trace.ended(self.now, which);
+        self.history.ended(which);
+    }
+
+    /// Records an answer in both, and checks it against the history. The answer to a read has the value.
     fn judge_answer(&mut self, which: Which, value: Option<String>) -> Check {
-        self.history.answered(self.now, which, value).inspect_err(|_violation| {
-            #[cfg(feature = "harm")]
-            self.tell_harm_judge(|judge, _| judge.violated(_violation));
+        self.trace.answered(self.now, which, value.as_deref());
+        self.history.answered(self.now, which, value).inspect_err(|violation| {
+            self.tell_harm_judge(|judge, _| judge.violated(violation));
         })
     }
 
     /// Something that a person asks of a server directly.
     pub(crate) fn ask_directly(&mut self, wanted: Wanted<'_>) -> Asked {
         let sequence = self.history.next_direct();
-        #[cfg(feature = "trace")]
-        self.trace.asked(self.now, (DIRECT, sequence), wanted);
-        self.history.asked(self.now, (DIRECT, sequence), wanted);
+        self.begin_request((DIRECT, sequence), wanted);
         Asked { sequence, attempt: 0 }
     }
 
     /// What a person asked of a server directly will not be answered.
     pub(crate) fn direct_requests_end(&mut self, node: usize) {
-        for &Awaited { client, asked, .. } in self.nodes[node].awaited.values() {
-            if client == DIRECT {
-                #[cfg(feature = "trace")]
-                self.trace.ended(self.now, (client, asked.sequence));
-                self.history.ended((client, asked.sequence));
-            }
+        let direct = self.nodes[node].awaited.values().filter(|awaited| awaited.client == DIRECT);
+        let sequences: Vec<u64> = direct.map(|awaited| awaited.asked.sequence).collect();
+        for sequence in sequences {
+            self.end_request((DIRECT, sequence));
         }
     }
 
@@ -290,7 +296,6 @@ impl World {
         let Node { id: server, applied: index, .. } = self.nodes[node];
         let answer = self.answer_read(node, read, key);
         let answered = answered.max(self.history.answered_at_start());
-        #[cfg(feature = "trace")]
         self.trace.read(self.now, server, index, answered);
         let mut check = Ok(());
         if index < answered && !self.history.judges_alone() {
@@ -303,11 +308,7 @@ impl World {
         }
         self.answered = self.answered.max(index);
         match answer {
-            Answer::Done { value, .. } => {
-                #[cfg(feature = "trace")]
-                self.trace.answered(self.now, (client, asked.sequence), value.as_deref());
-                check.and(self.judge_answer((client, asked.sequence), value))
-            }
+            Answer::Done { value, .. } => check.and(self.judge_answer((client, asked.sequence), value)),
             _ => check,
         }
     }
@@ -318,9 +319,7 @@ impl World {
         self.reads_refused += u64::from(why != ReadError::Crashed);
         self.journal.note(self.now, || EventKind::ReadFailed { server, read, key, why });
         if client == DIRECT {
-            #[cfg(feature = "trace")]
-            self.trace.ended(self.now, (client, asked.sequence));
-            self.history.ended((client, asked.sequence));
+            self.end_request((client, asked.sequence));
         } else if why != ReadError::Crashed {
             // From a crashed server nobody hears anything.
             let answer = Answer::NotRead;
@@ -342,8 +341,6 @@ impl World {
             Outcome::Answered(index, value) => {
                 self.answered = self.answered.max(index);
                 let sequence = asked.sequence;
-                #[cfg(feature = "trace")]
-                self.trace.answered(self.now, (client, sequence), value.as_deref());
                 let check = self.judge_answer((client, sequence), value.clone());
                 self.journal.note(self.now, || EventKind::ClientAnswered { client, sequence, server, value });
                 self.stop_unless(check);
@@ -359,9 +356,7 @@ impl World {
             Outcome::Answered(..) | Outcome::Nothing => {}
             Outcome::Again(request, why) => self.client_asks_again(client, request, why),
             Outcome::Ended(sequence, server) => {
-                #[cfg(feature = "trace")]
-                self.trace.ended(self.now, (client, sequence));
-                self.history.ended((client, sequence));
+                self.end_request((client, sequence));
                 self.journal.note(self.now, || EventKind::ClientGaveUp { client, sequence, server });
                 self.client_is_free(client);
             }

@@ -60,7 +60,7 @@ impl QueuedRequest {
 #[derive(Clone, Hash, Debug)]
 struct UnderWay {
     sequence: u64,
-    wish: QueuedRequest,
+    queued: QueuedRequest,
     attempt: u32,
     /// How long it waits for the answer to this attempt.
     until: Time,
@@ -94,7 +94,7 @@ impl Client {
     }
 
     fn requests(&self) -> impl Iterator<Item = &QueuedRequest> {
-        self.under_way.iter().map(|under_way| &under_way.wish).chain(&self.waiting)
+        self.under_way.iter().map(|under_way| &under_way.queued).chain(&self.waiting)
     }
 }
 
@@ -105,7 +105,7 @@ pub(crate) enum ClientMessage {
         client: u32,
         server: ServerId,
         asked: Asked,
-        wish: QueuedRequest,
+        queued: QueuedRequest,
         /// The furthest index that any client had been answered about when this left.
         answered: Index,
     },
@@ -155,7 +155,7 @@ pub(crate) type AwaitedBy = SortedMap<Index, Awaited>;
 pub(crate) struct Request {
     pub(crate) server: ServerId,
     pub(crate) asked: Asked,
-    pub(crate) wish: QueuedRequest,
+    pub(crate) queued: QueuedRequest,
 }
 
 /// What an answer, or that there is none, means for its client.
@@ -219,9 +219,9 @@ impl Clients {
         &mut self.list[client as usize - 1]
     }
 
-    /// Puts a wish into a client's queue.
-    pub(crate) fn enqueue(&mut self, client: u32, wish: QueuedRequest) {
-        self.get(client).waiting.push_back(wish);
+    /// Puts a request into a client's queue.
+    pub(crate) fn enqueue(&mut self, client: u32, queued: QueuedRequest) {
+        self.get(client).waiting.push_back(queued);
     }
 
     /// Whether no more wishes may wait at a client.
@@ -229,7 +229,7 @@ impl Clients {
         self.list[client as usize - 1].waiting.len() >= WAITING_MAX as usize
     }
 
-    /// The number that a client's next wish will have as an operation.
+    /// The number that a client's next request will have as an operation.
     pub(crate) fn next_sequence(&self, client: u32) -> u64 {
         let this = &self.list[client as usize - 1];
         this.sequence + this.waiting.len() as u64 + 1
@@ -241,9 +241,9 @@ impl Clients {
         if this.under_way.is_some() {
             return None;
         }
-        let wish = this.waiting.pop_front()?;
+        let queued = this.waiting.pop_front()?;
         this.sequence += 1;
-        this.under_way = Some(UnderWay { sequence: this.sequence, wish, attempt: this.attempt, until: now });
+        this.under_way = Some(UnderWay { sequence: this.sequence, queued, attempt: this.attempt, until: now });
         this.ask(now)
     }
 
@@ -366,7 +366,7 @@ impl Client {
         under_way.attempt = self.attempt;
         under_way.until = now.plus(ANSWER_WITHIN_US);
         let asked = Asked { sequence: under_way.sequence, attempt: self.attempt };
-        Some(Request { server: self.asks, asked, wish: under_way.wish.clone() })
+        Some(Request { server: self.asks, asked, queued: under_way.queued.clone() })
     }
 }
 

@@ -26,8 +26,8 @@ impl World {
     pub(crate) fn hear_client(&mut self, number: u64, message: ClientMessage) {
         self.journal.link(|links| links.client_message_arrives(number));
         match message {
-            ClientMessage::Request { client, server, asked, wish, answered } => {
-                self.request_arrives(client, server, asked, &wish, answered);
+            ClientMessage::Request { client, server, asked, queued, answered } => {
+                self.request_arrives(client, server, asked, &queued, answered);
             }
             ClientMessage::Answer { client, server, asked, answer } => {
                 self.answer_arrives(client, server, asked, answer);
@@ -75,11 +75,8 @@ impl World {
     pub(crate) fn receive(&mut self, label: MessageInfo, message: Message) {
         let (server, from) = (label.to, label.from);
         self.journal.note(self.now, || EventKind::Delivered { label });
-        #[cfg(feature = "trace")]
-        {
-            self.trace.received(self.now, server, label.message);
-            self.count_traffic(label.message, &message);
-        }
+        self.trace.received(self.now, server, label.message);
+        self.count_traffic(label.message, &message);
         if let Err(why) = self.hand(index_of(server), CoreInput::Receive(message), None) {
             self.journal.note(self.now, || EventKind::Refused { server, from, why });
         }

@@ -195,14 +195,14 @@ impl World {
             }
             Due::ClientWrites { client } => {
                 self.journal.link(|links| links.client_waited(client));
-                self.client_wishes(client);
+                self.client_makes_request(client);
             }
         }
     }
 
     pub(crate) fn schedule_wake_up(&mut self, node: usize) {
         let Node { server: Some(server), wake_up, clock, .. } = &mut self.nodes[node] else { return };
-        // What is scheduled earlier is put off when it comes up; nearly every wish is later than the one before.
+        // What is scheduled earlier is put off when it comes up; nearly every wake-up is later than the one before.
         if wake_up.waits || wake_up.at.is_some_and(|scheduled| scheduled <= clock.shows_at(server.earliest_wake_up())) {
             return;
         }

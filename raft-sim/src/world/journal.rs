@@ -102,7 +102,6 @@ impl Journal {
     }
 
     /// Discards the records so far. Later ones go on counting.
-    #[cfg(feature = "figure")]
     pub(crate) fn discard_records(&mut self) {
         self.records.clear();
     }

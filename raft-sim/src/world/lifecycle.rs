@@ -19,7 +19,6 @@ impl World {
         let first = if self.configuration.is_member(id) { &self.configuration } else { &unknown };
         let options = self.options.for_server(seed_of_life(self.seed, id, incarnation));
         let server = Server::start(id, first.clone(), options, durable, now)?;
-        #[cfg(feature = "figure")]
         let server = match self.quorum_sizes {
             Some([commit, election]) => server.with_quorum_sizes(commit, election),
             None => server,
@@ -28,7 +27,6 @@ impl World {
     }
 
     /// Replaces majorities by these numbers of voters, on all servers. Call it before the first event.
-    #[cfg(feature = "figure")]
     pub(crate) fn set_quorum_sizes(&mut self, [commit, election]: [std::num::NonZeroU8; 2]) {
         self.quorum_sizes = Some([commit, election]);
         for node in &mut self.nodes {
@@ -45,7 +43,6 @@ impl World {
         let this = &mut self.nodes[node];
         (this.server, this.incarnation) = (Some(server), incarnation);
         let disk = this.disk.durable();
-        #[cfg(feature = "trace")]
         self.trace.started(self.now, id, disk);
         let mut check = self.checkers.started(self.now, id, disk.current_term, &disk.log);
         if let Some(snapshot) = snapshot {
@@ -61,17 +58,14 @@ impl World {
     pub(crate) fn stop(&mut self, node: usize, written: u32) -> u32 {
         let led = self.nodes[node].server().is_some_and(Server::is_leader);
         self.leader_changes += u64::from(led);
-        #[cfg(feature = "trace")]
         if led {
             self.setbacks.leader_lost_at = self.now;
         }
         self.direct_requests_end(node);
         let written = self.nodes[node].crash(written);
         let server = self.nodes[node].id;
-        #[cfg(feature = "harm")]
         self.tell_harm_judge(|judge, _| judge.stopped(server));
         self.reads_are_gone(server);
-        #[cfg(feature = "trace")]
         self.trace.stopped(self.now, server, self.nodes[node].durable());
         let check = self.checkers.stopped(self.now, server, &self.nodes[..]);
         self.stop_unless(check);

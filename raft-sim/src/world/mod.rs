@@ -12,7 +12,6 @@ pub(crate) mod connectivity;
 mod delivery;
 pub(crate) mod disk;
 pub(crate) mod event_loop;
-#[cfg(feature = "harm")]
 mod harm;
 pub(crate) mod inbox;
 #[cfg(test)]
@@ -22,15 +21,10 @@ mod lifecycle;
 mod network_inputs;
 pub(crate) mod node;
 pub(crate) mod record;
-#[cfg(feature = "trace")]
 mod setbacks;
 pub(crate) mod start;
 mod step;
-#[cfg(feature = "trace")]
-pub(crate) mod trace_event;
-#[cfg(feature = "trace")]
 pub(crate) mod trace_recorder;
-#[cfg(feature = "trace")]
 pub(crate) mod traffic;
 pub(crate) mod unfinished;
 mod user_requests;
@@ -43,7 +37,6 @@ use raft_core::random::draw_between;
 use raft_core::{Configuration, Effects, Index, Message, ReadId, Time};
 
 use crate::checkers::client_history::ClientHistory;
-#[cfg(feature = "harm")]
 use crate::checkers::harm::HarmJudge;
 use crate::checkers::{Checkers, Violation};
 use crate::net::event_queue::{Due, Queue};
@@ -59,6 +52,7 @@ use crate::world::clients::{Clients, PERSON};
 use crate::world::journal::Journal;
 use crate::world::node::Node;
 use crate::world::start::Started;
+use crate::world::trace_recorder::Tracer;
 use crate::world::unfinished::Refusals;
 
 /// A running simulation of a cluster.
@@ -79,10 +73,8 @@ pub struct World {
     /// All inputs that were applied, planned or not, each with its exact place.
     pub(crate) applied: Arc<Vec<TimedInput>>,
     pub(crate) refusals: Refusals,
-    #[cfg(feature = "trace")]
     setbacks: setbacks::Setbacks,
     /// Set by [`World::check_traffic`]. It is not in the fingerprint.
-    #[cfg(feature = "trace")]
     traffic: Option<Box<traffic::Traffic>>,
 
     pub(crate) now: Time,
@@ -101,7 +93,6 @@ pub struct World {
     pub(crate) reads_answered: u64,
     pub(crate) reads_refused: u64,
     /// The value of the latest answered read. It is not in the fingerprint.
-    #[cfg(feature = "lesson")]
     pub(crate) last_read: Option<String>,
     /// The furthest index that any client was answered about.
     pub(crate) answered: Index,
@@ -113,10 +104,8 @@ pub struct World {
     pub(crate) history: ClientHistory,
     pub(crate) violation: Option<Violation>,
     pub(crate) stops_at_violation: bool,
-    #[cfg(feature = "harm")]
     pub(crate) harm: Option<Box<HarmJudge>>,
     /// The sizes of the quorums that commit and that elect. No scenario holds them, and they are not in the fingerprint.
-    #[cfg(feature = "figure")]
     pub(crate) quorum_sizes: Option<[std::num::NonZeroU8; 2]>,
     pub(crate) leader_changes: u64,
     /// Not part of the fingerprint: nothing in the run depends on it.
@@ -127,8 +116,7 @@ pub struct World {
     pub(crate) ended: Ended,
     /// Kept from step to step so that it need not grow each time; empty between them.
     effects: Effects,
-    #[cfg(feature = "trace")]
-    pub(crate) trace: crate::world::trace_recorder::Tracer,
+    pub(crate) trace: Tracer,
 }
 
 impl World {
@@ -137,17 +125,10 @@ impl World {
     /// # Errors
     /// Returns an error for the first invalid field of the scenario.
     pub fn new(scenario: Scenario) -> Result<Self, ScenarioError> {
-        Self::new_with_trace(
-            scenario,
-            #[cfg(feature = "trace")]
-            crate::world::trace_recorder::Tracer::default(),
-        )
+        Self::new_with_trace(scenario, Tracer::default())
     }
 
-    pub(crate) fn new_with_trace(
-        scenario: Scenario,
-        #[cfg(feature = "trace")] trace: crate::world::trace_recorder::Tracer,
-    ) -> Result<Self, ScenarioError> {
+    pub(crate) fn new_with_trace(scenario: Scenario, trace: Tracer) -> Result<Self, ScenarioError> {
         scenario.check_fields()?;
         let Started { configuration, nodes, checkers, history, messages } = Started::at_the_beginning_of(&scenario)?;
         let mut first = scenario;
@@ -160,9 +141,7 @@ impl World {
             planned_done: 0,
             applied: Arc::default(),
             refusals: Refusals::default(),
-            #[cfg(feature = "trace")]
             setbacks: setbacks::Setbacks::default(),
-            #[cfg(feature = "trace")]
             traffic: None,
             now: Time::ZERO,
             events_at_now: 0,
@@ -174,7 +153,6 @@ impl World {
             reads_asked: 0,
             reads_answered: 0,
             reads_refused: 0,
-            #[cfg(feature = "lesson")]
             last_read: None,
             answered: Index::ZERO,
             clients: Clients::new(servers, options.clients, options.client_retries),
@@ -184,9 +162,7 @@ impl World {
             #[cfg(test)]
             breach: None,
             stops_at_violation: true,
-            #[cfg(feature = "harm")]
             harm: None,
-            #[cfg(feature = "figure")]
             quorum_sizes: None,
             leader_changes: 0,
             elections_won: 0,
@@ -194,7 +170,6 @@ impl World {
             journal: Journal::new(),
             ended: Ended::default(),
             effects: Effects::observed(),
-            #[cfg(feature = "trace")]
             trace,
             options: options.into(),
             configuration,

@@ -19,7 +19,6 @@ impl NetworkInputs<Message> for World {
     }
 
     fn note(&mut self, change: Change) {
-        #[cfg(feature = "trace")]
         if let Change::Duplicated { label, copy_of } = change {
             self.trace.duplicated(label.message, copy_of);
         }

@@ -1,6 +1,4 @@
 //! Attempts of the servers that came to nothing. They are not part of the fingerprint, because no step depends on them.
-//!
-//! They need the feature `trace`, which keeps them out of the page's first module.
 
 use raft_core::{Role, Server, ServerId, Time};
 

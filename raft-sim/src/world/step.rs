@@ -14,7 +14,6 @@ use crate::world::clients::{Answer, Awaited, ClientMessage, DIRECT};
 use crate::world::inbox::Work;
 use crate::world::node::Node;
 use crate::world::record::EventKind;
-#[cfg(feature = "trace")]
 use crate::world::setbacks::transfer_target;
 
 /// What a server was before a step.
@@ -23,7 +22,6 @@ struct Before {
     term: Term,
     leads: bool,
     commit_index: Index,
-    #[cfg(feature = "trace")]
     transfer_target: Option<raft_core::ServerId>,
     /// What it knows of the follower whose message it is handed, if it leads.
     of_follower: Option<Known>,
@@ -36,14 +34,7 @@ impl Before {
             _ => None,
         };
         let (term, leads, commit_index) = (server.current_term(), server.is_leader(), server.commit_index());
-        Self {
-            term,
-            leads,
-            commit_index,
-            #[cfg(feature = "trace")]
-            transfer_target: transfer_target(server),
-            of_follower,
-        }
+        Self { term, leads, commit_index, transfer_target: transfer_target(server), of_follower }
     }
 }
 
@@ -70,8 +61,8 @@ impl World {
         record_input: Option<EventKind>,
     ) -> Result<Option<EntryId>, Rejected> {
         let Node { server: Some(server), clock, .. } = &mut self.nodes[node] else { return Ok(None) };
-        // A trace tells it, too.
-        let checked = self.checkers.are_on() || cfg!(feature = "trace");
+        // Only the checkers and the trace use a follower's earlier progress.
+        let checked = self.checkers.are_on() || self.trace.is_on();
         let before = Before::of(server, &input, checked);
         let mut effects = std::mem::take(&mut self.effects);
         let answer = server.step(clock.shows(self.now), input, &mut effects);
@@ -104,20 +95,17 @@ impl World {
         self.leader_changes += u64::from(before.leads != leads || (leads && !same_term));
         let has_won = leads && !(before.leads && same_term);
         self.elections_won += u64::from(has_won);
-        #[cfg(feature = "harm")]
         if has_won && let Some(judge) = &mut self.harm {
             judge.elected(self.now, server.id(), server.current_term());
         }
         self.commits += u64::from(server.commit_index() > before.commit_index);
-        #[cfg(feature = "trace")]
-        {
-            if before.leads && !leads {
-                self.setbacks.leader_lost_at = self.now;
-            }
-            if let Some(to) = before.transfer_target.filter(|_| leads && same_term && transfer_target(server).is_none())
-            {
-                self.setbacks.abort_transfer(self.now, to);
-            }
+        if before.leads && !leads {
+            self.setbacks.leader_lost_at = self.now;
+        }
+        if let Some(to) = before.transfer_target.filter(|_| leads && same_term && transfer_target(server).is_none()) {
+            self.setbacks.abort_transfer(self.now, to);
+        }
+        if self.trace.is_on() {
             let Before { term, leads, commit_index: commit, of_follower, .. } = before;
             let of_follower = of_follower.map(|known| (known.follower, known.matched));
             let was = crate::world::trace_recorder::Was { term, leads, commit, of_follower };
@@ -139,7 +127,6 @@ impl World {
                 }
                 Effect::Send { message, after: None } => check = check.and(self.send(node, message)),
                 Effect::Apply { first, entries } => {
-                    #[cfg(feature = "trace")]
                     self.setbacks.apply_entries(node);
                     for (index, payload) in (first.0..).map(Index).zip(entries.payloads()) {
                         check = check.and(self.apply_entry(node, index, entries.term(), payload));
@@ -147,7 +134,6 @@ impl World {
                     }
                 }
                 Effect::Restore(snapshot) => {
-                    #[cfg(feature = "trace")]
                     self.setbacks.install_snapshot(node);
                     self.restore(node, &snapshot);
                     check = check.and_then(|()| self.look_at_state(node, snapshot.last_included.index));
@@ -197,15 +183,10 @@ impl World {
 
     fn send(&mut self, node: usize, message: Message) -> Check {
         let check = self.checkers.sent(self.now, &message, self.nodes[node].durable());
-        #[cfg(feature = "trace")]
         let number = self.network.next_number();
-        #[cfg(feature = "trace")]
-        {
-            self.trace.sent(self.now, &message, number);
-            self.note_sent_traffic(&message);
-        }
+        self.trace.sent(self.now, &message, number);
+        self.note_sent_traffic(&message);
         self.network.send(self.now, message, &self.stage, &mut self.queue, &mut self.journal);
-        #[cfg(feature = "trace")]
         for copy in number + 1..self.network.next_number() {
             self.trace.duplicated(copy, number);
         }
@@ -222,7 +203,6 @@ impl World {
     pub(super) fn save_done(&mut self, node: usize) {
         let Some(number) = self.nodes[node].disk.finish() else { return };
         let (id, last) = (self.nodes[node].id, self.nodes[node].durable().log.last());
-        #[cfg(feature = "trace")]
         self.trace.saved(self.now, id, self.nodes[node].durable());
         let check = self.checkers.saved(self.now, id, last, &self.nodes[..]);
         self.stop_unless(check);
@@ -251,15 +231,12 @@ impl World {
 
     fn apply_entry(&mut self, node: usize, index: Index, entry_term: Term, payload: &Payload) -> Check {
         let Node { store, applied, awaited, .. } = &mut self.nodes[node];
-        #[cfg(feature = "harm")]
         let digest_before = store.digest();
         store.apply(payload, self.options.sessions);
         *applied = index;
-        #[cfg(feature = "trace")]
         self.trace.applied(self.now, raft_core::ServerId(node as u32 + 1), index, entry_term, store.digest());
         self.history.applied(self.now, index, entry_term, payload);
         let awaited = awaited.remove(&index);
-        #[cfg(feature = "harm")]
         self.judge_applied(node, index, payload, digest_before);
         if let Some(awaited) = awaited {
             return self.answer_awaited(node, index, entry_term, payload, awaited);
@@ -276,9 +253,7 @@ impl World {
         }
         self.nodes[node].store = restored.unwrap_or_default();
         self.nodes[node].applied = last_included.index;
-        #[cfg(feature = "harm")]
         self.tell_harm_judge(|judge, now| judge.restored(now, server, last_included.index));
-        #[cfg(feature = "trace")]
         self.trace.restored(self.now, server, last_included.index, self.nodes[node].store.digest());
         self.fail_pending_requests(node, last_included.index);
     }
@@ -291,9 +266,7 @@ impl World {
         *awaited = waiting;
         for &Awaited { client, asked, .. } in told.values() {
             if client == DIRECT {
-                #[cfg(feature = "trace")]
-                self.trace.ended(self.now, (client, asked.sequence));
-                self.history.ended((client, asked.sequence));
+                self.end_request((client, asked.sequence));
                 continue;
             }
             let answer = Answer::Unknown;

@@ -13,9 +13,9 @@ use crate::checkers::linearizability::OperationKind;
 use crate::format::value::invalid_field;
 use crate::scenario::input::Input;
 use crate::scenario::{Scenario, ScenarioError};
+use crate::trace_format::event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 use crate::util::kv_store::Wanted;
 use crate::world::World;
-use crate::world::trace_event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 
 /// What was written down of a server last.
 #[derive(Debug, Default)]
@@ -128,13 +128,11 @@ pub(crate) struct Was {
 
 impl Tracer {
     /// A tracer for servers outside a world.
-    #[cfg(feature = "cluster")]
     pub(crate) fn switched_on() -> Self {
         Self { on: true, ..Self::default() }
     }
 
     /// Takes the events since the last call.
-    #[cfg(feature = "cluster")]
     pub(crate) fn take_events(&mut self) -> Vec<TraceEvent> {
         self.lines.drain(..).map(|line| line.fact).collect()
     }

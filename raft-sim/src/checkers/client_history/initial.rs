@@ -52,7 +52,6 @@ impl ClientHistory {
     }
 
     /// Starts each key with an unknown value. Any entry of the logs may take effect later, or never.
-    #[cfg(feature = "trace")]
     pub(crate) fn with_unknown_values(servers: &[Beginning], limits: Limits) -> Self {
         let mut history = Self { values_unknown: true, ..Self::new(limits) };
         let mut seen = std::collections::BTreeSet::new();

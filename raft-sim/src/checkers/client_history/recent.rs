@@ -73,15 +73,12 @@ pub enum RequestMessage {
 pub(crate) struct RecentRequests {
     pub(crate) list: Vec<UserRequest>,
     /// Set by a figure, which draws every answer and removes the finished requests itself.
-    #[cfg(feature = "figure")]
     pub(crate) keeps_all: bool,
 }
 
 impl RecentRequests {
     pub(crate) fn asked(&mut self, now: Time, which: Which, server: ServerId, text: &str, reads: bool) {
-        let is_full = self.list.len() == KEPT;
-        #[cfg(feature = "figure")]
-        let is_full = is_full && !self.keeps_all;
+        let is_full = self.list.len() == KEPT && !self.keeps_all;
         if is_full {
             self.list.remove(0);
         }

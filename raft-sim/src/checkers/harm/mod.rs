@@ -60,7 +60,6 @@ pub(crate) struct HarmJudge {
 
 /// The text of a command.
 pub(crate) fn command_text(command: &Command) -> String {
-    #[cfg(feature = "trace")]
     if let Some(text) = crate::util::plain_command::text_of(command) {
         return text.to_owned();
     }

@@ -12,7 +12,6 @@ pub(crate) enum Appends {
     /// It replaces a value that would exceed [`VALUE_BYTES_MAX`], as in the simulator's store.
     Wrap,
     /// It always extends the value.
-    #[cfg_attr(not(feature = "trace"), allow(dead_code))]
     Grow,
 }
 

@@ -33,7 +33,6 @@ pub(super) struct Counters {
     /// The highest committed index, and when it last rose.
     committed: Index,
     committed_at: Time,
-    #[cfg(feature = "lesson")]
     pub(super) step: super::lesson_values::StepContext,
 }
 

@@ -4,7 +4,6 @@ use raft_core::{EntryId, Index, Log, Role, Server, ServerId};
 use serde::Serialize;
 
 use super::counters::Counters;
-#[cfg(feature = "lesson")]
 use super::lesson_values::{RunValue, Scope, ServerValue};
 use super::lookup::{NumberLookup, log_of, value_at};
 use super::parse::{self, Parsed};
@@ -51,7 +50,6 @@ pub(super) enum Text {
     ValueAt(Which, Box<Part>),
     /// The value of a key in the state machine.
     Value(Which, String),
-    #[cfg(feature = "lesson")]
     LastRead,
 }
 
@@ -63,9 +61,7 @@ pub(super) enum Part {
     Server(Which),
     OfServer(Which, Field),
     Lookup(Which, NumberLookup, Box<Self>),
-    #[cfg(feature = "lesson")]
     LessonRun(RunValue, Box<Self>),
-    #[cfg(feature = "lesson")]
     LessonServer(Which, ServerValue, Box<Self>),
     SameText(Text, Text),
     /// Whether this property is violated; without one, whether any is.
@@ -212,19 +208,11 @@ impl Expression {
     /// # Errors
     /// If the text is invalid. The error gives the character position and what is expected there.
     pub fn parse(text: &str) -> Result<Self, Box<FieldError>> {
-        Self::parse_in(
-            text,
-            #[cfg(feature = "lesson")]
-            Scope::Search,
-        )
+        Self::parse_in(text, Scope::Search)
     }
 
-    pub(crate) fn parse_in(text: &str, #[cfg(feature = "lesson")] scope: Scope) -> Result<Self, Box<FieldError>> {
-        let Parsed { text, condition, operands, servers_named } = parse::parse(
-            text,
-            #[cfg(feature = "lesson")]
-            scope,
-        )?;
+    pub(crate) fn parse_in(text: &str, scope: Scope) -> Result<Self, Box<FieldError>> {
+        let Parsed { text, condition, operands, servers_named } = parse::parse(text, scope)?;
         Ok(Self { text, condition: condition.into(), operands: operands.into(), servers_named })
     }
 
@@ -255,14 +243,12 @@ impl Expression {
     }
 
     /// The first part that makes it false, with `server` as in [`holds_for`](Self::holds_for).
-    #[cfg(feature = "lesson")]
     pub(super) fn unmet_for(&self, world: &World, seen: &Counters, server: ServerId) -> Option<super::Unmet> {
         let scene = Scene { world, seen };
         scene.unmet(&self.condition, true, [server; EACH_MAX]).map(|unmet| scene.or_crash(unmet))
     }
 
     /// An estimate of the number of operations in one evaluation.
-    #[cfg(feature = "lesson")]
     pub(crate) fn cost(&self, world: &World) -> u64 {
         self.condition.cost(world)
     }
@@ -298,7 +284,6 @@ impl Text {
     pub(super) fn value(&self, scene: &Scene<'_>, each: [ServerId; EACH_MAX]) -> Option<String> {
         match self {
             Self::Literal(text) => text.clone(),
-            #[cfg(feature = "lesson")]
             Self::LastRead => scene.world.last_read.clone(),
             Self::ValueAt(which, index) => value_at(scene.node(which.server(each))?, index.value(scene, each)),
             Self::Value(which, key) => scene.node(which.server(each))?.store().value(key).map(str::to_owned),
@@ -307,7 +292,6 @@ impl Text {
 }
 
 impl Part {
-    #[cfg(feature = "lesson")]
     fn cost(&self, world: &World) -> u64 {
         let servers = world.nodes.len() as u64;
         let of_text = |text: &Text| if let Text::ValueAt(_, index) = text { index.cost(world) } else { 1 };
@@ -333,11 +317,9 @@ impl Part {
                 let argument = argument.value(scene, each);
                 scene.node(server(which)).and_then(|node| lookup.of(node, argument)).map_or(0, number)
             }
-            #[cfg(feature = "lesson")]
             Self::LessonRun(value, argument) => {
                 number(value.of(scene.world, &scene.seen.step, argument.value(scene, each)))
             }
-            #[cfg(feature = "lesson")]
             Self::LessonServer(which, value, argument) => {
                 value.of(scene.world, server(*which), argument.value(scene, each)).map_or(0, number)
             }

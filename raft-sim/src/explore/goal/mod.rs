@@ -2,12 +2,10 @@
 
 mod counters;
 mod expression;
-#[cfg(feature = "lesson")]
 pub(crate) mod lesson_values;
 pub(crate) mod lookup;
 mod parse;
 mod replay;
-#[cfg(feature = "lesson")]
 pub(crate) mod unmet;
 
 use std::fmt;
@@ -21,7 +19,6 @@ use crate::world::World;
 use counters::Counters;
 pub use expression::{Expression, Operand};
 pub use replay::Replay;
-#[cfg(feature = "lesson")]
 pub use unmet::{Reading, Unmet};
 
 /// What a search looks for.

@@ -1,12 +1,10 @@
 //! Reading an expression: strictly, each error with its place.
 
-#[cfg(feature = "lesson")]
 mod lesson;
 
 use raft_core::ServerId;
 
 use super::expression::{EACH_MAX, Expression, FIELDS, FOLDS, Fold, Operator, Part, QUANTITIES, Text, Typed, Which};
-#[cfg(feature = "lesson")]
 use super::lesson_values::Scope;
 use super::lookup::{LOOKUPS, Lookup};
 use crate::checkers::Property;
@@ -21,7 +19,7 @@ pub(super) struct Parsed {
     pub(super) servers_named: u32,
 }
 
-pub(super) fn parse(text: &str, #[cfg(feature = "lesson")] scope: Scope) -> Result<Parsed, Box<FieldError>> {
+pub(super) fn parse(text: &str, scope: Scope) -> Result<Parsed, Box<FieldError>> {
     let length = text.chars().count();
     if length > Expression::CHARS_MAX {
         let expected = format!("at most {}", Expression::CHARS_MAX);
@@ -34,10 +32,8 @@ pub(super) fn parse(text: &str, #[cfg(feature = "lesson")] scope: Scope) -> Resu
         each: Vec::new(),
         operands: Vec::new(),
         servers_named: 0,
-        #[cfg(feature = "lesson")]
         scope,
     };
-    #[cfg(feature = "lesson")]
     parser.each.extend(matches!(scope, Scope::Lesson { server: true, .. }).then_some("S"));
     let condition = parser.either()?.truth()?;
     if parser.here().what != What::End {
@@ -181,7 +177,6 @@ struct Parser<'a> {
     each: Vec<&'a str>,
     operands: Vec<(String, Typed)>,
     servers_named: u32,
-    #[cfg(feature = "lesson")]
     scope: Scope,
 }
 
@@ -368,7 +363,6 @@ impl<'a> Parser<'a> {
 
     fn what_may_begin(&self) -> Box<FieldError> {
         let (quantities, folds) = (names(QUANTITIES), names(FOLDS));
-        #[cfg(feature = "lesson")]
         let quantities = quantities + &self.lesson_names(false);
         self.wrong(&format!("a number, a server such as S1, one of {quantities}, {folds}, not, violated, a text in quotes, none, or a parenthesis"))
     }
@@ -378,7 +372,6 @@ impl<'a> Parser<'a> {
             self.next += 1;
             return Ok(Typed::Number(Part::Of(quantity)));
         }
-        #[cfg(feature = "lesson")]
         if let Some(value) = self.lesson_run_value()? {
             return Ok(value);
         }
@@ -405,14 +398,12 @@ impl<'a> Parser<'a> {
         if let Some(&(_, lookup)) = LOOKUPS.iter().find(|(name, _)| self.takes(name)) {
             return self.parenthesized(|parser| parser.lookup(which, lookup));
         }
-        #[cfg(feature = "lesson")]
         if let Some(value) = self.lesson_server_value(which)? {
             return Ok(value);
         }
         let field = FIELDS.iter().find(|(name, _)| *name == self.here().text);
         let Some(&(_, field)) = field else {
             let expected = format!("one of {}, {}", names(FIELDS), names(LOOKUPS));
-            #[cfg(feature = "lesson")]
             let expected = expected + &self.lesson_names(true);
             return Err(self.wrong(&expected));
         };

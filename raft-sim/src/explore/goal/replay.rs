@@ -4,10 +4,10 @@ use raft_core::Time;
 
 use super::counters::Counters;
 use super::expression::{Expression, Operand};
-#[cfg(feature = "lesson")]
 use super::lesson_values::StepContext;
 use crate::history::Moment;
 use crate::scenario::input::TimedInput;
+use crate::scenario::input_error::InputError;
 use crate::scenario::{Scenario, ScenarioError};
 use crate::world::{World, in_order};
 
@@ -94,9 +94,7 @@ impl Replay {
         if let Some(timed) = self.inputs.pop_if(is_due) {
             world.pass_to(Time(timed.at_us));
             // As in any run of a scenario, a refused input changes nothing.
-            let _result = world.act(&timed.input);
-            #[cfg(feature = "lesson")]
-            if let Err(crate::scenario::input_error::InputError::Refused { .. }) = _result {
+            if let Err(InputError::Refused { .. }) = world.act(&timed.input) {
                 self.seen.step.refused += 1;
             }
         } else if before_event.is_none() || !world.step_event() {
@@ -108,7 +106,6 @@ impl Replay {
     }
 }
 
-#[cfg(feature = "lesson")]
 impl Replay {
     /// Replaces the remaining inputs with these sorted ones.
     pub(crate) fn set_inputs(&mut self, inputs: &[TimedInput]) {

@@ -7,9 +7,9 @@ use raft_core::{Role, Server, ServerId};
 use super::moves::{Move, Run, Servers, Trigger};
 use crate::explore::action::MessageSignature;
 use crate::explore::config::SearchConfig;
-use crate::explore::rng::Rng;
 use crate::net::InFlight;
 use crate::scenario::MILLION;
+use crate::util::rng::Rng;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Class {

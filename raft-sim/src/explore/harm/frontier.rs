@@ -8,9 +8,9 @@ use raft_core::{Log, Server};
 use super::moves::Run;
 use crate::checkers::harm::{Harm, Severity};
 use crate::explore::coverage::abstract_state;
-use crate::explore::rng::Rng;
 use crate::scenario::MILLION;
 use crate::util::fingerprint::Fingerprint;
+use crate::util::rng::Rng;
 use crate::world::World;
 use crate::world::node::Node;
 

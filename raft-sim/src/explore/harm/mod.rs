@@ -18,10 +18,10 @@ mod undelivered;
 use std::sync::Arc;
 
 use super::config::SearchConfig;
-use super::rng::Rng;
 use super::search::Search;
 use crate::checkers::harm::{Harm, Severity};
 use crate::scenario::ScenarioError;
+use crate::util::rng::Rng;
 use choice::{Chooser, LateCounts};
 use frontier::Frontier;
 use moves::{Move, Run};

@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use super::answer::{HistoryAnswer, solve_history};
-use crate::explore::rng::Rng;
+use crate::util::rng::Rng;
 
 const CLIENTS: usize = 3;
 const WRITES: usize = 3;

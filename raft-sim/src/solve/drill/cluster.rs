@@ -3,8 +3,8 @@
 //! S1 takes part in the first terms. Afterwards the others need none of its votes or copies, so the run stays valid
 //! whichever requests reach S1.
 
-use crate::explore::rng::Rng;
 use crate::solve::server::{Action, ServerRole, ServerState};
+use crate::util::rng::Rng;
 
 pub(super) const SERVERS: usize = 5;
 const MAJORITY: usize = SERVERS / 2 + 1;

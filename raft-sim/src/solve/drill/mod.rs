@@ -17,7 +17,7 @@ use raft_core::RuleSet;
 use serde::Serialize;
 
 use super::server::{Action, ServerRole, ServerState};
-use crate::explore::rng::Rng;
+use crate::util::rng::Rng;
 use cluster::{Cluster, Request};
 pub use round::{GameRound, Mistake, Part, Response};
 pub use topic::Topic;

@@ -3,8 +3,8 @@
 use serde::Serialize;
 
 use super::cluster::log_end;
-use crate::explore::rng::Rng;
 use crate::solve::server::{Action, ServerState};
+use crate::util::rng::Rng;
 
 /// The point of a round.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]

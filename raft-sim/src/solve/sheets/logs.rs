@@ -5,10 +5,10 @@ use std::collections::BTreeSet;
 use raft_core::ServerId;
 
 use super::{Kind, sequence};
-use crate::explore::rng::Rng;
 use crate::solve::exercises::{CHANGES, Case, SERVERS, can_win};
 use crate::solve::logs::{Log, id, shared};
 use crate::solve::{Exercise, Row, solve};
+use crate::util::rng::Rng;
 
 const WINNERS_MAX: usize = 4;
 const OUTAGES_TRIED: usize = 20;

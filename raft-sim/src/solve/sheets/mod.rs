@@ -18,7 +18,7 @@ pub use logs::{LogsExercise, logs_exercises};
 pub use server::{PlayedCase, ServerExercise, server_exercises};
 pub use survival::fate_reasons;
 
-use crate::explore::rng::Rng;
+use crate::util::rng::Rng;
 
 /// The numbers are the epochs of the random numbers, after those of the quizzes.
 #[derive(Clone, Copy)]

@@ -6,10 +6,10 @@ use raft_core::RuleSet;
 use serde::Serialize;
 
 use super::{Kind, sequence};
-use crate::explore::rng::Rng;
 use crate::solve::drill::{Game, GameRound, Topic};
 use crate::solve::exercises::SERVERS;
 use crate::solve::server::{Action, Case, PlayedStep, ServerRole, ServerState};
+use crate::util::rng::Rng;
 
 /// Messages to S1, with their results.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]

@@ -5,8 +5,8 @@ use raft_core::Time;
 use super::{Taken, TraceChecker};
 use crate::checkers::linearizability::OperationKind;
 use crate::format::value::invalid_field;
+use crate::trace_format::event::TraceEvent;
 use crate::util::kv_store::Wanted;
-use crate::world::trace_event::TraceEvent;
 
 impl TraceChecker {
     pub(super) fn client(&mut self, line: u64, now: Time, fact: TraceEvent) -> Taken {

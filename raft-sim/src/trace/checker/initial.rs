@@ -5,8 +5,8 @@ use raft_core::{Configuration, Durable, EntryId, Log, ServerId, Snapshot, StartR
 use super::super::server_states::{ServerRole, ServerState};
 use super::TraceChecker;
 use crate::scenario::initial_state::Beginning;
+use crate::trace_format::event::Begin;
 use crate::util::index_of;
-use crate::world::trace_event::Begin;
 
 impl TraceChecker {
     pub(super) fn begin(&mut self, id: ServerId, begin: &Begin, line: u64) {

@@ -112,7 +112,7 @@ impl TraceChecker {
         } else {
             // The entries that this line commits are still looked up in the server's log.
             self.ask(|checkers, disks| {
-                checkers.told_commit(now, server, index, from, &Committing { disks, last, index })
+                checkers.traced_commit(now, server, index, from, &Committing { disks, last, index })
             })
         };
         match violated(&check) {
@@ -127,7 +127,7 @@ impl TraceChecker {
             }
             Some(Property::CommittedIsDurable) => {
                 self.look(line, check);
-                check = self.checkers.told_commit_without_quorum(now, server, index);
+                check = self.checkers.traced_commit_without_quorum(now, server, index);
             }
             Some(Property::LeaderCompleteness) => {}
             Some(cause @ Property::StateMachineSafety) if index <= self.moments.forest.id(last).index => {

@@ -59,7 +59,6 @@ impl WrongSteps {
     }
 
     /// Adds a step that the events do not show, after the last event.
-    #[cfg(feature = "hosted")]
     pub(crate) fn add(&mut self, step: WrongStep) {
         self.steps.push(step);
     }
@@ -145,7 +144,6 @@ impl WrongSteps {
     }
 
     /// Whether two logs are known to have the same entry at an index.
-    #[cfg(feature = "hosted")]
     pub(crate) fn logs_match(&self, servers: [ServerId; 2], index: Index) -> bool {
         let [one, other] = servers.map(|server| self.rules.term_at(server, index));
         one.is_some() && one == other

@@ -12,10 +12,8 @@ use std::mem::discriminant;
 use raft_core::{EntryId, Index, ServerId, Term, Time};
 use serde::Serialize;
 
-#[cfg(feature = "hosted")]
 pub(crate) use choice::{Effect, Reach, Waiting};
 pub(crate) use list::{Aside, WrongSteps};
-#[cfg(feature = "hosted")]
 pub(crate) use wrong_step::{Consequence, Fault, Span, WrongStep};
 
 use super::{Event, Header, Trace};

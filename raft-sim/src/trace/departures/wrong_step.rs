@@ -27,13 +27,11 @@ pub(crate) enum Fault {
     /// An answer of success up to an entry that the log lacks. Another field of the reply may limit that claim.
     Unstored(Index),
     /// A hosted program has seen it in its messages. `number` finds it among the lapses; alike ones have one `rule`.
-    #[cfg(feature = "hosted")]
     Lapse { number: usize, rule: usize },
 }
 
 /// A failure that a wrong step can lead to.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-#[cfg_attr(not(feature = "hosted"), allow(dead_code))] // Only hosted runs have stalls.
 pub(crate) enum Consequence {
     /// Two votes or two leaders in a term.
     TwoLeaders,
@@ -105,7 +103,6 @@ impl WrongStep {
         let kind = match self.fault {
             Fault::Departure(kind) => kind,
             Fault::Unstored(index) => DepartureKind::FalseAcknowledgement { index },
-            #[cfg(feature = "hosted")]
             Fault::Lapse { .. } => return None,
         };
         Some(Departure { position: self.position, at: self.at, server: self.server, kind })
@@ -131,7 +128,6 @@ impl Fault {
         match (self, other) {
             (Self::Departure(one), Self::Departure(other)) => one.is_like(other),
             (Self::Unstored(_), Self::Unstored(_)) => true,
-            #[cfg(feature = "hosted")]
             (Self::Lapse { rule: one, .. }, Self::Lapse { rule: other, .. }) => one == other,
             _ => false,
         }

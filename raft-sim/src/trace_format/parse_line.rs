@@ -4,16 +4,17 @@ use std::sync::Arc;
 
 use raft_core::{Configuration, Entry, EntryId, Index, Payload, ServerId, Term, Time};
 
+use super::KINDS;
 use super::format_line::VERSION;
-use super::{KINDS, command_of};
 use crate::checkers::ConfigurationFrom;
 use crate::checkers::linearizability::OperationKind;
 use crate::format::value::{Blank, FieldError, Object, Read, ValueTree, invalid_field, one_named, one_of};
+use crate::trace_format::event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
 use crate::util::kv_store::Operation;
-use crate::world::trace_event::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
+use crate::util::plain_command::command_of;
 
 /// The names of all events.
-pub(super) const EVENTS: &[&str] = &[
+pub(crate) const EVENTS: &[&str] = &[
     "begin",
     "join",
     "term",
@@ -42,7 +43,7 @@ pub(super) const EVENTS: &[&str] = &[
 ];
 
 impl Header {
-    /// Parses the first line. `configuration_from` is validated, but only a [`Reader`](super::Reader) keeps it.
+    /// Parses the first line. `configuration_from` is validated, but only a `trace::Reader` keeps it.
     ///
     /// # Errors
     /// If a field is invalid. The error names the field, the value found and the value expected.
@@ -51,7 +52,7 @@ impl Header {
     }
 
     /// The header, and when a configuration takes effect.
-    pub(super) fn with_configuration_from(tree: ValueTree) -> Result<(Self, ConfigurationFrom), Box<FieldError>> {
+    pub(crate) fn with_configuration_from(tree: ValueTree) -> Result<(Self, ConfigurationFrom), Box<FieldError>> {
         let mut object = Object::of(tree);
         let version: u64 = object.need("raft_trace");
         if version != VERSION {

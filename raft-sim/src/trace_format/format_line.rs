@@ -4,10 +4,10 @@ use std::fmt::Write;
 
 use raft_core::{Configuration, Entry, EntryId, Payload, ServerId};
 
-use super::text_of;
 use crate::checkers::linearizability::OperationKind;
+use crate::trace_format::event::{Header, Line, OnDisk, TraceEvent};
 use crate::util::kv_store::Operation;
-use crate::world::trace_event::{Header, Line, OnDisk, TraceEvent};
+use crate::util::plain_command::text_of;
 
 /// The version that is written unless a trace needs the additions of version 2.
 pub const VERSION: u64 = 1;
@@ -19,7 +19,7 @@ impl Header {
         self.json(VERSION).end()
     }
 
-    pub(super) fn json(&self, version: u64) -> Json {
+    pub(crate) fn json(&self, version: u64) -> Json {
         let mut json = Json::new();
         json.number("raft_trace", version);
         json.number("servers", self.servers.into());
@@ -55,14 +55,14 @@ impl Line {
 }
 
 /// An object that is being written.
-pub(super) struct Json(String);
+pub(crate) struct Json(String);
 
 impl Json {
-    pub(super) fn new() -> Self {
+    pub(crate) fn new() -> Self {
         Self("{".to_owned())
     }
 
-    pub(super) fn end(mut self) -> String {
+    pub(crate) fn end(mut self) -> String {
         self.0.push('}');
         self.0
     }
@@ -73,7 +73,7 @@ impl Json {
         }
     }
 
-    pub(super) fn key(&mut self, name: &str) {
+    pub(crate) fn key(&mut self, name: &str) {
         self.separate();
         // Writing to a text does not fail.
         let _ = write!(self.0, "\"{name}\":");
@@ -83,39 +83,39 @@ impl Json {
         let _ = write!(self.0, "{number}");
     }
 
-    pub(super) fn quoted(&mut self, text: &str) {
+    pub(crate) fn quoted(&mut self, text: &str) {
         // A text can always be written.
         self.0 += &serde_json::to_string(text).unwrap_or_default();
     }
 
-    pub(super) fn number(&mut self, name: &str, number: u64) {
+    pub(crate) fn number(&mut self, name: &str, number: u64) {
         self.key(name);
         self.plain(number);
     }
 
-    pub(super) fn text(&mut self, name: &str, text: &str) {
+    pub(crate) fn text(&mut self, name: &str, text: &str) {
         self.key(name);
         self.quoted(text);
     }
 
-    pub(super) fn truth(&mut self, name: &str, truth: bool) {
+    pub(crate) fn truth(&mut self, name: &str, truth: bool) {
         self.key(name);
         self.0 += if truth { "true" } else { "false" };
     }
 
-    pub(super) fn given(&mut self, name: &str, number: Option<u64>) {
+    pub(crate) fn given(&mut self, name: &str, number: Option<u64>) {
         if let Some(number) = number {
             self.number(name, number);
         }
     }
 
-    pub(super) fn given_text(&mut self, name: &str, text: Option<&str>) {
+    pub(crate) fn given_text(&mut self, name: &str, text: Option<&str>) {
         if let Some(text) = text {
             self.text(name, text);
         }
     }
 
-    pub(super) fn list<T>(&mut self, items: &[T], each: impl Fn(&mut Self, &T)) {
+    pub(crate) fn list<T>(&mut self, items: &[T], each: impl Fn(&mut Self, &T)) {
         self.0.push('[');
         for (at, item) in items.iter().enumerate() {
             if at > 0 {
@@ -198,7 +198,7 @@ impl Json {
         self.number("sequence", sequence);
     }
 
-    pub(super) fn fact(&mut self, fact: &TraceEvent) {
+    pub(crate) fn fact(&mut self, fact: &TraceEvent) {
         match fact {
             TraceEvent::Join(_) | TraceEvent::Candidate(_) | TraceEvent::StepDown(_) => {}
             TraceEvent::Begin(_, begin) => {
