@@ -2,7 +2,7 @@
 
 use alloc::vec::Vec;
 
-use crate::configuration::{Tally, reached_by};
+use crate::configuration::{Configuration, Tally, reached_by};
 use crate::server::Server;
 use crate::{Rule, ServerId};
 
@@ -25,19 +25,28 @@ impl Server {
     }
 }
 
+impl Configuration {
+    /// Like [`tally`](Self::tally), for a server that follows only the rules for which `follows` returns true.
+    #[must_use]
+    pub fn tally_under(&self, follows: impl Fn(Rule) -> bool, is_there: impl Fn(ServerId) -> bool) -> Tally {
+        let mut tally = self.tally(is_there);
+        if !follows(Rule::JointNeedsBothMajorities) {
+            tally.old = None;
+        }
+        if !follows(Rule::QuorumIsMoreThanHalf) {
+            tally.voters.needed = (self.voters().len() / 2).max(1);
+        }
+        tally
+    }
+}
+
 impl Server {
     /// How many of those who count are there, and how many are needed.
     pub(crate) fn tally(&self, is_there: impl Fn(ServerId) -> bool) -> Tally {
-        let mut tally = self.configuration.tally(is_there);
-        if !self.follows(Rule::JointNeedsBothMajorities) {
-            tally.old = None;
-        }
-        if !self.follows(Rule::QuorumIsMoreThanHalf) {
-            tally.voters.needed = (self.configuration.voters().len() / 2).max(1);
-        }
+        let tally = self.configuration.tally_under(|rule| self.follows(rule), is_there);
         #[cfg(feature = "quorum-sizes")]
-        if let Some(size) = self.quorum_size() {
-            (tally.voters.needed, tally.old) = (size, None);
+        if let Some(needed) = self.quorum_size() {
+            return Tally { voters: crate::Majority { needed, ..tally.voters }, old: None };
         }
         tally
     }

@@ -3,6 +3,7 @@
 use raft_core::{Configuration, Index, Rule, Server, ServerId};
 
 use super::commits::{configuration_of, log_of, snapshot_of};
+use crate::util::index_of;
 use crate::world::World;
 use crate::world::node::Node;
 
@@ -19,24 +20,23 @@ fn stored_before<'a>(world: &'a World, node: &'a Node, end: Index) -> (Index, Op
     last
 }
 
+/// The configuration by which a server counts. A crashed server has that of its disk.
+fn configuration<'a>(world: &'a World, node: &'a Node) -> Option<&'a Configuration> {
+    node.server().map(Server::configuration).or_else(|| stored_before(world, node, Index::LIMIT).1)
+}
+
 /// The sets of which a server needs a majority: the old voters, empty outside joint consensus, and the voters.
-/// A crashed server has those of its disk.
 pub(super) fn counted_by<'a>(world: &'a World, node: &'a Node) -> [&'a [ServerId]; 2] {
-    let stored = || stored_before(world, node, Index::LIMIT).1;
-    let Some(members) = node.server().map(Server::configuration).or_else(stored) else { return [&[], &[]] };
+    let Some(members) = configuration(world, node) else { return [&[], &[]] };
     let counts_old = !world.options().rules_off.contains(&Rule::JointNeedsBothMajorities);
     [members.old_voters().filter(|_| counts_old).unwrap_or_default(), members.voters()]
 }
 
 /// Whether the servers that meet a condition are a quorum for `node`.
 pub(super) fn is_quorum_for(world: &World, node: &Node, meets: &dyn Fn(&Node) -> bool) -> bool {
-    let half_suffices = world.options().rules_off.contains(&Rule::QuorumIsMoreThanHalf);
-    let is_majority = |voters: &[ServerId]| {
-        let count = world.servers().iter().filter(|peer| voters.contains(&peer.id()) && meets(peer)).count();
-        count * 2 + usize::from(half_suffices) > voters.len() && count > 0
-    };
-    let [old, voters] = counted_by(world, node);
-    is_majority(voters) && (old.is_empty() || is_majority(old))
+    let follows = |rule| !world.options().rules_off.contains(&rule);
+    let is_there = |voter| world.servers().get(index_of(voter)).is_some_and(meets);
+    configuration(world, node).is_some_and(|members| members.tally_under(follows, is_there).reached())
 }
 
 /// A voter starts elections until it knows that its removal is committed (D§4.2.2).

@@ -1,12 +1,11 @@
 //! The groups of a partitioned network, and whether each can commit (P§5.2, P§5.3, P§6).
 
-use raft_core::{Configuration, Index, ServerId, Term};
+use raft_core::ServerId;
 use serde::Serialize;
 
-use crate::net::Link;
 use crate::util::index_of;
 use crate::world::World;
-use crate::world::node::Node;
+use crate::world::connectivity::{Connections, Running};
 
 /// Servers that links join, directly or through each other, and that are cut off from all other servers.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -50,59 +49,16 @@ pub enum Outlook {
     NoMajority,
 }
 
-/// A server that is neither crashed nor paused.
-#[derive(Clone, Copy)]
-pub(crate) struct Running<'a> {
-    pub(crate) id: ServerId,
-    pub(crate) term: Term,
-    pub(crate) leads: bool,
-    pub(crate) can_start_election: bool,
-    /// In the order that decides a vote (P§5.4.1).
-    pub(crate) log_end: (Term, Index),
-    pub(crate) configuration: &'a Configuration,
-}
-
-/// The servers and links of one moment.
-pub(crate) struct Connections<'a> {
-    /// One place for each server.
-    pub(crate) servers: Vec<Option<Running<'a>>>,
-    /// Whether neither a cut nor a wall blocks the link from one server to another.
-    pub(crate) is_open: &'a dyn Fn(ServerId, ServerId) -> bool,
-    /// Whether it is open and does not lose every message.
-    pub(crate) delivers: &'a dyn Fn(ServerId, ServerId) -> bool,
-    /// Whether the servers are known to follow all rules of Raft.
-    pub(crate) is_correct: bool,
-}
-
 impl World {
     /// The groups into which cuts and walls divide the servers, in the order of their first servers. A connected cluster
     /// is one group. A link that is open in one direction, flaps or loses messages still joins its servers.
     #[must_use]
     pub fn groups(&self) -> Vec<Group> {
-        let cluster = Connections {
-            servers: self.servers().iter().map(running).collect(),
-            is_open: &|from, to| self.link(from, to).is_some_and(Link::is_open),
-            delivers: &|from, to| self.link(from, to).is_some_and(Link::delivers),
-            is_correct: self.options().rules_off.is_empty(),
-        };
-        cluster.groups()
+        self.with_connections(|connections| connections.groups())
     }
 }
 
-fn running(node: &Node) -> Option<Running<'_>> {
-    let server = node.server().filter(|_| !node.is_paused())?;
-    let last = server.log().last();
-    Some(Running {
-        id: server.id(),
-        term: server.current_term(),
-        leads: server.is_leader(),
-        can_start_election: server.can_start_election(),
-        log_end: (last.term, last.index),
-        configuration: server.configuration(),
-    })
-}
-
-impl<'a> Connections<'a> {
+impl Connections<'_> {
     pub(crate) fn groups(mut self) -> Vec<Group> {
         self.copy_leaders_logs();
         let ids = || (1..self.servers.len() as u32 + 1).map(ServerId);
@@ -146,15 +102,8 @@ impl<'a> Connections<'a> {
         }
     }
 
-    /// The other server, if it runs and messages pass in both directions. A running server is its own peer.
-    fn peer(&self, server: ServerId, other: ServerId) -> Option<Running<'a>> {
-        let peer = (*self.servers.get(index_of(other))?)?;
-        (server == other || (self.delivers)(server, other) && (self.delivers)(other, server)).then_some(peer)
-    }
-
-    /// Whether the server's peers that `agree` are a quorum of its configuration.
     fn has_quorum(&self, server: &Running<'_>, agree: &dyn Fn(Running<'_>) -> bool) -> bool {
-        server.configuration.tally(|voter| self.peer(server.id, voter).is_some_and(agree)).reached()
+        self.tally(server.id, server.configuration, agree).reached()
     }
 
     fn commits(&self, server: &Running<'_>) -> bool {

@@ -4,7 +4,7 @@ use raft_core::{RoleName, ServerId};
 
 use super::Recording;
 use crate::partition::Group;
-use crate::partition::groups::{Connections, Running};
+use crate::world::connectivity::{Connections, Running};
 
 impl Recording {
     /// Like [`World::groups`](crate::World::groups), at the viewed moment. The caller knows what a trace lacks: which links

@@ -1,11 +1,83 @@
 //! Whether a quorum of voters can communicate, which every election and every commit needs (P§5.2, P§5.3).
 
-use raft_core::{Server, ServerId, Tally};
+use raft_core::{Configuration, Index, Server, ServerId, Tally, Term};
 
 use crate::net::Link;
 use crate::util::index_of;
 use crate::world::World;
 use crate::world::node::Node;
+
+/// A server that is neither crashed nor paused.
+#[derive(Clone, Copy)]
+pub(crate) struct Running<'a> {
+    pub(crate) id: ServerId,
+    pub(crate) term: Term,
+    pub(crate) leads: bool,
+    pub(crate) can_start_election: bool,
+    /// In the order that decides a vote (P§5.4.1).
+    pub(crate) log_end: (Term, Index),
+    pub(crate) configuration: &'a Configuration,
+}
+
+/// The servers and links of one moment.
+pub(crate) struct Connections<'a> {
+    /// One place for each server.
+    pub(crate) servers: Vec<Option<Running<'a>>>,
+    /// Whether neither a cut nor a wall blocks the link from one server to another.
+    pub(crate) is_open: &'a dyn Fn(ServerId, ServerId) -> bool,
+    /// Whether it is open and does not lose every message.
+    pub(crate) delivers: &'a dyn Fn(ServerId, ServerId) -> bool,
+    /// Whether the servers are known to follow all rules of Raft.
+    pub(crate) is_correct: bool,
+}
+
+impl<'a> Running<'a> {
+    fn of(server: &'a Server) -> Self {
+        let last = server.log().last();
+        Self {
+            id: server.id(),
+            term: server.current_term(),
+            leads: server.is_leader(),
+            can_start_election: server.can_start_election(),
+            log_end: (last.term, last.index),
+            configuration: server.configuration(),
+        }
+    }
+}
+
+impl<'a> Connections<'a> {
+    /// The other server, if both run and messages pass in both directions. A running server is its own peer.
+    pub(crate) fn peer(&self, server: ServerId, other: ServerId) -> Option<Running<'a>> {
+        let running = |id| *self.servers.get(index_of(id))?;
+        let peer = running(server).and(running(other))?;
+        (server == other || (self.delivers)(server, other) && (self.delivers)(other, server)).then_some(peer)
+    }
+
+    /// Counts the voters of a configuration that are peers of `server` and `agree`.
+    pub(crate) fn tally(
+        &self,
+        server: ServerId,
+        configuration: &Configuration,
+        agree: &dyn Fn(Running<'_>) -> bool,
+    ) -> Tally {
+        configuration.tally(|voter| self.peer(server, voter).is_some_and(agree))
+    }
+
+    /// Counts the voters that a server could lead.
+    fn voters_connected_to(&self, server: Running<'a>) -> Option<Tally> {
+        // A follower's configuration may be outdated. The most up-to-date log in its reach decides an election (P§5.4.1).
+        let mut newest = server;
+        for peer in self.servers.iter().flatten() {
+            if !server.leads && self.peer(server.id, peer.id).is_some() && peer.log_end > newest.log_end {
+                newest = *peer;
+            }
+        }
+        let configuration = newest.configuration;
+        // A leader that is being removed leads until the change is committed (D§4.2.2).
+        let can_lead = server.leads || configuration.is_voter(server.id);
+        (!configuration.voters().is_empty()).then(|| self.tally(server.id, configuration, &|_| can_lead))
+    }
+}
 
 impl World {
     /// Counts the voters that the best-connected possible leader can exchange messages with, itself included.
@@ -16,14 +88,16 @@ impl World {
     #[must_use]
     pub fn connected_voters(&self) -> Option<Tally> {
         let rank = |tally: Tally| (tally.reached(), tally.voters.have + tally.old.map_or(0, |old| old.have));
-        let mut best = None;
-        for server in self.nodes.iter().filter_map(Node::server) {
-            let tally = self.voters_connected_to(server);
-            if tally.map(rank) > best.map(rank) {
-                best = tally;
+        self.with_connections(|connections| {
+            let mut best = None;
+            for server in self.nodes.iter().filter_map(Node::server) {
+                let tally = connections.voters_connected_to(Running::of(server));
+                if tally.map(rank) > best.map(rank) {
+                    best = tally;
+                }
             }
-        }
-        best
+            best
+        })
     }
 
     /// Like [`connected_voters`](Self::connected_voters), for the current [`leader`](Self::leader), if there is one.
@@ -33,23 +107,17 @@ impl World {
     }
 
     pub(crate) fn voters_connected_to(&self, server: &Server) -> Option<Tally> {
-        let is_connected = |peer: ServerId| self.can_send(server.id(), peer) && self.can_send(peer, server.id());
-        // A follower's configuration may be outdated. The most up-to-date log in its reach decides an election (P§5.4.1).
-        let log_end = |server: &Server| (server.log().last().term, server.log().last_index());
-        let mut newest = server;
-        for peer in self.nodes.iter().filter_map(Node::server) {
-            if !server.is_leader() && is_connected(peer.id()) && log_end(peer) > log_end(newest) {
-                newest = peer;
-            }
-        }
-        let configuration = newest.configuration();
-        // A leader that is being removed leads until the change is committed (D§4.2.2).
-        let can_lead = server.is_leader() || configuration.is_voter(server.id());
-        (!configuration.voters().is_empty()).then(|| configuration.tally(|voter| can_lead && is_connected(voter)))
+        self.with_connections(|connections| connections.voters_connected_to(Running::of(server)))
     }
 
-    fn can_send(&self, from: ServerId, to: ServerId) -> bool {
-        self.nodes.get(index_of(from)).is_some_and(|node| node.is_up() && !node.is_paused())
-            && (from == to || self.link(from, to).is_some_and(Link::delivers))
+    /// Passes the present servers and links to `look`.
+    pub(crate) fn with_connections<T>(&self, look: impl FnOnce(Connections<'_>) -> T) -> T {
+        let running = self.nodes.iter().map(|node| node.server().filter(|_| !node.is_paused()).map(Running::of));
+        look(Connections {
+            servers: running.collect(),
+            is_open: &|from, to| self.link(from, to).is_some_and(Link::is_open),
+            delivers: &|from, to| self.link(from, to).is_some_and(Link::delivers),
+            is_correct: self.options().rules_off.is_empty(),
+        })
     }
 }
