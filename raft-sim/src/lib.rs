@@ -1,4 +1,4 @@
-//! A deterministic simulator for [`raft_core`]: virtual time, network, disks, clients, faults and checkers.
+//! A deterministic simulator for `raft_core`: virtual time, network, disks, clients, faults and checkers.
 //!
 //! # Runs
 //!
@@ -17,7 +17,7 @@
 //!
 //! The same scenario gives a bit-identical run, natively and in WebAssembly, regardless of step sizes and event recording.
 //! Compare runs with the 64-bit [`World::fingerprint`]. No step of a run depends on floats, the order of a hash map, the
-//! system clock or a shared random stream. Every draw is a hash of its purpose ([`raft_core::random`]), so removing one
+//! system clock or a shared random stream. Every draw is a hash of its purpose (`raft_core::random`), so removing one
 //! input or message does not change unrelated draws.
 //!
 //! ```
@@ -37,76 +37,33 @@
 //! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 #![forbid(unsafe_code)]
-#![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
-mod checkers;
-#[cfg(feature = "cluster")]
-pub mod cluster;
 mod deprecated;
-pub mod explore;
-#[cfg(feature = "figure")]
-pub mod figure;
-pub mod format;
-mod history;
-#[cfg(feature = "hosted")]
-pub mod hosted;
-#[cfg(feature = "lesson")]
-pub mod lesson;
-mod net;
-pub mod partition;
-#[cfg(feature = "trace")]
-pub mod progress;
-#[cfg(feature = "trace")]
-pub mod recording;
-mod scenario;
-pub mod soak;
-#[cfg(feature = "solve")]
-pub mod solve;
-#[cfg(feature = "harm")]
-mod story;
-#[cfg(feature = "trace")]
-pub mod trace;
-mod trace_format;
-mod util;
-mod world;
 
-pub use checkers::client_history::Linearizability;
-pub use checkers::client_history::recent::{RequestMessage, RequestStatus, UserRequest};
-#[cfg(feature = "harm")]
-pub use checkers::harm::{Harm, HarmKind, Severity};
-pub use checkers::linearizability::{ClientOperation, OperationKind};
-pub use checkers::{Conclusion, Property, Violation, ViolationKind};
 pub use deprecated::*;
-pub use explore::expectations::{ExpectationResult, ExpectationStatus};
-pub use history::{
-    Aspect, BranchView, Difference, History, HistoryError, Mark, Moment, Reason, ServerDifference, Subject,
-    TimelineMark,
-};
-pub use net::clock::Clock;
-pub use net::{Fate, Flap, IN_FLIGHT_MAX, InFlight, Link, MessageInfo, SEEN_AFTER_END_US};
-pub use scenario::bookmarks::{Bookmark, Page};
-pub use scenario::client_options::{ClientLoop, ReadsBy};
-pub use scenario::file::{Expectation, ScenarioFile};
-pub use scenario::geometry::{Crossing, Position, Stage, Stops, WHOLE_WAY, Wall, crossing};
-pub use scenario::initial::{
-    Initial, InitialEntry, InitialKind, InitialMembers, InitialMessage, InitialRole, InitialRun, InitialServer,
-    InitialSnapshot,
-};
-pub use scenario::input::{Input, TimedInput, VALUE_CHARS_MAX};
-pub use scenario::input_error::{InputError, InvalidInput};
-pub use scenario::{Scenario, ScenarioError, WorldOptions, scenes};
-pub use soak::liveness::{Progress, QuietPeriod, Stall};
-pub use util::fingerprint::Fingerprint;
-pub use util::kv_store::{Operation, READ_MARK, Store, VALUE_BYTES_MAX, Wanted};
-pub use util::sorted_map::SortedMap;
-pub use world::World;
-pub use world::clients::{ANSWER_WITHIN_US, WAITING_MAX};
-pub use world::disk::Disk;
-pub use world::event_loop::Advanced;
-pub use world::inbox::BACKLOG_MAX;
-pub use world::journal::RECORDS_KEPT;
-pub use world::node::{HELD_TIMER_US_MIN, Node};
-pub use world::record::{EventKind, Loss, ReadError, Record, Retry};
+#[cfg(feature = "cluster")]
+pub use raft_sim_hosted::cluster;
+#[cfg(feature = "hosted")]
+pub use raft_sim_hosted::hosted;
+#[cfg(feature = "figure")]
+pub use raft_sim_teaching::figure;
+#[cfg(feature = "lesson")]
+pub use raft_sim_teaching::lesson;
+#[cfg(feature = "solve")]
+pub use raft_sim_teaching::solve;
 #[cfg(feature = "trace")]
-pub use world::traffic::ExcessTraffic;
-pub use world::unfinished::{RefusedInput, UnansweredRequests};
+pub use raft_sim_trace::{recording, trace};
+// By name, because a glob would also export the module `internal`.
+pub use raft_sim_world::{
+    ANSWER_WITHIN_US, Advanced, Aspect, BACKLOG_MAX, Bookmark, BranchView, ClientLoop, ClientOperation, Clock,
+    Conclusion, Crossing, Difference, Disk, EventKind, ExcessTraffic, Expectation, ExpectationResult,
+    ExpectationStatus, Fate, Fingerprint, Flap, HELD_TIMER_US_MIN, Harm, HarmKind, History, HistoryError,
+    IN_FLIGHT_MAX, InFlight, Initial, InitialEntry, InitialKind, InitialMembers, InitialMessage, InitialRole,
+    InitialRun, InitialServer, InitialSnapshot, Input, InputError, InvalidInput, Linearizability, Link, Loss, Mark,
+    MessageInfo, Moment, Node, Operation, OperationKind, Page, Position, Progress, Property, QuietPeriod, READ_MARK,
+    RECORDS_KEPT, ReadError, ReadsBy, Reason, Record, RefusedInput, RequestMessage, RequestStatus, Retry,
+    SEEN_AFTER_END_US, Scenario, ScenarioError, ScenarioFile, ServerDifference, Severity, SortedMap, Stage, Stall,
+    Stops, Store, Subject, TimedInput, TimelineMark, UnansweredRequests, UserRequest, VALUE_BYTES_MAX, VALUE_CHARS_MAX,
+    Violation, ViolationKind, WAITING_MAX, WHOLE_WAY, Wall, Wanted, World, WorldOptions, crossing, scenes,
+};
+pub use raft_sim_world::{explore, format, partition, progress, soak};

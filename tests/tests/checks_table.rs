@@ -15,7 +15,7 @@ fn root() -> &'static Path {
 
 /// What each property says: its documentation.
 fn says() -> BTreeMap<String, String> {
-    let text = std::fs::read_to_string(root().join("raft-sim/src/checkers/property.rs")).unwrap();
+    let text = std::fs::read_to_string(root().join("raft-sim/world/src/checkers/property.rs")).unwrap();
     let mut said = Vec::new();
     let mut says = BTreeMap::new();
     for line in text.lines().map(str::trim) {
@@ -93,7 +93,7 @@ fn every_property_has_its_row() {
 
 #[test]
 fn every_function_that_is_named_is_there() {
-    let folder = root().join("raft-sim/src/checkers");
+    let folder = root().join("raft-sim/world/src/checkers");
     let paths = folder.read_dir().unwrap().map(|file| file.unwrap().path()).filter(|path| path.is_file());
     let files = paths.map(|path| std::fs::read_to_string(path).unwrap());
     let source: String = files.collect();

@@ -3,27 +3,29 @@
 use std::fs::read_to_string;
 use std::path::{Path, PathBuf};
 
-/// The folders of raft-sim. Each imports only from itself and the folders after it.
-const SIM_LAYERS: &[&str] = &[
-    "cluster",
-    "figure",
-    "lesson",
-    "solve",
-    "hosted",
-    "recording",
-    "trace",
-    "explore",
-    "story",
-    "history",
-    "soak",
-    "progress",
-    "partition",
-    "world",
-    "net",
-    "checkers",
-    "scenario",
-    "format",
-    "util",
+/// The crates in raft-sim with their folders. A folder imports only from itself and the folders after it.
+const SIM_LAYERS: [(&str, &[&str]); 4] = [
+    ("teaching", &["figure", "lesson", "solve"]),
+    ("hosted", &["cluster", "hosted"]),
+    ("trace", &["recording", "trace"]),
+    (
+        "world",
+        &[
+            "explore",
+            "story",
+            "history",
+            "soak",
+            "progress",
+            "partition",
+            "world",
+            "trace_format",
+            "net",
+            "checkers",
+            "scenario",
+            "format",
+            "util",
+        ],
+    ),
 ];
 
 /// The modules of raft-core, in the same order.
@@ -37,6 +39,8 @@ const CORE_LAYERS: &[&str] = &[
 ];
 
 const LINES_MAX: usize = 600;
+/// An edit compiles its whole crate again.
+const CRATE_LINES_MAX: usize = 35_000;
 
 fn root() -> &'static Path {
     Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap()
@@ -44,14 +48,14 @@ fn root() -> &'static Path {
 
 #[test]
 fn every_test_file_is_part_of_a_test_program() {
-    for package in ["raft-node", "raft-sim", "raft-cli", "tests"].map(|name| root().join(name)) {
-        let main = read_to_string(package.join("tests/main.rs")).unwrap();
-        let manifest = read_to_string(package.join("Cargo.toml")).unwrap();
-        let paths = package.join("tests").read_dir().unwrap().map(|entry| entry.unwrap().path());
+    let of_simulator = SIM_LAYERS.map(|(name, _)| format!("raft-sim/tests/{name}"));
+    let others = ["raft-node/tests", "raft-cli/tests", "tests/tests", "tests/slow"].map(str::to_owned);
+    for folder in of_simulator.iter().chain(&others).map(|folder| root().join(folder)) {
+        let main = read_to_string(folder.join("main.rs")).unwrap();
+        let paths = folder.read_dir().unwrap().map(|entry| entry.unwrap().path());
         for path in paths.filter(|path| path.extension().is_some_and(|extension| extension == "rs")) {
             let name = path.file_stem().unwrap().to_str().unwrap();
-            let is_program = name == "main" || manifest.contains(&format!("name = \"{name}\""));
-            let listed = is_program || main.contains(&format!("mod {name};"));
+            let listed = name == "main" || main.contains(&format!("mod {name};"));
             assert!(listed, "{} never runs; add `mod {name};` to main.rs", path.display());
         }
     }
@@ -142,7 +146,7 @@ fn upward_imports(package: &str, layers: &[&str]) -> Vec<String> {
     for path in sources(&folder) {
         let relative = path.strip_prefix(&folder).unwrap().with_extension("");
         let module: Vec<_> = relative.iter().map(|part| part.to_str().unwrap()).filter(|part| *part != "mod").collect();
-        if module == ["lib"] || module == ["deprecated"] {
+        if matches!(module[..], ["lib" | "deprecated" | "internal"]) {
             continue;
         }
         let own =
@@ -161,7 +165,10 @@ fn upward_imports(package: &str, layers: &[&str]) -> Vec<String> {
 
 #[test]
 fn imports_lead_only_to_lower_layers() {
-    let found = [upward_imports("raft-sim", SIM_LAYERS), upward_imports("raft-core", CORE_LAYERS)].concat();
+    let mut found = upward_imports("raft-core", CORE_LAYERS);
+    for (name, layers) in SIM_LAYERS {
+        found.extend(upward_imports(&format!("raft-sim/{name}"), layers));
+    }
     assert!(found.is_empty(), "move the imported item down, or the importing code up:\n{}", found.join("\n"));
 }
 
@@ -171,6 +178,25 @@ fn dependents(name: &str) -> Vec<String> {
     let is_dependency = |line: &str| line.starts_with(' ') && line.split(['"', ' ']).nth(2) == Some(name);
     let packages = lock.split("[[package]]").filter(|package| package.lines().any(is_dependency));
     packages.map(|package| package.split('"').nth(1).unwrap().to_owned()).collect()
+}
+
+/// An edit in `teaching` or `hosted` then compiles no other part of the simulator.
+#[test]
+fn the_crates_of_the_simulator_form_two_branches() {
+    assert_eq!(dependents("raft-sim-teaching"), ["raft-sim"]);
+    assert_eq!(dependents("raft-sim-hosted"), ["raft-sim"]);
+    assert_eq!(dependents("raft-sim-trace"), ["raft-sim", "raft-sim-hosted"]);
+}
+
+#[test]
+fn no_crate_is_too_large() {
+    let of_simulator = SIM_LAYERS.map(|(name, _)| format!("raft-sim/{name}"));
+    let others = ["raft-core", "raft-node", "raft-cli", "raft-wasm", "xtask"].map(str::to_owned);
+    for package in of_simulator.iter().chain(&others) {
+        let files = sources(&root().join(package).join("src"));
+        let lines: usize = files.iter().map(|path| read_to_string(path).unwrap().lines().count()).sum();
+        assert!(lines <= CRATE_LINES_MAX, "{package} has {lines} lines; expected at most {CRATE_LINES_MAX}");
+    }
 }
 
 /// `cargo xtask play` compiles xtask and raft-wasm.

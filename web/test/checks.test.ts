@@ -10,7 +10,7 @@ const begun: Facts = { servers: [server, server], elections: 0, begunWithState: 
 const of = (facts: Facts, standing: PropertyStatus): string[] => propertyStatuses(facts).flatMap((one) => (one.standing === standing ? one.property : []));
 
 test('every property has the section that raft-sim gives it, and says what it takes', () => {
-  const source = readFileSync('../raft-sim/src/checkers/property.rs', 'utf8');
+  const source = readFileSync('../raft-sim/world/src/checkers/property.rs', 'utf8');
   const sections = [...source.matchAll(/^ {4}\w+ = "[^"]+", "([^"]+)";$/gm)].map(([, section]) => section);
   assert.deepEqual(Object.keys(PROPERTY_NOTES), Object.keys(PROPERTIES.list));
   assert.deepEqual(Object.values(PROPERTY_NOTES).map(([section]) => section), sections);

@@ -14,7 +14,7 @@ test('what differs is told server by server, with the index from which the logs 
 });
 
 test('everything in which servers can differ has its words', () => {
-  const source = /pub enum Aspect \{(.*?)\n\}/s.exec(readFileSync('../raft-sim/src/history/diff.rs', 'utf8'))?.[1] ?? '';
+  const source = /pub enum Aspect \{(.*?)\n\}/s.exec(readFileSync('../raft-sim/world/src/history/diff.rs', 'utf8'))?.[1] ?? '';
   const aspects = [...source.matchAll(/^ {4}(\w+),$/gm)].map(([, aspect]) => String(aspect).toLowerCase());
   assert.ok(aspects.length > 8);
   assert.deepEqual(Object.keys(BRANCHES.compare.aspects), aspects);

@@ -22,8 +22,9 @@ test("raft-sim's README lists its cargo features", () => {
 });
 
 test("the architecture lists raft-sim's folders in the order of their layers", () => {
-  const layers = matches(paragraph('tests/tests/layout.rs', 'const SIM_LAYERS'), /"(\w+)"/g);
-  assert.deepEqual(matches(paragraph('ARCHITECTURE.md', '| folder in `raft-sim/src/`'), /^\| `(\w+)\//gm), layers);
+  const lists = matches(paragraph('tests/tests/layout.rs', 'const SIM_LAYERS'), /&\[([^\]]*)\]/g);
+  const layers = matches(lists.join(), /"(\w+)"/g);
+  assert.deepEqual(matches(paragraph('ARCHITECTURE.md', '| crate | folder |'), /^\|[^|]*\| `(\w+)\//gm), layers);
 });
 
 test('the list of formats names each key that the page stores', () => {

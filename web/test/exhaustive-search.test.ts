@@ -191,13 +191,13 @@ test('what is written for a small world is what is asked, and what cannot be is 
 
 test('the limits of the fields are those of raft-sim and raft-wasm', () => {
   const read = (path: string): string => readFileSync(`../${path}`, 'utf8');
-  const world = read('raft-sim/src/explore/small_world.rs');
+  const world = read('raft-sim/world/src/explore/small_world.rs');
   const of = (name: string): number[] => (new RegExp(`check_range\\("${name}", [^,]+, (\\d+), (\\d+)\\)`).exec(world) ?? []).slice(1).map(Number);
   assert.deepEqual([of('terms'), of('crashes'), of('duplicates')], [LIMITS.terms, LIMITS.crashes, LIMITS.duplicates]);
   assert.match(world, /check_range\("writes", self\.writes\.into\(\), 0, \(8 - self\.terms\)\.into\(\)\)/);
   assert.match(world, new RegExp(`DEPTH_MAX: u32 = ${LIMITS.depth[1]};`));
   assert.match(world, new RegExp(`contains\\(&Rule::MatchStartsAtZero\\)`));
-  assert.match(read('raft-sim/src/explore/state_hash.rs'), new RegExp(`SERVERS_MAX: usize = ${LIMITS.servers[1]};`));
+  assert.match(read('raft-sim/world/src/explore/state_hash.rs'), new RegExp(`SERVERS_MAX: usize = ${LIMITS.servers[1]};`));
   assert.match(read('raft-wasm/src/explore.rs'), new RegExp(`MEMORY_MAX: u64 = ${LIMITS.memory[1]}_000_000;`));
 });
 

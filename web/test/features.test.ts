@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { changedSize, ON_BY_DEFAULT, type Size, SIZES } from '../src/engine/raft-options';
 import { FEATURES } from '../src/i18n/en/features';
 
-const SIM = readFileSync('../raft-sim/src/scenario/mod.rs', 'utf8');
+const SIM = readFileSync('../raft-sim/world/src/scenario/mod.rs', 'utf8');
 const CORE = readFileSync('../raft-core/src/options.rs', 'utf8');
 const NAMED: Readonly<Record<string, number>> = { HOUR_US: 3_600_000_000, 'MILLION.into()': 1_000_000, '1 << 16': 1 << 16, '1 << 20': 1 << 20, timeout_min: 1_000, 'Self::CLIENTS_MAX.into()': 200 };
 const value = (text: string): number => NAMED[text] ?? Number(text.replaceAll('_', ''));

@@ -5,7 +5,7 @@ import { PROPERTIES } from '../src/i18n/en/properties';
 import { propertySays } from '../src/engine/properties';
 
 test('every property that is checked has its name and its words', () => {
-  const source = readFileSync('../raft-sim/src/checkers/property.rs', 'utf8');
+  const source = readFileSync('../raft-sim/world/src/checkers/property.rs', 'utf8');
   const checked = [...source.matchAll(/^ {4}(\w+) = "([^"]+)", "[^"]+";$/gm)].map(([, property, name]) => [
     String(property).replace(/(?<!^)[A-Z]/g, '_$&').toLowerCase(),
     name,

@@ -5,7 +5,7 @@ import type { ViolationKind } from '../src/engine-data';
 import type { ViolationFacts } from '../src/i18n/engine-values';
 import type { ClientOperation } from '../src/raft-playground';
 
-const source = readFileSync('../raft-sim/src/checkers/violation_kind.rs', 'utf8').replace(/\\\r?\n\s*/g, '');
+const source = readFileSync('../raft-sim/world/src/checkers/violation_kind.rs', 'utf8').replace(/\\\r?\n\s*/g, '');
 const ROW = /(\w+) \{([^{}]+)\} = \(\s*"([^"]+)",\s*"([^"]+)"/g;
 
 type Sample = ViolationFacts & { details: ViolationKind; text: string; english: string };

@@ -221,7 +221,7 @@ test('what is written in the form is what is asked, and what cannot be is named'
   assert.deepEqual((wrong({ servers: '5', seconds: '600' }) as { forMs: number; ask: SearchRequest }).ask.servers, 5);
 });
 
-const engine = (path: string): string => readFileSync(`../raft-sim/src/explore/goal/${path}`, 'utf8');
+const engine = (path: string): string => readFileSync(`../raft-sim/world/src/explore/goal/${path}`, 'utf8');
 
 test('the scenes that are ready are those of raft-sim, by its names and in its words', () => {
   const source = engine('mod.rs').replace(/\\\n\s*/g, '');

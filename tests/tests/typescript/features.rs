@@ -8,14 +8,14 @@ pub(super) const TARGETS: &[Target] = &[HOSTED, INTERPRETERS, WHATIF, FIGURE, RE
 const HOSTED: Target = Target {
     file: "web/src/engine/hosted/types.ts",
     types: &[
-        ("raft-sim/src/hosted/program.rs", Internal, "Command"),
+        ("raft-sim/hosted/src/hosted/program.rs", Internal, "Command"),
         // The page fills these in step by step.
-        ("raft-sim/src/hosted/program.rs", Output, "Report Outgoing"),
-        ("raft-sim/src/hosted/search.rs", Internal, "Search=SearchSettings"),
-        ("raft-sim/src/hosted/schedule.rs", Internal, "Schedule TimedAction Action"),
-        ("raft-sim/src/hosted/failure.rs", Internal, "Failure Symptom"),
-        ("raft-sim/src/hosted/journal.rs", Internal, "ShownLine=Line"),
-        ("raft-sim/src/hosted/harm.rs", Internal, "HarmSearch"),
+        ("raft-sim/hosted/src/hosted/program.rs", Output, "Report Outgoing"),
+        ("raft-sim/hosted/src/hosted/search.rs", Internal, "Search=SearchSettings"),
+        ("raft-sim/hosted/src/hosted/schedule.rs", Internal, "Schedule TimedAction Action"),
+        ("raft-sim/hosted/src/hosted/failure.rs", Internal, "Failure Symptom"),
+        ("raft-sim/hosted/src/hosted/journal.rs", Internal, "ShownLine=Line"),
+        ("raft-sim/hosted/src/hosted/harm.rs", Internal, "HarmSearch"),
         ("raft-wasm/src/hosted.rs", Internal, "OutcomeView=Outcome WiringView"),
     ],
     fields: &[
@@ -36,9 +36,9 @@ const HOSTED: Target = Target {
 const INTERPRETERS: Target = Target {
     file: "web/src/engine/interpreters/types.ts",
     types: &[
-        ("raft-sim/src/hosted/handlers/lines.rs", Internal, "StepNote Change Mark"),
-        ("raft-sim/src/hosted/workshop/notes.rs", Internal, "PassNote"),
-        ("raft-sim/src/hosted/handlers/error_detail.rs", Internal, "ErrorDetail"),
+        ("raft-sim/hosted/src/hosted/handlers/lines.rs", Internal, "StepNote Change Mark"),
+        ("raft-sim/hosted/src/hosted/workshop/notes.rs", Internal, "PassNote"),
+        ("raft-sim/hosted/src/hosted/handlers/error_detail.rs", Internal, "ErrorDetail"),
         ("raft-wasm/src/workshop.rs", Internal, "StageOutline TestRun"),
     ],
     fields: &[
@@ -50,9 +50,9 @@ const INTERPRETERS: Target = Target {
 const WHATIF: Target = Target {
     file: "web/src/engine/whatif/types.ts",
     types: &[
-        ("raft-sim/src/hosted/whatif/story.rs", Internal, "Story Step MessageKey Measure"),
-        ("raft-sim/src/hosted/whatif/ending.rs", Internal, "Verdict Ending"),
-        ("raft-sim/src/hosted/whatif/mod.rs", Internal, "Comparison Side Difference RanLine Findings Doubt"),
+        ("raft-sim/hosted/src/hosted/whatif/story.rs", Internal, "Story Step MessageKey Measure"),
+        ("raft-sim/hosted/src/hosted/whatif/ending.rs", Internal, "Verdict Ending"),
+        ("raft-sim/hosted/src/hosted/whatif/mod.rs", Internal, "Comparison Side Difference RanLine Findings Doubt"),
     ],
     fields: &[
         // Rust holds these as JSON values.
@@ -67,13 +67,13 @@ const WHATIF: Target = Target {
 const FIGURE: Target = Target {
     file: "web/src/figure/data.ts",
     types: &[
-        ("raft-sim/src/figure/mistake.rs", Internal, "Mistake Expected=EngineExpected"),
-        ("raft-sim/src/figure/tag.rs", Internal, "Controls"),
-        ("raft-sim/src/figure/plan.rs", Internal, "Outline Step"),
-        ("raft-sim/src/figure/past.rs", Internal, "Note Phase Timer Election"),
-        ("raft-sim/src/figure/arrows.rs", Internal, "ArrowKind Arrow"),
-        ("raft-sim/src/figure/picture.rs", Internal, "Picture ServerPicture=Server Cell Side"),
-        ("raft-sim/src/figure/mod.rs", Internal, "Moment"),
+        ("raft-sim/teaching/src/figure/mistake.rs", Internal, "Mistake Expected=EngineExpected"),
+        ("raft-sim/teaching/src/figure/tag.rs", Internal, "Controls"),
+        ("raft-sim/teaching/src/figure/plan.rs", Internal, "Outline Step"),
+        ("raft-sim/teaching/src/figure/past.rs", Internal, "Note Phase Timer Election"),
+        ("raft-sim/teaching/src/figure/arrows.rs", Internal, "ArrowKind Arrow"),
+        ("raft-sim/teaching/src/figure/picture.rs", Internal, "Picture ServerPicture=Server Cell Side"),
+        ("raft-sim/teaching/src/figure/mod.rs", Internal, "Moment"),
     ],
     fields: &[
         ("Mistake.expected", "Expected"),
@@ -85,7 +85,7 @@ const FIGURE: Target = Target {
 const RECORDING: Target = Target {
     file: "web/src/engine/recording/types.ts",
     types: &[
-        ("raft-sim/src/recording/info.rs", Internal, "Info=RecordingInfo"),
+        ("raft-sim/trace/src/recording/info.rs", Internal, "Info=RecordingInfo"),
         ("raft-wasm/src/state/recorded.rs", Internal, "RecordedFields=RecordedServer"),
         ("raft-wasm/src/state/findings.rs", Internal, "RecordedViolationView=RecordedViolation"),
         ("raft-wasm/src/state/findings.rs", Internal, "CauseView=Cause VerdictView=Verdict"),
@@ -96,7 +96,7 @@ const RECORDING: Target = Target {
 const CLUSTER: Target = Target {
     file: "web/src/features/cluster/engine/protocol.ts",
     types: &[
-        ("raft-sim/src/cluster/stream.rs", Internal, "ControlLine WindowStart=Start"),
+        ("raft-sim/hosted/src/cluster/stream.rs", Internal, "ControlLine WindowStart=Start"),
         ("raft-cli/src/cluster/status.rs", Internal, "Status ServerStatus=Process ReportedViolation"),
     ],
     fields: &[],

@@ -9,6 +9,8 @@ use syn::{Item, UseTree};
 
 use super::declarations::Declaration;
 
+const FACADE: &str = "raft-sim/src/lib.rs";
+
 /// The Rust files of the workspace. Each is parsed on first use.
 pub(super) struct Sources {
     root: PathBuf,
@@ -41,12 +43,19 @@ impl Sources {
 
     /// The file of the module that `name` means in `file`.
     fn module_file(&self, name: &str, file: &str) -> String {
+        // The facade re-exports the modules of the other crates.
+        if file == FACADE
+            && let Some(path) = self.source(file).imports.get(name)
+        {
+            return self.module_file(name, &self.module_file(&path[0], file));
+        }
         let own = file.trim_end_matches(".rs").trim_end_matches("/mod").trim_end_matches("/lib");
         let module = match name {
             "self" => own.to_owned(),
             "super" => own.rsplit_once('/').unwrap().0.to_owned(),
-            "crate" => format!("{}/src", own.split_once('/').unwrap().0),
+            "crate" => format!("{}/src", own.split_once("/src").unwrap().0),
             "raft_core" | "raft_sim" => format!("{}/src", name.replace('_', "-")),
+            _ if name.starts_with("raft_sim_") => format!("{}/src", name.replace("raft_sim_", "raft-sim/")),
             _ => format!("{own}/{name}"),
         };
         let files = [".rs", "/mod.rs", "/lib.rs"].map(|ending| format!("{module}{ending}"));

@@ -1,4 +1,4 @@
-/** The data of raft-sim/src/figure/, and the bindings of raft-wasm/src/figure.rs. */
+/** The data of raft-sim/teaching/src/figure/, and the bindings of raft-wasm/src/figure.rs. */
 
 import type { Harm, Property, Rule } from '../engine-data';
 import type { AnyGlue } from '../engine/instance';

@@ -23,7 +23,7 @@ export async function isScenario(file: Blob): Promise<boolean> {
   return /^\s*(\{\s*(["'}/]|\w+:|$)|\[\s*\])/.test(head) && !/^\s*\{("raft_trace"|\s*"events"|.*\}\r?\n\s*[^\s,\]}])/.test(head);
 }
 
-/** Decodes UTF-8 or UTF-16, by the same rules as the command (`raft-sim/src/trace/load/decode.rs`). `Blob.text()` is specified for UTF-8 only. */
+/** Decodes UTF-8 or UTF-16, by the same rules as the command (`raft-sim/trace/src/trace/load/decode.rs`). `Blob.text()` is specified for UTF-8 only. */
 export function decode(bytes: Uint8Array): string {
   const startsWith = (...start: number[]): boolean => start.every((byte, at) => bytes[at] === byte);
   if (startsWith(0xff, 0xfe, 0, 0) || startsWith(0, 0, 0xfe, 0xff)) throw refuse(TypeError, FILES.encoding);

@@ -14,7 +14,8 @@ use optimized::Effort;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const OWN_CRATES: [&str; 3] = ["raft-core", "raft-sim", "raft-wasm"];
+const OWN_CRATES: [&str; 7] =
+    ["raft-core", "raft-sim", "raft-sim-world", "raft-sim-trace", "raft-sim-hosted", "raft-sim-teaching", "raft-wasm"];
 
 /// What the modules are made from. This folder is among them, because it says how.
 pub(crate) const SOURCES: [&str; 9] = [

@@ -1,4 +1,4 @@
-/** The data of raft-sim's hosted world (raft-sim/src/hosted/), and the wasm classes that run it. */
+/** The data of raft-sim's hosted world (raft-sim/hosted/src/hosted/), and the wasm classes that run it. */
 
 import type {
   Cluster,

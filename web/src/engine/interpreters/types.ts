@@ -1,4 +1,4 @@
-/** The data of "Build your own Raft": code, tests and their results (raft-sim/src/hosted/workshop/). */
+/** The data of "Build your own Raft": code, tests and their results (raft-sim/hosted/src/hosted/workshop/). */
 
 import type { StepClue } from '../../engine-data';
 import type { Cluster, Failure, Schedule } from '../hosted/types';

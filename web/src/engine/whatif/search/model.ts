@@ -1,5 +1,5 @@
 /**
- * Plays moves as raft-sim/src/hosted/whatif/player.rs plays steps, only much faster. Harm that this model does not show is
+ * Plays moves as raft-sim/hosted/src/hosted/whatif/player.rs plays steps, only much faster. Harm that this model does not show is
  * never replayed, so tests/workshop/whatif-model.slow.test.mjs compares the two on random stories.
  */
 
@@ -104,7 +104,7 @@ export function model(parts: Parts): (source: Source) => Model {
     (reply !== undefined) === key.reply &&
     request.type === key.type;
 
-  /** Each write has its own key, as in raft-sim/src/hosted/whatif/client.rs. `number` counts from 1. */
+  /** Each write has its own key, as in raft-sim/hosted/src/hosted/whatif/client.rs. `number` counts from 1. */
   function writeCommand(number: number): string {
     const key = 'xzwvutsr'[number - 1] ?? `k${number}`;
     return `${key}=${number}`;

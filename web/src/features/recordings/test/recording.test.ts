@@ -74,7 +74,7 @@ test('the slider and the keys reach the lower speed limit of a recording', () =>
 });
 
 test('every format and every reason for an unchecked property has a text', () => {
-  const folder = '../raft-sim/src/trace';
+  const folder = '../raft-sim/trace/src/trace';
   const files = readdirSync(folder, { recursive: true, encoding: 'utf8' }).filter((name) => name.endsWith('.rs'));
   const source = files.map((name) => readFileSync(`${folder}/${name}`, 'utf8')).join('');
   const variants = (name: string): string[] => {

@@ -19,7 +19,7 @@ import { STAGE_FACTS, STAGES } from '../texts/en/stages';
 import * as chinese from '../texts/zh-Hans';
 
 test('the texts have the simulator’s stages and situations, and each lesson exists', () => {
-  const rust = readFileSync('../raft-sim/src/hosted/workshop/stages.rs', 'utf8');
+  const rust = readFileSync('../raft-sim/hosted/src/hosted/workshop/stages.rs', 'utf8');
   const names = (pattern: RegExp): unknown[] => [...rust.matchAll(pattern)].map(([, name]) => name);
   assert.deepEqual(
     STAGE_FACTS.map(({ name }) => name),
@@ -146,7 +146,7 @@ test('a clue that breaks a rule is shown as the cause, and names the follower', 
 });
 
 test('the page and the command count the same clues as causes', () => {
-  const rust = readFileSync('../raft-sim/src/hosted/clue.rs', 'utf8');
+  const rust = readFileSync('../raft-sim/hosted/src/hosted/clue.rs', 'utf8');
   const others = [...rust.matchAll(/Self::(\w+) \{ \.\. \}/g)].map(([, name]) => name?.toLowerCase());
   for (const kind of Object.keys(english.CLUES)) {
     const clue = { ...CLUE_VALUES, kind } as StepClue;

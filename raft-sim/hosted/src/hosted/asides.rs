@@ -1,0 +1,54 @@
+//! Facts about a step's replies that its trace events cannot state. They only help to find a cause.
+
+use raft_core::{Index, ServerId, Term};
+use raft_sim_trace::internal::Aside;
+use serde_json::{Value, json};
+
+use super::journal::{Journal, ShownLine};
+use super::program::{Outgoing, Report};
+use super::world::HostedWorld;
+
+/// What the whole report of a step says about its replies.
+pub(super) struct Asides {
+    /// The term and votedFor of each state within the step.
+    votes: Vec<(Term, Option<ServerId>)>,
+    unstored: Option<Index>,
+}
+
+impl Asides {
+    /// `reports_votes` is set once the program has shown that it reports votedFor, which is optional.
+    pub(super) fn of(report: &Report, reports_votes: &mut bool) -> Self {
+        let states = || report.earlier.iter().chain([report]);
+        *reports_votes |= report.vote.is_some();
+        let votes = states().filter(|_| *reports_votes).map(|state| (state.term, state.vote)).collect();
+        let mut items = states().filter_map(|state| state.note.as_ref().and_then(Value::as_array)).flatten();
+        let unstored = items.find(|item| item["role"] == "unstored").and_then(|item| item["index"].as_u64());
+        Self { votes, unstored: unstored.map(Index) }
+    }
+
+    /// `own_term` is the sender's term.
+    pub(super) fn about(&self, message: &Outgoing, own_term: Term) -> Option<Aside> {
+        if message.vote == Some(message.to) {
+            let term = message.term.unwrap_or(own_term);
+            let is_still_in_term = self.votes.last().is_some_and(|&(last, _)| last == term);
+            let is_unrecorded = is_still_in_term && !self.votes.contains(&(term, message.vote));
+            return (is_unrecorded && !message.kind.contains("PreVote")).then_some(Aside::UnrecordedVote(message.to));
+        }
+        self.unstored.filter(|_| message.accepts == Some(true) && message.matched.is_none()).map(Aside::Unstored)
+    }
+}
+
+impl HostedWorld<'_> {
+    /// Records a fact about the next event.
+    pub(super) fn record_aside(&mut self, aside: Aside) {
+        if let Journal::Judged(judge) = &mut self.journal {
+            judge.asides.push((judge.events.len() + judge.rest.len(), aside));
+        } else if !self.state.has_ended {
+            let line = match aside {
+                Aside::UnrecordedVote(candidate) => json!({"aside": {"unrecorded_vote": candidate.0}}),
+                Aside::Unstored(index) => json!({"aside": {"unstored": index.0}}),
+            };
+            self.show(|now| ShownLine { trace: Some(line.to_string()), ..ShownLine::at(now, None) });
+        }
+    }
+}

@@ -1,0 +1,138 @@
+//! What servers must achieve after the faults, and the check of it.
+
+use raft_core::Index;
+use raft_sim_world::format::value::FieldError;
+use raft_sim_world::internal::invalid_field;
+use raft_sim_world::progress::Stall;
+use serde::Serialize;
+
+use super::observer::Observed;
+use super::program::Role;
+use super::progress::{Rounds, Watch};
+use super::world::HostedWorld;
+
+/// The time allowed, in the program's election timeouts. Repairs may take one round trip or heartbeat per entry.
+const TIMEOUTS: u64 = 40;
+const TIMEOUTS_PER_ENTRY: u64 = 2;
+/// The time allowed for what a server does without the others.
+const TIMEOUTS_ALONE: u64 = 5;
+/// A leader is stable once it has lasted this many timeouts.
+const TIMEOUTS_STABLE: u64 = 2;
+
+/// The progress that is required. A Raft that is not finished owes less.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Goal {
+    /// Each server starts two elections.
+    Campaigns,
+    /// A server wins an election.
+    Leader,
+    /// A leader lasts, and all others follow.
+    StableLeader,
+    /// A new command reaches every log.
+    Logs,
+    /// Every server applies a new command.
+    #[default]
+    Applied,
+    /// Each server has a snapshot.
+    Snapshot,
+}
+
+const GOALS: [(&str, Goal); 6] = [
+    ("campaigns", Goal::Campaigns),
+    ("leader", Goal::Leader),
+    ("stable_leader", Goal::StableLeader),
+    ("logs", Goal::Logs),
+    ("applied", Goal::Applied),
+    ("snapshot", Goal::Snapshot),
+];
+
+impl Goal {
+    pub(super) fn named(name: &str) -> Result<Self, Box<FieldError>> {
+        let found = GOALS.iter().find_map(|&(known, goal)| (known == name).then_some(goal));
+        found.ok_or_else(|| invalid_field("goal", name, &GOALS.map(|(name, _)| name).join(", ")))
+    }
+
+    #[allow(clippy::trivially_copy_pass_by_ref)] // Serde passes a reference.
+    pub(super) fn is_default(&self) -> bool {
+        *self == Self::default()
+    }
+
+    pub(super) const fn needs_commands(self) -> bool {
+        matches!(self, Self::Logs | Self::Applied)
+    }
+
+    /// The time allowed, in election timeouts, if the longest log has this many entries.
+    pub(super) const fn timeouts(self, entries: u64) -> u64 {
+        match self {
+            Self::Campaigns | Self::Snapshot => TIMEOUTS_ALONE,
+            _ => TIMEOUTS + TIMEOUTS_PER_ENTRY * entries,
+        }
+    }
+}
+
+impl HostedWorld<'_> {
+    /// What is still missing.
+    pub(super) fn stall(&self, watch: &Watch) -> Option<Stall> {
+        let (mut members, leader) = (self.members(&watch.among), self.leader_among(&watch.among));
+        match watch.goal {
+            Goal::Campaigns => members.find_map(|&Observed { id: server, .. }| {
+                let Rounds { count: times, repeats_term, .. } = watch.rounds.get(&server).copied().unwrap_or_default();
+                (times < 2).then_some(if repeats_term {
+                    Stall::SameTerm { server }
+                } else {
+                    Stall::NoCampaign { server, times }
+                })
+            }),
+            Goal::Leader => (leader.is_none() && watch.leaders == 0).then_some(Stall::NoLeader),
+            Goal::StableLeader => self.unstable(watch),
+            Goal::Logs => {
+                let Some(&probe) = watch.probes.last() else { return Some(Stall::NoLeader) };
+                let lacks = |seen: &&Observed| !seen.has(probe.entry);
+                let first = leader.filter(lacks).or_else(|| members.find(lacks))?;
+                Some(Stall::NotReplicated { server: first.id })
+            }
+            Goal::Applied => match watch.probes.last().map(|probe| probe.entry) {
+                Some(probe) if members.any(|seen| seen.commit >= probe.index) => self.behind(probe.index, watch),
+                _ if watch.leaders == 0 && leader.is_none() => Some(Stall::NoLeader),
+                _ if watch.leaders > 1 && watch.probes.iter().any(|probe| probe.is_committed) => {
+                    Some(Stall::Unstable { leaders: watch.leaders })
+                }
+                _ => Some(Stall::NoCommit),
+            },
+            Goal::Snapshot => {
+                let first = members.find(|seen| seen.snapshot_index() == Index::ZERO)?;
+                Some(Stall::NoSnapshot { server: first.id })
+            }
+        }
+    }
+
+    /// What is missing when the time is over. `latest` concerns the command of the latest leader.
+    ///
+    /// If leaders keep changing, that command is always in flight. The cluster still works if all have applied a
+    /// recent one. An early one is not enough, because the cluster may have stopped since.
+    pub(super) fn final_stall(&self, latest: Stall, watch: &Watch) -> Option<Stall> {
+        match (watch.goal, watch.recent_commit()) {
+            (Goal::Applied, Some(index)) => self.behind(index, watch),
+            _ => Some(latest),
+        }
+    }
+
+    /// The first server that has not applied this index.
+    fn behind(&self, index: Index, watch: &Watch) -> Option<Stall> {
+        let committed = self.members(&watch.among).map(|seen| seen.commit).max()?;
+        let &Observed { id: server, applied, .. } = self.members(&watch.among).find(|seen| seen.applied < index)?;
+        Some(Stall::Behind { server, applied, committed })
+    }
+
+    fn unstable(&self, watch: &Watch) -> Option<Stall> {
+        let has_lasted = |(_, since)| self.state.now.since(since) >= TIMEOUTS_STABLE * watch.timeout_us;
+        let Some(leader) = self.leader_among(&watch.among).filter(|_| watch.reign.is_some_and(has_lasted)) else {
+            return Some(if watch.leaders > 1 { Stall::Unstable { leaders: watch.leaders } } else { Stall::NoLeader });
+        };
+        let follows = |seen: &Observed| seen.role == Role::Follower && seen.term <= leader.term;
+        let rival = self.members(&watch.among).find(|seen| seen.id != leader.id && !follows(seen))?;
+        Some(Stall::Rival { server: rival.id, leader: leader.id })
+    }
+}

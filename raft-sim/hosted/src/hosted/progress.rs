@@ -1,0 +1,251 @@
+//! Ends the faults of a run, watches for progress (P§5.6), and finds what repeats without it.
+
+use std::collections::BTreeMap;
+
+use raft_core::{EntryId, Index, ServerId, Term, Time};
+use raft_sim_trace::trace::TraceEvent;
+use raft_sim_world::Input;
+use raft_sim_world::internal::{MILLION, REPEATS_MIN};
+use raft_sim_world::progress::{Pattern, Stall};
+use serde_json::{Value, json};
+
+use super::cluster::Cluster;
+use super::failure::Symptom;
+use super::faults::calm_link;
+use super::goal::Goal;
+use super::observer::Observed;
+use super::program::{Ends, Role};
+use super::world::{HostedWorld, Phase, input_line};
+
+/// This many equal refusals explain a run that has reached a limit.
+const EXCESS_REFUSALS_MIN: u64 = 100;
+
+/// The check of progress, from the end of the faults until it has a result.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Watch {
+    pub(super) looks_at: Time,
+    began: Time,
+    pub(super) timeout_us: u64,
+    pub(super) allowed_us: u64,
+    pub(super) goal: Goal,
+    /// The servers that must reach the goal; all if it is empty.
+    pub(super) among: Vec<ServerId>,
+    pub(super) probes: Vec<Probe>,
+    /// The term of the present leader, and the time at which it was first seen.
+    pub(super) reign: Option<(Term, Time)>,
+    pub(super) rounds: BTreeMap<ServerId, Rounds>,
+    /// What has happened since the beginning: elections won, the lowest and highest new term, and messages.
+    pub(super) leaders: u64,
+    terms: Option<(Term, Term)>,
+    latest: BTreeMap<(ServerId, ServerId), Time>,
+    refusals: BTreeMap<(ServerId, Index), u64>,
+}
+
+/// A command that the watch has proposed.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct Probe {
+    /// Its term, and the lowest index that it can get.
+    pub(super) entry: EntryId,
+    at: Time,
+    pub(super) is_committed: bool,
+}
+
+/// The moments at which a server has sent.
+#[derive(Clone, Copy, Debug, Default)]
+pub(super) struct Rounds {
+    pub(super) count: u64,
+    latest: Option<Time>,
+    /// The term of its latest request for votes, and whether it has asked again without a new one.
+    term: Term,
+    pub(super) repeats_term: bool,
+}
+
+impl Watch {
+    /// The middle of the time allowed.
+    const fn half_time(&self) -> Time {
+        self.began.plus(self.allowed_us / 2)
+    }
+
+    /// The index of the first committed command from the second half of the time.
+    pub(super) fn recent_commit(&self) -> Option<Index> {
+        let probe = self.probes.iter().find(|probe| probe.is_committed && probe.at >= self.half_time())?;
+        Some(probe.entry.index)
+    }
+
+    /// `election` is the message's term, unless it is a Pre-Vote or comes from a leader.
+    pub(super) fn sent(
+        &mut self,
+        now: Time,
+        route: (ServerId, ServerId),
+        refuses: Option<Index>,
+        election: Option<Term>,
+    ) {
+        self.latest.insert(route, now);
+        let rounds = self.rounds.entry(route.0).or_default();
+        if rounds.latest.replace(now) != Some(now) {
+            let is_new = election.is_none_or(|term| std::mem::replace(&mut rounds.term, term) < term);
+            rounds.count += u64::from(is_new);
+            rounds.repeats_term |= !is_new;
+        }
+        if let Some(index) = refuses {
+            *self.refusals.entry((route.0, index)).or_default() += 1;
+        }
+    }
+
+    pub(super) fn saw(&mut self, fact: &TraceEvent) {
+        match *fact {
+            _ if fact.server().is_some_and(|id| !is_among(&self.among, id)) => {}
+            TraceEvent::Leader(..) => self.leaders += 1,
+            TraceEvent::Term(_, term) => {
+                let (lowest, highest) = self.terms.unwrap_or((term, term));
+                self.terms = Some((lowest.min(term), highest.max(term)));
+            }
+            _ => {}
+        }
+    }
+}
+
+/// Whether a server belongs to a group. The empty group stands for all servers.
+fn is_among(among: &[ServerId], server: ServerId) -> bool {
+    among.is_empty() || among.contains(&server)
+}
+
+/// The inputs that end all faults except crashes. With a group, cuts, walls and the others' clocks stay.
+pub(super) fn calming_inputs(cluster: Cluster, timeout_us: u64, among: &[ServerId]) -> Vec<Input> {
+    let ids = || (1..=cluster.servers).map(ServerId);
+    let link = calm_link(cluster.profile, timeout_us);
+    let mut inputs = Vec::from_iter(among.is_empty().then_some(Input::Heal {}));
+    for server in ids() {
+        inputs.extend(ids().filter(|&to| to != server).map(|to| link.on(server, to)));
+        inputs.extend(is_among(among, server).then_some(Input::SetClock { server, rate_ppm: MILLION, ahead_us: 0 }));
+    }
+    inputs.extend(ids().map(|server| Input::Resume { server }).chain([Input::ReleaseAll {}]));
+    inputs
+}
+
+impl HostedWorld<'_> {
+    /// Ends all faults, and begins to watch.
+    pub(super) fn require_progress(
+        &mut self,
+        timeout_us: u64,
+        leaves_minority_down: bool,
+        goal: Goal,
+        among: Vec<ServerId>,
+    ) {
+        for input in calming_inputs(self.cluster, timeout_us, &among) {
+            self.act(&input);
+        }
+        for server in (1..=self.cluster.servers).map(ServerId) {
+            let is_needed = !leaves_minority_down || self.running().count() <= self.state.hosts.len() / 2;
+            if is_needed && self.host(server).phase == Phase::Down {
+                self.act_openly(&Input::Restart { server });
+            }
+        }
+        let entries = self.running().map(|seen| seen.last().index.0).max().unwrap_or(0);
+        let allowed_us = timeout_us.saturating_mul(goal.timeouts(entries));
+        // A server may wait for a call that was lost before the faults ended.
+        let allowed_us = allowed_us.saturating_add(self.lost_call_us_max - self.lost_call_us_max % timeout_us);
+        let now = self.state.now;
+        let watch = Watch { looks_at: now, began: now, timeout_us, allowed_us, goal, among, ..Watch::default() };
+        self.state.watch = Some(watch);
+    }
+
+    /// The running servers that must reach the goal.
+    pub(super) fn members<'a>(&'a self, among: &'a [ServerId]) -> impl Iterator<Item = &'a Observed> {
+        self.running().filter(move |seen| is_among(among, seen.id))
+    }
+
+    /// The leader of the highest term among them.
+    pub(super) fn leader_among<'a>(&'a self, among: &'a [ServerId]) -> Option<&'a Observed> {
+        self.members(among).filter(|seen| seen.role == Role::Leader).min_by_key(|seen| std::cmp::Reverse(seen.term))
+    }
+
+    /// Ends the watch if there is progress, or if the time is over.
+    pub(super) fn look_for_progress(&mut self) {
+        self.propose_to_new_leader();
+        let Some(mut watch) = self.state.watch.take() else { return };
+        let term = self.leader_among(&watch.among).map(|leader| leader.term);
+        if term != watch.reign.map(|(term, _)| term) {
+            watch.reign = term.map(|term| (term, self.state.now));
+        }
+        // A snapshot may later hide an entry, so each look checks for it.
+        for Probe { entry, is_committed, .. } in &mut watch.probes {
+            *is_committed |= self.members(&watch.among).any(|seen| seen.commit >= entry.index && seen.has(*entry));
+        }
+        let Some(stall) = self.stall(&watch) else { return };
+        if self.state.now.since(watch.began) >= watch.allowed_us {
+            let Some(stall) = self.final_stall(stall, &watch) else { return };
+            let pattern = self.pattern(stall, &watch);
+            return self.report(Symptom::Stall { stall, pattern, waited_us: watch.allowed_us }, Ends::Nothing);
+        }
+        watch.looks_at = self.state.now.plus(watch.timeout_us.div_ceil(4));
+        self.state.watch = Some(watch);
+    }
+
+    /// Gives each term's leader one command.
+    fn propose_to_new_leader(&mut self) {
+        let watch = self.state.watch.as_ref().filter(|watch| watch.goal.needs_commands());
+        let Some(&Watch { ref probes, timeout_us, ref among, .. }) = watch else { return };
+        let leader = self.leader_among(among).map(|leader| (leader.id, leader.term, leader.last().index));
+        let Some((id, term, last)) = leader else { return };
+        let now = self.state.now;
+        // A leader may append a command later than it gets it, or drop it.
+        let is_dropped = |probe: &Probe| last < probe.entry.index && now.since(probe.at) >= timeout_us;
+        if probes.last().is_none_or(|probe| probe.entry.term < term || is_dropped(probe)) {
+            self.act_openly(&Input::Propose { value: format!("y={term}"), server: Some(id) });
+            let index = self.host(id).seen.last().index.max(last.plus(1));
+            if let Some(watch) = &mut self.state.watch {
+                watch.probes.push(Probe { entry: EntryId { index, term }, at: now, is_committed: false });
+            }
+        }
+    }
+
+    /// Applies an input that is not in the schedule, and lists it on the page.
+    fn act_openly(&mut self, input: &Input) {
+        self.show(|now| input_line(now, input));
+        self.act(input);
+    }
+
+    /// The detail of an error of too many messages, with the refusal that repeats if there is one.
+    pub(super) fn excess(&self, kind: &str) -> Value {
+        let most = self.state.hosts.iter().max_by_key(|host| host.refused.1);
+        let Some(host) = most.filter(|host| host.refused.1 >= EXCESS_REFUSALS_MIN) else {
+            return json!({"kind": kind});
+        };
+        let (index, count) = host.refused;
+        json!({"kind": kind, "pattern": Pattern::Refusals { server: host.seen.id, index, count }})
+    }
+
+    fn pattern(&self, stall: Stall, watch: &Watch) -> Option<Pattern> {
+        let &Watch { leaders, ref latest, ref refusals, .. } = watch;
+        let late = watch.half_time();
+        let terms = watch.terms.map_or(0, |(lowest, highest)| highest.0 + 1 - lowest.0).saturating_sub(leaders);
+        let is_about = |refuser| stall.server().is_none_or(|server| server == refuser);
+        let most_refused =
+            refusals.iter().filter(|((server, _), _)| is_about(*server)).max_by_key(|&(_, &count)| count);
+
+        if matches!(watch.goal, Goal::Campaigns | Goal::Snapshot) || matches!(stall, Stall::Unstable { .. }) {
+            return None;
+        } else if leaders >= REPEATS_MIN {
+            return Some(Pattern::LeadersReplaced { leaders });
+        } else if let Some((&(server, index), &count)) = most_refused.filter(|&(_, &count)| count >= REPEATS_MIN) {
+            return Some(Pattern::Refusals { server, index, count });
+        } else if terms >= REPEATS_MIN {
+            return Some(Pattern::TermsWithoutWinner { terms });
+        } else if latest.values().all(|&at| at < late) && self.state.hosts.len() > 1 {
+            return Some(Pattern::Silence);
+        }
+        let leader = self.leader_among(&watch.among).filter(|_| watch.goal == Goal::Applied)?;
+        let Stall::Behind { server, committed, .. } = stall else {
+            let copies = self.running().filter(|seen| seen.last() == leader.last()).count();
+            let pattern = Pattern::CopiesNotCounted { leader: leader.id, index: leader.last().index };
+            return (copies > self.state.hosts.len() / 2 && leader.last().term == leader.term).then_some(pattern);
+        };
+        let commit = self.running().find(|seen| seen.id == server)?.commit;
+        if commit >= committed {
+            return Some(Pattern::NotApplied { server, commit });
+        }
+        let is_ignored = latest.get(&(leader.id, server)).is_none_or(|&at| at < late);
+        is_ignored.then_some(Pattern::NothingSentTo { leader: leader.id, server })
+    }
+}

@@ -1,0 +1,65 @@
+//! The [`Risk`] of a hosted run's failure, which has more kinds of causes and symptoms than a trace.
+
+use raft_core::Rule;
+use raft_sim_trace::trace::{Damage, Departure, Risk};
+
+use super::clue::StepClue;
+use super::failure::Symptom;
+
+impl Symptom {
+    /// `None` for a stall or an error of the code that no rule explains.
+    pub(super) fn risk(&self, cause: Option<Departure>, clue: Option<&StepClue>) -> Option<Risk> {
+        if self.is_own_fault() {
+            return self.own_risk();
+        }
+        let rule = clue.and_then(StepClue::rule).or_else(|| Some(cause?.kind.rule()));
+        let of_rule = rule.map(Risk::without);
+        // A rule that only protects progress would understate a symptom that concerns the data.
+        let of_safety = of_rule.filter(|risk| !matches!(risk.damage, Damage::Stall | Damage::Delay));
+        of_safety.or_else(|| self.own_risk()).or(of_rule)
+    }
+
+    /// A Go lab shows these at their own lines. An earlier wrong step may be another bug, so its rule would mislead.
+    fn is_own_fault(&self) -> bool {
+        let Self::Error { detail, .. } = self else { return false };
+        matches!(
+            detail["kind"].as_str(),
+            Some("panic" | "stuck" | "lost_snapshot" | "wrong_snapshot" | "resumed_elsewhere")
+        )
+    }
+
+    fn own_risk(&self) -> Option<Risk> {
+        match self {
+            Self::Violation { violation } => Risk::of(violation, None),
+            Self::Stall { .. } => None,
+            // The checks of the state machine, in the course and in the service of a Go lab.
+            Self::Error { detail, .. } => match detail["kind"].as_str()? {
+                "restore_back" => Some(Risk::without(Rule::OlderSnapshotIgnored)),
+                "apply" | "restore_data" | "diverged" | "skipped" | "wrong_snapshot" | "resumed_elsewhere" => {
+                    Some(Risk::of_unknown_rule(Damage::WrongState))
+                }
+                // The snapshot was that server's only copy of the entries that it had acknowledged.
+                "lost_snapshot" => Some(Risk::of_unknown_rule(Damage::LostWrite)),
+                _ => None,
+            },
+        }
+    }
+}
+
+impl StepClue {
+    /// The rule that forbids the step, if raft-core can disable it.
+    fn rule(&self) -> Option<Rule> {
+        Some(match self {
+            Self::MatchIndexKept { .. } | Self::MatchIndexAssumed { .. } => Rule::MatchStartsAtZero,
+            Self::TermIgnored { .. } | Self::RoleKept { .. } => Rule::HigherTermDeposes,
+            Self::VoteNotRecorded { .. } => Rule::OneVotePerTerm,
+            Self::LeaderNotFollowed { .. } => Rule::CandidateYieldsToLeader,
+            Self::OldRequestMovedTimer { .. } => Rule::TimerResetOnlyByLeaderOrVote,
+            Self::OldRequestAccepted { .. } => Rule::OldTermAppendRefused,
+            Self::MismatchAccepted { .. } => Rule::PreviousEntryChecked,
+            Self::NotStored { .. } => Rule::EntriesPersistedBeforeAck,
+            Self::SuffixDropped { .. } => Rule::TruncateOnlyOnConflict,
+            _ => return None,
+        })
+    }
+}

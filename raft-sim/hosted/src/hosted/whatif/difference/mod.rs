@@ -1,0 +1,140 @@
+//! The first call in which two Rafts differ, and the edited line that ran in it.
+
+mod edits;
+mod pair;
+mod passes;
+mod trail;
+
+use std::collections::BTreeMap;
+
+use raft_core::{ServerId, Time};
+use raft_sim_world::explore::StoryStep;
+use serde::Serialize;
+use serde_json::Value;
+
+use super::recorder::Call;
+pub(super) use edits::EditedLines;
+use pair::Pair;
+use passes::{Pass, Passes};
+
+/// The first call of a handler in which the changed and the unchanged Raft differ.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Difference {
+    /// The position of its sentence, from 0.
+    pub step: usize,
+    /// The server.
+    pub server: ServerId,
+    /// The new line. `None` if lines were only removed, or none of them ran.
+    pub changed: Option<RanLine>,
+    /// The old line of the same edit, in the same pass.
+    pub unchanged: Option<RanLine>,
+    /// The [`StepNote`](crate::hosted::StepNote) of the call in the changed Raft, or null.
+    pub note: Value,
+}
+
+/// A line as it ran once. If a call runs it several times, this is the first pass that differs.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct RanLine {
+    /// From 1.
+    pub line: u32,
+    /// Without its indentation and its trailing comment.
+    pub text: String,
+    /// The operands of its comparisons and the arguments of its calls, each with its value.
+    pub values: Vec<(String, String)>,
+    /// The result of its condition.
+    pub result: Option<bool>,
+    /// The fields besides the log that it has changed, each with its value before and after.
+    pub changes: Vec<[String; 3]>,
+}
+
+/// The calls of one side, with its edited lines.
+pub(super) type Watched<'a> = (&'a [Call], &'a EditedLines);
+
+/// The fields that a call has changed, such as `matchIndex[2]`, with their last values.
+fn fields_set(call: &Call) -> BTreeMap<&str, &Value> {
+    let sets = call.note["did"].as_array().into_iter().flatten().filter(|change| change["what"] == "set");
+    sets.map(|change| (change["name"].as_str().unwrap_or_default(), &change["after"])).collect()
+}
+
+/// A number in place of a set always has another value. It matters only when one Raft changes it and the other does not.
+fn set_same_fields(one: &Call, other: &Call) -> bool {
+    let is_collection = |value: &Value| value.as_str().is_some_and(|text| text.starts_with(['[', '{']));
+    let is_number = |value: &Value| value.as_str().is_some_and(|text| text.parse::<u64>().is_ok());
+    let counts = |number, collection| is_number(number) && is_collection(collection);
+    let (one, other) = (fields_set(one), fields_set(other));
+    one.keys().eq(other.keys())
+        && one.values().zip(other.values()).all(|(&a, &b)| a == b || counts(a, b) || counts(b, a))
+}
+
+fn is_same_trigger(one: &Call, other: &Call) -> bool {
+    (one.server, &one.trigger) == (other.server, &other.trigger)
+}
+
+/// Timers are left out: one that differs shows when it fires.
+fn is_same(one: &Call, other: &Call) -> bool {
+    is_same_trigger(one, other)
+        && (&one.after, &one.applied, one.broke) == (&other.after, &other.applied, other.broke)
+        && one.send.iter().map(|it| (it.to, &it.data)).eq(other.send.iter().map(|it| (it.to, &it.data)))
+        && set_same_fields(one, other)
+}
+
+impl Difference {
+    /// `steps` are the sentences of the changed side.
+    pub(super) fn find(
+        (changed, new_lines): Watched<'_>,
+        (unchanged, old_lines): Watched<'_>,
+        steps: &[StoryStep],
+        quiet_from: Option<Time>,
+    ) -> Option<Self> {
+        let first = (0..changed.len()).find(|&at| unchanged.get(at).is_none_or(|other| !is_same(&changed[at], other)));
+        // Another timer may only delay the same calls.
+        let first = first.or_else(|| changed.iter().zip(unchanged).position(|(call, other)| call.at != other.at))?;
+        let mut latest_with_lines = None;
+        let other_at = |at: usize| unchanged.get(at).filter(|other| is_same_trigger(&changed[at], other));
+        let describe = |at: usize| Self::in_call(&changed[at], other_at(at), [new_lines, old_lines], steps);
+        // The call in which the difference shows may run no edited line. An earlier one is then its cause.
+        for (at, call) in changed[..=first].iter().enumerate().rev() {
+            let difference = describe(at);
+            if difference.changed.is_none() && difference.unchanged.is_none() {
+                continue;
+            }
+            // In a quiet period, another call comes first only because an earlier one has set another timer.
+            let is_cause = match other_at(at) {
+                Some(other) => at == first || call.timer_us != other.timer_us || call.broke.is_some(),
+                None => quiet_from.is_none_or(|began| call.at < began),
+            };
+            if is_cause {
+                return Some(difference);
+            }
+            latest_with_lines.get_or_insert(difference);
+        }
+        Some(latest_with_lines.unwrap_or_else(|| describe(first)))
+    }
+
+    /// `other` is the same call on the unchanged Raft, if that has it.
+    fn in_call(
+        call: &Call,
+        other: Option<&Call>,
+        [new_lines, old_lines]: [&EditedLines; 2],
+        steps: &[StoryStep],
+    ) -> Self {
+        let new_events = trail::events_of(&call.note);
+        let old_events = other.map(|other| trail::events_of(&other.note));
+        let new = Passes::of(&new_events, new_lines);
+        let old = old_events.as_ref().map(|events| Passes::of(events, old_lines));
+        let pair = old.as_ref().map_or_else(|| Pair::alone(&new), |old| Pair::first_differing(&new, old));
+        let mut note = call.note.clone();
+        if let Some(fields) = note.as_object_mut() {
+            fields.remove("trail");
+        }
+        Self {
+            step: steps.iter().position(|step| step.at >= call.at).unwrap_or_default(),
+            server: call.server,
+            changed: pair.new.map(Pass::shown),
+            unchanged: pair.old.map(Pass::shown),
+            note,
+        }
+    }
+}

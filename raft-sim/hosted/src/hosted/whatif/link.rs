@@ -1,0 +1,56 @@
+//! What becomes of the messages that one server sends to another in a step.
+
+use raft_core::{EntryId, Index, ServerId, Term};
+use raft_sim_world::explore::Undelivered;
+use serde_json::Value;
+
+use crate::hosted::observer::Observed;
+
+/// What becomes of a message in the step that sends it.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Fate {
+    Lost,
+    Delayed,
+    Arrives,
+}
+
+/// The messages of a step after the last one that arrives.
+#[derive(Default)]
+pub(super) struct Link {
+    follows_arrival: bool,
+    is_delayed: bool,
+    /// The entries with commands that they carry.
+    commands: Vec<EntryId>,
+}
+
+impl Link {
+    /// `request` is `None` for a reply.
+    pub(super) fn add(&mut self, fate: Fate, request: Option<&Value>) {
+        if fate == Fate::Arrives {
+            *self = Self { follows_arrival: true, ..Self::default() };
+        } else {
+            self.is_delayed |= fate == Fate::Delayed;
+            self.commands.extend(request.and_then(commands_in).unwrap_or_default());
+        }
+    }
+
+    /// After an arrival, a loss is told only if it explains a log. `receiver` is `None` if it is down.
+    pub(super) fn undelivered(&self, from: ServerId, to: ServerId, receiver: Option<&Observed>) -> Option<Undelivered> {
+        let is_lacking = |&id: &EntryId| receiver.is_some_and(|seen| id.index > seen.snapshot_index() && !seen.has(id));
+        let is_told = !self.follows_arrival || self.commands.iter().any(is_lacking);
+        is_told.then_some(Undelivered::new(from, to, self.is_delayed, self.follows_arrival))
+    }
+}
+
+/// `None` unless the request is a well-formed append.
+fn commands_in(request: &Value) -> Option<Vec<EntryId>> {
+    let mut index = request["prevLogIndex"].as_u64()?;
+    let mut commands = Vec::new();
+    for entry in request["entries"].as_array()? {
+        index = index.checked_add(1)?;
+        if entry["command"].is_string() {
+            commands.push(EntryId { index: Index(index), term: Term(entry["term"].as_u64()?) });
+        }
+    }
+    Some(commands)
+}

@@ -1,0 +1,100 @@
+//! Links, walls, positions, pauses and clocks after some actions. They need no program, so a viewer has them at once.
+
+use raft_core::{ServerId, Time};
+use raft_sim_world::internal::{Change, MILLION, Net, Network, NetworkInputs, Queue, index_of};
+use raft_sim_world::{InFlight, Input, Link, Position, Stage, Wall};
+
+use super::cluster::Cluster;
+use super::messages::Parcel;
+use super::progress::calming_inputs;
+use super::schedule::{Action, LinkSetting};
+
+/// The faults that are in force in a hosted run.
+pub struct Wiring {
+    cluster: Cluster,
+    network: Network<Parcel>,
+    stage: Stage,
+    queue: Queue,
+    /// For each server, whether it is paused, and its clock's rate.
+    servers: Vec<(bool, u32)>,
+}
+
+impl Wiring {
+    /// The beginning of a run.
+    #[must_use]
+    pub fn new(cluster: Cluster, link: LinkSetting) -> Self {
+        let (network, stage) =
+            (Network::new(0, cluster.servers, &link.options()), Stage::with_servers(cluster.servers));
+        Self {
+            cluster,
+            network,
+            stage,
+            queue: Queue::default(),
+            servers: vec![(false, MILLION); cluster.servers as usize],
+        }
+    }
+
+    /// Takes the next action. An invalid one has no effect.
+    pub fn apply(&mut self, action: &Action) {
+        match *action {
+            _ if action.check(self.cluster.servers).is_err() => {}
+            Action::EndFaults { timeout_us, ref among, .. } => {
+                calming_inputs(self.cluster, timeout_us, among).iter().for_each(|input| self.act(input));
+            }
+            Action::Input(ref input) => self.act(input),
+            Action::FireTimer { .. } | Action::Tear { .. } => {}
+        }
+    }
+
+    /// Adds a server with the next number, and places it as a simulated world does.
+    pub fn add_server(&mut self) {
+        self.cluster.servers += 1;
+        self.network.add_server();
+        self.stage.add_server();
+        self.servers.push((false, MILLION));
+        self.look_again(&|_, _| true);
+    }
+
+    /// Each server with its position, whether it is paused, and its clock's rate in parts per million.
+    pub fn servers(&self) -> impl Iterator<Item = (ServerId, Position, bool, u32)> {
+        let servers = (1..).map(ServerId).zip(&self.servers);
+        servers.filter_map(|(id, &(paused, rate))| Some((id, self.stage.position(index_of(id))?, paused, rate)))
+    }
+
+    /// All links by sender and receiver, also those from a server to itself.
+    pub fn links(&self) -> impl Iterator<Item = (ServerId, ServerId, &Link)> {
+        let ids = || (1..=self.cluster.servers).map(ServerId);
+        ids().flat_map(move |from| ids().map(move |to| (from, to, self.network.link(index_of(from), index_of(to)))))
+    }
+
+    /// The walls.
+    pub fn walls(&self) -> impl Iterator<Item = &Wall> {
+        self.stage.walls().values()
+    }
+
+    fn act(&mut self, input: &Input) {
+        match *input {
+            Input::Pause { server } => self.servers[index_of(server)].0 = true,
+            Input::Resume { server } | Input::Crash { server, .. } | Input::Restart { server } => {
+                self.servers[index_of(server)].0 = false;
+            }
+            Input::SetClock { server, rate_ppm, .. } => self.servers[index_of(server)].1 = rate_ppm,
+            _ => drop(self.act_on_network(input)),
+        }
+    }
+}
+
+/// This network has no messages.
+impl NetworkInputs<Parcel> for Wiring {
+    fn net(&mut self) -> Net<'_, Parcel> {
+        Net { now: Time::ZERO, network: &mut self.network, stage: &mut self.stage, queue: &mut self.queue }
+    }
+
+    fn accepted(&mut self, _: &Input) {}
+
+    fn note(&mut self, _: Change) {}
+
+    fn dropped(&mut self, _: InFlight<Parcel>) {}
+
+    fn delivered(&mut self, _: InFlight<Parcel>) {}
+}

@@ -1,7 +1,0 @@
-//! The value tree that all input and output passes through, and the binary encoding of links.
-
-pub(crate) mod deserialize;
-pub(crate) mod link;
-pub(crate) mod link_words;
-pub(crate) mod serialize;
-pub mod value;

@@ -1,0 +1,264 @@
+//! Small figures for course notes: everything of `<raft-figure>` that needs no browser (docs/figures.md).
+//!
+//! ```
+//! # use raft_sim_teaching as raft_sim;
+//! use raft_sim::figure::{Figure, Tag};
+//! let tag = Tag::new(&[("servers", "3"), ("view", "logs"), ("do", "elect S1; write x=1")]);
+//! let mut figure = Figure::new(&tag).unwrap();
+//! figure.go_to_telling_moment();
+//! assert_eq!(figure.moment().pictures[0].acknowledged, ["x=1"]);
+//! ```
+
+mod arrows;
+mod attributes;
+mod block;
+mod client;
+mod command;
+mod commits;
+mod design;
+mod mistake;
+mod names;
+mod network;
+mod panels;
+mod past;
+mod perform;
+mod picture;
+mod plan;
+mod run;
+mod script;
+mod spelling;
+mod tag;
+mod typed_logs;
+mod voters;
+
+use raft_core::{Role, Server, ServerId};
+use raft_sim_world::{InFlight, Input, Scenario, World};
+use serde::Serialize;
+
+pub use arrows::{Arrow, ArrowKind, Objection};
+pub use block::{BLOCK_BYTES_MAX, BLOCK_VERSION, Block};
+pub use client::Request;
+pub use commits::Membership;
+pub use design::{Hidden, Quorums, Switch};
+pub use mistake::{Expected, Mistake};
+pub use network::Split;
+pub use past::{Election, LaneMark, Note, NoteKind, Phase, Timer};
+pub use picture::{Cell, Picture, ServerPicture, Side};
+pub use plan::{Outline, Step};
+pub use script::{COMMANDS_MAX, SCRIPT_VERSION};
+pub use spelling::keyword;
+pub use tag::{Controls, Tag, Timeout, View};
+
+use run::{Place, Run, after, is_settled, world_of};
+
+/// The most servers of a figure.
+pub const SERVERS_MAX: u32 = 7;
+/// The longest run of a figure.
+pub const DURATION_US_MAX: u64 = 60_000_000;
+/// The longest time that the cluster gets to settle after a reader's input.
+const SETTLE_WITHIN_US: u64 = 1_500_000;
+/// The server of [`Action::Destroy`].
+const DESTROYED: ServerId = ServerId(1);
+
+fn too_long(attribute: &'static str, found: &str) -> Mistake {
+    Mistake::new(attribute, found, Expected::ShorterRun, &(DURATION_US_MAX / 1_000_000).to_string())
+}
+
+/// A reader's input. It goes to each run, and has no effect on one that cannot take it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub enum Action {
+    /// Crashes the leader.
+    CrashLeader,
+    /// Crashes a running server, or restarts a crashed one.
+    Toggle(ServerId),
+    /// Writes the next value to the leader.
+    Write,
+    /// Crashes S1, and erases its disk and the messages that it has in flight.
+    Destroy,
+    /// Puts the wall after this number of servers.
+    Wall(usize),
+}
+
+/// A figure at one moment.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Moment {
+    /// The time.
+    pub at_us: u64,
+    /// The number of servers to the left of the wall, if there is one.
+    pub wall: Option<usize>,
+    /// One picture, or one with the rule and one without it.
+    pub pictures: Vec<Picture>,
+}
+
+/// The runs of a tag, which advance together.
+#[derive(Clone, Debug)]
+pub struct Figure {
+    outline: Outline,
+    scenarios: Vec<Scenario>,
+    runs: Vec<Run>,
+    place: Place,
+    wall: Option<usize>,
+}
+
+impl Figure {
+    /// A figure at its first moment.
+    ///
+    /// # Errors
+    /// Returns the first mistake of the tag.
+    pub fn new(tag: &Tag) -> Result<Self, Mistake> {
+        let names = names::Names::parse(tag.get("names").unwrap_or_default())?;
+        let (outline, scenarios) = plan::plan(tag, &names).map_err(|mistake| names.reword(mistake))?;
+        let mut figure = Self { outline, scenarios, runs: Vec::new(), place: (0, 0), wall: None };
+        figure.restart();
+        Ok(figure)
+    }
+
+    /// What is constant about the figure.
+    #[must_use]
+    pub const fn outline(&self) -> &Outline {
+        &self.outline
+    }
+
+    /// What to draw.
+    #[must_use]
+    pub fn moment(&self) -> Moment {
+        let pictures = self.runs.iter().map(|run| Picture::of(run, &self.outline, self.wall)).collect();
+        Moment { at_us: self.place.0, wall: self.wall, pictures }
+    }
+
+    /// The scenario of a run, with the reader's inputs. A run with other quorum sizes has none.
+    #[must_use]
+    pub fn scenario(&self, run: usize) -> Option<Scenario> {
+        self.runs.get(run).filter(|_| self.outline.quorums.is_none()).map(|run| run.world.scenario())
+    }
+
+    /// Returns to the first moment, and discards the reader's inputs.
+    pub fn restart(&mut self) {
+        // The plan has made a world of each scenario before.
+        let worlds = self.scenarios.iter().filter_map(|scenario| world_of(scenario, self.outline.quorums).ok());
+        self.runs = worlds.map(Run::new).collect();
+        self.runs.iter_mut().for_each(|run| run.start_at(self.outline.first_us));
+        self.place = (self.outline.first_us, 0);
+        if self.outline.controls.wall {
+            // The largest minority.
+            self.act(Action::Wall((self.runs[0].world.servers().len() - 1) / 2));
+        }
+    }
+
+    /// Goes to a time between the first and the last moment. Going back discards the reader's inputs.
+    pub fn go_to(&mut self, us: u64) {
+        self.go_to_place(after(us.clamp(self.outline.first_us, self.outline.last_us)));
+    }
+
+    /// Goes to a step, if there is one of this number.
+    pub fn go_to_step(&mut self, step: usize) {
+        if let Some(place) = self.outline.steps.get(step).map(Step::place) {
+            self.go_to_place(place);
+        }
+    }
+
+    fn go_to_place(&mut self, place: Place) {
+        if place < self.place {
+            self.restart();
+        }
+        self.place = place;
+        self.runs.iter_mut().for_each(|run| run.go_to(place));
+    }
+
+    /// Applies a reader's input.
+    pub fn act(&mut self, action: Action) {
+        if let Action::Wall(left) = action {
+            self.wall = Some(left.min(self.runs[0].world.servers().len()));
+        }
+        let value = format!("x={}", self.runs.iter().map(|run| writes(&run.world)).max().unwrap_or(0) + 1);
+        for run in &mut self.runs {
+            if let Some(input) = input_for(action, &run.world, &value) {
+                run.apply(input);
+            }
+            if action == Action::Destroy {
+                erase(run, DESTROYED);
+            }
+        }
+    }
+
+    /// Goes on until a leader reaches a quorum and the cluster is quiet, for a reader who wants no motion.
+    pub fn settle(&mut self) {
+        self.go_on_until(&is_settled, 0);
+    }
+
+    /// Gives the input that the controls invite, as a picture or a film has no reader to do so.
+    pub fn demonstrate(&mut self) {
+        let Controls { crash_leader, crash, write, destroy, wall, .. } = self.outline.controls;
+        self.go_to(self.outline.steps.last().map_or(0, |step| step.at_us).max(self.place.0));
+        if (crash_leader || crash) && !wall {
+            self.act(Action::CrashLeader);
+        } else if write {
+            self.act(Action::Write);
+        }
+        if destroy {
+            self.go_to(self.place.0 + self.runs[0].world.options().delay_us_min * 2 / 3);
+            self.act(Action::Destroy);
+        }
+    }
+
+    /// Goes to the moment that a still picture shows. Returns its step, if it is one.
+    pub fn go_to_telling_moment(&mut self) -> Option<usize> {
+        self.restart();
+        let Outline { view, is_live, moves, first_step, telling_step, last_us, ref controls, .. } = self.outline;
+        let shows_election = view == View::Cluster && controls.cause_elections() && !controls.wall;
+        let is_before_the_end = telling_step + 1 < self.outline.steps.len();
+        if first_step.is_some() || controls.steps || (view == View::Logs && moves && !is_live && is_before_the_end) {
+            self.go_to_step(telling_step);
+            return Some(telling_step);
+        }
+        if !is_live {
+            self.go_to(last_us);
+            return None;
+        }
+        self.demonstrate();
+        if shows_election {
+            let is_candidate = |server: &Server| matches!(server.role(), Role::Candidate { .. });
+            let has_candidate =
+                |world: &World| world.servers().iter().filter_map(|node| node.server()).any(is_candidate);
+            self.go_on_until(&has_candidate, self.runs[0].world.options().delay_us_min * 2 / 3);
+        } else {
+            self.settle();
+        }
+        None
+    }
+
+    fn go_on_until(&mut self, holds: &dyn Fn(&World) -> bool, further_us: u64) {
+        let reached_us = self.runs.iter().map(|run| run.time_when(SETTLE_WITHIN_US, holds)).max();
+        self.go_to(reached_us.unwrap_or(0).max(self.place.0) + further_us);
+    }
+}
+
+fn writes(world: &World) -> usize {
+    world.applied().iter().filter(|timed| matches!(timed.input, Input::Propose { .. })).count()
+}
+
+/// Drops a crashed server's messages, and empties its log.
+fn erase(run: &mut Run, server: ServerId) {
+    let own = run.world.messages().filter(|flight| flight.message().from == server);
+    for message in own.map(InFlight::id).collect::<Vec<_>>() {
+        run.apply(Input::Drop { message });
+    }
+    run.apply(Input::EditDisk { server, term: None, voted_for: None, keep: Some(0), log: Vec::new() });
+}
+
+fn input_for(action: Action, world: &World, value: &str) -> Option<Input> {
+    let leader = world.leader().map(Server::id);
+    Some(match action {
+        Action::CrashLeader => Input::Crash { server: leader?, written: 0 },
+        Action::Destroy => Input::Crash { server: DESTROYED, written: 0 },
+        Action::Toggle(server) if world.servers().iter().any(|node| node.id() == server && node.is_up()) => {
+            Input::Crash { server, written: 0 }
+        }
+        Action::Toggle(server) => Input::Restart { server },
+        Action::Write => Input::Propose { value: value.to_owned(), server: Some(leader?) },
+        Action::Wall(left) if left == 0 || left >= world.servers().len() => Input::Heal {},
+        Action::Wall(left) => Input::Partition { groups: vec![(1..=left as u32).map(ServerId).collect()] },
+    })
+}

@@ -1,0 +1,317 @@
+//! The data that the views draw of a run at one moment.
+
+use raft_core::{EntryId, Flow, Index, Log, Progress, Role, RoleName, Rule, Server, ServerId, Term, Time};
+use raft_sim_world::internal::{command_text, index_of};
+use raft_sim_world::{Harm, Node, Property, Store, World};
+use serde::Serialize;
+
+use super::arrows::Arrow;
+use super::client::Request;
+use super::commits::{Membership, log_of, members_text, snapshot_of, text_of};
+use super::network::{Split, cuts, is_cut, is_cut_off, pairs};
+use super::past::{Election, LaneMark, Note, Past, Phase, Timer};
+use super::perform::has_held_timers;
+use super::plan::Outline;
+use super::run::Run;
+use super::tag::View;
+use super::voters::{counted_by, is_quorum_for, may_campaign};
+
+/// The most columns of the logs. Earlier entries are left out.
+const COLUMNS_MAX: u64 = 24;
+/// The most elections in a picture.
+const ELECTIONS_MAX: usize = 6;
+
+/// One run at one moment. Lists that the view does not draw are empty.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Picture {
+    /// The servers.
+    pub servers: Vec<ServerPicture>,
+    /// The pairs of servers with a cut or a wall between them.
+    pub cuts: Vec<[ServerId; 2]>,
+    /// The sender and the receiver of each of those cuts that leaves the other direction open.
+    pub one_way: Vec<[ServerId; 2]>,
+    /// The servers to the left and to the right of the wall.
+    pub sides: Vec<Side>,
+    /// The messages: those in flight for `cluster`, the held ones for `logs`, and all but routine heartbeats for `sequence`.
+    pub arrows: Vec<Arrow>,
+    /// Whether `sequence` lacks the earliest messages, because the run has too many.
+    pub is_cropped: bool,
+    /// The notable events, for `sequence`.
+    pub notes: Vec<Note>,
+    /// The network after each cut, for `sequence`.
+    pub splits: Vec<Split>,
+    /// What happens on the lanes, for `sequence`.
+    pub marks: Vec<(Time, ServerId, LaneMark)>,
+    /// Each server's term and role at the start and at each change, for `sequence`.
+    pub phases: Vec<Phase>,
+    /// The latest elections, for `timers`.
+    pub elections: Vec<Election>,
+    /// The client's latest request.
+    pub request: Option<Request>,
+    /// The writes that were acknowledged.
+    pub acknowledged: Vec<String>,
+    /// Whether the running servers can still form a quorum.
+    pub has_quorum: bool,
+    /// The first violated property.
+    pub violated: Option<Property>,
+    /// The latest acknowledged write that no log holds.
+    pub lost: Option<String>,
+    /// The worst harm so far.
+    pub harm: Option<Harm>,
+}
+
+/// One server.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct ServerPicture {
+    /// Its id.
+    pub id: ServerId,
+    /// Its role; `None` while it is crashed.
+    pub role: Option<RoleName>,
+    /// Its term.
+    pub term: Term,
+    /// Whether it is a voter.
+    pub votes: bool,
+    /// Its place in the cluster, whether or not it has heard of that.
+    pub membership: Membership,
+    /// The voters that it counts, such as `{123}`, or `{123+345}` if it needs both majorities.
+    pub voters: String,
+    /// Whether its disk was erased, and it has got no entry since.
+    pub erased: bool,
+    /// What is left of a leader's lease by its own clock, or 0. `None` for others, and without lease reads.
+    pub lease_us: Option<u64>,
+    /// The speed of its clock, in millionths.
+    pub clock_ppm: u32,
+    /// Whether all its links are cut, in both directions.
+    pub cut_off: bool,
+    /// Its vote in its term.
+    pub voted_for: Option<ServerId>,
+    /// The leader's nextIndex for it, if the tag has `next-index`.
+    pub next_index: Option<Index>,
+    /// The leader's matchIndex for it, likewise.
+    pub match_index: Option<Index>,
+    /// Its election timer, unless timers are held.
+    pub timer: Option<Timer>,
+    /// The last index of its snapshot.
+    pub snapshot: Index,
+    /// The term of the entry at that index.
+    pub snapshot_term: Term,
+    /// The values in its snapshot, such as `x=3`, for `logs`.
+    pub snapshot_state: Vec<String>,
+    /// Its latest entries.
+    pub log: Vec<Cell>,
+    /// Whether it lacks an entry that a majority has, and could be elected nevertheless (P Fig. 8).
+    /// Each server counts by its own voters.
+    pub could_overwrite: bool,
+}
+
+/// One entry of a log.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Cell {
+    /// Its index.
+    pub index: Index,
+    /// Its term.
+    pub term: Term,
+    /// A command such as `x=1`, a configuration such as `{123}` or, with a learner, `{123(4)}`, or nothing for a no-op.
+    pub text: String,
+    /// Whether any server has committed it.
+    pub committed: bool,
+    /// Whether it was committed, and the leader of the latest term has another entry in its place or before it.
+    pub lost: bool,
+}
+
+/// The servers on one side of the wall.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Side {
+    /// The number of running servers.
+    pub running: usize,
+    /// Whether they are a quorum.
+    pub is_quorum: bool,
+    /// Whether one of them leads their latest term.
+    pub has_leader: bool,
+}
+
+pub(super) fn longest_log(world: &World) -> u64 {
+    world.servers().iter().map(|node| log_of(node).last_index().0).max().unwrap_or(0)
+}
+
+impl Picture {
+    pub(super) fn of(Run { world, past }: &Run, outline: &Outline, wall: Option<usize>) -> Self {
+        let Outline { view, hidden, .. } = *outline;
+        let shown = |term| if hidden.terms { Term(1) } else { term };
+        // The checkers and the mark of a possible winner count majorities.
+        let counts_majorities = outline.quorums.is_none();
+        let first = Index(longest_log(world).saturating_sub(COLUMNS_MAX) + 1);
+        let prevailing = prevailing_log(world);
+        let server = |node: &Node| {
+            let (mut log, mut is_replaced) = (Vec::new(), false);
+            for (index, term, payload) in log_of(node).iter_from(first) {
+                let text = text_of(payload);
+                let committed = past.commits.has(index, term, &text);
+                // The entries after a conflict are deleted with it.
+                is_replaced |= prevailing.and_then(|log| log.term_at(index)).is_some_and(|other| other != term);
+                log.push(Cell { index, term: shown(term), text, committed, lost: committed && is_replaced });
+            }
+            let timer = node.election_timer().filter(|_| !has_held_timers(world) && !hidden.timers);
+            let Phase { server: id, term, role, .. } = Phase::of(node, world.now());
+            let membership = past.commits.membership(world, id);
+            let progress = progress_of(world, id).filter(|_| outline.shows_next_index);
+            let own_time = node.clock().shows(world.now());
+            let lease_holder = node.server().filter(|server| server.is_leader() && world.options().lease_reads);
+            ServerPicture {
+                id,
+                role,
+                term: shown(term),
+                votes: membership == Membership::Voter,
+                membership,
+                voters: members_text(counted_by(world, node), &[]),
+                erased: past.is_erased(id),
+                lease_us: lease_holder.map(|leader| leader.lease_until(own_time).map_or(0, |end| end.since(own_time))),
+                clock_ppm: node.clock().rate_ppm(),
+                cut_off: is_cut_off(world, id),
+                voted_for: node.server().and_then(Server::voted_for),
+                next_index: progress.map(next_index),
+                match_index: progress.map(|progress| progress.match_index),
+                timer: timer.map(|timer| Timer::new(node.id(), timer, world.now(), false)),
+                snapshot: log_of(node).base().index,
+                snapshot_term: shown(log_of(node).base().term),
+                snapshot_state: if view == View::Logs { snapshot_state(node) } else { Vec::new() },
+                log,
+                could_overwrite: view == View::Logs
+                    && counts_majorities
+                    && !hidden.terms
+                    && !hidden.winners
+// Once two sets of voters have gone their own ways, the mark would fit nearly everybody.
+&& !(outline.shows_voters && world.harm().is_some())
+                    && could_overwrite(world, node),
+            }
+        };
+        let is_drawn = |arrow: &&Arrow| match view {
+            View::Cluster => arrow.ends_us() > world.now(),
+            View::Sequence => !arrow.is_routine,
+            View::Logs => arrow.held_us.is_some() && arrow.ends_us() > world.now(),
+            View::Timers | View::Overlap => false,
+        };
+        let elections = if view == View::Timers { &past.elections[..] } else { &[] };
+        let halves = wall.map(|wall| world.servers().split_at(wall));
+        let writes = world.acknowledged_writes();
+        let mut picture = Self {
+            servers: world.servers().iter().map(server).collect(),
+            cuts: cuts(world),
+            one_way: pairs(world, &|from, to| is_cut(world, from, to) && !is_cut(world, to, from)),
+            sides: halves.map_or_else(Vec::new, |(left, right)| vec![side(world, left), side(world, right)]),
+            arrows: Vec::new(),
+            is_cropped: false,
+            notes: Vec::new(),
+            splits: Vec::new(),
+            marks: Vec::new(),
+            phases: Vec::new(),
+            elections: elections[elections.len().saturating_sub(ELECTIONS_MAX)..].to_vec(),
+            request: past.client.request.clone(),
+            acknowledged: Vec::new(),
+            has_quorum: world.connected_voters().is_some_and(|tally| tally.reached()),
+            violated: world.violation().map(|violation| violation.property).filter(|_| counts_majorities),
+            lost: lost_write(world),
+            harm: world.harm().cloned(),
+        };
+        // Loops make the module of figures smaller than `collect` does.
+        for arrow in past.arrows.list.iter().filter(is_drawn) {
+            picture.arrows.push(arrow.shown(hidden.terms));
+        }
+        for write in &writes[writes.len().saturating_sub(COLUMNS_MAX as usize)..] {
+            picture.acknowledged.push(command_text(&write.command));
+        }
+        if view == View::Sequence {
+            picture.add_lanes(past, outline);
+        }
+        picture
+    }
+
+    fn add_lanes(&mut self, past: &Past, Outline { hidden, controls, .. }: &Outline) {
+        (self.is_cropped, self.notes, self.splits) = (past.arrows.is_cropped, past.notes.clone(), past.splits.clone());
+        let is_told = |mark| match mark {
+            LaneMark::Timeout => !hidden.timers,
+            LaneMark::Deposed | LaneMark::NoQuorum => !hidden.leader,
+            LaneMark::Erased => !controls.destroy,
+            _ => true,
+        };
+        for &mark in past.marks.iter().filter(|mark| is_told(mark.2)) {
+            self.marks.push(mark);
+        }
+        for &(server, at) in &past.commits.removals {
+            self.marks.push((at, server, LaneMark::Removed));
+        }
+        for phase in &past.phases {
+            self.phases.push(Phase { term: if hidden.terms { Term(1) } else { phase.term }, ..*phase });
+        }
+    }
+}
+
+/// The log that replaces all others: that of the only leader of the latest term.
+fn prevailing_log(world: &World) -> Option<&Log> {
+    // Without the consistency check, a follower keeps an entry that differs.
+    if world.options().rules_off.contains(&Rule::PreviousEntryChecked) {
+        return None;
+    }
+    let latest = world.servers().iter().map(|node| node.durable().current_term).max()?;
+    let running = world.servers().iter().filter_map(Node::server);
+    let mut leaders = running.filter(|server| server.is_leader() && server.current_term() >= latest);
+    let leader = leaders.next()?;
+    leaders.next().is_none().then(|| leader.log())
+}
+
+fn lost_write(world: &World) -> Option<String> {
+    let is_held = |EntryId { index, term }| {
+        world.servers().iter().map(log_of).any(|log| index <= log.base().index || log.term_at(index) == Some(term))
+    };
+    world.acknowledged_writes().iter().rfind(|write| !is_held(write.entry)).map(|write| command_text(&write.command))
+}
+
+fn progress_of(world: &World, follower: ServerId) -> Option<&Progress> {
+    let Role::Leader(leader) = world.leader()?.role() else { return None };
+    leader.followers.iter().find(|progress| progress.id == follower)
+}
+
+/// As in P Fig. 2, where only a reply advances it. The leader's own runs ahead with what it sends (D§10.2.2).
+fn next_index(progress: &Progress) -> Index {
+    if progress.flow == Flow::Replicate { progress.match_index.next() } else { progress.next_index }
+}
+
+fn snapshot_state(node: &Node) -> Vec<String> {
+    let store = snapshot_of(node).and_then(|snapshot| Store::restore(&snapshot.data)).unwrap_or_default();
+    store.values().iter().map(|(key, value)| [key, "=", value].concat()).collect()
+}
+
+fn side(world: &World, nodes: &[Node]) -> Side {
+    let servers = || nodes.iter().filter_map(Node::server);
+    let is_here = |peer: &Node| servers().any(|server| server.id() == peer.id());
+    let is_quorum = |server: &Server| is_quorum_for(world, &world.servers()[index_of(server.id())], &is_here);
+    let latest = servers().max_by_key(|server| (server.current_term(), server.is_leader()));
+    Side {
+        running: servers().count(),
+        is_quorum: latest.is_some_and(is_quorum),
+        has_leader: latest.is_some_and(Server::is_leader),
+    }
+}
+
+pub(super) fn could_overwrite(world: &World, node: &Node) -> bool {
+    // Without the consistency check, the end of a log says nothing about the rest.
+    if world.options().rules_off.contains(&Rule::PreviousEntryChecked) {
+        return false;
+    }
+    let (nodes, own) = (world.servers(), log_of(node));
+    if !may_campaign(world, node) || node.server().is_some_and(Server::is_leader) {
+        return false;
+    }
+    let end = |log: &Log| (log.last().term, log.last_index());
+    let lacks_an_entry_of = |other: &Node| {
+        let entries =
+            log_of(other).iter_from(Index(longest_log(world).saturating_sub(COLUMNS_MAX)).max(own.first_index()));
+        let mut lacking = entries.filter(|&(index, term, _)| own.term_at(index) != Some(term));
+        lacking.any(|(index, term, _)| is_quorum_for(world, other, &|peer| log_of(peer).term_at(index) == Some(term)))
+    };
+    is_quorum_for(world, node, &|peer| end(log_of(peer)) <= end(own)) && nodes.iter().any(lacks_an_entry_of)
+}

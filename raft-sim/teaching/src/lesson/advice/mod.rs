@@ -1,0 +1,54 @@
+//! Help for a learner whose run does not reach the goal: what is missing, why, and what would reach it.
+
+mod cause;
+mod way_on;
+
+use raft_sim_world::explore::Unmet;
+use raft_sim_world::{HELD_TIMER_US_MIN, Input, Moment, Node, TimedInput};
+use serde::Serialize;
+
+pub use cause::Cause;
+
+use super::laboratory::TimeoutRange;
+use super::run::{self, moment_of};
+use super::{Lesson, Result};
+
+/// The state of an unfinished task at one moment.
+#[derive(Clone, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Advice {
+    /// The first part of the goal that is false.
+    pub missing: Option<Unmet>,
+    /// The likely reason.
+    pub cause: Option<Cause>,
+    /// The next action of a continuation that was simulated and reaches the goal. Empty if none was found.
+    pub next: Vec<Input>,
+    /// Whether no election starts unless the learner starts it.
+    pub timers_held: bool,
+}
+
+impl Lesson {
+    /// Advises a learner who has made the [`inputs`](super::Verdict::inputs) of a verdict, and has reached `now`.
+    pub fn advise(&self, step: usize, inputs: &[TimedInput], now: Moment) -> Result<Advice> {
+        let (step, script) = self.step(step)?;
+        let now = now.max(script.plan.start);
+        let own: Vec<_> = inputs.iter().filter(|timed| moment_of(timed) <= now).cloned().collect();
+        let (mut run, later) = script.start_with(&own)?;
+        run.observe();
+        run::advance(0, &mut run, &later, now)?;
+
+        let missing = step.goal.as_ref().and_then(|goal| run.unmet(goal));
+        let way = script.way_on(step, &own, now);
+        let (start, asked) = (script.start.run.world(), &script.plan.inputs);
+        let situation = cause::Situation { world: run.world(), start, asked, own: &own, way: &way };
+        let cause = situation.cause(missing.as_ref());
+        let mut timers = run.world().servers().iter().filter_map(Node::election_timer);
+        let timers_held = timers.all(|timer| timer.deadline.since(run.world().now()) > HELD_TIMER_US_MIN);
+        Ok(Advice { missing, cause, next: way.next, timers_held })
+    }
+
+    /// The part of a laboratory step's goal that a range fails.
+    pub fn advise_on_range(&self, step: usize, range: TimeoutRange) -> Result<Option<Unmet>> {
+        Ok(self.step(step)?.0.laboratory_goal.as_ref().and_then(|goal| goal.unmet(range)))
+    }
+}

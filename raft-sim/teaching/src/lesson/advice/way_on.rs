@@ -1,0 +1,97 @@
+//! Finds the learner's next action, by simulating parts of the scene's inputs after their own.
+
+use raft_sim_world::internal::server_of;
+use raft_sim_world::{Input, Moment, TimedInput};
+
+use crate::lesson::definition::Step;
+use crate::lesson::judge::{LINKS, class_of, shifted};
+use crate::lesson::run::moment_of;
+use crate::lesson::script::Script;
+
+/// The most places in the scene's inputs from which a way to the goal is tried.
+const CONTINUATIONS_MAX: usize = 12;
+
+/// The start of a continuation that reaches the goal.
+#[derive(Default)]
+pub(super) struct WayOn {
+    /// Empty if there is none.
+    pub(super) next: Vec<Input>,
+    /// Whether the learner's actions count in place of the scene's, even if they are at other servers.
+    pub(super) keeps_choices: bool,
+}
+
+impl Script {
+    pub(super) fn way_on(&self, step: &Step, own: &[TimedInput], now: Moment) -> WayOn {
+        let asked = &self.plan.inputs;
+        let works = |rest: &[TimedInput]| {
+            let Some(first) = rest.first().filter(|_| !moves_a_wall(rest, own)) else { return false };
+            let moved = rest.iter().map(|timed| {
+                let Moment { time_us, events } = shifted(moment_of(timed), moment_of(first), now);
+                TimedInput { at_us: time_us, after_events: events, input: timed.input.clone() }
+            });
+            let inputs: Vec<_> = own.iter().cloned().chain(moved).collect();
+            self.attempt(step, &inputs, now.time_us).is_ok_and(|(reached, _)| reached)
+        };
+        // What the task's sentence still asks for comes first, although less may be enough.
+        let matchings: [(&[Test], bool); 2] = [(&[is_same, is_like], true), (&[is_same], false)];
+        for (tests, keeps_choices) in matchings {
+            let (rest, unmatched) = without(asked, own, tests);
+            if works(&rest) {
+                return WayOn { next: first_action(&rest), keeps_choices: keeps_choices && unmatched == 0 };
+            }
+        }
+        let starts = (0..asked.len()).rev().filter(|&at| at == 0 || !is_one_action(&asked[at - 1], &asked[at]));
+        let rest = starts.take(CONTINUATIONS_MAX).map(|at| &asked[at..]).find(|rest| works(rest));
+        WayOn { next: rest.map(first_action).unwrap_or_default(), keeps_choices: false }
+    }
+}
+
+type Test = fn(&Input, &Input) -> bool;
+
+/// Removes one input of `asked` for each of `own` that passes a test with it. Also counts the rest of `own`.
+fn without(asked: &[TimedInput], own: &[TimedInput], tests: &[Test]) -> (Vec<TimedInput>, usize) {
+    let mut rest = asked.to_vec();
+    let mut own: Vec<_> = own.iter().filter(|timed| class_of(&timed.input).is_some()).collect();
+    for test in tests {
+        own.retain(|done| {
+            let at = rest.iter().position(|timed| test(&timed.input, &done.input));
+            at.map(|at| rest.remove(at)).is_none()
+        });
+    }
+    (rest, own.len())
+}
+
+/// Whether two inputs do the same kind of thing, wherever.
+pub(super) fn is_like(one: &Input, other: &Input) -> bool {
+    let cuts = |input: &Input| matches!(input, Input::Wall { .. } | Input::Cut { .. } | Input::Partition { .. });
+    class_of(one) == class_of(other) && cuts(one) == cuts(other)
+}
+
+/// Whether they also do it at the same server.
+pub(super) fn is_same(one: &Input, other: &Input) -> bool {
+    is_like(one, other) && target_of(one).zip(target_of(other)).is_none_or(|(one, other)| one == other)
+}
+
+/// The server that a learner selects for an input.
+pub(super) const fn target_of(input: &Input) -> Option<raft_core::ServerId> {
+    if let Input::Transfer { to, .. } = *input { Some(to) } else { server_of(input) }
+}
+
+/// Link changes of one moment are one action, such as drawing a wall.
+fn is_one_action(one: &TimedInput, other: &TimedInput) -> bool {
+    moment_of(one) == moment_of(other) && [one, other].iter().all(|timed| class_of(&timed.input) == Some(LINKS))
+}
+
+fn first_action(inputs: &[TimedInput]) -> Vec<Input> {
+    let actions: Vec<_> = inputs.iter().filter(|timed| class_of(&timed.input).is_some()).collect();
+    let first = actions.chunk_by(|one, other| is_one_action(one, other)).next().unwrap_or_default();
+    first.iter().map(|timed| timed.input.clone()).collect()
+}
+
+/// A wall of the scene would replace the learner's wall of the same number, whereas a new drag leaves it standing.
+fn moves_a_wall(rest: &[TimedInput], own: &[TimedInput]) -> bool {
+    let number = |timed: &TimedInput| if let Input::Wall { wall, .. } = timed.input { Some(wall) } else { None };
+    let removes_walls = |timed: &&TimedInput| matches!(timed.input, Input::Heal {} | Input::RemoveWall { .. });
+    let mut standing = own.iter().rev().take_while(|timed| !removes_walls(timed)).filter_map(number);
+    standing.any(|wall| rest.iter().any(|timed| number(timed) == Some(wall)))
+}

@@ -1,0 +1,116 @@
+//! Compares the end of a learner's run with the end of the scene's, for which the step's sentences were written.
+
+use raft_core::{Index, Role, RoleName, Server, ServerId, Term};
+use raft_sim_world::internal::{log_of, value_at};
+use raft_sim_world::{Node, Property, World};
+
+use super::definition::{Judged, Step};
+use super::point::server_named;
+
+/// Whether all servers have the same roles, terms and logs.
+pub(super) fn is_alike(own: &World, scene: &World) -> bool {
+    let summary = |node: &Node| {
+        let entries = entries(node, &|_| true);
+        (node.server().map(Server::is_leader), node.server().map(Server::current_term), log_of(node).last(), entries)
+    };
+    own.servers().iter().map(summary).eq(scene.servers().iter().map(summary))
+}
+
+/// Whether the runs agree on everything that the sentences after the step's goal can be about.
+///
+/// That is each server and each command that they name, and the outcome as a whole. The rest is the learner's choice.
+pub(super) fn fits_sentences(step: &Step, own: &World, scene: &World) -> bool {
+    let text = later_sentences(step);
+    text.is_empty() || Outcome::of(own, &text) == Outcome::of(scene, &text)
+}
+
+/// The conclusion, and a prediction with its explanations if the end of the step decides it.
+fn later_sentences(step: &Step) -> String {
+    let section = &step.section;
+    let mut fields: Vec<_> = section.get("then").into_iter().collect();
+    if step.judged != Judged::Start {
+        fields.extend(section.get("?"));
+        fields.extend(section.answers.iter().flat_map(|answer| answer.reveal.iter().chain([&answer.text])));
+    }
+    fields.iter().map(|field| field.value.as_str()).collect::<Vec<_>>().join(" ")
+}
+
+#[derive(PartialEq)]
+struct Outcome {
+    named: Vec<NamedServer>,
+    /// For each server, the named commands that it has, with their indexes.
+    commands: Vec<Vec<(u64, String)>>,
+    /// The number of those copies that their servers know to be committed.
+    committed: usize,
+    /// The numbers of crashed servers and of candidates.
+    roles: [usize; 2],
+    last_read: Option<String>,
+    violated: Option<Property>,
+}
+
+#[derive(PartialEq)]
+struct NamedServer {
+    role: Option<RoleName>,
+    term: Term,
+    /// The inner `None` stands for any server that is not named.
+    vote: Option<Option<ServerId>>,
+    entries: Vec<Entry>,
+    commit: Option<Index>,
+}
+
+impl Outcome {
+    fn of(world: &World, text: &str) -> Self {
+        let words = text.split(|letter: char| !letter.is_ascii_alphanumeric());
+        let names: Vec<_> = words.filter_map(server_named).collect();
+        let is_named = |command: &str| text.contains(command);
+        let named_server = |node: &Node| {
+            let (running, disk) = (node.server(), node.durable());
+            let vote = running.map_or(disk.voted_for, Server::voted_for);
+            NamedServer {
+                role: role(node),
+                term: running.map_or(disk.current_term, Server::current_term),
+                vote: vote.map(|id| names.contains(&id).then_some(id)),
+                entries: entries(node, &is_named),
+                commit: running.map(Server::commit_index),
+            }
+        };
+        let commands = |node: &Node| -> Vec<_> {
+            entries(node, &is_named).into_iter().filter_map(|(index, _, command)| Some((index, command?))).collect()
+        };
+        let committed = |node: &Node| {
+            let commit = node.server().map_or(0, |server| server.commit_index().0);
+            commands(node).iter().filter(|&&(index, _)| index <= commit).count()
+        };
+        let nodes = world.servers();
+        let count = |wanted| nodes.iter().filter(|node| role(node) == wanted).count();
+        Self {
+            named: nodes.iter().filter(|node| names.contains(&node.id())).map(named_server).collect(),
+            commands: nodes.iter().map(commands).collect(),
+            committed: nodes.iter().map(committed).sum(),
+            roles: [None, Some(RoleName::Candidate)].map(count),
+            last_read: world.last_read().map(str::to_owned),
+            violated: world.violation().map(|violation| violation.property),
+        }
+    }
+}
+
+/// `None` if the server is down. A candidate in its Pre-Vote counts as a follower, because it has changed nothing.
+fn role(node: &Node) -> Option<RoleName> {
+    Some(match node.server()?.role() {
+        Role::Leader(_) => RoleName::Leader,
+        Role::Candidate { .. } => RoleName::Candidate,
+        _ => RoleName::Follower,
+    })
+}
+
+/// An index, its term, and its command if that matters.
+type Entry = (u64, Option<Term>, Option<String>);
+
+fn entries(node: &Node, matters: &dyn Fn(&str) -> bool) -> Vec<Entry> {
+    let log = log_of(node);
+    let entry = |index: u64| {
+        let command = i64::try_from(index).ok().and_then(|index| value_at(node, index));
+        (index, log.term_at(Index(index)), command.filter(|command| matters(command)))
+    };
+    (log.base().index.0 + 1..=log.last_index().0).map(entry).collect()
+}

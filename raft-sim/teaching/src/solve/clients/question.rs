@@ -1,0 +1,119 @@
+//! Draws a question about a history from a seed.
+
+use raft_sim_world::internal::Rng;
+use serde::Serialize;
+
+use super::answer::{HistoryAnswer, solve_history};
+
+const CLIENTS: usize = 3;
+const WRITES: usize = 3;
+const OPERATIONS: usize = 6;
+/// The columns from one end of a bar to the next end of any bar, so that every overlap is plain to see.
+const STEP: usize = 3;
+const BAR_MIN: usize = "|-Wx1-|".len();
+const COLUMNS_MAX: usize = 52;
+
+/// What a question about a history asks.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum HistoryAsk {
+    /// Whether the history is linearizable.
+    Linearizable,
+    /// Which values the read with `?` can return.
+    Values,
+}
+
+/// A value to choose for the unknown read.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct HistoryChoice {
+    /// The value.
+    pub value: String,
+    /// The answer for the history in which the read returns it.
+    pub answer: HistoryAnswer,
+}
+
+/// A question about three writes and three reads of three clients.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct HistoryQuestion {
+    /// What it asks.
+    pub ask: HistoryAsk,
+    /// The history, as bars.
+    pub text: String,
+    /// The answer for that text.
+    pub answer: HistoryAnswer,
+    /// The initial value and each written one, if it asks for values.
+    pub choices: Vec<HistoryChoice>,
+}
+
+impl HistoryQuestion {
+    /// Draws a question in which one read limits what another can return. Odd seeds ask for values.
+    #[must_use]
+    pub fn draw(seed: u64) -> Self {
+        let ask = [HistoryAsk::Linearizable, HistoryAsk::Values][(seed % 2) as usize];
+        let mut rng = Rng::of_run(seed, 2, 0);
+        let is_linearizable = rng.below(2) == 0;
+        loop {
+            if let Some(question) = Self::attempt(ask, is_linearizable, &mut rng) {
+                return question;
+            }
+        }
+    }
+
+    fn attempt(ask: HistoryAsk, is_linearizable: bool, rng: &mut Rng) -> Option<Self> {
+        let text = random_bars(rng)?;
+        let answer = solve_history(&text).ok().filter(|answer| answer.outcomes.len() >= 2)?;
+        let choice = |value: usize| {
+            let value = value.to_string();
+            Some(HistoryChoice { answer: solve_history(&text.replace('?', &value)).ok()?, value })
+        };
+        let choices: Vec<_> = (0..=WRITES).map(choice).collect::<Option<_>>()?;
+        let needs_two_reads = |choice: &&HistoryChoice| choice.answer.contradiction.iter().any(|it| it.size().0 > 1);
+        let tempting = choices.iter().find(needs_two_reads)?;
+        if ask == HistoryAsk::Values {
+            return Some(Self { ask, text, answer, choices });
+        }
+        // The oldest possible value looks most like a stale one.
+        let oldest = choices.iter().find(|choice| choice.answer.linearizable == Some(true))?;
+        let HistoryChoice { value, answer } = if is_linearizable { oldest } else { tempting }.clone();
+        Some(Self { ask, text: text.replace('?', &value), answer, choices: Vec::new() })
+    }
+}
+
+/// The labels in the order of their requests. The writes count from 1, and the last read is unknown.
+fn random_labels(rng: &mut Rng) -> Vec<String> {
+    let (mut labels, mut writes) = (Vec::new(), 0);
+    for at in 0..OPERATIONS {
+        labels.push(if rng.below(OPERATIONS - at) < WRITES - writes {
+            writes += 1;
+            format!("Wx{writes}")
+        } else if at - writes + 1 == OPERATIONS - WRITES {
+            "Rx?".to_owned()
+        } else {
+            format!("Rx{}", rng.below(WRITES.min(writes + 1) + 1))
+        });
+    }
+    labels
+}
+
+/// Lets random clients start or end an operation. `None` if a client stays idle, or the text is too wide.
+fn random_bars(rng: &mut Rng) -> Option<String> {
+    let mut labels = random_labels(rng).into_iter();
+    let mut lines: Vec<_> = (1..=CLIENTS).map(|client| format!("C{client}: ")).collect();
+    let mut open = [const { None::<String> }; CLIENTS];
+    let mut column = lines[0].len();
+    while labels.len() > 0 || open.iter().any(Option::is_some) {
+        let client = rng.below(CLIENTS);
+        let line = &mut lines[client];
+        if let Some(label) = open[client].take() {
+            column = column.max(line.len() + BAR_MIN - 1);
+            *line += &format!("|{label:-^inner$}|", inner = column - line.len() - 1);
+        } else {
+            let Some(label) = labels.next() else { continue };
+            open[client] = Some(label);
+            *line = format!("{line:column$}");
+        }
+        column += STEP;
+    }
+    let fits = lines.iter().all(|line| line.ends_with('|') && line.len() <= COLUMNS_MAX);
+    fits.then(|| format!("start x=0\n{}", lines.join("\n")))
+}

@@ -1,0 +1,142 @@
+//! A random run of five correct servers, term by term, and the requests that it sends to S1.
+//!
+//! S1 takes part in the first terms. Afterwards the others need none of its votes or copies, so the run stays valid
+//! whichever requests reach S1.
+
+use raft_sim_world::internal::Rng;
+
+use crate::solve::server::{Action, ServerRole, ServerState};
+
+pub(super) const SERVERS: usize = 5;
+const MAJORITY: usize = SERVERS / 2 + 1;
+/// A phone has room for this many entries at the size of a finger.
+const LOG_MAX: usize = 6;
+const ENTRIES_PER_REQUEST: usize = 2;
+const TERMS_WITH_S1: u32 = 2;
+/// The page also offers the next term as an answer, and stores it as one digit.
+const TERMS: u32 = 8;
+
+/// A request to S1, with its sender's log at that time.
+#[derive(Clone)]
+pub(super) struct Request {
+    pub(super) action: Action,
+    pub(super) sender_log: Vec<u32>,
+}
+
+/// The last term and the length. Tuples compare as P§5.4.1 compares logs.
+pub(super) fn log_end(log: &[u32]) -> (u32, u32) {
+    (log.last().copied().unwrap_or(0), log.len() as u32)
+}
+
+/// Servers count from 0 here.
+#[derive(Default)]
+pub(super) struct Cluster {
+    term: u32,
+    servers: [ServerState; SERVERS],
+    pub(super) requests: Vec<Request>,
+}
+
+impl Cluster {
+    /// S1's state at the start of a game, and the run up to there. S1 has entries that a later leader can replace.
+    pub(super) fn start(rng: &mut Rng) -> (ServerState, Self) {
+        let mut cluster = Self::default();
+        (0..TERMS_WITH_S1).for_each(|_| cluster.run_term(rng));
+        (cluster.servers[0].clone(), cluster)
+    }
+
+    /// The cluster one term later, with the requests of only that term.
+    pub(super) fn next_term(&self, rng: &mut Rng) -> Option<Self> {
+        (self.term < TERMS).then(|| {
+            let mut next = Self { term: self.term, servers: self.servers.clone(), requests: Vec::new() };
+            next.run_term(rng);
+            next
+        })
+    }
+
+    fn run_term(&mut self, rng: &mut Rng) {
+        self.term += 1;
+        let mut others: Vec<usize> = (usize::from(self.term > TERMS_WITH_S1)..SERVERS).collect();
+        let candidate = others.swap_remove(rng.below(others.len()));
+        let rival = others[rng.below(others.len())];
+        self.start_election(candidate, self.term);
+        self.start_election(rival, self.term);
+        if self.wins(candidate, &others) {
+            self.lead(candidate, &others, rng);
+        }
+    }
+
+    fn send(&mut self, server: usize, action: Action) {
+        if server != 0 {
+            self.requests.push(Request { action, sender_log: self.servers[server].log.clone() });
+        }
+    }
+
+    fn start_election(&mut self, server: usize, term: u32) {
+        let (state, from) = (&mut self.servers[server], server as u32 + 1);
+        (state.role, state.term, state.voted) = (ServerRole::Candidate, term, Some(from));
+        let (last_log_term, last_log_index) = log_end(&state.log);
+        self.send(server, Action::RequestVote { from, term, last_log_index, last_log_term });
+    }
+
+    /// The candidate's request reaches the others before its rival's does.
+    fn wins(&mut self, candidate: usize, others: &[usize]) -> bool {
+        let (term, end) = (self.servers[candidate].term, log_end(&self.servers[candidate].log));
+        let vote = Some(candidate as u32 + 1);
+        for &other in others {
+            let voter = &mut self.servers[other];
+            if voter.term < term {
+                (voter.role, voter.term) = (ServerRole::Follower, term);
+                voter.voted = vote.filter(|_| end >= log_end(&voter.log));
+            }
+        }
+        self.servers.iter().filter(|voter| voter.term == term && voter.voted == vote).count() >= MAJORITY
+    }
+
+    fn lead(&mut self, leader: usize, others: &[usize], rng: &mut Rng) {
+        self.servers[leader].role = ServerRole::Leader;
+        let room = LOG_MAX - self.servers[leader].log.len();
+        let extra = usize::from(rng.permille(400));
+        // Term 1 gives all logs a common start. Term 2 reaches few but S1, and so leaves entries that later conflict.
+        let (writes, reach_permille) = match self.term {
+            1 => return self.write(leader, 2 + extra, others),
+            2 => (2, 100),
+            _ => (1 + extra, 600),
+        };
+        for _ in 0..room.min(writes) {
+            let followers: Vec<usize> =
+                others.iter().copied().filter(|&it| it == 0 || rng.permille(reach_permille)).collect();
+            self.write(leader, 1, &followers);
+        }
+    }
+
+    /// Appends entries, and brings these followers up to date.
+    fn write(&mut self, leader: usize, entries: usize, followers: &[usize]) {
+        let state = &mut self.servers[leader];
+        state.log.resize(state.log.len() + entries, state.term);
+        let (log, commit) = (state.log.clone(), state.commit);
+        self.send_appends(leader);
+        if followers.len() + 1 >= MAJORITY {
+            self.servers[leader].commit = log.len() as u32;
+            self.send_appends(leader);
+        }
+        for &follower in followers {
+            let state = &mut self.servers[follower];
+            (state.role, state.log, state.commit) = (ServerRole::Follower, log.clone(), state.commit.max(commit));
+        }
+    }
+
+    /// nextIndex is only a guess, so a leader may send any part of its log.
+    fn send_appends(&mut self, leader: usize) {
+        let ServerState { term, log, commit: leader_commit, .. } = self.servers[leader].clone();
+        let from = leader as u32 + 1;
+        for prev in 0..=log.len() {
+            let (prev_log_term, prev_log_index) = log_end(&log[..prev]);
+            for last in prev.max(1)..=log.len().min(prev + ENTRIES_PER_REQUEST) {
+                let entries = log[prev..last].to_vec();
+                let action =
+                    Action::AppendEntries { from, term, prev_log_index, prev_log_term, entries, leader_commit };
+                self.send(leader, action);
+            }
+        }
+    }
+}

@@ -1,0 +1,141 @@
+//! Histories, and their check by the rules of the paper's Figure 2. The check shares no code with the search.
+
+use std::fmt;
+
+use raft_core::ServerId;
+use raft_sim_world::internal::index_of;
+use serde::Serialize;
+
+use super::Row;
+use super::logs::{Log, id, last_term, majority, rank, term_limit};
+use super::reason::listed;
+
+/// What happens in one term.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct TermStep {
+    /// The term.
+    pub term: u32,
+    /// Its leader.
+    pub leader: ServerId,
+    /// The other servers that vote for it. `None` in a future in which a leader of the rows continues.
+    pub voters: Option<Vec<ServerId>>,
+    /// The number of entries that it appends.
+    pub writes: usize,
+    /// The followers whose logs it changes.
+    pub sends: Vec<Delivery>,
+    /// The index up to which it commits, where the answer depends on it. Otherwise 0.
+    pub commits: usize,
+}
+
+/// A follower takes a prefix of the leader's log.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+pub struct Delivery {
+    /// The follower.
+    pub to: ServerId,
+    /// The last index that it receives.
+    pub up_to: usize,
+}
+
+impl TermStep {
+    /// The leader, its voters and the followers that it reaches.
+    fn participants(&self) -> impl Iterator<Item = usize> {
+        let followers = self.sends.iter().map(|send| &send.to);
+        self.voters.iter().flatten().chain(followers).chain([&self.leader]).copied().map(index_of)
+    }
+
+    /// Plays the term. Returns false if Raft does not allow it.
+    pub(super) fn play(&self, logs: &mut [Log]) -> bool {
+        let (leader, need) = (index_of(self.leader), majority(logs.len()));
+        if let Some(voters) = &self.voters {
+            let grants = |&voter: &usize| voters.contains(&id(voter)) && rank(&logs[voter]) <= rank(&logs[leader]);
+            let granted = (0..logs.len()).filter(|&voter| voter != leader).filter(grants).count();
+            if granted != voters.len() || granted + 1 < need {
+                return false;
+            }
+        }
+        logs[leader].extend(std::iter::repeat_n(self.term, self.writes));
+        for send in &self.sends {
+            let Some(sent) = logs[leader].get(..send.up_to).map(<[u32]>::to_vec) else { return false };
+            if !logs[index_of(send.to)].starts_with(&sent) {
+                logs[index_of(send.to)] = sent;
+            }
+        }
+        let copies = logs.iter().filter(|log| last_term(log) == self.term && log.len() >= self.commits).count();
+        self.commits == 0 || copies >= need
+    }
+}
+
+/// The logs of all servers after each term, from empty logs. The list ends before a term that Raft does not allow.
+#[must_use]
+pub fn logs_after_each_term(servers: usize, steps: &[TermStep]) -> Vec<Vec<Vec<u32>>> {
+    let mut logs = vec![Log::new(); servers];
+    let fits = |step: &TermStep| step.participants().all(|server| server < servers);
+    steps.iter().map_while(|step| (fits(step) && step.play(&mut logs)).then(|| logs.clone())).collect()
+}
+
+/// Whether a history leads from empty logs to the rows.
+pub(super) fn verify(rows: &[Row], history: &[TermStep]) -> bool {
+    let mut logs = vec![Log::new(); rows.len()];
+    let mut commits: Vec<(u32, Log)> = Vec::new();
+    let mut before = 0;
+    for step in history {
+        let is_in_time = step.term > before && step.participants().all(|at| term_limit(&rows[at]) >= step.term);
+        if !is_in_time || step.voters.is_none() || !step.play(&mut logs) {
+            return false;
+        }
+        commits.push((step.term, logs[index_of(step.leader)][..step.commits].to_vec()));
+        before = step.term;
+    }
+    rows.iter().zip(&logs).enumerate().all(|(server, (row, log))| {
+        let has_led = |step: &TermStep| step.leader == id(server) && Some(step.term) == row.term;
+        let covers = |(term, committed): &(u32, Log)| {
+            *term <= term_limit(row) && log.get(..row.commit as usize).is_some_and(|own| committed.starts_with(own))
+        };
+        row.log.as_ref().is_none_or(|typed| typed == log)
+            && (!row.leader || history.iter().any(has_led))
+            && (row.commit == 0 || commits.iter().any(covers))
+    })
+}
+
+/// Removes the terms and deliveries without which a history is still valid.
+pub(super) fn shorten(history: &mut Vec<TermStep>, is_valid: impl Fn(&[TermStep]) -> bool) {
+    for at in (0..history.len()).rev() {
+        for send in (0..history[at].sends.len()).rev() {
+            let removed = history[at].sends.remove(send);
+            if !is_valid(history) {
+                history[at].sends.insert(send, removed);
+            }
+        }
+        let removed = history.remove(at);
+        if !is_valid(history) {
+            history.insert(at, removed);
+        }
+    }
+}
+
+impl fmt::Display for TermStep {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { term, leader, voters, writes, sends, commits } = self;
+        match voters.as_deref() {
+            None => write!(f, "Term {term}: {leader} still leads")?,
+            Some([]) => write!(f, "Term {term}: {leader} wins alone")?,
+            Some(voters) => write!(f, "Term {term}: {leader} wins with {}", listed(voters))?,
+        }
+        match writes {
+            0 => f.write_str("; writes nothing")?,
+            1 => f.write_str("; writes 1 entry")?,
+            _ => write!(f, "; writes {writes} entries")?,
+        }
+        let mut ends: Vec<usize> = sends.iter().map(|send| send.up_to).collect();
+        ends.sort_unstable();
+        ends.dedup();
+        for end in ends {
+            let followers = sends.iter().filter(|send| send.up_to == end).map(|send| send.to);
+            write!(f, "; sends up to index {end} to {}", listed(followers))?;
+        }
+        if *commits > 0 {
+            write!(f, "; commits index {commits}")?;
+        }
+        f.write_str(".")
+    }
+}

@@ -1,0 +1,83 @@
+//! Exercises on logs, in which the number of winners and the kind of proof vary.
+
+use std::collections::BTreeSet;
+
+use raft_core::ServerId;
+use raft_sim_world::internal::Rng;
+
+use super::{Kind, sequence};
+use crate::solve::exercises::{CHANGES, Case, SERVERS, can_win};
+use crate::solve::logs::{Log, id, shared};
+use crate::solve::{Exercise, Row, solve};
+
+const WINNERS_MAX: usize = 4;
+const OUTAGES_TRIED: usize = 20;
+
+/// An exercise whose next election may lack some servers.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct LogsExercise {
+    /// The logs, and another log for one server.
+    pub exercise: Exercise,
+    /// The servers that are down in the question on the next election, ascending.
+    pub down: Vec<ServerId>,
+}
+
+impl From<Exercise> for LogsExercise {
+    fn from(exercise: Exercise) -> Self {
+        Self { exercise, down: Vec::new() }
+    }
+}
+
+impl LogsExercise {
+    /// The rows of the question on the next election.
+    #[must_use]
+    pub fn election_rows(&self) -> Vec<Row> {
+        let row = |(server, row): (usize, &Row)| Row { down: self.down.contains(&id(server)), ..row.clone() };
+        self.exercise.rows.iter().enumerate().map(row).collect()
+    }
+
+    /// Takes at most two servers down, so that this many can win.
+    fn with_winners(exercise: &Exercise, count: usize, rng: &mut Rng) -> Option<Self> {
+        (0..OUTAGES_TRIED).find_map(|_| {
+            let down: BTreeSet<ServerId> = (0..rng.below(3)).map(|_| id(rng.below(SERVERS))).collect();
+            let drawn = Self { exercise: exercise.clone(), down: down.into_iter().collect() };
+            (solve(&drawn.election_rows()).winners?.len() == count).then_some(drawn)
+        })
+    }
+}
+
+/// Exercises with the size and the traps of [`exercises`](crate::solve::exercises), whose answers are harder to guess.
+///
+/// One to four servers can win. Half of the changed logs are possible, and a quarter are refuted only by counting votes.
+pub fn logs_exercises(seed: u64) -> impl Iterator<Item = LogsExercise> {
+    let mut seen = BTreeSet::new();
+    sequence(seed, Kind::Logs, move |rng| {
+        // The answers are drawn first. Otherwise those that are easy to find would prevail.
+        let (winners, change) = (1 + rng.below(WINNERS_MAX), *rng.one_of(&CHANGES)?);
+        loop {
+            // Four servers can win only if two have the same log.
+            let different_logs = if winners == WINNERS_MAX || rng.permille(300) { SERVERS - 1 } else { SERVERS };
+            let case = Case::draw_for_class(different_logs, rng);
+            let mut sorted = case.logs.clone();
+            sorted.sort();
+            if next_election_decides(&case)
+                && let Some(exercise) = case.exercise(change, rng)
+                && let Some(exercise) = LogsExercise::with_winners(&exercise, winners, rng)
+                && seen.insert(sorted)
+            {
+                return Some(exercise);
+            }
+        }
+    })
+}
+
+/// A fate that shows only after several elections would make one student's exercise much harder.
+fn next_election_decides(Case { logs, fates, .. }: &Case) -> bool {
+    let winners: Vec<&Log> = (0..SERVERS).filter(|&server| can_win(logs, server)).map(|server| &logs[server]).collect();
+    logs.iter().zip(fates).all(|(log, letters)| {
+        let kept = || winners.iter().map(|winner| shared(log, winner));
+        let count = |fates: &[char]| Some(letters.matches(fates).count());
+        kept().min() == count(&['c']) && kept().max() == count(&['c', 'o'])
+    })
+}

@@ -1,0 +1,23 @@
+//! The integration tests of raft-sim-teaching.
+//!
+//! They are one program, so that generic code is compiled once and slow tests run beside each other.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic)]
+
+#[cfg(feature = "figure")]
+mod essay;
+#[cfg(feature = "figure")]
+mod figure;
+#[cfg(feature = "figure")]
+mod figure_block;
+#[cfg(feature = "figure")]
+mod figure_fuzz;
+#[cfg(feature = "figure")]
+mod figure_spelling;
+#[cfg(feature = "figure")]
+mod figure_truth;
+#[cfg(feature = "lesson")]
+mod lesson;
+#[cfg(feature = "figure")]
+#[path = "../common/mutation.rs"]
+mod mutation;
+mod solve;

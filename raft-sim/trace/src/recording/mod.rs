@@ -1,0 +1,219 @@
+//! Recordings: the trace of any Raft implementation, viewed like a simulated run.
+//!
+//! A [`Recorder`] reads and checks the input. Its [`Recording`] has a viewed moment that moves like that of a
+//! [`History`](raft_sim_world::History), and returns the servers, messages, event records and explanations at that moment.
+//!
+//! ```
+//! # use raft_sim_trace as raft_sim;
+//! use raft_core::{ServerId, Term};
+//! use raft_sim::recording::{Options, Recorder};
+//! let mut recorder = Recorder::new(Options::default());
+//! recorder.push(br#"{"raft_trace":1,"servers":1,"observed":[]}
+//! {"time_us":500,"server":1,"event":"term","term":3}"#)?;
+//! while !recorder.finish()? {}
+//! let recording = recorder.recording_mut();
+//! recording.step();
+//! assert_eq!(recording.server(ServerId(1)).map(|server| server.term), Some(Term(3)));
+//! # Ok::<(), raft_sim::trace::LoadError>(())
+//! ```
+
+mod annotations;
+mod cluster;
+mod event;
+mod explain;
+mod groups;
+mod info;
+mod log_import;
+mod log_records;
+mod logs;
+mod messages;
+mod options;
+mod position;
+mod recorder;
+mod records;
+mod resolve;
+mod servers;
+mod sight;
+mod store;
+mod thinning;
+
+use std::collections::BTreeMap;
+
+use raft_core::{Configuration, Payload, ServerId, Time};
+use raft_sim_world::internal::ConfigurationFrom;
+use raft_sim_world::{Position, Violation};
+
+pub use messages::{MessageKind, MessageState, RecordedMessage};
+pub use options::{Mode, Options};
+pub use position::Played;
+pub use recorder::Recorder;
+pub use servers::{RecordedServer, unknown};
+
+use crate::trace::server_states::shown;
+use crate::trace::{
+    Content, Departure, Gap, Header, LeadershipTable, Leaderships, Observed, ReasonKind, Source, WrongSteps,
+};
+use cluster::Cluster;
+use event::Number;
+use logs::Logs;
+use store::Block;
+
+/// The first violation of a property.
+#[derive(Clone, PartialEq, Eq, Debug)]
+#[non_exhaustive]
+pub struct RecordedViolation {
+    /// The evidence, in the recording's time.
+    pub violation: Violation,
+    /// The number of its `violated` record, which follows the violating event.
+    pub event: u32,
+    /// The violating line.
+    pub source: Source,
+    /// A defect of the trace that could also explain it.
+    pub doubt: Option<Gap>,
+    /// The likely cause, in the recording's time. Its position is the number of its record.
+    pub cause: Option<Departure>,
+}
+
+/// The parts of a header that the replay needs.
+struct Setup {
+    observed: Vec<Observed>,
+    first: Configuration,
+    no_members: Configuration,
+    configuration_from: ConfigurationFrom,
+    /// The bits of [`unknown`] that all servers have.
+    unknown: u32,
+    /// Whether the input is an ordinary log.
+    is_log: bool,
+    /// Whether that log has no line when a follower moves to another term.
+    omits_terms: bool,
+}
+
+impl Default for Setup {
+    fn default() -> Self {
+        Self {
+            observed: Vec::new(),
+            first: Configuration::unknown(),
+            no_members: Configuration::unknown(),
+            configuration_from: ConfigurationFrom::Append,
+            unknown: 0,
+            is_log: false,
+            omits_terms: false,
+        }
+    }
+}
+
+impl Setup {
+    fn observes(&self, what: Observed) -> bool {
+        self.observed.contains(&what)
+    }
+}
+
+/// The events of a trace and a viewed moment. Events are numbered from 1; each violation counts as one more.
+#[derive(Default)]
+pub struct Recording {
+    setup: Setup,
+    logs: Logs,
+    /// The viewable stretch. Every block but the last is full.
+    blocks: Vec<Block>,
+    start: Time,
+    end: Time,
+    viewed_max: u32,
+    /// The event that the stretch must contain.
+    focus: Option<Number>,
+    /// The trace's time that is shown as 0.
+    origin: Option<Time>,
+
+    /// The number of all events and the time of the last, including those outside the stretch.
+    total: Number,
+    last_at: Time,
+    /// The time of each server's last event, by the server's number.
+    last_lines: Vec<Option<Time>>,
+    is_complete: bool,
+    /// The state at the end of the stretch.
+    latest: Cluster,
+    /// The sends of the stretch, by message number and receiver.
+    sends: BTreeMap<(u64, ServerId), Number>,
+    /// Sorted.
+    delays_us: Vec<u64>,
+    violations: Vec<RecordedViolation>,
+    /// Present while a violation that is viewed can still follow.
+    departures: Option<WrongSteps>,
+    marks: Vec<Number>,
+    commit_count: u64,
+    last_commit_mark: Time,
+
+    /// Of an ordinary log.
+    leaderships: Option<Leaderships>,
+    leadership_table: Option<LeadershipTable>,
+    /// What the events state that are reasons for a change of leader.
+    reason_kinds: BTreeMap<Number, ReasonKind>,
+    notes_left_out: u64,
+
+    /// The viewed moment, and the state there.
+    position: Number,
+    now: Time,
+    cluster: Cluster,
+    moved: Vec<Option<Position>>,
+}
+
+impl Recording {
+    fn new(header: &Header, configuration_from: ConfigurationFrom, content: Content) -> Self {
+        use unknown::{APPLIED, COMMIT, DISK, LOG, MEMBERS, ROLE, TERM, TIMER, VOTE};
+        let without = |any: &[Observed], bit| if any.iter().any(|one| header.observed.contains(one)) { 0 } else { bit };
+        let unknown = TIMER
+            | without(&[Observed::Vote, Observed::Send, Observed::Save], VOTE)
+            | without(&[Observed::Apply], APPLIED)
+            | without(&[Observed::Save], DISK)
+            | match content {
+                Content::Full => 0,
+                Content::Elections => LOG | COMMIT | MEMBERS,
+                Content::Text => LOG | COMMIT | MEMBERS | ROLE | TERM | VOTE,
+            };
+        let all = || Configuration::of_voters((1..=header.servers).map(ServerId)).ok();
+        let first = header.configuration.clone().or_else(all).unwrap_or_else(Configuration::unknown);
+        let cluster = Cluster::new(header.servers as usize);
+        Self {
+            setup: Setup { observed: header.observed.clone(), first, configuration_from, unknown, ..Setup::default() },
+            origin: header.is_simulated().then_some(Time::ZERO),
+            latest: cluster.clone(),
+            cluster,
+            ..Self::default()
+        }
+    }
+
+    /// Moves the end forward to this time, without an event.
+    pub fn extend(&mut self, until: Time) {
+        self.end = self.end.max(until);
+    }
+
+    /// The first violation of each property in the whole trace, in order.
+    #[must_use]
+    pub fn violations(&self) -> &[RecordedViolation] {
+        &self.violations
+    }
+
+    /// The first step of a growing recording that departs from Raft's rules. It may explain a lack of progress.
+    #[must_use]
+    pub fn first_departure(&self) -> Option<Departure> {
+        self.departures.as_ref()?.likely_cause(None)
+    }
+
+    /// The step of a growing recording after which a follower cannot accept its leader's requests.
+    #[must_use]
+    pub fn cause_of_refusals(&self, follower: ServerId) -> Option<Departure> {
+        let list = self.departures.as_ref().filter(|_| follower.0 > 0)?;
+        list.cause(&list.stuck(follower))?.departure()
+    }
+
+    /// The number of commits by leaders, up to the end of the viewable stretch.
+    #[must_use]
+    pub const fn commit_count(&self) -> u64 {
+        self.commit_count
+    }
+}
+
+/// The command of a recorded entry as text.
+#[must_use]
+pub fn command_text(payload: &Payload) -> Option<String> {
+    matches!(payload, Payload::Command(_)).then(|| shown(payload))
+}

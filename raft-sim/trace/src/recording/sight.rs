@@ -1,0 +1,139 @@
+//! What an ordinary log shows of each server. Unlike a trace, it has gaps and leaves out roles and terms.
+
+use raft_core::{RoleName, ServerId, Term, Time};
+use raft_sim_world::internal::index_of;
+
+use super::cluster::Cluster;
+use super::event::{Event, Kind, Number};
+use crate::trace::{ServerRole, Statement};
+
+/// The source of what is known about a server's role.
+#[derive(Clone, Copy, PartialEq, Eq, Default)]
+pub(super) enum Known {
+    /// No line has shown a role yet, or a leadership has ended unseen.
+    #[default]
+    Nothing,
+    /// The server writes no line from this time to its restart.
+    NotSince(Time),
+    /// Other servers' lines.
+    Inferred,
+    /// Its own lines.
+    Stated,
+}
+
+#[derive(Clone, Copy, Default)]
+pub(super) struct Sight {
+    pub(super) known: Known,
+    /// The event that last stated the server's term; 0 if the term may have changed since.
+    term_stated: Number,
+}
+
+/// A server as a log shows it.
+#[derive(Clone, Copy, PartialEq, Eq, Default)]
+pub(super) struct Shown {
+    pub(super) down: bool,
+    pub(super) role: Option<RoleName>,
+    pub(super) term: Option<Term>,
+}
+
+/// What an event of a log has beside its kind. A note without a statement has none of it.
+#[derive(Default)]
+pub(super) struct Logged {
+    pub(super) assumed: bool,
+    pub(super) statement: Option<Statement>,
+    /// The event's server before and after it.
+    pub(super) own: [Shown; 2],
+    /// The other servers that look different after it.
+    pub(super) others: Vec<(ServerId, [Shown; 2])>,
+}
+
+/// The latest election that a log shows.
+#[derive(Clone, Copy, Default)]
+pub(super) struct Elected {
+    pub(super) number: Number,
+    /// Zero if it is unknown.
+    pub(super) term: Term,
+}
+
+impl Elected {
+    /// Whether it came after the event `number`, which stated `term`.
+    pub(super) fn is_after(self, term: Option<Term>, number: Number) -> bool {
+        match term {
+            Some(term) if self.term != Term::ZERO => self.term > term,
+            _ => self.number > number,
+        }
+    }
+}
+
+impl Event {
+    /// Whether nothing is known about the server from this event on.
+    pub(super) fn starts_gap(&self) -> bool {
+        matches!(self.kind, Kind::Crash(_) | Kind::StepDown(..)) && self.logged.as_ref().is_some_and(|log| log.assumed)
+    }
+}
+
+impl Cluster {
+    /// Notes what an event of a log shows, after it has changed the server.
+    pub(super) fn see(&mut self, number: Number, event: &Event) {
+        let id = event.server;
+        let Some(logged) = event.logged.as_ref().filter(|_| self.get(id).is_some()) else { return };
+        let (server, sight) = (&mut self.servers[index_of(id)], &mut self.sights[index_of(id)]);
+        let states_role = matches!(
+            logged.statement,
+            Some(Statement::Became(..) | Statement::Started(_) | Statement::LeaderIs(..) | Statement::Voted(..))
+        );
+        // A note changes no role, so it can only confirm a follower.
+        let follows = match logged.statement {
+            Some(Statement::Became(role, _)) => role == ServerRole::Follower,
+            Some(Statement::LeaderIs(leader, _)) => leader != id,
+            _ => states_role,
+        };
+        let known = if logged.assumed { Known::Inferred } else { Known::Stated };
+        sight.known = match event.kind {
+            Kind::Crash(_) if logged.assumed => Known::NotSince(event.at),
+            Kind::StepDown(..) if logged.assumed => Known::Nothing,
+            Kind::Note(_) if !follows || matches!(sight.known, Known::NotSince(_)) => sight.known,
+            Kind::Term { .. } if !states_role && logged.statement.is_some() && sight.known == Known::Nothing => {
+                Known::Nothing
+            }
+            _ => known,
+        };
+        if matches!(sight.known, Known::Stated | Known::Inferred) && !matches!(event.kind, Kind::Note(_)) {
+            server.up = !matches!(event.kind, Kind::Crash(_));
+        }
+        sight.term_stated = match (&event.kind, logged.statement) {
+            (_, Some(Statement::Started(None))) | (Kind::Leader(Term::ZERO, _), _) => 0,
+            (Kind::Candidate(_), Some(Statement::Became(ServerRole::Candidate, None))) => 0,
+            (Kind::Term { .. } | Kind::Leader(..) | Kind::Vote(..) | Kind::Restart(_) | Kind::Begin(_), _) => number,
+            (_, Some(Statement::Became(_, Some(term)) | Statement::LeaderIs(_, Some(term)))) if term == server.term => {
+                number
+            }
+            _ => sight.term_stated,
+        };
+        if let Some(Statement::VoteFrom(voter, term)) = logged.statement {
+            server.count_vote(term.unwrap_or(server.term), voter, number);
+        }
+        if let Some(Statement::LeaderIs(leader, _)) = logged.statement {
+            server.leader = Some((server.term, leader));
+        }
+        if let Some(Statement::LeaderLost(..)) = logged.statement {
+            server.leader = None;
+        }
+        if let Some(term) = event.term_won().filter(|&term| term == Term::ZERO || term >= self.elected.term) {
+            self.elected = Elected { number, term };
+        }
+    }
+
+    /// A server of a log. With `omits_terms`, the log has no line when a follower moves to another term.
+    pub(super) fn shown(&self, id: ServerId, omits_terms: bool) -> Shown {
+        let Some((server, sight)) = self.get(id).map(|server| (server, self.sights[index_of(id)])) else {
+            return Shown::default();
+        };
+        if matches!(sight.known, Known::Nothing | Known::NotSince(_)) {
+            return Shown::default();
+        }
+        let is_outdated = omits_terms && !server.leads() && self.elected.is_after(Some(server.term), sight.term_stated);
+        let has_term = server.term != Term::ZERO && sight.term_stated > 0 && !is_outdated;
+        Shown { down: !server.up, role: Some(server.role), term: has_term.then_some(server.term) }
+    }
+}

@@ -1,0 +1,553 @@
+//! Facts, one after the other: what each server is by them, and what the checkers say.
+
+mod clients;
+mod disks;
+mod initial;
+mod recovery;
+
+use std::collections::BTreeMap;
+
+use raft_core::{Configuration, Entries, Entry, EntryId, Index, Log, Payload, ServerId, Term, Time};
+use raft_sim_world::format::value::FieldError;
+use raft_sim_world::internal::{
+    Appends, Beginning, Check, Checkers, ClientHistory, ConfigurationFrom, Limits, OnDisk as Held, Which, index_of,
+    invalid_field,
+};
+use raft_sim_world::trace_format::{Begin, Header, Line, Observed, OnDisk, TraceEvent};
+use raft_sim_world::{ClientOperation, Fingerprint, Linearizability, Property, SortedMap, Violation, ViolationKind};
+
+use disks::{Committed, Known};
+use initial::{beginning, covered_by_snapshots};
+use recovery::Recovery;
+
+use super::log_tree::{Place, START};
+use super::report::Evidence;
+use super::server_states::{ServerRole, ServerState, ServerStates};
+
+/// What a line cannot say.
+pub(super) type Taken = Result<(), Box<FieldError>>;
+
+/// The Pre-Vote messages of etcd/raft and raft-rs. They carry the proposed term instead of the sender's, and promise nothing.
+const PRE_VOTES: [&str; 4] = ["MsgPreVote", "MsgPreVoteResp", "MsgRequestPreVote", "MsgRequestPreVoteResponse"];
+
+/// Takes facts.
+#[derive(Debug)]
+pub(super) struct TraceChecker {
+    observed: Vec<Observed>,
+    configuration_from: ConfigurationFrom,
+    states: Vec<ServerState>,
+    committed: Committed,
+    checkers: Checkers,
+    history: ClientHistory,
+    /// The lines by which terms were won.
+    won: SortedMap<Term, u64>,
+    /// Up to where each leader knows each follower's log to match.
+    progress: SortedMap<(ServerId, ServerId), Index>,
+    /// The highest commit index that a sender had when it sent each server a message.
+    heard_commit: SortedMap<ServerId, Index>,
+    /// The latest number of each client's, and the lines by which its operations were asked for.
+    clients: SortedMap<u32, u64>,
+    asked: BTreeMap<Which, u64>,
+    pub(super) moments: ServerStates,
+    keeps: bool,
+    pub(super) evidence: Option<Evidence>,
+    pub(super) recovery: Recovery,
+}
+
+impl TraceChecker {
+    /// Judges what follows these first lines.
+    pub(super) fn new(
+        header: &Header,
+        configuration_from: ConfigurationFrom,
+        begins: Vec<(u64, Time, ServerId, Begin)>,
+        keeps: bool,
+    ) -> Result<Self, Box<FieldError>> {
+        let all = || (1..=header.servers).map(ServerId);
+        let first = match &header.configuration {
+            Some(configuration) => configuration.clone(),
+            None => Configuration::of_voters(all())
+                .map_err(|why| invalid_field("servers", header.servers, &why.to_string()))?,
+        };
+        let mut given = SortedMap::default();
+        let (mut line, mut now) = (1, Time::ZERO);
+        for (of, at, server, begin) in begins {
+            (line, now) = (of, at);
+            given.insert(server, (of, begin));
+        }
+        let beginnings = all().map(|id| beginning(id, &first, given.get(&id).map(|(_, begin)| begin)));
+        let beginnings: Vec<Beginning> = beginnings.collect();
+        let begun = beginnings.iter().map(|server| server.standing.commit_index).max().unwrap_or_default();
+        let (checkers, check) = match Checkers::begin_with(&first, &beginnings, &covered_by_snapshots(&beginnings)) {
+            Ok(checkers) => (checkers, Ok(())),
+            Err(violation) => (Checkers::new(&first), Err(violation)),
+        };
+        let limits = Limits::of_trace(if header.is_simulated() { Appends::Wrap } else { Appends::Grow });
+        let mut judge = Self {
+            observed: header.observed.clone(),
+            configuration_from,
+            states: vec![ServerState::NEW; header.servers as usize],
+            committed: Committed { begun, places: Vec::new(), lines: Vec::new() },
+            checkers,
+            history: ClientHistory::new(limits),
+            won: SortedMap::default(),
+            progress: SortedMap::default(),
+            heard_commit: SortedMap::default(),
+            clients: SortedMap::default(),
+            asked: BTreeMap::new(),
+            moments: ServerStates::default(),
+            keeps,
+            evidence: None,
+            recovery: Recovery::default(),
+        };
+        if !header.own_term_commit {
+            judge.checkers.without_own_term_commit();
+        }
+        if !given.is_empty() {
+            // Only in the simulator's own traces are the logs known to be complete, and their commands to be the store's.
+            let mut history = None;
+            if header.is_simulated() {
+                judge.checkers.initial_state_is_complete(&beginnings);
+                history = ClientHistory::with_initial_state(&beginnings, limits);
+            }
+            judge.history = history.unwrap_or_else(|| ClientHistory::with_unknown_values(&beginnings, limits));
+        }
+        // Entries that stand in one server's log and are the last of another's snapshot are the same.
+        let mut by_base: Vec<_> = given.iter().map(|(id, (line, begin))| (begin.snapshot.index, *id, *line)).collect();
+        by_base.sort_unstable();
+        for (_, id, line) in by_base {
+            if let Some((_, begin)) = given.get(&id) {
+                judge.begin(id, begin, line);
+            }
+        }
+        for server in 0..judge.states.len() {
+            judge.note(1, Time::ZERO.max(now), server);
+        }
+        judge.look(line, check);
+        Ok(judge)
+    }
+
+    /// The last entry of a snapshot.
+    fn base(&mut self, id: EntryId, line: u64) -> Place {
+        let known = self.moments.forest.find(id);
+        known.unwrap_or_else(|| self.moments.forest.behind(START, id.index, Entry::noop(id.term), line))
+    }
+
+    /// The last of these entries, behind another.
+    fn grow(&mut self, behind: Place, from: Index, entries: Vec<Entry>, line: u64) -> Place {
+        let numbered = (from.0..).map(Index).zip(entries);
+        numbered.fold(behind, |last, (index, entry)| self.moments.forest.behind(last, index, entry, line))
+    }
+
+    fn note(&mut self, line: u64, now: Time, server: usize) {
+        if self.keeps {
+            self.moments.note(line, now, server, self.states[server]);
+        }
+    }
+
+    const fn judges(&self) -> bool {
+        self.evidence.is_none()
+    }
+
+    fn observes(&self, what: Observed) -> bool {
+        self.observed.contains(&what)
+    }
+
+    pub(super) const fn linearizability(&self) -> Linearizability {
+        self.history.counts()
+    }
+
+    pub(super) const fn servers(&self) -> usize {
+        self.states.len()
+    }
+
+    pub(super) fn state(&self, server: ServerId) -> Option<&ServerState> {
+        self.states.get(index_of(server))
+    }
+
+    /// The highest index that any server has committed.
+    pub(super) fn committed(&self) -> Index {
+        self.committed.last()
+    }
+
+    /// Whether the servers that `count` are a quorum for `server`.
+    pub(super) fn is_quorum(&self, server: ServerId, count: &dyn Fn(ServerId) -> bool) -> bool {
+        self.checkers.is_quorum(server, self.configuration_from, count)
+    }
+
+    /// Asks the checkers, with what the disks hold, unless they have found something already.
+    fn ask(&mut self, what: impl FnOnce(&mut Checkers, &Known<'_>) -> Check) -> Check {
+        if self.evidence.is_some() {
+            return Ok(());
+        }
+        let saves = self.observed.contains(&Observed::Save);
+        let Self { checkers, states, committed, moments, .. } = self;
+        what(checkers, &Known { saves, forest: &moments.forest, states, committed })
+    }
+
+    /// Keeps the first violation, with the lines that belong to it.
+    fn look(&mut self, line: u64, check: Check) {
+        let Err(violation) = check else { return };
+        if !self.recovery.is_new(violation.property) {
+            return;
+        }
+        let mut lines: Vec<u64> = violation.terms.iter().filter_map(|term| self.won.get(term).copied()).collect();
+        lines.extend(violation.indexes.iter().filter_map(|&index| self.committed.line(index)));
+        for &server in &violation.servers {
+            let Some(state) = self.states.get(index_of(server)) else { continue };
+            let places = violation.indexes.iter().filter_map(|&index| self.moments.forest.at(state.last, index));
+            lines.extend(places.map(|place| self.moments.forest.line(place)).filter(|&line| line > 0));
+        }
+        let asked = |operation: &ClientOperation| self.asked.get(&(operation.client, operation.sequence));
+        lines.extend(violation.operations.iter().filter_map(asked));
+        lines.push(line);
+        lines.sort_unstable();
+        lines.dedup();
+        self.keep(Evidence { line, violation: *violation, lines });
+    }
+
+    fn known(&self, field: &str, server: ServerId) -> Taken {
+        if (1..=self.states.len() as u32).contains(&server.0) {
+            return Ok(());
+        }
+        Err(invalid_field(field, server, &format!("a server from S1 to S{}, or a `join` first", self.states.len())))
+    }
+
+    fn know_all(&self, field: &str, configuration: &Configuration) -> Taken {
+        configuration.members().into_iter().try_for_each(|server| self.known(field, server))
+    }
+
+    /// The entry that a line names as the last one of a log.
+    fn place(&self, field: &str, id: EntryId) -> Result<Place, Box<FieldError>> {
+        let expected = "a previously appended entry, as [index, term]";
+        self.moments
+            .forest
+            .find(id)
+            .ok_or_else(|| invalid_field(field, format!("[{}, {}]", id.index, id.term), expected))
+    }
+
+    /// Takes a line, or says what is wrong with it; it has then changed nothing.
+    pub(super) fn take(&mut self, line: u64, Line { at: now, fact }: Line) -> Taken {
+        if let Some(missing) = fact.observed().filter(|&observed| !self.observes(observed)) {
+            let expected = format!("\"{}\" in the header's `observed`", missing.name());
+            return Err(invalid_field("event", format!("\"{}\"", fact.name()), &expected));
+        }
+        let Some(server) = fact.server() else { return self.client(line, now, fact) };
+        if let TraceEvent::Join(_) = fact {
+            return self.join(line, now, server);
+        }
+        self.known("server", server)?;
+        let is_down = self.states[index_of(server)].role == ServerRole::Down;
+        if is_down != matches!(fact, TraceEvent::Restart(..)) {
+            let (found, expected) = if is_down {
+                ("which is crashed", "a running server, or a `restart` first")
+            } else {
+                ("which is up", "a server that has crashed")
+            };
+            return Err(invalid_field("server", format!("{server}, {found}"), expected));
+        }
+        let before = self.states[index_of(server)];
+        let check = self.of_server(line, now, server, fact)?;
+        if self.states[index_of(server)] != before {
+            self.note(line, now, index_of(server));
+        }
+        self.look(line, check);
+        Ok(())
+    }
+
+    fn join(&mut self, line: u64, now: Time, server: ServerId) -> Taken {
+        let next = ServerId(self.states.len() as u32 + 1);
+        if server != next {
+            return Err(invalid_field("server", server, &format!("{next}, the next one")));
+        }
+        self.states.push(ServerState::NEW);
+        self.checkers.add_server();
+        self.note(line, now, index_of(server));
+        Ok(())
+    }
+
+    fn of_server(&mut self, line: u64, now: Time, id: ServerId, fact: TraceEvent) -> Result<Check, Box<FieldError>> {
+        let (state, configuration_from) = (self.states[index_of(id)], self.configuration_from);
+        Ok(match fact {
+            TraceEvent::Term(_, term) => {
+                let check = self.ask(|checkers, _| checkers.traced_term(now, id, term));
+                if term != state.term {
+                    let this = &mut self.states[index_of(id)];
+                    (this.term, this.role) = (term, ServerRole::Follower);
+                }
+                check
+            }
+            TraceEvent::Candidate(_) => {
+                self.states[index_of(id)].role = ServerRole::Candidate;
+                Ok(())
+            }
+            TraceEvent::Vote(_, term, candidate) => {
+                self.known("for", candidate)?;
+                let held = self.held(&state);
+                self.votes(id, term, candidate);
+                self.ask(|checkers, _| checkers.traced_vote(now, id, (term, candidate), held))
+            }
+            TraceEvent::Leader(_, term) => {
+                if term != state.term {
+                    return Err(invalid_field("term", term, &format!("{}, the server's current term", state.term)));
+                }
+                self.states[index_of(id)].role = ServerRole::Leader;
+                self.progress.retain(|(leader, _), _| *leader != id);
+                let check = self.ask(|checkers, _| checkers.traced_leader(now, id, term));
+                self.won.get_or_insert(term, line);
+                check
+            }
+            TraceEvent::StepDown(_) => {
+                if self.judges() {
+                    self.checkers.traced_step_down(id);
+                }
+                self.states[index_of(id)].role = ServerRole::Follower;
+                Ok(())
+            }
+            TraceEvent::Append(_, from, entries) => self.append(line, now, id, from, entries)?,
+            TraceEvent::Snapshot(_, last) => self.snapshot(line, now, id, last)?,
+            TraceEvent::Configuration(_, members) => {
+                self.know_all("voters", &members)?;
+                self.ask(|checkers, _| checkers.traced_configuration(now, id, &members, configuration_from))
+            }
+            TraceEvent::Commit(_, index) if index == state.commit => Ok(()),
+            TraceEvent::Commit(_, index) => {
+                self.states[index_of(id)].commit = index;
+                self.check_commit(line, now, id, index)
+            }
+            TraceEvent::Apply { index, term, state: digest, .. } => {
+                let digest = self.digest(digest)?;
+                self.states[index_of(id)].applied = index;
+                let check = self.ask_logs(|checkers, _| {
+                    checkers.traced_apply(now, id, index, term)?;
+                    digest.map_or(Ok(()), |digest| checkers.traced_state(now, id, index, digest))
+                });
+                if let Some(place) = self.committed.place(index) {
+                    let forest = &self.moments.forest;
+                    self.history.applied(now, index, forest.id(place).term, forest.payload(place));
+                }
+                check
+            }
+            TraceEvent::Restore(_, index, digest) => {
+                let digest = self.digest(digest)?;
+                self.states[index_of(id)].applied = index;
+                self.ask(|checkers, _| {
+                    checkers.traced_restore(now, id, index)?;
+                    digest.map_or(Ok(()), |digest| checkers.traced_state(now, id, index, digest))
+                })
+            }
+            TraceEvent::Save(_, disk) => {
+                self.write(id, disk)?;
+                match disk.last {
+                    Some(last) => self.ask_logs(|checkers, disks| checkers.saved(now, id, last, disks)),
+                    None => Ok(()),
+                }
+            }
+            TraceEvent::Send { to, vote: None, matched: None, kind: Some(kind), .. } if PRE_VOTES.contains(&&*kind) => {
+                self.known("to", to)?;
+                Ok(())
+            }
+            TraceEvent::Send { to, term, vote, matched, .. } => {
+                self.known("to", to)?;
+                vote.map_or(Ok(()), |candidate| self.known("vote", candidate))?;
+                let heard = self.heard_commit.get(&to).copied().unwrap_or_default();
+                self.heard_commit.insert(to, heard.max(state.commit));
+                let held = self.held(&state);
+                if let Some(candidate) = vote {
+                    self.votes(id, term, candidate);
+                }
+                self.ask(|checkers, _| checkers.traced_sent(now, id, term, (vote, matched), held))
+            }
+            TraceEvent::Progress { follower, matched, next, .. } => {
+                self.known("follower", follower)?;
+                if state.role != ServerRole::Leader {
+                    return Err(invalid_field("server", format!("{id}, which does not lead"), "a leader"));
+                }
+                let before = self.progress.insert((id, follower), matched).unwrap_or_default();
+                self.ask(|checkers, _| checkers.traced_progress(now, id, follower, before, (matched, next)))
+            }
+            TraceEvent::Crash(_, disk) => {
+                self.write(id, disk)?;
+                // Without saves, only this shows that a restart in an earlier term has lost something.
+                if let Some((term, _)) = disk.term.filter(|_| !self.observes(Observed::Save)) {
+                    self.checkers.traced_saved_term(id, term);
+                }
+                self.states[index_of(id)].role = ServerRole::Down;
+                self.progress.retain(|(leader, _), _| *leader != id);
+                self.ask(|checkers, disks| checkers.stopped(now, id, disks))
+            }
+            TraceEvent::Restart(_, snapshot, disk) => self.restart(line, now, id, snapshot, disk)?,
+            TraceEvent::Acknowledge(_, entry) => self.ask(|checkers, _| checkers.acknowledged(now, id, entry)),
+            TraceEvent::Read(_, index, answered) if index < answered && self.judges() => {
+                let kind = ViolationKind::StaleRead { server: id, index, answered };
+                Violation::new(Property::LinearizableReads, now, kind, &[id], &[index, answered], &[])
+            }
+            TraceEvent::Begin(..) => return Err(invalid_field("event", "\"begin\"", "no `begin` after other events")),
+            _ => Ok(()),
+        })
+    }
+
+    /// What a server's disk holds of its promises, if the trace says.
+    fn held(&self, state: &ServerState) -> Option<Held> {
+        let last = self.moments.forest.id(state.disk_last).index;
+        self.observes(Observed::Save).then_some(Held { term: state.disk_term, vote: state.disk_vote, last })
+    }
+
+    fn votes(&mut self, id: ServerId, term: Term, candidate: ServerId) {
+        let vote = &mut self.states[index_of(id)].vote;
+        if vote.is_none_or(|(before, _)| before <= term) {
+            *vote = Some((term, candidate));
+        }
+    }
+
+    /// What stands for a state.
+    fn digest(&self, state: Option<String>) -> Result<Option<u64>, Box<FieldError>> {
+        if state.is_some() != self.observes(Observed::State) {
+            let (found, expected) = match state {
+                Some(_) => ("given", "\"state\" in the header's `observed`"),
+                None => ("missing", "a text that identifies the state, because `observed` includes it"),
+            };
+            return Err(invalid_field("state", found, expected));
+        }
+        Ok(state.map(|text| {
+            use std::hash::{Hash, Hasher};
+            let mut hasher = Fingerprint::new();
+            text.hash(&mut hasher);
+            hasher.finish()
+        }))
+    }
+
+    fn append(
+        &mut self,
+        line: u64,
+        now: Time,
+        id: ServerId,
+        from: Index,
+        entries: Vec<Entry>,
+    ) -> Result<Check, Box<FieldError>> {
+        let state = self.states[index_of(id)];
+        if from <= state.base {
+            let expected = format!("an index after {}, the last that the snapshot covers", state.base);
+            return Err(invalid_field("from", from, &expected));
+        }
+        if from.plus(entries.len() as u64) > Index::LIMIT {
+            return Err(invalid_field("from", from, &format!("a log of at most {} entries", Index::LIMIT)));
+        }
+        let mut members = None;
+        for (place, entry) in entries.iter().enumerate() {
+            if let Payload::Configuration(configuration) = &entry.payload {
+                self.know_all(&format!("entries[{place}][1]"), configuration)?;
+                members = Some(configuration.clone());
+            }
+        }
+        let write = |checkers: &mut Checkers| {
+            if entries.is_empty() {
+                return checkers.traced_append(now, id, from, &Entries::NONE);
+            }
+            let mut next = from;
+            for run in entries.chunk_by(|one, other| one.term == other.term) {
+                let run = Entries::new(run[0].term, run.iter().map(|entry| entry.payload.clone()));
+                checkers.traced_append(now, id, next, &run)?;
+                next = next.plus(run.len() as u64);
+            }
+            Ok(())
+        };
+        let check = self.ask_logs(|checkers, _| write(checkers));
+        let check = self.recover_log(line, id, check, &write);
+        // Behind a hole nothing can stand, which the checkers have found by now.
+        if let Some(before) = self.moments.forest.at(state.last, from.previous()) {
+            self.states[index_of(id)].last = self.grow(before, from, entries, line);
+        }
+        // Of whoever was removed and is added again a leader knows nothing.
+        if let (Some(members), ServerRole::Leader) = (members, state.role) {
+            self.progress.retain(|(leader, follower), _| *leader != id || members.is_member(*follower));
+        }
+        Ok(check)
+    }
+
+    fn snapshot(&mut self, line: u64, now: Time, id: ServerId, last: EntryId) -> Result<Check, Box<FieldError>> {
+        if last == EntryId::START {
+            return Err(invalid_field("last", "[0, 0]", "an entry, as [index, term]"));
+        }
+        let write = |checkers: &mut Checkers| checkers.traced_snapshot(now, id, last);
+        let check = self.ask_logs(|checkers, _| write(checkers));
+        let check = self.recover_log(line, id, check, &write);
+        let state = self.states[index_of(id)];
+        let place = self.base(last, line);
+        let stays = self.moments.forest.at(state.last, last.index).is_some_and(|at| self.moments.forest.id(at) == last);
+        let this = &mut self.states[index_of(id)];
+        this.base = last.index;
+        if !stays {
+            this.last = place;
+        }
+        Ok(check)
+    }
+
+    /// Notes what a line commits, as entries of a log.
+    fn commit(&mut self, line: u64, last: Place, index: Index) {
+        let known = self.committed.last();
+        let Some(mut place) = self.moments.forest.at(last, index) else { return };
+        let mut new = Vec::new();
+        while self.moments.forest.id(place).index > known {
+            new.push(place);
+            place = self.moments.forest.parent(place);
+        }
+        self.committed.lines.resize(self.committed.lines.len() + new.len(), line);
+        self.committed.places.extend(new.into_iter().rev());
+    }
+
+    /// A server's disk holds this now.
+    fn write(&mut self, id: ServerId, disk: OnDisk) -> Taken {
+        let last = disk.last.map(|last| self.place("last", last)).transpose()?;
+        let this = &mut self.states[index_of(id)];
+        if let Some(last) = last {
+            this.disk_last = last;
+        }
+        if let Some((term, vote)) = disk.term {
+            (this.disk_term, this.disk_vote) = (term, vote);
+        }
+        Ok(())
+    }
+
+    fn restart(
+        &mut self,
+        line: u64,
+        now: Time,
+        id: ServerId,
+        snapshot: Option<EntryId>,
+        disk: OnDisk,
+    ) -> Result<Check, Box<FieldError>> {
+        let state = self.states[index_of(id)];
+        let base = snapshot.unwrap_or_default();
+        let as_before = if self.observes(Observed::Save) { state.disk_last } else { state.last };
+        let last = match disk.last {
+            // A log that is nothing but a snapshot ends with it.
+            Some(last) if last == base => self.base(base, line),
+            Some(last) => self.place("last", last)?,
+            None => as_before,
+        };
+        let forest = &self.moments.forest;
+        if forest.at(last, base.index).is_none_or(|place| forest.id(place) != base) {
+            let found = format!("[{}, {}]", base.index, base.term);
+            return Err(invalid_field("snapshot", found, "an entry of the log that the server starts with"));
+        }
+        let (term, vote) = disk.term.unwrap_or((state.disk_term, state.disk_vote));
+        let log = if self.recovery.logs_lost { Log::after(EntryId::START) } else { forest.log(base, last) };
+        let is_other = last != state.disk_last;
+        self.states[index_of(id)] = ServerState {
+            role: ServerRole::Follower,
+            term,
+            vote: vote.map(|vote| (term, vote)),
+            commit: base.index,
+            applied: base.index,
+            base: base.index,
+            last,
+            disk_last: last,
+            disk_term: term,
+            disk_vote: vote,
+        };
+        let check = self.ask(|checkers, _| checkers.started(now, id, term, &log));
+        let check = self.recover_log(line, id, check, &|checkers| checkers.traced_log(now, id, &log));
+        self.look(line, check);
+        Ok(if is_other { self.ask_logs(|checkers, disks| checkers.disk_changed(now, id, disks)) } else { Ok(()) })
+    }
+}

@@ -1,0 +1,160 @@
+//! Continues the checks after a violation.
+//!
+//! The checkers return at a violation and may leave their state half updated. This module completes the update. If their
+//! state cannot represent the result, it ends the checks that depend on that state.
+
+use raft_core::{Index, ServerId, Time};
+use raft_sim_world::internal::{Check, Checkers, index_of};
+use raft_sim_world::{Property, Violation, ViolationKind};
+
+use super::disks::{Committing, Known};
+use super::{Evidence, TraceChecker};
+
+/// The checks that assume a single committed log.
+const NEED_ONE_COMMITTED_LOG: &[Property] = &[
+    Property::LeaderCompleteness,
+    Property::OwnTermCommit,
+    Property::CommittedIsDurable,
+    Property::AcknowledgedWritesSurvive,
+    Property::MembershipSafety,
+];
+
+/// The further checks that assume that index and term identify an entry.
+const NEED_MATCHING_LOGS: &[Property] =
+    &[Property::LeaderAppendOnly, Property::LogMatching, Property::OneAuthorPerTerm, Property::IndexesNeverFall];
+
+#[derive(Debug, Default)]
+pub(crate) struct Recovery {
+    enabled: bool,
+    /// Whether the checkers' copies of the logs are out of date.
+    pub(super) logs_lost: bool,
+    violated: Vec<Property>,
+    /// First occurrences that the caller has not taken yet.
+    pub(crate) found: Vec<Evidence>,
+    /// Each property whose check has ended, with the violated property that ended it.
+    pub(crate) ended: Vec<(Property, Property)>,
+}
+
+impl Recovery {
+    pub(super) fn is_new(&self, property: Property) -> bool {
+        !self.violated.contains(&property) && !self.ended.iter().any(|&(ended, _)| ended == property)
+    }
+
+    fn end(&mut self, properties: &[Property], cause: Property) {
+        for &property in properties {
+            if self.is_new(property) {
+                self.ended.push((property, cause));
+            }
+        }
+    }
+}
+
+fn violated(check: &Check) -> Option<Property> {
+    check.as_ref().err().map(|violation| violation.property)
+}
+
+impl TraceChecker {
+    /// Collects the first violation of each property from now on. A violation in the initial state still ends all checks.
+    pub(crate) fn continue_after_violations(&mut self) {
+        self.recovery.enabled = true;
+        if let Some(evidence) = self.evidence.clone() {
+            self.recovery.end(Property::ALL, evidence.violation.property);
+            self.keep(evidence);
+        }
+    }
+
+    pub(super) fn keep(&mut self, evidence: Evidence) {
+        if self.recovery.enabled {
+            self.recovery.violated.push(evidence.violation.property);
+            self.recovery.found.push(evidence);
+        } else {
+            self.evidence = Some(evidence);
+        }
+    }
+
+    /// Runs a check that reads the checkers' copies of the logs.
+    pub(super) fn ask_logs(&mut self, check: impl FnOnce(&mut Checkers, &Known<'_>) -> Check) -> Check {
+        if self.recovery.logs_lost { Ok(()) } else { self.ask(check) }
+    }
+
+    /// Completes the change of a log that `check` has rejected. Returns `check` if the checks end at the first violation.
+    pub(super) fn recover_log(
+        &mut self,
+        line: u64,
+        server: ServerId,
+        check: Check,
+        change: &dyn Fn(&mut Checkers) -> Check,
+    ) -> Check {
+        if check.is_ok() || !self.recovery.enabled {
+            return check;
+        }
+        self.look(line, check);
+        let forced = self.ask_logs(|checkers, _| checkers.forced(server, change));
+        if let Some(cause) = violated(&forced) {
+            self.look(line, forced);
+            self.recovery.logs_lost = true;
+            self.recovery.end(NEED_ONE_COMMITTED_LOG, cause);
+            self.recovery.end(NEED_MATCHING_LOGS, cause);
+        }
+        Ok(())
+    }
+
+    /// The violated property after which only some checks continue.
+    pub(crate) fn logs_lost_by(&self) -> Option<Property> {
+        self.recovery.ended.last().filter(|_| self.recovery.logs_lost).map(|&(_, cause)| cause)
+    }
+
+    /// Checks and records a new commit index.
+    pub(super) fn check_commit(&mut self, line: u64, now: Time, server: ServerId, index: Index) -> Check {
+        let (last, from) = (self.states[index_of(server)].last, self.configuration_from);
+        let mut check = if self.recovery.logs_lost {
+            self.compare_commit(now, server, index)
+        } else {
+            // The entries that this line commits are still looked up in the server's log.
+            self.ask(|checkers, disks| {
+                checkers.traced_commit(now, server, index, from, &Committing { disks, last, index })
+            })
+        };
+        match violated(&check) {
+            None => {}
+            // A leader may adopt the commit index of a follower. That is safe, and counts no copies.
+            Some(Property::OwnTermCommit) if self.heard_commit.get(&server) >= Some(&index) => check = Ok(()),
+            Some(_) if !self.recovery.enabled => return check,
+            Some(Property::OwnTermCommit) => {
+                self.look(line, check);
+                self.checkers.without_own_term_commit();
+                return self.check_commit(line, now, server, index);
+            }
+            Some(Property::CommittedIsDurable) => {
+                self.look(line, check);
+                check = self.checkers.traced_commit_without_quorum(now, server, index);
+            }
+            Some(Property::LeaderCompleteness) => {}
+            Some(cause @ Property::StateMachineSafety) if index <= self.moments.forest.id(last).index => {
+                self.recovery.end(NEED_ONE_COMMITTED_LOG, cause);
+                return check;
+            }
+            Some(_) => return check,
+        }
+        if self.judges() {
+            self.commit(line, last, index);
+        }
+        check
+    }
+
+    /// Compares the last commonly committed entry by its value, which does not rely on Log Matching.
+    fn compare_commit(&self, now: Time, server: ServerId, index: Index) -> Check {
+        let (tree, state) = (&self.moments.forest, &self.states[index_of(server)]);
+        let index = index.min(self.committed.last());
+        let entry = |place| (tree.id(place), tree.payload(place));
+        match (tree.at(state.last, index), self.committed.place(index)) {
+            (Some(own), Some(first))
+                if index > state.base && tree.id(first).index == index && entry(own) != entry(first) =>
+            {
+                let kind = ViolationKind::CommittedOtherEntry { server, index };
+                Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[])
+            }
+            _ => Ok(()),
+        }
+    }
+}

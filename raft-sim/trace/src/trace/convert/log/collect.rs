@@ -1,0 +1,247 @@
+//! Reads the lines of a log, and keeps what the later steps need of each.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::hash::Hasher;
+
+use raft_core::Time;
+use raft_sim_world::Fingerprint;
+
+use super::envelope::{self, Opened};
+use super::line::{Content, Line, NameId, Stream, Timed};
+use super::names::Names;
+use crate::trace::convert::dialect::{self, Parsed};
+use crate::trace::convert::time::{self, DAY_US, Stamp};
+use crate::trace::convert::{Builder, notable, text};
+use crate::trace::{ClockKind, Format, Source, Statement};
+
+/// A copy from syslog lacks the time and the level, so only this many bytes at the end are the same.
+const END_BYTES: usize = 24;
+/// A stream that shows no known wording in this many lines is no longer searched for another system's.
+const PROBED_LINES: u32 = 2_000;
+/// Time zones differ by multiples of this.
+const QUARTER_HOUR_US: i64 = 900_000_000;
+
+/// What earlier lines of the current file say about the next ones.
+#[derive(Default)]
+struct Context {
+    file: u32,
+    /// The file that the latest heading of `tail` names.
+    origin: String,
+    /// The writer that the latest heading of slog's compact format names.
+    writer: Option<NameId>,
+    /// The start of a line that a container runtime has split.
+    partial: String,
+    streams: BTreeMap<(String, Option<u64>), u32>,
+    /// The origins so far. Before a line without a time, only they tell a prefix from the words of a message.
+    origins: BTreeSet<String>,
+}
+
+pub(in crate::trace::convert) struct Log {
+    pub(super) format: Format,
+    pub(super) lines: Vec<Line>,
+    pub(super) streams: Vec<Stream>,
+    pub(super) names: Names,
+    /// The zone of the earliest time that has one.
+    pub(super) zone: Option<(Time, i32)>,
+    /// The first line of each other system that the input has.
+    pub(super) other_systems: Vec<(Format, Source)>,
+    /// The lines that hold several lines of a log.
+    pub(super) joined: Vec<Source>,
+    /// The bytes of the lines with clues so far.
+    clue_bytes: u64,
+    context: Context,
+}
+
+fn hash(bytes: &[u8]) -> u32 {
+    let mut hasher = Fingerprint::new();
+    hasher.write(bytes);
+    hasher.finish() as u32
+}
+
+/// The difference between the zones of two clocks that show the same moment, from -12 to 12 hours.
+fn zone_shift_us(from: Stamp, to: Stamp) -> i64 {
+    const DAY: i64 = DAY_US as i64;
+    let shift_us = (to.us as i64 - from.us as i64 + QUARTER_HOUR_US / 2 + DAY / 2).rem_euclid(DAY);
+    shift_us - shift_us % QUARTER_HOUR_US - DAY / 2
+}
+
+impl Log {
+    pub(in crate::trace::convert) fn new(format: Format) -> Self {
+        let (lines, streams, names, other_systems, context) = Default::default();
+        Self { format, lines, streams, names, zone: None, other_systems, joined: Vec::new(), clue_bytes: 0, context }
+    }
+
+    /// Returns whether the line may belong to a server.
+    pub(super) fn collect(&mut self, line: &[u8], out: &mut Builder) -> bool {
+        if out.source.file != self.context.file {
+            self.context = Context { file: out.source.file, ..Context::default() };
+        }
+        let line = text::plain(line);
+        if let Some(origin) = envelope::heading(&line) {
+            origin.clone_into(&mut self.context.origin);
+            return true;
+        }
+        let mut opened = envelope::open(line.trim_ascii());
+        if opened.origin.is_empty() {
+            opened.strip_known_origin(&self.context.origins);
+        }
+        if opened.is_partial && self.context.partial.len() < out.limits.line_bytes {
+            self.context.partial.push_str(&opened.text);
+            return true;
+        }
+        if !self.context.partial.is_empty() {
+            opened.text = (std::mem::take(&mut self.context.partial) + &opened.text).into();
+        }
+        !time::stands_alone(&opened.text) && self.add(&opened, out)
+    }
+
+    fn add(&mut self, opened: &Opened<'_>, out: &mut Builder) -> bool {
+        let text = &*opened.text;
+        let mut parsed = dialect::parse(self.format, text);
+        if out.may_be_cut_off {
+            self.drop_partial_names(text, &mut parsed);
+        }
+        for (shown, other) in &parsed.aliases {
+            let (shown, other) = (self.names.id(shown), self.names.id(other));
+            self.names.add_alias(shown, other);
+        }
+        let writer = parsed.writer.map(|name| self.names.id(name));
+        let statement = parsed.statement.and_then(|statement| statement.rename(|name| Some(self.names.id(name))));
+        let own = time::of_line(text, |rest| statement.is_some() && self.has_statement(rest));
+        if own.is_none() && statement.is_none() && writer.is_some() && text.starts_with("raft_id") {
+            self.context.writer = writer;
+            return true;
+        }
+        let place = self.stream(opened, own);
+        self.probe(place, text, statement.is_some(), out.source);
+        let (own_name, cluster) = self.introduce(place, text, writer, statement, out);
+        if statement.is_some() && self.is_joined(text) {
+            self.joined.push(out.source);
+        }
+        let Some(stamp) = own.or(opened.stamp).or((statement.is_some() || writer.is_some()).then(Stamp::default))
+        else {
+            if notable::has_level(text) && self.keeps_text(text, None, out) {
+                out.keep_unplaced(out.source, text);
+            }
+            return false;
+        };
+        if let Some(minutes) = own.and_then(|own| own.zone_minutes) {
+            self.zone = Some(self.zone.map_or((Time(stamp.us), minutes), |first| first.min((Time(stamp.us), minutes))));
+        }
+        let content = Content {
+            statement,
+            group: parsed.group.map(|name| self.names.id(name)),
+            own_name,
+            cluster,
+            text: self.keeps_text(text, statement, out).then(|| text.into()),
+        };
+        self.lines.push(Line {
+            source: out.source,
+            time_us: stamp.us,
+            timed: match (own, stamp.kind) {
+                (Some(_), _) => Timed::Own,
+                (None, ClockKind::Relative) => Timed::Not,
+                (None, _) => Timed::ByCollector,
+            },
+            clock: stamp.kind,
+            has_zone: stamp.zone_minutes.is_some(),
+            has_fraction: stamp.has_fraction,
+            may_be_cut_off: out.may_be_cut_off,
+            begins_process: false,
+            hash: hash(text.as_bytes()),
+            end_hash: hash(&text.as_bytes()[text.len().saturating_sub(END_BYTES)..]),
+            place,
+            rank: 0,
+            writer: writer.or(self.context.writer),
+            content: (statement.is_some()
+                || content.text.is_some()
+                || content.group.or(own_name).or(cluster).is_some())
+            .then(|| Box::new(content)),
+        });
+        true
+    }
+
+    fn has_statement(&self, text: &str) -> bool {
+        dialect::parse(self.format, text).statement.is_some()
+    }
+
+    /// Whether a record or an unknown export holds several lines about Raft, of which only one is read.
+    fn is_joined(&self, text: &str) -> bool {
+        let has_two = |gap: &str| text.split(gap).filter(|part| self.has_statement(part)).nth(1).is_some();
+        ["},{\"", "}{\"", "\n", "\r"].into_iter().any(|gap| text.contains(gap) && has_two(gap))
+    }
+
+    /// The own name and the cluster that a line states, or that the lines before it have left to it.
+    fn introduce(
+        &mut self,
+        place: u32,
+        text: &str,
+        writer: Option<NameId>,
+        statement: Option<Statement<NameId>>,
+        out: &Builder,
+    ) -> (Option<NameId>, Option<NameId>) {
+        let stated = dialect::introduction(self.format, text);
+        let is_whole = |name: &&str| !out.may_be_cut_off || !text.ends_with(name);
+        let [name, cluster] = [stated.name, stated.cluster].map(|name| Some(self.names.id(name.filter(is_whole)?)));
+        let stream = &mut self.streams[place as usize];
+        if writer.is_none() {
+            stream.early_names.extend(name.filter(|name| stream.early_names.last() != Some(name)));
+            stream.early_cluster = cluster.or(stream.early_cluster);
+        }
+        let is_start = matches!(statement, Some(Statement::Started(_)));
+        if !is_start && (writer.is_none() || statement.is_none() && cluster.is_none()) {
+            return (name.filter(|_| writer.is_some()), None);
+        }
+        // In a merged file, several servers can be starting.
+        let early = std::mem::take(&mut stream.early_names);
+        let early_name = early.first().copied().filter(|_| early.len() == 1);
+        (name.or(early_name), cluster.or(stream.early_cluster.take()))
+    }
+
+    /// Reports quote statements and notable lines. Clues can fill a whole log, and must leave memory for the events.
+    fn keeps_text(&mut self, text: &str, statement: Option<Statement<NameId>>, out: &Builder) -> bool {
+        let is_notable = statement.is_none() && notable::is_notable(text);
+        let is_clue = is_notable || matches!(statement, Some(Statement::Clue(..)));
+        self.clue_bytes += if is_clue { text.len() as u64 } else { 0 };
+        out.keep_text || if is_clue { self.clue_bytes <= out.limits.bytes / 4 } else { statement.is_some() }
+    }
+
+    /// A name at the end of a line that was cut off may have lost its last characters.
+    fn drop_partial_names(&self, text: &str, parsed: &mut Parsed<'_>) {
+        let is_whole = |name: &&str| !text.ends_with(name) || self.names.is_whole(name);
+        if !parsed.writer.iter().chain(&parsed.group).all(is_whole) {
+            *parsed = Parsed::default();
+        }
+        parsed.aliases.retain(|(shown, other)| is_whole(shown) && is_whole(other));
+        parsed.statement = parsed.statement.and_then(|statement| statement.rename(|name| Some(name).filter(is_whole)));
+    }
+
+    /// The stream of a line, which learns how the collector's clock differs from the program's.
+    fn stream(&mut self, opened: &Opened<'_>, own: Option<Stamp>) -> u32 {
+        let origin = if opened.origin.is_empty() { &self.context.origin } else { &opened.origin };
+        let place = *self.context.streams.entry((origin.clone(), opened.process)).or_insert_with(|| {
+            let (file, origin) = (self.context.file, origin.clone());
+            self.context.origins.extend((!opened.origin.is_empty()).then(|| origin.clone()));
+            self.streams.push(Stream { file, origin, lines_to_probe: PROBED_LINES, ..Stream::default() });
+            self.streams.len() as u32 - 1
+        });
+        if let (Some(collected), Some(own)) = (opened.stamp, own) {
+            let shift = (zone_shift_us(collected, own), own.zone_minutes.is_some());
+            self.streams[place as usize].collector_shift.get_or_insert(shift);
+        }
+        place
+    }
+
+    /// Notices the log of another system in a stream of its own.
+    fn probe(&mut self, place: u32, text: &str, is_understood: bool, source: Source) {
+        let left = &mut self.streams[place as usize].lines_to_probe;
+        *left = if is_understood { 0 } else { left.saturating_sub(1) };
+        let is_new =
+            |format: &Format| *format != self.format && self.other_systems.iter().all(|seen| seen.0 != *format);
+        if *left > 0
+            && let Some(format) = Format::LOGS.into_iter().filter(is_new).find(|&one| dialect::recognizes(one, text))
+        {
+            self.other_systems.push((format, source));
+        }
+    }
+}

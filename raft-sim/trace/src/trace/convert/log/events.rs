@@ -1,0 +1,355 @@
+//! Turns the statements of one run into events.
+
+use std::collections::{BTreeMap, BTreeSet};
+
+use raft_core::{ServerId, Term, Time};
+use raft_sim_world::internal::{SERVERS_MAX, index_of};
+
+use super::hearsay::Hearsay;
+use super::line::{Line, NameId, Timed};
+use super::names::Names;
+use super::{announcements, implied, members, order, untimed};
+use crate::trace::convert::Builder;
+use crate::trace::convert::time::SECOND_US;
+use crate::trace::events::EventId;
+use crate::trace::version_2::{Annotation, FullHeader};
+use crate::trace::{Clue, Content, Format, LoadError, OnDisk, Proof, ServerRole, Statement, TraceEvent};
+
+/// A process that shuts down has ended at its last line before a silence of this length.
+const SHUTDOWN_PAUSE_US: u64 = 10 * SECOND_US;
+/// After this many lines, their memory is given back.
+const CHUNK_LINES: usize = 1 << 16;
+
+/// What a server's next line is.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Next {
+    Soon,
+    Later,
+    Never,
+    OfNewProcess,
+}
+
+#[derive(Clone, Copy, Default)]
+struct Process {
+    /// Whether a line has stated its state.
+    is_known: bool,
+    is_stopping: bool,
+    /// Whether its latest change of role had no term, so that the term may have risen unseen.
+    term_is_old: bool,
+    /// The highest term that it must have saved.
+    saved: Term,
+    /// The latest term with a leader that it was in.
+    led_term: Term,
+    crash: Option<EventId>,
+}
+
+struct Events<'a> {
+    format: Format,
+    processes: Vec<Process>,
+    /// The terms in which some server leads.
+    led_terms: BTreeSet<Term>,
+    /// Whether times show which votes have preceded a restart.
+    orders_votes: bool,
+    /// The times at which each server starts.
+    starts: BTreeSet<(ServerId, u64)>,
+    hearsay: Hearsay,
+    out: &'a mut Builder,
+}
+
+/// The numbers of the servers by their names.
+pub(super) type Numbers = BTreeMap<NameId, ServerId>;
+
+/// Numbers the writers and the servers that they name, in the order of their names.
+fn number_servers(
+    lines: &mut [Line],
+    nameless: &BTreeSet<NameId>,
+    format: Format,
+    names: &mut Names,
+    out: &mut Builder,
+) -> Result<Numbers, LoadError> {
+    let mut servers: BTreeSet<NameId> = order::by_server(lines).filter_map(|own| own[0].writer).collect();
+    // An unknown name may be that of a writer which does not name itself.
+    let adds_named = servers.len() == 1 || servers.is_disjoint(nameless);
+    let own_names = members::own_names(lines);
+    for line in lines {
+        let Some(statement) = line.statement() else { continue };
+        if let Some(Statement::Proves(Proof::HasLeader(Some(leader)), _)) = line.proof(format)
+            && nameless.is_empty()
+            && !line.may_be_cut_off
+            && servers.len() < SERVERS_MAX as usize
+        {
+            let leader = names.id(leader);
+            servers.insert(names.server(leader));
+        }
+        // A voter can be the writer itself, and its id can be that of any address.
+        let is_voter = format == Format::Hashicorp && matches!(statement, Statement::VoteFrom(..));
+        // A timeout names the leader. Other clues can name clients, or servers that have long been removed.
+        let adds = adds_named && !matches!(statement, Statement::Clue(clue, _) if clue != Clue::Timeout);
+        line.set_statement(statement.rename(|name| {
+            let name = names.server(name);
+            let may_be_known = is_voter && !(nameless.is_empty() && names.is_address(name));
+            if adds && !may_be_known && servers.len() < SERVERS_MAX as usize {
+                servers.insert(name);
+            }
+            Some(name)
+        }));
+    }
+    let mut servers = Vec::from_iter(servers);
+    servers.sort_by_key(|&name| (names.text(name).len(), names.text(name)));
+    let own_name =
+        |server| own_names.get(server).filter(|&name| name != server).map(|&name| names.text(name).to_owned());
+    out.member_names = servers.iter().map(own_name).collect();
+    servers.into_iter().map(|name| Ok((name, out.named(names.text(name))?))).collect()
+}
+
+/// Takes the lines of one run, in order by server.
+pub(super) fn convert(
+    mut lines: Vec<Line>,
+    nameless: &BTreeSet<NameId>,
+    format: Format,
+    names: &mut Names,
+    out: &mut Builder,
+) -> Result<FullHeader, LoadError> {
+    out.untimed = untimed::place(&mut lines, names);
+    if format == Format::Hashicorp {
+        implied::add_roles(&mut lines);
+        announcements::resolve(&mut lines, names);
+    }
+    let led_terms = led_terms(&lines);
+    if format == Format::Kraft {
+        implied::add_old_leaders(&mut lines, &led_terms, names);
+    }
+    let numbers = number_servers(&mut lines, nameless, format, names, out)?;
+    let writer_of = |line: &Line| line.writer.and_then(|name| numbers.get(&name).copied()).unwrap_or(ServerId(1));
+    order::across_servers(&mut lines, |line| writer_of(line).0);
+    let needs_time = |line: &&Line| matches!(line.statement(), Some(Statement::Started(_) | Statement::VoteFrom(..)));
+    let orders_votes = lines.iter().filter(needs_time).all(|line| line.timed != Timed::Not);
+    let starts = lines.iter().filter(|line| line.is_start()).map(|line| (writer_of(line), line.time_us)).collect();
+    let hearsay = Hearsay::new(&lines, &numbers);
+    let mut events = Events {
+        format,
+        processes: vec![Process::default(); numbers.len()],
+        led_terms,
+        orders_votes,
+        starts,
+        hearsay,
+        out,
+    };
+    // The lines are taken from the end, so that the events can reuse their memory.
+    lines.reverse();
+    let mut nexts = nexts_of(&lines, numbers.len(), writer_of);
+    while let (Some(mut line), Some(next)) = (lines.pop(), nexts.pop()) {
+        let statement = line.statement().and_then(|statement| numbered(statement, &numbers));
+        let number_of = |name| names.find(name).and_then(|name| numbers.get(&names.server(name)).copied());
+        let proof = line.proof(format).and_then(|proof| proof.rename(number_of));
+        let taken =
+            events.take(writer_of(&line), &mut line, statement, proof, next).and_then(|()| events.out.check_limit());
+        if let Err(error) = taken {
+            events.out.refusal = Some(error.at(line.source));
+            break;
+        }
+        if lines.len().is_multiple_of(CHUNK_LINES) {
+            lines.shrink_to_fit();
+        }
+    }
+    out.annotations.sort_unstable_by_key(|&(source, _)| source);
+    let has_state = (0..out.events.len()).any(|id| out.events[id].fact.is_some());
+    Ok(FullHeader { content: if has_state { Content::Elections } else { Content::Text }, ..out.header()? })
+}
+
+/// A leader that may be any of the servers has been elected all the same.
+fn numbered(statement: Statement<NameId>, numbers: &Numbers) -> Option<Statement> {
+    // Without its name, the removed member would be taken for the writer.
+    if matches!(statement, Statement::Clue(Clue::Removed, Some(name)) if !numbers.contains_key(&name)) {
+        return Some(Statement::Proves(Proof::Nothing, None));
+    }
+    let unnamed = matches!(statement, Statement::LeaderIs(..)).then_some(Statement::Clue(Clue::NewLeader, None));
+    statement.rename(|name| numbers.get(&name).copied()).or(unnamed)
+}
+
+fn led_terms(lines: &[Line]) -> BTreeSet<Term> {
+    let is_leadership = |line: &&Line| {
+        matches!(line.statement(), Some(Statement::Became(ServerRole::Leader, _) | Statement::LeaderIs(..)))
+    };
+    lines.iter().filter(is_leadership).filter_map(Line::term).collect()
+}
+
+/// Takes lines newest first.
+fn nexts_of(lines: &[Line], servers: usize, writer_of: impl Fn(&Line) -> ServerId) -> Vec<Next> {
+    let mut following: Vec<Option<&Line>> = vec![None; servers];
+    let next_of = |line| match following[index_of(writer_of(line))].replace(line) {
+        None => Next::Never,
+        Some(next) if next.begins_process => Next::OfNewProcess,
+        Some(next) if next.time_us > line.time_us + SHUTDOWN_PAUSE_US => Next::Later,
+        Some(_) => Next::Soon,
+    };
+    lines.iter().map(next_of).collect()
+}
+
+impl Events<'_> {
+    fn take(
+        &mut self,
+        server: ServerId,
+        line: &mut Line,
+        statement: Option<Statement>,
+        proof: Option<Statement>,
+        next: Next,
+    ) -> Result<(), LoadError> {
+        self.hearsay.before_line(server, line, self.out);
+        self.out.move_to(line.source, Time(line.time_us));
+        let first = self.out.events.len();
+        if let Some(statement) = statement {
+            self.apply(server, statement, line)?;
+            self.out.statements.push((first, server, statement));
+            self.out.statements.extend(proof.map(|proof| (first, server, proof)));
+        }
+        if self.out.events.len() == first {
+            self.out.note(server);
+        }
+        if let Some(text) = line.content.take().and_then(|content| content.text) {
+            self.out.annotations.push((line.source, Annotation { source: None, text: Some(text.into()) }));
+        }
+        if let Some(statement) = statement {
+            self.hearsay.after_statement(server, statement, line.time_us, self.out);
+        }
+        let process = self.processes[index_of(server)];
+        if statement == Some(Statement::Panicked) || (process.is_stopping && next != Next::Soon) {
+            self.crash(server, false);
+        } else if next == Next::OfNewProcess {
+            self.crash(server, true);
+        }
+        Ok(())
+    }
+
+    fn crash(&mut self, server: ServerId, assumed: bool) {
+        let (process, id) = (&mut self.processes[index_of(server)], self.out.events.len());
+        (process.is_stopping, process.is_known) = (false, true);
+        if self.out.state(server).role != ServerRole::Down {
+            process.crash = Some(id);
+            self.out.set_role(server, ServerRole::Down);
+            self.out.events[id].assumed = assumed;
+        }
+    }
+
+    fn apply(&mut self, server: ServerId, statement: Statement, line: &Line) -> Result<(), LoadError> {
+        match statement {
+            Statement::Started(term) => self.start(server, term),
+            Statement::Stopping => self.processes[index_of(server)].is_stopping = true,
+            Statement::Panicked => {
+                if let Ok(at) = self.out.failures.binary_search_by_key(&line.source, |failure| failure.source) {
+                    self.out.failures[at].server = Some(server);
+                }
+            }
+            Statement::Became(role, term) => self.become_role(server, role, term)?,
+            Statement::Voted(candidate, term) => {
+                self.enter_term(server, term)?;
+                self.out.set_vote(server, candidate);
+            }
+            Statement::VoteFrom(voter, Some(term)) if voter != server && self.precedes_next_start(line, voter) => {
+                self.prove_saved(voter, term)
+            }
+            Statement::LeaderIs(_, Some(term)) | Statement::LeaderLost(_, Some(term))
+                if term < self.out.state(server).term => {}
+            Statement::LeaderIs(leader, term) if leader == server => {
+                self.become_role(server, ServerRole::Leader, term)?
+            }
+            Statement::LeaderIs(_, term) => self.become_role(server, ServerRole::Follower, term)?,
+            Statement::LeaderLost(leader, term) => {
+                term.map_or(Ok(()), |term| self.enter_term(server, term))?;
+                if self.out.state(server).role == ServerRole::Leader && leader.is_none_or(|leader| leader == server) {
+                    self.out.set_role(server, ServerRole::Follower);
+                }
+            }
+            _ => {}
+        }
+        Ok(())
+    }
+
+    /// Within one step of the clock, a vote can be that of the voter's next process.
+    fn precedes_next_start(&self, line: &Line, voter: ServerId) -> bool {
+        let same_step = (voter, line.time_us)..(voter, line.time_us.saturating_add(self.out.clock.resolution_us));
+        self.orders_votes && self.starts.range(same_step).next().is_none()
+    }
+
+    fn prove_saved(&mut self, server: ServerId, term: Term) {
+        let saved = &mut self.processes[index_of(server)].saved;
+        *saved = term.max(*saved);
+    }
+
+    fn start(&mut self, server: ServerId, stated: Option<Term>) {
+        let (process, before) = (self.processes[index_of(server)], self.out.state(server).term);
+        let term = stated.unwrap_or(before);
+        if !process.is_known && !self.hearsay.has_changed(server) {
+            self.out.set_term(server, term);
+        } else {
+            self.crash(server, true);
+            match self.processes[index_of(server)].crash.filter(|_| stated.is_some() && term < process.saved) {
+                // The crash states what the disk held, so that the check sees the loss.
+                Some(crash) => {
+                    let disk = OnDisk { term: Some((process.saved, None)), last: None };
+                    self.out.events[crash].fact = Some(TraceEvent::Crash(server, disk));
+                    self.out.forget_sent(server);
+                }
+                None => self.out.discard_unsaved(server, term),
+            }
+            self.out.restart(server, term, None, None);
+        }
+        let saved = if stated.is_some() { term } else { process.saved };
+        let led_term = process.led_term.min(term);
+        self.processes[index_of(server)] = Process { is_known: true, saved, led_term, ..Process::default() };
+    }
+
+    /// A line of a server that is down shows a start whose own line is missing.
+    fn ensure_running(&mut self, server: ServerId) {
+        if self.out.state(server).role == ServerRole::Down {
+            let term = self.out.state(server).term;
+            self.out.discard_unsaved(server, term);
+            self.out.assume(|out| out.restart(server, term, None, None));
+        }
+        self.processes[index_of(server)].is_known = true;
+    }
+
+    fn enter_term(&mut self, server: ServerId, term: Term) -> Result<(), LoadError> {
+        self.ensure_running(server);
+        let before = self.out.state(server).term;
+        if term < before {
+            return Err(LoadError::mixed(&format!("term {term} after term {before}, without a restart")));
+        }
+        self.out.set_term(server, term);
+        let process = &mut self.processes[index_of(server)];
+        process.term_is_old = false;
+        // A crash can lose the latest term, which is logged before it is saved, but not a whole leadership before it.
+        if term > process.led_term && self.led_terms.contains(&term) {
+            process.saved = process.saved.max(process.led_term).max(Term(1).min(Term(term.0 - 1)));
+            process.led_term = term;
+        }
+        Ok(())
+    }
+
+    fn become_role(&mut self, server: ServerId, role: ServerRole, term: Option<Term>) -> Result<(), LoadError> {
+        self.ensure_running(server);
+        let (before, before_term) = (self.out.state(server).role, self.out.state(server).term);
+        // Lines of equal times can be swapped. No leader becomes a candidate in its own term.
+        if (before, role, term) == (ServerRole::Leader, ServerRole::Candidate, Some(before_term)) {
+            return Ok(());
+        }
+        term.map_or(Ok(()), |term| self.enter_term(server, term))?;
+        let process = &mut self.processes[index_of(server)];
+        // Only the candidacy before it shows the term of a leader that states none.
+        let knows_term = term.is_some() || (before == ServerRole::Candidate && !process.term_is_old);
+        process.term_is_old |= term.is_none() && role == ServerRole::Candidate;
+        match role {
+            ServerRole::Leader if !knows_term => self.out.lead_in_unknown_term(server),
+            ServerRole::Leader => {
+                self.out.set_role(server, role);
+                self.prove_saved(server, self.out.state(server).term);
+            }
+            _ => self.out.set_role(server, role),
+        }
+        // With Pre-Vote, the candidates of hashicorp/raft have not voted yet.
+        if role == ServerRole::Candidate && self.format == Format::EtcdLog && term.is_some() {
+            self.out.set_vote(server, server);
+        }
+        Ok(())
+    }
+}

@@ -1,0 +1,190 @@
+//! Leaderships that only other servers' lines show. With them, the log of one member is enough.
+
+use std::collections::BTreeSet;
+
+use raft_core::{ServerId, Term, Time};
+use raft_sim_world::internal::index_of;
+
+use super::events::Numbers;
+use super::line::Line;
+use super::times::DISORDER_US;
+use crate::trace::convert::Builder;
+use crate::trace::{Clue, ServerRole, Source, Statement};
+
+#[derive(Clone, Default)]
+struct Server {
+    /// The times of its first and last line.
+    lines_us: Option<(u64, u64)>,
+    /// The terms that its lines state, with their times. The next one is last.
+    terms: Vec<(u64, Term)>,
+    /// Whether its own lines have stated a role or a start so far.
+    has_spoken: bool,
+    /// Whether others' lines have given it any event, and whether it leads by them now.
+    has_changed: bool,
+    leads: bool,
+    /// The leader that it follows.
+    follows: Option<ServerId>,
+}
+
+/// The leader at the start of a log that begins in the middle of a leadership.
+struct FirstLeader {
+    leader: ServerId,
+    /// The server whose line shows it, and that line.
+    witness: ServerId,
+    source: Source,
+}
+
+pub(super) struct Hearsay {
+    servers: Vec<Server>,
+    /// The leaderships that the leaders' own lines state.
+    claims: BTreeSet<(ServerId, Term)>,
+    first_leader: Option<FirstLeader>,
+}
+
+impl Hearsay {
+    /// Takes the lines of a run in order of time.
+    pub(super) fn new(lines: &[Line], numbers: &Numbers) -> Self {
+        let mut new =
+            Self { servers: vec![Server::default(); numbers.len()], claims: BTreeSet::new(), first_leader: None };
+        let (mut seeks_first, mut started, mut campaigned) = (true, BTreeSet::new(), BTreeSet::new());
+        let mut candidacies = vec![None; numbers.len()];
+        for line in lines {
+            let Some(&writer) = line.writer.and_then(|name| numbers.get(&name)) else { continue };
+            let server = &mut new.servers[index_of(writer)];
+            server.lines_us = Some((server.lines_us.map_or(line.time_us, |(first_us, _)| first_us), line.time_us));
+            server.terms.extend(line.term().map(|term| (line.time_us, term)));
+            let Some(statement) = line.statement().and_then(|one| one.rename(|name| numbers.get(&name).copied()))
+            else {
+                continue;
+            };
+            let shown = match statement {
+                Statement::Started(_) => {
+                    started.insert(writer);
+                    None
+                }
+                Statement::Became(ServerRole::Candidate, term) => {
+                    candidacies[index_of(writer)] = term;
+                    campaigned.insert(writer);
+                    None
+                }
+                Statement::Became(ServerRole::Leader, term) => {
+                    new.claims.extend(term.or(candidacies[index_of(writer)]).map(|term| (writer, term)));
+                    seeks_first = false;
+                    None
+                }
+                Statement::LeaderIs(leader, term) => {
+                    new.claims.extend(term.filter(|_| leader == writer).map(|term| (writer, term)));
+                    seeks_first = false;
+                    None
+                }
+                Statement::LeaderLost(leader, _) => leader,
+                Statement::Led(leader, _) => Some(leader),
+                // After an election, it may name that election's winner.
+                Statement::Clue(Clue::Timeout, leader) if !campaigned.contains(&writer) => leader,
+                // Only a leader writes these.
+                Statement::Clue(Clue::LostQuorum | Clue::LateHeartbeat | Clue::Resigns, _) => Some(writer),
+                _ => None,
+            };
+            if let Some(leader) = shown.filter(|_| seeks_first && !started.contains(&writer)) {
+                new.first_leader = Some(FirstLeader { leader, witness: writer, source: line.source });
+                seeks_first = false;
+            }
+        }
+        new.servers.iter_mut().for_each(|server| server.terms.reverse());
+        new
+    }
+
+    pub(super) fn has_changed(&self, server: ServerId) -> bool {
+        self.servers[index_of(server)].has_changed
+    }
+
+    /// Adds the first leader before the first line of its witness or of itself.
+    pub(super) fn before_line(&mut self, writer: ServerId, line: &Line, out: &mut Builder) {
+        if let Some(first) = self.first_leader.take_if(|first| [first.witness, first.leader].contains(&writer)) {
+            out.move_to(first.source, Time(line.time_us));
+            self.servers[index_of(first.witness)].follows = Some(first.leader);
+            self.lead(first.leader, None, out);
+        }
+    }
+
+    pub(super) fn after_statement(&mut self, writer: ServerId, statement: Statement, now_us: u64, out: &mut Builder) {
+        if matches!(statement, Statement::Started(_) | Statement::Became(..) | Statement::LeaderIs(..)) {
+            let server = &mut self.servers[index_of(writer)];
+            (server.has_spoken, server.leads) = (true, false);
+        }
+        match statement {
+            Statement::Became(ServerRole::Leader, _) => self.replace_leaders(writer, out),
+            Statement::LeaderIs(leader, term) => {
+                self.servers[index_of(writer)].follows = Some(leader);
+                if leader == writer {
+                    self.replace_leaders(leader, out);
+                } else if self.is_news(leader, term, now_us, out) {
+                    self.replace_leaders(leader, out);
+                    self.lead(leader, term, out);
+                }
+            }
+            Statement::LeaderLost(..) | Statement::Became(ServerRole::Candidate, _) => {
+                let lost = self.servers[index_of(writer)].follows.take();
+                if let Some(leader) =
+                    lost.filter(|&leader| self.servers.iter().all(|other| other.follows != Some(leader)))
+                {
+                    // A leader whose own lines go on will state the end of its leadership itself.
+                    if !self.writes_at(leader, now_us) {
+                        self.step_down(leader, out);
+                    }
+                }
+            }
+            _ => {}
+        }
+    }
+
+    fn writes_at(&self, server: ServerId, now_us: u64) -> bool {
+        self.servers[index_of(server)]
+            .lines_us
+            .is_some_and(|(first_us, last_us)| (first_us..=last_us).contains(&now_us))
+    }
+
+    /// Whether the leader's own lines neither state nor contradict this leadership.
+    fn is_news(&mut self, leader: ServerId, term: Option<Term>, now_us: u64, out: &Builder) -> bool {
+        let (server, state) = (&mut self.servers[index_of(leader)], out.state(leader));
+        if state.role == ServerRole::Down {
+            return false;
+        }
+        let Some(term) = term else {
+            // Clocks differ, so its own line may come a little later.
+            let will_speak = server.lines_us.is_some_and(|(first_us, last_us)| {
+                first_us <= now_us + DISORDER_US
+                    && now_us <= last_us + DISORDER_US
+                    && (server.has_spoken || first_us >= now_us)
+            });
+            return !will_speak && state.role != ServerRole::Leader;
+        };
+        while server.terms.pop_if(|&mut (at_us, _)| at_us < now_us).is_some() {}
+        let fits = state.term <= term && server.terms.last().is_none_or(|&(_, next)| term <= next);
+        let is_new = term > state.term || (!server.has_spoken && state.role != ServerRole::Leader);
+        fits && is_new && !self.claims.contains(&(leader, term))
+    }
+
+    fn lead(&mut self, leader: ServerId, term: Option<Term>, out: &mut Builder) {
+        let server = &mut self.servers[index_of(leader)];
+        (server.has_changed, server.leads) = (true, true);
+        out.assume(|out| match term {
+            Some(term) => {
+                out.set_term(leader, term);
+                out.set_role(leader, ServerRole::Leader);
+            }
+            None => out.lead_in_unknown_term(leader),
+        });
+    }
+
+    fn replace_leaders(&mut self, successor: ServerId, out: &mut Builder) {
+        let others = (1..=self.servers.len() as u32).map(ServerId).filter(|&other| other != successor);
+        others.for_each(|other| self.step_down(other, out));
+    }
+
+    fn step_down(&mut self, leader: ServerId, out: &mut Builder) {
+        if std::mem::take(&mut self.servers[index_of(leader)].leads) && out.state(leader).role == ServerRole::Leader {
+            out.assume(|out| out.set_role(leader, ServerRole::Follower));
+        }
+    }
+}

@@ -1,0 +1,125 @@
+//! What an event waits for. It never waits for a cause that the trace lacks.
+
+use raft_core::{Configuration, Index, Payload, ServerId};
+use raft_sim_world::internal::index_of;
+
+use super::TraceCheck;
+use super::lanes::lane_of;
+use crate::trace::events::EventId;
+use crate::trace::{ServerRole, TraceEvent};
+
+#[derive(Debug)]
+pub(super) enum Wait {
+    /// One event.
+    Event(EventId),
+    /// Any commit of an index, such as this event.
+    Commit(Index, EventId),
+    /// A quorum of these votes or saves, which are listed by server.
+    Quorum(Vec<Option<EventId>>),
+}
+
+/// The highest server that must have joined before `fact`.
+fn highest_server(fact: &TraceEvent) -> Option<ServerId> {
+    let highest = |members: &Configuration| members.members().into_iter().max();
+    match fact {
+        TraceEvent::Join(server) => Some(ServerId(server.0 - 1)),
+        TraceEvent::Vote(_, _, other)
+        | TraceEvent::Send { to: other, .. }
+        | TraceEvent::Progress { follower: other, .. } => Some(*other),
+        TraceEvent::Configuration(_, members) => highest(members),
+        TraceEvent::Append(_, _, entries) => entries.iter().fold(None, |known, entry| match &entry.payload {
+            Payload::Configuration(members) => known.max(highest(members)),
+            _ => known,
+        }),
+        _ => None,
+    }
+}
+
+impl TraceCheck {
+    fn is_taken(&self, id: EventId) -> bool {
+        self.lanes[lane_of(&self.events[id])].head().is_none_or(|head| id < head)
+    }
+
+    /// Whether `id` is still to come in another lane than `lane`.
+    fn is_pending(&self, lane: usize, id: EventId) -> bool {
+        lane_of(&self.events[id]) != lane && !self.is_taken(id)
+    }
+
+    fn is_quorum(&self, lane: usize, causes: &[Option<EventId>], counts: &dyn Fn(EventId) -> bool) -> bool {
+        let count = |member| causes.get(index_of(member)).copied().flatten().is_some_and(counts);
+        self.check.checker.is_quorum(ServerId(lane as u32 + 1), &count)
+    }
+
+    /// An event that the head of `lane` still waits for.
+    pub(super) fn awaited(&self, lane: usize, wait: &Wait) -> Option<EventId> {
+        let candidates = match *wait {
+            Wait::Commit(index, _) if index <= self.check.checker.committed() => return None,
+            Wait::Quorum(ref causes) if self.is_quorum(lane, causes, &|id| self.is_taken(id)) => return None,
+            Wait::Event(id) | Wait::Commit(_, id) => &[Some(id)][..],
+            Wait::Quorum(ref causes) => causes,
+        };
+        candidates.iter().flatten().copied().find(|&id| self.is_pending(lane, id))
+    }
+
+    /// What `id`, the head of `lane`, has to wait for.
+    pub(super) fn wait_of(&mut self, lane: usize, id: EventId) -> Option<Wait> {
+        let (server, fact) = (self.events[id].server?, self.events[id].fact.as_ref()?);
+        let unknown = highest_server(fact).filter(|other| other.0 as usize > self.check.checker.servers());
+        let wait = match (unknown, fact) {
+            (Some(other), _) => Wait::Event(self.causes.join(other)?),
+            (_, &TraceEvent::Receive(_, number)) => {
+                let send = self.causes.send(server, number);
+                self.lanes[lane].has_all_messages &= send.is_some();
+                Wait::Event(send?)
+            }
+            // Any further waiting would hide a server that acts on something it has not heard of.
+            _ if self.lanes[lane].has_all_messages => return None,
+            _ => self.implied_wait(id, server, fact)?,
+        };
+        self.awaited(lane, &wait).map(|_| wait)
+    }
+
+    /// The causes that Raft implies where messages are not recorded.
+    fn implied_wait(&self, id: EventId, server: ServerId, fact: &TraceEvent) -> Option<Wait> {
+        let (state, tree) = (self.check.checker.state(server)?, &self.check.checker.moments.forest);
+        let commit = |index| self.causes.commit(state.term, index).map(|id| Wait::Commit(index, id));
+        match *fact {
+            TraceEvent::Leader(_, term) => self.quorum(server, &|voter| {
+                self.causes.vote(voter, term, server).filter(|&vote| self.may_decide(vote, id))
+            }),
+            TraceEvent::Commit(_, index) if state.role == ServerRole::Leader => {
+                let entry = tree.id(tree.at(state.last, index)?);
+                self.quorum(server, &|member| self.causes.stored(member, entry))
+            }
+            TraceEvent::Commit(_, index) => commit(index),
+            TraceEvent::Snapshot(_, last) => commit(last.index),
+            _ => self.causes.implied(fact).map(Wait::Event),
+        }
+    }
+
+    /// A log lacks servers and their votes. So a vote that it dates after the win was not needed, and must not delay it.
+    fn may_decide(&self, vote: EventId, win: EventId) -> bool {
+        let (vote, win) = (&self.events[vote], &self.events[win]);
+        let is_later = vote.at.0 >= win.at.0.saturating_add_signed(self.resolution_us().max(1));
+        !(self.format.is_log() && is_later && self.has_time(win.source))
+    }
+
+    fn quorum(&self, server: ServerId, cause: &dyn Fn(ServerId) -> Option<EventId>) -> Option<Wait> {
+        if self.check.header.one_clock {
+            return None;
+        }
+        let lane = index_of(server);
+        let causes: Vec<_> = (1..=self.servers as u32).map(ServerId).map(cause).collect();
+        self.is_quorum(lane, &causes, &|id| self.is_taken(id) || self.is_pending(lane, id))
+            .then_some(Wait::Quorum(causes))
+    }
+
+    /// The lane to continue with when all wait. Some of them then wait for each other, which no correct run explains.
+    pub(super) fn break_cycle(&self) -> Option<usize> {
+        let next = |&lane: &usize| Some(lane_of(&self.events[self.awaited(lane, self.lanes[lane].wait.as_ref()?)?]));
+        let path = std::iter::successors(self.lanes.iter().position(|lane| lane.wait.is_some()), next);
+        // After one step per server, the path is within the cycle. A premature commit is its likeliest cause.
+        let cycle = path.skip(self.servers).take(self.servers);
+        cycle.min_by_key(|&lane| (matches!(self.lanes[lane].wait, Some(Wait::Event(_))), self.heads[lane]))
+    }
+}

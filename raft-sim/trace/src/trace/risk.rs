@@ -1,0 +1,156 @@
+//! How serious a finding is: the rule that it breaks, and what a Raft without that rule can do.
+//!
+//! No search is involved, so the same fault is equally serious in every implementation and every run.
+
+use std::fmt;
+
+use raft_core::Rule;
+use raft_sim_world::{Property, Violation, ViolationKind};
+use serde::Serialize;
+
+use super::{DepartureKind, Saved};
+
+/// What a fault can lead to. The run that shows the fault may end before that.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[non_exhaustive]
+pub struct Risk {
+    /// The broken rule; `None` if the finding does not single one out.
+    pub rule: Option<Rule>,
+    /// The ending of the rule's story, or else what the failed check protects against.
+    pub damage: Damage,
+    /// Whether the page has the rule's story, at `?break=` and the rule's name.
+    pub has_story: bool,
+}
+
+/// The possible result of a fault.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Damage {
+    /// An acknowledged write is lost.
+    LostWrite,
+    /// A read misses an earlier write.
+    StaleRead,
+    /// A state machine differs from the result of the committed log.
+    WrongState,
+    /// Two logs agree in one entry, and differ before it.
+    DifferentLogs,
+    /// No write is committed any more.
+    Stall,
+    /// Writes take longer.
+    Delay,
+}
+
+impl Risk {
+    /// The risk of a violation: by its likely cause, or else by the violation itself. `None` if no damage is known,
+    /// as for a commit index that falls.
+    #[must_use]
+    pub fn of(violation: &Violation, cause: Option<DepartureKind>) -> Option<Self> {
+        let rule = cause.map(DepartureKind::rule).or_else(|| rule_of(violation.kind()?));
+        rule.map(Self::without).or_else(|| damage_of(violation.property).map(Self::of_unknown_rule))
+    }
+
+    /// The risk of a Raft without a rule. A test compares it with the ending of each rule's story.
+    #[must_use]
+    pub const fn without(rule: Rule) -> Self {
+        let damage = match rule {
+            Rule::CandidateYieldsToLeader | Rule::PreVoteIsNoContact => Damage::Delay,
+            Rule::TimerResetOnlyByLeaderOrVote | Rule::PromotedLearnerVotes => Damage::Stall,
+            Rule::CommitOnlyOwnTermByCount
+            | Rule::CommitOnlyWhatWasVerified
+            | Rule::ReadAfterOwnTermCommit
+            | Rule::ReadNeedsFreshConfirmation
+            | Rule::ReadContextIsUnique
+            | Rule::LeaseEndsWithTransfer
+            | Rule::LeaseRespectsDrift => Damage::StaleRead,
+            // These two have no story. Their tests violate State Machine Safety and Log Matching.
+            Rule::AckBoundedByLog => Damage::WrongState,
+            Rule::SnapshotEdgeChecked => Damage::DifferentLogs,
+            _ => Damage::LostWrite,
+        };
+        let has_story =
+            !matches!(rule, Rule::AckBoundedByLog | Rule::SnapshotEdgeChecked | Rule::TermAndVoteInOneWrite);
+        Self { rule: Some(rule), damage, has_story }
+    }
+
+    #[doc(hidden)]
+    pub const fn of_unknown_rule(damage: Damage) -> Self {
+        Self { rule: None, damage, has_story: false }
+    }
+}
+
+impl DepartureKind {
+    /// The rule that forbids the step.
+    #[doc(hidden)]
+    pub fn rule(self) -> Rule {
+        match self {
+            Self::NotSaved { part } | Self::RestoredDifferently { part } => match part {
+                Saved::Term => Rule::TermPersisted,
+                Saved::Vote => Rule::VotePersisted,
+                Saved::Log => Rule::EntriesPersistedBeforeAck,
+            },
+            Self::DiskLost => Rule::TermPersisted,
+            Self::VoteChanged { .. } | Self::VoteNotRecorded { .. } => Rule::OneVotePerTerm,
+            Self::VoteForOlderLog { .. } => Rule::VoteOnlyForUpToDateLog,
+            Self::OldVoteCounted { .. } => Rule::VotesOfThisTermOnly,
+            Self::TooFewVotes { .. } | Self::TooFewCopies { .. } => Rule::QuorumIsMoreThanHalf,
+            Self::HigherTermIgnored { .. } => Rule::HigherTermDeposes,
+            Self::OlderTermAccepted { .. } | Self::OlderTermAdopted { .. } => Rule::OldTermAppendRefused,
+            Self::TruncatedWithoutConflict { .. } => Rule::TruncateOnlyOnConflict,
+            Self::AppendedWithoutMatch { .. } => Rule::PreviousEntryChecked,
+            Self::OldAcknowledgementCounted { .. } => Rule::AppendReplyTermChecked,
+            Self::OldTermCommitted { .. } => Rule::CommitOnlyOwnTermByCount,
+            Self::CommitBeyondMatch { .. } => Rule::CommitOnlyWhatWasVerified,
+            Self::SnapshotKeptConflict { .. } => Rule::SnapshotEdgeChecked,
+            Self::SnapshotWentBack { .. } => Rule::OlderSnapshotIgnored,
+            // Either follower acknowledges an entry that its disk lacks.
+            Self::KeptConflict { .. } | Self::FalseAcknowledgement { .. } => Rule::EntriesPersistedBeforeAck,
+        }
+    }
+}
+
+/// Some violations are the broken rule itself. The others can follow from several.
+const fn rule_of(violation: ViolationKind) -> Option<Rule> {
+    Some(match violation {
+        ViolationKind::VotedTwice { .. } => Rule::OneVotePerTerm,
+        ViolationKind::VoteNotSaved { .. } => Rule::VotePersisted,
+        ViolationKind::TermNotSaved { .. } | ViolationKind::RestartedInOlderTerm { .. } => Rule::TermPersisted,
+        ViolationKind::EntriesNotSaved { .. } => Rule::EntriesPersistedBeforeAck,
+        ViolationKind::OldTermCommitted { .. } => Rule::CommitOnlyOwnTermByCount,
+        ViolationKind::StateRolledBack { .. } => Rule::OlderSnapshotIgnored,
+        ViolationKind::SnapshotConfigurationDiffers { .. } => Rule::SnapshotCarriesConfiguration,
+        ViolationKind::ConcurrentChanges { .. } => Rule::OneChangeAtATime,
+        _ => return None,
+    })
+}
+
+const fn damage_of(property: Property) -> Option<Damage> {
+    match property {
+        Property::ElectionSafety
+        | Property::LogMatching
+        | Property::LeaderCompleteness
+        | Property::CommittedIsDurable
+        | Property::AcknowledgedWritesSurvive
+        | Property::MembershipSafety => Some(Damage::LostWrite),
+        Property::StateMachineSafety => Some(Damage::WrongState),
+        Property::LinearizableReads => Some(Damage::StaleRead),
+        _ => None,
+    }
+}
+
+impl fmt::Display for Risk {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let result = match self.damage {
+            Damage::LostWrite => "lose an acknowledged write",
+            Damage::StaleRead => "return wrong data to a client",
+            Damage::WrongState => "leave wrong data in a state machine",
+            Damage::DifferentLogs => "corrupt a log",
+            Damage::Stall => "stop committing writes",
+            Damage::Delay => "delay writes",
+        };
+        match self.rule {
+            Some(rule) => write!(f, "A Raft without the rule {rule} can {result}."),
+            None => write!(f, "Such a fault can {result}."),
+        }
+    }
+}

@@ -1,0 +1,41 @@
+//! Describes lines that are not JSON, naming the cause where it is known.
+
+use raft_sim_world::internal::quoted;
+use serde_json::Error;
+
+/// The reason for skipping an incomplete last line.
+pub(super) const CUT_OFF: &str = "the last line is cut off, as when the writing process is killed";
+
+/// Whether `text` is the beginning of a JSON object whose end is missing.
+pub(super) fn is_cut_off(text: &[u8], error: &Error) -> bool {
+    error.is_eof() && text.trim_ascii_start().starts_with(b"{")
+}
+
+/// Whether `text` is meant as a header, valid or not.
+pub(super) fn resembles_header(text: &[u8]) -> bool {
+    const FIELD: &[u8] = b"\"raft_trace\"";
+    text.windows(FIELD.len()).any(|window| window == FIELD)
+}
+
+/// What was found instead of a JSON object.
+pub(super) fn describe(text: &[u8], error: &Error) -> String {
+    if is_cut_off(text, error) {
+        return format!("a line that is cut off after column {}", text.len());
+    }
+    if text.contains(&0) {
+        return "zero bytes (binary data, or UTF-16 where UTF-8 is expected)".to_owned();
+    }
+    let Ok(text) = std::str::from_utf8(text.trim_ascii()) else {
+        return "bytes that are not valid Unicode (save the file as UTF-8)".to_owned();
+    };
+    if !text.starts_with('{') {
+        return format!("the text {}", quoted(text));
+    }
+    if text.contains("}\r{") {
+        return "lines that end with CR alone (save the file with LF or CRLF)".to_owned();
+    }
+    // The parser sees one line at a time, so its line number is always 1.
+    let message = error.to_string();
+    let reason = message.rsplit_once(" at line ").map_or(message.as_str(), |(reason, _)| reason);
+    format!("invalid JSON at column {} ({reason})", error.column())
+}

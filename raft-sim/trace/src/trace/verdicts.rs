@@ -1,0 +1,239 @@
+//! The verdict on each property, and what was not checked.
+
+use std::fmt;
+
+use raft_core::ServerId;
+use raft_sim_world::{Conclusion, Property};
+use serde::Serialize;
+
+use super::report::needs;
+use super::version_2::FullHeader;
+use super::{Content, Observed, Source, Verdict};
+
+/// Why a property, or a part of it, was not checked.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(tag = "kind", rename_all = "snake_case")]
+#[non_exhaustive]
+pub enum Gap {
+    /// The trace lacks an event.
+    NotObserved {
+        /// Its name; for an optional event, that in the header's `observed`.
+        event: &'static str,
+    },
+    /// The trace has no votes.
+    NoVotes,
+    /// The header disables the rule.
+    DisabledInHeader,
+    /// The user excluded the property.
+    Excepted,
+    /// The trace has elections only.
+    NoLogs,
+    /// The trace has text only.
+    TextOnly,
+    /// A converter copied entries from the leader's log, so they match by construction.
+    AssumedEntries,
+    /// Assumed entries have no values, so configuration entries are unknown.
+    NoConfigurations,
+    /// Invalid lines were skipped.
+    SkippedLines,
+    /// The check ended at the violation of a property that it relies on.
+    AfterViolation {
+        /// That property.
+        property: Property,
+    },
+    /// The linearizability search reached its limit.
+    SearchLimit,
+    /// The client events come from several files, so their order in real time is unknown.
+    ClientClocks,
+    /// By the clocks, a commit precedes its saves. This was treated as clock skew.
+    CommitOrder {
+        /// The first such commit.
+        source: Source,
+    },
+    /// A server's lines end before those of the others.
+    MissingLines,
+    /// A server has no line.
+    SilentServer {
+        /// The first such server.
+        server: ServerId,
+    },
+    /// No server has an event.
+    NoServerEvents,
+    /// No client has an answer.
+    NoAnswers,
+    /// The check of an earlier run in the file is undecided.
+    UndecidedRun {
+        /// The first such run, from 1.
+        run: u32,
+    },
+    /// Some of the [skipped lines](Self::SkippedLines) are invalid or incomplete events, which may hide a violation.
+    SkippedEvents,
+}
+
+impl fmt::Display for Gap {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::NotObserved { event } => write!(f, "the trace has no `{event}`"),
+            Self::SilentServer { server } => write!(f, "{server} has no line; add its file"),
+            Self::UndecidedRun { run } => write!(f, "run {run} of this file is undecided"),
+            _ => f.write_str(self.phrase()),
+        }
+    }
+}
+
+impl Gap {
+    /// The description without values.
+    const fn phrase(self) -> &'static str {
+        match self {
+            Self::NotObserved { .. } => "events that the trace lacks",
+            Self::NoVotes => "the trace has neither `vote` nor `send`",
+            Self::DisabledInHeader => "the header disables this rule",
+            Self::Excepted => "excluded on request",
+            Self::NoLogs => "the trace has elections only",
+            Self::TextOnly => "the trace has text only",
+            Self::AssumedEntries => "the followers' entries are assumed to be the leader's",
+            Self::NoConfigurations => "the trace lacks the values of entries",
+            Self::SkippedLines => "the skipped lines",
+            Self::AfterViolation { .. } => "events after the logs diverged",
+            Self::SearchLimit => "intervals in which the linearizability search reached its limit",
+            Self::ClientClocks => "the client events come from several files, whose clocks may differ",
+            Self::CommitOrder { .. } => "whether each commit waited for its saves, as the clocks may differ",
+            Self::MissingLines => "a server's lines end early; check that its file is complete",
+            Self::SilentServer { .. } => "servers that have no line",
+            Self::NoServerEvents => "the trace has no event of a server",
+            Self::NoAnswers => "the trace has no answer to a client",
+            Self::UndecidedRun { .. } => "parts of an earlier run of this file",
+            Self::SkippedEvents => "the skipped events",
+        }
+    }
+
+    /// Whether the check gave up on events that it had. Other gaps are data that it never had.
+    #[must_use]
+    pub const fn is_undecided(self) -> bool {
+        matches!(
+            self,
+            Self::SearchLimit | Self::AfterViolation { .. } | Self::UndecidedRun { .. } | Self::SkippedEvents
+        )
+    }
+}
+
+/// The result of a property's check.
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Serialize)]
+#[serde(rename_all = "snake_case")]
+pub enum Outcome {
+    /// No violation was found. [`PropertyVerdict::conclusion`] tells whether the check was complete.
+    Holds,
+    /// A violation was found.
+    Violated,
+    /// The check did not run.
+    NotChecked,
+}
+
+/// The verdict on one property.
+#[derive(Clone, PartialEq, Eq, Debug, Serialize)]
+pub struct PropertyVerdict {
+    /// The property.
+    pub property: Property,
+    /// The result.
+    pub verdict: Outcome,
+    /// If it holds, the parts that were not checked. If it was not checked, the reason.
+    pub gaps: Vec<Gap>,
+}
+
+impl PropertyVerdict {
+    /// The verdict, which is undecided if the check reached a limit or ended early.
+    #[must_use]
+    pub fn conclusion(&self) -> Conclusion {
+        match self.verdict {
+            Outcome::Holds if self.gaps.iter().any(|gap| gap.is_undecided()) => Conclusion::Undecided,
+            Outcome::Holds => Conclusion::Holds,
+            Outcome::Violated => Conclusion::Violated,
+            Outcome::NotChecked => Conclusion::NotChecked,
+        }
+    }
+
+    /// The verdict with its gaps in English.
+    #[must_use]
+    pub fn in_words(&self) -> Verdict {
+        let part = |&gap: &Gap| {
+            let mut parts = needs(self.property).more.iter();
+            match parts.find(|&&(observed, _)| gap == not_observed(observed)) {
+                Some(&(_, part)) => part,
+                None if gap == Gap::NoLogs => "the terms of entries, as the trace has elections only",
+                None => gap.phrase(),
+            }
+        };
+        // The words for the skipped lines include these events.
+        let parts = self.gaps.iter().filter(|&&gap| gap != Gap::SkippedEvents).map(part);
+        match self.verdict {
+            Outcome::Holds => Verdict::Holds { but: parts.collect() },
+            Outcome::Violated => Verdict::Violated,
+            Outcome::NotChecked => Verdict::NotChecked { because: self.gaps.iter().map(Gap::to_string).collect() },
+        }
+    }
+}
+
+fn not_observed(observed: Observed) -> Gap {
+    Gap::NotObserved { event: observed.name() }
+}
+
+impl FullHeader {
+    /// Why a trace with this header cannot be checked for `property`.
+    pub(super) fn excludes(&self, property: Property) -> Option<Gap> {
+        let has = |observed: &Observed| self.base.observed.contains(observed);
+        match (self.content, property) {
+            (Content::Text, _) => Some(Gap::TextOnly),
+            (Content::Elections, Property::ElectionSafety | Property::TermsNeverFall) => None,
+            (Content::Elections, Property::OneVotePerTerm) => {
+                (!has(&Observed::Vote)).then(|| not_observed(Observed::Vote))
+            }
+            (Content::Elections, _) => Some(Gap::NoLogs),
+            (Content::Full, Property::OwnTermCommit) if !self.base.own_term_commit => Some(Gap::DisabledInHeader),
+            (Content::Full, _) => {
+                let needs = needs(property);
+                let no_votes = !needs.any.is_empty() && !needs.any.iter().any(has);
+                needs.all.iter().copied().find(|one| !has(one)).map(not_observed).or(no_votes.then_some(Gap::NoVotes))
+            }
+        }
+    }
+
+    /// The parts of `property` that a trace with this header cannot be checked for.
+    pub(super) fn unchecked_parts(&self, property: Property) -> Vec<Gap> {
+        let missing = needs(property).more.iter().filter(|(observed, _)| !self.base.observed.contains(observed));
+        let no_logs = self.content == Content::Elections && property == Property::TermsNeverFall;
+        missing.map(|&(observed, _)| not_observed(observed)).chain(no_logs.then_some(Gap::NoLogs)).collect()
+    }
+}
+
+/// The verdicts on the runs of a file that were checked, and then discarded because they have no violation.
+#[derive(Default, Debug)]
+pub(super) struct EarlierRuns {
+    pub(super) conclusion: Option<Conclusion>,
+    /// The undecided properties, each with its first such run.
+    undecided: Vec<(Property, u32)>,
+}
+
+impl EarlierRuns {
+    pub(super) fn add(&mut self, run: u32, verdicts: &[PropertyVerdict]) {
+        for verdict in verdicts {
+            self.conclusion = self.conclusion.max(Some(verdict.conclusion()));
+            if verdict.conclusion() == Conclusion::Undecided && self.undecided_run(verdict.property).is_none() {
+                self.undecided.push((verdict.property, run));
+            }
+        }
+    }
+
+    /// Makes a verdict on the last run undecided if that on an earlier run is.
+    pub(super) fn amend(&self, last: &mut PropertyVerdict) {
+        let Some(run) = self.undecided_run(last.property) else { return };
+        match last.verdict {
+            Outcome::Violated => {}
+            Outcome::Holds => last.gaps.push(Gap::UndecidedRun { run }),
+            Outcome::NotChecked => (last.verdict, last.gaps) = (Outcome::Holds, vec![Gap::UndecidedRun { run }]),
+        }
+    }
+
+    fn undecided_run(&self, property: Property) -> Option<u32> {
+        self.undecided.iter().find(|(undecided, _)| *undecided == property).map(|&(_, run)| run)
+    }
+}

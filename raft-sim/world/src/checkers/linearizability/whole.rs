@@ -1,0 +1,52 @@
+//! The search for a short history of one key that is known as a whole. The key starts without a value.
+//!
+//! All times must differ, because the time of its request identifies an operation.
+
+use raft_core::Time;
+
+use super::contradiction::contradiction;
+use super::problem::{Failure, Item, Problem, Work};
+use super::search::find_order;
+use super::{Appends, ClientOperation, NEVER};
+
+/// The units of work for preparing a search, per operation.
+const SETUP_WORK: usize = 32;
+
+/// A search has reached its limit.
+#[derive(Debug)]
+#[doc(hidden)]
+pub struct OutOfWork;
+
+/// Runs searches that share a limit of work.
+#[doc(hidden)]
+pub struct Searcher(Work);
+
+impl Searcher {
+    pub const fn new(work: usize) -> Self {
+        Self(Work(work))
+    }
+
+    /// An order, as the times of its requests, if there is one.
+    pub fn order(&mut self, operations: &[&ClientOperation]) -> Result<Option<Vec<Time>>, OutOfWork> {
+        let work = &mut self.0;
+        match work.spend(operations.len() * SETUP_WORK).and_then(|()| find_order(&problem(operations), work)) {
+            Ok(backwards) => Ok(Some(backwards.into_iter().rev().map(Time).collect())),
+            Err(Failure::Impossible) => Ok(None),
+            Err(Failure::OutOfWork) => Err(OutOfWork),
+        }
+    }
+
+    /// Of operations without an order, those that contradict `read`, and then that read.
+    pub fn explain(&mut self, operations: &[&ClientOperation], read: &ClientOperation) -> Vec<ClientOperation> {
+        contradiction(&problem(operations), read.asked_us.0, &mut self.0)
+    }
+}
+
+fn problem<'a>(operations: &[&'a ClientOperation]) -> Problem<'a> {
+    let mut problem = Problem { items: Vec::new(), appends: Appends::Grow, start_meets: &|need| need.allows(None) };
+    for &operation in operations {
+        let answered = operation.answered_us.map_or(NEVER, |time| time.0);
+        problem.add(Item { operation, asked: operation.asked_us.0, answered, is_required: answered != NEVER });
+    }
+    problem
+}

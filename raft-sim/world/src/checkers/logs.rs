@@ -1,0 +1,243 @@
+//! What servers write into their logs.
+
+use std::sync::Arc;
+
+use raft_core::{Configuration, Entries, EntryId, Index, Log, Payload, ServerId, Term, Time};
+
+use super::committed_log::{OwnLog, UNKNOWN};
+use super::{Check, Checkers, Property, Violation, ViolationKind, extend};
+use crate::util::index_of;
+
+impl Checkers {
+    /// A server started in this term, from this log.
+    #[inline(never)]
+    pub fn started(&mut self, now: Time, server: ServerId, term: Term, log: &Log) -> Check {
+        if !self.on {
+            return Ok(());
+        }
+        let ghost = &mut self.ghosts[index_of(server)];
+        let (acknowledged_in, index) = ghost.acknowledged;
+        if index > log.base().index && log.term_at(index) != ghost.log.term(index, &self.chain) {
+            ghost.lost_entries_in = acknowledged_in;
+        }
+        ghost.log = OwnLog::default();
+        ghost.applied = log.base().index;
+        ghost.committed = log.base().index;
+        ghost.term = term;
+        ghost.leads = None;
+        let spoke = ghost.spoke;
+        if term < spoke {
+            let kind = ViolationKind::RestartedInOlderTerm { server, term, sent_in: spoke };
+            return Violation::new(Property::TermsNeverFall, now, kind, &[server], &[], &[term, spoke]);
+        }
+        self.rests_on(now, server, log.base(), log)
+    }
+
+    /// A snapshot stands for a server's log up to an entry: all up to it must be the committed log, and `log` is what stands
+    /// behind it.
+    #[inline(never)]
+    pub(super) fn rests_on(&mut self, now: Time, server: ServerId, base: EntryId, log: &Log) -> Check {
+        let index = base.index;
+        let committed = self.chain.prefix(index);
+        let can_compare = self.compares_gaps() || self.chain.term(index) != Some(UNKNOWN);
+        let is_other = |&(seen, _): &(u64, ServerId)| Some(seen) != committed && can_compare;
+        if !self.chain.holds(base) || self.seen.get(&(index, base.term)).is_some_and(is_other) {
+            let kind = ViolationKind::SnapshotUncommitted { server, index, term: base.term };
+            return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[base.term]);
+        }
+        let ghost = &mut self.ghosts[index_of(server)];
+        // Whoever joined may have had entries without knowing who counts before them; a snapshot says it.
+        ghost.base = if index == Index::ZERO { ghost.first.clone() } else { self.chain.configuration(index).clone() };
+        if index > Index::ZERO && ghost.log.is_committed_upto(index, &self.chain) {
+            return Ok(());
+        }
+        // Another log begins here.
+        ghost.configurations.clear();
+        ghost.log = OwnLog::committed_upto(index, &self.chain);
+        for (first, entries) in log.between(Index::ZERO, log.last_index()) {
+            self.wrote(now, server, first, &entries)?;
+        }
+        Ok(())
+    }
+
+    /// A server's log is now these entries from an index on.
+    #[inline]
+    pub(super) fn wrote(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
+        if self.copied(server, from, entries) { Ok(()) } else { self.wrote_otherwise(now, server, from, entries) }
+    }
+
+    /// Nearly always a follower has put behind its log what stands behind the very same log elsewhere. All that could be wrong with
+    /// that was looked at when it was written there; but a server may be in an earlier term. The hash of a log says how long it is, so
+    /// what it puts in the place of other entries is not known.
+    #[inline]
+    fn copied(&mut self, server: ServerId, from: Index, entries: &Entries) -> bool {
+        let ghost = &mut self.ghosts[index_of(server)];
+        let (term, payloads) = (entries.term(), entries.payloads());
+        if term > ghost.term || payloads.is_empty() {
+            return false;
+        }
+        let (whole, known) = self.memo.follow(ghost.log.whole(), from, term, payloads);
+        let all = known == payloads.len();
+        if all {
+            ghost.log.push(term, known, whole);
+        }
+        all
+    }
+
+    #[inline(never)]
+    fn wrote_otherwise(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
+        let ghost = &self.ghosts[index_of(server)];
+        let (last, leads, own_term, term) = (ghost.log.last(), ghost.leads, ghost.term, entries.term());
+        // Nearly always they stand behind what is there.
+        let appends = from == last.next();
+        let before = from.previous();
+        let prefix = if appends { Some(ghost.log.whole()) } else { self.prefix(server, before) };
+        let (Some(mut prefix), Some(term_before)) = (prefix, ghost.log.term(before, &self.chain)) else {
+            let kind = ViolationKind::LogGap { server, index: from, last };
+            return Violation::new(Property::LogMatching, now, kind, &[server], &[last, from], &[term]);
+        };
+        let last_term = if appends { None } else { ghost.log.term(last, &self.chain) };
+        if !entries.is_empty() {
+            self.may_be_there(now, server, from, entries, term_before, own_term)?;
+        }
+
+        let compares_gaps = self.compares_gaps();
+        let Self { ghosts, chain, seen, memo, .. } = self;
+        let ghost = &mut ghosts[index_of(server)];
+        if !appends {
+            ghost.log.keep_upto(before, prefix);
+            ghost.configurations.truncate(ghost.configurations.partition_point(|&(index, _)| index < from));
+        }
+        let payloads = entries.payloads();
+        let (mut done, mut differs) = (0, None);
+        loop {
+            let (index, rest) = (from.plus(done as u64), &payloads[done..]);
+            let (whole, known) = memo.follow(prefix, index, term, rest);
+            (prefix, done) = (whole, done + known);
+            // The one that is not known: mostly it is new, and this server leads.
+            let Some(payload) = rest.get(known) else { break };
+            let index = from.plus(done as u64);
+            prefix = extend(whole, term, payload);
+            let (first_prefix, first) = match chain.prefix(index) {
+                Some(committed) if chain.term(index) == Some(term) => {
+                    (committed, chain.first_by(index).unwrap_or(server))
+                }
+                _ => *seen.get_or_insert((index, term), (prefix, server)),
+            };
+            if first_prefix == prefix {
+                memo.note(whole, index, term, payload, prefix);
+            } else if compares_gaps || chain.term(index) != Some(UNKNOWN) {
+                differs = differs.or(Some((first, EntryId { index, term })));
+            }
+            done += 1;
+        }
+        if done > 0 {
+            ghost.log.push(term, done, prefix);
+        }
+        if let Some(term) = leads
+            && !appends
+            && (ghost.log.term(last, chain) != last_term || differs.is_some_and(|(_, entry)| entry.index <= last))
+        {
+            let kind = ViolationKind::LeaderChangedLog { leader: server, term, index: from };
+            return Violation::new(Property::LeaderAppendOnly, now, kind, &[server], &[from], &[term]);
+        }
+        if let Some((first, entry)) = differs {
+            return differ(now, server, first, entry);
+        }
+        match payloads.iter().position(|payload| matches!(payload, Payload::Configuration(_))) {
+            Some(first) => self.wrote_configurations(now, server, from.plus(first as u64), entries.clone().skip(first)),
+            None => Ok(()),
+        }
+    }
+
+    /// Whether logs are compared where the committed entries are unknown. A log that rests on a snapshot there has an
+    /// invented hash, which differs from that of an equal log.
+    const fn compares_gaps(&self) -> bool {
+        !self.has_snapshot_in_gap
+    }
+
+    /// The hash of a server's log up to an index, if it reaches there.
+    pub(super) fn prefix(&self, server: ServerId, index: Index) -> Option<u64> {
+        let term = self.ghosts[index_of(server)].log.term(index, &self.chain)?;
+        if self.chain.term(index) == Some(term) {
+            self.chain.prefix(index)
+        } else {
+            self.seen.get(&(index, term)).map(|&(prefix, _)| prefix)
+        }
+    }
+
+    /// Whether entries of their term can stand behind one of term `before`, in the log of a server that is in term `own`.
+    fn may_be_there(
+        &mut self,
+        now: Time,
+        server: ServerId,
+        from: Index,
+        entries: &Entries,
+        before: Term,
+        own: Term,
+    ) -> Check {
+        let term = entries.term();
+        // Nobody knows what a snapshot ended with that was there at the beginning.
+        let falls = term < before && before != UNKNOWN;
+        if falls || term > own {
+            let kind = if falls {
+                ViolationKind::LogTermsDecrease { server, term, index: from, previous_term: before }
+            } else {
+                ViolationKind::EntryOfLaterTerm { server, term, index: from, current_term: own }
+            };
+            return Violation::new(Property::TermsNeverFall, now, kind, &[server], &[from], &[term]);
+        }
+        let last = from.previous().plus(entries.len() as u64);
+        if self.predates_start(last, term) {
+            return Ok(());
+        }
+        let kind = match self.leaderships.late_mut(&term) {
+            None => {
+                let index = if self.predates_start(from, term) { last } else { from };
+                if self.predates_start(Index::ZERO, term) {
+                    ViolationKind::EntryNotInInitialLogs { server, term, index }
+                } else {
+                    ViolationKind::EntryWithoutLeader { server, term, index }
+                }
+            }
+            Some(leadership) => {
+                let leader = leadership.leader;
+                if leader == server && self.ghosts[index_of(server)].leads == Some(term) {
+                    leadership.wrote = leadership.wrote.max(last);
+                }
+                let wrote = leadership.wrote;
+                if last <= wrote {
+                    return Ok(());
+                }
+                ViolationKind::EntryNotFromLeader { server, term, index: last, leader, last: wrote }
+            }
+        };
+        Violation::new(Property::OneAuthorPerTerm, now, kind, &[server], &[from, last], &[term])
+    }
+
+    /// Takes note of the configurations among the entries that a server wrote.
+    fn wrote_configurations(&mut self, now: Time, server: ServerId, from: Index, entries: Entries) -> Check {
+        for (index, payload) in (from.0..).map(Index).zip(entries.payloads()) {
+            if let Payload::Configuration(members) = payload {
+                let ghost = &mut self.ghosts[index_of(server)];
+                let before: Arc<Configuration> = ghost.configuration().1.clone();
+                ghost.configurations.push((index, members.clone()));
+                if !self.predates_start(index, entries.term()) {
+                    self.follows_on(now, server, index, &before, members)?;
+                }
+            }
+        }
+        Ok(())
+    }
+}
+
+/// Two servers, or one and the same, have an entry with its index and term behind different logs.
+fn differ(now: Time, server: ServerId, first: ServerId, entry: EntryId) -> Check {
+    let EntryId { index, term } = entry;
+    let kind = if first == server {
+        ViolationKind::LogDiffersFromEarlier { server, term, index }
+    } else {
+        ViolationKind::LogsDiffer { first, second: server, term, index }
+    };
+    Violation::new(Property::LogMatching, now, kind, &[first, server], &[index], &[term])
+}

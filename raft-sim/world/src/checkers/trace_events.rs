@@ -1,0 +1,257 @@
+//! The checkers as a trace drives them: facts of servers whose code nobody sees.
+//!
+//! What [`after_step`](Checkers::after_step) reads from a [`Server`](raft_core::Server) comes here as the trace has it, in the
+//! order in which it happened. So whether a leader commits by counting is for that order to say: it does while it leads.
+
+use std::sync::Arc;
+
+use raft_core::{Configuration, Entries, EntryId, Index, Log, ServerId, Term, Time};
+
+use super::committed_log::{OwnLog, UNKNOWN};
+use super::durability::{OnDisk, Promise};
+use super::{Check, Checkers, Disks, Property, ServerShadow, Violation, ViolationKind};
+use crate::util::index_of;
+
+/// When a server starts to use a configuration entry of its log.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+#[doc(hidden)]
+pub enum ConfigurationFrom {
+    /// When it appends the entry (D§4.1).
+    Append,
+    /// When its commit index reaches the entry.
+    Commit,
+    /// When it applies the entry, as in etcd/raft and raft-rs.
+    Apply,
+    /// As `Apply`, in a trace without `apply` events: the latest committed change may still be pending.
+    UnobservedApply,
+}
+
+impl ServerShadow {
+    /// The latest configuration at or before `index`, with the index of its entry.
+    fn configuration_at(&self, index: Index) -> (Index, &Arc<Configuration>) {
+        let count = self.configurations.partition_point(|&(at, _)| at <= index);
+        self.configurations[..count].last().map_or((Index::ZERO, &self.base), |(at, members)| (*at, members))
+    }
+
+    /// The configuration in effect. Where the trace leaves two possible, one that `fits` is preferred.
+    fn effective_configuration(
+        &self,
+        from: ConfigurationFrom,
+        fits: impl Fn(&Configuration) -> bool,
+    ) -> (Index, &Arc<Configuration>) {
+        match from {
+            ConfigurationFrom::Append => self.configuration(),
+            ConfigurationFrom::Commit => self.configuration_at(self.committed),
+            ConfigurationFrom::Apply => self.configuration_at(self.applied),
+            ConfigurationFrom::UnobservedApply => {
+                let latest = self.configuration_at(self.committed);
+                let previous = self.configuration_at(Index(latest.0.0.saturating_sub(1)));
+                if fits(previous.1) { previous } else { latest }
+            }
+        }
+    }
+}
+
+impl Checkers {
+    /// A leader may find anything committed by counting: that rule is not followed, and the trace says so.
+    pub const fn without_own_term_commit(&mut self) {
+        self.own_term_commit = false;
+    }
+
+    /// Repeats a rejected change of a server's log without checking who may make it, so that the checks can continue.
+    pub fn forced(&mut self, server: ServerId, change: impl FnOnce(&mut Self) -> Check) -> Check {
+        let unseen = std::mem::replace(&mut self.unseen, UNKNOWN);
+        let ghost = &mut self.ghosts[index_of(server)];
+        let role = (std::mem::replace(&mut ghost.term, UNKNOWN), ghost.leads.take());
+        let check = change(self);
+        let ghost = &mut self.ghosts[index_of(server)];
+        ((ghost.term, ghost.leads), self.unseen) = (role, unseen);
+        check
+    }
+
+    /// Replaces a server's log, as a restart does.
+    pub fn traced_log(&mut self, now: Time, server: ServerId, log: &Log) -> Check {
+        self.ghosts[index_of(server)].log = OwnLog::default();
+        self.rests_on(now, server, log.base(), log)
+    }
+
+    /// Completes a leader's commit that lacks a quorum.
+    pub fn traced_commit_without_quorum(&mut self, now: Time, server: ServerId, index: Index) -> Check {
+        self.committed_in(now, self.ghosts[index_of(server)].term, index)
+    }
+
+    /// Whether the servers that `count` are a quorum of the configuration that `server` uses.
+    pub fn is_quorum(&self, server: ServerId, from: ConfigurationFrom, count: &dyn Fn(ServerId) -> bool) -> bool {
+        let reached = |members: &Configuration| members.tally(count).reached();
+        self.ghosts.get(index_of(server)).is_some_and(|ghost| reached(ghost.effective_configuration(from, reached).1))
+    }
+
+    /// A server is in this term now, and leads no more.
+    pub fn traced_term(&mut self, now: Time, server: ServerId, term: Term) -> Check {
+        let ghost = &mut self.ghosts[index_of(server)];
+        if ghost.leads.is_some_and(|leads| leads != term) {
+            ghost.leads = None;
+        }
+        self.in_term(now, server, term)
+    }
+
+    /// A server has saved this term, and others rely on it.
+    pub fn traced_saved_term(&mut self, server: ServerId, term: Term) {
+        let spoke = &mut self.ghosts[index_of(server)].spoke;
+        *spoke = term.max(*spoke);
+    }
+
+    pub fn traced_leader(&mut self, now: Time, server: ServerId, term: Term) -> Check {
+        self.won(now, server, term)
+    }
+
+    pub fn traced_step_down(&mut self, server: ServerId) {
+        self.ghosts[index_of(server)].leads = None;
+    }
+
+    pub fn traced_append(&mut self, now: Time, server: ServerId, from: Index, entries: &Entries) -> Check {
+        self.wrote(now, server, from, entries)
+    }
+
+    /// A snapshot stands for a server's log up to an entry. Its log stays if it holds that entry, and is gone otherwise.
+    pub fn traced_snapshot(&mut self, now: Time, server: ServerId, base: EntryId) -> Check {
+        // Entries that only another server's initial snapshot covers cannot be compared, now or after a restart.
+        if self.chain.term(base.index) == Some(UNKNOWN) {
+            let (ghost, EntryId { index, term }) = (&self.ghosts[index_of(server)], base);
+            let has_entry = ghost.log.term(index, &self.chain) == Some(term);
+            if has_entry && index > ghost.committed {
+                let kind = ViolationKind::SnapshotUncommitted { server, index, term };
+                return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &[term]);
+            }
+            self.has_snapshot_in_gap = true;
+            if has_entry {
+                return Ok(());
+            }
+        }
+        self.rests_on(now, server, base, &Log::after(base))
+    }
+
+    pub fn traced_commit<D: Disks + ?Sized>(
+        &mut self,
+        now: Time,
+        server: ServerId,
+        index: Index,
+        from: ConfigurationFrom,
+        disks: &D,
+    ) -> Check {
+        self.furthest = self.furthest.max(index);
+        let ghost = &self.ghosts[index_of(server)];
+        // Entries that only another server's initial snapshot covers cannot be compared.
+        if self.chain.term(index) == Some(UNKNOWN) && (ghost.committed..=ghost.log.last()).contains(&index) {
+            self.ghosts[index_of(server)].committed = index;
+            return Ok(());
+        }
+        let Some(term) = ghost.leads else { return self.commits(now, server, index) };
+        let entry = EntryId { index, term: ghost.log.term(index, &self.chain).unwrap_or_default() };
+        let has_quorum = |members: &Configuration| members.tally(|member| disks.hold(member, entry)).reached();
+        let members = ghost.effective_configuration(from, has_quorum).1.clone();
+        self.leader_commits_with(now, server, term, index, Some(&members), disks)
+    }
+
+    pub fn traced_configuration(
+        &self,
+        now: Time,
+        server: ServerId,
+        configuration: &Configuration,
+        from: ConfigurationFrom,
+    ) -> Check {
+        if from == ConfigurationFrom::Append {
+            return self.counts_by(now, server, configuration);
+        }
+        let (index, expected) =
+            self.ghosts[index_of(server)].effective_configuration(from, |members| members == configuration);
+        if **expected == *configuration {
+            return Ok(());
+        }
+        let kind = match from {
+            ConfigurationFrom::Apply => ViolationKind::AppliedConfigurationUnused { server, index },
+            _ => ViolationKind::CommittedConfigurationUnused { server, index },
+        };
+        Violation::new(Property::MembershipSafety, now, kind, &[server], &[index], &[])
+    }
+
+    /// A leader knows a follower's log to match its own up to an index, and sends another next; `before`: up to where it
+    /// matched until now.
+    pub fn traced_progress(
+        &mut self,
+        now: Time,
+        leader: ServerId,
+        follower: ServerId,
+        before: Index,
+        knows: (Index, Index),
+    ) -> Check {
+        let term = self.ghosts[index_of(leader)].term;
+        // A trace without `send` lines shows acknowledgements only here.
+        self.ghosts[index_of(follower)].record_acknowledgement(term, knows.0);
+        self.knows(now, (leader, term), follower, before, knows)
+    }
+
+    /// A server applies the entry of its log at an index; the trace may say of which term.
+    pub fn traced_apply(&mut self, now: Time, server: ServerId, index: Index, term: Option<Term>) -> Check {
+        let ghost = &mut self.ghosts[index_of(server)];
+        let expected = ghost.applied.next();
+        if index != expected {
+            let kind = ViolationKind::AppliedOutOfOrder { server, index, expected };
+            return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[expected, index], &[]);
+        }
+        ghost.applied = index;
+        let committed = self.chain.term(index);
+        if committed == Some(UNKNOWN) && index <= ghost.log.last() {
+            return Ok(());
+        }
+        if !ghost.log.is_committed_upto(index, &self.chain) || term.is_some_and(|term| Some(term) != committed) {
+            let kind = ViolationKind::AppliedOtherEntry { server, index };
+            let terms: Vec<Term> = term.into_iter().collect();
+            return Violation::new(Property::StateMachineSafety, now, kind, &[server], &[index], &terms);
+        }
+        Ok(())
+    }
+
+    pub fn traced_restore(&mut self, now: Time, server: ServerId, index: Index) -> Check {
+        self.restores(now, server, index)
+    }
+
+    /// A server's state machine has come to an index. What it was at the beginning of the trace nobody knows.
+    pub fn traced_state(&mut self, now: Time, server: ServerId, index: Index, digest: u64) -> Check {
+        if index <= self.begun {
+            return Ok(());
+        }
+        self.has_state(now, server, index, digest)
+    }
+
+    /// A vote leaves its server: to a candidate, or with the server's own request for votes.
+    pub fn traced_vote(
+        &mut self,
+        now: Time,
+        server: ServerId,
+        (term, candidate): (Term, ServerId),
+        disk: Option<OnDisk>,
+    ) -> Check {
+        self.promised(now, server, term, Promise::Vote(candidate), disk)
+    }
+
+    /// A message leaves its server, with a vote or an acknowledgement in it.
+    pub fn traced_sent(
+        &mut self,
+        now: Time,
+        server: ServerId,
+        term: Term,
+        (vote, matched): (Option<ServerId>, Option<Index>),
+        disk: Option<OnDisk>,
+    ) -> Check {
+        let promise = match (vote, matched) {
+            (Some(candidate), _) => Promise::Vote(candidate),
+            (None, Some(index)) => {
+                self.ghosts[index_of(server)].record_acknowledgement(term, index);
+                Promise::Log(index)
+            }
+            (None, None) => Promise::Nothing,
+        };
+        self.promised(now, server, term, promise, disk)
+    }
+}

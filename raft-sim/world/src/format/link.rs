@@ -1,0 +1,342 @@
+//! Scenarios as few bytes, for links.
+//!
+//! The first byte is the scenario's version; what follows is one value of plain data. A value begins with a number whose
+//! lowest three bits say what it is ([`kind`]) and whose rest says how large, how long or which; numbers are written
+//! seven bits at a time, the lowest first, and the last byte has its highest bit clear. Names and words that the
+//! format knows are numbers of [`words`](crate::format::link_words), and an object begins with a number that says which earlier one
+//! had the same fields, so a run's inputs are little more than their values. What is as by default is left out, and a
+//! time `at_us` is the difference to the one before it.
+//!
+//! What comes back is counted by a [`SizeLimit`] while it is read and is then looked at as strictly as JSON is. Nothing is
+//! reserved for what is only announced: a list grows with the items that are there.
+
+use std::borrow::Cow;
+
+use crate::format::link_words::{WORDS, word};
+use crate::format::value::{FieldError, SizeLimit, Text, Unwritable, ValueTree};
+
+/// What the lowest three bits of a value's first number say.
+mod kind {
+    /// The rest is the number.
+    pub(super) const WHOLE: u64 = 0;
+    /// The rest is by how much the number is below -1.
+    pub(super) const NEGATIVE: u64 = 1;
+    /// As many bytes of UTF-8 follow.
+    pub(super) const TEXT: u64 = 2;
+    /// The rest is the place of a known word.
+    pub(super) const WORD: u64 = 3;
+    /// As many values follow.
+    pub(super) const LIST: u64 = 4;
+    /// The rest is the place of a shape: the values follow that are not part of it. One place beyond the known shapes, a
+    /// new one follows first: how many fields, and for each its name and whether a word is its value. A name is 0 with
+    /// a text behind it, or one more than the place of a known word; doubled, and with its lowest bit set when a word's
+    /// place follows.
+    pub(super) const FIELDS: u64 = 5;
+    /// 0 is nothing, 1 false and 2 true.
+    pub(super) const SIMPLE: u64 = 6;
+}
+
+/// The field whose values are written as differences.
+const TIME: &str = "at_us";
+
+/// The largest number there is a way to write.
+const LARGEST: u64 = (1 << 60) - 1;
+
+/// An object's fields, and those words among its values that belong to its shape.
+type Shape = Vec<(Text, Option<Text>)>;
+
+/// Encodes a value after a version byte.
+pub fn encode(version: u32, tree: &ValueTree) -> Result<Vec<u8>, Unwritable> {
+    let mut writer = Writer { bytes: vec![version as u8], shapes: Vec::new(), time: 0 };
+    writer.value(tree)?;
+    Ok(writer.bytes)
+}
+
+/// Decodes the output of [`encode`], and rejects any other version.
+pub fn decode(version: u32, bytes: &[u8]) -> Result<ValueTree> {
+    Reader { bytes, at: 0, shapes: Vec::new(), time: 0, meter: SizeLimit::for_links() }.document(version)
+}
+
+struct Writer {
+    bytes: Vec<u8>,
+    shapes: Vec<Shape>,
+    time: i64,
+}
+
+impl Writer {
+    fn number(&mut self, mut number: u64) {
+        while number > 0x7f {
+            self.bytes.push(number as u8 | 0x80);
+            number >>= 7;
+        }
+        self.bytes.push(number as u8);
+    }
+
+    fn head(&mut self, kind: u64, rest: u64) {
+        self.number(rest << 3 | kind);
+    }
+
+    fn text(&mut self, text: &str) {
+        self.bytes.extend_from_slice(text.as_bytes());
+    }
+
+    fn value(&mut self, value: &ValueTree) -> Result<(), Unwritable> {
+        match value {
+            ValueTree::Nothing => self.head(kind::SIMPLE, 0),
+            ValueTree::Truth(truth) => self.head(kind::SIMPLE, 1 + u64::from(*truth)),
+            // Three bits are taken for the kind.
+            ValueTree::Whole(number) if number.unsigned_abs() > LARGEST => return Err(Unwritable),
+            ValueTree::Whole(number) if *number < 0 => self.head(kind::NEGATIVE, !number.cast_unsigned()),
+            ValueTree::Whole(number) => self.head(kind::WHOLE, number.cast_unsigned()),
+            ValueTree::Text(text) => match word(text) {
+                Some(place) => self.head(kind::WORD, place),
+                None => {
+                    self.head(kind::TEXT, text.len() as u64);
+                    self.text(text);
+                }
+            },
+            ValueTree::List(items) => {
+                self.head(kind::LIST, items.len() as u64);
+                for item in items {
+                    self.value(item)?;
+                }
+            }
+            ValueTree::Fields(fields) => self.fields(fields)?,
+            ValueTree::Fraction(_) | ValueTree::Other(_) => return Err(Unwritable),
+        }
+        Ok(())
+    }
+
+    fn fields(&mut self, fields: &[(Text, ValueTree)]) -> Result<(), Unwritable> {
+        let shape: Shape = fields.iter().map(|(name, value)| (name.clone(), known_word(value))).collect();
+        let place = self.shapes.iter().position(|known| *known == shape).unwrap_or(self.shapes.len());
+        self.head(kind::FIELDS, place as u64);
+        if place == self.shapes.len() {
+            self.shape(&shape);
+            self.shapes.push(shape);
+        }
+        for (name, value) in fields {
+            match value {
+                ValueTree::Whole(time) if name == TIME => {
+                    let before = std::mem::replace(&mut self.time, *time);
+                    self.value(&ValueTree::Whole(time.wrapping_sub(before)))?;
+                }
+                value if known_word(value).is_none() => self.value(value)?,
+                _ => {}
+            }
+        }
+        Ok(())
+    }
+
+    fn shape(&mut self, shape: &Shape) {
+        self.number(shape.len() as u64);
+        for (name, value) in shape {
+            let place = word(name).map_or(0, |place| place + 1);
+            self.number(place << 1 | u64::from(value.is_some()));
+            if place == 0 {
+                self.number(name.len() as u64);
+                self.text(name);
+            }
+            if let Some(place) = value.as_ref().and_then(|value| word(value)) {
+                self.number(place);
+            }
+        }
+    }
+}
+
+fn known_word(value: &ValueTree) -> Option<Text> {
+    match value {
+        ValueTree::Text(text) if word(text).is_some() => Some(text.clone()),
+        _ => None,
+    }
+}
+
+struct Reader<'a> {
+    bytes: &'a [u8],
+    at: usize,
+    shapes: Vec<Shape>,
+    time: i64,
+    meter: SizeLimit,
+}
+
+type Result<T, E = Box<FieldError>> = std::result::Result<T, E>;
+
+impl<'a> Reader<'a> {
+    fn document(&mut self, expected_version: u32) -> Result<ValueTree> {
+        if self.bytes.len() > SizeLimit::LINK_BYTES_MAX {
+            let expected = format!("at most {} bytes", SizeLimit::LINK_BYTES_MAX);
+            return Err(FieldError::new("the link", format!("{} bytes long", self.bytes.len()), expected));
+        }
+        let version = self.byte()?;
+        if u32::from(version) != expected_version {
+            return Err(self.wrong(&version.to_string(), &format!("the version {expected_version}")));
+        }
+        let tree = self.value()?;
+        if self.at < self.bytes.len() {
+            self.at += 1;
+            return Err(self.wrong("an extra byte", "the end"));
+        }
+        Ok(tree)
+    }
+
+    /// What is wrong with the byte that was read last.
+    #[inline(never)]
+    fn wrong(&self, found: &str, expected: &str) -> Box<FieldError> {
+        FieldError::new(&format!("byte {}", self.at), found, expected)
+    }
+
+    fn byte(&mut self) -> Result<u8> {
+        let byte = self.bytes.get(self.at).copied();
+        self.at += 1;
+        byte.ok_or_else(|| self.wrong("missing", "a byte"))
+    }
+
+    fn number(&mut self) -> Result<u64> {
+        let (mut number, mut shift) = (0, 0);
+        loop {
+            let byte = self.byte()?;
+            let bits = u64::from(byte & 0x7f);
+            // Each number has one way to be written: in 64 bits, and without zeros that add nothing.
+            if bits << shift >> shift != bits || (byte == 0 && shift > 0) {
+                return Err(self.wrong("an invalid number", "at most 64 bits in the shortest encoding"));
+            }
+            number |= bits << shift;
+            if byte < 0x80 {
+                return Ok(number);
+            }
+            shift += 7;
+            if shift > 63 {
+                return Err(self.wrong("an invalid number", "at most 64 bits in the shortest encoding"));
+            }
+        }
+    }
+
+    /// A number of things each of which takes a byte at least.
+    fn count(&mut self) -> Result<usize> {
+        let count = self.number()?;
+        self.fitting(count)
+    }
+
+    fn fitting(&self, count: u64) -> Result<usize> {
+        let left = self.bytes.len() - self.at;
+        match usize::try_from(count) {
+            Ok(count) if count <= left => Ok(count),
+            _ => Err(self.wrong(&format!("a length of {count}"), &format!("one that fits in {left} bytes"))),
+        }
+    }
+
+    fn text(&mut self, bytes: usize) -> Result<Text> {
+        self.meter.count(bytes)?;
+        let end = self.at + bytes;
+        let text = self.bytes.get(self.at..end).and_then(|bytes| std::str::from_utf8(bytes).ok());
+        self.at = end;
+        text.map(|text| Cow::Owned(text.to_owned())).ok_or_else(|| self.wrong("no text", "UTF-8"))
+    }
+
+    fn word(&mut self, place: u64) -> Result<Text> {
+        let known = usize::try_from(place).ok().and_then(|place| WORDS.get(place));
+        let word = known.ok_or_else(|| {
+            self.wrong(&format!("the word {place}"), &format!("one of the {} known words", WORDS.len()))
+        })?;
+        self.meter.count(word.len())?;
+        Ok(Cow::Borrowed(word))
+    }
+
+    fn value(&mut self) -> Result<ValueTree> {
+        let head = self.number()?;
+        let rest = head >> 3;
+        if let kind::WHOLE | kind::NEGATIVE | kind::SIMPLE = head & 7 {
+            self.meter.count(0)?;
+        }
+        Ok(match head & 7 {
+            kind::WHOLE => ValueTree::Whole(rest.cast_signed()),
+            kind::NEGATIVE => ValueTree::Whole(!rest.cast_signed()),
+            kind::SIMPLE => match rest {
+                0 => ValueTree::Nothing,
+                1 => ValueTree::Truth(false),
+                2 => ValueTree::Truth(true),
+                _ => return Err(self.wrong(&format!("a simple value {rest}"), "0 to 2")),
+            },
+            kind::TEXT => {
+                let bytes = self.fitting(rest)?;
+                ValueTree::Text(self.text(bytes)?)
+            }
+            kind::WORD => ValueTree::Text(self.word(rest)?),
+            kind::LIST => {
+                self.meter.enter()?;
+                let count = self.fitting(rest)?;
+                let mut items = Vec::new();
+                for _ in 0..count {
+                    items.push(self.value()?);
+                }
+                self.meter.leave();
+                ValueTree::List(items)
+            }
+            kind::FIELDS => {
+                self.meter.enter()?;
+                let fields = self.fields(rest)?;
+                self.meter.leave();
+                ValueTree::Fields(fields)
+            }
+            other => return Err(self.wrong(&format!("a value of kind {other}"), "a kind from 0 to 6")),
+        })
+    }
+
+    fn fields(&mut self, place: u64) -> Result<Vec<(Text, ValueTree)>> {
+        if place == self.shapes.len() as u64 {
+            let shape = self.shape()?;
+            self.shapes.push(shape);
+        }
+        let known = usize::try_from(place).ok().filter(|place| *place < self.shapes.len());
+        let Some(place) = known else {
+            return Err(self.wrong(&format!("the shape {place}"), &format!("at most {}", self.shapes.len())));
+        };
+        let mut fields = Vec::new();
+        for at in 0..self.shapes[place].len() {
+            let (name, word) = self.shapes[place][at].clone();
+            self.meter.count(name.len())?;
+            let value = match word {
+                Some(word) => {
+                    self.meter.count(word.len())?;
+                    ValueTree::Text(word)
+                }
+                None => self.value()?,
+            };
+            let value = match value {
+                ValueTree::Whole(since) if name == TIME => {
+                    self.time = self
+                        .time
+                        .checked_add(since)
+                        .ok_or_else(|| self.wrong("a time that overflows", "times within 2^53"))?;
+                    ValueTree::Whole(self.time)
+                }
+                value => value,
+            };
+            fields.push((name, value));
+        }
+        Ok(fields)
+    }
+
+    fn shape(&mut self) -> Result<Shape> {
+        let mut shape = Shape::new();
+        for _ in 0..self.count()? {
+            let head = self.number()?;
+            let name = match head >> 1 {
+                0 => {
+                    let bytes = self.count()?;
+                    self.text(bytes)?
+                }
+                place => self.word(place - 1)?,
+            };
+            let word = match head & 1 {
+                0 => None,
+                _ => {
+                    let place = self.number()?;
+                    Some(self.word(place)?)
+                }
+            };
+            shape.push((name, word));
+        }
+        Ok(shape)
+    }
+}

@@ -1,0 +1,445 @@
+//! The value tree for plain data, and strict parsing of types from it. Every error names the field at fault.
+//!
+//! All input and output passes through a [`ValueTree`]: JSON through serde, JavaScript objects through raft-wasm, and
+//! links through `link.rs`. The serialization and parsing code of each type is therefore compiled once, not once per
+//! format. That code used to be a fifth of the page's wasm.
+
+use std::borrow::Cow;
+use std::fmt;
+
+use raft_core::{Rule, ServerId};
+
+pub use crate::format::serialize::Unwritable;
+use crate::util::limits::SERVERS_MAX;
+
+/// A field name or string value. Static strings are borrowed, not copied.
+pub type Text = Cow<'static, str>;
+
+/// A JSON-like value.
+#[derive(Clone, PartialEq, Debug)]
+pub enum ValueTree {
+    /// Null.
+    Nothing,
+    /// A boolean.
+    Truth(bool),
+    /// An integer.
+    Whole(i64),
+    /// Any other number. It occurs in output, but no input field accepts it.
+    Fraction(f64),
+    /// A string.
+    Text(Text),
+    /// A list.
+    List(Vec<Self>),
+    /// An object, as a list of field names and values.
+    Fields(Vec<(Text, Self)>),
+    /// An unsupported value, with a description for error messages.
+    Other(String),
+}
+
+/// An invalid field: its path, the value found and the value expected.
+#[derive(Clone, PartialEq, Eq, Debug)]
+pub struct FieldError {
+    /// The field, such as `options.loss_ppm` or `inputs[3].input.server`.
+    pub field: String,
+    /// A description of the value found.
+    pub found: String,
+    /// A description of the allowed values.
+    pub expected: String,
+}
+
+impl fmt::Display for FieldError {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { field, found, expected } = self;
+        write!(f, "{field} is {found}; expected {expected}")
+    }
+}
+
+impl std::error::Error for FieldError {}
+
+impl FieldError {
+    #[doc(hidden)]
+    pub fn new(field: &str, found: impl Into<String>, expected: impl Into<String>) -> Box<Self> {
+        Box::new(Self { field: field.into(), found: found.into(), expected: expected.into() })
+    }
+
+    #[doc(hidden)]
+    pub fn unlike(found: &ValueTree, expected: impl Into<String>) -> Box<Self> {
+        let found = match found {
+            ValueTree::Nothing => "null".into(),
+            ValueTree::Truth(truth) => if *truth { "true" } else { "false" }.into(),
+            ValueTree::Whole(number) => number.to_string(),
+            ValueTree::Fraction(_) => "a fraction".into(),
+            ValueTree::Text(text) => quoted(text),
+            ValueTree::List(_) => "a list".into(),
+            ValueTree::Fields(_) => "an object".into(),
+            ValueTree::Other(name) => name.clone(),
+        };
+        Self::new("", found, expected)
+    }
+
+    /// The same, seen from what holds the place: a field's name, or `[3]`.
+    #[doc(hidden)]
+    pub fn within(mut self: Box<Self>, place: &str) -> Box<Self> {
+        let dot = if self.field.is_empty() || self.field.starts_with('[') { "" } else { "." };
+        self.field.insert_str(0, dot);
+        self.field.insert_str(0, place);
+        self
+    }
+}
+
+/// As much of a text or a name as errors repeat.
+fn short(text: &str) -> Text {
+    let end = text.char_indices().nth(TEXT_SHOWN_MAX).map(|(end, _)| end);
+    // `get` instead of an index: the panic message of a string slice adds Unicode tables to the wasm.
+    Cow::Owned(end.map_or_else(|| text.to_owned(), |end| [text.get(..end).unwrap_or(text), "…"].concat()))
+}
+
+/// A text as errors name it.
+#[doc(hidden)]
+pub fn quoted(text: &str) -> String {
+    ["\"", &short(text), "\""].concat()
+}
+
+/// The most characters of what was found that an error repeats.
+const TEXT_SHOWN_MAX: usize = 64;
+
+/// What is wrong with a field.
+#[doc(hidden)]
+pub fn invalid_field(field: &str, found: impl fmt::Display, expected: &str) -> Box<FieldError> {
+    // Compiled once, for whatever is found.
+    #[inline(never)]
+    fn invalid_field(field: &str, found: &dyn fmt::Display, expected: &str) -> Box<FieldError> {
+        FieldError::new(field, found.to_string(), expected)
+    }
+    invalid_field(field, &found, expected)
+}
+
+/// Whether a field holds what it may.
+#[inline(never)]
+#[doc(hidden)]
+pub fn check_range(field: &str, found: u64, at_least: u64, at_most: u64) -> Result<(), Box<FieldError>> {
+    if (at_least..=at_most).contains(&found) {
+        Ok(())
+    } else {
+        Err(invalid_field(field, found, &format!("{at_least} to {at_most}")))
+    }
+}
+
+/// Tracks the size and depth of plain data during parsing, so that limits apply before the data is validated.
+#[derive(Debug)]
+pub struct SizeLimit {
+    bytes_max: usize,
+    bytes_left: usize,
+    depth_left: u32,
+}
+
+impl SizeLimit {
+    /// Maximum size of a file, and of the plain data in it, in bytes.
+    pub const FILE_BYTES_MAX: usize = 5_000_000;
+    /// Maximum size of the plain data in a link, in bytes.
+    pub const LINK_BYTES_MAX: usize = 256_000;
+    /// Maximum nesting depth of lists and objects.
+    pub const DEPTH_MAX: u32 = 16;
+
+    const fn new(bytes_max: usize) -> Self {
+        Self { bytes_max, bytes_left: bytes_max, depth_left: Self::DEPTH_MAX }
+    }
+
+    /// The limits for a file that a user opens, or for data that a program passes in.
+    #[must_use]
+    pub const fn for_files() -> Self {
+        Self::new(Self::FILE_BYTES_MAX)
+    }
+
+    /// The limits for the data in a link.
+    #[must_use]
+    pub const fn for_links() -> Self {
+        Self::new(Self::LINK_BYTES_MAX)
+    }
+
+    /// Counts a value or field name with `text_bytes` of text, at about its size in JSON.
+    ///
+    /// # Errors
+    /// Fails if the total exceeds the size limit.
+    pub fn count(&mut self, text_bytes: usize) -> Result<(), Box<FieldError>> {
+        let left = self.bytes_left.checked_sub(text_bytes.saturating_add(2));
+        self.bytes_left = left.ok_or_else(|| {
+            let most = self.bytes_max.to_string();
+            FieldError::new("the plain data", format!("more than {most} bytes"), format!("at most {most} bytes"))
+        })?;
+        Ok(())
+    }
+
+    /// Counts the start of a list or object, whose values follow.
+    ///
+    /// # Errors
+    /// Fails if it exceeds the size limit or the depth limit.
+    pub fn enter(&mut self) -> Result<(), Box<FieldError>> {
+        self.count(0)?;
+        self.depth_left = self.depth_left.checked_sub(1).ok_or_else(|| {
+            let most = Self::DEPTH_MAX.to_string();
+            FieldError::new("the plain data", format!("nested more than {most} deep"), format!("at most {most} levels"))
+        })?;
+        Ok(())
+    }
+
+    /// Ends the innermost list or object.
+    pub const fn leave(&mut self) {
+        self.depth_left += 1;
+    }
+}
+
+/// A type that can be read from plain data. An error is rare, and in a box it makes the way of what is right short.
+#[doc(hidden)]
+pub trait Read: Sized {
+    /// How many of them a list holds at most. It is looked at before anything is reserved for them.
+    const LISTED_MAX: usize = 1_000;
+
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>>;
+}
+
+/// What stands in the place of a value that could not be read until the error is handed out.
+#[doc(hidden)]
+pub trait Blank: Read {
+    const BLANK: Self;
+}
+
+/// Reads a whole value; `name` is what errors call it.
+#[doc(hidden)]
+pub fn read<T: Read>(name: &str, value: ValueTree) -> Result<T, Box<FieldError>> {
+    T::read(value).map_err(|wrong| if wrong.field.is_empty() { wrong.within(name) } else { wrong })
+}
+
+/// An object whose fields are taken one by one, the first error being kept until [`finish`](Self::finish): so that to read
+/// one more field takes one call and no branch.
+#[doc(hidden)]
+pub struct Object {
+    fields: Vec<(Text, ValueTree)>,
+    /// What was asked for.
+    known: Vec<&'static str>,
+    wrong: Option<Box<FieldError>>,
+}
+
+impl Object {
+    pub fn of(found: ValueTree) -> Self {
+        match found {
+            ValueTree::Fields(fields) => Self { fields, known: Vec::new(), wrong: None },
+            found => {
+                Self { fields: Vec::new(), known: Vec::new(), wrong: Some(FieldError::unlike(&found, "an object")) }
+            }
+        }
+    }
+
+    #[inline(never)]
+    fn find(&mut self, name: &'static str) -> Option<ValueTree> {
+        self.known.push(name);
+        let at = self.fields.iter().position(|(known, _)| known == name)?;
+        Some(self.fields.remove(at).1)
+    }
+
+    #[inline(never)]
+    fn keep(&mut self, wrong: Box<FieldError>) {
+        if self.wrong.is_none() {
+            self.wrong = Some(wrong);
+        }
+    }
+
+    /// A field's value, if it is given.
+    #[inline(never)]
+    pub fn take<T: Read>(&mut self, name: &'static str) -> Option<T> {
+        match T::read(self.find(name)?) {
+            Ok(value) => Some(value),
+            Err(wrong) => {
+                self.keep(wrong.within(name));
+                None
+            }
+        }
+    }
+
+    /// Sets a field that is given; one that is not stays as it is.
+    #[inline(never)]
+    pub fn fill<T: Read>(&mut self, name: &'static str, place: &mut T) {
+        if let Some(value) = self.take(name) {
+            *place = value;
+        }
+    }
+
+    /// A field that must be given.
+    #[inline(never)]
+    pub fn need<T: Blank>(&mut self, name: &'static str) -> T {
+        self.take(name).unwrap_or_else(|| {
+            // Where the value itself was wrong, that is kept already.
+            self.keep(FieldError::new(name, "missing", "a value"));
+            T::BLANK
+        })
+    }
+
+    pub(crate) fn keep_wrong(&mut self, field: &str, found: impl Into<String>, expected: impl Into<String>) {
+        self.keep(FieldError::new(field, found, expected));
+    }
+
+    /// What was asked for.
+    #[cfg(test)]
+    pub(crate) fn known(&self) -> &[&'static str] {
+        &self.known
+    }
+
+    /// Nothing, unless something was wrong or a field is left that nobody asked for.
+    #[inline(never)]
+    pub fn finish(self) -> Result<(), Box<FieldError>> {
+        if let Some(wrong) = self.wrong {
+            return Err(wrong);
+        }
+        let Some((name, _)) = self.fields.first() else { return Ok(()) };
+        let twice = self.known.iter().any(|known| known == name);
+        let found = if twice { "given twice" } else { "no known field" };
+        Err(FieldError::new(&short(name), found, one_of(&mut self.known.iter().copied())))
+    }
+}
+
+/// Fills a record's fields from an object: all its fields must be named, and the compiler looks that they are.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! fill_record {
+    ($record:ident: $type:ident { $($field:ident),+ $(,)? } from $found:ident) => {{
+        let mut object = $crate::format::value::Object::of($found);
+        let $type { $($field),+ } = &mut $record;
+        $(object.fill(stringify!($field), $field);)+
+        object.finish()
+    }};
+}
+#[doc(hidden)]
+pub use fill_record;
+
+pub(crate) fn one_of(names: &mut dyn Iterator<Item = &'static str>) -> String {
+    let mut list = "one of".to_owned();
+    for (at, name) in names.enumerate() {
+        list += if at == 0 { " " } else { ", " };
+        list += name;
+    }
+    list
+}
+
+/// What a text names among these.
+#[doc(hidden)]
+pub fn one_named<T: Copy>(found: &ValueTree, names: &[(&'static str, T)]) -> Result<T, Box<FieldError>> {
+    if let ValueTree::Text(text) = found
+        && let Some(&(_, what)) = names.iter().find(|(name, _)| name == text)
+    {
+        return Ok(what);
+    }
+    Err(FieldError::unlike(found, one_of(&mut names.iter().map(|&(name, _)| name))))
+}
+
+/// The largest whole number that JSON and JavaScript hold exactly with all below it.
+#[doc(hidden)]
+pub const EXACT: u64 = (1 << 53) - 1;
+
+fn whole(found: &ValueTree, at_most: u64) -> Result<u64, Box<FieldError>> {
+    if let ValueTree::Whole(number) = *found
+        && let Ok(number) = u64::try_from(number)
+        && number <= at_most
+    {
+        return Ok(number);
+    }
+    Err(FieldError::unlike(found, format!("a whole number from 0 to {at_most}")))
+}
+
+impl Read for u64 {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        whole(&found, EXACT)
+    }
+}
+
+impl Read for u32 {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        whole(&found, Self::MAX.into()).map(|number| number as Self)
+    }
+}
+
+impl Read for ServerId {
+    const LISTED_MAX: usize = SERVERS_MAX as usize;
+
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        u32::read(found).map(Self)
+    }
+}
+
+impl Read for bool {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        if let ValueTree::Truth(truth) = found { Ok(truth) } else { Err(FieldError::unlike(&found, "true or false")) }
+    }
+}
+
+impl Read for String {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        if let ValueTree::Text(text) = found {
+            Ok(text.into_owned())
+        } else {
+            Err(FieldError::unlike(&found, "a text"))
+        }
+    }
+}
+
+impl Read for Rule {
+    const LISTED_MAX: usize = Self::ALL.len();
+
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        if let ValueTree::Text(name) = &found
+            && let Some(rule) = Self::ALL.iter().find(|rule| rule.name() == name)
+        {
+            return Ok(*rule);
+        }
+        Err(FieldError::unlike(&found, one_of(&mut Self::ALL.iter().map(|rule| rule.name()))))
+    }
+}
+
+impl<T: Read> Read for Option<T> {
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        T::read(found).map(Some)
+    }
+}
+
+/// Whether a list is as long as it may be.
+#[inline(never)]
+pub(crate) fn fits(items: &[ValueTree], at_most: usize) -> Result<(), Box<FieldError>> {
+    if items.len() <= at_most {
+        return Ok(());
+    }
+    Err(invalid_field("", format!("a list of {}", items.len()), &format!("at most {at_most}")))
+}
+
+impl<T: Read> Read for Vec<T> {
+    /// Lists of lists hold groups of servers.
+    const LISTED_MAX: usize = SERVERS_MAX as usize;
+
+    fn read(found: ValueTree) -> Result<Self, Box<FieldError>> {
+        let ValueTree::List(items) = found else { return Err(FieldError::unlike(&found, "a list")) };
+        fits(&items, T::LISTED_MAX)?;
+        let mut list = Self::with_capacity(items.len());
+        for (at, item) in items.into_iter().enumerate() {
+            list.push(T::read(item).map_err(|wrong| wrong.within(&format!("[{at}]")))?);
+        }
+        Ok(list)
+    }
+}
+
+impl Blank for u64 {
+    const BLANK: Self = 0;
+}
+
+impl Blank for u32 {
+    const BLANK: Self = 0;
+}
+
+impl Blank for ServerId {
+    const BLANK: Self = Self(0);
+}
+
+impl Blank for String {
+    const BLANK: Self = Self::new();
+}
+
+impl<T: Read> Blank for Vec<T> {
+    const BLANK: Self = Self::new();
+}

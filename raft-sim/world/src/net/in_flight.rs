@@ -1,0 +1,184 @@
+//! A message in flight: its timing and its fate.
+
+use std::collections::VecDeque;
+
+use raft_core::{Message, Time};
+
+use super::{MessageInfo, Packet};
+use crate::scenario::geometry::{Crossing, WHOLE_WAY};
+
+/// The time for which a lost or blocked message stays visible, in microseconds.
+pub const SEEN_AFTER_END_US: u64 = 40_000;
+
+/// Where a link that is cut by hand ends, in 65,536ths of the way.
+pub(super) const CUT_AT: u32 = WHOLE_WAY / 2;
+
+/// How long the whole way of a message is at most, at the pace at which it goes: products with it fit.
+const PACED_US_MAX: u64 = 1 << 40;
+
+/// The outcome of a message, given the current state of the network.
+#[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
+pub enum Fate {
+    /// It arrives.
+    Arrives,
+    /// It is lost in flight.
+    Lost,
+    /// A wall or a manual cut blocks it.
+    Blocked {
+        /// The number of the wall, or `None` for a manual cut.
+        wall: Option<u32>,
+    },
+    /// It stays where it is until it is released.
+    Held,
+}
+
+/// A message in flight, or a lost or blocked message that is still visible.
+#[derive(Clone, PartialEq, Eq, Hash, Debug)]
+pub struct InFlight<M = Message> {
+    pub(super) id: u64,
+    pub(super) message: M,
+    pub(super) is_copy: bool,
+    pub(super) sent_at: Time,
+    pub(super) arrives_at: Time,
+    /// When it is lost on its way, if it is.
+    pub(super) lost_at: Option<Time>,
+    pub(super) ends_at: Time,
+    pub(super) fate: Fate,
+    /// Since when it is held.
+    pub(super) held_at: Option<Time>,
+}
+
+impl<M> InFlight<M> {
+    /// Its number, counted from 1. A copy has one of its own.
+    #[must_use]
+    pub const fn id(&self) -> u64 {
+        self.id
+    }
+
+    /// The content of the message.
+    #[must_use]
+    pub const fn message(&self) -> &M {
+        &self.message
+    }
+
+    /// Whether the network created it by duplicating another message.
+    #[must_use]
+    pub const fn is_copy(&self) -> bool {
+        self.is_copy
+    }
+
+    /// The send time. After a hold, it is shifted to the time that would give the same position without the hold.
+    #[must_use]
+    pub const fn sent_at(&self) -> Time {
+        self.sent_at
+    }
+
+    /// The arrival time, unless the message is lost, blocked or held first.
+    #[must_use]
+    pub const fn arrives_at(&self) -> Time {
+        self.arrives_at
+    }
+
+    /// The time at which it is currently due to arrive, be lost or be blocked; [`Time::LIMIT`] while it is held.
+    #[must_use]
+    pub const fn ends_at(&self) -> Time {
+        self.ends_at
+    }
+
+    /// Its currently expected outcome, or its actual outcome once it has ended.
+    #[must_use]
+    pub const fn fate(&self) -> Fate {
+        self.fate
+    }
+
+    /// The time at which it was held, or `None` if it is not held.
+    #[must_use]
+    pub const fn held_at(&self) -> Option<Time> {
+        self.held_at
+    }
+
+    pub(super) fn hold(&mut self, now: Time) {
+        (self.held_at, self.ends_at, self.fate) = (Some(now), Time::LIMIT, Fate::Held);
+    }
+
+    /// It is not held any more, and where it was when it was held. How it ends is to be settled anew.
+    pub(super) fn go_on(&mut self, now: Time) {
+        let Some(held_at) = self.held_at.take() else { return };
+        let rested_us = now.since(held_at);
+        self.sent_at = self.sent_at.plus(rested_us);
+        self.arrives_at = self.arrives_at.plus(rested_us);
+        self.lost_at = self.lost_at.map(|lost_at| lost_at.plus(rested_us));
+    }
+
+    /// It takes so long from where it is. Where on its way it is lost, if it is, stays as it was.
+    pub(super) fn take(&mut self, now: Time, us: u64) {
+        let whole = self.arrives_at.since(self.sent_at).max(1);
+        let fraction = |at: Time| at.since(self.sent_at) * u64::from(WHOLE_WAY) / whole;
+        // The whole way at its new pace. At the very beginning of time there is no room for what is behind it.
+        let ahead = (u64::from(WHOLE_WAY) - fraction(now).min(u64::from(WHOLE_WAY) - 1)).max(1);
+        let paced = (us * u64::from(WHOLE_WAY) / ahead).min(now.0 + us).min(PACED_US_MAX);
+        let arrives_at = now.plus(us);
+        let sent_at = Time(arrives_at.0 - paced);
+        let lost_at = |lost_at| sent_at.plus((paced * fraction(lost_at)) >> WHOLE_WAY.trailing_zeros()).max(now);
+        self.lost_at = self.lost_at.map(lost_at);
+        (self.sent_at, self.arrives_at) = (sent_at, arrives_at);
+    }
+
+    /// It ends here and now.
+    pub(crate) fn end(&mut self, now: Time, fate: Fate) {
+        self.go_on(now);
+        (self.ends_at, self.fate) = (now, fate);
+    }
+
+    #[doc(hidden)]
+    pub fn into_message(self) -> M {
+        self.message
+    }
+
+    pub(crate) fn label(&self) -> MessageInfo
+    where
+        M: Packet,
+    {
+        self.message.label(self.id)
+    }
+
+    /// When it is at this fraction of its way. The way takes at most a minute, so the product fits.
+    pub(super) const fn is_at(&self, fraction: u32) -> Time {
+        self.sent_at.plus((self.arrives_at.since(self.sent_at) * fraction as u64) >> WHOLE_WAY.trailing_zeros())
+    }
+
+    /// Settles how it ends, given the first wall and the first cut that it has not passed.
+    pub(super) fn settle(&mut self, wall: Option<Crossing>, cut: bool) {
+        let by_wall = wall.map(|crossing| (crossing.fraction, Some(crossing.wall)));
+        let by_hand = cut.then_some((CUT_AT, None));
+        let blocked = by_wall.into_iter().chain(by_hand).min_by_key(|&(fraction, _)| fraction);
+        let blocked = blocked.map(|(fraction, wall)| (self.is_at(fraction), Fate::Blocked { wall }));
+        let natural = self.lost_at.map_or((self.arrives_at, Fate::Arrives), |lost_at| (lost_at, Fate::Lost));
+        // A wall at the receiver's feet stops what arrives at that moment.
+        (self.ends_at, self.fate) = blocked.into_iter().chain([natural]).min_by_key(|&(at, _)| at).unwrap_or(natural);
+    }
+}
+
+/// Messages that ended before they arrived, as long as they can be seen. Nothing in the world depends on them.
+#[derive(Clone, Debug, Default)]
+pub(crate) struct Ended(VecDeque<InFlight>);
+
+impl Ended {
+    pub(crate) fn push(&mut self, message: InFlight) {
+        self.0.push_back(message);
+    }
+
+    pub(crate) fn forget_what_is_gone(&mut self, now: Time) {
+        while self.0.front().is_some_and(|message| now.since(message.ends_at) > SEEN_AFTER_END_US) {
+            self.0.pop_front();
+        }
+    }
+
+    pub(crate) fn clear(&mut self) {
+        self.0.clear();
+    }
+
+    pub(crate) fn iter(&self) -> impl Iterator<Item = &InFlight> {
+        self.0.iter()
+    }
+}

@@ -1,0 +1,431 @@
+//! The network: sends messages over links and schedules their arrival.
+
+use raft_core::random::{draw, draw_between, draw_on, scaled};
+use raft_core::{ServerId, Time};
+
+use super::in_flight::CUT_AT;
+use super::{Fate, Flap, InFlight, Link, Packet, SendLog};
+use crate::net::event_queue::{Due, Queue};
+use crate::scenario::geometry::{Stage, Wall};
+use crate::scenario::{MILLION, MINUTE_US, WorldOptions};
+use crate::util::draw_domains;
+use crate::util::exponential::draw_exponential;
+use crate::util::index_of;
+
+/// Maximum number of messages in flight at a time. Further messages are lost.
+pub const IN_FLIGHT_MAX: u32 = 5_000;
+
+/// A place for a message on its way. Places are used again; the generation tells their guests, and the versions of one
+/// guest's end, apart.
+#[derive(Clone, Hash, Debug)]
+struct Slot<M> {
+    generation: u32,
+    guest: Option<InFlight<M>>,
+}
+
+/// All links, and all messages on their way.
+#[derive(Clone, Hash, Debug)]
+#[doc(hidden)]
+pub struct Network<M> {
+    seed: u64,
+    servers: u32,
+    /// What the links of a server that joins are like.
+    new_link: Link,
+    /// By sender, then by receiver; those from a server to itself are never used.
+    links: Vec<Link>,
+    slots: Vec<Slot<M>>,
+    free: Vec<u32>,
+    in_flight: u32,
+    latest_id: u64,
+}
+
+impl<M: Packet> Network<M> {
+    pub fn new(seed: u64, servers: u32, options: &WorldOptions) -> Self {
+        let &WorldOptions { delay_us_min, delay_us_max, loss_ppm, duplicate_ppm, delay_tail_us, in_order, .. } =
+            options;
+        let link = Link {
+            delay_us_min,
+            delay_us_max,
+            loss_ppm,
+            duplicate_ppm,
+            delay_tail_us,
+            in_order,
+            cut: false,
+            flap: None,
+            wall: None,
+            sifted: false,
+            sent: 0,
+            delays: 0,
+            losses: 0,
+            last_arrives_at: Time::ZERO,
+            flapping: 0,
+        };
+        let mut network = Self {
+            seed,
+            servers: 0,
+            new_link: link,
+            links: Vec::new(),
+            slots: Vec::new(),
+            free: Vec::new(),
+            in_flight: 0,
+            latest_id: 0,
+        };
+        (0..servers).for_each(|_| network.add_server());
+        network
+    }
+
+    /// One more server is there.
+    pub fn add_server(&mut self) {
+        let before = self.servers as usize;
+        self.servers += 1;
+        for sender in 0..before {
+            // Behind this sender's last link, as those before it have one more by now.
+            self.links.insert(sender * (before + 1) + before, self.new_link(sender, before));
+        }
+        self.links.extend((0..=before).map(|receiver| self.new_link(before, receiver)).collect::<Vec<_>>());
+    }
+
+    fn new_link(&self, from: usize, to: usize) -> Link {
+        let drawn = |purpose| draw(&[self.seed, purpose, from as u64, to as u64]);
+        Link { delays: drawn(draw_domains::DELAY), losses: drawn(draw_domains::LOSS), ..self.new_link.clone() }
+    }
+
+    fn at(&self, from: usize, to: usize) -> usize {
+        from * self.servers as usize + to
+    }
+
+    pub(crate) const fn servers(&self) -> usize {
+        self.servers as usize
+    }
+
+    pub fn link(&self, from: usize, to: usize) -> &Link {
+        &self.links[self.at(from, to)]
+    }
+
+    pub(crate) fn link_mut(&mut self, from: usize, to: usize) -> &mut Link {
+        let at = self.at(from, to);
+        &mut self.links[at]
+    }
+
+    /// Whether the links are as in another network, however much was sent on them.
+    pub(crate) fn has_links_of(&self, other: &Self) -> bool {
+        let settings = |link: &Link| Link {
+            sent: 0,
+            delays: 0,
+            losses: 0,
+            last_arrives_at: Time::ZERO,
+            flapping: 0,
+            ..link.clone()
+        };
+        self.links.iter().map(settings).eq(other.links.iter().map(settings))
+    }
+
+    /// How many bytes a clone of it takes; what messages carry is shared.
+    pub(crate) fn own_bytes(&self) -> usize {
+        size_of_val(self.links.as_slice()) + size_of_val(self.slots.as_slice()) + size_of_val(self.free.as_slice())
+    }
+
+    /// All messages on their way.
+    pub fn in_flight(&self) -> impl Iterator<Item = &InFlight<M>> {
+        self.slots.iter().filter_map(|slot| slot.guest.as_ref())
+    }
+
+    pub const fn in_flight_count(&self) -> u32 {
+        self.in_flight
+    }
+
+    /// All messages on their way, with where they stand.
+    pub(crate) fn slots_in_flight(&self) -> impl Iterator<Item = (u32, &InFlight<M>)> {
+        (0..).zip(&self.slots).filter_map(|(slot, place)| Some((slot, place.guest.as_ref()?)))
+    }
+
+    /// The number of the next message.
+    pub const fn next_number(&self) -> u64 {
+        self.latest_id + 1
+    }
+
+    /// Sends a message, and perhaps a copy of it.
+    pub fn send(&mut self, now: Time, message: M, stage: &Stage, queue: &mut Queue, journal: &mut impl SendLog) {
+        let ((from, to), seed) = (ends_of(&message), self.seed);
+        let link = self.link_mut(from, to);
+        let sent = link.sent;
+        link.sent += 1;
+        let address = [seed, draw_domains::DUPLICATE, from as u64, to as u64, sent];
+        if chance(link.duplicate_ppm, &address) {
+            let original = self.send_one((now, stage), message.clone(), sent, queue, journal, None);
+            self.send_one((now, stage), message, sent, queue, journal, Some(original));
+        } else {
+            self.send_one((now, stage), message, sent, queue, journal, None);
+        }
+    }
+
+    /// Sends one message, the one after `sent` others on its link, or one copy; returns its number.
+    fn send_one(
+        &mut self,
+        (now, stage): (Time, &Stage),
+        message: M,
+        sent: u64,
+        queue: &mut Queue,
+        journal: &mut impl SendLog,
+        copy_of: Option<u64>,
+    ) -> u64 {
+        self.latest_id += 1;
+        let id = self.latest_id;
+        let label = message.label(id);
+        journal.sent(now, label, copy_of);
+        if self.in_flight == IN_FLIGHT_MAX {
+            journal.overflowed(now, label);
+            return id;
+        }
+        let ((from, to), seed) = (ends_of(&message), self.seed);
+        let of_a_copy = if copy_of.is_some() { draw_domains::OF_A_COPY } else { 0 };
+        let address = |purpose: u64| [seed, purpose + of_a_copy, from as u64, to as u64, sent];
+        let link = self.link_mut(from, to);
+        let of_delay = if copy_of.is_some() { draw(&address(draw_domains::DELAY)) } else { draw_on(link.delays, sent) };
+        let mut delay = scaled(link.delay_us_min, link.delay_us_max, of_delay);
+        if link.delay_tail_us > 0 {
+            delay = (delay + draw_exponential(link.delay_tail_us, &address(draw_domains::DELAY_TAIL))).min(MINUTE_US);
+        }
+        if link.in_order {
+            delay = delay.max(link.last_arrives_at.next().since(now));
+        }
+        let is_lost = link.loss_ppm > 0 && {
+            let drawn = if copy_of.is_some() { draw(&address(draw_domains::LOSS)) } else { draw_on(link.losses, sent) };
+            scaled(0, u64::from(MILLION) - 1, drawn) < u64::from(link.loss_ppm)
+        };
+        let lost_at = is_lost.then(|| {
+            // It gets somewhere before it is lost, so that one can see it.
+            let percent = draw_between(30, 80, &address(draw_domains::LOST_WHERE));
+            now.plus(delay * percent / 100)
+        });
+        let arrives_at = now.plus(delay);
+        if lost_at.is_none() {
+            link.last_arrives_at = link.last_arrives_at.max(arrives_at);
+        }
+        let cut = link.cut;
+        let wall =
+            if link.sifted { stage.first_crossing(from, to, |wall, _| wall.catches(seed, id)) } else { link.wall };
+        let (is_copy, fate, held_at) = (copy_of.is_some(), Fate::Arrives, None);
+        let guest =
+            InFlight { id, message, is_copy, sent_at: now, arrives_at, lost_at, ends_at: arrives_at, fate, held_at };
+        let (slot, generation, guest) = self.admit(guest);
+        if wall.is_some() || cut || lost_at.is_some() {
+            guest.settle(wall, cut);
+        }
+        queue.schedule(guest.ends_at, Due::MessageEnds { slot, generation });
+        id
+    }
+
+    /// Puts a message on its way that was sent before the run began.
+    pub(crate) fn put(&mut self, message: M, arrives_at: Time, queue: &mut Queue, journal: &mut impl SendLog) {
+        self.latest_id += 1;
+        let (id, sent_at) = (self.latest_id, Time::ZERO);
+        let label = message.label(id);
+        journal.sent(sent_at, label, None);
+        let (is_copy, lost_at, fate, held_at) = (false, None, Fate::Arrives, None);
+        let (slot, generation, _) = self.admit(InFlight {
+            id,
+            message,
+            is_copy,
+            sent_at,
+            arrives_at,
+            lost_at,
+            ends_at: arrives_at,
+            fate,
+            held_at,
+        });
+        queue.schedule(arrives_at, Due::MessageEnds { slot, generation });
+    }
+
+    /// Gives a message a place: which one, its generation, and the message there.
+    #[inline]
+    fn admit(&mut self, guest: InFlight<M>) -> (u32, u32, &mut InFlight<M>) {
+        let slot = self.free.pop().unwrap_or_else(|| {
+            self.slots.push(Slot { generation: 0, guest: None });
+            // At most IN_FLIGHT_MAX of them.
+            self.slots.len() as u32 - 1
+        });
+        self.in_flight += 1;
+        let place = &mut self.slots[slot as usize];
+        (slot, place.generation, place.guest.insert(guest))
+    }
+
+    /// Where a message stands that is on its way.
+    pub fn find(&self, id: u64) -> Option<u32> {
+        let has = |slot: &Slot<M>| slot.guest.as_ref().is_some_and(|guest| guest.id == id);
+        self.slots.iter().position(has).map(|slot| slot as u32)
+    }
+
+    /// A message on its way, by where it stands.
+    pub fn get(&self, slot: u32) -> Option<&InFlight<M>> {
+        self.slots[slot as usize].guest.as_ref()
+    }
+
+    /// Where all stand that are held.
+    pub(crate) fn held(&self) -> Vec<u32> {
+        (0..self.slots.len() as u32)
+            .filter(|&slot| self.get(slot).is_some_and(|guest| guest.held_at.is_some()))
+            .collect()
+    }
+
+    /// Where the message stands that left last of those on their way in one direction, and is not held.
+    pub(crate) fn latest(&self, from: ServerId, to: ServerId) -> Option<u32> {
+        let goes = |guest: &&InFlight<M>| guest.held_at.is_none() && guest.message.route() == (from, to);
+        let latest = self.in_flight().filter(goes).map(|guest| guest.id).max()?;
+        self.find(latest)
+    }
+
+    /// Holds a message where it is.
+    pub(crate) fn hold(&mut self, slot: u32, now: Time) {
+        let Slot { generation, guest: Some(guest) } = &mut self.slots[slot as usize] else { return };
+        guest.hold(now);
+        *generation = generation.wrapping_add(1);
+    }
+
+    /// Lets a message that is held go the rest of its way.
+    pub(crate) fn release(&mut self, slot: u32, now: Time, stage: &Stage, queue: &mut Queue) {
+        let Slot { guest: Some(guest), .. } = &mut self.slots[slot as usize] else { return };
+        guest.go_on(now);
+        self.look_again(slot, now, stage, queue);
+    }
+
+    /// Sets how long a message takes for the rest of its way.
+    pub(crate) fn set_delay(&mut self, slot: u32, now: Time, us: u64, stage: &Stage, queue: &mut Queue) {
+        let Slot { guest: Some(guest), .. } = &mut self.slots[slot as usize] else { return };
+        guest.take(now, us);
+        self.look_again(slot, now, stage, queue);
+    }
+
+    /// Puts a copy of a message beside it, and returns its number; none when too many are on their way.
+    pub(crate) fn duplicate(&mut self, slot: u32, now: Time, stage: &Stage, queue: &mut Queue) -> Option<u64> {
+        if self.in_flight == IN_FLIGHT_MAX {
+            return None;
+        }
+        self.latest_id += 1;
+        let mut copy = self.get(slot)?.clone();
+        (copy.id, copy.is_copy, copy.lost_at) = (self.latest_id, true, None);
+        let id = copy.id;
+        let (slot, generation, copy) = self.admit(copy);
+        if copy.held_at.is_none() {
+            queue.schedule(copy.ends_at, Due::MessageEnds { slot, generation });
+        }
+        // What it is a copy of may be lost further on; the copy is not.
+        self.look_again(slot, now, stage, queue);
+        Some(id)
+    }
+
+    /// Cuts or mends one direction of a link for good. False when it is so already.
+    pub(crate) fn set_cut(&mut self, from: usize, to: usize, cut: bool) -> bool {
+        let link = self.link_mut(from, to);
+        let flapped = link.flap.take().is_some();
+        link.flapping = link.flapping.wrapping_add(u32::from(flapped));
+        std::mem::replace(&mut link.cut, cut) != cut || flapped
+    }
+
+    /// Lets one direction of a link flap: it is cut now. False when it flaps in just this way.
+    pub(crate) fn flap(&mut self, from: usize, to: usize, flap: Flap) -> bool {
+        if self.link(from, to).flap == Some(flap) {
+            return false;
+        }
+        self.set_cut(from, to, false);
+        self.link_mut(from, to).flap = Some(flap);
+        true
+    }
+
+    /// Whether a direction of a link still flaps as it did.
+    pub(crate) fn flaps(&self, from: u32, to: u32, flapping: u32) -> bool {
+        let link = self.link(from as usize, to as usize);
+        link.flap.is_some() && link.flapping == flapping
+    }
+
+    /// The next turn of a direction of a link that flaps. Returns whether it is cut now.
+    pub(crate) fn turn(&mut self, now: Time, from: usize, to: usize, queue: &mut Queue) -> bool {
+        let link = self.link_mut(from, to);
+        let Some(Flap { up_us, down_us }) = link.flap else { return link.cut };
+        link.cut = !link.cut;
+        let turns_at = now.plus(if link.cut { down_us } else { up_us });
+        let (from, to, generation) = (from as u32, to as u32, link.flapping);
+        queue.schedule(turns_at, Due::LinkTurns { from, to, generation });
+        link.cut
+    }
+
+    /// Whether an entry of the queue still means the message that it was made for.
+    pub fn is_current(&self, slot: u32, generation: u32) -> bool {
+        self.slots[slot as usize].generation == generation
+    }
+
+    /// Takes out what a message at its end says, and no more of it.
+    pub(crate) fn take_message(&mut self, slot: u32) -> Option<M> {
+        self.take(slot).map(InFlight::into_message)
+    }
+
+    /// Takes a message at its end out. Inlined, so that whoever wants a part of it moves no more than that.
+    #[inline]
+    pub fn take(&mut self, slot: u32) -> Option<InFlight<M>> {
+        let place = &mut self.slots[slot as usize];
+        let guest = place.guest.take()?;
+        place.generation = place.generation.wrapping_add(1);
+        self.free.push(slot);
+        self.in_flight -= 1;
+        Some(guest)
+    }
+
+    /// Looks again at what stands in the way of the links for which `concerns` says so (sender, receiver), and at how
+    /// the messages on them end. What a message has passed already stops it no more.
+    pub(crate) fn geometry_changed(
+        &mut self,
+        now: Time,
+        stage: &Stage,
+        queue: &mut Queue,
+        concerns: &dyn Fn(usize, usize) -> bool,
+    ) {
+        let servers = self.servers as usize;
+        let sieves = stage.walls().values().any(|wall| !wall.is_tight());
+        for from in 0..servers {
+            for to in (0..servers).filter(|&to| to != from && concerns(from, to)) {
+                let link = self.link_mut(from, to);
+                link.wall = stage.first_crossing(from, to, |wall, _| wall.is_tight());
+                link.sifted = sieves && stage.first_crossing(from, to, |wall, _| !wall.is_tight()).is_some();
+            }
+        }
+        for slot in 0..self.slots.len() as u32 {
+            let Some(guest) = self.get(slot) else { continue };
+            let (from, to) = ends_of(&guest.message);
+            if concerns(from, to) {
+                self.look_again(slot, now, stage, queue);
+            }
+        }
+    }
+
+    /// Looks again at how a message ends that goes on.
+    fn look_again(&mut self, slot: u32, now: Time, stage: &Stage, queue: &mut Queue) {
+        let Slot { generation, guest: Some(guest) } = &mut self.slots[slot as usize] else { return };
+        if guest.held_at.is_some() {
+            return;
+        }
+        let (from, to) = ends_of(&guest.message);
+        let link = &self.links[from * self.servers as usize + to];
+        let is_ahead = |fraction| guest.is_at(fraction) >= now;
+        let stops = |wall: &Wall, fraction| is_ahead(fraction) && wall.catches(self.seed, guest.id);
+        // Without a wall on the whole way there is none ahead either.
+        let walled = link.wall.is_some() || link.sifted;
+        let wall = if walled { stage.first_crossing(from, to, stops) } else { None };
+        let cut = link.cut && is_ahead(CUT_AT);
+        let before = guest.ends_at;
+        guest.settle(wall, cut);
+        if guest.ends_at != before {
+            *generation = generation.wrapping_add(1);
+            queue.schedule(guest.ends_at, Due::MessageEnds { slot, generation: *generation });
+        }
+    }
+}
+
+/// The positions of a message's sender and receiver.
+fn ends_of(message: &impl Packet) -> (usize, usize) {
+    let (from, to) = message.route();
+    (index_of(from), index_of(to))
+}
+
+pub(crate) fn chance(ppm: u32, address: &[u64]) -> bool {
+    ppm > 0 && draw_between(0, u64::from(MILLION) - 1, address) < u64::from(ppm)
+}

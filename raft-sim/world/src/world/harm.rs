@@ -1,0 +1,71 @@
+//! Passes the facts of a run to the judge of harm.
+
+use raft_core::{EntryId, Index, Payload, Time};
+
+use crate::checkers::client_history::Which;
+use crate::checkers::harm::{Acknowledged, Harm, HarmJudge};
+use crate::util::kv_store::{Operation, Wanted};
+use crate::world::World;
+use crate::world::clients::DIRECT;
+
+impl World {
+    /// Judges from now on whether the run does [`harm`](Self::harm). Call it at the start: it knows nothing of earlier
+    /// events. The judge stores every applied command. It is not part of the scenario or the fingerprint.
+    ///
+    /// Harm usually follows a violation, so also call [`continue_after_violation`](Self::continue_after_violation).
+    pub fn judge_harm(&mut self) {
+        let judge = self.harm.get_or_insert_default();
+        for leader in self.nodes.iter().filter_map(|node| node.server()).filter(|server| server.is_leader()) {
+            judge.elected(self.now, leader.id(), leader.current_term());
+        }
+    }
+
+    /// The first harm of the highest severity so far. Always `None` without [`judge_harm`](Self::judge_harm).
+    #[must_use]
+    pub fn harm(&self) -> Option<&Harm> {
+        self.harm.as_ref()?.harm()
+    }
+
+    /// The writes that the judge of harm knows to be acknowledged.
+    #[doc(hidden)]
+    pub fn acknowledged_writes(&self) -> &[Acknowledged] {
+        self.harm.as_ref().map_or(&[], |judge| judge.acknowledged_writes())
+    }
+
+    #[inline]
+    pub(super) fn tell_harm_judge(&mut self, tell: impl FnOnce(&mut HarmJudge, Time)) {
+        if let Some(judge) = &mut self.harm {
+            tell(judge, self.now);
+        }
+    }
+
+    /// A server answers the request in an entry. The answer to a repeat that a session skips is about the first entry.
+    pub(super) fn judge_acknowledged(&mut self, node: usize, entry: EntryId, payload: &Payload, request: Which) {
+        let (Some(judge), Some(server)) = (&mut self.harm, self.nodes[node].server()) else { return };
+        match (judge.first_effect(request), payload) {
+            (Some(index), Payload::Command(command)) if self.options.sessions && index < entry.index => {
+                // Within a snapshot its term is unknown, and at most that of the repeat.
+                let term = server.log().term_at(index).unwrap_or(entry.term);
+                judge.acknowledged_command(self.now, server.id(), EntryId { index, term }, command.clone());
+            }
+            _ => judge.acknowledged(self.now, server.id(), entry),
+        }
+    }
+
+    /// A server has applied an entry. `digest_before` is that of its state before.
+    #[inline]
+    pub(super) fn judge_applied(&mut self, node: usize, index: Index, payload: &Payload, digest_before: u64) {
+        let Some(judge) = &mut self.harm else { return };
+        let node = &self.nodes[node];
+        let Payload::Command(command) = payload else { return judge.applied(self.now, node.id, index, None) };
+        let write = Operation::decode(command).filter(|operation| !matches!(operation.wants(), Wanted::Read(_)));
+        let request = write.filter(|write| write.client != DIRECT).map(|write| (write.client, write.sequence));
+        let has_changed = node.store.digest() != digest_before;
+        // A session records each new request, so an unchanged state means that it has skipped a repeated one.
+        let is_skipped = self.options.sessions && request.is_some() && !has_changed;
+        judge.applied(self.now, node.id, index, (write.is_some() && !is_skipped).then_some(command));
+        if let Some(request) = request.filter(|_| has_changed) {
+            judge.took_effect(self.now, node.id, index, request);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+//! Starts, restarts and stops servers.
+
+use raft_core::{Configuration, Durable, InvalidStart, Server, ServerId, Time};
+
+use crate::world::World;
+use crate::world::node::Node;
+use crate::world::start::seed_of_life;
+
+impl World {
+    /// A server as it starts now.
+    pub(crate) fn start(
+        &self,
+        id: ServerId,
+        incarnation: u32,
+        durable: Durable,
+        now: Time,
+    ) -> Result<Server, InvalidStart> {
+        let unknown = Configuration::unknown();
+        let first = if self.configuration.is_member(id) { &self.configuration } else { &unknown };
+        let options = self.options.for_server(seed_of_life(self.seed, id, incarnation));
+        let server = Server::start(id, first.clone(), options, durable, now)?;
+        let server = match self.quorum_sizes {
+            Some([commit, election]) => server.with_quorum_sizes(commit, election),
+            None => server,
+        };
+        Ok(server.with_limits(self.first.limits()).with_disabled_rules(self.options.disabled_rules()))
+    }
+
+    /// Replaces majorities by these numbers of voters, on all servers. Call it before the first event.
+    #[doc(hidden)]
+    pub fn set_quorum_sizes(&mut self, [commit, election]: [std::num::NonZeroU8; 2]) {
+        self.quorum_sizes = Some([commit, election]);
+        for node in &mut self.nodes {
+            node.server = node.server.take().map(|server| server.with_quorum_sizes(commit, election));
+        }
+    }
+
+    /// Starts a crashed server from what its disk holds.
+    pub(crate) fn start_again(&mut self, node: usize) -> Result<(), InvalidStart> {
+        let Node { id, disk, incarnation, clock, .. } = &self.nodes[node];
+        let (id, incarnation, durable) = (*id, incarnation.wrapping_add(1), disk.durable().clone());
+        let server = self.start(id, incarnation, durable, clock.shows(self.now))?;
+        let snapshot = server.snapshot().cloned();
+        let this = &mut self.nodes[node];
+        (this.server, this.incarnation) = (Some(server), incarnation);
+        let disk = this.disk.durable();
+        self.trace.started(self.now, id, disk);
+        let mut check = self.checkers.started(self.now, id, disk.current_term, &disk.log);
+        if let Some(snapshot) = snapshot {
+            self.restore(node, &snapshot);
+            check = check.and_then(|()| self.look_at_state(node, snapshot.last_included.index));
+        }
+        self.schedule_wake_up(node);
+        self.stop_unless(check);
+        Ok(())
+    }
+
+    /// Stops a server. Returns how many pieces of what its disk was writing got onto it, `written` at most.
+    pub(crate) fn stop(&mut self, node: usize, written: u32) -> u32 {
+        let led = self.nodes[node].server().is_some_and(Server::is_leader);
+        self.leader_changes += u64::from(led);
+        if led {
+            self.setbacks.leader_lost_at = self.now;
+        }
+        self.direct_requests_end(node);
+        let written = self.nodes[node].crash(written);
+        let server = self.nodes[node].id;
+        self.tell_harm_judge(|judge, _| judge.stopped(server));
+        self.reads_are_gone(server);
+        self.trace.stopped(self.now, server, self.nodes[node].durable());
+        let check = self.checkers.stopped(self.now, server, &self.nodes[..]);
+        self.stop_unless(check);
+        written
+    }
+}
