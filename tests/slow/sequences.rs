@@ -409,7 +409,7 @@ fn play(count: u32, members_change: bool, options: &Options, actions: &[Action])
 }
 
 fn config(cases: u32, seed: u64) -> Config {
-    let kept = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/sequences.proptest-regressions");
+    let kept = concat!(env!("CARGO_MANIFEST_DIR"), "/sequences.proptest-regressions");
     Config {
         cases: if cfg!(miri) { 2 } else { cases },
         rng_seed: RngSeed::Fixed(seed),

@@ -1,7 +1,7 @@
 //! The JSON Schema of scenarios, docs/scenario.schema.json, against the reader: what the reader accepts the schema accepts, and
 //! what the schema refuses the reader refuses. What the reader refuses beyond that are rules between fields, listed here.
 //!
-//! `RAFT_BLESS=1 cargo test -p raft-tests --test main scenario_schema::` writes the schema anew.
+//! `RAFT_BLESS=1 cargo test -p raft-tests-slow scenario_schema::` writes the schema anew.
 
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -12,7 +12,7 @@ use raft_sim::soak::profiles::Plan;
 use serde_json::{Value, json};
 
 fn root() -> &'static Path {
-    Path::new(env!("CARGO_MANIFEST_DIR")).parent().unwrap()
+    Path::new(env!("CARGO_MANIFEST_DIR")).ancestors().nth(2).unwrap()
 }
 
 fn validator() -> Validator {
