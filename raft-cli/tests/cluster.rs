@@ -98,6 +98,7 @@ fn a_wall_and_a_kill_act_on_the_processes_and_appear_in_the_stream() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_routes_refuse_other_sites_and_bad_input() {
     let cluster = Cluster::start(&new_folder("routes"), "--servers 2 --slow 1000");
     let own = cluster.authorization();
@@ -184,6 +185,7 @@ mod signals {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn the_next_command_on_a_folder_has_its_data_and_its_members() {
         let folder = new_folder("again");
         let mut first = Cluster::start(&folder, "--servers 2 --slow 3");
@@ -209,6 +211,7 @@ mod signals {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_paused_server_answers_after_it_is_resumed_and_no_server_outlives_the_command() {
         let folder = new_folder("pause");
         let cluster = Cluster::start(&folder, "--servers 3 --slow 3");

@@ -165,6 +165,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn clients_see_one_order_and_lose_no_write_under_kills_and_cuts() {
         let kills_wanted = std::env::var("RAFT_KILLS").map_or(16, |count| count.parse().unwrap());
         let folder = new_folder("load");

@@ -128,6 +128,7 @@ fn long_names_stay_whole() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn codes_are_found_as_students_type_them() {
     let (letters, (start, end)) = (&code()["raft1-".len()..], code().split_at(20));
     let lines = [

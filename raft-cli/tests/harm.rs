@@ -28,6 +28,7 @@ fn a_story_is_found_written_replayed_and_checked() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_raft_does_no_harm() {
     let searched = raft_sim("explore --goal harm --shard 0/250", "");
     assert_contains(&searched.err, "1 epoch, 4000 runs");

@@ -49,6 +49,7 @@ fn an_interrupted_soak_has_totals_and_no_verdict() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_second_interruption_ends_a_step_that_hangs() {
     let hanging = "test --stage 1 --step-timeout 3600000 -- sleep 3600";
     interrupt(&Folder::new("interrupted-twice"), 130, hanging, " tests, |Ctrl+C again");
@@ -58,6 +59,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn no_interrupted_command_passes_or_fails_without_a_finding() {
         let folder = Folder::new("interrupted");
         std::os::unix::fs::symlink(EXAMPLES, folder.0.join("example")).unwrap();

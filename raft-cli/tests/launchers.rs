@@ -47,6 +47,7 @@ fn assert_ends(mut program: TcpStream) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_timeout_ends_the_program() {
     let program = format!(r#"print('{{"raft_handlers": 1}}', flush=True); {HANG}"#);
     let (mut command, listener) = start("--step-timeout 1000", WAITING_LAUNCHER, &program);

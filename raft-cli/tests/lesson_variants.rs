@@ -162,6 +162,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn the_sentences_after_a_task_are_true_however_it_was_done() {
         let (mut facts, mut faults) = (facts(), Vec::new());
         let (mut tried, mut accepted, mut kept) = (0, 0, 0);

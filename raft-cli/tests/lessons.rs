@@ -78,6 +78,7 @@ fn the_indexes_list_each_folder_once_and_all_references_exist() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_shipped_lesson_is_graded_without_its_files() {
     let mut copy = "Generated from lessons/; see shipped.rs.\n".to_owned();
     copy.extend(shipped().iter().map(|name| format!("\n# {name}\n{}", definition(&file(name, "")).skeleton())));

@@ -15,6 +15,7 @@ fn fixture(system: &str, file: &str) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_saved_report_is_named_and_changes_no_row() {
     for system in SYSTEMS {
         let folder = Folder::new("saved-report");
@@ -37,6 +38,7 @@ fn a_saved_report_is_named_and_changes_no_row() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_unknown_document_is_refused_alone_and_named_beside_a_log() {
     let folder = Folder::new("documents");
     folder.write("n1.log", etcd_election("00:03", "a1", 2));

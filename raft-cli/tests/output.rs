@@ -27,6 +27,7 @@ fn assert_exit_code_with_closed_pipe(code: i32, commands: &[(&str, &str)]) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_closed_pipe_exits_with_1_after_a_failure_was_found() {
     let soak = "soak --seeds 0..3 --faults hunt --duration 10s --rules-off quorum_is_more_than_half";
     save("pipe-violated.jsonl", &raft_sim(soak, "").out);
@@ -49,6 +50,7 @@ fn a_closed_pipe_exits_with_1_after_a_failure_was_found() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_closed_pipe_stops_the_work_and_exits_with_2_if_nothing_failed() {
     save("pipe-holds.jsonl", &raft_sim("soak --seeds 0..1 --duration 3s", "").out);
     let trace = raft_sim("run - --until 1s --trace -", "{}").out;

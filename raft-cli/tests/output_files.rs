@@ -26,6 +26,7 @@ const WRITERS: [&str; 8] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn a_file_of_another_kind_is_not_replaced() {
     let folder = Folder::new("other-kind");
     let recording = r#"{"raft_trace":1,"servers":3,"about":"etcd/raft"}"#;
@@ -75,6 +76,7 @@ fn an_unusable_path_is_reported_before_the_work() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn own_outputs_and_empty_files_are_replaced() {
     let folder = Folder::new("own");
     folder.write("s.json", "");
@@ -173,6 +175,7 @@ for await (const line of createInterface({ input: process.stdin })) {
 }";
 
 #[test]
+#[ignore = "slow"]
 fn a_picture_is_replaced_only_for_its_own_notes_and_only_unedited() {
     let folder = Folder::new("pictures");
     folder.write("page/index.html", "");

@@ -51,6 +51,7 @@ fn test_python(options: &str, edits: &[(&str, &str)]) -> Finished {
 }
 
 #[test]
+#[ignore = "slow"]
 fn raft_core_passes_with_and_without_pre_vote_and_with_long_timeouts() {
     for arguments in [&[][..], &["pre-vote"], &["slow"]] {
         let finished = test("--seed 1 --schedules 4 --json", &[&[example("program").as_str()], arguments].concat());
@@ -112,6 +113,7 @@ fn an_exception_is_a_finding_with_its_line() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn both_python_adapters_use_utf8_whatever_the_code_page_is() {
     const TEXT: &str = "délai 超时";
     // Standard error must still accept a lone surrogate.
@@ -145,6 +147,7 @@ fn both_python_adapters_use_utf8_whatever_the_code_page_is() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_broken_program_gets_a_message_with_its_line() {
     let answer = r#"'{"step":1,"report":{"term":0,"role":"follower","commit":0}}'"#;
     for (code, message) in [
@@ -174,6 +177,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn keep_going_finds_the_bug_behind_a_missing_save() {
         let finished =
             test_python("--servers 3 --seed 4 --schedules 1 --keep-going --json", &[UNSAVED_VOTE, UNCOMPARED_LOGS]);

@@ -146,6 +146,7 @@ mod slow {
 
     /// The skeleton's manifest also builds the program of the general protocol, so that both share their dependencies.
     #[test]
+    #[ignore = "slow"]
     fn released_rust_adapters_pass_all_stages() {
         let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
         let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-adapters");

@@ -52,6 +52,7 @@ fn general_rule(rule: &str) -> &str {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_first_violation_of_each_story_foretells_its_ending_and_names_no_other_rule() {
     let (mut named, mut wrong) = (0, Vec::new());
     for (rule, story) in stories() {

@@ -85,6 +85,7 @@ fn the_written_scenario_runs() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn exercises_come_with_a_key_that_can_be_printed_apart() {
     let print = |more: &str| raft_sim(&format!("solve --exercises 2 --seed {more}"), "").out;
     let (questions, key) = (print("7 --only questions"), print("7 --only key"));

@@ -819,6 +819,7 @@ mod tests {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn whatever_is_done_to_a_log_it_is_a_list_of_entries() {
         let (seeds, steps) = if cfg!(miri) { (1, 3) } else { (60, 60) };
         for seed in 0..seeds {

@@ -58,6 +58,7 @@ fn all_three_apply_what_a_leader_was_sent_and_a_second_life_goes_on_from_the_dis
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_was_committed_before_it_was_killed_is_there_afterwards() {
     let directory = directory("three-threads-killed");
     let puts: Vec<String> = (0..100).map(|at| format!("k{at}={at}")).collect();

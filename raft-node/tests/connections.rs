@@ -74,6 +74,7 @@ fn a_snapshot_opens_its_file_while_both_ports_are_crowded() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn silent_clients_give_their_places_to_a_new_one() {
     let cluster = single_server("places");
     let texts = ["", HALF_A_HEAD, HALF_A_BODY, WHOLE_REQUEST].into_iter().cycle();
@@ -120,6 +121,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn idle_and_half_sent_requests_are_closed_without_an_effect() {
         let cluster = single_server("silent");
         let silent = ["", HALF_A_HEAD, HALF_A_BODY, WHOLE_REQUEST].map(|text| connect(&cluster.http_address(1), text));
@@ -129,6 +131,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_client_that_waits_for_its_answer_keeps_its_place() {
         let cluster = single_server("waiting");
         // S2 does not run, so the answer takes 20 election timeouts.

@@ -40,6 +40,7 @@ fn cut_power(cluster: &mut Cluster, servers: u32) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_single_server_acknowledges_only_synced_writes() {
     let mut cluster = Cluster::prepare("power-1", 1);
     start(&mut cluster, 1);
@@ -53,6 +54,7 @@ fn a_single_server_acknowledges_only_synced_writes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_acknowledged_write_survives_a_power_cut_without_its_leader() {
     let mut cluster = Cluster::prepare("power-3", 3);
     (1..=3).for_each(|id| start(&mut cluster, id));
@@ -105,6 +107,7 @@ fn a_snapshot_closes_the_log_before_it_replaces_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_full_disk_stops_the_server_and_loses_no_write() {
     let mut cluster = Cluster::started("full-disk", 1);
     cluster.put("0", "value");

@@ -28,6 +28,7 @@ fn a_second_restore_and_an_empty_founder_stay_refused_while_the_first_is_down() 
 }
 
 #[test]
+#[ignore = "slow"]
 fn founders_without_writes_stop_for_a_restored_server_that_starts_later() {
     let mut cluster = Cluster::prepare("restored-later", 3);
     (2..=3).for_each(|id| cluster.start(id));
@@ -82,6 +83,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn a_server_with_writes_warns_of_a_later_cluster_and_does_not_restart_beside_it() {
         let mut cluster = Cluster::prepare("later-cluster", 2);
         restore_fixture(&cluster, 1);

@@ -22,6 +22,7 @@ fn wipe(cluster: &mut Cluster, id: u32) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_server_that_was_started_without_join_is_not_added() {
     let (mut cluster, _) = settled("forgot-join");
     cluster.start_with(4, cluster.command_without_join(4, &[]));
@@ -53,6 +54,7 @@ fn a_reused_id_is_refused_and_is_no_learner_afterwards() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_founder_with_another_list_is_refused_until_it_is_corrected() {
     let mut cluster = Cluster::prepare("different-lists", 3);
     (1..=2).for_each(|id| cluster.start(id));
@@ -67,6 +69,7 @@ fn a_founder_with_another_list_is_refused_until_it_is_corrected() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_empty_folder_cannot_elect_a_server_that_lacks_a_write() {
     let (mut cluster, [leader, wiped, behind]) = settled("empty-folder");
     cluster.kill(behind);
@@ -111,6 +114,7 @@ fn a_survivor_that_two_empty_folders_cannot_reach_stops_them_without_an_election
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_survivor_keeps_its_log_from_a_cluster_that_was_founded_without_it() {
     let (mut cluster, _) = settled("founded-again");
     cluster.kill(1);
@@ -169,6 +173,7 @@ fn a_folder_without_its_log_is_refused() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn folders_of_version_0_1_0_get_identities() {
     let mut cluster = Cluster::started("upgrade", 2);
     cluster.add(3);
@@ -192,6 +197,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn the_leader_warns_of_an_older_copy_of_a_folder() {
         let mut cluster = Cluster::prepare("older-copy", 1);
         // Only the leader that got the acknowledgement can notice, so it must outlast the restart.

@@ -72,6 +72,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn memory_follows_the_live_data_and_not_the_written_bytes() {
         let mut cluster = Cluster::prepare("large-values", 1);
         cluster.start_with(1, cluster.command(1, &[("--snapshot-entries", "10000")]));

@@ -16,6 +16,7 @@ pub(crate) fn kill_and_outwait(cluster: &mut Cluster, id: u32) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_removal_that_would_leave_no_live_majority_is_refused() {
     let (mut cluster, [leader, live, dead]) = settled("remove-live");
     kill_and_outwait(&mut cluster, dead);
@@ -53,6 +54,7 @@ fn a_server_that_was_removed_while_it_was_down_ends_after_its_start() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_peer_that_missed_an_addition_does_not_end_the_new_member() {
     let (mut cluster, [leader, follower, behind]) = settled("not-removed");
     cluster.kill(behind);
@@ -69,6 +71,7 @@ fn a_peer_that_missed_an_addition_does_not_end_the_new_member() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_new_member_reaches_a_leader_whose_old_address_is_in_the_log() {
     let mut cluster = Cluster::started("moved-member", 1);
     cluster.add(2);
@@ -109,6 +112,7 @@ fn supersede_an_addition(name: &str, change: impl FnOnce(&Cluster)) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_unreachable_server_blocks_neither_its_removal_nor_another_addition() {
     thread::scope(|scope| {
         scope.spawn(|| supersede_an_addition("unreachable-removed", |cluster| cluster.remove(2)));
@@ -117,6 +121,7 @@ fn an_unreachable_server_blocks_neither_its_removal_nor_another_addition() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_refused_addition_logs_nothing() {
     let mut cluster = Cluster::started("refused-addition", 1);
     cluster.start_with(2, cluster.command(2, &[NO_ELECTIONS]));

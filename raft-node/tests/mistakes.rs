@@ -231,6 +231,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn every_acknowledged_write_survives_or_the_mistake_is_refused() {
         let seeds = std::env::var("RAFT_MISTAKE_SEEDS").unwrap_or_else(|_| "0..3".to_owned());
         let (first, end) = seeds.split_once("..").unwrap();

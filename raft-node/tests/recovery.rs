@@ -36,6 +36,7 @@ pub(crate) fn open_session(cluster: &Cluster) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_survivor_becomes_a_new_cluster_that_grows_and_refuses_its_former_peers() {
     let (mut cluster, _) = settled("recover");
     // Some keys are in a snapshot, and the last ones only in the log.
@@ -77,6 +78,7 @@ fn a_recovered_server_refuses_a_former_peer_of_version_0_1_0() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_followers_backup_has_every_acknowledged_write_and_the_sessions() {
     let (mut cluster, _) = settled("backup");
     let session = open_session(&cluster);
@@ -96,6 +98,7 @@ fn a_followers_backup_has_every_acknowledged_write_and_the_sessions() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_server_without_a_quorum_gives_no_backup() {
     let (mut cluster, [leader, follower, other]) = settled("backup-minority");
     [follower, other].iter().for_each(|&id| cluster.kill(id));
@@ -191,6 +194,7 @@ fn an_inspection_changes_nothing_even_with_a_torn_record() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_repeated_recovery_changes_nothing_until_a_client_writes() {
     let mut cluster = stopped("recover-twice");
     let old_log = fs::read(cluster.log_path(1)).unwrap();
@@ -229,6 +233,7 @@ fn a_repeated_recovery_changes_nothing_until_a_client_writes() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_recovery_that_fails_at_any_step_is_finished_by_its_repetition() {
     let mut cluster = stopped("recover-interrupted");
     let folder = cluster.folder(1);
@@ -265,6 +270,7 @@ fn a_restore_replaces_only_what_an_interrupted_one_has_left() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_session_of_one_restore_is_unknown_to_another() {
     let mut cluster = Cluster::prepare("restore-twice", 1);
     let [first, second] = [1, 2].map(|id| {

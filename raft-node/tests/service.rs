@@ -57,6 +57,7 @@ fn a_retry_at_the_next_leader_is_applied_once() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_server_that_is_far_behind_gets_a_snapshot_of_several_chunks() {
     let mut cluster = Cluster::started("snapshot", 3);
     let large = "v".repeat(200_000);
@@ -75,6 +76,7 @@ fn a_server_that_is_far_behind_gets_a_snapshot_of_several_chunks() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_added_server_replaces_the_leader_and_is_found_after_a_restart() {
     let mut cluster = Cluster::started("members", 2);
     cluster.put("x", "1");

@@ -85,6 +85,7 @@ fn list(value: &str, times: usize) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn json_takes_at_most_so_much_for_each_byte() {
     let many = 300_000;
     // Lists of what is short and takes much, in the places where a scenario has lists and where it has none.
@@ -122,6 +123,7 @@ fn json_takes_at_most_so_much_for_each_byte() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn long_texts_and_deep_nesting_take_no_more() {
     let long = "ä\\u0001".repeat(700_000);
     let texts = [
@@ -210,6 +212,7 @@ fn a_link_takes_at_most_so_much_whatever_it_announces() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn what_is_like_a_scenario_takes_no_more_either() {
     let mut most = (0, 0);
     for seed in 0..3_000 {

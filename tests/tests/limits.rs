@@ -190,6 +190,7 @@ fn a_transfer_recovers_from_an_outage_a_restart_and_random_loss() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_runs_with_small_limits_violate_no_property() {
     let options = Options { snapshot_chunk_bytes: 3, ..Options::default() };
     let journey = Journey { voters: 3, newcomers: 2, steps: 500, timed: false, options };

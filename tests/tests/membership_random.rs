@@ -252,6 +252,7 @@ fn run(seed: u64, options: &Options) -> Option<(u64, String)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nothing_breaks_in_any_world_and_all_come_to_rest() {
     let mut done = [0_usize; 4];
     let mut longest = 0;

@@ -50,6 +50,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn without_mutations_the_machine_code_is_that_of_a_server_that_never_asks_for_a_rule() {
         let as_it_is = copy("mutations-as-it-is", |source| source);
         let asks_nothing = copy("mutations-asks-nothing", always_followed);

@@ -465,6 +465,7 @@ fn journeys() -> [Journey; 4] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn in_worlds_moved_at_random_no_read_is_stale() {
     for (kind, journey) in journeys().iter().enumerate() {
         let mut happened = Happened::default();
@@ -482,6 +483,7 @@ fn in_worlds_moved_at_random_no_read_is_stale() {
 
 /// A seed by which chance breaks each rule; if draws or servers change, one of the next will.
 #[test]
+#[ignore = "slow"]
 fn worlds_moved_at_random_show_what_each_rule_guards_against() {
     let [_, three, _, leases] = journeys();
     let table = [

@@ -164,6 +164,7 @@ fn a_found_story_continues_to_the_read() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_search_finds_an_unverified_commit() {
     let request = SearchRequest { rules_off: vec![Rule::CommitOnlyWhatWasVerified], ..SearchRequest::default() };
     let found = request.search().unwrap().harm_epoch(0).unwrap().found;

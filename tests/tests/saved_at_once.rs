@@ -28,6 +28,7 @@ fn journeys() -> Vec<Journey> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn whatever_happens_is_the_same_as_when_each_save_is_reported_at_once() {
     for (kind, journey) in journeys().iter().enumerate() {
         let mut committed = 0;

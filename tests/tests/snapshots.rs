@@ -439,6 +439,7 @@ fn journeys() -> [Journey; 3] {
 }
 
 #[test]
+#[ignore = "slow"]
 fn worlds_moved_at_random_break_nothing() {
     for (kind, journey) in journeys().iter().enumerate() {
         let mut happened = Happened::default();
@@ -456,6 +457,7 @@ fn worlds_moved_at_random_break_nothing() {
 
 /// A seed by which chance breaks each rule, with what it breaks; if draws or servers change, one of the next will.
 #[test]
+#[ignore = "slow"]
 fn worlds_moved_at_random_show_what_each_rule_guards_against() {
     let [_, careful, members] = journeys();
     let table = [

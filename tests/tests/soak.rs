@@ -103,6 +103,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn a_thousand_random_minutes_break_no_property() {
         const RUNS: u64 = 1_000;
         let outcomes = live_all(1..=RUNS, 60, &[]);

@@ -210,6 +210,7 @@ mod slow {
     use super::{mark, mark_sheet, sheets};
 
     #[test]
+    #[ignore = "slow"]
     fn the_key_is_right_and_its_answers_vary() {
         let kinds: Vec<String> = mark(12, "--seed 7 --kinds logs").into_keys().collect();
         assert_eq!(
@@ -219,6 +220,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn a_fate_that_the_next_election_does_not_decide_comes_with_its_future() {
         let sheet = &sheets(13, "--seed 7")[12];
         assert!(sheet.1[2].concat().contains("several elections"));

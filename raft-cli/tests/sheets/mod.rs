@@ -60,6 +60,7 @@ fn a_sheet_of_all_kinds_has_nine_parts_and_defines_its_terms() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_question_depends_on_the_seed_but_not_on_the_count_or_the_other_kinds() {
     let first = |flags: &str| -> serde_json::Map<String, Value> {
         serde_json::from_str(print(&format!("{flags} --json")).lines().next().unwrap()).unwrap()
@@ -86,7 +87,7 @@ fn kinds_must_be_known_and_need_exercises() {
 
 #[test]
 #[ignore = "takes a minute"]
-fn the_keys_of_a_class_are_right() {
+fn manual_the_keys_of_a_class_are_right() {
     println!("logs: {:?}", logs::mark(60, "--seed 7 --kinds logs"));
     history::mark(60);
     server::mark(60);

@@ -92,6 +92,7 @@ pub(super) fn mark(count: usize) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_key_agrees_with_figure_2() {
     mark(40);
 }

@@ -199,6 +199,7 @@ impl Operator<'_> {
 
 mod slow {
     #[test]
+    #[ignore = "slow"]
     fn each_mistake_in_a_recovery_ends_with_one_cluster() {
         std::thread::scope(|scope| {
             for mistake in super::MISTAKES {

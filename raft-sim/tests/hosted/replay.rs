@@ -27,6 +27,7 @@ fn the_lines_of_a_failure_have_its_trace_and_its_violation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_stall_is_shown_again_unless_a_later_action_interrupts_the_check() {
     let (search, failure) = failing(Bug::NextIndexStays);
     let symptoms = |schedule: &Schedule| -> Vec<_> {

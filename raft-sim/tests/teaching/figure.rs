@@ -145,6 +145,7 @@ fn a_mistake_names_its_word_and_what_was_expected() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn too_many_events_are_reported_for_an_attribute_that_the_tag_has() {
     let tag = Tag::new(&[("servers", "7"), ("controls", "timeout:10..20"), ("range", "0 60000")]);
     let mistake = Figure::new(&tag).err().unwrap();

@@ -25,6 +25,6 @@ fn mutated_blocks_are_played_or_refused() {
 
 #[test]
 #[ignore = "minutes: a million"]
-fn a_million_mutated_blocks_are_played_or_refused() {
+fn manual_a_million_mutated_blocks_are_played_or_refused() {
     are_played_or_refused(1_000_000);
 }

@@ -152,6 +152,7 @@ fn in_some_form(clean: &[File], choices: &mut Choices) -> Vec<File> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_combination_of_forms_gives_the_leaderships_of_the_clean_files() {
     let mut failures = Vec::new();
     for cluster in CLUSTERS {

@@ -32,6 +32,7 @@ fn seeds(default: u64) -> u64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_trace_of_any_run_holds_as_the_run_does_and_shows_what_each_server_was() {
     for seed in 0..seeds(60) {
         let planned = Plan::Swarm.run(seed, 20_000_000, &[]);
@@ -128,6 +129,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn what_is_found_in_a_run_with_a_rule_switched_off_is_found_in_its_trace() {
         let mut found = Vec::new();
         for &rule in Rule::ALL {

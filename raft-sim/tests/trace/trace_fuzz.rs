@@ -161,7 +161,7 @@ fn try_all(count: u64, from: u64) -> [u64; 3] {
 
 #[test]
 #[ignore = "takes long"]
-fn very_many_mutated_traces_are_read_or_refused() {
+fn manual_very_many_mutated_traces_are_read_or_refused() {
     try_all(10_000_000, 1_000_000);
 }
 
@@ -169,6 +169,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn mutated_traces_are_read_or_refused() {
         let [refused, hold, broken] = try_all(100_000, 0);
         assert!(refused > 10_000 && hold > 10_000 && broken > 1_000, "{refused} refused, {hold} hold, {broken} broken");

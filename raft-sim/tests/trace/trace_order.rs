@@ -33,6 +33,7 @@ fn text(header: &str, lines: &[Line]) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_runs_hold_with_clocks_shifted_by_up_to_50_ms() {
     let mut failures = Vec::new();
     for seed in seeds(12) {
@@ -59,6 +60,7 @@ fn correct_runs_hold_with_clocks_shifted_by_up_to_50_ms() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn simulated_runs_keep_their_order_and_their_violation() {
     let mut violations = 0;
     for (number, &rule) in (0..).zip(Rule::ALL) {
@@ -316,6 +318,7 @@ fn of_several_runs_in_a_file_the_first_violating_one_is_the_result() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn mutated_input_is_checked_to_its_end_without_a_panic() {
     let mut samples =
         ["passes-with-save.jsonl", "state-lines.ndjson", "etcd-tla.ndjson", "etcd-1.log"].map(fixture).to_vec();

@@ -7,6 +7,7 @@ use raft_sim::soak::profiles::Plan;
 const DURATION_US: u64 = 10_000_000;
 
 #[test]
+#[ignore = "slow"]
 fn a_continued_run_reaches_its_end_and_keeps_the_first_violation() {
     let mut continued = 0;
     for (&rule, seed) in Rule::ALL.iter().flat_map(|rule| (0..3).map(move |seed| (rule, seed))) {

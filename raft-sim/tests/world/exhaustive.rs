@@ -35,6 +35,7 @@ fn unique(small: SmallWorld, depth: u32) -> Vec<u64> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn nothing_that_correct_servers_do_in_a_few_steps_violates_anything() {
     for (bounds, depth) in [((3, 1, 0), 8), ((2, 1, 1), 7), ((1, 2, 2), 7)] {
         for noop_on_election in [false, true] {
@@ -60,6 +61,7 @@ const SHORTEST: &[(Rule, Limits, Property, usize)] = &[
 ];
 
 #[test]
+#[ignore = "slow"]
 fn a_rule_that_is_switched_off_is_found_out_in_the_fewest_steps_and_the_story_can_be_played() {
     for &(rule, bounds, property, steps) in SHORTEST {
         let (exhaustive, found) = search(small(&[rule], bounds), 12);
@@ -83,6 +85,7 @@ fn a_rule_that_is_switched_off_is_found_out_in_the_fewest_steps_and_the_story_ca
 }
 
 #[test]
+#[ignore = "slow"]
 fn servers_that_change_places_change_nothing_but_how_many_states_there_are() {
     let apart = |small: SmallWorld| SmallWorld { symmetry: false, ..small };
     let correct = small(&[], (2, 1, 1));
@@ -178,6 +181,7 @@ fn piece_by_piece(bounds: Bounds, chunks: u32) -> (Vec<Tally>, IncrementalSearch
 }
 
 #[test]
+#[ignore = "slow"]
 fn piece_by_piece_it_comes_to_the_same() {
     let bounds = Bounds { small: small(&[], (2, 1, 1)), depth: 8, ..Bounds::default() };
     let mut whole = Exhaustive::new(bounds.small.clone()).unwrap();
@@ -190,6 +194,7 @@ fn piece_by_piece_it_comes_to_the_same() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn piece_by_piece_a_search_ends_with_a_violation_with_nothing_more_or_where_the_memory_is_full() {
     for &(rule, (terms, writes, crashes), property, steps) in SHORTEST {
         let (_, pieces) = piece_by_piece(

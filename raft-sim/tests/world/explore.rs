@@ -25,6 +25,7 @@ fn shortest(search: &Search, epochs: u64) -> Shrunk {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_epoch_comes_to_the_same_whenever_and_in_whatever_order_it_is_lived() {
     let comes_to = |epoch: Epoch| (epoch.strategy, epoch.runs, epoch.actions, epoch.states, epoch.found);
     let search = search_for(Rule::LastTermComparedFirst, 3);
@@ -68,6 +69,7 @@ const TOLD: &[(Rule, u64, usize)] = &[
 ];
 
 #[test]
+#[ignore = "slow"]
 fn a_rule_that_is_switched_off_is_found_out_and_its_story_can_be_played() {
     for &(rule, epochs, longest) in TOLD {
         let search = search_for(rule, 1);
@@ -97,6 +99,7 @@ fn a_rule_that_is_switched_off_is_found_out_and_its_story_can_be_played() {
 
 /// Where disks are slow a step that is refused takes its time all the same.
 #[test]
+#[ignore = "slow"]
 fn whatever_is_found_on_slow_disks_comes_to_the_same_again() {
     let mut again = 0;
     for rule in [Rule::TermAndVoteInOneWrite, Rule::EntriesPersistedBeforeAck] {
@@ -133,6 +136,7 @@ fn a_scenario_that_violates_nothing_is_not_made_shorter() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_servers_give_a_search_nothing_to_find() {
     let mut grounds = Vec::new();
     for (servers, spares) in [(3, 0), (3, 1), (4, 1), (5, 0)] {

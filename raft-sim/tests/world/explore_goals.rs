@@ -36,6 +36,7 @@ const TOLD: &[(&str, u64, usize)] = &[
 ];
 
 #[test]
+#[ignore = "slow"]
 fn a_goal_is_reached_on_correct_servers_and_in_its_story_at_the_last_step() {
     for named in Goal::NAMED {
         assert!(TOLD.iter().any(|&(text, ..)| text == named.name), "nobody looks for {}", named.name);
@@ -85,6 +86,7 @@ fn a_story_that_does_not_come_to_its_goal_is_none() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_property_that_is_looked_for_is_found_and_no_other() {
     // Without this rule several properties are violated, some much more often than others.
     let rule = Rule::VoteOnlyForUpToDateLog;
@@ -400,6 +402,7 @@ const WORDS: &[&str] = &[
 ];
 
 #[test]
+#[ignore = "slow"]
 fn whatever_is_written_is_read_or_refused() {
     let world = by_hand(|_| {});
     // A generator of its own: the texts are to be the same each time.

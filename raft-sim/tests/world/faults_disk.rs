@@ -117,6 +117,7 @@ fn what_entries_replace_is_cut_off_with_the_first_of_them() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_servers_keep_every_property_when_power_fails_in_the_middle_of_saves() {
     let (mut crashes, mut torn) = (0, 0);
     for seed in 0..100 {

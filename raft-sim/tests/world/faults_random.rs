@@ -8,6 +8,7 @@ use raft_sim::soak::random_faults::{Intensities, random_inputs};
 use raft_sim::{EventKind, Input, QuietPeriod, Scenario, TimedInput, World, WorldOptions};
 
 #[test]
+#[ignore = "slow"]
 fn correct_servers_come_through_swarms_of_all_faults_and_get_on_in_each_calm() {
     let mut done: BTreeMap<&'static str, u64> = BTreeMap::new();
     let (mut calms_lived, mut slowest_us) = (0, 0);
@@ -62,6 +63,7 @@ fn correct_servers_come_through_swarms_of_all_faults_and_get_on_in_each_calm() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_servers_come_through_hunts_and_get_on_in_each_calm() {
     let (mut calms_lived, mut changed, mut committed) = (0, 0, 0);
     for seed in 0..120 {
@@ -116,6 +118,7 @@ fn is_whole(world: &World) -> bool {
 }
 
 #[test]
+#[ignore = "slow"]
 fn leases_hold_while_clocks_drift_no_further_than_they_allow_for() {
     let mut by_lease = 0;
     for seed in 0..60 {

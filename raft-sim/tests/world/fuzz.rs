@@ -104,6 +104,7 @@ fn json_is_read_or_refused(count: u64) -> u64 {
 }
 
 #[test]
+#[ignore = "slow"]
 fn bytes_from_anywhere_are_read_or_refused() {
     let read = bytes_are_read_or_refused(MANY);
     println!("{read} of {MANY} could be read");
@@ -112,13 +113,13 @@ fn bytes_from_anywhere_are_read_or_refused() {
 
 #[test]
 #[ignore = "minutes: ten million"]
-fn ten_million_inputs_of_bytes_are_read_or_refused() {
+fn manual_ten_million_inputs_of_bytes_are_read_or_refused() {
     println!("of {VERY_MANY} inputs of bytes, {} could be read", bytes_are_read_or_refused(VERY_MANY));
 }
 
 #[test]
 #[ignore = "minutes: ten million"]
-fn ten_million_inputs_of_json_are_read_or_refused() {
+fn manual_ten_million_inputs_of_json_are_read_or_refused() {
     println!("of {VERY_MANY} inputs of JSON, {} could be read", json_is_read_or_refused(VERY_MANY));
 }
 
@@ -126,6 +127,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn json_from_anywhere_is_read_or_refused() {
         let read = json_is_read_or_refused(MANY);
         println!("{read} of {MANY} could be read");

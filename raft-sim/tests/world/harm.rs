@@ -97,6 +97,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn the_search_finds_no_harm_in_correct_raft() {
         let search = SearchRequest { on: FeatureSet::All, ..SearchRequest::default() }.search().unwrap();
         let mut runs = 0;
@@ -108,6 +109,7 @@ mod slow {
     }
 
     #[test]
+    #[ignore = "slow"]
     fn no_disabled_rule_makes_the_search_panic_or_loop() {
         for &rule in Rule::ALL {
             println!("without {rule}");

@@ -69,6 +69,7 @@ fn whim(walk: u64, number: u64) -> Input {
 }
 
 #[test]
+#[ignore = "slow"]
 fn after_any_walk_through_the_past_a_moment_is_as_in_a_run_lived_straight_on() {
     let (mut looked, mut back, mut branches) = (0, 0, 0);
     for walk in 0..200 {
@@ -261,6 +262,7 @@ fn branches_have_names_and_limits() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn jumps_find_the_same_records_forward_and_back() {
     let mut elections = 0;
     for seed in 0..6 {

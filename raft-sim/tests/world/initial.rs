@@ -451,6 +451,7 @@ fn drawn(seed: u64) -> Scenario {
 }
 
 #[test]
+#[ignore = "slow"]
 fn from_no_state_that_is_accepted_do_servers_that_keep_the_rules_break_anything() {
     let (mut lived, mut with_messages, mut committed) = (0, 0, 0);
     for seed in 0..40_000 {

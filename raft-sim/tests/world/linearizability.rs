@@ -44,6 +44,7 @@ fn storm(seed: u64, options: WorldOptions) -> World {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_servers_stay_linearizable_through_storms_however_clients_read() {
     let leases = WorldOptions { check_quorum: true, lease_reads: true, ..WorldOptions::default() };
     let by_log = WorldOptions { client_reads_by: ReadsBy::Log, ..WorldOptions::default() };

@@ -119,6 +119,7 @@ fn any_scenario(seed: u64) -> Scenario {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_scenario_comes_back_as_it_was_and_has_one_form() {
     for seed in 0..3_000 {
         let scenario = any_scenario(seed);

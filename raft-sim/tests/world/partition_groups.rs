@@ -140,6 +140,7 @@ fn stores_a_write(mut world: World, servers: &[ServerId], seconds: u32) -> bool 
 }
 
 #[test]
+#[ignore = "slow"]
 fn each_outlook_comes_true() {
     let mut seen = Vec::new();
     for seed in 0..1_500 {

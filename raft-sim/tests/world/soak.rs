@@ -15,6 +15,7 @@ fn storm(seed: u64, until_us: u64, options: WorldOptions, intensities: &Intensit
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_servers_keep_every_property_through_fifty_minutes_of_storms_and_get_on() {
     let started = Instant::now();
     let mut events = 0;
@@ -67,6 +68,7 @@ fn rough(seed: u64, rules_off: Vec<Rule>) -> World {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_servers_keep_every_property_where_broken_ones_do_not() {
     for seed in 0..200 {
         assert_eq!(rough(seed, Vec::new()).violation(), None, "seed {seed}");
@@ -123,6 +125,7 @@ fn everything(seed: u64, until_us: u64, rules_off: Vec<Rule>) -> World {
 }
 
 #[test]
+#[ignore = "slow"]
 fn correct_servers_keep_every_property_while_members_change_and_logs_are_compacted_and_read() {
     let started = Instant::now();
     let (mut events, mut stuck) = (0, Vec::new());
@@ -155,6 +158,7 @@ fn correct_servers_keep_every_property_while_members_change_and_logs_are_compact
 }
 
 #[test]
+#[ignore = "slow"]
 fn whatever_broken_servers_do_the_world_goes_on_or_stops_with_a_violation() {
     let mut violated = 0;
     for seed in 0..400 {
@@ -172,7 +176,7 @@ fn whatever_broken_servers_do_the_world_goes_on_or_stops_with_a_violation() {
 /// For each rule, how many of so many storms find out that it is switched off, and what the first of them finds.
 #[test]
 #[ignore = "a table for people, which takes minutes"]
-fn a_table_of_what_storms_find() {
+fn manual_a_table_of_what_storms_find() {
     const SEEDS: u64 = 1_000;
     for &rule in Rule::ALL {
         let started = Instant::now();
@@ -200,6 +204,7 @@ fn first_violation(rule: Rule) -> Option<(u64, Property)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn servers_that_break_a_rule_are_found_out() {
     let mut unnoticed = Vec::new();
     for &rule in Rule::ALL {

@@ -198,6 +198,7 @@ struct Been {
 }
 
 #[test]
+#[ignore = "slow"]
 fn no_stream_of_messages_makes_a_server_panic_or_lose_its_invariants() {
     let mut been = Been::default();
     for seed in 0..if cfg!(miri) { 4 } else { 4_000 } {

@@ -168,6 +168,7 @@ fn compare_random_figures(seeds: impl Iterator<Item = u64>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_figures_agree_with_their_traces() {
     // In the last three, two attempts of one request are answered.
     compare_random_figures((0..150).chain(MORE_STEPS_FROM..MORE_STEPS_FROM + 50).chain([424, 1_032, 2_445]));
@@ -175,7 +176,7 @@ fn random_figures_agree_with_their_traces() {
 
 #[test]
 #[ignore = "minutes: twenty times as many"]
-fn many_random_figures_agree_with_their_traces() {
+fn manual_many_random_figures_agree_with_their_traces() {
     compare_random_figures(150..3_150);
 }
 

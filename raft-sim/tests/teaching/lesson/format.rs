@@ -58,6 +58,7 @@ fn each_fault_is_reported_with_its_line() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn size_and_work_are_limited() {
     assert_refused(&" ".repeat(300_000), 0, "300000 bytes");
     assert_refused(&format!("# T\n{}", "## S\n".repeat(41)), 42, "41 steps");

@@ -246,6 +246,7 @@ mod slow {
     use super::{Given, model};
 
     #[test]
+    #[ignore = "slow"]
     fn up_to_five_servers_agree_with_brute_force() {
         for given in [Given::Nothing, Given::LastTerm, Given::Commit] {
             model(3, 3, 4, given).compare_verdicts();
@@ -258,7 +259,7 @@ mod slow {
 
 #[test]
 #[ignore = "takes a minute"]
-fn larger_inputs_agree_with_brute_force() {
+fn manual_larger_inputs_agree_with_brute_force() {
     for model in [
         model(3, 4, 5, Given::LastTerm),
         model(4, 3, 5, Given::LastTerm),

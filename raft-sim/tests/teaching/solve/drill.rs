@@ -90,6 +90,7 @@ impl Paper {
 }
 
 #[test]
+#[ignore = "slow"]
 fn one_server_plays_each_game_by_figure_2_and_needs_every_rule() {
     for (seed, Game { rounds, .. }) in GAMES.iter().enumerate() {
         assert_eq!(rounds.len(), 10);
@@ -170,6 +171,7 @@ fn the_number_of_a_round_does_not_give_its_reply_away() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_seed_keeps_its_game() {
     let last = &GAMES[2].rounds[9].played;
     assert_eq!(last.before.to_string(), "1 1 3 4 term 7 voted S3 commit 2");

@@ -139,17 +139,19 @@ fn check_notations(seeds: u64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn printed_logs_are_never_misread_and_mostly_read() {
     check_notations(60);
 }
 
 #[test]
-#[ignore = "slow"]
-fn many_printed_logs_are_never_misread() {
+#[ignore = "takes a minute"]
+fn manual_many_printed_logs_are_never_misread() {
     check_notations(300);
 }
 
 #[test]
+#[ignore = "slow"]
 fn damaged_text_never_panics() {
     let signs: Vec<&str> = "(|)|[|]|{|}|<|.|:|/|;|,|\n|\t|#|-|?|0|4294967295|S0|é|任期| leader |\u{2028}|\nS1 restarts"
         .split('|')

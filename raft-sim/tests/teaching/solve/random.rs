@@ -107,6 +107,7 @@ fn histories_and_futures_replay() {
 
 mod slow {
     #[test]
+    #[ignore = "slow"]
     fn a_thousand_histories_replay() {
         let (possible, futures) = super::check(30..2_030);
         println!("{possible} histories, {futures} futures");

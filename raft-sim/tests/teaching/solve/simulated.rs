@@ -100,6 +100,7 @@ fn the_states_of_random_runs_are_possible() {
 
 mod slow {
     #[test]
+    #[ignore = "slow"]
     fn the_states_of_many_random_runs_are_possible() {
         let counts = super::check(40..3_000);
         assert!(counts.undecided * 300 <= counts.states, "{counts:?}");
@@ -108,6 +109,6 @@ mod slow {
 
 #[test]
 #[ignore = "takes minutes"]
-fn the_states_of_100_000_random_runs_are_possible() {
+fn manual_the_states_of_100_000_random_runs_are_possible() {
     println!("{:?}", check(0..100_000));
 }

@@ -183,7 +183,7 @@ fn every_difference_from_figure_2_is_shown() {
 
 #[test]
 #[ignore = "a million steps"]
-fn every_difference_is_shown_in_many_cases() {
+fn manual_every_difference_is_shown_in_many_cases() {
     compare(0..200_000);
 }
 

@@ -77,6 +77,7 @@ fn check(seeds: Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_sample_of_excerpts_is_true() {
     check(0..900);
 }
@@ -94,7 +95,7 @@ fn misleading_excerpts_are_true() {
 /// `RAFT_EXCERPTS` is a range of seeds to count, such as `0..10000`, or a list of seeds to print, such as `7,12`.
 #[test]
 #[ignore = "takes a minute"]
-fn many_excerpts_are_true() {
+fn manual_many_excerpts_are_true() {
     let seeds = std::env::var("RAFT_EXCERPTS").unwrap_or_else(|_| "0..10000".to_owned());
     if let Some((from, to)) = seeds.split_once("..") {
         return check(from.parse().unwrap()..to.parse().unwrap());

@@ -16,6 +16,7 @@ fn grounds(breach: Option<InjectedBug>) -> Vec<SearchConfig> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn breaches_that_are_in_no_table_are_found_and_made_short_too() {
     for (breach, epochs, longest, properties) in [
         (InjectedBug::CandidateBoasts, 60, 18, &[Property::LeaderCompleteness][..]),
@@ -37,6 +38,7 @@ fn breaches_that_are_in_no_table_are_found_and_made_short_too() {
 
 /// What the search finds is the breach: the same grounds give it nothing without one.
 #[test]
+#[ignore = "slow"]
 fn without_a_breach_the_same_grounds_give_nothing() {
     let search = Search::new(1, grounds(None)).unwrap();
     for number in 0..40 {

@@ -301,6 +301,7 @@ fn documented(seen: &Seen) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn every_kind_of_input_is_applied_and_everything_that_can_happen_happens() {
     let mut seen = Seen { inputs: Counts::of(INPUTS), happenings: Counts::of(HAPPENINGS) };
     for seed in 0..SWARMS {

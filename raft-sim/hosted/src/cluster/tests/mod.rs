@@ -92,6 +92,7 @@ fn run_randomly(seed: u64) -> Result<(u64, u64), String> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_recording_from_any_start_accepts_all_later_lines_without_a_violation() {
     let seeds: Vec<u64> = std::env::var("RAFT_CLUSTER_SEEDS").map_or(SEEDS.to_vec(), |range| {
         let (first, end) = range.split_once("..").unwrap();

@@ -156,13 +156,14 @@ fn compare(seeds: Range<u64>) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_histories_agree_with_brute_force() {
     compare(0..3_000);
 }
 
 #[test]
 #[ignore = "100,000 histories"]
-fn many_random_histories_agree_with_brute_force() {
+fn manual_many_random_histories_agree_with_brute_force() {
     compare(0..100_000);
 }
 

@@ -224,6 +224,7 @@ fn random_moves_change_only_the_times_of_one_operation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn half_typed_texts_can_be_solved_and_moved_or_are_refused() {
     let (mut below, signs) = (dice(2), "|-<>[]().,;:/#=?_\"0 9WRAx\n\r\t…─写\u{feff}".chars().collect::<Vec<_>>());
     let pasted = PASTED.map(|(text, _)| text.to_owned());

@@ -221,13 +221,14 @@ fn check_linearizable_histories(count: u64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn linearizable_histories_are_never_reported_as_violated() {
     check_linearizable_histories(6_000);
 }
 
 #[test]
 #[ignore = "takes minutes"]
-fn a_million_linearizable_histories_give_no_false_violation() {
+fn manual_a_million_linearizable_histories_give_no_false_violation() {
     check_linearizable_histories(1_000_000);
 }
 
@@ -259,6 +260,7 @@ fn a_history_with_one_duplicated_append_is_violated() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn small_histories_with_abandoned_operations_get_the_verdict_of_brute_force() {
     let mut counts = [0; 3];
     for seed in 0..20_000 {
