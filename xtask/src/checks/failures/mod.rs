@@ -36,13 +36,13 @@ impl Failure {
 
 /// The line at which the first finding of a compiler, linter or formatter starts.
 fn first_finding(lines: &[&str]) -> Option<usize> {
-    const MARKS: [&str; 7] = ["error", "Error", "ERROR", "-->", "Diff", "warn", "unformatted"];
+    const MARKS: [&str; 6] = ["error", "Error", "ERROR", "-->", "Diff", "warn"];
     let is_separator = |char: char| char.is_whitespace() || ":[]".contains(char);
     // npm repeats its script after `>`, with options such as `--log-level warn`.
     let is_marked = |line: &&str| !line.starts_with("> ") && line.split(is_separator).any(|word| MARKS.contains(&word));
-    // A compiler's warnings come before its errors, and have `-->` too.
-    let marked =
-        lines.iter().position(|line| line.starts_with("error")).or_else(|| lines.iter().position(is_marked))?;
+    // rustc's warnings come before its errors, and have `-->` too.
+    let of_rustc = lines.iter().position(|line| line.starts_with("error"));
+    let marked = of_rustc.or_else(|| lines.iter().position(is_marked))?;
     // An indented line belongs to the heading above it: ESLint's file name, or Ruff's rule.
     lines[..=marked].iter().rposition(|line| !line.starts_with(' '))
 }
