@@ -3,6 +3,7 @@
 
 use crate::error::Error;
 use crate::programs;
+use crate::release::PUBLISHED;
 use crate::setup::Tools;
 use crate::step::step;
 use crate::toolchain;
@@ -13,13 +14,21 @@ const SEMVER_CHECKS: &str = "cargo-semver-checks";
 /// It has no say in what is shipped, so its version stands here alone.
 const SEMVER_CHECKS_VERSION: &str = "0.51.0";
 
-/// A crate is compiled against the others as they would be published, so these go along. `--allow-dirty`: what is being worked on can be
-/// tried too, as nothing leaves this machine.
-const AS_PACKED: [&str; 7] =
-    ["publish", "--dry-run", "--allow-dirty", "--package", "raft-core", "--package", "raft-sim"];
+/// The only published crate that is compiled for wasm32.
+const WASM_CRATE: &str = "raft-wasm";
+/// The published crates that are used as programs.
+const PROGRAM_CRATES: [&str; 2] = ["raft-node", "raft-cli"];
 
-/// The crates with a stable Rust API. raft-cli and raft-node are used as programs, and raft-wasm from JavaScript.
-const CALLED: [&str; 4] = ["--package", "raft-core", "--package", "raft-sim"];
+/// raft-sim has a stable Rust API too, but consists of re-exports, which cargo-semver-checks does not follow.
+/// The programs in tests/releases/ name each of its public paths instead.
+const CALLED: [&str; 2] = ["--package", "raft-core"];
+
+/// Cargo's arguments that compile the published crates but `left_out`, each against the others as they would be packed.
+fn as_packed(left_out: &[&str]) -> Vec<&'static str> {
+    let packages = PUBLISHED.into_iter().filter(|name| !left_out.contains(name)).flat_map(|name| ["--package", name]);
+    // What is being worked on can be tried too, as nothing leaves this machine.
+    ["publish", "--dry-run", "--allow-dirty"].into_iter().chain(packages).collect()
+}
 
 /// Compiles the crates from what would be published.
 pub(crate) fn compile_as_packed(tools: &Tools) -> Result<(), Error> {
@@ -34,7 +43,7 @@ pub(crate) fn compile_as_packed(tools: &Tools) -> Result<(), Error> {
     }
     step(&format!("Compile the packaged crates with Rust {oldest} (cargo publish --dry-run)"), |step| {
         let mut cargo = Command::new("cargo");
-        cargo.args(AS_PACKED).args(["--package", "raft-node", "--package", "raft-cli"]);
+        cargo.args(as_packed(&[WASM_CRATE]));
         cargo.current_dir(tools.workspace.root());
         if !is_in_use {
             cargo.env("RUSTUP_TOOLCHAIN", &oldest);
@@ -43,7 +52,7 @@ pub(crate) fn compile_as_packed(tools: &Tools) -> Result<(), Error> {
     })?;
     let wasm = tools.wasm()?;
     step("Compile the packaged raft-wasm (cargo publish --dry-run)", |step| {
-        let words = [AS_PACKED.as_slice(), &["--package", "raft-wasm", "--target", toolchain::WASM]].concat();
+        let words = [as_packed(&PROGRAM_CRATES), vec!["--target", toolchain::WASM]].concat();
         step.run(&mut wasm.cargo(&tools.workspace, &words))?.ok().map(drop)
     })
 }

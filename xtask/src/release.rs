@@ -9,6 +9,7 @@ use crate::site::Build;
 use crate::sizes::kilobytes;
 use crate::step::{Step, step};
 use crate::wheel;
+use crate::workspace::simulator_part;
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
 use sha2::{Digest, Sha256, Sha384};
@@ -16,15 +17,25 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// The crates that others can build on, each after those that it needs.
-const PUBLISHED: [&str; 5] = ["raft-core", "raft-node", "raft-sim", "raft-cli", "raft-wasm"];
+pub(crate) const PUBLISHED: [&str; 9] = [
+    "raft-core",
+    "raft-node",
+    "raft-sim-world",
+    "raft-sim-trace",
+    "raft-sim-hosted",
+    "raft-sim-teaching",
+    "raft-sim",
+    "raft-cli",
+    "raft-wasm",
+];
 
 /// The programs of a release, each with its crate.
 const PROGRAMS: [(&str, &str); 2] = [("raft-sim", "raft-cli"), ("raft-node", "raft-node")];
 
 /// What each of them must hold.
-const NEVER_LEFT_OUT: [&str; 3] = ["LICENSE-APACHE", "LICENSE-MIT", "README.md"];
+const LICENSES: [&str; 2] = ["LICENSE-APACHE", "LICENSE-MIT"];
 
-/// Well above the 810 kB of raft-sim's sources and licenses. A larger crate probably contains other files.
+/// Well above the sources and licenses of the largest crate. A larger crate probably contains other files.
 const CRATE_BYTES_MAX: u64 = 1_000_000;
 
 /// Packs the crates as they would be published; returns where they lie.
@@ -37,7 +48,7 @@ pub(crate) fn pack(tools: &Tools, step: &Step) -> Result<Vec<PathBuf>, Error> {
     };
     for name in PUBLISHED {
         let list = step.run(&mut cargo(&["--list", "--package", name]))?.ok()?;
-        if let Some(lacking) = lacking(&list) {
+        if let Some(lacking) = lacking(name, &list) {
             return Err(Error::unfit(
                 format!("the crate {name} would be packed without {lacking}"),
                 "its `include` in Cargo.toml must name it",
@@ -65,8 +76,10 @@ pub(crate) fn pack(tools: &Tools, step: &Step) -> Result<Vec<PathBuf>, Error> {
 }
 
 /// The first file that a crate cannot be without and that is not on its list.
-fn lacking(list: &str) -> Option<&'static str> {
-    NEVER_LEFT_OUT.into_iter().find(|file| !list.lines().any(|line| line == *file))
+fn lacking(name: &str, list: &str) -> Option<&'static str> {
+    // The README of raft-sim describes the crates behind it.
+    let readme = simulator_part(name).is_none().then_some("README.md");
+    LICENSES.into_iter().chain(readme).find(|file| !list.lines().any(|line| line == *file))
 }
 
 /// Fills release/ anew. `since`: the revision that the crates' public parts are compared with.
@@ -248,8 +261,10 @@ mod tests {
 
     #[test]
     fn a_crate_without_a_license_is_not_packed() {
-        assert_eq!(lacking("Cargo.toml\nLICENSE-APACHE\nLICENSE-MIT\nREADME.md\nsrc/lib.rs\n"), None);
-        assert_eq!(lacking("Cargo.toml\nLICENSE-APACHE\nREADME.md\nsrc/LICENSE-MIT\n"), Some("LICENSE-MIT"));
+        assert_eq!(lacking("raft-sim", "Cargo.toml\nLICENSE-APACHE\nLICENSE-MIT\nREADME.md\nsrc/lib.rs\n"), None);
+        assert_eq!(lacking("raft-sim", "LICENSE-APACHE\nREADME.md\nsrc/LICENSE-MIT\n"), Some("LICENSE-MIT"));
+        assert_eq!(lacking("raft-sim", "LICENSE-APACHE\nLICENSE-MIT\n"), Some("README.md"));
+        assert_eq!(lacking("raft-sim-world", "LICENSE-APACHE\nLICENSE-MIT\n"), None);
     }
 
     #[test]
@@ -265,7 +280,8 @@ mod tests {
     #[test]
     fn every_crate_is_either_published_or_says_that_it_is_not() {
         let workspace = Workspace::find().unwrap();
-        for member in list(workspace.root()).unwrap() {
+        let folders = ["", "raft-sim", "tests", "xtask"].map(|folder| list(&workspace.root().join(folder)).unwrap());
+        for member in folders.concat() {
             let Ok(manifest) = std::fs::read_to_string(member.join("Cargo.toml")) else { continue };
             let name = manifest.lines().find_map(|line| line.strip_prefix("name = \"")?.strip_suffix('"')).unwrap();
             let is_kept = manifest.lines().any(|line| line == "publish = false");

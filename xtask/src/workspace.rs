@@ -4,6 +4,11 @@ use crate::error::Error;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
+/// The last word of the name of a crate behind the facade raft-sim: `world` for raft-sim-world.
+pub(crate) fn simulator_part(package: &str) -> Option<&str> {
+    package.strip_prefix("raft-sim-")
+}
+
 pub(crate) struct Workspace {
     root: PathBuf,
     /// Where cargo puts what it builds: asked of cargo, since the environment and configuration can move it.

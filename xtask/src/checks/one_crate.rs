@@ -5,18 +5,18 @@
 
 use crate::error::Error;
 use crate::step::Step;
-use crate::workspace::Workspace;
+use crate::workspace::{Workspace, simulator_part};
 use serde_json::Value;
 use std::path::{MAIN_SEPARATOR, Path, PathBuf};
 use std::process::Command;
 
-/// The start of the names of the crates behind the facade raft-sim.
-const PART_OF_SIMULATOR: &str = "raft-sim-";
+/// It stands for the crates behind it too. Each of those has its integration tests there, in a program named after it.
+const FACADE: &str = "raft-sim";
 
 pub(super) struct OneCrate<'a> {
     root: &'a Path,
     name: &'a str,
-    /// As `cargo metadata` describes them: the crate first, then the crates behind it if it is a facade.
+    /// As `cargo metadata` describes them, with only the selected targets. The named crate is the first.
     packages: Vec<Value>,
 }
 
@@ -25,8 +25,11 @@ impl<'a> OneCrate<'a> {
         let root = workspace.root();
         let metadata = json_lines(&mut cargo(root, &["metadata", "--no-deps", "--format-version=1"]))?;
         let mut packages: Vec<Value> = metadata.iter().flat_map(|all| items(&all["packages"])).cloned().collect();
-        let is_part = |other: &str| name == "raft-sim" && other.starts_with(PART_OF_SIMULATOR);
-        packages.retain(|package| package["name"] == name || is_part(text(&package["name"])));
+        for package in &mut packages {
+            let targets = items(&package["targets"]).filter(|target| is_selected(name, package, target));
+            package["targets"] = targets.cloned().collect();
+        }
+        packages.retain(|package| items(&package["targets"]).next().is_some());
         packages.sort_by_key(|package| package["name"] != name);
         Ok(Self { root, name, packages })
     }
@@ -47,7 +50,8 @@ impl<'a> OneCrate<'a> {
         let mut list = cargo(self.root, &["test", "--no-run", "--message-format=json"]);
         let mut programs = Vec::new();
         for artifact in json_lines(list.args(self.test_targets()))? {
-            let package = self.packages.iter().find(|package| package["id"] == artifact["package_id"]);
+            let is_its_source = |target: &Value| target["src_path"] == artifact["target"]["src_path"];
+            let package = self.packages.iter().find(|package| items(&package["targets"]).any(is_its_source));
             if let Some(package) = package.filter(|_| artifact["profile"]["test"] == true) {
                 let mut program = Command::new(text(&artifact["executable"]));
                 program.current_dir(folder(package)).env("CARGO_MANIFEST_DIR", folder(package));
@@ -60,7 +64,7 @@ impl<'a> OneCrate<'a> {
     /// Cargo compiles the examples in the documentation of all crates, whichever are run. That would delay the result
     /// after an edit, so those of a part of raft-sim are left to `--crate raft-sim`.
     pub(super) fn documentation_tests(&self) -> Option<Command> {
-        if self.name.starts_with(PART_OF_SIMULATOR) || !self.targets().any(|(_, target)| target["doctest"] == true) {
+        if simulator_part(self.name).is_some() || !self.targets().any(|(_, target)| target["doctest"] == true) {
             return None;
         }
         // The name of such a test starts with the path of its file.
@@ -86,6 +90,15 @@ impl<'a> OneCrate<'a> {
         options.sort();
         options.dedup();
         options
+    }
+}
+
+/// Whether `--crate NAME` selects this target of this package.
+fn is_selected(name: &str, package: &Value, target: &Value) -> bool {
+    match text(&package["name"]) {
+        owner if owner == name => true,
+        FACADE => simulator_part(name) == Some(text(&target["name"])),
+        owner => name == FACADE && simulator_part(owner).is_some(),
     }
 }
 
@@ -124,6 +137,16 @@ mod tests {
         let targets = |name| OneCrate::find(&workspace, name).unwrap().test_targets();
         assert_eq!(targets("raft-cli"), ["--bin=raft-sim", "--test=commands"]);
         assert_eq!(targets("raft-core"), ["--lib", "--test=three_threads"]);
+    }
+
+    #[test]
+    fn the_facade_covers_its_parts_and_a_part_has_its_program_in_the_facade() {
+        let workspace = Workspace::find().unwrap();
+        let teaching = OneCrate::find(&workspace, "raft-sim-teaching").unwrap();
+        assert_eq!(teaching.test_targets(), ["--lib", "--test=teaching"]);
+        assert_eq!(teaching.targets().count(), 2);
+        assert!(teaching.documentation_tests().is_none());
+        assert_eq!(OneCrate::find(&workspace, FACADE).unwrap().packages.len(), 5);
     }
 
     #[test]

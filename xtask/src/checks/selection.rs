@@ -33,8 +33,19 @@ pub(crate) struct Selection {
 }
 
 pub(super) const WASM_CRATE: &str = "raft-wasm";
-pub(crate) const CRATES: [&str; 7] =
-    ["raft-core", "raft-node", "raft-sim", "raft-cli", WASM_CRATE, "raft-tests", "xtask"];
+pub(crate) const CRATES: [&str; 11] = [
+    "raft-core",
+    "raft-node",
+    "raft-sim",
+    "raft-sim-world",
+    "raft-sim-trace",
+    "raft-sim-hosted",
+    "raft-sim-teaching",
+    "raft-cli",
+    WASM_CRATE,
+    "raft-tests",
+    "xtask",
+];
 
 /// Each folder in it is a feature of the page, and has its unit tests in `test/`.
 const FEATURE_FOLDERS: &str = "web/src/features";
