@@ -52,6 +52,12 @@ export class Workshop extends Playground {
     await expect(this.tests).toHaveAttribute('data-state', state, TESTED);
   }
 
+  /** Waits until the stage shows a run of the current code. */
+  async runShown(): Promise<void> {
+    await this.settled();
+    await expect(this.headline).toHaveAttribute('aria-busy', 'false', TESTED);
+  }
+
   async openStage(stage: number): Promise<void> {
     await this.host.locator(`[data-stage="${stage}"]`).click();
     await expect(this.host.locator('.workshop-title')).toContainText(`Stage ${stage} `);

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { NOTICE_MS } from '../../../web/src/controller/notice';
 import { withHost } from '../host.mjs';
 import { expect, FRESH, test } from '../page';
 import { linkWith, TESTED, Workshop, written } from '../workshop';
@@ -37,13 +38,13 @@ test('code survives a reload, an upload and a restart', FRESH, async ({ page }) 
 });
 
 test('a notice outlasts the runs that were under way, and ends with the next request', FRESH, async ({ page }) => {
-  // Notices expire after seven seconds, which a busy machine may need for one run. Here they wait for a signal.
-  await page.addInitScript(() => {
+  // On a busy machine, a notice could expire before one run has ended. Here it waits for a signal.
+  await page.addInitScript((noticeMs) => {
     const start = setTimeout;
     const onSignal = (act: () => void) => setInterval(() => 'noticesExpire' in window && act(), 50);
-    const startOrWait = (act: () => void, ms?: number) => (ms === 7_000 ? onSignal(act) : start(act, ms));
+    const startOrWait = (act: () => void, ms?: number) => (ms === noticeMs ? onSignal(act) : start(act, ms));
     Object.assign(window, { setTimeout: startOrWait });
-  });
+  }, NOTICE_MS);
   const workshop = await Workshop.open(page, './#build=2');
   const requests = [
     // The first test passes and a later one fails, so the page asks for a second run by itself.

@@ -5,7 +5,7 @@ import { lineOf, linkWith, LONG, TESTED, Workshop, written } from '../workshop';
 
 /** Later stages repeat the random schedules of the earlier ones, which takes minutes in all. */
 const LAST_STAGE_AWAITED = LONG ? 12 : 4;
-/** tests/workshop/stages.test.mjs has the stages in between. */
+/** tests/workshop/stages-reference.slow.test.mjs has the stages in between. */
 const STAGES = LONG ? Array.from({ length: 12 }, (_, at) => at + 1) : [1, 2, 3, 4, 12];
 test.describe.configure({ timeout: LONG ? 1_200_000 : 600_000 });
 
@@ -40,7 +40,7 @@ test('typing passes stage 1, triggers no shortcut, and a syntax error keeps the 
   const timeAfterPlay = await workshop.call((element) => {
     element.play();
     const { time } = element;
-    element.seek(700);
+    element.pause();
     return time;
   });
   expect(timeAfterPlay, 'playing at the end starts the test again').toBe(0);
@@ -51,16 +51,28 @@ test('typing passes stage 1, triggers no shortcut, and a syntax error keeps the 
       .click();
     await page.keyboard.type(text);
   };
-  // A run of half-typed code can end before the chosen moment, which then moves.
-  const release = await workshop.holdWorkers();
+  // Half-typed code runs between these keys. Such a run can end early, so the moment is chosen afterwards.
   await type(14, 'this.currentTerm += 1;');
   await type(16, 'this.votedFor = this.id;');
   await type(18, 'this.resetElectionTimer();');
-  await type(25, 'this.send(peer, request); // k c / ? o');
+  await workshop.settled();
+  await workshop.expectVerdict('failed');
+  await workshop.call((element) => element.seek(700));
+  const playback = (): Promise<unknown> => workshop.call(({ time, playing }) => ({ time, playing }));
+
+  const release = await workshop.holdWorkers();
+  await type(25, 'this.send(peer, request); //');
   await release();
   await workshop.expectVerdict('passed');
+  // Each key of the comment is followed by its run, which must leave the focus, the caret and the moment.
+  for (const key of ' k c / ? o') {
+    await page.keyboard.type(key);
+    await workshop.runShown();
+    expect(await playback(), `after "${key}"`).toEqual({ time: 700, playing: false });
+  }
+  await expect(workshop.code).toContainText('this.send(peer, request); // k c / ? o');
+  await workshop.expectVerdict('passed');
   const state = await workshop.state();
-  expect([state.time_ms, await workshop.call((element) => element.playing)]).toEqual([700, false]);
   expect(state.servers[0]?.current_term).toBeGreaterThan(1);
   await expect(workshop.host.locator('dialog')).toHaveCount(0);
 

@@ -14,6 +14,7 @@ import { serverNames, timeText, WORDS } from '../i18n/format';
 import { Panicked, type Panic } from '../engine/simulation';
 import { layoutModeFor, type LayoutMode } from '../ui/layout-mode';
 import type { Feature } from './feature';
+import { NOTICE_MS } from './notice';
 import { RunController } from './run-controller';
 
 /** The sheets that are fetched when somebody first wants them. */
@@ -25,8 +26,6 @@ export interface EntryChosen {
   readonly term: number;
   readonly server: number;
 }
-
-const NOTICE_MS = 7_000;
 
 /**
  * The one object through which views, commands and the public API read and change a playground. It adds the selection, notices,
