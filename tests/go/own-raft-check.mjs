@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { BUGS, raftFiles } from './fixture.mjs';
-import { compile, firstFinding, glue, hostOf, kindOf, manifest, openRun, page, seeds } from './own-raft.mjs';
+import { compile, firstFinding, glue, hostOf, kindOf, openRun, page, readManifest, seeds } from './own-raft.mjs';
 import { VARIANTS } from './variants.mjs';
 import { checkBug, checkVariant } from './verdicts.mjs';
 
@@ -29,6 +29,7 @@ async function timed(work) {
 
 const checks = {
   async costs() {
+    const manifest = readManifest();
     console.log(`${manifest.go}: ${(manifest.bytes / 1e6).toFixed(1)} MB to download`);
     const [, first] = await timed(() => compile(raftFiles()));
     const [{ build }, later] = await timed(() => compile(raftFiles()));

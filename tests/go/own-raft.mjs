@@ -1,4 +1,4 @@
-// The page's Go compiler, world and search in Node. Needs the engine and the site's go/.
+// The page's Go compiler, world and search in Node. Needs the engine, and `compile` also the site's go/.
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -14,7 +14,7 @@ import { DIST, PKG } from './support.mjs';
 // By default, Node spends longer on optimizing Go's compiler than on running it.
 setFlagsFromString('--wasm-tiering-budget=100000000');
 
-const MODULES = ['compiler', 'go-program', 'go-run', 'protocol', 'saved-run', 'trial', 'trial-result', '../../../engine/hosted/host', '../problem-text', '../code-lines', '../run-link', '../../../i18n/harm-search-text'];
+const MODULES = ['compiler', 'go-program', 'go-run', 'protocol', 'saved-run', 'sources', 'trial', 'trial-result', '../../../engine/hosted/host', '../problem-text', '../code-lines', '../run-link', '../../../i18n/harm-search-text'];
 
 async function bundle() {
   const folder = mkdtempSync(join(tmpdir(), 'raft-playground-go-'));
@@ -31,15 +31,21 @@ async function bundle() {
 
 export const page = await bundle();
 const read = (name) => readFileSync(join(DIST, 'go', name));
-export const manifest = JSON.parse(read('manifest.json'));
-runInThisContext(String(read(manifest.wasm_exec)));
+export const readManifest = () => JSON.parse(read('manifest.json'));
 export const glue = page.freshGlue(console);
 const { memory } = glue.initSync({ module: readFileSync(join(PKG, 'raft_wasm_hosted_bg.wasm')) });
-let toolchain;
+let siteToolchain;
 
-/** Builds sources and makes the trial run. */
-export async function compile(sources) {
-  toolchain ??= await page.loadToolchain(manifest, async (name) => new Uint8Array(gunzipSync(read(name))).buffer);
+function loadSiteToolchain() {
+  const manifest = readManifest();
+  runInThisContext(String(read(manifest.wasm_exec)));
+  return page.loadToolchain(manifest, async (name) => new Uint8Array(gunzipSync(read(name))).buffer);
+}
+
+/** Builds sources with the site's compiler, and makes the trial run. native-compiler.mjs has a faster way. */
+export const compile = async (sources) => compileWith(await (siteToolchain ??= loadSiteToolchain()), sources);
+
+export async function compileWith(toolchain, sources) {
   const { wasm, ...built } = await page.build(toolchain, sources);
   return tried({ ...built, sources, module: await WebAssembly.compile(wasm) });
 }

@@ -1,12 +1,13 @@
-// One bug from the page's compiler to its marked line, and what needs no compiler. own-raft.slow.test.mjs has the rest.
+// One bug from its source to its marked line, and what needs no compiler. own-raft.slow.test.mjs has the rest.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { editedRaftFiles } from './fixture.mjs';
-import { compile, firstFinding, glue, openRun, page } from './own-raft.mjs';
+import { compileNatively } from './native-compiler.mjs';
+import { firstFinding, glue, openRun, page } from './own-raft.mjs';
 
 test('the line that cleared a vote is marked, with its function', async () => {
   const files = editedRaftFiles([['\trf.state = Follower\n\trf.reset', '\trf.state = Follower\n\trf.votedFor = -1\n\trf.persist()\n\trf.reset']]);
-  const compiled = await compile(files);
+  const compiled = await compileNatively(files);
   const run = await openRun(compiled, firstFinding(compiled, 30).schedule);
   run.dispose();
   const line = files['raft.go'].split('\n').indexOf('\trf.votedFor = -1') + 1;

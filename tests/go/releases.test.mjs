@@ -4,7 +4,8 @@ import { cpSync, existsSync, readFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { replaced } from './fixture.mjs';
-import { compile, glue, migrate, openRun, page, without } from './own-raft.mjs';
+import { compileNatively } from './native-compiler.mjs';
+import { glue, migrate, openRun, page, without } from './own-raft.mjs';
 import { RAFT_SIM, ROOT, folderWith, run } from './support.mjs';
 
 const RELEASES = join(ROOT, 'tests/releases');
@@ -23,7 +24,7 @@ for (const release of releases) {
       const saved = page.checkSavedRun(glue, JSON.parse(read(file)));
       assert.deepEqual(await page.readRunLink(fragment), saved, 'the link and the file are the same run');
 
-      const compiled = await compile({ 'raft.go': raftWith(edits), 'apply_msg.go': read(`${lab}/raft/apply_msg.go`) });
+      const compiled = await compileNatively({ 'raft.go': raftWith(edits), 'apply_msg.go': read(`${lab}/raft/apply_msg.go`) });
       if (reads_by_method) assert.deepEqual([compiled.trial.layout, compiled.trial.doubt], ['method', undefined]);
       const schedule = saved.raft_go_run === 1 ? migrate(compiled, saved, 25) : saved;
       const shown = await openRun(without(compiled, saved.leaves_out ?? []), schedule);

@@ -1,12 +1,13 @@
 // The verdicts that the page must reach on the variants and the planted bugs.
 import assert from 'node:assert/strict';
 import { raftFiles } from './fixture.mjs';
-import { compile, firstFailed, glue, hostOf, kindOf, openRun, page } from './own-raft.mjs';
+import { compileNatively } from './native-compiler.mjs';
+import { firstFailed, glue, hostOf, kindOf, openRun, page } from './own-raft.mjs';
 import { ALL } from './variants.mjs';
 
 /** The trial run reads the variant, and the first failure under these seeds is its `finding`, if it has one. */
 export async function checkVariant({ files, abilities = ALL, finding }, seeds) {
-  const compiled = await compile(files);
+  const compiled = await compileNatively(files);
   const { elects, doubt } = compiled.trial;
   assert.deepEqual({ elects, doubt, abilities: compiled.trial.abilities }, { elects: true, doubt: undefined, abilities });
   const failure = firstFailed(compiled, seeds)?.failure;
@@ -16,7 +17,7 @@ export async function checkVariant({ files, abilities = ALL, finding }, seeds) {
 
 /** One of these seeds shows the bug, and the link of that run shows it again with its cause. */
 export async function checkBug({ name, properties, cause }, seeds, { shortens = false } = {}) {
-  const compiled = await compile(raftFiles({ bug: name }));
+  const compiled = await compileNatively(raftFiles({ bug: name }));
   assert.equal(compiled.trial.doubt, undefined, name);
   const found = firstFailed(compiled, seeds)?.failure;
   assert.ok(found, `${name}: nothing found`);

@@ -5,7 +5,7 @@ import { describe } from './engine.mjs';
 import { SOLUTIONS } from './solutions.mjs';
 import { failureOfSolution, failureOfUnfinished, HARMFUL_MUTANTS, judgeMutant, LAST, UNFINISHED_STAGES } from './verdicts.mjs';
 
-// stages.test.mjs has reference.js.
+// stages-reference.slow.test.mjs has reference.js.
 for (const name of SOLUTIONS.filter((each) => each !== 'reference.js')) {
   test(`${name} passes all stages`, () => {
     const failed = failureOfSolution(name, [1, LAST], { schedules: 3 });

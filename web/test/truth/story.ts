@@ -1,4 +1,4 @@
-/** Compares a story with its run. tests/workshop/sentences.test.mjs passes it the stories of both engines. */
+/** Compares a story with its run. tests/workshop/sentences.slow.test.mjs passes it both engines' stories. */
 
 import type { Harm, StoryStep } from '../../src/engine-data';
 import { stepText } from '../../src/views/story/sentences';

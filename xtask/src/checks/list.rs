@@ -168,7 +168,7 @@ const GO: Check = Check {
     about: "Users' code: Go labs, and the stages of \"Build your own Raft\" (node --test)",
     subject: Subject::Files(USER_CODE_TESTS),
     needs: &[Need::Go],
-    prepare: page::build_site_with_go_and_command,
+    prepare: page::build_site_and_command,
     run: page::user_code,
 };
 
@@ -221,7 +221,7 @@ const BROWSER: Check = Check {
     name: ALONE,
     about: "The page in Chromium (Playwright)",
     subject: Subject::Files(BROWSER_TESTS),
-    needs: &[Need::Chromium, Need::BrowserTestPackages, Need::Go],
+    needs: &[Need::Chromium, Need::BrowserTestPackages],
     prepare: page::build_for_browser,
     run: page::browser,
 };

@@ -26,17 +26,25 @@ pub(super) fn build_site(tools: &Tools, selection: &Selection) -> Result<(), Err
     tools.site(build(selection.tier))
 }
 
-pub(super) fn build_site_with_go_and_command(tools: &Tools, selection: &Selection) -> Result<(), Error> {
-    both(|| tools.site_with_go(build(selection.tier)), || rust_tests::compile_command(tools)).map(drop)
+/// Go's compiler takes minutes to build for the site, so the first tier compiles its labs with the native one.
+fn build_site_of_tier(tools: &Tools, tier: Tier) -> Result<(), Error> {
+    match build(tier) {
+        Build::Quick => tools.site(Build::Quick),
+        shipped => tools.site_with_go(shipped),
+    }
+}
+
+pub(super) fn build_site_and_command(tools: &Tools, selection: &Selection) -> Result<(), Error> {
+    both(|| build_site_of_tier(tools, selection.tier), || rust_tests::compile_command(tools)).map(drop)
 }
 
 /// Compiles the command only if a selected test runs it, since that is slow after an edit to raft-sim.
 pub(super) fn build_for_browser(tools: &Tools, selection: &Selection) -> Result<(), Error> {
     let runs_command = |spec: &PathBuf| std::fs::read_to_string(spec).is_ok_and(|text| text.contains(COMMAND_IMPORT));
     if files(tools, selection, &BROWSER_TESTS)?.iter().any(runs_command) {
-        build_site_with_go_and_command(tools, selection)
+        build_site_and_command(tools, selection)
     } else {
-        tools.site_with_go(build(selection.tier))
+        build_site_of_tier(tools, selection.tier)
     }
 }
 

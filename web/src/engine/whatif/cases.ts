@@ -1,4 +1,4 @@
-/** The listed changes of the base Raft. tests/workshop/whatif.test.mjs replays each story on both Rafts. */
+/** The listed changes of the base Raft. tests/workshop/whatif-stories.slow.test.mjs replays their stories. */
 
 import stored from './cases.json';
 import type { Edit, Quorums, Story } from './types';

@@ -29,10 +29,13 @@ export interface Manifest {
   readonly bytes: number;
 }
 
+/** Runs the compiler or the linker on these files. Rejects with a `BuildError` if the tool reports errors. */
+export type Tool = (files: MemoryFiles, argv: readonly string[]) => Promise<void>;
+
 export interface Toolchain {
   readonly manifest: Manifest;
-  readonly compile: WebAssembly.Module;
-  readonly link: WebAssembly.Module;
+  readonly compile: Tool;
+  readonly link: Tool;
   readonly packages: Map<string, Uint8Array<ArrayBuffer>>;
 }
 
@@ -43,7 +46,10 @@ export async function loadToolchain(
   manifest: Manifest,
   read: (name: string) => Promise<ArrayBuffer>,
 ): Promise<Toolchain> {
-  const tool = async (name: string): Promise<WebAssembly.Module> => WebAssembly.compile(await read(name));
+  const tool = async (name: string): Promise<Tool> => {
+    const module = await WebAssembly.compile(await read(name));
+    return (files, argv) => runTool(module, files, argv);
+  };
   const [compile, link, pack] = await Promise.all([
     tool(manifest.compile),
     tool(manifest.link),
@@ -159,7 +165,7 @@ async function compileAndLink(
           .join(''),
     );
     const paths = Object.keys(texts).map((name) => `/src/${name}`);
-    await runTool(compile, files, [
+    await compile(files, [
       'compile',
       '-o',
       `/pkg/${path}`,
@@ -174,7 +180,7 @@ async function compileAndLink(
       ...paths,
     ]);
   }
-  await runTool(link, files, [
+  await link(files, [
     'link',
     '-o',
     '/raft.wasm',

@@ -50,7 +50,7 @@ test('the stored stories of changes are true, and end where their loss shows', (
 
 test('the endings of stored stories are true, and are caught if the two runs are swapped', () => {
   const pairs = checked.flatMap((off, at) => (at % 2 === 0 ? { off, on: checked[at + 1] } : []));
-  // A change without harm ends with the engine's verdict, which whatif.test.mjs checks.
+  // A change without harm ends with the engine's verdict, which whatif-stories.slow.test.mjs checks.
   const stories = pairs.filter(({ off }) => off.harm || off.name.endsWith('(off)'));
   assertNone(stories.flatMap(truth.falseEndings));
   const swapped = stories.map(({ off, on }) => ({ off: { ...off, facts: on.facts }, on: { ...on, facts: off.facts } }));
