@@ -4,4 +4,4 @@ import { join, resolve } from 'node:path';
 import { buildManual } from './manual/pages.mjs';
 import { web } from './settings.mjs';
 
-buildManual(resolve(process.argv[2] ?? join(web, '../dist/manual')));
+await buildManual(resolve(process.argv[2] ?? join(web, '../dist/manual')));

@@ -1,7 +1,6 @@
 // Writes the manual: a page for each chapter, the list of contents, and the files that the chapters link to.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
-import { runInNewContext } from 'node:vm';
 import { documentPage } from '../documents.mjs';
 import { manualChapters, repository } from './chapters.mjs';
 import { CONTENTS_ADDRESS, linkBetween, rewriteLinks } from './links.mjs';
@@ -79,10 +78,12 @@ function movedPage(from, to) {
   return manualPage(from, 'Moved', `<main><h1>This page has moved</h1><p>Open ${link}.</p></main>`);
 }
 
-/** A first preview has no figures yet. @param {string} site @returns {Render | undefined} */
-function renderOf(site) {
-  const script = join(site, 'raft-figure.render.iife.js');
-  return existsSync(script) ? runInNewContext(`${readFileSync(script, 'utf8')}\n;RaftFigure.render`) : undefined;
+/** A folder outside a site has no figures. @param {string} site @returns {Promise<Render | undefined>} */
+async function renderOf(site) {
+  const script = join(site, 'raft-figure.render.js');
+  if (!existsSync(script)) return undefined;
+  // By its path, Node.js would not take the file for a module.
+  return (await import(`data:text/javascript;base64,${readFileSync(script, 'base64')}`)).render;
 }
 
 /** A block with `src` needs a file that only its reader has. @param {Chapter} chapter @param {Render} render @returns {string[]} */
@@ -95,7 +96,7 @@ function wrongBlocks({ source, tokens }, render) {
  * Throws for wrong blocks and for links to missing files, but only after it has written every page.
  * @param {string} folder Directly below the site, whose styles and scripts the pages use.
  */
-export function buildManual(folder) {
+export async function buildManual(folder) {
   /** @param {string} address @param {string | Buffer} content */
   function write(address, content) {
     const path = join(folder, posix.relative('manual', address));
@@ -105,7 +106,7 @@ export function buildManual(folder) {
 
   const chapters = manualChapters();
   const { copies, mistakes } = rewriteLinks(chapters);
-  const render = renderOf(dirname(folder));
+  const render = await renderOf(dirname(folder));
   if (render) mistakes.push(...chapters.flatMap((chapter) => wrongBlocks(chapter, render)));
   for (const { from, to } of MOVES.filter(({ anchor }) => !anchor)) write(from, movedPage(from, to));
   for (const [at, { address }] of chapters.entries()) write(address, chapterPage(chapters, at, render));

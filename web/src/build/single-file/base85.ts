@@ -8,14 +8,16 @@ const FIRST_DIGIT = 40;
 
 /** As in Ascii85, a last group of n bytes has n + 1 characters. */
 export function encodeBase85(bytes: Uint8Array): string {
-  let text = '';
+  const digits = new Uint8Array(Math.ceil(bytes.length / 4) * 5);
   for (let at = 0; at < bytes.length; at += 4) {
     let group = 0;
     for (let byte = 0; byte < 4; byte += 1) group = group * 256 + (bytes[at + byte] ?? 0);
-    for (let power = 4; power >= 0; power -= 1)
-      text += String.fromCharCode(FIRST_DIGIT + (Math.floor(group / BASE ** power) % BASE));
+    for (let digit = 4; digit >= 0; digit -= 1) {
+      digits[(at / 4) * 5 + digit] = FIRST_DIGIT + (group % BASE);
+      group = Math.floor(group / BASE);
+    }
   }
-  return text.slice(0, Math.ceil((bytes.length * 5) / 4)).replaceAll('<', '~');
+  return new TextDecoder().decode(digits.subarray(0, Math.ceil((bytes.length * 5) / 4))).replaceAll('<', '~');
 }
 
 export function decodeBase85(text: string): Uint8Array<ArrayBuffer> {
