@@ -193,7 +193,7 @@ mod tests {
     fn each_listed_start_matches_a_test_file() {
         for start in FEATURES.iter().flat_map(|(_, starts)| starts.iter()) {
             let files = [UNIT_TESTS, USER_CODE_TESTS, BROWSER_TESTS]
-                .map(|suite| selected(Tier::First, Scope::All, &suite))
+                .map(|suite| [Tier::First, Tier::Slow].map(|tier| selected(tier, Scope::All, &suite)).concat())
                 .concat();
             assert!(files.iter().any(|file| file_name(file).starts_with(start)), "{start}");
         }
