@@ -30,7 +30,9 @@ async function figure(html) {
 }
 
 const partOf = (host, name) => host.shadowRoot.querySelector(`[part~="${name}"]`);
-const shows = (host, name, text) => until(`${text} in the part ${name}`, () => partOf(host, name).textContent.includes(text));
+/** Several elements can have the same part. */
+const textsOf = (host, name) => [...host.shadowRoot.querySelectorAll(`[part~="${name}"]`)].map((part) => part.textContent);
+const shows = (host, name, text) => until(`${text} in the part ${name}`, () => textsOf(host, name).join().includes(text));
 
 await window.reduceMotion();
 
