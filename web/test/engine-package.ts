@@ -11,13 +11,25 @@ export const PKG = resolve(process.env['RAFT_TEST_PKG'] || 'pkg');
 
 type ModuleName = 'raft_wasm' | `raft_wasm_${'explore' | 'figure' | 'hosted' | 'lesson' | 'trace'}`;
 
-let instances = 0;
+/** What the test files of one process have in common. Each has its own copy of this module. */
+interface Shared {
+  instances: number;
+  readonly modules: Map<ModuleName, WebAssembly.Module>;
+}
+
+const KEY = Symbol.for('raft-playground.test-engine');
+const shared = ((globalThis as { [KEY]?: Shared })[KEY] ??= { instances: 0, modules: new Map() });
+
+function compiled(name: ModuleName): WebAssembly.Module {
+  const module = shared.modules.get(name) ?? new WebAssembly.Module(readFileSync(join(PKG, `${name}_bg.wasm`)));
+  shared.modules.set(name, module);
+  return module;
+}
 
 /** Returns a new instance with its own memory. */
 export async function instantiate<T extends AnyGlue>(name: ModuleName): Promise<Omit<Instance, 'glue'> & { glue: T }> {
   // The bindings hold one instance, and Node.js evaluates them once per URL.
-  const url = `${pathToFileURL(join(PKG, `${name}.js`)).href}?instance=${(instances += 1)}`;
+  const url = `${pathToFileURL(join(PKG, `${name}.js`)).href}?instance=${(shared.instances += 1)}`;
   const glue = (await import(url)) as T;
-  const module = new WebAssembly.Module(readFileSync(join(PKG, `${name}_bg.wasm`)));
-  return { glue, memory: glue.initSync({ module }).memory, said: [] };
+  return { glue, memory: glue.initSync({ module: compiled(name) }).memory, said: [] };
 }

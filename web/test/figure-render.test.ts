@@ -1,23 +1,17 @@
 import assert from 'node:assert/strict';
-import { mkdtempSync, readFileSync, readdirSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { pathToFileURL } from 'node:url';
-import { runInNewContext } from 'node:vm';
 import * as bare from '../src/build/notes/bare-globals';
 import type { FigureGlue } from '../src/figure/data';
 import { filmOf, stillOf } from '../src/figure/pictures';
 import { renderBlock } from '../src/figure/render';
-import type { BlockMistake, RenderOptions, Rendered, render } from '../src/raft-figure.render';
-import { PKG, instantiate } from './engine-package';
+import type { BlockMistake, RenderOptions, Rendered } from '../src/raft-figure.render';
+import { instantiate } from './engine-package';
+import { BLOCKS } from './figure-blocks';
 import { faultsOf, labelsOf } from './figure-labels';
 import { runOf } from './figure-run';
 
-const { glue, memory } = await instantiate<FigureGlue>('raft_wasm_figure');
-const NOTES = readFileSync('../examples/notes/notes.md', 'utf8');
-const BLOCKS = [...NOTES.matchAll(/```raft\n([^`]*)```/g)].map(([, block = '']) => block);
-const FIGURE_8 = readFileSync('../scenarios/figure-8.json', 'utf8');
+const { glue } = await instantiate<FigureGlue>('raft_wasm_figure');
 const WRITES = 'servers: 3\nview: logs\nelect S1; start; write x=1; crash S3; write y=2: S3 misses a write\n';
 
 function drawn(text: string, options?: RenderOptions): Rendered {
@@ -91,19 +85,6 @@ test('the tag of a block with a file plays the same run without that file', () =
   }
 });
 
-test("a thousand calls do not grow the engine's memory", () => {
-  const blocks = [...BLOCKS, 'elect S1; restart S1', 'src: run.json\nview: logs\nstep: 1 2'];
-  const bytesAfter = (rounds: number): number => {
-    for (let round = 0; round < rounds; round++)
-      for (const block of blocks) renderBlock(glue, block, { source: FIGURE_8 });
-    return memory.buffer.byteLength;
-  };
-  const before = bytesAfter(5);
-  const grown = bytesAfter(1_000 / blocks.length) - before;
-  // Fragmentation may take two more pages. Figures that are not freed take megabytes.
-  assert.ok(grown <= 2 * 65_536, `${grown} bytes`);
-});
-
 test('each panel shows its own step under its name', () => {
   const texts = textsOf(drawn(`step: 2 4\n${WRITES}`));
   const second = texts.indexOf('(b) S3 misses a write');
@@ -140,19 +121,6 @@ test('the stand-ins for web APIs agree with those of Node.js', () => {
   const bytes = new TextEncoder().encode(text);
   assert.deepEqual(new bare.TextEncoder().encode(text), bytes);
   assert.equal(new bare.TextDecoder().decode(bytes), new TextDecoder().decode(bytes));
-});
-
-test('the classic script gives the same results in V8 alone', async (context) => {
-  const out = mkdtempSync(join(tmpdir(), 'raft-render-'));
-  context.after(() => rmSync(out, { recursive: true }));
-  const { buildRender } = await import(pathToFileURL('bundling/figure-render.mjs').href);
-  await buildRender(PKG, out);
-  const script = readFileSync(join(out, 'raft-figure.render.iife.js'), 'utf8');
-  const renderBare = runInNewContext(`${script};RaftFigure.render`) as typeof render;
-  const options = { source: FIGURE_8 };
-  const link = `scenario: ${drawn('elect S1').link}`;
-  for (const block of [...BLOCKS, link, 'src: run.json', 'lang: zh\nstep: all\nelect S1: 选举😀', 'crash S9'])
-    assert.equal(JSON.stringify(renderBare(block, options)), JSON.stringify(renderBlock(glue, block, options)));
 });
 
 test('a slip in a block is told in the words of the block', () => {

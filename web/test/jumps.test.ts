@@ -44,3 +44,17 @@ test('an action at the start of the run cannot be undone, and undo says so', asy
   page.ui.dispatch({ kind: 'crash', server: 1 });
   assert.match(await page.press('u'), /at the start of the run/);
 });
+
+test('Next commit and Next election say so when no majority can communicate', async (t) => {
+  // A jump also gives up after 400 ms of real time.
+  t.mock.method(performance, 'now', () => 0);
+  const page = new Headless();
+  page.elect();
+  page.advance(200);
+  page.ui.dispatch({ kind: 'partition', groups: [[1, 2], [3, 4], [5]] });
+  page.ui.propose('x=1');
+  assert.equal(await page.press('m'), 'Nothing can be committed: no 3 servers can reach each other.');
+  assert.equal(await page.press('e'), 'No leader can be elected: no 3 servers can reach each other.');
+  page.ui.dispatch({ kind: 'heal' });
+  assert.match(await page.press('m'), /commits/);
+});

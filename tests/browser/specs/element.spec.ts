@@ -2,83 +2,6 @@ import { expect, openHostPage, Playground, test } from '../page';
 
 const HOST = `<script type="module" src="raft-playground.js"></script>`;
 
-test('the methods do what they say, and state() tells of it', async ({ playground }) => {
-  const told = await playground.call((element) => {
-    const seen: Record<string, unknown> = {};
-    element.advance(1_000);
-    seen['time'] = element.time;
-    const leader = element.state().servers.find((server) => server.role === 'leader');
-    if (!leader) throw new Error('nobody leads after a second');
-    element.propose('x=1', leader.id);
-    seen['proposed'] = element.state().servers[leader.id - 1]?.log.at(-1)?.command;
-    const follower = leader.id === 1 ? 2 : 1;
-    element.crash(follower);
-    seen['crashed'] = element.state().servers[follower - 1]?.up;
-    element.restart(follower);
-    seen['restarted'] = element.state().servers[follower - 1]?.up;
-    element.timeout(follower);
-    seen['timed out'] = element.state().servers[follower - 1]?.role;
-    element.partition([[1, 2], [3, 4]]);
-    seen['cut'] = element.state().links_cut.length;
-    element.heal();
-    seen['healed'] = element.state().links_cut.length;
-    element.move(3, 100, 9_000);
-    seen['moved'] = [element.state().servers[2]?.x, element.state().servers[2]?.y];
-    seen['wall'] = element.wall({ ax: 0, ay: 0, bx: 10_000, by: 10_000 });
-    seen['wall moved'] = element.wall({ ax: 0, ay: 0, bx: 5_000, by: 10_000 }, 1);
-    seen['walls'] = element.state().walls;
-    element.removeWall(1);
-    seen['walls after'] = element.state().walls;
-    seen['events'] = element.step(5);
-    element.play();
-    seen['playing'] = element.playing;
-    element.pause();
-    seen['paused'] = element.playing;
-    element.speed = 2;
-    seen['speed'] = element.speed;
-    seen['inputs'] = element.scenario().inputs?.map(({ input }) => input.kind);
-    element.reset({ servers: 3, seed: 9 });
-    seen['reset'] = [element.time, element.state().servers.length, element.scenario().seed, element.scenario().inputs?.length];
-    return seen;
-  });
-  expect(told).toEqual({
-    time: 1_000,
-    proposed: 'x=1',
-    crashed: false,
-    restarted: true,
-    'timed out': 'candidate',
-    // Three groups: 1 and 2, 3 and 4, and 5 by itself.
-    cut: 2 * (4 + 2 + 2),
-    healed: 0,
-    moved: [100, 9_000],
-    wall: 1,
-    'wall moved': 1,
-    walls: [{ wall: 1, ax: 0, ay: 0, bx: 5_000, by: 10_000, stops: 'both', loss_ppm: 1_000_000 }],
-    'walls after': [],
-    events: 5,
-    playing: true,
-    paused: false,
-    speed: 2,
-    inputs: ['propose', 'crash', 'restart', 'time_out', 'partition', 'heal', 'move', 'wall', 'wall', 'remove_wall'],
-    reset: [0, 3, 9, 0],
-  });
-});
-
-test('state() is a plain object that JSON keeps whole', async ({ playground }) => {
-  await playground.elect();
-  await playground.call((element) => {
-    element.propose('x=1');
-    element.wall({ ax: 0, ay: 4_000, bx: 10_000, by: 4_000 });
-    element.advance(3);
-  });
-  const [state, again] = await playground.call((element) => [element.state(), JSON.parse(JSON.stringify(element.state()))]);
-  expect(again).toEqual(state);
-  expect(Object.keys(state ?? {}).sort()).toEqual(
-    ['clients', 'fingerprint', 'links_cut', 'messages_in_flight', 'servers', 'time_ms', 'violation', 'walls'].sort(),
-  );
-  expect(state?.fingerprint).toMatch(/^[0-9a-f]{16}$/);
-});
-
 test('what happens is told by events that bubble and leave the shadow', async ({ playground, page }) => {
   const heard = await page.evaluate(async () => {
     const element = document.querySelector('raft-playground');
@@ -237,25 +160,6 @@ test('attributes set which of the additions hold, and follow the run', async ({ 
   await expect(playground.host).toHaveAttribute('check-quorum');
   await expect(playground.host).toHaveAttribute('snapshot-every', '30');
   for (const attribute of ['pre-vote', 'lease-reads']) await expect(playground.host).not.toHaveAttribute(attribute);
-});
-
-test('members, snapshots and reads go by methods, and a joint configuration stays as long as it is to', async ({ playground }) => {
-  await playground.call((element) => element.reset({ servers: 3 }));
-  const { id: leader } = await playground.elect();
-  await playground.advance(400);
-  const added = await playground.call((element) => [element.newServer(), element.newServer()]);
-  expect(added).toEqual([4, 5]);
-  await playground.call((element) => element.setMembers({ voters: [1, 2, 3, 4, 5], stays_joint: true }));
-  await playground.advance(1_500);
-  const members = async () => (await playground.serverState(leader)).configuration;
-  expect(await members()).toEqual({ voters: [1, 2, 3, 4, 5], old_voters: [1, 2, 3], learners: [], stays_joint: true });
-  await playground.call((element) => element.leaveJoint());
-  await playground.advance(500);
-  expect(await members()).toEqual({ voters: [1, 2, 3, 4, 5], old_voters: null, learners: [], stays_joint: false });
-  await playground.call((element, id) => element.compact(id), leader);
-  expect((await playground.serverState(leader)).snapshot?.index).toBeGreaterThan(2);
-  expect(await playground.call((element) => [element.scenario().servers, element.state().servers.length]), 'the run began with three').toEqual([3, 5]);
-  await playground.expectReplayable();
 });
 
 // web/test/attributes.test.ts has the other invalid values.

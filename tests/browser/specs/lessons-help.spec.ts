@@ -1,4 +1,4 @@
-/** What a lesson says after a mistake, and how it ends. web/src/features/lessons/test/lesson-mistakes.test.ts covers all steps. */
+/** What a lesson says after a mistake, and how it ends. web/src/features/lessons/test/lesson-mistakes.slow.test.ts has all steps. */
 import type { Page } from '@playwright/test';
 import { axeViolations } from '../axe';
 import { byTouch } from '../input-devices';

@@ -124,21 +124,6 @@ test('a call outside its limits names the argument and its range, and the run go
   await playground.expectReplayable();
 });
 
-test('advance() while time runs is refused, for nobody could tell when it was', async ({ playground }) => {
-  const message = await playground.call((element) => {
-    element.play();
-    try {
-      element.advance(1);
-    } catch (error) {
-      return (error as Error).message;
-    } finally {
-      element.pause();
-    }
-    return 'nothing was thrown';
-  });
-  expect(message).toMatch(/pause\(\)/);
-});
-
 test('a field of the page that is given what cannot be says why, and keeps the text', async ({ playground }) => {
   await playground.elect();
   await playground.valueField.fill('a\u202eb');

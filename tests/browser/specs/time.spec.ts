@@ -72,22 +72,6 @@ test('Next election and Next commit stop at the moment they name', async ({ play
   await playground.expectReplayable();
 });
 
-test('Next commit and Next election say so when no majority can communicate', async ({ playground }) => {
-  await playground.elect();
-  await playground.call((element) => {
-    element.advance(200);
-    element.partition([[1, 2], [3, 4], [5]]);
-    element.propose('x=1');
-  });
-  await playground.press('m');
-  await expect(playground.notice).toHaveText('Nothing can be committed: no 3 servers can reach each other.');
-  await playground.press('e');
-  await expect(playground.notice).toHaveText('No leader can be elected: no 3 servers can reach each other.');
-  await playground.call((element) => element.heal());
-  await playground.press('m');
-  await expect(playground.notice).toContainText('commits');
-});
-
 test('the speed goes from 1/1000 to 100, by keys and by its slider', async ({ playground }) => {
   const slider = playground.host.locator('.speed input');
   const text = playground.host.locator('.speed-text');
