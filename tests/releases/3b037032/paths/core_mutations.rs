@@ -1,0 +1,5 @@
+//! The public paths that raft-core adds with `mutations`.
+
+types! {
+    raft_core::Options: fields [broken];
+}

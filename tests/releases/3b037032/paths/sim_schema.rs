@@ -1,0 +1,5 @@
+//! The public paths that raft-sim adds with `schema`.
+
+types! {
+    raft_sim::Scenario: members [schema];
+}
