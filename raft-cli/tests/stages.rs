@@ -39,6 +39,7 @@ fn json_of(finished: &Finished) -> Value {
 }
 
 #[test]
+#[ignore = "slow"]
 fn raft_core_passes_all_stages_through_the_general_protocol() {
     let finished = test("--stage 12 --seed 1 --schedules 1", &[&example("program")]);
     assert_eq!(finished.code, Some(0), "{finished:?}");
@@ -66,6 +67,7 @@ fn the_skeletons_fail_stage_1() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_pass_has_its_notes() {
     let refusal = "    def onRequestVote(";
     let resets = format!(
@@ -90,6 +92,7 @@ fn the_readme_of_a_skeleton_has_every_task_and_situation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_exception_has_its_line_and_the_printed_text() {
     let source = reference_with("self.votes.add(sender)", "print('vote\\x1b', sender); self.votes.push(sender)");
     let line = 1 + source.lines().position(|line| line.contains("push")).unwrap();
@@ -105,6 +108,7 @@ fn line_of(source: &str, text: &str) -> usize {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_false_answer_is_the_cause_of_the_commit_that_counts_it_and_that_has_its_calls() {
     let source = reference_with("self.log.append(entry)", "pass");
     let finished = test_class("false-answer", "--stage 5 --schedules 1", Some(&source));
@@ -116,6 +120,7 @@ fn a_false_answer_is_the_cause_of_the_commit_that_counts_it_and_that_has_its_cal
 }
 
 #[test]
+#[ignore = "slow"]
 fn an_entry_that_is_applied_too_early_names_the_next_one() {
     let source = reference_with("self.apply(self.lastApplied,", "self.apply(self.lastApplied - 1,");
     let finished = test_class("off-by-one", "--stage 5 --schedules 1", Some(&source));
@@ -123,6 +128,7 @@ fn an_entry_that_is_applied_too_early_names_the_next_one() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_long_stall_is_written_in_seconds_and_names_a_missing_method() {
     let source = reference_with("def onRequestVoteReply", "def onRequestVoteResponse");
     let finished = test_class("seconds", "--stage 2", Some(&source));
@@ -133,6 +139,7 @@ fn a_long_stall_is_written_in_seconds_and_names_a_missing_method() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_grade_has_a_fresh_seed_that_repeats_it() {
     let source = reference_with("self.votedFor in (None, sender)", "True");
     let grade = |options: &str| json_of(&test_class("grade", &format!("--stage 3 --json {options}"), Some(&source)));
@@ -182,6 +189,7 @@ mod slow {
     use super::*;
 
     #[test]
+    #[ignore = "slow"]
     fn a_failure_has_its_story_in_sentences() {
         let source = reference_with("if kept else", "if False else");
         let finished = test_class("story", "--stage 11 --schedules 1", Some(&source));

@@ -55,7 +55,7 @@ pub(super) const LEFT_TO_STATIC_CHECKS: &str = "formatting, linters, types, pack
 pub(super) fn checks(tier: Tier) -> &'static [Check] {
     match tier {
         // The cheap ones come first, so that their faults show first.
-        Tier::Static => &[FMT, TYPES, CRATES, LINT, NO_STD, CLIPPY_WASM, CLIPPY],
+        Tier::Static => &[FMT, TYPES, CRATES, LINT, NO_STD, FEATURES, CLIPPY_WASM, CLIPPY],
         // The long ones come early, so that the short ones fill the gaps. `go` has work to do until the site is built.
         Tier::First => &[NATIVE, QUICK_SITE, GO, WASM, WEB, LAYOUT, BROWSER],
         // Checks that wait for the site come last. The others use the core that its last steps leave idle.
@@ -117,6 +117,15 @@ const NO_STD: Check = Check {
     run: rust::no_std,
 };
 
+const FEATURES: Check = Check {
+    name: "features",
+    about: "Each feature alone has its released paths (cargo check)",
+    subject: Subject::Project,
+    needs: &[],
+    prepare: nothing,
+    run: rust::features,
+};
+
 const CLIPPY_WASM: Check = Check {
     name: "clippy-wasm",
     about: "No warning in raft-wasm, compiled for wasm32 (clippy)",
@@ -144,7 +153,7 @@ const NATIVE: Check = Check {
     run: rust_tests::native,
 };
 
-const SLOW_NATIVE: Check = Check { about: "Long tests of the crates (cargo test -- --ignored slow::)", ..NATIVE };
+const SLOW_NATIVE: Check = Check { about: "Long tests of the crates (cargo test -- --ignored)", ..NATIVE };
 
 const QUICK_SITE: Check = Check {
     name: "quick-site",

@@ -16,6 +16,9 @@ const NOT_INCREMENTAL: [(&str, &str); 1] = [("CARGO_INCREMENTAL", "0")];
 /// Workspaces with their own lock files, which keep other Raft libraries out of the product's.
 const OUTSIDE_MANIFESTS: [&str; 2] = ["tests/bench/Cargo.toml", "examples/raft-rs/Cargo.toml"];
 
+/// The features of raft-sim, each alone. `cargo test` compiles the released paths with all features of all crates.
+const RELEASED_FEATURES: [&str; 9] = ["", "harm", "solve", "lesson", "figure", "trace", "hosted", "cluster", "schema"];
+
 const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
 
 pub(super) fn cargo(tools: &Tools, words: &[&str]) -> Command {
@@ -56,6 +59,14 @@ pub(super) fn no_std(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdic
         1 => Ok(Verdict::Holds),
         _ => Err(Error::unfit(format!("raft-core has dependencies:\n{tree}"), "without features it must have none")),
     }
+}
+
+pub(super) fn features(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
+    for features in RELEASED_FEATURES {
+        let words = ["check", "--package=raft-released-paths", "--no-default-features", "--features", features];
+        holds(step, &mut cargo(tools, &words))?;
+    }
+    Ok(Verdict::Holds)
 }
 
 pub(super) fn outside(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {

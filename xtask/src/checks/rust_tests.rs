@@ -17,8 +17,11 @@ use std::process::Command;
 /// The only Rust tests that read the page's sources.
 const LAYOUT_TESTS: [&str; 2] = ["layout::", "typescript::"];
 
-/// The slow tier's tests are ignored, and in modules named `slow`. Other ignored tests are run manually.
-const SLOW_TESTS: [&str; 2] = ["--ignored", "slow::"];
+/// The slow tier's tests are ignored. So are manual runs, whose names start with `manual_`.
+const SLOW_TESTS: [&str; 3] = ["--ignored", "--skip", "manual_"];
+
+/// The package of the tests whose libraries take long to compile. It is no default member.
+const WITH_HEAVY_LIBRARIES: &str = "--package=raft-tests-slow";
 
 /// A test program's options that print each test's time. They are unstable, so it needs `RUSTC_BOOTSTRAP`.
 const REPORT_TIME: [&str; 2] = ["-Zunstable-options", "--report-time"];
@@ -70,6 +73,9 @@ pub(super) fn native(tools: &Tools, selection: &Selection, step: &Step) -> Resul
         command.args(test_options(selection));
     }
     commands.extend(documentation.filter(|_| selection.tier != Tier::Slow));
+    if selection.tier == Tier::Slow && selection.scope == Scope::All {
+        commands.push(cargo(tools, &["test", WITH_HEAVY_LIBRARIES]));
+    }
     tested(step, commands, Runner::Cargo)
 }
 

@@ -29,7 +29,9 @@ impl Viewers {
         let bytes: Vec<u8> = relay.take_chunks().into_iter().flat_map(|chunk| chunk.bytes).collect();
         for line in serde_json::Deserializer::from_slice(&bytes).into_iter::<Value>().map(Result::unwrap) {
             if let Some(lines) = line["start"]["lines"].as_array() {
-                let mut recorder = Recorder::new(Options { mode: Mode::Growing, ..Options::default() });
+                let mut options = Options::default();
+                options.mode = Mode::Growing;
+                let mut recorder = Recorder::new(options);
                 lines.iter().try_for_each(|line| push(&mut recorder, line))?;
                 self.recorders.truncate(3);
                 self.recorders.push_front(recorder);
