@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { afterEach } from 'node:test';
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import type { RenderedElement } from '../src/ui/rendered-element';
+import type { LitElement } from 'lit';
 import { actionForKey } from '../src/commands/actions';
 import type { Feature } from '../src/controller/feature';
 import { UiController } from '../src/controller/ui-controller';
@@ -65,7 +65,7 @@ export class Headless {
     features: readonly Feature[] = [],
   ) {
     this.host = new Host(new Map(Object.entries(attributes)));
-    const ui = (this.ui = new UiController(this.host as unknown as RenderedElement, features));
+    const ui = (this.ui = new UiController(this.host as unknown as LitElement, features));
     opened.push(ui);
     ui.stage = blindStage();
     const start = scenarioFromAttributes(ui.element);

@@ -1,4 +1,4 @@
-import type { RenderedElement } from '../ui/rendered-element';
+import type { LitElement } from 'lit';
 import { keyToRead, microseconds, proposal, wholeNumber } from '../engine/argument-checks';
 import { Bookmarks } from '../engine/bookmarks';
 import { LIMITS } from '../engine/frame-layout';
@@ -73,7 +73,7 @@ export abstract class RunController {
   private readonly listeners: UiListeners[] = [];
 
   constructor(
-    readonly element: RenderedElement,
+    readonly element: LitElement,
     readonly features: readonly Feature[],
   ) {}
 

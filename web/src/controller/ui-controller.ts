@@ -1,4 +1,4 @@
-import type { RenderedElement } from '../ui/rendered-element';
+import type { LitElement } from 'lit';
 import type { Point } from '../engine-data';
 import type { Refusal } from '../engine/refusal';
 import type { Bookmark, Moment } from '../engine/bookmarks';
@@ -62,7 +62,7 @@ export class UiController extends RunController implements StageHost {
   typedAhead = '';
   private noticeTimer: ReturnType<typeof setTimeout> | undefined;
 
-  constructor(element: RenderedElement, features: readonly Feature[]) {
+  constructor(element: LitElement, features: readonly Feature[]) {
     super(element, features);
     this.subscribe({ runReplaced: () => this.forget(this.serverCount) });
   }

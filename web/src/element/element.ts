@@ -19,7 +19,6 @@ import { spokenLanguage, whenSpoken } from '../i18n/languages';
 import { handleClick, handleKey } from '../commands/input-handlers';
 import { ElementLanguage } from './language';
 import { RenderLoop } from './render-loop';
-import { adopt } from '../ui/adopt-styles';
 import { whenIdle } from '../ui/when-idle';
 import { SessionListener } from './session-listener';
 
@@ -29,6 +28,7 @@ const UNCAUGHT = ['error', 'unhandledrejection'] as const;
 /** `<raft-playground>`: see raft-playground.d.ts. */
 export class RaftPlaygroundElement extends PublicApi {
   declare readonly: boolean;
+  static override styles = STYLES;
 
   readonly ready: Promise<void>;
   declare private resolveReady: () => void;
@@ -83,8 +83,8 @@ export class RaftPlaygroundElement extends PublicApi {
     }
   }
 
-  static get observedAttributes(): string[] {
-    return ['theme', 'lang', 'speed', 'loading', 'controls', 'captions', 'poster', 'autoplay', 'servers', 'seed', ...SETTINGS];
+  static override get observedAttributes(): string[] {
+    return [...super.observedAttributes, 'theme', 'lang', 'speed', 'loading', 'controls', 'captions', 'poster', 'autoplay', 'servers', 'seed', ...SETTINGS];
   }
 
   /** The spoken language, also where the element inherits it and has no attribute. */
@@ -104,7 +104,6 @@ export class RaftPlaygroundElement extends PublicApi {
     }
     if (!this.ui.disposed) this.language.detect();
     super.connectedCallback();
-    adopt(this.renderRoot, STYLES);
     if (this.ui.disposed) return;
     this.unsubscribeLanguage = whenSpoken(this.language.onChange);
     // The start fails and reports why. Keys stay with the browser.
@@ -122,7 +121,8 @@ export class RaftPlaygroundElement extends PublicApi {
     else if (!this.asked) this.near.observe(this);
   }
 
-  disconnectedCallback(): void {
+  override disconnectedCallback(): void {
+    super.disconnectedCallback();
     this.connection?.abort();
     this.near.disconnect();
     this.sizes.disconnect();
@@ -130,7 +130,8 @@ export class RaftPlaygroundElement extends PublicApi {
     this.renderLoop.disconnect();
   }
 
-  attributeChangedCallback(name: string, old: string | null, value: string | null): void {
+  override attributeChangedCallback(name: string, old: string | null, value: string | null): void {
+    super.attributeChangedCallback(name, old, value);
     if (old === value) return;
     if (name === 'theme') this.renderLoop.recolour();
     // While it is being set up it is asked what it says.
@@ -166,7 +167,7 @@ export class RaftPlaygroundElement extends PublicApi {
   /** Nothing is shown before the texts of its language are there, nor, at first, what would be moved by what comes late. */
   protected override scheduleUpdate(): void | Promise<unknown> {
     const first = this.hasUpdated ? undefined : this.shell.first();
-    return this.language.loading || first ? Promise.all([this.language.loading, first]).then(() => this.performUpdate()) : this.performUpdate();
+    return this.language.loading || first ? Promise.all([this.language.loading, first]).then(() => super.scheduleUpdate()) : super.scheduleUpdate();
   }
 
   protected override updated(): void {

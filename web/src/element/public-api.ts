@@ -1,6 +1,6 @@
 /** What raft-playground.d.ts promises to the page around: methods that look at what they are handed before anything is done. */
 
-import { RenderedElement } from '../ui/rendered-element';
+import { LitElement } from 'lit';
 import { anotherServer, branchName, groupsOf, jumpKind, membersOf, microseconds, wholeNumber } from '../engine/argument-checks';
 import { UiController } from '../controller/ui-controller';
 import { STAGE_EXTENT } from '../engine/frame-layout';
@@ -17,7 +17,7 @@ type Api = Omit<RaftPlayground, keyof HTMLElement | keyof Reflected>;
 const ADVANCE_MS_MAX = 3_600_000;
 const STEPS_MAX = 10_000;
 
-export abstract class PublicApi extends RenderedElement implements Omit<Api, 'ready' | 'dispose'> {
+export abstract class PublicApi extends LitElement implements Omit<Api, 'ready' | 'dispose'> {
   readonly ui: UiController = new UiController(this, FEATURES);
 
   protected abstract playbackAttributes(): Promise<PlaybackAttributes>;

@@ -1,3 +1,4 @@
+import { unsafeCSS } from 'lit';
 import base from '../styles/base.css';
 import calm from '../styles/calm.css';
 import frame from '../styles/frame.css';
@@ -11,4 +12,4 @@ import { FONT, MONO, ON_TERM, TERM_COLOURS } from '../ui/theme';
 /** The tokens of theme.ts that all themes share. The render loop adds those of the element's theme. */
 const tokens = `:host{--font:${FONT};--mono:${MONO};--term-tint:${TINT * 100}%;--no-op:'${NO_OP}';--on-term:${ON_TERM};${TERM_COLOURS.map((colour, at) => `--term-${at + 1}:${colour};`).join('')}}`;
 
-export const STYLES = [tokens, base, frame, sceneBar, side, sheets, sizes, calm].join('');
+export const STYLES = unsafeCSS([tokens, base, frame, sceneBar, side, sheets, sizes, calm].join(''));
