@@ -8,7 +8,7 @@ pub(crate) mod recorded;
 use raft_core::{
     Command, Configuration, EntryId, Flow, Index, Payload, Progress, Role, RoleName, Server, ServerId, Term, Time,
 };
-use raft_sim::{ClientOperation, Linearizability, Node, Operation, SortedMap, Stops, Violation, Wall, World};
+use raft_sim::{ClientOperation, Linearizability, Node, Operation, SortedMap, Stops, Violation, ViolationKind, Wall, World};
 use serde::Serialize;
 
 use crate::frame::{has_ended, log, votes_of};
@@ -203,6 +203,8 @@ struct ViolationView {
     time_ms: f64,
     /// A description in English, in the wording of the first release.
     text: String,
+    /// The same as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. Later versions can add kinds.
+    details: Option<ViolationKind>,
     servers: Vec<ServerId>,
     indexes: Vec<Index>,
     terms: Vec<Term>,
@@ -301,6 +303,7 @@ impl ViolationView {
             section: violation.section.to_string(),
             time_ms: milliseconds(violation.at),
             text: violation.text.clone(),
+            details: violation.kind(),
             servers: violation.servers.clone(),
             indexes: violation.indexes.clone(),
             terms: violation.terms.clone(),

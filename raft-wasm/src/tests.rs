@@ -414,6 +414,9 @@ fn a_broken_rule_stops_the_run_with_its_evidence() {
     assert_eq!(text(&get(&violation, "property")), "Election Safety");
     assert_eq!(number(&violation, "servers.length"), 2.0);
     assert_eq!(number(&violation, "terms.0"), 1.0);
+    let [first, second] = ["servers.0", "servers.1"].map(|path| number(&violation, path));
+    let details = format!(r#"{{"kind":"two_leaders","first":{first},"second":{second},"term":1}}"#);
+    assert_eq!(text(&get(&violation, "details")), details);
     let stopped = playground.time_us();
     playground.advance(1_000_000.0, 1e6).unwrap();
     assert_eq!(playground.time_us(), stopped, "a violated run goes no further");

@@ -1,7 +1,7 @@
 //! The stages of "Build your own Raft" for a class that runs in an interpreter. Results cross as JSON texts.
 
 use raft_sim::hosted::{
-    Cluster, Guest, Handlers, Mark, Outcome, ProgramError, Replayer, STAGES, Schedule, Stage, Test, Workshop,
+    Cluster, Guest, Handlers, Mark, Outcome, ProgramError, Replayer, STAGES, Schedule, Stage, Symptom, Test, Workshop,
 };
 use serde::Serialize;
 use serde_json::{Value, json};
@@ -44,7 +44,7 @@ struct TestRun<'a> {
     schedule: &'a Schedule,
     /// The measured election timeout.
     timeout_us: u64,
-    /// Its cause also has a `text` in English.
+    /// Its cause also has a `text` in English, and its violation also has `details`.
     failure: Value,
     /// For a failure: its cause, if one is known, and then the failure.
     marks: Vec<Mark>,
@@ -132,6 +132,9 @@ impl WorkshopTests {
         let mut described = json!(failure);
         if let Some(cause) = failure.as_ref().and_then(|failure| failure.cause) {
             described["cause"]["text"] = cause.to_string().into();
+        }
+        if let Some(Symptom::Violation { violation }) = failure.as_ref().map(|failure| &failure.symptom) {
+            described["symptom"]["violation"]["details"] = json!(violation.kind());
         }
         let marks = marks.unwrap_or_default();
         Ok(text(&TestRun {

@@ -149,6 +149,8 @@ const PUBLIC_FIELDS: &[(&str, &str)] = &[
     ("ServerView.flow", "Record<string, 'probe' | 'replicate' | 'snapshot'> | null"),
     ("ServerView.store", "Record<string, string>"),
     ("CutView.by", "'hand' | 'wall'"),
+    // The released type lacks this field, so a user's own `Violation` may too.
+    ("ViolationView.details", "?{ kind: string; [field: string]: string | number } | null"),
 ];
 
 const SHARED_FIELDS: &[(&str, &str)] = &[

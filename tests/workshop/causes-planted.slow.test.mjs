@@ -20,6 +20,11 @@ for (const name of ['reference.js', 'reference.py']) {
   });
 }
 
+test('a violation has its kind as data, for the page’s sentence', () => {
+  const { details, servers, indexes } = failureOfMutant('matchIndex from the current log').failure.symptom.violation;
+  assert.deepEqual([details.kind, details.leader, details.index], ['committed_without_quorum', servers[0], indexes[0]]);
+});
+
 test('a reply’s unknown field is named', () => {
   const { marks } = failureOf(2, ['voteGranted: true', 'votegranted: true']);
   assert.deepEqual(marks[0].clue, { kind: 'unknown_field', found: 'votegranted', expected: 'voteGranted' });

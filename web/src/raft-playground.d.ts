@@ -895,6 +895,8 @@ export interface Violation {
   time_ms: number;
   /** A description in English, in the wording of the first release. */
   text: string;
+  /** The same as data, such as `{ kind: 'two_leaders', first: 1, second: 3, term: 2 }`. Later versions can add kinds. */
+  details?: { kind: string; [field: string]: string | number } | null;
   servers: number[];
   indexes: number[];
   terms: number[];

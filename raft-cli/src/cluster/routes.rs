@@ -97,6 +97,9 @@ async fn status(State(cluster): State<Arc<Cluster>>) -> Response {
         property: violation.property,
         text: violation.sentence(),
         us: violation.at,
+        details: violation.kind(),
+        servers: violation.servers.clone(),
+        operations: violation.operations.clone(),
     };
     let status = cluster.with(|state| {
         let server = |(id, server): (u32, &Server)| ServerStatus {

@@ -1,8 +1,8 @@
 //! The answer to `GET /cluster/status`.
 
-use raft_core::Time;
-use raft_sim::Property;
+use raft_core::{ServerId, Time};
 use raft_sim::hosted::LinkSetting;
+use raft_sim::{ClientOperation, Property, ViolationKind};
 use serde::Serialize;
 
 /// The cluster's settings, processes and findings.
@@ -25,6 +25,10 @@ pub(super) struct ReportedViolation {
     pub(super) property: Property,
     pub(super) text: String,
     pub(super) us: Time,
+    /// With `servers` and `operations`, this lets the page write the sentence in its own language.
+    pub(super) details: Option<ViolationKind>,
+    pub(super) servers: Vec<ServerId>,
+    pub(super) operations: Vec<ClientOperation>,
 }
 
 /// The process of one server.

@@ -118,7 +118,7 @@ export type TestRun = {
   readonly schedule: Schedule;
   /** The measured election timeout. */
   readonly timeout_us: number;
-  /** Its cause also has a `text` in English. */
+  /** Its cause also has a `text` in English, and its violation also has `details`. */
   readonly failure: Failure | null;
   /** For a failure: its cause, if one is known, and then the failure. */
   readonly marks: readonly Mark[];

@@ -1,6 +1,6 @@
 /** The help for a failed test, in the order in which it is revealed: the failure, its cause, the rule, the paper's step. */
 
-import type { DepartureKind, Pattern, Property, Stall } from '../../engine-data';
+import type { DepartureKind, Pattern, Property, Stall, ViolationKind } from '../../engine-data';
 import type { Failure, StallFacts, Symptom } from '../../engine/hosted/types';
 import {
   type CodeProblem,
@@ -191,15 +191,18 @@ function explainStall({ stall, pattern }: StallFacts): Explained {
   return { headline: HOSTED.stall.what(stall), detail: pattern ? HOSTED.stall.pattern(pattern) : '', line: null };
 }
 
-function explainViolation({ violation }: Extract<Symptom, { kind: 'violation' }>): Explained {
+/** The result of a test adds `details` to its violation: see `TestRun`. */
+type TestViolation = Extract<Symptom, { kind: 'violation' }>['violation'] & { readonly details?: ViolationKind | null };
+
+function explainViolation(violation: TestViolation): Explained {
   const [name, says] = PROPERTIES.list[violation.property];
-  const reported = { text: violation.text, servers: [...violation.servers], operations: [...violation.operations] };
+  const reported = { ...violation, servers: [...violation.servers], operations: [...violation.operations] };
   return { headline: violationText(reported), detail: HINTS.violates(name) + WORDS.sign.gap + says, line: null };
 }
 
 function explain(symptom: Symptom): Explained {
   if (symptom.kind === 'error') return explainError(symptom);
-  return symptom.kind === 'stall' ? explainStall(symptom) : explainViolation(symptom);
+  return symptom.kind === 'stall' ? explainStall(symptom) : explainViolation(symptom.violation);
 }
 
 function candidatesOf(symptom: Symptom, test: Test): Candidates {

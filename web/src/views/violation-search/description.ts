@@ -9,7 +9,7 @@ import { HUNT } from '../../i18n/en/violation-search';
 /** One sentence, without a full stop. */
 export function sentenceText(sentence: CounterexampleSentence): string {
   if (sentence.kind !== 'violated') return COUNTEREXAMPLE[sentence.kind](sentence as never);
-  const evidence = violationText(sentence, sentence.details);
+  const evidence = violationText(sentence);
   return HUNT.story.violated(propertyName(sentence.property), evidence.replace(/[.。]$/, ''));
 }
 

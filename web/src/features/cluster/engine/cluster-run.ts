@@ -247,9 +247,19 @@ function outsideWindow(violation: RecordedViolation): RecordedViolation {
   return { ...violation, moment: null, cause: violation.cause ? { ...violation.cause, moment: null } : null };
 }
 
-function recorded({ property, text, us }: ReportedViolation): RecordedViolation {
-  const evidence = { servers: [], indexes: [], terms: [], operations: [], doubt: null, cause: null, risk: null };
+function recorded({ property, text, us, details, servers, operations }: ReportedViolation): RecordedViolation {
+  const evidence = { details, servers: [...servers], indexes: [], terms: [], operations: [...operations] };
+  const explanation = { doubt: null, cause: null, risk: null };
   const place = { event: 0, moment: null, source: { file: 0, line: 0 } };
   const [name] = inEnglish(PROPERTIES).list[property];
-  return { id: property, property: name, section: '', text, time_ms: us / 1_000, ...evidence, ...place };
+  return {
+    id: property,
+    property: name,
+    section: '',
+    text,
+    time_ms: us / 1_000,
+    ...evidence,
+    ...explanation,
+    ...place,
+  };
 }

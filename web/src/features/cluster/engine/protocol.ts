@@ -1,8 +1,9 @@
 /** The data that `raft-sim cluster` and the page exchange. See docs/internals/cluster.md. */
 
-import type { LinkSetting, Property } from '../../../engine-data';
+import type { LinkSetting, Property, ViolationKind } from '../../../engine-data';
 import type { Line } from '../../../engine/hosted/types';
 import type { Input } from '../../../engine/types';
+import type { ClientOperation } from '../../../raft-playground';
 
 export const SLOWDOWN_MAX = 1_000;
 
@@ -63,4 +64,8 @@ export type ReportedViolation = {
   readonly property: Property;
   readonly text: string;
   readonly us: number;
+  /** With `servers` and `operations`, this lets the page write the sentence in its own language. */
+  readonly details: ViolationKind | null;
+  readonly servers: readonly number[];
+  readonly operations: readonly ClientOperation[];
 };

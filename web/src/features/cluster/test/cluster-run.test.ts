@@ -143,7 +143,13 @@ test('a violation stays reported when its window is gone, and so does one that o
   page.hear(stream.event(2, 'term', { term: 1 }), stream.event(2, 'leader', { term: 1 }));
   assert.ok(run.violations()[0]?.moment);
   for (let count = 0; count < 6; count += 1) page.hear(...page.segment());
-  run.status = { ...STATUS, violations: [{ property: 'log_matching', text: 'Two logs differ.', us: stream.us }] };
+  const details = { kind: 'logs_differ', first: 1, second: 2, term: 1, index: 3 } as const;
+  const evidence = { text: 'Two logs differ.', details, servers: [1, 2], operations: [] };
+  run.status = { ...STATUS, violations: [{ property: 'log_matching', us: stream.us, ...evidence }] };
+  assert.deepEqual(
+    run.violations().map((violation) => violation.details?.kind),
+    ['two_leaders', 'logs_differ'],
+  );
   assert.deepEqual(
     run.violations().map(({ id, moment }) => [id, moment]),
     [
