@@ -6,10 +6,11 @@ use raft_sim::explore::{
 };
 use raft_sim::format::value::FieldError;
 use serde::Serialize;
-use serde_wasm_bindgen::Serializer;
 use wasm_bindgen::prelude::*;
 
 use crate::read::tree;
+use crate::small_result::small_result;
+use crate::time_slice::TimeSlice;
 use crate::{range_error, refusal, small_number, type_error, whole_number};
 
 /// A search for a violation, step by step and in any order ([`raft_sim::explore`]).
@@ -83,7 +84,7 @@ impl Explorer {
             steps: found.actions.len() as u32,
         });
         let (strategy, runs, actions, states) = (epoch.strategy.name(), epoch.runs, epoch.actions, epoch.states);
-        let view = told(&EpochView { number, strategy, runs, actions, states, found: found.collect() });
+        let view = small_result(&EpochView { number, strategy, runs, actions, states, found: found.collect() });
         self.latest = Some(epoch);
         view
     }
@@ -146,15 +147,23 @@ impl Everything {
         Ok(Self { pieces: IncrementalSearch::new(bounds).map_err(range_error)? })
     }
 
-    /// Goes on by at most so many chunks of 256 states, and no further than to the end of a level; says how far it came.
+    /// Expands at most `chunks` chunks of 256 states, and returns the progress. It stops early at the end of a level, and
+    /// after the first chunk that ends `max_ms` or more into the call.
     ///
     /// # Errors
-    /// `RangeError` unless it is a whole number from 0 to 2^53 - 1.
-    pub fn go_on(&mut self, chunks: f64) -> Result<JsValue, JsValue> {
-        self.pieces.advance(small_number(chunks, "chunks")?);
+    /// `RangeError` unless `chunks` is a whole number from 0 to 2^53 - 1.
+    pub fn go_on(&mut self, chunks: f64, max_ms: Option<f64>) -> Result<JsValue, JsValue> {
+        let slice = TimeSlice::start(max_ms.unwrap_or(f64::INFINITY));
+        for _ in 0..small_number(chunks, "chunks")? {
+            self.pieces.advance(1);
+            let (expanded_in_level, _) = self.pieces.tally().beyond;
+            if expanded_in_level == 0 || self.pieces.ended().is_some() || !slice.has_time_left() {
+                break;
+            }
+        }
         let Tally { depth, beyond, all, unique, bytes } = self.pieces.tally();
         let property = self.pieces.violation().and_then(|found| found.property).map(raft_sim::Property::name);
-        told(&CameView { depth, all, unique, beyond, bytes, ended: self.pieces.ended(), property })
+        small_result(&CameView { depth, all, unique, beyond, bytes, ended: self.pieces.ended(), property })
     }
 
     /// What it has found that violates a property, to be played; null when there is nothing, or it cannot be given times.
@@ -171,7 +180,7 @@ fn story(shrunk: &Shrunk) -> Result<JsValue, JsValue> {
     let Some((story, description)) = shrunk.described_counterexample().map_err(range_error)? else {
         return Ok(JsValue::NULL);
     };
-    told(&StoryView {
+    small_result(&StoryView {
         property: story.property.map(raft_sim::Property::name),
         bytes: story.scenario.to_bytes().map_err(range_error)?,
         title: story.scenario.title.unwrap_or_default(),
@@ -209,11 +218,5 @@ fn request_error<E: Into<JsValue>>(error: &FieldError, new_error: fn(&str) -> E)
     } else {
         RequestRefusal::Invalid { field, found, expected }
     };
-    refusal(new_error(&error.to_string()).into(), told(&details))
-}
-
-/// As JavaScript has it: objects for records, null for nothing.
-pub(crate) fn told(what: &impl Serialize) -> Result<JsValue, JsValue> {
-    let serializer = Serializer::new().serialize_maps_as_objects(true).serialize_missing_as_null(true);
-    what.serialize(&serializer).map_err(Into::into)
+    refusal(new_error(&error.to_string()).into(), small_result(&details))
 }

@@ -8,7 +8,8 @@ use raft_sim::{Scenario, scenes};
 use wasm_bindgen::prelude::*;
 
 use crate::read::tree;
-use crate::{range_error, refusal, to_js, whole_number};
+use crate::small_result::small_result;
+use crate::{range_error, refusal, whole_number};
 
 /// The runs of one tag.
 #[wasm_bindgen]
@@ -47,7 +48,7 @@ impl Figure {
     /// `TypeError` whose `refusal` is the [`Mistake`].
     pub fn block(text: &str) -> Result<JsValue, JsValue> {
         let block = Block::parse(text).map_err(|mistake| thrown(&mistake))?;
-        to_js(&block.attributes.into_iter().map(|(name, value)| vec![name, value]).collect::<Vec<_>>())
+        small_result(&block.attributes.into_iter().map(|(name, value)| vec![name, value]).collect::<Vec<_>>())
     }
 
     /// The line of a block, from 1, for the `attribute` and the `line` of a mistake.
@@ -73,7 +74,7 @@ impl Figure {
     /// # Errors
     /// None for a valid figure.
     pub fn outline(&self) -> Result<JsValue, JsValue> {
-        to_js(self.0.outline())
+        small_result(self.0.outline())
     }
 
     /// What to draw.
@@ -81,7 +82,7 @@ impl Figure {
     /// # Errors
     /// None for a valid figure.
     pub fn moment(&self) -> Result<JsValue, JsValue> {
-        to_js(&self.0.moment())
+        small_result(&self.0.moment())
     }
 
     /// The bytes of a link to one of the runs; none for a run that the Playground cannot open.
@@ -145,5 +146,5 @@ impl Figure {
 }
 
 fn thrown(mistake: &Mistake) -> JsValue {
-    refusal(TypeError::new(mistake.attribute).into(), to_js(mistake))
+    refusal(TypeError::new(mistake.attribute).into(), small_result(mistake))
 }

@@ -1,7 +1,7 @@
 //! Fills the records that the page reads in every frame. The vectors are kept and reused: once they have grown, a frame
 //! allocates nothing.
 
-#[cfg(feature = "trace")]
+#[cfg(any(test, feature = "trace"))]
 pub(crate) mod recorded;
 
 use raft_core::{

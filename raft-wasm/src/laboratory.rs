@@ -3,7 +3,8 @@
 use raft_sim::lesson::laboratory::{Summary, TimeoutRange};
 use wasm_bindgen::prelude::*;
 
-use crate::{range_error, small_number, to_js};
+use crate::small_result::small_result;
+use crate::{range_error, small_number};
 
 /// The laboratory's experiment with one range of election timeouts. A downtime of 0 means that no leader was elected.
 #[wasm_bindgen]
@@ -39,7 +40,7 @@ impl TimeoutExperiment {
     /// # Errors
     /// None for a valid range.
     pub fn scenario(&self, seed: u32) -> Result<JsValue, JsValue> {
-        to_js(&self.0.scenario(seed))
+        small_result(&self.0.scenario(seed))
     }
 
     /// The statistics of results of [`downtime_us`](Self::downtime_us).
@@ -47,6 +48,6 @@ impl TimeoutExperiment {
     /// # Errors
     /// None that the times can cause.
     pub fn summary(downtimes_us: &[u32]) -> Result<JsValue, JsValue> {
-        to_js(&Summary::of(downtimes_us.iter().map(|&us| (us > 0).then_some(us))))
+        small_result(&Summary::of(downtimes_us.iter().map(|&us| (us > 0).then_some(us))))
     }
 }

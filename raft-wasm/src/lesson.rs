@@ -8,7 +8,8 @@ use raft_sim::{Moment, Scenario, TimedInput};
 use wasm_bindgen::prelude::*;
 
 use crate::read::tree;
-use crate::{range_error, refusal, small_number, to_js, type_error, whole_number};
+use crate::small_result::small_result;
+use crate::{range_error, refusal, small_number, type_error, whole_number};
 
 /// A checked lesson. Its faults throw a `TypeError` whose `refusal` is `{kind: "lesson", line, found, expected}`.
 #[wasm_bindgen]
@@ -18,7 +19,7 @@ pub struct Lesson(lesson::Lesson);
 impl Lesson {
     /// The names of the files to fetch from the lesson's folder.
     pub fn scene_files(text: &str) -> Result<JsValue, JsValue> {
-        to_js(&lesson::scene_files(text).map_err(refuse)?)
+        small_result(&lesson::scene_files(text).map_err(refuse)?)
     }
 
     /// The text of a new lesson, from a run with bookmarks that ends at `end_us`.
@@ -41,12 +42,12 @@ impl Lesson {
     pub fn outline(&self, translation: Option<String>) -> Result<JsValue, JsValue> {
         let definition = self.0.definition();
         let outline = translation.map_or_else(|| Ok(definition.outline()), |text| definition.translated(&text));
-        to_js(&outline.map_err(|mut errors| refuse(errors.swap_remove(0)))?)
+        small_result(&outline.map_err(|mut errors| refuse(errors.swap_remove(0)))?)
     }
 
     /// The indexes of the steps that a text such as `3 5` selects.
     pub fn select(&self, steps: &str) -> Result<JsValue, JsValue> {
-        to_js(&self.0.select(steps).map_err(refuse)?)
+        small_result(&self.0.select(steps).map_err(refuse)?)
     }
 
     /// Eight hexadecimal digits that depend on everything that is judged.
@@ -57,30 +58,30 @@ impl Lesson {
 
     /// The runs and solutions of a step.
     pub fn plan(&self, step: f64) -> Result<JsValue, JsValue> {
-        to_js(self.0.plan(index(step)?).map_err(refuse)?)
+        small_result(self.0.plan(index(step)?).map_err(refuse)?)
     }
 
     /// The whole scene of a step.
     pub fn scene(&self, step: f64) -> Result<JsValue, JsValue> {
-        to_js(self.0.scene(index(step)?).map_err(refuse)?)
+        small_result(self.0.scene(index(step)?).map_err(refuse)?)
     }
 
     /// Judges the learner's run, with the timed inputs that were refused in it.
     pub fn judge(&self, step: f64, scenario: &JsValue, refused: &JsValue, now_us: f64) -> Result<JsValue, JsValue> {
         let refused = read_inputs(refused)?;
         let verdict = self.0.judge(index(step)?, &read_scenario(scenario)?, &refused, whole_number(now_us, "now_us")?);
-        to_js(&verdict.map_err(refuse)?)
+        small_result(&verdict.map_err(refuse)?)
     }
 
     /// Help for a task that the learner's inputs have not solved.
     pub fn advise(&self, step: f64, inputs: &JsValue, now_us: f64, events: f64) -> Result<JsValue, JsValue> {
         let now = Moment { time_us: whole_number(now_us, "now_us")?, events: small_number(events, "events")? };
-        to_js(&self.0.advise(index(step)?, &read_inputs(inputs)?, now).map_err(refuse)?)
+        small_result(&self.0.advise(index(step)?, &read_inputs(inputs)?, now).map_err(refuse)?)
     }
 
     /// The part of a laboratory step's goal that a range fails, or null.
     pub fn advise_on_range(&self, step: f64, min_ms: f64, max_ms: f64) -> Result<JsValue, JsValue> {
-        to_js(&self.0.advise_on_range(index(step)?, read_range(min_ms, max_ms)?).map_err(refuse)?)
+        small_result(&self.0.advise_on_range(index(step)?, read_range(min_ms, max_ms)?).map_err(refuse)?)
     }
 
     /// Whether `run`, which began as `before`, has met a part of the challenge.
@@ -92,7 +93,7 @@ impl Lesson {
     /// Judges the learner's picks.
     pub fn pick(&self, step: f64, picks: &JsValue) -> Result<JsValue, JsValue> {
         let picks = tree(picks).and_then(Point::read_picks).map_err(type_error)?;
-        to_js(&self.0.pick(index(step)?, &picks).map_err(refuse)?)
+        small_result(&self.0.pick(index(step)?, &picks).map_err(refuse)?)
     }
 
     /// Whether a range of timeouts meets the goal of a laboratory step.
@@ -124,5 +125,5 @@ fn read_range(min_ms: f64, max_ms: f64) -> Result<TimeoutRange, JsValue> {
 }
 
 fn refuse(error: LessonError) -> JsValue {
-    refusal(TypeError::new(&error.to_string()).into(), to_js(&error))
+    refusal(TypeError::new(&error.to_string()).into(), small_result(&error))
 }

@@ -6,43 +6,51 @@
 //!
 //! `--cfg without_playground` leaves out [`Playground`], for a module that needs only the classes of a feature.
 //! `--cfg only_hosted` leaves out what hosted runs do not need of the feature `trace`: the simulator and the readers of files.
+//!
+//! Tests compile the classes of all features, so that a plain `wasm-pack test` covers them.
 #![cfg_attr(without_playground, allow(dead_code, unused_imports))]
 
-#[cfg(all(feature = "trace", not(only_hosted)))]
+#[cfg(all(any(test, feature = "trace"), not(only_hosted)))]
 mod evaluate;
-#[cfg(feature = "explore")]
+#[cfg(any(test, feature = "explore"))]
 mod explore;
-#[cfg(feature = "figure")]
+#[cfg(any(test, feature = "figure"))]
 mod figure;
 mod frame;
-#[cfg(feature = "hosted")]
+#[cfg(any(test, feature = "hosted"))]
 mod hosted;
-#[cfg(feature = "lesson")]
+#[cfg(any(test, feature = "lesson"))]
 mod laboratory;
-#[cfg(feature = "lesson")]
+#[cfg(any(test, feature = "lesson"))]
 mod lesson;
 #[cfg(not(without_playground))]
 mod partition;
 mod read;
-#[cfg(feature = "trace")]
+#[cfg(any(test, feature = "trace"))]
 mod recording;
 mod records;
-#[cfg(feature = "explore")]
+#[cfg(any(test, feature = "explore", feature = "figure", feature = "lesson", feature = "trace"))]
+mod small_result;
+#[cfg(any(test, feature = "explore"))]
 mod solve;
 mod state;
 #[cfg(test)]
 mod tests;
-#[cfg(all(test, feature = "explore"))]
+#[cfg(test)]
 mod tests_explore;
 #[cfg(test)]
 mod tests_settings;
-#[cfg(all(feature = "trace", not(only_hosted)))]
+#[cfg(test)]
+mod tests_small_results;
+#[cfg(any(test, feature = "explore", feature = "hosted"))]
+mod time_slice;
+#[cfg(all(any(test, feature = "trace"), not(only_hosted)))]
 mod trace;
-#[cfg(all(feature = "trace", not(only_hosted)))]
+#[cfg(all(any(test, feature = "trace"), not(only_hosted)))]
 mod unpacker;
-#[cfg(feature = "hosted")]
+#[cfg(any(test, feature = "hosted"))]
 mod whatif;
-#[cfg(feature = "hosted")]
+#[cfg(any(test, feature = "hosted"))]
 mod workshop;
 mod write;
 

@@ -14,6 +14,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::frame::recorded::{RecordedFrame, push_entries};
 use crate::read::tree;
+use crate::small_result::small_result;
 use crate::state::{findings, recorded as state};
 use crate::{
     CELLS_MAX, flag, mark_named, range_error, refusal, small_number, subject_named, to_js, type_error, whole_number,
@@ -78,7 +79,7 @@ impl Recording {
 
     /// The table of leaderships of an ordinary log; null for other input. A place's `position` is the number of its event.
     pub fn leaderships(&self) -> Result<JsValue, JsValue> {
-        to_js(&self.recorder.leadership_table())
+        small_result(&self.recorder.leadership_table())
     }
 
     /// A duration in the units of that table.
@@ -90,22 +91,22 @@ impl Recording {
     /// The first violation of each property in the whole trace.
     pub fn violations(&self) -> Result<JsValue, JsValue> {
         let view = |found| findings::RecordedViolationView::of(found, self.view());
-        to_js(&Vec::from_iter(self.view().violations().iter().map(view)))
+        small_result(&Vec::from_iter(self.view().violations().iter().map(view)))
     }
 
     /// The harm that the whole trace shows, or null.
     pub fn harm(&self) -> Result<JsValue, JsValue> {
-        written(ValueTree::of(&self.recorder.harm()))
+        small_result(&self.recorder.harm())
     }
 
     /// The verdict on each property in the whole trace.
     pub fn verdicts(&self) -> Result<JsValue, JsValue> {
-        to_js(&Vec::from_iter(self.recorder.verdicts().iter().map(findings::VerdictView::of)))
+        small_result(&Vec::from_iter(self.recorder.verdicts().iter().map(findings::VerdictView::of)))
     }
 
     /// The file and line of an event; null outside the viewable stretch.
     pub fn source(&self, event: f64) -> Result<JsValue, JsValue> {
-        to_js(&self.view().source(small_number(event, "event")?))
+        small_result(&self.view().source(small_number(event, "event")?))
     }
 
     /// The first viewable event of a line, or else of the nearest earlier line; 0 if there is none.
@@ -283,13 +284,13 @@ impl Recording {
     }
 }
 
-#[cfg(feature = "hosted")]
+#[cfg(any(test, feature = "hosted"))]
 #[wasm_bindgen]
 impl Recording {
     /// The step after which a follower cannot accept requests, like the `cause` of a violation; null without one.
     pub fn cause_of_refusals(&self, follower: u32) -> Result<JsValue, JsValue> {
         let cause = self.view().cause_of_refusals(raft_core::ServerId(follower));
-        to_js(&cause.map(|cause| findings::CauseView::of(&cause, self.view())))
+        small_result(&cause.map(|cause| findings::CauseView::of(&cause, self.view())))
     }
 
     /// Sets the walls, links, positions, pauses and clocks of all later frames.
@@ -337,5 +338,5 @@ fn or_null(value: Option<ValueTree>) -> Result<JsValue, JsValue> {
 }
 
 pub(crate) fn load_error(error: LoadError) -> JsValue {
-    refusal(RangeError::new(&error.to_string()).into(), to_js(&error))
+    refusal(RangeError::new(&error.to_string()).into(), small_result(&error))
 }

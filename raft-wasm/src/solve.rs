@@ -10,8 +10,8 @@ use raft_sim::solve::{
 use serde::Serialize;
 use wasm_bindgen::prelude::*;
 
-use crate::explore::told;
 use crate::read::tree;
+use crate::small_result::small_result;
 use crate::{range_error, small_number, type_error, whole_number};
 
 /// A history, a future after it, and their run.
@@ -35,7 +35,7 @@ impl Solver {
     /// # Errors
     /// None that a text can cause.
     pub fn solve(text: &str) -> Result<JsValue, JsValue> {
-        told(&solve_text(text))
+        small_result(&solve_text(text))
     }
 
     /// The run that leads to the rows. With an index above 0, it continues until that entry survives or is lost.
@@ -48,7 +48,7 @@ impl Solver {
         let server = ServerId(small_number(server, "server")?);
         let entry = Cell { server, index: small_number(index, "index")? as usize };
         let outcome = if survives { Outcome::Survives } else { Outcome::Lost };
-        told(&solve(&rows).history.and_then(|history| {
+        small_result(&solve(&rows).history.and_then(|history| {
             let future = if entry.index == 0 { Vec::new() } else { future(&rows, &history, entry, outcome)? };
             let logs_by_term = logs_after_each_term(rows.len(), &[history.as_slice(), &future].concat());
             Some(PlayedRows { playback: playback(&rows, &history, &future)?, history, future, logs_by_term })
@@ -67,7 +67,7 @@ impl Solver {
     /// # Errors
     /// `RangeError` unless the seed is a whole number from 0 to 2^53 - 1.
     pub fn question(seed: f64) -> Result<JsValue, JsValue> {
-        told(&Question::draw(whole_number(seed, "seed")?))
+        small_result(&Question::draw(whole_number(seed, "seed")?))
     }
 
     /// The rounds of "Be the server" for a seed.
@@ -75,7 +75,7 @@ impl Solver {
     /// # Errors
     /// `RangeError` unless the seed is a whole number from 0 to 2^53 - 1.
     pub fn game(seed: f64) -> Result<JsValue, JsValue> {
-        told(&Game::draw(whole_number(seed, "seed")?))
+        small_result(&Game::draw(whole_number(seed, "seed")?))
     }
 
     /// The question of a seed on the values that a read can return.
@@ -84,7 +84,7 @@ impl Solver {
     /// `RangeError` unless the seed is a whole number from 0 to 2^53 - 1.
     pub fn read_question(seed: f64) -> Result<JsValue, JsValue> {
         let odd_seed = 2 * whole_number(seed, "seed")? + 1;
-        told(&raft_sim::solve::clients::HistoryQuestion::draw(odd_seed))
+        small_result(&raft_sim::solve::clients::HistoryQuestion::draw(odd_seed))
     }
 
     /// Why correct Raft cannot reach a scenario's initial state, or null.
@@ -92,6 +92,6 @@ impl Solver {
     /// # Errors
     /// `TypeError` if the object is no scenario.
     pub fn impossible_start(scenario: &JsValue) -> Result<JsValue, JsValue> {
-        told(&impossible_start(&tree(scenario).and_then(Scenario::read_from).map_err(type_error)?))
+        small_result(&impossible_start(&tree(scenario).and_then(Scenario::read_from).map_err(type_error)?))
     }
 }

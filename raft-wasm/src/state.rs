@@ -1,14 +1,16 @@
 //! The state that the page reads on demand. These types and their comments are copied to `web/src/raft-playground.d.ts`.
 
-#[cfg(feature = "trace")]
+#[cfg(any(test, feature = "trace"))]
 pub(crate) mod findings;
-#[cfg(feature = "trace")]
+#[cfg(any(test, feature = "trace"))]
 pub(crate) mod recorded;
 
 use raft_core::{
     Command, Configuration, EntryId, Flow, Index, Payload, Progress, Role, RoleName, Server, ServerId, Term, Time,
 };
-use raft_sim::{ClientOperation, Linearizability, Node, Operation, SortedMap, Stops, Violation, ViolationKind, Wall, World};
+use raft_sim::{
+    ClientOperation, Linearizability, Node, Operation, SortedMap, Stops, Violation, ViolationKind, Wall, World,
+};
 use serde::Serialize;
 
 use crate::frame::{has_ended, log, votes_of};

@@ -1,7 +1,7 @@
 //! The module that searches, as its worker sees it: it comes to what the same search natively comes to.
 #![allow(clippy::unwrap_used, clippy::panic, clippy::float_arithmetic)]
 
-use js_sys::{RangeError, TypeError, Uint8Array};
+use js_sys::{Function, RangeError, Reflect, TypeError, Uint8Array};
 use raft_sim::Scenario;
 use raft_sim::explore::{Bounds, Exhaustive, SmallWorld};
 use wasm_bindgen::{JsCast, JsValue};
@@ -18,7 +18,7 @@ fn everything_up_to_eight_steps_comes_to_the_same_numbers_as_natively() {
     let mut everything = Everything::new(&object(r#"{ "servers": 3, "terms": 3, "writes": 1, "depth": 8 }"#)).unwrap();
     let mut levels = Vec::new();
     let last = loop {
-        let came = everything.go_on(8.0).unwrap();
+        let came = everything.go_on(8.0, None).unwrap();
         if number(&came, "beyond.0") == 0.0 {
             levels.push((number(&came, "all"), number(&came, "unique")));
         }
@@ -36,9 +36,9 @@ fn everything_up_to_eight_steps_comes_to_the_same_numbers_as_natively() {
 fn everything_finds_the_shortest_story_that_the_command_finds() {
     let bounds = r#"{ "rules_off": ["votes_of_this_term_only"], "terms": 2, "writes": 0, "depth": 12 }"#;
     let mut everything = Everything::new(&object(bounds)).unwrap();
-    let mut came = everything.go_on(1.0).unwrap();
+    let mut came = everything.go_on(1.0, None).unwrap();
     while get(&came, "ended").is_null() {
-        came = everything.go_on(16.0).unwrap();
+        came = everything.go_on(16.0, None).unwrap();
     }
     assert_eq!(text(&get(&came, "ended")), "violation");
     assert_eq!((text(&get(&came, "property")), number(&came, "depth")), ("Election Safety".into(), 6.0));
@@ -52,6 +52,58 @@ fn everything_finds_the_shortest_story_that_the_command_finds() {
     assert_eq!(Scenario::from_bytes(&bytes).unwrap(), found.scenario);
     let last_step = crate::to_js(&shrunk.actions[6].sentence()).unwrap();
     assert_eq!((number(&story, "steps.length"), text(&get(&story, "steps.6"))), (7.0, text(&last_step)));
+}
+
+/// Does some work while `performance.now()` returns `time_ms`: JavaScript in which `n` counts the readings.
+fn with_clock<T>(time_ms: &str, work: impl FnOnce() -> T) -> T {
+    let performance = web_sys::window().unwrap().performance().unwrap();
+    let now = Function::new_no_args(&format!("let n = 0; return () => (n += 1, {time_ms})")).call0(&JsValue::NULL);
+    Reflect::set(&performance, &"now".into(), &now.unwrap()).unwrap();
+    let result = work();
+    Reflect::delete_property(&performance, &"now".into()).unwrap();
+    result
+}
+
+const ALL_CHUNKS: f64 = 1e9;
+
+#[wasm_bindgen_test]
+fn a_call_ends_with_the_first_chunk_after_its_time() {
+    let states_after = |chunks: f64, max_ms: Option<f64>| {
+        let mut everything = Everything::new(&object(r#"{ "terms": 3, "writes": 1, "depth": 8 }"#)).unwrap();
+        while number(&everything.go_on(ALL_CHUNKS, None).unwrap(), "depth") < 7.0 {}
+        number(&with_clock("10 * n", || everything.go_on(chunks, max_ms)).unwrap(), "beyond.0")
+    };
+    assert_eq!(states_after(ALL_CHUNKS, Some(25.0)), 3.0 * 256.0, "each chunk takes 10 ms");
+    assert_eq!(states_after(ALL_CHUNKS, Some(0.0)), 256.0, "every call makes progress");
+    assert_eq!(states_after(2.0, Some(1_000.0)), 2.0 * 256.0);
+}
+
+#[wasm_bindgen_test]
+fn the_clock_changes_the_number_of_calls_and_no_result() {
+    let search = || {
+        let bounds = r#"{ "rules_off": ["votes_of_this_term_only"], "terms": 2, "writes": 0, "depth": 12 }"#;
+        let mut everything = Everything::new(&object(bounds)).unwrap();
+        let (mut calls, mut results) = (0, Vec::new());
+        loop {
+            let came = everything.go_on(ALL_CHUNKS, Some(100.0)).unwrap();
+            calls += 1;
+            let has_ended = !get(&came, "ended").is_null();
+            if has_ended || number(&came, "beyond.0") == 0.0 {
+                results.push(text(&came));
+            }
+            if has_ended {
+                results.push(text(&everything.story().unwrap()));
+                return (calls, results);
+            }
+        }
+    };
+    let (fewest_calls, expected) = with_clock("0", search);
+    assert_eq!(fewest_calls, 7, "a clock that stands still leaves one call for each of the story's seven steps");
+    for clock in ["1000 * n", "1000 * (n % 3)", "NaN"] {
+        let (calls, results) = with_clock(clock, search);
+        assert!(calls > fewest_calls, "{calls} calls with the clock {clock}");
+        assert_eq!(results, expected, "with the clock {clock}");
+    }
 }
 
 #[wasm_bindgen_test]

@@ -4,6 +4,7 @@ use raft_sim::hosted::whatif::{Story, WhatIf, WhatIfSearch};
 use wasm_bindgen::prelude::*;
 
 use crate::hosted::{parse, text};
+use crate::time_slice::TimeSlice;
 use crate::workshop::{Interpreter, broken};
 use crate::{range_error, small_number, whole_number};
 
@@ -39,9 +40,16 @@ impl ChangeSearch {
         WhatIfSearch::new(proposer, &servers, small_number(seed, "seed")?).map(Self).map_err(range_error)
     }
 
-    /// Does a small piece of work. Returns false if none is left.
-    pub fn advance(&mut self, rafts: &mut ChangedRaft, runs_max: f64) -> Result<bool, JsValue> {
-        self.0.advance(&mut rafts.0, whole_number(runs_max, "runsMax")?).map_err(broken)
+    /// Does a small piece of work, and more until `max_ms` have passed or the revision rises. Returns false if none is left.
+    pub fn advance(&mut self, rafts: &mut ChangedRaft, runs_max: f64, max_ms: Option<f64>) -> Result<bool, JsValue> {
+        let (runs_max, revision) = (whole_number(runs_max, "runsMax")?, self.0.revision());
+        let slice = TimeSlice::start(max_ms.unwrap_or(0.0));
+        while self.0.advance(&mut rafts.0, runs_max).map_err(broken)? {
+            if self.0.revision() != revision || !slice.has_time_left() {
+                return Ok(true);
+            }
+        }
+        Ok(false)
     }
 
     /// A number that rises whenever the findings get another comparison.

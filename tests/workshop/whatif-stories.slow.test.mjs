@@ -12,6 +12,19 @@ test('the base Raft is the reference solution', () => {
   assert.equal(code(BASE_RAFT), code(atStage(solution('reference.js'), 12)));
 });
 
+test('the length of a search’s time slices changes the number of calls and no finding', () => {
+  const searchIn = (sliceMs) => {
+    jobs.begin({ edits: [] }, { servers: [3], runsMax: 10 });
+    for (let calls = 1; ; calls += 1) {
+      const { findings, isDone } = jobs.advance(sliceMs);
+      if (isDone) return { calls, findings };
+    }
+  };
+  const [short, endless] = [searchIn(0), searchIn(Infinity)];
+  assert.ok(short.calls > endless.calls, `${short.calls} and ${endless.calls} calls`);
+  assert.deepEqual(short.findings, endless.findings);
+});
+
 for (const it of CASES) {
   test(`the story of ${it.id} shows that it is ${it.expected}`, () => {
     const { verdict, changed, unchanged, difference } = replay(it);

@@ -26,11 +26,11 @@ class Engine {
     private readonly dies: number = Infinity,
   ) {}
 
-  go_on(chunks: number): Came {
+  go_on(chunks: number, maxMs: number): Came {
     this.calls += 1;
     if (this.calls === this.dies) throw new Error('unreachable');
     const of = 2 ** this.depth;
-    for (let at = 0; at < chunks && this.tried < of; at += 1) {
+    for (let at = 0; at < chunks && at * 10 < maxMs && this.tried < of; at += 1) {
       this.tried += 1;
       this.all += 10;
       this.takes(10);
@@ -91,7 +91,7 @@ test('everything is tried level by level; what each came to is kept, and how far
 test('a level that is under way is not taken for one that was tried', () => {
   const crew = new Crew({ ended: 'depth', depth: 9 });
   const search = searchWith(crew);
-  crew.turns(4);
+  crew.turns(5);
   assert.ok(search.came.beyond[0] > 0, 'in the middle of a level');
   assert.equal(search.levels.at(-1)?.depth, search.came.depth);
   assert.ok((search.levels.at(-1)?.all ?? 0) < search.came.all);

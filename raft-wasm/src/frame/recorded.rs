@@ -43,7 +43,7 @@ impl RecordedFrame {
         self.links = links;
     }
 
-    #[cfg(feature = "hosted")]
+    #[cfg(any(test, feature = "hosted"))]
     pub(crate) fn set_wiring(&mut self, wiring: &raft_sim::hosted::Wiring, usual: &raft_sim::WorldOptions) {
         use crate::records::{CLOCK_FAST, CLOCK_SLOW};
         self.frame.walls = wiring.walls().map(super::wall_record).collect();

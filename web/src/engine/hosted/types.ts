@@ -45,12 +45,11 @@ export interface Wiring {
   apply(action: Action): void;
   add_server(): void;
   reset(): void;
-  /** A `WiringView` as JSON. */
-  view(): string;
+  view(): WiringView;
   free(): void;
 }
 
-/** Settings and results cross as JSON texts. */
+/** Clusters and settings are passed as JSON texts. Lines, outcomes and failures are returned as such. */
 export interface HostedGlue {
   readonly HostedWiring: new (cluster: string, schedule: unknown) => Wiring;
   readonly HostedRun: new (cluster: string) => {
@@ -58,9 +57,9 @@ export interface HostedGlue {
     free(): void;
   };
   readonly HostedSearch: {
-    measure(program: Program, cluster: string): string;
+    measure(program: Program, cluster: string): SearchSettings;
     new (settings: string): {
-      empty_schedule(seed: number): string;
+      empty_schedule(seed: number): Schedule;
       run(program: Program, seed: number): string;
       replay(program: Program, schedule: Schedule): string;
       harm(program: Program, schedule: Schedule): string;

@@ -15,7 +15,7 @@ interface ChangedRaft {
 }
 
 interface ChangeSearch {
-  advance(rafts: ChangedRaft, runsMax: number): boolean;
+  advance(rafts: ChangedRaft, runsMax: number, maxMs: number): boolean;
   revision(): number;
   findings(): string;
   free(): void;
@@ -92,10 +92,7 @@ export class WhatIfJobs {
   advance(ms: number): Progress {
     if (!this.search) throw new Error('No search has begun.');
     const { it, rafts, runsMax } = this.search;
-    const [until, revision] = [Date.now() + ms, it.revision()];
-    let goesOn;
-    do goesOn = it.advance(rafts, runsMax);
-    while (goesOn && it.revision() === revision && Date.now() < until);
+    const goesOn = it.advance(rafts, runsMax, ms);
     const { problem, ...findings } = JSON.parse(it.findings()) as Findings & { problem?: CodeProblem };
     const progress = { findings, revision: it.revision(), isDone: !goesOn || findings.is_final };
     if (progress.isDone) {

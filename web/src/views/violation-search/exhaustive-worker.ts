@@ -5,14 +5,14 @@ import type { BeginAll, Bounds, Came, WorkerRequest, Story } from './worker-mess
 
 /** The engine's search: raft-wasm's `Everything`. */
 export interface Thorough {
-  go_on(chunks: number): Came;
+  go_on(chunks: number, maxMs: number): Came;
   story(): Story | null;
 }
 
 /** So long nothing is heard at most, and so seldom it is said how far it came. */
 const PIECE_MS = 100;
-/** Some 20 ms of work. */
-const CHUNKS = 4;
+/** Only the time and the end of a level end a piece. */
+const CHUNKS = Number.MAX_SAFE_INTEGER;
 
 export class ExhaustiveWorker {
   private readonly thorough: Thorough | undefined;
@@ -49,11 +49,8 @@ export class ExhaustiveWorker {
 
   /** Goes on for a while. What each number of steps came to is said, and how far it is at the end. */
   private piece(thorough: Thorough): Came {
-    for (const until = this.around.now() + PIECE_MS; ; ) {
-      const came = thorough.go_on(CHUNKS);
-      const isOver = came.ended !== null || this.around.now() >= until;
-      if (isOver || came.beyond[0] === 0) this.around.post({ kind: 'came', came });
-      if (isOver) return came;
-    }
+    const came = thorough.go_on(CHUNKS, PIECE_MS);
+    this.around.post({ kind: 'came', came });
+    return came;
   }
 }

@@ -1,0 +1,21 @@
+//! Converts the small results of the lazily loaded modules, with serde-wasm-bindgen.
+//!
+//! The values equal those of [`crate::write`], so the generated TypeScript types describe both. That writer takes half the
+//! time, and keeps what a run or a recording returns for each frame.
+
+use serde::Serialize;
+use serde_wasm_bindgen::Serializer;
+use wasm_bindgen::JsValue;
+
+use crate::range_error;
+
+/// `None` becomes null, a map or a flattened struct becomes a plain object, and bytes become an array of numbers.
+const SERIALIZER: Serializer = Serializer::json_compatible();
+
+/// A value in the shape of its JSON.
+///
+/// # Errors
+/// `RangeError` if it has an integer above 2^53 - 1, or a map whose keys are not strings.
+pub(crate) fn small_result(value: &impl Serialize) -> Result<JsValue, JsValue> {
+    value.serialize(&SERIALIZER).map_err(range_error)
+}
