@@ -90,11 +90,10 @@ pub(crate) struct WasmPack {
     pub(crate) wasm_bindgen: PathBuf,
 }
 
-/// A Chromium or Chrome, and the program that drives it.
+/// A Chromium or Chrome whose driver is on the PATH.
 #[derive(Debug, Clone)]
 pub(crate) struct Browser {
     pub(crate) program: PathBuf,
-    pub(crate) driver: PathBuf,
 }
 
 impl Tools {
@@ -251,7 +250,8 @@ fn find_browser() -> Option<Browser> {
         path.is_file().then_some(path)
     };
     let program = programs::find_program(&names).or_else(in_applications)?;
-    Some(Browser { program, driver: programs::find_program(&["chromedriver"])? })
+    // wasm-pack looks for the driver there, and would otherwise download one.
+    programs::find_program(&["chromedriver"]).map(|_| Browser { program })
 }
 
 /// `cargo xtask setup`: what `play` needs, and the needs of the tests if they are given.

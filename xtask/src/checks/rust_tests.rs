@@ -99,10 +99,8 @@ pub(super) fn layout(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdic
 pub(super) fn wasm(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
     let wasm_pack = tools.wasm_pack()?;
     let mut command = Command::new(&wasm_pack.program);
-    // wasm-pack takes a driver only from its own options; left alone it would download one.
-    command.args(["test", "--headless", "--chrome", "--chromedriver"]).arg(tools.browser()?.driver).arg(WASM_CRATE);
-    // As for the quick site, so that raft-sim is compiled once for both.
-    command.args(["--all-features", "--profile", "preview"]);
+    // The README's command, so that both share one build.
+    command.args(["test", "--headless", "--chrome", WASM_CRATE]);
     command.current_dir(tools.workspace.root());
     tools.wasm()?.prepare(&mut command);
     command.env("PATH", programs::path_with(wasm_pack.wasm_bindgen.parent())?);
