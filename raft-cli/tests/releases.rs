@@ -8,6 +8,7 @@ use std::process::Command;
 use serde_json::Value;
 
 use crate::support::cluster::{Cluster, new_folder};
+use crate::support::folder::Folder;
 use crate::support::raft_sim;
 
 const BINARY: &str = env!("CARGO_BIN_EXE_raft-sim");
@@ -170,4 +171,19 @@ mod slow {
             }
         }
     }
+}
+
+#[test]
+fn search_results_that_name_a_released_version_are_resumed_and_merged() {
+    let folder = Folder::new("released-experiments");
+    for name in ["soak.jsonl", "explore.jsonl"] {
+        folder.add_released(name, &format!("3b037032/searches/{name}"));
+    }
+    folder.run(0, "soak --scenario-version 3 --duration 5s --jobs 1 --seeds 0..3 --out soak.jsonl");
+    assert_eq!(folder.read("soak.jsonl").lines().count(), 3);
+    folder.run(0, "merge soak.jsonl");
+    folder.run(0, "explore --merge explore.jsonl");
+
+    folder.write("unknown.jsonl", folder.read("explore.jsonl").replace("\"0.1.4\"", "\"9.9.9\""));
+    folder.run(2, "explore --merge unknown.jsonl");
 }

@@ -6,6 +6,9 @@ use std::fmt;
 use raft_core::Rule;
 use serde::{Deserialize, Serialize};
 
+/// The versions that draw the same runs from a seed as this one, so that their results can be resumed and merged.
+const VERSIONS_WITH_SAME_RUNS: [&str; 2] = ["0.1.4", env!("CARGO_PKG_VERSION")];
+
 /// Values by the names of their flags. Settings with the same effect have the same text.
 #[derive(Clone, Default, PartialEq, Eq, PartialOrd, Ord, Debug, Serialize, Deserialize)]
 pub(crate) struct Experiment(BTreeMap<String, String>);
@@ -33,7 +36,9 @@ impl Experiment {
     pub(crate) fn require(&self, expected: &Self, remedy: &str) -> Result<(), String> {
         let difference = |(flag, found): (&String, &String)| {
             let expected = expected.0.get(flag).map_or("no such setting", String::as_str);
-            (found != expected).then(|| format!("--{flag} is {found}, expected {expected}"))
+            let has_same_runs = flag == "version"
+                && [found.as_str(), expected].iter().all(|version| VERSIONS_WITH_SAME_RUNS.contains(version));
+            (found != expected && !has_same_runs).then(|| format!("--{flag} is {found}, expected {expected}"))
         };
         let differences: Vec<String> = self.0.iter().filter_map(difference).collect();
         if differences.is_empty() {
