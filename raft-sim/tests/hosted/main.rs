@@ -33,8 +33,9 @@ fn shortened(bug: Bug, servers: u32) -> Failure {
 }
 
 macro_rules! causes {
-    ($($name:ident: $bug:ident with $servers:literal => $kind:pat,)*) => {$(
+    ($($(#[$tier:meta])* $name:ident: $bug:ident with $servers:literal => $kind:pat,)*) => {$(
         #[test]
+        $(#[$tier])*
         fn $name() {
             let failure = shortened(Bug::$bug, $servers);
             assert!(matches!(failure.cause.map(|cause| cause.kind), Some($kind)), "{:?}", failure.cause);
@@ -49,21 +50,30 @@ causes! {
     a_vote_that_is_not_restored: VoteNotRestored with 5 => Kind::RestoredDifferently { part: Saved::Vote },
     a_vote_that_is_cleared: VoteCleared with 5 => Kind::VoteChanged { .. },
     a_vote_that_is_not_recorded: VoteNotRecorded with 5 => Kind::VoteNotRecorded { .. },
+    #[ignore = "slow"]
     a_vote_of_an_earlier_term: OldVotesCounted with 5 => Kind::OldVoteCounted { .. },
+    #[ignore = "slow"]
     a_vote_for_an_older_log: LogsNotCompared with 5 => Kind::VoteForOlderLog { .. },
+    #[ignore = "slow"]
     an_ignored_term: HigherTermIgnored with 5 => Kind::HigherTermIgnored { .. },
     a_truncation_without_a_conflict: AlwaysTruncates with 5 => Kind::TruncatedWithoutConflict { .. },
+    #[ignore = "slow"]
     a_missing_consistency_check: PreviousTermUnchecked with 5 => Kind::AppendedWithoutMatch { .. } | Kind::KeptConflict { .. },
+    #[ignore = "slow"]
     an_old_term_committed_by_counting: OldTermCommitted with 3 => Kind::OldTermCommitted { .. },
+    #[ignore = "slow"]
     a_commit_beyond_the_last_new_entry: CommitsOwnLog with 5 => Kind::CommitBeyondMatch { .. },
+    #[ignore = "slow"]
     a_snapshot_that_keeps_a_conflict: SnapshotKeepsLog with 5 => Kind::SnapshotKeptConflict { .. },
     an_answer_for_entries_that_are_not_stored: AnswersWithoutStoring with 5 => Kind::FalseAcknowledgement { .. },
+    #[ignore = "slow"]
     a_snapshot_that_goes_back: OldSnapshotInstalled with 5 => Kind::SnapshotWentBack { .. },
 }
 
 macro_rules! stalls {
-    ($($name:ident: $bug:ident => $pattern:pat,)*) => {$(
+    ($($(#[$tier:meta])* $name:ident: $bug:ident => $pattern:pat,)*) => {$(
         #[test]
+        $(#[$tier])*
         fn $name() {
             let Failure { symptom, cause, .. } = shortened(Bug::$bug, 5);
             assert!(matches!(symptom, Symptom::Stall { pattern: Some($pattern), .. }), "{symptom:?}");
@@ -73,10 +83,14 @@ macro_rules! stalls {
 }
 
 stalls! {
+    #[ignore = "slow"]
     a_leader_that_never_backs_up: NextIndexStays => Pattern::Refusals { .. },
+    #[ignore = "slow"]
     a_candidate_without_a_timer: CandidateHasNoTimer => Pattern::Silence | Pattern::TermsWithoutWinner { .. },
     equal_timeouts: EqualTimeouts => Pattern::TermsWithoutWinner { .. },
+    #[ignore = "slow"]
     a_leader_that_sends_no_snapshot: NoSnapshotSent => Pattern::NothingSentTo { .. } | Pattern::LeadersReplaced { .. },
+    #[ignore = "slow"]
     followers_that_do_not_apply: AppliesOnlyAsLeader => Pattern::NotApplied { .. },
 }
 

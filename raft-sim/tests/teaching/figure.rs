@@ -68,6 +68,14 @@ fn a_lease_answers_reads_until_it_ends_on_the_clock_of_the_leader() {
 }
 
 #[test]
+fn a_side_that_elects_a_leader_by_half_of_the_votes_is_a_quorum() {
+    let script = "partition S1 | S2 S3; elect S1";
+    let figure = at_its_end(&[("servers", "3"), ("without", "quorum_is_more_than_half"), ("do", script)]);
+    let side = &figure.moment().pictures[0].sides[0];
+    assert_eq!((side.running, side.has_leader, side.is_quorum), (1, true, true));
+}
+
+#[test]
 fn quorum_sizes_survive_a_restart_and_give_no_scenario() {
     let script = "crash S1 S2 S3; restart S1; elect S1; write x=1";
     let figure = at_its_end(&[("servers", "3"), ("write-quorum", "1"), ("election-quorum", "1"), ("do", script)]);

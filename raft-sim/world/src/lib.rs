@@ -2,6 +2,7 @@
 //!
 //! Depend on `raft-sim`, which re-exports this crate and has the introduction.
 #![forbid(unsafe_code)]
+#![allow(clippy::new_without_default, reason = "the constructors that lack `Default` are internal")]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod checkers;
