@@ -1,8 +1,7 @@
 //! Servers that are written in JavaScript, or that JavaScript drives, in raft-sim's hosted world.
 //!
-//! Commands, reports, settings, lines and outcomes cross as JSON texts, in the shapes of [`raft_sim::hosted`]. An outcome
-//! can quote any JSON of the user's program, including integers that serde-wasm-bindgen refuses. Other results, schedules
-//! and actions are plain objects, and an invalid one throws a `TypeError` that names the field.
+//! Commands, reports, settings and results cross as JSON texts, in the shapes of [`raft_sim::hosted`]. Schedules and
+//! actions are plain objects, and an invalid one throws a `TypeError` that names the field.
 
 use std::any::Any;
 
@@ -17,7 +16,6 @@ use serde::de::DeserializeOwned;
 use wasm_bindgen::prelude::*;
 
 use crate::read::tree;
-use crate::small_result::small_result;
 use crate::state::{CutView, WallView};
 use crate::{range_error, small_number, type_error, whole_number};
 
@@ -133,9 +131,9 @@ pub struct HostedSearch(Search);
 #[wasm_bindgen]
 impl HostedSearch {
     /// Returns the settings for a program.
-    pub fn measure(servers: &Servers, cluster: &str) -> Result<JsValue, JsValue> {
+    pub fn measure(servers: &Servers, cluster: &str) -> Result<String, JsValue> {
         let cluster: Cluster = parse(cluster)?;
-        small_result(&Bridge::run(servers, |program| Search::measure(program, cluster.servers, cluster.profile))?)
+        Bridge::run(servers, |program| Search::measure(program, cluster.servers, cluster.profile)).map(|it| text(&it))
     }
 
     /// A search with these settings.
@@ -145,8 +143,8 @@ impl HostedSearch {
     }
 
     /// A seed's schedule without its inputs.
-    pub fn empty_schedule(&self, seed: f64) -> Result<JsValue, JsValue> {
-        small_result(&self.0.empty_schedule(whole_number(seed, "seed")?))
+    pub fn empty_schedule(&self, seed: f64) -> Result<String, JsValue> {
+        Ok(text(&self.0.empty_schedule(whole_number(seed, "seed")?)))
     }
 
     /// The outcome of a seed's random schedule.
@@ -249,7 +247,7 @@ impl HostedWiring {
     }
 
     /// `walls` and `links_cut` as in a state, the `links` with their settings, and the `paused` servers.
-    pub fn view(&self) -> Result<JsValue, JsValue> {
+    pub fn view(&self) -> String {
         let links = || self.wiring.links().filter(|(from, to, _)| from != to);
         let cut = links().filter(|(_, _, link)| link.cut || link.wall.is_some());
         let cut = cut.map(|(from, to, link)| CutView { from, to, by: if link.cut { "hand" } else { "wall" } });
@@ -264,7 +262,7 @@ impl HostedWiring {
             };
             LinkView { from, to, flap: (), setting }
         });
-        small_result(&WiringView {
+        text(&WiringView {
             walls: self.wiring.walls().map(WallView::of).collect(),
             links_cut: cut.collect(),
             links: settings.collect(),

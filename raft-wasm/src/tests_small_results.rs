@@ -3,7 +3,6 @@
 
 use js_sys::{Function, RangeError};
 use raft_sim::figure::{self, Tag};
-use raft_sim::hosted::Schedule;
 use raft_sim::lesson::laboratory::{Summary, TimeoutRange};
 use raft_sim::lesson::{Definition, Lesson};
 use raft_sim::recording::{Options, Recorder};
@@ -14,12 +13,10 @@ use serde::Serialize;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_test::wasm_bindgen_test;
 
-use crate::hosted::{HostedSearch, HostedWiring};
 use crate::small_result::small_result;
 use crate::state::findings::{RecordedViolationView, VerdictView};
-use crate::tests::{get, object, text};
+use crate::tests::text;
 use crate::to_js;
-use crate::workshop::WorkshopTests;
 
 /// JSON that also shows what `JSON.stringify` hides or refuses: `undefined`, a `BigInt`, a `Map` and a typed array.
 fn exact_text(value: &JsValue) -> String {
@@ -123,24 +120,6 @@ fn the_writers_agree_on_the_solver() {
     for seed in 0..3 {
         assert_writers_agree(&(Question::draw(seed), Game::draw(seed)));
     }
-}
-
-#[wasm_bindgen_test]
-fn small_hosted_results_are_plain_objects_in_the_shape_of_their_json() {
-    let cluster = r#""servers": 3, "profile": "general", "checks_disks": true"#;
-    let settings =
-        format!(r#"{{{cluster}, "timeout_us": 300000, "ignored": [], "checks_progress": true, "stretch": 1}}"#);
-    let schedule = HostedSearch::new(&settings).unwrap().empty_schedule(7.0).unwrap();
-    let read: Schedule = crate::hosted::read_schedule(&schedule, 3).unwrap();
-    assert_eq!(exact_text(&schedule), serde_json::to_string(&read).unwrap());
-
-    let mut wiring = HostedWiring::new(&format!("{{{cluster}}}"), &schedule).unwrap();
-    wiring.apply(&object(r#"{"kind": "cut", "from": 1, "to": 2}"#)).unwrap();
-    let view = wiring.view().unwrap();
-    assert_eq!(exact_text(&get(&view, "links_cut")), r#"[{"from":1,"to":2,"by":"hand"}]"#);
-    let link = exact_text(&get(&view, "links.0"));
-    assert!(link.starts_with(r#"{"from":1,"to":2,"flap":null,"delay_us_min":"#), "{link}");
-    assert_eq!(text(&get(&WorkshopTests::outline().unwrap(), "length")), "12");
 }
 
 #[wasm_bindgen_test]

@@ -1,4 +1,4 @@
-//! The stages of "Build your own Raft" for a class that runs in an interpreter. Runs and lines cross as JSON texts.
+//! The stages of "Build your own Raft" for a class that runs in an interpreter. Results cross as JSON texts.
 
 use raft_sim::hosted::{
     Cluster, Guest, Handlers, Mark, Outcome, ProgramError, Replayer, STAGES, Schedule, Stage, Symptom, Test, Workshop,
@@ -8,7 +8,6 @@ use serde_json::{Value, json};
 use wasm_bindgen::prelude::*;
 
 use crate::hosted::{harm_after, parse, read_schedule, text};
-use crate::small_result::small_result;
 use crate::{range_error, small_number, whole_number};
 
 #[wasm_bindgen]
@@ -62,12 +61,12 @@ pub struct WorkshopTests {
 #[wasm_bindgen]
 impl WorkshopTests {
     /// The names of the stages and their tests.
-    pub fn outline() -> Result<JsValue, JsValue> {
+    pub fn outline() -> String {
         let outline = |stage: &Stage| {
             let situations = Vec::from_iter(stage.situations.iter().map(|situation| situation.name));
             StageOutline { name: stage.name, situations, schedules: stage.schedules }
         };
-        small_result(&Vec::from_iter(STAGES.iter().map(outline)))
+        text(&Vec::from_iter(STAGES.iter().map(outline)))
     }
 
     /// Measures the code's timeout. `hooked` has the same code and reports its lines; only failures use it.
@@ -103,9 +102,9 @@ impl WorkshopTests {
     }
 
     /// The names of the notes on code that passes a stage.
-    pub fn notes(&mut self, stage: f64) -> Result<JsValue, JsValue> {
+    pub fn notes(&mut self, stage: f64) -> Result<String, JsValue> {
         let stage = small_number(stage, "stage")? as usize;
-        small_result(&self.workshop.notes(&mut self.plain, stage).map_err(broken)?)
+        self.workshop.notes(&mut self.plain, stage).map(|notes| text(&notes)).map_err(broken)
     }
 
     /// The result of a recorded schedule. With `shortens`, that of the fewest inputs that fail alike.

@@ -69,8 +69,9 @@ fn a_lease_answers_reads_until_it_ends_on_the_clock_of_the_leader() {
 
 #[test]
 fn a_side_that_elects_a_leader_by_half_of_the_votes_is_a_quorum() {
-    let script = "partition S1 | S2 S3; elect S1";
-    let figure = at_its_end(&[("servers", "3"), ("without", "quorum_is_more_than_half"), ("do", script)]);
+    let mut figure = at_its_end(&[("servers", "3"), ("without", "quorum_is_more_than_half"), ("do", "elect S1")]);
+    figure.act(raft_sim::figure::Action::Wall(1));
+    figure.settle();
     let side = &figure.moment().pictures[0].sides[0];
     assert_eq!((side.running, side.has_leader, side.is_quorum), (1, true, true));
 }

@@ -99,8 +99,8 @@ pub(super) fn layout(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdic
 pub(super) fn wasm(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict, Error> {
     let wasm_pack = tools.wasm_pack()?;
     let mut command = Command::new(&wasm_pack.program);
-    // The README's command, so that both share one build.
-    command.args(["test", "--headless", "--chrome", WASM_CRATE]);
+    // The README's command, with the profile of the quick site, so that raft-sim is compiled once for both.
+    command.args(["test", "--headless", "--chrome", WASM_CRATE, "--profile", "preview"]);
     command.current_dir(tools.workspace.root());
     tools.wasm()?.prepare(&mut command);
     command.env("PATH", programs::path_with(wasm_pack.wasm_bindgen.parent())?);

@@ -28,13 +28,15 @@ export class Host {
 
   /** Measures the program's timeouts. */
   measure(cluster: Cluster): SearchSettings {
-    const measured = this.glue.HostedSearch.measure(this.program, JSON.stringify(cluster));
+    const measured = JSON.parse(
+      this.glue.HostedSearch.measure(this.program, JSON.stringify(cluster)),
+    ) as SearchSettings;
     return { ...measured, ...cluster };
   }
 
   /** A seed's schedule without its inputs. */
   emptySchedule(settings: SearchSettings, seed: number): Schedule {
-    return this.search(settings, (search) => search.empty_schedule(seed));
+    return JSON.parse(this.search(settings, (search) => search.empty_schedule(seed))) as Schedule;
   }
 
   /** Runs the random schedule of a seed, or a given schedule. */

@@ -45,11 +45,12 @@ export interface Wiring {
   apply(action: Action): void;
   add_server(): void;
   reset(): void;
-  view(): WiringView;
+  /** A `WiringView` as JSON. */
+  view(): string;
   free(): void;
 }
 
-/** Clusters and settings are passed as JSON texts. Lines, outcomes and failures are returned as such. */
+/** Settings and results cross as JSON texts. */
 export interface HostedGlue {
   readonly HostedWiring: new (cluster: string, schedule: unknown) => Wiring;
   readonly HostedRun: new (cluster: string) => {
@@ -57,9 +58,9 @@ export interface HostedGlue {
     free(): void;
   };
   readonly HostedSearch: {
-    measure(program: Program, cluster: string): SearchSettings;
+    measure(program: Program, cluster: string): string;
     new (settings: string): {
-      empty_schedule(seed: number): Schedule;
+      empty_schedule(seed: number): string;
       run(program: Program, seed: number): string;
       replay(program: Program, schedule: Schedule): string;
       harm(program: Program, schedule: Schedule): string;

@@ -32,7 +32,7 @@ export class WiredFaults {
     if (!continues) wiring.reset();
     for (const { input } of inputs.slice(continues ? taken : 0, count)) this.wire(input);
     this.changing().show_wiring(wiring);
-    this.wired = { inputs, count, view: wiring.view() };
+    this.wired = { inputs, count, view: JSON.parse(wiring.view()) as WiringView };
     return this.wired.view;
   }
 

@@ -4,10 +4,10 @@ import type { Cluster, HarmSearch, Line, Schedule } from '../hosted/types';
 import { CodeError, type Interpreter, type Load } from './interpreter';
 import type { CodeProblem, PassNote, StageOutline, Test, TestResult } from './types';
 
-/** The classes of raft-wasm/src/workshop.rs. Runs and lines cross as JSON texts. */
+/** The classes of raft-wasm/src/workshop.rs. Results cross as JSON texts. */
 export interface WorkshopGlue {
   readonly WorkshopTests: {
-    outline(): StageOutline[];
+    outline(): string;
     new (
       plain: Interpreter,
       hooked: Interpreter,
@@ -16,7 +16,7 @@ export interface WorkshopGlue {
       run(stage: number, situation: string | undefined, seed: number): string;
       replay(stage: number, schedule: Schedule, shortens: boolean): string;
       harm(stage: number, schedule: Schedule): string;
-      notes(stage: number): PassNote[];
+      notes(stage: number): string;
       free(): void;
     };
   };
@@ -36,7 +36,8 @@ interface Loaded<T> {
 /** The seed of a situation, unless its test names one. */
 const SITUATION_SEED = 1;
 
-export const outlineOf = (glue: WorkshopGlue): StageOutline[] => glue.WorkshopTests.outline();
+export const outlineOf = (glue: WorkshopGlue): StageOutline[] =>
+  JSON.parse(glue.WorkshopTests.outline()) as StageOutline[];
 
 /** Each job throws a `CodeError` if the source does not load. The latest source stays loaded. */
 export class Jobs {
@@ -84,7 +85,7 @@ export class Jobs {
     const notes = this.testsOf(source).notes(stage);
     // Servers may have failed in these runs.
     this.tests = release(this.tests);
-    return notes;
+    return JSON.parse(notes) as PassNote[];
   }
 
   /** The lines of any branch of the run with this number. */
