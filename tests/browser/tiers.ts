@@ -6,6 +6,9 @@ import type { Project } from '@playwright/test';
 const SPECS = join(import.meta.dirname, 'specs');
 const SUFFIX = '.spec.ts';
 
+/** The tag of a test that is slow although the table lists it. */
+export const SHIPPED = { tag: '@shipped' };
+
 /** Every title contains the empty text. */
 const ALL = [''];
 
@@ -41,7 +44,7 @@ const literal = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\
 /** Playwright matches them against a test's project, file, groups and title, joined by spaces. */
 function firstTierPatterns(): RegExp[] {
   return Object.entries(FIRST_TIER).flatMap(([name, parts]) =>
-    parts.map((part) => new RegExp(` ${literal(name + SUFFIX)} .*${literal(part)}`)),
+    parts.map((part) => new RegExp(`^(?!.*${SHIPPED.tag}).* ${literal(name + SUFFIX)} .*${literal(part)}`)),
   );
 }
 

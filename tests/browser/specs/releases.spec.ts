@@ -10,6 +10,7 @@ import { follow } from '../places';
 import { shareTab } from '../share';
 import { Workshop } from '../workshop';
 import { DIST } from '../dist';
+import { SHIPPED } from '../tiers';
 
 interface SavedRun {
   name: string;
@@ -142,26 +143,40 @@ function stretchWaits(): void {
   Object.assign(window, { setTimeout: (run: () => void, ms = 0) => realTimeout(run, ms >= 300 ? 4 * ms : ms) });
 }
 
+/** Opens the page of a release, and returns the results of its checks that failed. */
+async function failedChecks(page: Page, baseURL: string | undefined, release: string): Promise<CheckResult[]> {
+  plainTest.setTimeout(600_000);
+  const results: CheckResult[] = [];
+  await page.exposeFunction('reportResult', (result: CheckResult) => results.push(result));
+  await page.exposeFunction('reduceMotion', () => page.emulateMedia({ reducedMotion: 'reduce' }));
+  await page.exposeFunction('pressInLesson', (button: number | string) => pressInLesson(page, button));
+  await page.addInitScript(repeatMissedReady);
+  await page.addInitScript(stretchWaits);
+  await page.setViewportSize({ width: 1280, height: 1400 });
+  await serveFolders(page, new URL(baseURL as string).origin, {
+    '/': join(RELEASES, release, 'page'),
+    '/release/': join(RELEASES, release),
+    '/dist/': DIST,
+  });
+  await page.goto('./');
+  await expect.poll(() => results.at(-1), { timeout: 540_000 }).toEqual({ done: true });
+  expect(results.length).toBeGreaterThan(1);
+  return results.filter(({ why }) => why);
+}
+
+/** One check of this release fetches Go's compiler, which the quick build lacks. */
+const RELEASE_WITH_GO = '5f77931';
+
+plainTest(`a page written against ${RELEASE_WITH_GO} misses at most Go's compiler`, async ({ page, baseURL }) => {
+  const failed = await failedChecks(page, baseURL, RELEASE_WITH_GO);
+  expect(failed.filter(({ why }) => why !== 'Error: the status of go/manifest.json is 404; expected 200')).toEqual([]);
+});
+
 for (const { name: release } of readdirSync(RELEASES, { withFileTypes: true }).filter((entry) => entry.isDirectory())) {
+  const tier = release === RELEASE_WITH_GO ? SHIPPED : {};
   // The page provokes errors on purpose, so it runs without the fixture that fails on console messages.
-  plainTest(`a page written against ${release} passes all its checks`, async ({ page, baseURL }) => {
-    plainTest.setTimeout(600_000);
-    const results: CheckResult[] = [];
-    await page.exposeFunction('reportResult', (result: CheckResult) => results.push(result));
-    await page.exposeFunction('reduceMotion', () => page.emulateMedia({ reducedMotion: 'reduce' }));
-    await page.exposeFunction('pressInLesson', (button: number | string) => pressInLesson(page, button));
-    await page.addInitScript(repeatMissedReady);
-    await page.addInitScript(stretchWaits);
-    await page.setViewportSize({ width: 1280, height: 1400 });
-    await serveFolders(page, new URL(baseURL as string).origin, {
-      '/': join(RELEASES, release, 'page'),
-      '/release/': join(RELEASES, release),
-      '/dist/': DIST,
-    });
-    await page.goto('./');
-    await expect.poll(() => results.at(-1), { timeout: 540_000 }).toEqual({ done: true });
-    expect(results.filter(({ why }) => why)).toEqual([]);
-    expect(results.length).toBeGreaterThan(1);
+  plainTest(`a page written against ${release} passes all its checks`, tier, async ({ page, baseURL }) => {
+    expect(await failedChecks(page, baseURL, release)).toEqual([]);
   });
 
   for (const run of JSON.parse(readFileSync(join(RELEASES, release, 'runs.json'), 'utf8')) as SavedRun[]) {
