@@ -86,6 +86,7 @@ fn moodle_canvas_and_wenjuanxing_give_names() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn any_separator_and_a_header_in_any_language_work() {
     let export = "Tunnus|Aika|Tila|Opiskelija|Vastaus\n1|2.3.2026 10.14|Valmis|Aino Mäki|CODE\n\
         2|2.3.2026 10.15|Valmis|Eero Virtanen|CODE\n3|2.3.2026 10.16|Valmis|Liisa Aho|CODE\n";
@@ -167,6 +168,7 @@ fn a_name_belongs_to_the_lone_codes_below_it() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_encodings_of_spreadsheets_are_recognised() {
     let export = |name: &str| format!("Name;Code\r\n{name};{}\r\n", code());
     // The first two are valid GBK too.

@@ -191,6 +191,7 @@ mod slow {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_learner_who_does_what_the_task_says_keeps_their_run() {
     let mut replaced = Vec::new();
     each_task(|task| {

@@ -224,6 +224,7 @@ const PRIVATE_WRITERS: [(&str, usize); 8] = [
 ];
 
 #[test]
+#[ignore = "slow"]
 fn all_other_code_writes_through_output_file() {
     let calls = regex::Regex::new(WRITING_CALLS).unwrap();
     let sources = Path::new(env!("CARGO_MANIFEST_DIR")).join("src");

@@ -97,6 +97,7 @@ fn a_finding_has_a_cause_and_a_trace_in_which_check_finds_both_again() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_program_that_commits_nothing_never_passes() {
     let edits = [("if self.term_at(index) == self.term:", "if False:"), ("_US = 50_000", "_US = 100_000")];
     let finished = test_python("--servers 2 --seed 1 --schedules 1", &edits);

@@ -88,9 +88,9 @@ impl Finished {
     }
 }
 
-/// Leaves out Rust tests that passed: hundreds of them can follow a failure.
+/// Leaves out Rust tests that passed or were ignored: hundreds of them can follow a failure.
 fn last_lines(text: &str, count: usize) -> String {
-    let passed = |line: &str| line.starts_with("test ") && line.contains(" ... ok");
+    let passed = |line: &str| line.starts_with("test ") && (line.contains(" ... ok") || line.contains(" ... ignored"));
     let lines: Vec<&str> = text.trim_end().lines().filter(|line| !passed(line)).collect();
     lines[lines.len().saturating_sub(count)..].join("\n")
 }
@@ -254,7 +254,7 @@ mod tests {
 
     #[test]
     fn passed_tests_do_not_push_a_failure_out_of_an_error() {
-        let text = "test a ... FAILED\ntest b ... ok\ntest c ... ok <0.001s>\nerror: 1 target failed";
+        let text = "test a ... FAILED\ntest b ... ignored, slow\ntest c ... ok <0.001s>\nerror: 1 target failed";
         assert_eq!(last_lines(text, 2), "test a ... FAILED\nerror: 1 target failed");
     }
 

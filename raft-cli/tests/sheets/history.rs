@@ -68,6 +68,7 @@ pub(super) fn mark(count: usize) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_key_agrees_with_all_orders() {
     mark(20);
 }

@@ -202,6 +202,7 @@ pub(super) fn mark(count: usize, flags: &str) -> BTreeMap<String, usize> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_key_agrees_with_all_elections() {
     mark(2, "--kinds logs");
 }

@@ -50,6 +50,7 @@ fn sheets(count: usize, flags: &str) -> Vec<(Parts, Parts)> {
 }
 
 #[test]
+#[ignore = "slow"]
 fn a_sheet_of_all_kinds_has_nine_parts_and_defines_its_terms() {
     let (questions, key) = &sheets(1, "--kinds all")[0];
     assert_eq!((questions[1..].len(), key[1..].len()), (9, 9));

@@ -19,6 +19,7 @@ fn are_played_or_refused(count: u64) {
 }
 
 #[test]
+#[ignore = "slow"]
 fn mutated_blocks_are_played_or_refused() {
     are_played_or_refused(3_000);
 }

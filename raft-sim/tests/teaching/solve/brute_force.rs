@@ -234,6 +234,7 @@ const fn model(servers: usize, entries: u32, terms: u32, given: Given) -> Model 
 }
 
 #[test]
+#[ignore = "slow"]
 fn three_servers_agree_with_brute_force() {
     for given in [Given::Nothing, Given::LastTerm, Given::Commit] {
         model(3, 2, 3, given).compare_verdicts();

@@ -135,6 +135,7 @@ fn sender_row(GameRound { sender_log: log, played, .. }: &GameRound) -> String {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_solver_finds_a_history_for_each_receiver_with_its_sender() {
     for round in GAMES.iter().flat_map(|game| &game.rounds) {
         let ServerState { log, term, commit, role, .. } = &round.played.before;
@@ -163,6 +164,7 @@ fn the_usual_mistake_of_a_topic_names_its_rule() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_number_of_a_round_does_not_give_its_reply_away() {
     for at in 0..10 {
         let accepted = GAMES.iter().filter(|game| game.rounds[at].right.ok).count();

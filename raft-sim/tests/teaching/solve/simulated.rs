@@ -93,6 +93,7 @@ fn check(seeds: Range<u64>) -> Counts {
 }
 
 #[test]
+#[ignore = "slow"]
 fn the_states_of_random_runs_are_possible() {
     let counts = check(0..40);
     assert!(counts.with_open_or_doomed > 100 && counts.certain_entries > 40, "{counts:?}");

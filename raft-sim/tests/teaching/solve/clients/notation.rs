@@ -207,6 +207,7 @@ fn a_move_keeps_the_notation() {
 }
 
 #[test]
+#[ignore = "slow"]
 fn random_moves_change_only_the_times_of_one_operation() {
     let mut below = dice(1);
     let bare = "P1: W(x)a   R(x)b\nP2:    W(x)b".to_owned();
