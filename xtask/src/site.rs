@@ -56,10 +56,12 @@ pub(crate) fn build_and_report(
     let ((), go) = both(|| build(tools), || Ok(add_go(tools, with_go)))?;
     let recorded = tools.workspace.recorded_sizes();
     let report = sizes::weigh(&tools.workspace.dist())?.compared_with(&recorded);
-    println!("\n{report}");
     if record_sizes {
         report.record(&recorded, reason)?;
-        println!("The sizes are recorded in {}.", recorded.display());
+        // Against the new sizes, so that growth with a reason is no longer shown as a miss.
+        println!("\n{}\nThe sizes are recorded in {}.", report.compared_with(&recorded), recorded.display());
+    } else {
+        println!("\n{report}");
     }
     report_place(tools, go);
     Ok(())

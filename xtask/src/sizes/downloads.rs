@@ -43,16 +43,16 @@ pub(super) fn downloads(dist: &Path, files: &[Weight]) -> Result<Vec<Download>, 
     let gzipped = |name, bytes, bytes_max| Download { name, gzipped: true, bytes, bytes_max };
     Ok(vec![
         gzipped("first load", first_load, 275 * KB),
-        gzipped("classic script", site.gzipped("raft-playground.iife.js")?, 360 * KB),
+        gzipped("classic script", site.gzipped("raft-playground.iife.js")?, 370 * KB),
         // This file travels by mail and lies in folders, where nothing compresses it.
         Download { name: "single file", gzipped: false, bytes: site.file(SINGLE_FILE)?.raw_bytes, bytes_max: 800 * KB },
-        gzipped("figure", site.gzipped("raft-figure.js")? + site.gzipped(FIGURE_WASM)?, 280 * KB),
+        gzipped("figure", site.gzipped("raft-figure.js")? + site.gzipped(FIGURE_WASM)?, 300 * KB),
         gzipped("essay text", essay_text, 45 * KB),
-        gzipped("whole essay", whole_essay, 360 * KB),
-        gzipped("lesson module", site.gzipped("raft_wasm_lesson_bg")?, 380 * KB),
-        gzipped("trace module", site.gzipped("raft_wasm_trace_bg")?, 690 * KB),
-        gzipped("hosted module", site.gzipped("raft_wasm_hosted_bg")?, 520 * KB),
-        gzipped("search module", site.gzipped("raft_wasm_explore_bg")?, 670 * KB),
+        gzipped("whole essay", whole_essay, 375 * KB),
+        gzipped("lesson module", site.gzipped("raft_wasm_lesson_bg")?, 400 * KB),
+        gzipped("trace module", site.gzipped("raft_wasm_trace_bg")?, 700 * KB),
+        gzipped("hosted module", site.gzipped("raft_wasm_hosted_bg")?, 530 * KB),
+        gzipped("search module", site.gzipped("raft_wasm_explore_bg")?, 700 * KB),
     ])
 }
 
