@@ -248,7 +248,7 @@ test.describe('where somebody has copied the first script only', () => {
 
 test('a second script of another build is refused by name, and nothing of it is run', async ({ page, baseURL }) => {
   const text = await readFile(join(DIST, LATE), 'utf8');
-  const [, build = ''] = /"late ([0-9a-f]{12})"/.exec(text) ?? [];
+  const [, build = ''] = /['"]late ([0-9a-f]{12})['"]/.exec(text) ?? [];
   expect(build).not.toBe('');
   expect(await readFile(join(DIST, FIRST), 'utf8')).toContain(build);
   await page.route(`**/${LATE}*`, (route) => route.fulfill({ contentType: 'text/javascript', body: text.replaceAll(build, '0123456789ab') }));
