@@ -26,15 +26,18 @@ impl Server {
 }
 
 impl Configuration {
-    /// Like [`tally`](Self::tally), for a server that follows only the rules for which `follows` returns true.
+    /// Like [`tally`](Self::tally), for a server with these disabled rules.
     #[must_use]
-    pub fn tally_under(&self, follows: impl Fn(Rule) -> bool, is_there: impl Fn(ServerId) -> bool) -> Tally {
-        let mut tally = self.tally(is_there);
-        if !follows(Rule::JointNeedsBothMajorities) {
-            tally.old = None;
-        }
-        if !follows(Rule::QuorumIsMoreThanHalf) {
-            tally.voters.needed = (self.voters().len() / 2).max(1);
+    pub fn tally_under(&self, disabled: &[Rule], is_there: impl Fn(ServerId) -> bool) -> Tally {
+        disabled.iter().fold(self.tally(is_there), |tally, &rule| self.without_rule(tally, rule))
+    }
+
+    /// The same count for a server that does not follow a rule. Most rules do not affect it.
+    fn without_rule(&self, mut tally: Tally, rule: Rule) -> Tally {
+        match rule {
+            Rule::JointNeedsBothMajorities => tally.old = None,
+            Rule::QuorumIsMoreThanHalf => tally.voters.needed = (self.voters().len() / 2).max(1),
+            _ => {}
         }
         tally
     }
@@ -43,10 +46,16 @@ impl Configuration {
 impl Server {
     /// How many of those who count are there, and how many are needed.
     pub(crate) fn tally(&self, is_there: impl Fn(ServerId) -> bool) -> Tally {
-        let tally = self.configuration.tally_under(|rule| self.follows(rule), is_there);
+        let mut tally = self.configuration.tally(is_there);
+        if !self.follows(Rule::JointNeedsBothMajorities) {
+            tally = self.configuration.without_rule(tally, Rule::JointNeedsBothMajorities);
+        }
+        if !self.follows(Rule::QuorumIsMoreThanHalf) {
+            tally = self.configuration.without_rule(tally, Rule::QuorumIsMoreThanHalf);
+        }
         #[cfg(feature = "quorum-sizes")]
-        if let Some(needed) = self.quorum_size() {
-            return Tally { voters: crate::Majority { needed, ..tally.voters }, old: None };
+        if let Some(size) = self.quorum_size() {
+            (tally.voters.needed, tally.old) = (size, None);
         }
         tally
     }

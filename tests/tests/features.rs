@@ -32,7 +32,8 @@ fn full_options_literals_compile_and_hashes_agree_across_features() {
 
 #[test]
 fn raft_sim_enables_only_additive_features() {
-    let arguments = "tree --offline --package raft-sim --all-features --edges normal --invert raft-core --depth 0 --format {f}";
+    let arguments =
+        "tree --offline --package raft-sim --all-features --edges normal --invert raft-core --depth 0 --format {f}";
     let features = output(Command::new(env!("CARGO")).args(arguments.split(' ')));
     assert_eq!(features.trim(), "default,quorum-sizes,rule-switches,serde");
 }

@@ -33,9 +33,9 @@ pub(super) fn counted_by<'a>(world: &'a World, node: &'a Node) -> [&'a [ServerId
 
 /// Whether the servers that meet a condition are a quorum for `node`.
 pub(super) fn is_quorum_for(world: &World, node: &Node, meets: &dyn Fn(&Node) -> bool) -> bool {
-    let follows = |rule| !world.options().rules_off.contains(&rule);
+    let disabled = &world.options().rules_off;
     let is_there = |voter| world.servers().get(index_of(voter)).is_some_and(meets);
-    configuration(world, node).is_some_and(|members| members.tally_under(follows, is_there).reached())
+    configuration(world, node).is_some_and(|members| members.tally_under(disabled, is_there).reached())
 }
 
 /// A voter starts elections until it knows that its removal is committed (D§4.2.2).
