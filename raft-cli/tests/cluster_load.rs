@@ -161,66 +161,58 @@ fn inject_faults(cluster: &Cluster, load: &Load, round: u64) -> usize {
     killed.len()
 }
 
-mod slow {
-    use super::*;
+#[test]
+#[ignore = "slow"]
+fn clients_see_one_order_and_lose_no_write_under_kills_and_cuts() {
+    let kills_wanted = std::env::var("RAFT_KILLS").map_or(16, |count| count.parse().unwrap());
+    let folder = new_folder("load");
+    let cluster = Cluster::start(&folder, FLAGS);
+    let load = &Load {
+        addresses: SERVERS.map(|server| cluster.http(server)).to_vec(),
+        start: Instant::now(),
+        history: Mutex::new(vec![r#"{"raft_trace":2,"servers":1,"observed":["client"],"one_clock":true}"#.to_owned()]),
+        acknowledged: AtomicU64::new(0),
+        has_ended: AtomicBool::new(false),
+    };
+    let client = |id| Client { load, id, session: 0, server: 0 };
 
-    #[test]
-    #[ignore = "slow"]
-    fn clients_see_one_order_and_lose_no_write_under_kills_and_cuts() {
-        let kills_wanted = std::env::var("RAFT_KILLS").map_or(16, |count| count.parse().unwrap());
-        let folder = new_folder("load");
-        let cluster = Cluster::start(&folder, FLAGS);
-        let load = &Load {
-            addresses: SERVERS.map(|server| cluster.http(server)).to_vec(),
-            start: Instant::now(),
-            history: Mutex::new(vec![
-                r#"{"raft_trace":2,"servers":1,"observed":["client"],"one_clock":true}"#.to_owned(),
-            ]),
-            acknowledged: AtomicU64::new(0),
-            has_ended: AtomicBool::new(false),
-        };
-        let client = |id| Client { load, id, session: 0, server: 0 };
-
-        let (mut kills, mut rounds) = (0, 0);
-        let written: Vec<String> = std::thread::scope(|scope| {
-            let ends_load = EndsLoad(load);
-            let clients: Vec<_> = (1..=CLIENTS).map(|id| scope.spawn(move || client(id).run())).collect();
-            load.wait_for_writes(40);
-            while kills < kills_wanted {
-                kills += inject_faults(&cluster, load, rounds);
-                if cfg!(unix) && rounds % 5 == 0 {
-                    read_at_replaced_leader(&cluster, load, rounds);
-                }
-                rounds += 1;
+    let (mut kills, mut rounds) = (0, 0);
+    let written: Vec<String> = std::thread::scope(|scope| {
+        let ends_load = EndsLoad(load);
+        let clients: Vec<_> = (1..=CLIENTS).map(|id| scope.spawn(move || client(id).run())).collect();
+        load.wait_for_writes(40);
+        while kills < kills_wanted {
+            kills += inject_faults(&cluster, load, rounds);
+            if cfg!(unix) && rounds % 5 == 0 {
+                read_at_replaced_leader(&cluster, load, rounds);
             }
-            drop(ends_load);
-            clients.into_iter().flat_map(|client| client.join().unwrap()).collect()
-        });
-
-        // Only the disks remain. The last reads of the shared keys belong to the history.
-        SERVERS.iter().for_each(|server| cluster.input(json!({"kind": "crash", "server": server})));
-        SERVERS.iter().for_each(|server| cluster.input(json!({"kind": "restart", "server": server})));
-        let reader = client(CLIENTS + 1);
-        for (sequence, key) in (1..=SHARED_KEYS).map(|number| (number, format!("shared-{}", number - 1))) {
-            reader.record(sequence, json!({"event": "ask", "kind": "read", "key": key}));
-            reader.record(sequence, json!({"event": "answer", "value": cluster.get(1, &key).unwrap()}));
+            rounds += 1;
         }
-        std::thread::scope(|scope| {
-            for (keys, server) in written.chunks(written.len().div_ceil(10)).zip(SERVERS.into_iter().cycle()) {
-                let cluster = &cluster;
-                scope.spawn(move || {
-                    keys.iter().for_each(|key| assert_eq!(cluster.get(server, key).as_ref(), Some(key)))
-                });
-            }
-        });
-        cluster.assert_properties_hold();
+        drop(ends_load);
+        clients.into_iter().flat_map(|client| client.join().unwrap()).collect()
+    });
 
-        std::fs::write(folder.join("history.jsonl"), load.history.lock().unwrap().join("\n") + "\n").unwrap();
-        let checked = raft_sim("check cluster-load/history.jsonl --json", "");
-        assert_eq!(checked.code, Some(0), "{}{}", checked.out, checked.err);
-        let counts = &serde_json::from_str::<Value>(&checked.out).unwrap()["linearizability"];
-        assert_eq!(counts["undecided"], 0, "{counts}");
-        assert!(counts["answered"].as_u64() > Some(40 * rounds), "{counts}");
-        println!("{kills} kills in {rounds} rounds, {} keys read back, history: {counts}", written.len());
+    // Only the disks remain. The last reads of the shared keys belong to the history.
+    SERVERS.iter().for_each(|server| cluster.input(json!({"kind": "crash", "server": server})));
+    SERVERS.iter().for_each(|server| cluster.input(json!({"kind": "restart", "server": server})));
+    let reader = client(CLIENTS + 1);
+    for (sequence, key) in (1..=SHARED_KEYS).map(|number| (number, format!("shared-{}", number - 1))) {
+        reader.record(sequence, json!({"event": "ask", "kind": "read", "key": key}));
+        reader.record(sequence, json!({"event": "answer", "value": cluster.get(1, &key).unwrap()}));
     }
+    std::thread::scope(|scope| {
+        for (keys, server) in written.chunks(written.len().div_ceil(10)).zip(SERVERS.into_iter().cycle()) {
+            let cluster = &cluster;
+            scope.spawn(move || keys.iter().for_each(|key| assert_eq!(cluster.get(server, key).as_ref(), Some(key))));
+        }
+    });
+    cluster.assert_properties_hold();
+
+    std::fs::write(folder.join("history.jsonl"), load.history.lock().unwrap().join("\n") + "\n").unwrap();
+    let checked = raft_sim("check cluster-load/history.jsonl --json", "");
+    assert_eq!(checked.code, Some(0), "{}{}", checked.out, checked.err);
+    let counts = &serde_json::from_str::<Value>(&checked.out).unwrap()["linearizability"];
+    assert_eq!(counts["undecided"], 0, "{counts}");
+    assert!(counts["answered"].as_u64() > Some(40 * rounds), "{counts}");
+    println!("{kills} kills in {rounds} rounds, {} keys read back, history: {counts}", written.len());
 }

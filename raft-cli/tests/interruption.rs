@@ -55,31 +55,23 @@ fn a_second_interruption_ends_a_step_that_hangs() {
     interrupt(&Folder::new("interrupted-twice"), 130, hanging, " tests, |Ctrl+C again");
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn no_interrupted_command_passes_or_fails_without_a_finding() {
-        let folder = Folder::new("interrupted");
-        std::os::unix::fs::symlink(EXAMPLES, folder.0.join("example")).unwrap();
-        for (arguments, awaited, reported) in [
-            ("run --until 1000h --json", "virtual seconds", r#""conclusion":"undecided""#),
-            ("show --from 999h --until 1000h", "virtual seconds", "S5"),
-            ("shrink --until 1000h", "Shrinking", "undecided"),
-            ("exhaust --depth 40 --json", " chunks", r#""ended":"interrupted""#),
-            ("explore --goal leaders>5 --epochs 0..1000000", " findings)", " runs, "),
-            ("rules one_vote_per_term ack_bounded_by_log --searches 1", "1 of 2 searches", "caught_by"),
-            ("explore-rules one_vote_per_term --seeds 0..1000000000", " searches", "interrupted"),
-            ("solve --exercises 2000 --only key", "of 2000 exercises", "Answer key"),
-            (
-                "test --seed 1 --schedules 100000 --json -- python3 example/raft.py",
-                " schedules",
-                r#""interrupted":true"#,
-            ),
-            ("test --stage 12 --seed 1 --json -- python3 example/raft.py", " tests", r#""interrupted":true"#),
-        ] {
-            assert_contains(&interrupt(&folder, 2, arguments, awaited), reported);
-        }
+#[test]
+#[ignore = "slow"]
+fn no_interrupted_command_passes_or_fails_without_a_finding() {
+    let folder = Folder::new("interrupted");
+    std::os::unix::fs::symlink(EXAMPLES, folder.0.join("example")).unwrap();
+    for (arguments, awaited, reported) in [
+        ("run --until 1000h --json", "virtual seconds", r#""conclusion":"undecided""#),
+        ("show --from 999h --until 1000h", "virtual seconds", "S5"),
+        ("shrink --until 1000h", "Shrinking", "undecided"),
+        ("exhaust --depth 40 --json", " chunks", r#""ended":"interrupted""#),
+        ("explore --goal leaders>5 --epochs 0..1000000", " findings)", " runs, "),
+        ("rules one_vote_per_term ack_bounded_by_log --searches 1", "1 of 2 searches", "caught_by"),
+        ("explore-rules one_vote_per_term --seeds 0..1000000000", " searches", "interrupted"),
+        ("solve --exercises 2000 --only key", "of 2000 exercises", "Answer key"),
+        ("test --seed 1 --schedules 100000 --json -- python3 example/raft.py", " schedules", r#""interrupted":true"#),
+        ("test --stage 12 --seed 1 --json -- python3 example/raft.py", " tests", r#""interrupted":true"#),
+    ] {
+        assert_contains(&interrupt(&folder, 2, arguments, awaited), reported);
     }
 }

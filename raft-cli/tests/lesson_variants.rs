@@ -158,36 +158,32 @@ fn variants(actions: &[Value], servers: u64) -> Vec<Actions> {
     variants
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn the_sentences_after_a_task_are_true_however_it_was_done() {
-        let (mut facts, mut faults) = (facts(), Vec::new());
-        let (mut tried, mut accepted, mut kept) = (0, 0, 0);
-        each_task(|task| {
-            let Some(fact) = facts.remove(&task.name) else { return faults.push(format!("{}: no fact", task.name)) };
-            if !task.is_true(fact.as_ref(), task.scene()) {
-                return faults.push(format!("{}: false in the scene itself", task.name));
-            }
-            for actions in variants(&task.actions(), task.scene().scenario.servers.into()) {
-                for delay_us in [0, LATE_US] {
-                    tried += 1;
-                    let Some(ending) = task.play(&actions, delay_us) else { continue };
-                    accepted += 1;
-                    kept += usize::from(ending.source != EndingSource::Script);
-                    if !task.is_true(fact.as_ref(), &ending.clip) {
-                        faults.push(format!("{}: false after {delay_us} us and {}", task.name, json!(actions)));
-                    }
+#[test]
+#[ignore = "slow"]
+fn the_sentences_after_a_task_are_true_however_it_was_done() {
+    let (mut facts, mut faults) = (facts(), Vec::new());
+    let (mut tried, mut accepted, mut kept) = (0, 0, 0);
+    each_task(|task| {
+        let Some(fact) = facts.remove(&task.name) else { return faults.push(format!("{}: no fact", task.name)) };
+        if !task.is_true(fact.as_ref(), task.scene()) {
+            return faults.push(format!("{}: false in the scene itself", task.name));
+        }
+        for actions in variants(&task.actions(), task.scene().scenario.servers.into()) {
+            for delay_us in [0, LATE_US] {
+                tried += 1;
+                let Some(ending) = task.play(&actions, delay_us) else { continue };
+                accepted += 1;
+                kept += usize::from(ending.source != EndingSource::Script);
+                if !task.is_true(fact.as_ref(), &ending.clip) {
+                    faults.push(format!("{}: false after {delay_us} us and {}", task.name, json!(actions)));
                 }
             }
-        });
-        faults.extend(facts.keys().map(|name| format!("{name}: a fact without a task")));
-        println!("{tried} variants, {accepted} accepted, {kept} shown as the learner made them");
-        assert!(faults.is_empty(), "{}", faults.join("\n"));
-        assert!(kept > 500, "only {kept} variants were shown as the learner made them");
-    }
+        }
+    });
+    faults.extend(facts.keys().map(|name| format!("{name}: a fact without a task")));
+    println!("{tried} variants, {accepted} accepted, {kept} shown as the learner made them");
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    assert!(kept > 500, "only {kept} variants were shown as the learner made them");
 }
 
 #[test]

@@ -174,16 +174,12 @@ fn a_broken_program_gets_a_message_with_its_line() {
     assert_contains(&test("", &["no-such-program"]).err, "cannot start no-such-program");
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn keep_going_finds_the_bug_behind_a_missing_save() {
-        let finished =
-            test_python("--servers 3 --seed 4 --schedules 1 --keep-going --json", &[UNSAVED_VOTE, UNCOMPARED_LOGS]);
-        let summary: Value = serde_json::from_str(&finished.out).unwrap();
-        let cause = |at: usize| summary["findings"][at]["cause"]["kind"].as_str();
-        assert_eq!([cause(0), cause(1)], [Some("not_saved"), Some("vote_for_older_log")]);
-    }
+#[test]
+#[ignore = "slow"]
+fn keep_going_finds_the_bug_behind_a_missing_save() {
+    let finished =
+        test_python("--servers 3 --seed 4 --schedules 1 --keep-going --json", &[UNSAVED_VOTE, UNCOMPARED_LOGS]);
+    let summary: Value = serde_json::from_str(&finished.out).unwrap();
+    let cause = |at: usize| summary["findings"][at]["cause"]["kind"].as_str();
+    assert_eq!([cause(0), cause(1)], [Some("not_saved"), Some("vote_for_older_log")]);
 }

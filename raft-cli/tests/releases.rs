@@ -142,33 +142,29 @@ fn succeed(command: &mut Command) {
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&[output.stdout, output.stderr].concat()));
 }
 
-mod slow {
-    use super::*;
-
-    /// The skeleton's manifest also builds the program of the general protocol, so that both share their dependencies.
-    #[test]
-    #[ignore = "slow"]
-    fn released_rust_adapters_pass_all_stages() {
-        let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
-        let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-adapters");
-        fs::create_dir_all(&folder).unwrap();
-        for skeleton in files_in("programs", "handlers-rust") {
-            let (handlers, general) = (skeleton.join("src/main.rs"), skeleton.with_file_name("general-rust/main.rs"));
-            let additions = format!(
-                "[dependencies.raft-core]\nfeatures = ['rule-switches', 'serde']\npath = {:?}\n\
-                 [[bin]]\nname = 'handlers'\npath = {handlers:?}\n[[bin]]\nname = 'general'\npath = {general:?}\n",
-                workspace.join("raft-core"),
-            );
-            let manifest = fs::read_to_string(skeleton.join("Cargo.toml")).unwrap() + &additions;
-            fs::write(folder.join("Cargo.toml"), manifest).unwrap();
-            // These versions are already downloaded.
-            fs::copy(workspace.join("Cargo.lock"), folder.join("Cargo.lock")).unwrap();
-            let build = "build --offline --target-dir target --config profile.dev.opt-level=0";
-            succeed(Command::new(env!("CARGO")).args(build.split(' ')).current_dir(&folder));
-            for program in ["handlers", "general"] {
-                let stages = "test --stage 12 --seed 1 --schedules 1 --";
-                succeed(Command::new(BINARY).args(stages.split(' ')).arg(folder.join("target/debug").join(program)));
-            }
+/// The skeleton's manifest also builds the program of the general protocol, so that both share their dependencies.
+#[test]
+#[ignore = "slow"]
+fn released_rust_adapters_pass_all_stages() {
+    let workspace = Path::new(env!("CARGO_MANIFEST_DIR")).join("..");
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("released-adapters");
+    fs::create_dir_all(&folder).unwrap();
+    for skeleton in files_in("programs", "handlers-rust") {
+        let (handlers, general) = (skeleton.join("src/main.rs"), skeleton.with_file_name("general-rust/main.rs"));
+        let additions = format!(
+            "[dependencies.raft-core]\nfeatures = ['rule-switches', 'serde']\npath = {:?}\n\
+             [[bin]]\nname = 'handlers'\npath = {handlers:?}\n[[bin]]\nname = 'general'\npath = {general:?}\n",
+            workspace.join("raft-core"),
+        );
+        let manifest = fs::read_to_string(skeleton.join("Cargo.toml")).unwrap() + &additions;
+        fs::write(folder.join("Cargo.toml"), manifest).unwrap();
+        // These versions are already downloaded.
+        fs::copy(workspace.join("Cargo.lock"), folder.join("Cargo.lock")).unwrap();
+        let build = "build --offline --target-dir target --config profile.dev.opt-level=0";
+        succeed(Command::new(env!("CARGO")).args(build.split(' ')).current_dir(&folder));
+        for program in ["handlers", "general"] {
+            let stages = "test --stage 12 --seed 1 --schedules 1 --";
+            succeed(Command::new(BINARY).args(stages.split(' ')).arg(folder.join("target/debug").join(program)));
         }
     }
 }

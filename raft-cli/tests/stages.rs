@@ -185,22 +185,18 @@ fn new_writes_nothing_if_a_file_exists() {
     assert_eq!(fs::read_to_string(folder.join("README.md")).unwrap(), "mine");
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn a_failure_has_its_story_in_sentences() {
-        let source = reference_with("if kept else", "if False else");
-        let finished = test_class("story", "--stage 11 --schedules 1", Some(&source));
-        assert_contains(
-            &finished.out,
-            "The test snapshot_after_restart fails.\nWhat it tests: An old snapshot after a restart.",
-        );
-        assert_contains(&finished.out, "  The test stops the timers of S1, S2, S3, S4, S5.\n");
-        assert_contains(&finished.out, "  S1 wins term 1.\n");
-        assert_contains(&finished.out, "  The network holds InstallSnapshot from S1 to S5");
-        assert_contains(&finished.out, "  The network splits: S1, S2, S5 | S3 | S4.\n");
-        assert!(!finished.out.contains("message="), "{finished:?}");
-    }
+#[test]
+#[ignore = "slow"]
+fn a_failure_has_its_story_in_sentences() {
+    let source = reference_with("if kept else", "if False else");
+    let finished = test_class("story", "--stage 11 --schedules 1", Some(&source));
+    assert_contains(
+        &finished.out,
+        "The test snapshot_after_restart fails.\nWhat it tests: An old snapshot after a restart.",
+    );
+    assert_contains(&finished.out, "  The test stops the timers of S1, S2, S3, S4, S5.\n");
+    assert_contains(&finished.out, "  S1 wins term 1.\n");
+    assert_contains(&finished.out, "  The network holds InstallSnapshot from S1 to S5");
+    assert_contains(&finished.out, "  The network splits: S1, S2, S5 | S3 | S4.\n");
+    assert!(!finished.out.contains("message="), "{finished:?}");
 }

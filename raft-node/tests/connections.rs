@@ -117,29 +117,25 @@ fn a_peer_gets_through_idle_connections_and_keeps_its_own() {
     assert!(!output(2).contains("it closed the connection"), "{}", output(2));
 }
 
-mod slow {
-    use super::*;
+#[test]
+#[ignore = "slow"]
+fn idle_and_half_sent_requests_are_closed_without_an_effect() {
+    let cluster = single_server("silent");
+    let silent = ["", HALF_A_HEAD, HALF_A_BODY, WHOLE_REQUEST].map(|text| connect(&cluster.http_address(1), text));
+    let [.., answered] = silent.map(wait_until_closed);
+    assert!(answered.starts_with("HTTP/1.1 200"), "{answered}");
+    assert_eq!(cluster.get(1, "x").as_deref(), Some("whole"));
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn idle_and_half_sent_requests_are_closed_without_an_effect() {
-        let cluster = single_server("silent");
-        let silent = ["", HALF_A_HEAD, HALF_A_BODY, WHOLE_REQUEST].map(|text| connect(&cluster.http_address(1), text));
-        let [.., answered] = silent.map(wait_until_closed);
-        assert!(answered.starts_with("HTTP/1.1 200"), "{answered}");
-        assert_eq!(cluster.get(1, "x").as_deref(), Some("whole"));
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn a_client_that_waits_for_its_answer_keeps_its_place() {
-        let cluster = single_server("waiting");
-        // S2 does not run, so the answer takes 20 election timeouts.
-        let address = cluster.peer_address(2);
-        let head = format!("PUT /members/2 HTTP/1.1\r\nHost: localhost\r\nContent-Length: {}", address.len());
-        let mut waiting = connect(&cluster.http_address(1), &format!("{head}\r\n\r\n{address}"));
-        let _idle: Vec<_> = (0..FILES_MAX).map(|_| connect(&cluster.http_address(1), "")).collect();
-        let answer = read_answer(&mut waiting);
-        assert!(answer.starts_with("HTTP/1.1 504"), "{answer}");
-    }
+#[test]
+#[ignore = "slow"]
+fn a_client_that_waits_for_its_answer_keeps_its_place() {
+    let cluster = single_server("waiting");
+    // S2 does not run, so the answer takes 20 election timeouts.
+    let address = cluster.peer_address(2);
+    let head = format!("PUT /members/2 HTTP/1.1\r\nHost: localhost\r\nContent-Length: {}", address.len());
+    let mut waiting = connect(&cluster.http_address(1), &format!("{head}\r\n\r\n{address}"));
+    let _idle: Vec<_> = (0..FILES_MAX).map(|_| connect(&cluster.http_address(1), "")).collect();
+    let answer = read_answer(&mut waiting);
+    assert!(answer.starts_with("HTTP/1.1 504"), "{answer}");
 }

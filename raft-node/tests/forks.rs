@@ -79,30 +79,26 @@ fn a_majority_stops_a_recovered_server_that_does_not_list_it() {
     cluster.put("x", "1");
 }
 
-mod slow {
-    use super::*;
+#[test]
+#[ignore = "slow"]
+fn a_server_with_writes_warns_of_a_later_cluster_and_does_not_restart_beside_it() {
+    let mut cluster = Cluster::prepare("later-cluster", 2);
+    restore_fixture(&cluster, 1);
+    cluster.start(1);
+    cluster.put("x", "1");
+    let alone = only_itself(&cluster, 2);
+    printed_by(cluster.command(2, &[("--peers", &alone)]).args(["--restore", "backup"]));
+    cluster.start_with(2, cluster.command(2, &[("--peers", &alone)]));
+    wait_for("a write at S2", || cluster.accepts_write(2).then_some(()));
+    cluster.wait_for_output(1, "warning: S2 at");
+    assert!(cluster.accepts_write(1));
 
-    #[test]
-    #[ignore = "slow"]
-    fn a_server_with_writes_warns_of_a_later_cluster_and_does_not_restart_beside_it() {
-        let mut cluster = Cluster::prepare("later-cluster", 2);
-        restore_fixture(&cluster, 1);
-        cluster.start(1);
-        cluster.put("x", "1");
-        let alone = only_itself(&cluster, 2);
-        printed_by(cluster.command(2, &[("--peers", &alone)]).args(["--restore", "backup"]));
-        cluster.start_with(2, cluster.command(2, &[("--peers", &alone)]));
-        wait_for("a write at S2", || cluster.accepts_write(2).then_some(()));
-        cluster.wait_for_output(1, "warning: S2 at");
-        assert!(cluster.accepts_write(1));
-
-        cluster.kill(1);
-        cluster.start(1);
-        cluster.wait_for_refusal(1, KEEP_ONE);
-        // A new recovery ends the refusal too.
-        cluster.kill(2);
-        prepare_folder(&cluster, 1, &["--recover"]);
-        cluster.start(1);
-        assert_eq!(cluster.get(1, "x").as_deref(), Some("1"));
-    }
+    cluster.kill(1);
+    cluster.start(1);
+    cluster.wait_for_refusal(1, KEEP_ONE);
+    // A new recovery ends the refusal too.
+    cluster.kill(2);
+    prepare_folder(&cluster, 1, &["--recover"]);
+    cluster.start(1);
+    assert_eq!(cluster.get(1, "x").as_deref(), Some("1"));
 }

@@ -193,22 +193,18 @@ fn folders_of_version_0_1_0_get_identities() {
     cluster.wait_for_failure(3);
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn the_leader_warns_of_an_older_copy_of_a_folder() {
-        let mut cluster = Cluster::prepare("older-copy", 1);
-        // Only the leader that got the acknowledgement can notice, so it must outlast the restart.
-        cluster.start_with(1, cluster.command(1, &[("--election-timeout-ms", "3000")]));
-        cluster.start_with(2, cluster.command(2, &[NO_ELECTIONS]));
-        cluster.announce(2);
-        let copy = fs::read(cluster.log_path(2)).unwrap();
-        cluster.put("x", "1");
-        cluster.kill(2);
-        fs::write(cluster.log_path(2), copy).unwrap();
-        cluster.start_with(2, cluster.command(2, &[NO_ELECTIONS]));
-        cluster.wait_for_output(1, "warning: S2 has lost entries that it acknowledged");
-    }
+#[test]
+#[ignore = "slow"]
+fn the_leader_warns_of_an_older_copy_of_a_folder() {
+    let mut cluster = Cluster::prepare("older-copy", 1);
+    // Only the leader that got the acknowledgement can notice, so it must outlast the restart.
+    cluster.start_with(1, cluster.command(1, &[("--election-timeout-ms", "3000")]));
+    cluster.start_with(2, cluster.command(2, &[NO_ELECTIONS]));
+    cluster.announce(2);
+    let copy = fs::read(cluster.log_path(2)).unwrap();
+    cluster.put("x", "1");
+    cluster.kill(2);
+    fs::write(cluster.log_path(2), copy).unwrap();
+    cluster.start_with(2, cluster.command(2, &[NO_ELECTIONS]));
+    cluster.wait_for_output(1, "warning: S2 has lost entries that it acknowledged");
 }

@@ -68,21 +68,17 @@ fn reads_do_not_repeat_a_snapshot_chunk() {
 }
 
 #[cfg(target_os = "linux")]
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn memory_follows_the_live_data_and_not_the_written_bytes() {
-        let mut cluster = Cluster::prepare("large-values", 1);
-        cluster.start_with(1, cluster.command(1, &[("--snapshot-entries", "10000")]));
-        let value = "x".repeat(256 << 10);
-        for _ in 0..600 {
-            cluster.put("x", &value);
-        }
-        let status = std::fs::read_to_string(format!("/proc/{}/status", cluster.process_id(1))).unwrap();
-        let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.strip_suffix("kB")).unwrap();
-        let peak_mib = peak.trim().parse::<u64>().unwrap() >> 10;
-        assert!(peak_mib < 100, "{peak_mib} MiB after 150 MiB of writes to one key");
+#[test]
+#[ignore = "slow"]
+fn memory_follows_the_live_data_and_not_the_written_bytes() {
+    let mut cluster = Cluster::prepare("large-values", 1);
+    cluster.start_with(1, cluster.command(1, &[("--snapshot-entries", "10000")]));
+    let value = "x".repeat(256 << 10);
+    for _ in 0..600 {
+        cluster.put("x", &value);
     }
+    let status = std::fs::read_to_string(format!("/proc/{}/status", cluster.process_id(1))).unwrap();
+    let peak = status.lines().find_map(|line| line.strip_prefix("VmHWM:")?.strip_suffix("kB")).unwrap();
+    let peak_mib = peak.trim().parse::<u64>().unwrap() >> 10;
+    assert!(peak_mib < 100, "{peak_mib} MiB after 150 MiB of writes to one key");
 }

@@ -227,30 +227,26 @@ fn run_seed(seed: u64) -> bool {
     })
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn every_acknowledged_write_survives_or_the_mistake_is_refused() {
-        let seeds = std::env::var("RAFT_MISTAKE_SEEDS").unwrap_or_else(|_| "0..3".to_owned());
-        let (first, end) = seeds.split_once("..").unwrap();
-        let seeds = Mutex::new(first.parse::<u64>().unwrap()..end.parse().unwrap());
-        let [accepted, refused, failed]: [Mutex<Vec<u64>>; 3] = Default::default();
-        let work = || {
-            for seed in std::iter::from_fn(|| seeds.lock().unwrap().next()) {
-                let outcome = match std::panic::catch_unwind(|| run_seed(seed)) {
-                    Ok(false) => &accepted,
-                    Ok(true) => &refused,
-                    Err(_) => &failed,
-                };
-                outcome.lock().unwrap().push(seed);
-            }
-        };
-        thread::scope(|scope| (0..SEEDS_AT_ONCE).for_each(|_| drop(scope.spawn(work))));
-        let [accepted, refused, failed] = [accepted, refused, failed].map(|seeds| seeds.into_inner().unwrap());
-        let counts = [&accepted, &refused, &failed].map(Vec::len);
-        println!("one cluster, one cluster after a refusal and its remedy, anything else: {counts:?}");
-        assert!(failed.is_empty(), "these seeds failed: {failed:?}");
-    }
+#[test]
+#[ignore = "slow"]
+fn every_acknowledged_write_survives_or_the_mistake_is_refused() {
+    let seeds = std::env::var("RAFT_MISTAKE_SEEDS").unwrap_or_else(|_| "0..3".to_owned());
+    let (first, end) = seeds.split_once("..").unwrap();
+    let seeds = Mutex::new(first.parse::<u64>().unwrap()..end.parse().unwrap());
+    let [accepted, refused, failed]: [Mutex<Vec<u64>>; 3] = Default::default();
+    let work = || {
+        for seed in std::iter::from_fn(|| seeds.lock().unwrap().next()) {
+            let outcome = match std::panic::catch_unwind(|| run_seed(seed)) {
+                Ok(false) => &accepted,
+                Ok(true) => &refused,
+                Err(_) => &failed,
+            };
+            outcome.lock().unwrap().push(seed);
+        }
+    };
+    thread::scope(|scope| (0..SEEDS_AT_ONCE).for_each(|_| drop(scope.spawn(work))));
+    let [accepted, refused, failed] = [accepted, refused, failed].map(|seeds| seeds.into_inner().unwrap());
+    let counts = [&accepted, &refused, &failed].map(Vec::len);
+    println!("one cluster, one cluster after a refusal and its remedy, anything else: {counts:?}");
+    assert!(failed.is_empty(), "these seeds failed: {failed:?}");
 }

@@ -46,21 +46,14 @@ fn always_followed(source: String) -> String {
     answered + rest
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn without_mutations_the_machine_code_is_that_of_a_server_that_never_asks_for_a_rule() {
-        let as_it_is = copy("mutations-as-it-is", |source| source);
-        let asks_nothing = copy("mutations-asks-nothing", always_followed);
-        assert!(!fs::read_to_string(asks_nothing.join("replication.rs")).unwrap().contains("follows(Rule"));
-        let code = machine_code(&as_it_is, &[]);
-        // Not assert_eq: nobody wants to read them.
-        assert!(code == machine_code(&asks_nothing, &[]), "something of the rules is left");
-        assert!(
-            code != machine_code(&as_it_is, &["--cfg=feature=\"rule-switches\""]),
-            "with the feature they are there"
-        );
-    }
+#[test]
+#[ignore = "slow"]
+fn without_mutations_the_machine_code_is_that_of_a_server_that_never_asks_for_a_rule() {
+    let as_it_is = copy("mutations-as-it-is", |source| source);
+    let asks_nothing = copy("mutations-asks-nothing", always_followed);
+    assert!(!fs::read_to_string(asks_nothing.join("replication.rs")).unwrap().contains("follows(Rule"));
+    let code = machine_code(&as_it_is, &[]);
+    // Not assert_eq: nobody wants to read them.
+    assert!(code == machine_code(&asks_nothing, &[]), "something of the rules is left");
+    assert!(code != machine_code(&as_it_is, &["--cfg=feature=\"rule-switches\""]), "with the feature they are there");
 }

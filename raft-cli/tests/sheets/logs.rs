@@ -207,24 +207,17 @@ fn the_key_agrees_with_all_elections() {
     mark(2, "--kinds logs");
 }
 
-mod slow {
-    use super::{mark, mark_sheet, sheets};
+#[test]
+#[ignore = "slow"]
+fn the_key_is_right_and_its_answers_vary() {
+    let kinds: Vec<String> = mark(12, "--seed 7 --kinds logs").into_keys().collect();
+    assert_eq!(kinds, ["1 can win", "2 can win", "3 can win", "4 can win", "conflict", "possible", "too few votes"]);
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn the_key_is_right_and_its_answers_vary() {
-        let kinds: Vec<String> = mark(12, "--seed 7 --kinds logs").into_keys().collect();
-        assert_eq!(
-            kinds,
-            ["1 can win", "2 can win", "3 can win", "4 can win", "conflict", "possible", "too few votes"]
-        );
-    }
-
-    #[test]
-    #[ignore = "slow"]
-    fn a_fate_that_the_next_election_does_not_decide_comes_with_its_future() {
-        let sheet = &sheets(13, "--seed 7")[12];
-        assert!(sheet.1[2].concat().contains("several elections"));
-        mark_sheet(sheet);
-    }
+#[test]
+#[ignore = "slow"]
+fn a_fate_that_the_next_election_does_not_decide_comes_with_its_future() {
+    let sheet = &sheets(13, "--seed 7")[12];
+    assert!(sheet.1[2].concat().contains("several elections"));
+    mark_sheet(sheet);
 }

@@ -197,15 +197,12 @@ impl Operator<'_> {
     }
 }
 
-mod slow {
-    #[test]
-    #[ignore = "slow"]
-    fn each_mistake_in_a_recovery_ends_with_one_cluster() {
-        std::thread::scope(|scope| {
-            for mistake in super::MISTAKES {
-                scope
-                    .spawn(move || crate::mistakes::run(&format!("{mistake:?}"), 0, |operator| operator.make(mistake)));
-            }
-        });
-    }
+#[test]
+#[ignore = "slow"]
+fn each_mistake_in_a_recovery_ends_with_one_cluster() {
+    std::thread::scope(|scope| {
+        for mistake in MISTAKES {
+            scope.spawn(move || crate::mistakes::run(&format!("{mistake:?}"), 0, |operator| operator.make(mistake)));
+        }
+    });
 }

@@ -125,29 +125,25 @@ fn of_a_run_that_lost_lines_the_rest_is_kept_and_what_is_missing_is_said() {
     assert_eq!(kept.facts + kept.left_out_count + 1, kept.lines);
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn what_is_found_in_a_run_with_a_rule_switched_off_is_found_in_its_trace() {
-        let mut found = Vec::new();
-        for &rule in Rule::ALL {
-            for seed in 0..seeds(12) {
-                let planned = Plan::Swarm.run(seed, 20_000_000, &[rule]);
-                let (world, text) = lived(planned.scenario, planned.until_us);
-                let Some(violation) = world.violation() else { continue };
-                let evidence = checked(&text).evidence;
-                let Some(evidence) = evidence else { panic!("{rule} seed {seed}: {violation}") };
-                // To the last word: at the same moment, with the same servers, indexes and terms.
-                assert_eq!(evidence.violation, *violation, "{rule} seed {seed}");
-                let lines = text.lines().count() as u64;
-                assert!(evidence.line <= lines && evidence.lines.last() == Some(&evidence.line), "{rule} seed {seed}");
-                found.push((violation.property, rule));
-            }
+#[test]
+#[ignore = "slow"]
+fn what_is_found_in_a_run_with_a_rule_switched_off_is_found_in_its_trace() {
+    let mut found = Vec::new();
+    for &rule in Rule::ALL {
+        for seed in 0..seeds(12) {
+            let planned = Plan::Swarm.run(seed, 20_000_000, &[rule]);
+            let (world, text) = lived(planned.scenario, planned.until_us);
+            let Some(violation) = world.violation() else { continue };
+            let evidence = checked(&text).evidence;
+            let Some(evidence) = evidence else { panic!("{rule} seed {seed}: {violation}") };
+            // To the last word: at the same moment, with the same servers, indexes and terms.
+            assert_eq!(evidence.violation, *violation, "{rule} seed {seed}");
+            let lines = text.lines().count() as u64;
+            assert!(evidence.line <= lines && evidence.lines.last() == Some(&evidence.line), "{rule} seed {seed}");
+            found.push((violation.property, rule));
         }
-        let properties: BTreeSet<Property> = found.iter().map(|(property, _)| *property).collect();
-        let rules: BTreeSet<&str> = found.iter().map(|(_, rule)| rule.name()).collect();
-        assert!(properties.len() >= 9 && rules.len() >= 18, "{properties:?}, {rules:?}");
     }
+    let properties: BTreeSet<Property> = found.iter().map(|(property, _)| *property).collect();
+    let rules: BTreeSet<&str> = found.iter().map(|(_, rule)| rule.name()).collect();
+    assert!(properties.len() >= 9 && rules.len() >= 18, "{properties:?}, {rules:?}");
 }

@@ -165,13 +165,9 @@ fn manual_very_many_mutated_traces_are_read_or_refused() {
     try_all(10_000_000, 1_000_000);
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn mutated_traces_are_read_or_refused() {
-        let [refused, hold, broken] = try_all(100_000, 0);
-        assert!(refused > 10_000 && hold > 10_000 && broken > 1_000, "{refused} refused, {hold} hold, {broken} broken");
-    }
+#[test]
+#[ignore = "slow"]
+fn mutated_traces_are_read_or_refused() {
+    let [refused, hold, broken] = try_all(100_000, 0);
+    assert!(refused > 10_000 && hold > 10_000 && broken > 1_000, "{refused} refused, {hold} hold, {broken} broken");
 }

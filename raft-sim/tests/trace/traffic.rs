@@ -110,16 +110,14 @@ fn traces_of_later_versions_pass_the_trace_check() {
     }
 }
 
-mod slow {
-    #[test]
-    #[ignore = "slow"]
-    fn many_random_runs_of_version_2_pass_all_checks() {
-        super::assert_runs_hold(2, 40..600);
-    }
+#[test]
+#[ignore = "slow"]
+fn many_random_runs_of_version_2_pass_all_checks() {
+    assert_runs_hold(2, 40..600);
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn many_random_runs_of_version_3_pass_all_checks() {
-        super::assert_runs_hold(3, 10..200);
-    }
+#[test]
+#[ignore = "slow"]
+fn many_random_runs_of_version_3_pass_all_checks() {
+    assert_runs_hold(3, 10..200);
 }

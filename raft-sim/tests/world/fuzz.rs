@@ -123,14 +123,10 @@ fn manual_ten_million_inputs_of_json_are_read_or_refused() {
     println!("of {VERY_MANY} inputs of JSON, {} could be read", json_is_read_or_refused(VERY_MANY));
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn json_from_anywhere_is_read_or_refused() {
-        let read = json_is_read_or_refused(MANY);
-        println!("{read} of {MANY} could be read");
-        assert!(read > MANY / 100 && read < MANY, "{read}: some must be read, or only its syntax is tried");
-    }
+#[test]
+#[ignore = "slow"]
+fn json_from_anywhere_is_read_or_refused() {
+    let read = json_is_read_or_refused(MANY);
+    println!("{read} of {MANY} could be read");
+    assert!(read > MANY / 100 && read < MANY, "{read}: some must be read, or only its syntax is tried");
 }

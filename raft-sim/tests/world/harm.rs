@@ -93,29 +93,25 @@ fn the_judge_leaves_a_run_unchanged_and_finds_no_harm_in_correct_raft() {
     }
 }
 
-mod slow {
-    use super::*;
-
-    #[test]
-    #[ignore = "slow"]
-    fn the_search_finds_no_harm_in_correct_raft() {
-        let search = SearchRequest { on: FeatureSet::All, ..SearchRequest::default() }.search().unwrap();
-        let mut runs = 0;
-        for epoch in (0..25).map(|number| search.harm_epoch(number).unwrap()) {
-            assert_eq!(epoch.found.first().map(|found| &found.harm), None, "epoch {}", epoch.number);
-            runs += epoch.runs;
-        }
-        assert_eq!(runs, 100_000);
+#[test]
+#[ignore = "slow"]
+fn the_search_finds_no_harm_in_correct_raft() {
+    let search = SearchRequest { on: FeatureSet::All, ..SearchRequest::default() }.search().unwrap();
+    let mut runs = 0;
+    for epoch in (0..25).map(|number| search.harm_epoch(number).unwrap()) {
+        assert_eq!(epoch.found.first().map(|found| &found.harm), None, "epoch {}", epoch.number);
+        runs += epoch.runs;
     }
+    assert_eq!(runs, 100_000);
+}
 
-    #[test]
-    #[ignore = "slow"]
-    fn no_disabled_rule_makes_the_search_panic_or_loop() {
-        for &rule in Rule::ALL {
-            println!("without {rule}");
-            let search = SearchRequest { rules_off: vec![rule], ..SearchRequest::default() }.search().unwrap();
-            let found = search.harm_epoch(0).unwrap().found;
-            assert_eq!(HarmStory::shortest(&found).unwrap().is_some(), !found.is_empty());
-        }
+#[test]
+#[ignore = "slow"]
+fn no_disabled_rule_makes_the_search_panic_or_loop() {
+    for &rule in Rule::ALL {
+        println!("without {rule}");
+        let search = SearchRequest { rules_off: vec![rule], ..SearchRequest::default() }.search().unwrap();
+        let found = search.harm_epoch(0).unwrap().found;
+        assert_eq!(HarmStory::shortest(&found).unwrap().is_some(), !found.is_empty());
     }
 }

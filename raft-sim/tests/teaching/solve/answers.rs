@@ -99,12 +99,10 @@ fn exercises_differ_and_have_the_same_traps() {
     check_exercises(8);
 }
 
-mod slow {
-    #[test]
-    #[ignore = "slow"]
-    fn the_exercises_of_a_class_differ_and_have_the_same_traps() {
-        super::check_exercises(200);
-    }
+#[test]
+#[ignore = "slow"]
+fn the_exercises_of_a_class_differ_and_have_the_same_traps() {
+    check_exercises(200);
 }
 
 fn check_exercises(count: usize) {

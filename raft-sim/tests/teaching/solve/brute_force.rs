@@ -243,19 +243,15 @@ fn three_servers_agree_with_brute_force() {
     model(3, 2, 3, Given::LastTerm).compare_fates(3);
 }
 
-mod slow {
-    use super::{Given, model};
-
-    #[test]
-    #[ignore = "slow"]
-    fn up_to_five_servers_agree_with_brute_force() {
-        for given in [Given::Nothing, Given::LastTerm, Given::Commit] {
-            model(3, 3, 4, given).compare_verdicts();
-            model(5, 2, 4, given).compare_verdicts();
-        }
-        model(3, 2, 4, Given::TermsAndLeaders).compare_verdicts();
-        model(5, 2, 4, Given::LastTerm).compare_fates(0);
+#[test]
+#[ignore = "slow"]
+fn up_to_five_servers_agree_with_brute_force() {
+    for given in [Given::Nothing, Given::LastTerm, Given::Commit] {
+        model(3, 3, 4, given).compare_verdicts();
+        model(5, 2, 4, given).compare_verdicts();
     }
+    model(3, 2, 4, Given::TermsAndLeaders).compare_verdicts();
+    model(5, 2, 4, Given::LastTerm).compare_fates(0);
 }
 
 #[test]

@@ -105,12 +105,10 @@ fn histories_and_futures_replay() {
     assert!(possible >= 10 && futures >= 20, "{possible} {futures}");
 }
 
-mod slow {
-    #[test]
-    #[ignore = "slow"]
-    fn a_thousand_histories_replay() {
-        let (possible, futures) = super::check(30..2_030);
-        println!("{possible} histories, {futures} futures");
-        assert!(possible >= 1_000);
-    }
+#[test]
+#[ignore = "slow"]
+fn a_thousand_histories_replay() {
+    let (possible, futures) = check(30..2_030);
+    println!("{possible} histories, {futures} futures");
+    assert!(possible >= 1_000);
 }

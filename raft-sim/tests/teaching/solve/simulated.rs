@@ -99,13 +99,11 @@ fn the_states_of_random_runs_are_possible() {
     assert!(counts.with_open_or_doomed > 100 && counts.certain_entries > 40, "{counts:?}");
 }
 
-mod slow {
-    #[test]
-    #[ignore = "slow"]
-    fn the_states_of_many_random_runs_are_possible() {
-        let counts = super::check(40..3_000);
-        assert!(counts.undecided * 300 <= counts.states, "{counts:?}");
-    }
+#[test]
+#[ignore = "slow"]
+fn the_states_of_many_random_runs_are_possible() {
+    let counts = check(40..3_000);
+    assert!(counts.undecided * 300 <= counts.states, "{counts:?}");
 }
 
 #[test]
