@@ -3,9 +3,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { BUGS, editedRaftFiles, replaced } from './fixture.mjs';
+import { compileNatively } from './native-compiler.mjs';
 import { compile, firstFailed, firstFinding, hostOf, kindOf, openRun, page } from './own-raft.mjs';
 
-const build = (...edits) => compile(editedRaftFiles(edits));
+const build = (...edits) => compileNatively(editedRaftFiles(edits));
+/** Tests of imports need the site's own set of packages. */
+const buildAsOnSite = (...edits) => compile(editedRaftFiles(edits));
 const declaring = (code) => ['func Make(', `${code}\n\nfunc Make(`];
 const importing = (path) => ['\t"log"\n', `\t"log"\n\t"${path}"\n`];
 const CONSISTENCY_CHECK = '\tif previous > rf.lastIncludedIndex && rf.termAt(previous)';
@@ -33,7 +36,7 @@ const indexFromSnapshot = (decode) => [
 ];
 
 test('code may read its index from the lab’s snapshot, return a value from Snapshot, and import hclog, gzip and net/http', async () => {
-  const compiled = await build(
+  const compiled = await buildAsOnSite(
     indexFromSnapshot('labgob.NewDecoder(bytes.NewReader(rf.snapshot)).Decode(&rf.lastIncludedIndex)'),
     ['Snapshot(index int, snapshot []byte) {', 'Snapshot(index int, snapshot []byte) bool {\ntime.AfterFunc(200*time.Millisecond, func() { rf.shorten(index, snapshot) })\nreturn true\n}\n\nfunc (rf *Raft) shorten(index int, snapshot []byte) {'],
     ...['github.com/hashicorp/go-hclog', 'compress/gzip', 'net/http'].map(importing),
@@ -56,7 +59,7 @@ test('an unknown logger is replaced, a vendored package is compiled, and a stand
   const { trial, standIns } = await compile({ ...editedRaftFiles(logging), ...vendor });
   assert.deepEqual([trial.commits, standIns.map(({ name }) => name).sort()], [true, ['example.com/rotate', 'github.com/rs/zerolog', 'k8s.io/klog/v2']]);
 
-  const deciding = build(importing('example.com/raftlog'), ['upToDate := ', 'upToDate := raftlog.IsNewer(args) || ']);
+  const deciding = buildAsOnSite(importing('example.com/raftlog'), ['upToDate := ', 'upToDate := raftlog.IsNewer(args) || ']);
   await assert.rejects(deciding, { failure: { kind: 'package', name: 'example.com/raftlog', file: 'raft.go' } });
 });
 
@@ -128,7 +131,7 @@ test('random schedules find a missing save of an installed snapshot, which is ma
 test('random schedules find a false answer of success below a snapshot, which is the cause', async () => {
   const answer = '\tif previous < rf.lastIncludedIndex {\n\t\treply.Success = true\n\t\treturn\n\t}\n';
   const compiled = await build([CONSISTENCY_CHECK, answer + CONSISTENCY_CHECK]);
-  const { mark } = await firstMark(compiled, firstFinding(compiled, 200, 24));
+  const { mark } = await firstMark(compiled, firstFinding(compiled, 200, 81));
   assert.deepEqual(mark, ['cause', 'unstored', 'AppendEntries']);
 });
 
@@ -145,7 +148,7 @@ test('a run of version 1 that no seed reproduces fails with other times', async 
   const read = (path) => readFileSync(new URL(path, import.meta.url), 'utf8');
   const released = (name) => read(`../releases/5f77931/go/lab/raft/${name}`);
   const bug = BUGS.find(({ name }) => name === 'match-index-from-own-log');
-  const compiled = await compile({ 'raft.go': replaced(released('raft.go'), bug.replace), 'apply_msg.go': released('apply_msg.go') });
+  const compiled = await compileNatively({ 'raft.go': replaced(released('raft.go'), bug.replace), 'apply_msg.go': released('apply_msg.go') });
   const saved = JSON.parse(read('version-1.go-run.json'));
   const varied = page.migrationCandidates(saved).filter(({ inputs }) => inputs !== saved.inputs);
   assert.equal(kindOf(firstFailed(compiled, varied)?.failure), 'committed_is_durable');
@@ -157,7 +160,7 @@ test('the cause of a stall is the refusal that repeats, also after an unrelated 
     ['\trf.state = Follower\n\trf.reset', '\trf.state = Follower\n\trf.votedFor = (rf.me + 1) % len(rf.peers)\n\trf.persist()\n\trf.reset'],
     ['rf.votedFor == -1 || rf.votedFor == args.CandidateId', 'rf.votedFor == -1'],
   );
-  const failure = firstFinding(compiled, 10);
+  const failure = firstFinding(compiled, 10, 3);
   assert.equal(kindOf(failure), 'stall');
   assert.deepEqual((await firstMark(compiled, failure)).mark, ['cause', 'replied', 'replicate']);
 

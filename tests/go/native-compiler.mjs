@@ -11,7 +11,7 @@ import { ROOT } from './support.mjs';
 
 const GUEST = join(ROOT, 'web/go');
 /** The packages that the page adds to a lab, and the standard ones that the test labs import. */
-const PACKAGES = ['./...', 'log', 'math/rand', 'testing'];
+const PACKAGES = ['./...', 'encoding/json', 'log', 'math/rand', 'testing'];
 const env = { ...process.env, GOOS: 'js', GOARCH: 'wasm', GOWORK: 'off', GOFLAGS: '', GOTOOLCHAIN: 'local' };
 
 /** @param {...string} words @returns {string[]} The printed lines. */

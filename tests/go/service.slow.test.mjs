@@ -2,9 +2,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { editedRaftFiles } from './fixture.mjs';
-import { compile, firstFinding, kindOf, openRun, page } from './own-raft.mjs';
+import { compileNatively } from './native-compiler.mjs';
+import { firstFinding, kindOf, openRun, page } from './own-raft.mjs';
 
-const build = (...edits) => compile(editedRaftFiles(edits));
+const build = (...edits) => compileNatively(editedRaftFiles(edits));
 const RESTORES = '\trf.commitIndex, rf.snapshot = saved.Base, rf.persister.ReadSnapshot()\n';
 const afterRestoring = (code) => [RESTORES, `${RESTORES}${code}\n`];
 

@@ -2,11 +2,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { editedRaftFiles, raftFiles } from './fixture.mjs';
-import { compile, firstFinding, hostOf, openRun, page } from './own-raft.mjs';
+import { compileNatively } from './native-compiler.mjs';
+import { firstFinding, hostOf, openRun, page } from './own-raft.mjs';
 
 /**
  * The violation that the page shows for a search's failure, and its first marked line.
- * @param {Awaited<ReturnType<typeof compile>>} compiled
+ * @param {Awaited<ReturnType<typeof compileNatively>>} compiled
  * @param {import('../../web/src/engine/hosted/types').Failure} failure
  */
 async function shown(compiled, failure) {
@@ -21,7 +22,7 @@ async function shown(compiled, failure) {
 }
 
 test('a granted vote that is not recorded is marked in RequestVote, and can lose a write', async () => {
-  const compiled = await compile(
+  const compiled = await compileNatively(
     editedRaftFiles([
       ['\trf.observeTerm(args.Term)\n\treply.Term', '\tisNew := args.Term > rf.currentTerm\n\trf.observeTerm(args.Term)\n\treply.Term'],
       ['rf.votedFor, reply.VoteGranted = args.CandidateId, true', 'reply.VoteGranted = true\n\t\tif isNew {\n\t\t\trf.votedFor = args.CandidateId\n\t\t}'],
@@ -34,7 +35,7 @@ test('a granted vote that is not recorded is marked in RequestVote, and can lose
 
 test('a term that Make resets is marked there, although an election starts at once', async () => {
   const reset = '\tif rf.lastIndex() == 0 {\n\t\trf.currentTerm = 0\n\t}\n\trf.deadline = time.Time{}\n';
-  const compiled = await compile(editedRaftFiles([['\tgo rf.ticker', `${reset}\tgo rf.ticker`]]));
+  const compiled = await compileNatively(editedRaftFiles([['\tgo rf.ticker', `${reset}\tgo rf.ticker`]]));
   const inputs = ['crash', 'restart'].map((kind, i) => ({ at_us: 3e6 + i * 1e5, input: { kind, server: 2 } }));
   const { failure } = hostOf(compiled).judge(compiled.settings, { seed: 3, link: page.DEFAULT_LINK, inputs, time_us: 4e6 });
   const { cause, within, line, risk } = await shown(compiled, failure);
@@ -43,7 +44,7 @@ test('a term that Make resets is marked there, although an election starts at on
 });
 
 test('of many truncations without a conflict, the cause is the one that deleted the missing entry', async () => {
-  const compiled = await compile(raftFiles({ bug: 'truncation-without-conflict' }));
+  const compiled = await compileNatively(raftFiles({ bug: 'truncation-without-conflict' }));
   // In each of these runs, a follower has deleted a lower entry before.
   for (const seed of [2, 6, 9]) {
     const { cause, indexes, line } = await shown(compiled, firstFinding(compiled, seed, seed));
@@ -55,7 +56,7 @@ test('of many truncations without a conflict, the cause is the one that deleted 
 test('a panic does not get the risk of another bug', async () => {
   const panics = ['\tgo rf.ticker', '\ttime.AfterFunc(20*time.Second, func() { panic("late") })\n\tgo rf.ticker'];
   const clearsVote = ['\trf.state = Follower\n', '\trf.state, rf.votedFor = Follower, -1\n\trf.persist()\n'];
-  const compiled = await compile(editedRaftFiles([panics, clearsVote]));
+  const compiled = await compileNatively(editedRaftFiles([panics, clearsVote]));
   const { failure } = hostOf(compiled).judge(compiled.settings, { seed: 3, link: page.DEFAULT_LINK, inputs: [], time_us: 21e6 });
   assert.deepEqual([failure.symptom.detail.kind, failure.cause.kind], ['panic', 'vote_changed']);
   assert.equal(failure.risk ?? null, null);
