@@ -20,8 +20,9 @@ const LAYOUT_TESTS: [&str; 2] = ["layout::", "typescript::"];
 /// The slow tier's tests are ignored. So are manual runs, whose names start with `manual_`.
 const SLOW_TESTS: [&str; 3] = ["--ignored", "--skip", "manual_"];
 
-/// The package of the tests whose libraries take long to compile. It is no default member.
-const WITH_HEAVY_LIBRARIES: &str = "--package=raft-tests-slow";
+/// The tests whose libraries take long to compile. Their package is no default member. Selected alone, it would get
+/// other features than the default members, and compile the simulator again.
+const WITH_HEAVY_LIBRARIES: [&str; 5] = ["test", "--workspace", "--exclude", WASM_CRATE, "--test=libraries"];
 
 /// A test program's options that print each test's time. They are unstable, so it needs `RUSTC_BOOTSTRAP`.
 const REPORT_TIME: [&str; 2] = ["-Zunstable-options", "--report-time"];
@@ -74,7 +75,7 @@ pub(super) fn native(tools: &Tools, selection: &Selection, step: &Step) -> Resul
     }
     commands.extend(documentation.filter(|_| selection.tier != Tier::Slow));
     if selection.tier == Tier::Slow && selection.scope == Scope::All {
-        commands.push(cargo(tools, &["test", WITH_HEAVY_LIBRARIES]));
+        commands.push(cargo(tools, &WITH_HEAVY_LIBRARIES));
     }
     tested(step, commands, Runner::Cargo)
 }
@@ -105,4 +106,30 @@ pub(super) fn wasm(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict,
     tools.wasm()?.prepare(&mut command);
     command.env("PATH", programs::path_with(wasm_pack.wasm_bindgen.parent())?);
     tested(step, [command], Runner::Cargo)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::workspace::Workspace;
+    use std::collections::BTreeSet;
+
+    /// The libraries in `cargo tree`, each with its features.
+    fn libraries(selection: &[&str]) -> BTreeSet<String> {
+        let mut cargo = Command::new("cargo");
+        cargo.args(["tree", "--prefix=none", "--format={p}|{f}"]).args(selection);
+        let output = cargo.current_dir(Workspace::find().unwrap().root()).output().unwrap();
+        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
+        String::from_utf8(output.stdout).unwrap().lines().map(|line| line.replace(" (*)", "")).collect()
+    }
+
+    #[test]
+    #[ignore = "slow"]
+    fn the_tests_with_heavy_libraries_reuse_the_compiled_simulator() {
+        let (usual, heavy) = (libraries(&[]), libraries(&["--workspace", "--exclude", WASM_CRATE]));
+        assert!(usual.iter().any(|library| library.starts_with("serde_json ")));
+        // Only the command uses regex, and these tests do not compile the command.
+        let changed: Vec<_> = usual.difference(&heavy).filter(|library| !library.starts_with("regex")).collect();
+        assert!(changed.is_empty(), "add the features that differ to tests/Cargo.toml: {changed:?}");
+    }
 }
