@@ -1,6 +1,6 @@
 //! The voters as one server knows them. While members change, the servers differ in this.
 
-use raft_core::{Configuration, Index, Rule, Server, ServerId};
+use raft_core::{Configuration, Index, Server, ServerId};
 use raft_sim_world::internal::index_of;
 use raft_sim_world::{Node, World};
 
@@ -27,7 +27,7 @@ fn configuration<'a>(world: &'a World, node: &'a Node) -> Option<&'a Configurati
 /// The sets of which a server needs a majority: the old voters, empty outside joint consensus, and the voters.
 pub(super) fn counted_by<'a>(world: &'a World, node: &'a Node) -> [&'a [ServerId]; 2] {
     let Some(members) = configuration(world, node) else { return [&[], &[]] };
-    let counts_old = !world.options().rules_off.contains(&Rule::JointNeedsBothMajorities);
+    let counts_old = members.tally_under(&world.options().rules_off, |_| true).old.is_some();
     [members.old_voters().filter(|_| counts_old).unwrap_or_default(), members.voters()]
 }
 
