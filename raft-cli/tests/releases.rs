@@ -45,10 +45,15 @@ fn json_output(args: &[&str], file: &Path) -> Value {
 #[test]
 #[cfg(unix)]
 fn released_subcommands_and_flags_still_work() {
-    for release in releases() {
-        let output = Command::new("sh").arg(release.join("commands.sh")).arg(BINARY).output().unwrap();
-        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
-    }
+    // One after the other, the scripts would end long after all other tests.
+    std::thread::scope(|scope| {
+        for release in releases() {
+            scope.spawn(move || {
+                let output = Command::new("sh").arg(release.join("commands.sh")).arg(BINARY).output().unwrap();
+                assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));
+            });
+        }
+    });
 }
 
 #[test]
