@@ -6,6 +6,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
+import { hideNotice, showNotice } from '../src/build/starter/notice';
 
 const EMPTY_MODULE = '\0asm\x01\0\0\0';
 const PAGE = `import { freshGlue } from 'wasm-engine-hosted/glue';
@@ -16,6 +17,29 @@ const WORKER = `import { freshGlue } from 'wasm-engine-explore/glue';
 
 const urlOf = (...path: string[]): string => pathToFileURL(resolve(...path)).href;
 const { build } = createRequire(urlOf('package.json'))('esbuild') as typeof import('esbuild');
+
+/** Installs a document that records what happens to the notice. One object stands for all elements. */
+function fakeDocument() {
+  const seen: string[] = [];
+  const element = Object.assign(new EventTarget(), {
+    style: {},
+    append: () => undefined,
+    showPopover: () => seen.push('shown'),
+    remove: () => seen.push('removed'),
+  });
+  const document = { createElement: () => element, documentElement: { lang: 'en' }, body: element };
+  Object.assign(globalThis, { document });
+  return { seen, element };
+}
+
+test('a closed notice stays away while the page keeps asking', () => {
+  const { seen, element } = fakeDocument();
+  showNotice();
+  element.dispatchEvent(new Event('click'));
+  showNotice();
+  assert.deepEqual(seen, ['shown', 'removed']);
+  hideNotice();
+});
 
 test('a starter waits with a notice, and then gets the glue of the module that it asked for', async (context) => {
   const { lateInPage, lateInWorker, writeLateModules } = await import(urlOf('bundling/starter.mjs'));
@@ -34,15 +58,13 @@ test('a starter waits with a notice, and then gets the glue of the module that i
     fs.writeFileSync(join(folder, `raft_wasm_${name}_bg.wasm`), EMPTY_MODULE);
   }
 
-  const seen: string[] = [];
-  const notice = { style: {}, showPopover: () => seen.push('shown'), remove: () => seen.push('removed') };
-  const document = { createElement: () => notice, documentElement: { lang: 'en' }, body: { append: () => undefined } };
+  const { seen } = fakeDocument();
   const fetch = async (file: URL): Promise<Response> => {
     if (fs.existsSync(file)) return new Response(EMPTY_MODULE, { headers: { 'Content-Type': 'application/wasm' } });
     await writeLateModules(folder, folder);
     return new Response('', { status: 503, headers: { 'Raft-Playground-Building': '1' } });
   };
-  Object.assign(globalThis, { document, fetch });
+  Object.assign(globalThis, { fetch });
 
   assert.equal(await (await import(urlOf(folder, 'page.js'))).open(), 'hosted');
   assert.deepEqual(seen, ['shown', 'removed']);

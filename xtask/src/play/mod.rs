@@ -15,6 +15,9 @@ use answers::{Builds, Starter};
 use job::Job;
 use std::sync::Arc;
 
+/// What the starter lacks.
+const LATER_PARTS: &str = "Searches, quizzes, traces, your own code and the manual";
+
 /// Serves until the process is stopped. Returns only if the first page cannot be built.
 pub(crate) fn play(tools: Tools, port: Option<u16>, open: bool) -> Result<(), Error> {
     let tools = Arc::new(tools);
@@ -45,9 +48,10 @@ pub(crate) fn play(tools: Tools, port: Option<u16>, open: bool) -> Result<(), Er
     }
 
     if with_starter {
-        say("Searches, traces, users' code and the manual are still being built. They open when they are ready.");
-        if let Err(error) = builds.preview.wait() {
-            say(&format!("The other parts failed to build: {error}"));
+        say(&format!("{LATER_PARTS} are still being built. They open when they are ready."));
+        match builds.preview.wait() {
+            Ok(()) => say(&format!("{LATER_PARTS} are ready.")),
+            Err(error) => say(&format!("The other parts failed to build: {error}")),
         }
         builds.starter.retired.get_or_init(|| ());
     }

@@ -1,20 +1,37 @@
-/** Says that the page waits for the build. It is a popover, so that it also shows above an open dialog. */
+/**
+ * Says that the page waits for the build. It is a popover, so that it also shows above an open dialog.
+ * It stays when the user goes to a part that works, so it names the parts that wait, and covers none of the controls.
+ */
 
-const ENGLISH = 'This part is still being built. It continues by itself in a few minutes.';
-const CHINESE = '这部分仍在构建，几分钟后会自动继续。';
+const ENGLISH = {
+  text: 'Searches, quizzes, traces and your own code are still being built. They continue by themselves in a few minutes.',
+  close: 'Close',
+};
+const CHINESE = { text: '搜索、测验、轨迹和运行你的代码的部分仍在构建，几分钟后会自动继续。', close: '关闭' };
 
-const STYLE = `inset: auto 16px 96px; margin: 0 auto; padding: 12px 16px; border: 1px solid #e8ecf1; border-radius: 8px;
-  background: #1c2430; color: #e8ecf1; font: 14px/1.45 system-ui, sans-serif; pointer-events: none`;
+/** In a wide window, this is the free middle of the site's header. */
+const STYLE = `inset: 3px min(220px, 17vw) auto auto; display: flex; gap: 12px; align-items: center; max-width: min(32rem, 75vw);
+  margin: 0; padding: 3px 12px; border: 1px solid #e8ecf1; border-radius: 8px;
+  background: #1c2430; color: #e8ecf1; font: 13px/1.3 system-ui, sans-serif`;
+const BUTTON_STYLE = `flex: none; padding: 6px 0; border: 0; background: none; color: inherit; font: inherit;
+  text-decoration: underline; cursor: pointer`;
 
+/** A closed notice stays here, so that the next request does not show it again. */
 let notice: HTMLElement | undefined;
 
 export function showNotice(): void {
   if (notice) return;
+  const { text, close } = document.documentElement.lang.startsWith('zh') ? CHINESE : ENGLISH;
+  const button = document.createElement('button');
+  button.style.cssText = BUTTON_STYLE;
+  button.textContent = close;
+  button.addEventListener('click', () => notice?.remove());
+
   notice = document.createElement('p');
   notice.popover = 'manual';
   notice.role = 'alert';
   notice.style.cssText = STYLE;
-  notice.textContent = document.documentElement.lang.startsWith('zh') ? CHINESE : ENGLISH;
+  notice.append(text, button);
   document.body.append(notice);
   notice.showPopover();
 }
