@@ -157,7 +157,7 @@ const SLOW_NATIVE: Check = Check { about: "Long tests of the crates (cargo test 
 
 const QUICK_SITE: Check = Check {
     name: "quick-site",
-    about: "All files of the site build, without optimisation",
+    about: "The quick build has all files of the site",
     subject: Subject::Project,
     needs: &[Need::WasmTarget, Need::WebPackages],
     prepare: |tools, _| tools.site(Build::Quick),

@@ -46,7 +46,7 @@ pub(super) fn compile(tools: &Tools, selection: &Selection) -> Result<(), Error>
 
 /// Compiles the command `raft-sim` at [`command_path`].
 pub(super) fn compile_command(tools: &Tools) -> Result<(), Error> {
-    step("Compile the command raft-sim (cargo test --no-run)", |step| {
+    step("Bring the command raft-sim up to date (cargo test --no-run)", |step| {
         step.run(&mut cargo(tools, &["test", "--no-run", "--test", "commands"]))?.ok().map(drop)
     })
 }

@@ -70,7 +70,7 @@ pub(crate) fn build_preview(tools: &Tools) -> Result<PathBuf, Error> {
     Stamp::in_workspace(workspace, "preview-engine", &SOURCES, folder.clone()).make(|| {
         let mut cargo = cargo_rustc(workspace, &tools.wasm()?, "preview");
         cargo.arg("--all-features");
-        build_combined(tools, "a quick build of the engine", cargo, &MODULES, &folder)
+        build_combined(tools, "the engine with all features", cargo, &MODULES, &folder)
     })?;
     Ok(folder)
 }
