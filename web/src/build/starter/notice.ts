@@ -3,11 +3,7 @@
  * It stays when the user goes to a part that works, so it names the parts that wait, and covers none of the controls.
  */
 
-const ENGLISH = {
-  text: 'Searches, quizzes, traces and your own code are still being built. They continue by themselves in a few minutes.',
-  close: 'Close',
-};
-const CHINESE = { text: '搜索、测验、轨迹和运行你的代码的部分仍在构建，几分钟后会自动继续。', close: '关闭' };
+import { CHINESE, ENGLISH } from './texts/notice';
 
 /** In a wide window, this is the free middle of the site's header. */
 const STYLE = `inset: 3px min(220px, 17vw) auto auto; display: flex; gap: 12px; align-items: center; max-width: min(32rem, 75vw);
