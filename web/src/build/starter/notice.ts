@@ -1,6 +1,6 @@
 /**
  * Says that the page waits for the build. It is a popover, so that it also shows above an open dialog.
- * It stays when the user goes to a part that works, so it names the parts that wait, and covers none of the controls.
+ * It stays when the user goes to a part that works, so it names the parts that wait, and can be closed.
  */
 
 import { CHINESE, ENGLISH } from './texts/notice';
