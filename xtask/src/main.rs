@@ -15,6 +15,8 @@ mod apt;
 mod args;
 mod bindgen;
 mod cargo_tools;
+#[cfg(test)]
+mod cargo_tree;
 mod checks;
 mod engine;
 mod error;

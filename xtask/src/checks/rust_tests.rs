@@ -111,25 +111,15 @@ pub(super) fn wasm(tools: &Tools, _: &Selection, step: &Step) -> Result<Verdict,
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::workspace::Workspace;
-    use std::collections::BTreeSet;
-
-    /// The libraries in `cargo tree`, each with its features.
-    fn libraries(selection: &[&str]) -> BTreeSet<String> {
-        let mut cargo = Command::new("cargo");
-        cargo.args(["tree", "--prefix=none", "--format={p}|{f}"]).args(selection);
-        let output = cargo.current_dir(Workspace::find().unwrap().root()).output().unwrap();
-        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        String::from_utf8(output.stdout).unwrap().lines().map(|line| line.replace(" (*)", "")).collect()
-    }
+    use crate::cargo_tree::libraries;
 
     #[test]
     #[ignore = "slow"]
     fn the_tests_with_heavy_libraries_reuse_the_compiled_simulator() {
         let (usual, heavy) = (libraries(&[]), libraries(&["--workspace", "--exclude", WASM_CRATE]));
-        assert!(usual.iter().any(|library| library.starts_with("serde_json ")));
+        assert!(usual.iter().any(|(library, _)| library.starts_with("serde_json ")));
         // Only the command uses regex, and these tests do not compile the command.
-        let changed: Vec<_> = usual.difference(&heavy).filter(|library| !library.starts_with("regex")).collect();
+        let changed: Vec<_> = usual.difference(&heavy).filter(|(library, _)| !library.starts_with("regex")).collect();
         assert!(changed.is_empty(), "add the features that differ to tests/Cargo.toml: {changed:?}");
     }
 }

@@ -73,23 +73,16 @@ pub(super) const SHARED_SIMULATOR_FEATURES: &str = "raft-sim/figure,raft-sim/les
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::cargo_tree;
     use crate::toolchain::WASM;
     use std::collections::{BTreeMap, BTreeSet};
-    use std::process::Command;
 
-    /// Each library of a module, with its features as cargo resolves them.
-    fn libraries(module: &Module) -> Vec<(String, String)> {
-        let mut cargo = Command::new("cargo");
-        cargo.args(["tree", "--package=raft-wasm", "--edges=normal,no-proc-macro", "--prefix=none", "--no-dedupe"]);
-        cargo.args(["--format={p}|{f}", "--target", WASM]);
+    fn libraries(module: &Module) -> BTreeSet<(String, String)> {
+        let mut selection = vec!["--package=raft-wasm", "--edges=normal,no-proc-macro", "--target", WASM];
         for features in [module.features, SHARED_LIBRARY_FEATURES, SHARED_SIMULATOR_FEATURES] {
-            cargo.args(["--features", features]);
+            selection.extend(["--features", features]);
         }
-        let output = cargo.output().unwrap();
-        assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-        let text = String::from_utf8(output.stdout).unwrap();
-        let rows = text.lines().map(|line| line.rsplit_once('|').unwrap());
-        rows.map(|(library, features)| (library.to_owned(), features.to_owned())).collect()
+        cargo_tree::libraries(&selection)
     }
 
     #[test]
