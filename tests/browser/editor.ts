@@ -1,5 +1,5 @@
 /** The code editor. Only the lines near the visible ones are in the document. */
-import type { Locator } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 
 /** Replaces all code by pasting. */
 export async function replaceCode(code: Locator, source: string): Promise<void> {
@@ -9,4 +9,20 @@ export async function replaceCode(code: Locator, source: string): Promise<void> 
     clipboardData.setData('text/plain', text);
     content.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }, source);
+}
+
+/**
+ * Puts the caret into a line by clicking it, again if the click missed. Playwright scrolls and clicks within one frame.
+ * CodeMirror then draws the lines that came into view during the click, which can move another line under the pointer.
+ */
+export async function clickLine(line: Locator): Promise<void> {
+  await expect(async () => {
+    await line.click();
+    expect(await line.evaluate(hasCaret), 'the caret is in the clicked line').toBe(true);
+  }).toPass();
+}
+
+function hasCaret(line: Element): boolean {
+  const [range] = getSelection()?.getComposedRanges({ shadowRoots: [line.getRootNode() as ShadowRoot] }) ?? [];
+  return range !== undefined && range.collapsed && line.contains(range.startContainer);
 }

@@ -2,7 +2,7 @@
 import { deflateSync } from 'node:zlib';
 import type { Locator, Page } from '@playwright/test';
 import { axeViolations } from '../axe';
-import { replaceCode } from '../editor';
+import { clickLine, replaceCode } from '../editor';
 import { expect, openHostPage, Playground, test } from '../page';
 import { written } from '../workshop';
 
@@ -77,7 +77,7 @@ test('an own change is judged, survives a reload, and is shared with its story',
   await expect(page.locator('.change')).toContainText('It solves all twelve stages');
   await expect(code(page)).toHaveCount(0);
   await part(page, 'change-accept').click();
-  await page.locator('.cm-line.cm-chosen').click();
+  await clickLine(page.locator('.cm-line.cm-chosen'));
   await page.keyboard.press('End');
   await page.keyboard.type(' // mine');
   await page.reload();
@@ -100,7 +100,7 @@ test('Back and a reload return to the code of that place, and to its story', asy
   await part(page, 'change-accept').click();
   // This code is no saved draft yet.
   await page.reload();
-  await page.locator('.cm-line.cm-chosen').click();
+  await clickLine(page.locator('.cm-line.cm-chosen'));
   await page.keyboard.press('End');
   await page.keyboard.type(' // mine');
   await page.goBack();

@@ -1,5 +1,6 @@
 // "Build your own Raft": the stages, live editing, failures and the ways in. RAFT_WORKSHOP_LONG=1 waits for every schedule.
 import { axeViolations } from '../axe';
+import { clickLine } from '../editor';
 import { expect, FRESH, test } from '../page';
 import { lineOf, linkWith, LONG, TESTED, Workshop, written } from '../workshop';
 
@@ -45,11 +46,10 @@ test('typing passes stage 1, triggers no shortcut, and a syntax error keeps the 
   });
   expect(timeAfterPlay, 'playing at the end starts the test again').toBe(0);
   const type = async (line: number, text: string): Promise<void> => {
-    await workshop.code
-      .locator('.cm-line')
-      .nth(line - 1)
-      .click();
+    const target = workshop.code.locator('.cm-line').nth(line - 1);
+    await clickLine(target);
     await page.keyboard.type(text);
+    await expect(target).toContainText(text);
   };
   // Half-typed code runs between these keys. Such a run can end early, so the moment is chosen afterwards.
   await type(14, 'this.currentTerm += 1;');
