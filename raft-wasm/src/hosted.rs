@@ -21,7 +21,7 @@ use crate::{range_error, small_number, type_error, whole_number};
 
 #[wasm_bindgen]
 extern "C" {
-    /// `Program` of web/src/engine/hosted/types.ts.
+    /// `Program` of web/src/programs/hosted/types.ts.
     pub type Servers;
     #[wasm_bindgen(method, catch)]
     fn step(this: &Servers, server: u32, own_us: f64, command: &str, world_us: f64) -> Result<String, JsValue>;

@@ -12,7 +12,7 @@ use crate::{range_error, small_number, whole_number};
 
 #[wasm_bindgen]
 extern "C" {
-    /// `Interpreter` of web/src/engine/interpreters/interpreter.ts.
+    /// `Interpreter` of web/src/programs/interpreters/interpreter.ts.
     pub type Interpreter;
     #[wasm_bindgen(method, catch)]
     fn step(this: &Interpreter, line: &str) -> Result<String, JsValue>;

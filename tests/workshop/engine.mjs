@@ -28,7 +28,7 @@ export async function bundle(from, modules) {
 
 const compile = (name) => WebAssembly.compile(readFileSync(require.resolve(name)));
 
-export const page = await bundle('src/engine/interpreters', MODULES);
+export const page = await bundle('src/programs/interpreters', MODULES);
 export const glue = page.freshGlue(console);
 export const { memory } = glue.initSync({ module: readFileSync(join(PKG, 'raft_wasm_hosted_bg.wasm')) });
 export const STAGES = page.outlineOf(glue);

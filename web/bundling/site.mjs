@@ -39,7 +39,7 @@ const withoutLateModules = {
 
 /** The sources that only an editor, "Build your own Raft", a changed Raft, a real cluster or the solver needs. Every language stays available offline. */
 const ON_DEMAND =
-  /features\/(workshop|cluster|solver|changes)\/(?!feature\.ts|texts\/[\w-]*zh-Hans)|engine\/(interpreters|whatif)\/|views\/editor\/|@(codemirror|lezer|jitl|micropython)\//;
+  /features\/(workshop|cluster|solver|changes)\/(?!feature\.ts|texts\/[\w-]*zh-Hans)|programs\/(interpreters|whatif)\/|views\/editor\/|@(codemirror|lezer|jitl|micropython)\//;
 
 /** The names of some scripts, and of those that they need before they can run. */
 function withNeeded(outputs, paths) {

@@ -20,6 +20,7 @@ const LAYERS = [
   'catalogue',
   'stage',
   'ui',
+  'programs',
   'engine',
   'i18n',
   'styles',

@@ -10,7 +10,7 @@ import { hideNotice, showNotice } from '../src/build/starter/notice';
 
 const EMPTY_MODULE = '\0asm\x01\0\0\0';
 const PAGE = `import { freshGlue } from 'wasm-engine-hosted/glue';
-  import { hostedModule } from './src/engine/hosted/instance';
+  import { hostedModule } from './src/programs/hosted/instance';
   export const open = () => hostedModule().then(() => freshGlue().name);`;
 const WORKER = `import { freshGlue } from 'wasm-engine-explore/glue';
   export const name = freshGlue().name;`;

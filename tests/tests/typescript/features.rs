@@ -6,7 +6,7 @@ use super::generator::Target;
 pub(super) const TARGETS: &[Target] = &[HOSTED, INTERPRETERS, WHATIF, FIGURE, RECORDING, CLUSTER, SEARCH];
 
 const HOSTED: Target = Target {
-    file: "web/src/engine/hosted/types.ts",
+    file: "web/src/programs/hosted/types.ts",
     types: &[
         ("raft-sim/hosted/src/hosted/program.rs", Internal, "Command"),
         // The page fills these in step by step.
@@ -34,7 +34,7 @@ const HOSTED: Target = Target {
 };
 
 const INTERPRETERS: Target = Target {
-    file: "web/src/engine/interpreters/types.ts",
+    file: "web/src/programs/interpreters/types.ts",
     types: &[
         ("raft-sim/hosted/src/hosted/handlers/lines.rs", Internal, "StepNote Change Mark"),
         ("raft-sim/hosted/src/hosted/workshop/notes.rs", Internal, "PassNote"),
@@ -48,7 +48,7 @@ const INTERPRETERS: Target = Target {
 };
 
 const WHATIF: Target = Target {
-    file: "web/src/engine/whatif/types.ts",
+    file: "web/src/programs/whatif/types.ts",
     types: &[
         ("raft-sim/hosted/src/hosted/whatif/story.rs", Internal, "Story Step MessageKey Measure"),
         ("raft-sim/hosted/src/hosted/whatif/ending.rs", Internal, "Verdict Ending"),

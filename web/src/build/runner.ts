@@ -9,12 +9,12 @@ import { readFile } from 'node:fs/promises';
 import { createInterface } from 'node:readline';
 import quickJsAddress from '@jitl/quickjs-wasmfile-release-sync/wasm';
 import microPythonAddress from '@micropython/micropython-webassembly-pyscript/micropython.wasm';
-import { CodeError, type Load } from '../engine/interpreters/interpreter';
-import { javascriptLoader } from '../engine/interpreters/javascript/index';
-import { pythonLoader } from '../engine/interpreters/python/index';
-import { BASE_RAFT } from '../engine/whatif/base-raft';
-import { ROLES } from '../engine/whatif/roles';
-import type { Language } from '../engine/interpreters/types';
+import { CodeError, type Load } from '../programs/interpreters/interpreter';
+import { javascriptLoader } from '../programs/interpreters/javascript/index';
+import { pythonLoader } from '../programs/interpreters/python/index';
+import { BASE_RAFT } from '../programs/whatif/base-raft';
+import { ROLES } from '../programs/whatif/roles';
+import type { Language } from '../programs/interpreters/types';
 
 async function loader(language: Language): Promise<Load> {
   const isPython = language === 'python';

@@ -3,7 +3,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Essay, Item, Series, Translated } from '../../catalogue/catalogue';
-import { CASES } from '../../engine/whatif/cases';
+import { CASES } from '../../programs/whatif/cases';
 import { STORIES as SCENE_TEXTS } from '../../i18n/en/stories';
 import { LANGUAGES } from '../../i18n/languages';
 import { sceneTitle } from '../../i18n/zh-Hans/scenes';

@@ -3,7 +3,7 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Item } from '../../catalogue/catalogue';
-import { CASES } from '../../engine/whatif/cases';
+import { CASES } from '../../programs/whatif/cases';
 import * as changesEn from '../../features/changes/texts/en';
 import * as changesZh from '../../features/changes/texts/zh-Hans';
 import { STAGE_FACTS, STAGES } from '../../features/workshop/texts/en/stages';

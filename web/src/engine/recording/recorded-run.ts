@@ -6,7 +6,6 @@ import { LogClock } from '../../i18n/log-clock';
 import { recordedSentence } from '../../i18n/recorded-event-text';
 import type { Settings } from '../fault-settings';
 import type { Frame } from '../frame';
-import type { WiredFaults } from '../hosted/wired-faults';
 import { refuse } from '../refusal';
 import { Run, type RunEngine, type Standing } from '../run';
 import type { Branch, ClusterState, EventRecord, Harm, Input, JumpKind, Playground, Reason } from '../types';
@@ -22,6 +21,13 @@ import type {
   Verdict,
 } from './types';
 
+/** The faults of a growing recording that its trace does not show. */
+interface AddedFaults {
+  view(): unknown;
+  addTo<T extends Standing>(read: () => T): T;
+  settings(state: Standing): Settings;
+}
+
 /** The trace of any Raft implementation, as a run that can be viewed but not changed. */
 export class RecordedRun extends Run {
   override readonly endUs: number;
@@ -35,7 +41,7 @@ export class RecordedRun extends Run {
   /** The address of the frame. Reset it after every change of the engine. */
   protected framePointer: number | undefined;
   /** Only a recording that grows has them. */
-  protected readonly wired: WiredFaults | undefined;
+  protected readonly wired: AddedFaults | undefined;
   private readonly firstEvent: number;
   private readonly startUs: number;
 

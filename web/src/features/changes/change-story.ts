@@ -3,11 +3,11 @@
 import { html, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
 import { untilLeft } from '../../controller/until-left';
-import type { StreamedRun } from '../../engine/hosted/streamed-run';
+import type { StreamedRun } from '../../programs/hosted/streamed-run';
 import { SPEED } from '../../engine/player';
 import type { Harm } from '../../engine/types';
-import { WhatIfClient } from '../../engine/whatif/client';
-import type { Comparison, Difference, Story as Steps, Variant } from '../../engine/whatif/types';
+import { WhatIfClient } from '../../programs/whatif/client';
+import type { Comparison, Difference, Story as Steps, Variant } from '../../programs/whatif/types';
 import { HOSTED } from '../../i18n/en/hosted';
 import type { Painter } from '../../stage/stage';
 import { adopt } from '../../ui/adopt-styles';

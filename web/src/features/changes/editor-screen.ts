@@ -3,9 +3,9 @@
 import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-javascript';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
-import { SOURCE_LENGTH_MAX } from '../../engine/interpreters/types';
-import { applyEdits } from '../../engine/whatif/edits';
-import type { Comparison } from '../../engine/whatif/types';
+import { SOURCE_LENGTH_MAX } from '../../programs/interpreters/types';
+import { applyEdits } from '../../programs/whatif/edits';
+import type { Comparison } from '../../programs/whatif/types';
 import { spokenLanguage } from '../../i18n/languages';
 import type { WriteResult } from '../../storage/code/records';
 import { messageOf } from '../../ui/errors';

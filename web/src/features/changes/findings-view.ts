@@ -1,7 +1,7 @@
 /** What the search has found in the user's code, beside the editor. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Comparison, Findings } from '../../engine/whatif/types';
+import type { Comparison, Findings } from '../../programs/whatif/types';
 import { button } from '../../views/story/panel';
 import { CARD, STORY } from '../../views/story/texts/en';
 import { endingOf, joined, type Problem, problemAtEnd, problemOf, remarkOf, runsText } from './outcome';

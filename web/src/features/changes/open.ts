@@ -6,7 +6,7 @@ import type { Turn } from '../../controller/turn';
 import type { UiController } from '../../controller/ui-controller';
 import { untilLeft } from '../../controller/until-left';
 import { refuse } from '../../engine/refusal';
-import type { Story } from '../../engine/whatif/types';
+import type { Story } from '../../programs/whatif/types';
 import { WRONG } from '../../i18n/en/argument-errors';
 import { EMBED } from '../../i18n/en/embed';
 import { addTexts, type FeatureTexts } from '../../i18n/feature-texts';

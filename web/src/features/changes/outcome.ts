@@ -1,7 +1,7 @@
 /** Words what the engine has found: the end of a story, an error, and a whole story as plain text. */
 
-import type { CodeProblem } from '../../engine/interpreters/types';
-import type { Comparison, Difference, Ending, Findings, RanLine } from '../../engine/whatif/types';
+import type { CodeProblem } from '../../programs/interpreters/types';
+import type { Comparison, Difference, Ending, Findings, RanLine } from '../../programs/whatif/types';
 import { HOSTED } from '../../i18n/en/hosted';
 import { serverNames, WORDS } from '../../i18n/format';
 import { harmText } from '../../i18n/harm-text';

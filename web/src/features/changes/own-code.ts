@@ -1,6 +1,6 @@
 /** A user's whole source, from the editor or from a link. */
 
-import type { Variant } from '../../engine/whatif/types';
+import type { Variant } from '../../programs/whatif/types';
 import { isExpected } from '../../ui/errors';
 import { addressOf, OWN, STORY_SUFFIX } from '../../views/story/address';
 import type { Subject } from './change-story';
@@ -11,7 +11,7 @@ import { OWN_CHANGE } from './texts/en/screens';
 /** The reference is a file of its own. Undefined if the host has left it out, or the page is offline. */
 export async function loadReference(): Promise<string | undefined> {
   try {
-    return (await import('../../engine/whatif/base-raft')).BASE_RAFT;
+    return (await import('../../programs/whatif/base-raft')).BASE_RAFT;
   } catch (error) {
     if (isExpected(error)) return undefined;
     throw error;

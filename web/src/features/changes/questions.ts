@@ -1,8 +1,8 @@
 /** The questions: the engine's cases with their words, and any three numbers of quorums. */
 
-import { type Case, CASES, type Expected } from '../../engine/whatif/cases';
-import { quorumEdits } from '../../engine/whatif/edits';
-import type { Quorums } from '../../engine/whatif/types';
+import { type Case, CASES, type Expected } from '../../programs/whatif/cases';
+import { quorumEdits } from '../../programs/whatif/edits';
+import type { Quorums } from '../../programs/whatif/types';
 import { type QuestionTexts, textsOfRule } from '../../views/story/listed';
 import { QUORUM_NAME, rowNamed, ROWS } from '../../views/story/rows';
 import { joined } from './outcome';

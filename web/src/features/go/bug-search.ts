@@ -1,6 +1,6 @@
 /** Distributes seeds or schedules among workers until one fails, and shortens that one. */
 
-import type { Coverage, Failure, Outcome, Schedule, SearchSettings } from '../../engine/hosted/types';
+import type { Coverage, Failure, Outcome, Schedule, SearchSettings } from '../../programs/hosted/types';
 import type { Compiled } from './compiled';
 import { GoWorker } from './engine/go-worker';
 import type { Build } from './engine/protocol';

@@ -1,7 +1,7 @@
 /** Compiles the user's sources and makes the trial run, in a worker that keeps the toolchain loaded. */
 
 import { beside } from '../../engine/compile';
-import { hostedModule } from '../../engine/hosted/instance';
+import { hostedModule } from '../../programs/hosted/instance';
 import type { Compiled } from './compiled';
 import { GoWorker } from './engine/go-worker';
 import type { Sources } from './engine/sources';

@@ -2,9 +2,9 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
-import { SourceEnded, type StreamedRun } from '../../engine/hosted/streamed-run';
-import type { Schedule } from '../../engine/hosted/types';
-import { hostedInstance } from '../../engine/hosted/instance';
+import { SourceEnded, type StreamedRun } from '../../programs/hosted/streamed-run';
+import type { Schedule } from '../../programs/hosted/types';
+import { hostedInstance } from '../../programs/hosted/instance';
 import { showRecording } from '../../views/recording/show';
 import type { Verdicts } from '../../views/recording/verdicts';
 import { type CodeMoment, codeMoments } from './code-lines';

@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
-import type { StreamedRun } from '../../engine/hosted/streamed-run';
+import type { StreamedRun } from '../../programs/hosted/streamed-run';
 import { HOSTED } from '../../i18n/en/hosted';
 import { WORDS } from '../../i18n/format';
 import { riskLine } from '../../views/recording/risk';

@@ -2,7 +2,7 @@
 
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
-import type { Mark, StepNote } from '../../engine/interpreters/types';
+import type { Mark, StepNote } from '../../programs/interpreters/types';
 import { HOSTED } from '../../i18n/en/hosted';
 import { timeText } from '../../i18n/format';
 import { spokenVersion } from '../../i18n/registry';

@@ -1,7 +1,7 @@
 /** The workshop's languages in the editor. */
 
 import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-javascript';
-import type { Language } from '../../engine/interpreters/types';
+import type { Language } from '../../programs/interpreters/types';
 import type { EditorLanguage } from '../../views/editor/editor';
 import { type Dialect, interfaceCompletions, type ItemGroup } from '../../views/editor/interface-completion';
 import { codeIn, plainText } from './reference-code';

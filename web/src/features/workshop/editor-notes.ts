@@ -1,6 +1,6 @@
 /** The short texts at the right end of the lines that a step ran. */
 
-import type { Change, StepNote } from '../../engine/interpreters/types';
+import type { Change, StepNote } from '../../programs/interpreters/types';
 import { serverNames, WORDS } from '../../i18n/format';
 import { EDITOR } from './texts/en/editor';
 

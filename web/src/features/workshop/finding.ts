@@ -1,8 +1,8 @@
 /** The failure of the run on the stage: that of its test, or one that the learner's own inputs have caused. */
 
 import type { Risk } from '../../engine-data';
-import type { Symptom } from '../../engine/hosted/types';
-import type { Mark } from '../../engine/interpreters/types';
+import type { Symptom } from '../../programs/hosted/types';
+import type { Mark } from '../../programs/interpreters/types';
 import { type Help, helpFor } from './help-steps';
 import { isTakenOver, type Shown } from './trial';
 

@@ -1,7 +1,7 @@
 /** The sentences above the stage, and the two moments of a failure on the timeline. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Mark } from '../../engine/interpreters/types';
+import type { Mark } from '../../programs/interpreters/types';
 import { PROPERTIES, type Property } from '../../i18n/en/properties';
 import { riskText } from '../../views/recording/risk';
 import { link } from './buttons';

@@ -1,14 +1,14 @@
 /** The help for a failed test, in the order in which it is revealed: the failure, its cause, the rule, the paper's step. */
 
 import type { DepartureKind, Pattern, Property, Stall, ViolationKind } from '../../engine-data';
-import type { Failure, StallFacts, Symptom } from '../../engine/hosted/types';
+import type { Failure, StallFacts, Symptom } from '../../programs/hosted/types';
 import {
   type CodeProblem,
   type ErrorDetail,
   SOURCE_LENGTH_MAX,
   type Test,
   type TestResult,
-} from '../../engine/interpreters/types';
+} from '../../programs/interpreters/types';
 import { HOSTED } from '../../i18n/en/hosted';
 import { PROPERTIES } from '../../i18n/en/properties';
 import { RECORDING } from '../../i18n/en/recording';

@@ -1,7 +1,7 @@
 /** The help that the learner reveals step by step: the rule, then what the paper would do. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Language } from '../../engine/interpreters/types';
+import type { Language } from '../../programs/interpreters/types';
 import { sectionText } from '../../i18n/section-text';
 import { link } from './buttons';
 import type { Help } from './help-steps';

@@ -2,7 +2,7 @@
 
 import type { ShownRecording } from '../../controller/shown-recording';
 import type { UiController } from '../../controller/ui-controller';
-import type { Mark } from '../../engine/interpreters/types';
+import type { Mark } from '../../programs/interpreters/types';
 import type { Box } from '../../stage/geometry';
 import { paint } from '../../stage/paint';
 import type { Painter } from '../../stage/stage';

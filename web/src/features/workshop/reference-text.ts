@@ -1,7 +1,7 @@
 /** Shows a text of the page that has code in backticks. */
 
 import { html, type TemplateResult } from 'lit';
-import type { Language } from '../../engine/interpreters/types';
+import type { Language } from '../../programs/interpreters/types';
 import { partsOf } from './reference-code';
 
 export function richText(text: string, language: Language): TemplateResult {

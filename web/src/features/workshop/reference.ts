@@ -1,7 +1,7 @@
 /** The tabs "Interface" and "Rules". Their style sheet is features/workshop/styles/workshop-reference.css. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Language } from '../../engine/interpreters/types';
+import type { Language } from '../../programs/interpreters/types';
 import { sectionText } from '../../i18n/section-text';
 import { CALLS, entriesOf, FIELDS, HANDLERS, type MessageFields, MESSAGES } from '../../views/editor/interface-items';
 import { codeIn } from './reference-code';

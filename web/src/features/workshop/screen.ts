@@ -6,7 +6,7 @@ import { keptState, leavePlace, showPlace } from '../../controller/navigation';
 import { pageAddress } from '../../controller/page-address';
 import type { ShownRecording } from '../../controller/shown-recording';
 import type { UiController } from '../../controller/ui-controller';
-import { type Mark, SOURCE_LENGTH_MAX } from '../../engine/interpreters/types';
+import { type Mark, SOURCE_LENGTH_MAX } from '../../programs/interpreters/types';
 import type { Operation } from '../../engine/recording/capabilities';
 import { adopt } from '../../ui/adopt-styles';
 import { hasSiteHeader } from '../../ui/site';

@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
-import type { Line } from '../../engine/hosted/types';
-import type { Language } from '../../engine/interpreters/types';
+import type { Line } from '../../programs/hosted/types';
+import type { Language } from '../../programs/interpreters/types';
 import { timeText } from '../../i18n/format';
 import { link } from './buttons';
 import { interfaceTab, rulesTab } from './reference';

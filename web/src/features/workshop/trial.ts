@@ -1,12 +1,12 @@
 /** Runs the code after each change: first the test on the stage, then all others. */
 
 import type { UiController } from '../../controller/ui-controller';
-import type { StreamedRun } from '../../engine/hosted/streamed-run';
-import type { HarmSearch } from '../../engine/hosted/types';
+import type { StreamedRun } from '../../programs/hosted/streamed-run';
+import type { HarmSearch } from '../../programs/hosted/types';
 import { WorkerError } from '../../engine/worker';
-import { WorkshopClient } from '../../engine/interpreters/client';
-import { CodeError } from '../../engine/interpreters/interpreter';
-import type { Code, CodeProblem, PassNote, StageOutline, Test, TestResult } from '../../engine/interpreters/types';
+import { WorkshopClient } from '../../programs/interpreters/client';
+import { CodeError } from '../../programs/interpreters/interpreter';
+import type { Code, CodeProblem, PassNote, StageOutline, Test, TestResult } from '../../programs/interpreters/types';
 import { isExpected, messageOf } from '../../ui/errors';
 import { Grader, type Row } from './grader';
 

@@ -1,6 +1,6 @@
 /** The code in the editor and the current stage, with their saving. Code from a link is saved only if the reader adopts it. */
 
-import type { Code, Language } from '../../engine/interpreters/types';
+import type { Code, Language } from '../../programs/interpreters/types';
 import type { WorkshopLink } from './storage/link';
 import { isSaved, type SaveResult, WorkshopStore } from '../../storage/code/store';
 import { marks } from '../../storage/progress/marks';

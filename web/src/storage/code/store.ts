@@ -1,6 +1,6 @@
 /** The learner's code, its versions and the passed stages, saved in the browser (docs/formats.md). */
 
-import type { Code, Language } from '../../engine/interpreters/types';
+import type { Code, Language } from '../../programs/interpreters/types';
 import { type Parse, Records, type Storing, uniqueName, type WriteResult } from './records';
 import { isLanguage, isStage, isWhole } from './values';
 

@@ -1,6 +1,6 @@
 /** Checks of the values in saved code and in links with code. */
 
-import type { Language } from '../../engine/interpreters/types';
+import type { Language } from '../../programs/interpreters/types';
 
 export const STAGE_COUNT = 12;
 export const LANGUAGES: readonly Language[] = ['javascript', 'python'];

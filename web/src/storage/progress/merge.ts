@@ -1,6 +1,6 @@
 /** Adds the records of a file to those of this browser. Nothing is removed, and a second merge changes nothing. */
 
-import type { Code } from '../../engine/interpreters/types';
+import type { Code } from '../../programs/interpreters/types';
 import { type Parse, uniqueName } from '../code/records';
 import { isLasting, parseFlag, parsePassed, parsePlace, parseSource, parseVersion, type Version } from '../code/store';
 import { type Fields, LANGUAGES, parseDraft } from '../code/values';

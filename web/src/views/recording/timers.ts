@@ -1,9 +1,9 @@
 /** Adds a class's election timers to the stage. A trace has no timers, so they are read from the steps' notes. */
 
 import { AILS } from '../../engine/frame-layout';
-import type { StreamedRun } from '../../engine/hosted/streamed-run';
-import type { TimedAction } from '../../engine/hosted/types';
-import type { Change, StepNote } from '../../engine/interpreters/types';
+import type { StreamedRun } from '../../programs/hosted/streamed-run';
+import type { TimedAction } from '../../programs/hosted/types';
+import type { Change, StepNote } from '../../programs/interpreters/types';
 import type { Scene } from '../../stage/scene';
 
 interface Timer {

@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
-import type { Expected } from '../../engine/whatif/cases';
+import type { Expected } from '../../programs/whatif/cases';
 import { adopt } from '../../ui/adopt-styles';
 import styles from './styles/guesses.css';
 import { CARD } from './texts/en';

@@ -2,7 +2,7 @@
 
 import type { HarmKind, StoryStep } from '../../engine-data';
 import type { Rule } from '../../engine/rules';
-import type { Expected } from '../../engine/whatif/cases';
+import type { Expected } from '../../programs/whatif/cases';
 import { RULES } from '../../i18n/en/rules';
 import stored from './stories.json';
 

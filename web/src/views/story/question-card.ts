@@ -6,7 +6,7 @@ import { navigate } from '../../controller/place';
 import type { Turn } from '../../controller/turn';
 import { untilLeft } from '../../controller/until-left';
 import type { Rule } from '../../engine/rules';
-import type { Expected } from '../../engine/whatif/cases';
+import type { Expected } from '../../programs/whatif/cases';
 import { marks } from '../../storage/progress/marks';
 import { focusPart } from '../guide/focus';
 import { relatedLinks } from '../guide/related';

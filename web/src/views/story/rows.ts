@@ -6,7 +6,7 @@ import type { Rule } from '../../engine/rules';
 export interface Row {
   /** The name of its question, in `?break=` and in the attribute `change`. */
   readonly name: string;
-  /** engine/whatif/cases.json has edits and a story under this name. They need the interpreter. */
+  /** programs/whatif/cases.json has edits and a story under this name. They need the interpreter. */
   readonly hasCode?: true;
   /** The rule that the change disables. */
   readonly rule?: Rule;

@@ -3,7 +3,7 @@
 import type { Turn } from '../../controller/turn';
 import type { UiController } from '../../controller/ui-controller';
 import type { Rule } from '../../engine/rules';
-import type { Expected } from '../../engine/whatif/cases';
+import type { Expected } from '../../programs/whatif/cases';
 import { STORIES, verdictOf } from './library';
 import { type QuestionTexts, textsOfRule } from './listed';
 import { button } from './panel';

@@ -1,6 +1,6 @@
 //! Asks a search beside the user's code for stories, replays them, and keeps the gravest.
 //!
-//! The other side of this exchange is `web/src/engine/whatif/search/`.
+//! The other side of this exchange is `web/src/programs/whatif/search/`.
 
 use raft_core::{ServerId, Time};
 use raft_sim_world::Conclusion;

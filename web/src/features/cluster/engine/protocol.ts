@@ -1,7 +1,7 @@
 /** The data that `raft-sim cluster` and the page exchange. See docs/internals/cluster.md. */
 
 import type { LinkSetting, Property, ViolationKind } from '../../../engine-data';
-import type { Line } from '../../../engine/hosted/types';
+import type { Line } from '../../../programs/hosted/types';
 import type { Input } from '../../../engine/types';
 import type { ClientOperation } from '../../../raft-playground';
 

@@ -1,6 +1,6 @@
 /** Go servers as a program of the hosted world: their processes and disks, and the watch on their locks. */
 
-import type { Command, Program, Report, TimedAction } from '../../../engine/hosted/types';
+import type { Command, Program, Report, TimedAction } from '../../../programs/hosted/types';
 import type { ProcessImage } from './go-process';
 import { GoServer, NO_DATA, placesIn, type Step } from './go-server';
 import { encodeLayout } from './layout';

@@ -1,7 +1,7 @@
 /** The page's run of Go servers. */
 
-import { type RunDriver, StreamedRun } from '../../../engine/hosted/streamed-run';
-import type { Cluster, Schedule } from '../../../engine/hosted/types';
+import { type RunDriver, StreamedRun } from '../../../programs/hosted/streamed-run';
+import type { Cluster, Schedule } from '../../../programs/hosted/types';
 import type { Capabilities } from '../../../engine/recording/capabilities';
 import { HOSTED } from '../../../i18n/en/hosted';
 import { OWN } from '../texts/en';

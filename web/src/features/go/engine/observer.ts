@@ -1,6 +1,6 @@
 /** Turns what a Go server did in one step into a report for the hosted world, after checking that its state was read correctly. */
 
-import type { Entry, EntryId, Outgoing, Report } from '../../../engine/hosted/types';
+import type { Entry, EntryId, Outgoing, Report } from '../../../programs/hosted/types';
 import { commonLength, lastEntries, savesAround } from './last-entries';
 import { namesOf } from './layout';
 import type { Field } from './marks';

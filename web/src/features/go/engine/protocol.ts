@@ -1,7 +1,7 @@
 /** The interface of a Go server (web/go/labrpc/host.go), and what can go wrong with one. */
 
 import type { LinkSetting } from '../../../engine/fault-settings';
-import type { Cluster, Line, StallFacts, Symptom } from '../../../engine/hosted/types';
+import type { Cluster, Line, StallFacts, Symptom } from '../../../programs/hosted/types';
 import type { Layout } from './layout';
 
 export const SERVERS = 5;

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Report } from '../../../engine/hosted/types';
+import type { Report } from '../../../programs/hosted/types';
 import type { FieldLayout } from '../engine/layout';
 import { newObserved, newShared, Observation } from '../engine/observer';
 import { type GoReport, MESSAGE_KINDS, REPORT, UNKNOWN } from '../engine/protocol';

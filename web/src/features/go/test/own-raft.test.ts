@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import type { Outcome } from '../../../engine/hosted/types';
+import type { Outcome } from '../../../programs/hosted/types';
 import type { FieldLayout } from '../engine/layout';
 import { newObserved, newShared, Observation } from '../engine/observer';
 import { DEFAULT_LINK, type GoReport, REPORT, UNKNOWN } from '../engine/protocol';

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import { deflateSync } from 'node:zlib';
-import type { Schedule } from '../../../engine/hosted/types';
-import type { Code, Test } from '../../../engine/interpreters/types';
+import type { Schedule } from '../../../programs/hosted/types';
+import type { Code, Test } from '../../../programs/interpreters/types';
 import { BadLink } from '../../../storage/parse-link';
 import { readWorkshopLink, writeWorkshopLink } from '../storage/link';
 

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { CodeError, type Interpreter } from '../../../engine/interpreters/interpreter';
-import { pythonLoader } from '../../../engine/interpreters/python/index';
-import type { CodeProblem } from '../../../engine/interpreters/types';
+import { CodeError, type Interpreter } from '../../../programs/interpreters/interpreter';
+import { pythonLoader } from '../../../programs/interpreters/python/index';
+import type { CodeProblem } from '../../../programs/interpreters/types';
 
 const WASM = 'node_modules/@micropython/micropython-webassembly-pyscript/micropython.wasm';
 const load = await pythonLoader(await WebAssembly.compile(readFileSync(WASM)));

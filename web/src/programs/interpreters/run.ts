@@ -3,8 +3,8 @@
 import { HOSTED } from '../../i18n/en/hosted';
 import { type RunDriver, StreamedRun } from '../hosted/streamed-run';
 import type { Cluster, Schedule } from '../hosted/types';
-import type { Capabilities } from '../recording/capabilities';
-import type { Input } from '../types';
+import type { Capabilities } from '../../engine/recording/capabilities';
+import type { Input } from '../../engine/types';
 
 const FIRST_STAGE_WITH_SNAPSHOTS = 11;
 const FULL_RATE_PPM = 1_000_000;

@@ -1,6 +1,6 @@
 /** Draws the moves of a run. */
 
-import type { Chance } from '../../chance';
+import type { Chance } from '../../../engine/chance';
 import type { Coverage } from './coverage';
 import type { Host, Message, Model, Move, World } from './types';
 

@@ -1,9 +1,9 @@
-declare module 'worker:engine/interpreters/*' {
+declare module 'worker:programs/interpreters/*' {
   const address: string;
   export default address;
 }
 
-declare module 'worker:engine/whatif/worker' {
+declare module 'worker:programs/whatif/worker' {
   const address: string;
   export default address;
 }

@@ -1,7 +1,7 @@
 /** The messages between the page and a worker, and the worker's side of them. */
 
 import { freshGlue } from 'wasm-engine-hosted/glue';
-import { type AnyGlue, instanceOf } from '../instance';
+import { type AnyGlue, instanceOf } from '../../engine/instance';
 import { CodeError, type Load } from './interpreter';
 import { Jobs, type WorkshopGlue } from './jobs';
 import type { CodeProblem } from './types';

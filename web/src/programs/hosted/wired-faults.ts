@@ -1,9 +1,9 @@
 /** The faults of a growing recording that its trace does not show: walls, cuts, link settings, positions and pauses. */
 
-import { type LinkSetting, type Settings, settingsOf } from '../fault-settings';
-import type { Recording } from '../recording/types';
-import type { Standing } from '../run';
-import type { WorldOptions } from '../types';
+import { type LinkSetting, type Settings, settingsOf } from '../../engine/fault-settings';
+import type { Recording } from '../../engine/recording/types';
+import type { Standing } from '../../engine/run';
+import type { WorldOptions } from '../../engine/types';
 import type { Action, Wiring, WiringView } from './types';
 
 /** A list of inputs, and the number of them that are in force. Lists share the objects of their common beginning. */

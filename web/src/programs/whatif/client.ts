@@ -1,12 +1,12 @@
 /** The page's side of the worker of "Change Raft". */
 
-import script from 'worker:engine/whatif/worker';
+import script from 'worker:programs/whatif/worker';
 import type { RunDriver, StreamedRun } from '../hosted/streamed-run';
 import type { Line, Schedule } from '../hosted/types';
 import { endOfRun, WorkshopClient } from '../interpreters/client';
 import { newWorkshopRun } from '../interpreters/run';
 import { hostedInstance } from '../hosted/instance';
-import { WorkerError } from '../worker';
+import { WorkerError } from '../../engine/worker';
 import type { WhatIfJobs } from './jobs';
 import type { Comparison, Findings, SearchOptions, SideName, Story, Variant } from './types';
 

@@ -5,15 +5,15 @@
 
 import { ENGINE } from '../../i18n/en/engine';
 import { HOSTED } from '../../i18n/en/hosted';
-import { FLAG } from '../frame-layout';
-import type { Capabilities, Operation } from '../recording/capabilities';
+import { FLAG } from '../../engine/frame-layout';
+import type { Capabilities, Operation } from '../../engine/recording/capabilities';
 import type { HostedModuleGlue } from './instance';
-import { push } from '../recording/push';
-import { RecordedRun } from '../recording/recorded-run';
-import type { Cause, RecordingInfo, Source, Verdict } from '../recording/types';
-import { refuse } from '../refusal';
-import { EVENTS_A_CALL } from '../run';
-import type { Branch, Input, Moment } from '../types';
+import { push } from '../../engine/recording/push';
+import { RecordedRun } from '../../engine/recording/recorded-run';
+import type { Cause, RecordingInfo, Source, Verdict } from '../../engine/recording/types';
+import { refuse } from '../../engine/refusal';
+import { EVENTS_A_CALL } from '../../engine/run';
+import type { Branch, Input, Moment } from '../../engine/types';
 import type { Cluster, Line, Schedule, TimedAction } from './types';
 import { WiredFaults, type WiredInputs } from './wired-faults';
 

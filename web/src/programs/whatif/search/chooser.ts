@@ -1,6 +1,6 @@
 /** Chooses random runs. Most go on from the shortest run that has met a rare situation or broken a rule. */
 
-import type { Chance } from '../../chance';
+import type { Chance } from '../../../engine/chance';
 import type { Parts } from './parts';
 import type { Model, Run, World } from './types';
 

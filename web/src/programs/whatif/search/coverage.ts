@@ -3,7 +3,7 @@
  * The code packs a few small numbers like digits, because this runs for every message.
  */
 
-import type { Chance } from '../../chance';
+import type { Chance } from '../../../engine/chance';
 import type { Host, Message, Model, Move, Observer, Raft, Saved, World } from './types';
 
 interface Situation {

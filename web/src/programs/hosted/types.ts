@@ -14,8 +14,8 @@ import type {
   StepClue,
 } from '../../engine-data';
 import type { ClientOperation } from '../../raft-playground';
-import type { Standing } from '../run';
-import type { Input } from '../types';
+import type { Standing } from '../../engine/run';
+import type { Input } from '../../engine/types';
 
 export type { Cluster, Coverage };
 

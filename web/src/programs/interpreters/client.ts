@@ -2,13 +2,13 @@
 
 import quickJsAddress from '@jitl/quickjs-wasmfile-release-sync/wasm';
 import microPythonAddress from '@micropython/micropython-webassembly-pyscript/micropython.wasm';
-import javascriptWorker from 'worker:engine/interpreters/javascript/worker';
-import pythonWorker from 'worker:engine/interpreters/python/worker';
-import { compile } from '../compile';
+import javascriptWorker from 'worker:programs/interpreters/javascript/worker';
+import pythonWorker from 'worker:programs/interpreters/python/worker';
+import { compile } from '../../engine/compile';
 import { type RunDriver, SourceEnded, type StreamedRun } from '../hosted/streamed-run';
 import type { HarmSearch, Line, Schedule } from '../hosted/types';
 import { hostedInstance, hostedModule } from '../hosted/instance';
-import { WorkerClient, WorkerError } from '../worker';
+import { WorkerClient, WorkerError } from '../../engine/worker';
 import { CodeError } from './interpreter';
 import { type Jobs, outlineOf, type WorkshopGlue } from './jobs';
 import { newWorkshopRun } from './run';

@@ -2,9 +2,9 @@
 
 import { freshGlue } from 'wasm-engine-hosted/glue';
 import wasmAddress from 'wasm-engine-hosted/wasm';
-import { compile } from '../compile';
-import { type AnyGlue, instanceOf } from '../instance';
-import type { Recording } from '../recording/types';
+import { compile } from '../../engine/compile';
+import { type AnyGlue, instanceOf } from '../../engine/instance';
+import type { Recording } from '../../engine/recording/types';
 import type { HostedGlue } from './types';
 
 export interface HostedModuleGlue extends AnyGlue, HostedGlue {

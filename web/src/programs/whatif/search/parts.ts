@@ -1,6 +1,6 @@
 /** The functions of the search. They reach the interpreter as source texts, so each gets the others as an argument. */
 
-import { chance } from '../../chance';
+import { chance } from '../../../engine/chance';
 import { chooser } from './chooser';
 import { contract } from './contract';
 import { coverage } from './coverage';
