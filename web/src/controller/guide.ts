@@ -25,11 +25,23 @@ export interface Guide {
   readonly link?: ((page: URL) => URL | Promise<URL>) | undefined;
   /** What the page shows besides the stage. Undefined means everything. */
   level?(): Level | undefined;
+  /** The buttons below the stage, in place of the playground's. Undefined leaves the playground's. */
+  actions?(): readonly StepAction[] | undefined;
   render(): unknown;
   /** Called in each animation frame. */
   frame(colours: Colours): void;
   dispatch(inputs: readonly Input[]): void;
   close(): void;
+}
+
+/** An action that a guide's step offers, such as "Write x=1 to S1". */
+export interface StepAction {
+  readonly label: string;
+  /** Why it would change nothing now. The button is then greyed, and keeps its place. */
+  readonly refusal: string | null;
+  /** Whether it is the one to press next. */
+  readonly isNext: boolean;
+  readonly run: () => void;
 }
 
 /** The type of `ui.narrator`: the tour, a scene or the solver's playback. It only comments on a run, which stays the user's. */

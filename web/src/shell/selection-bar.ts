@@ -2,6 +2,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { ServerItem } from '../stage/scene';
 import { serverNames, WORDS } from '../i18n/format';
 import { actionButton, popoverButton } from '../commands/action-buttons';
+import type { StepAction } from '../controller/guide';
 import type { Answer } from '../controller/last-read';
 import type { UiController } from '../controller/ui-controller';
 import { writeForm } from './write-form';
@@ -9,6 +10,8 @@ import { writeForm } from './write-form';
 /** The bar under the stage: what the chosen servers can be made to do, and a value to write. */
 export function selectionBar(ui: UiController, calm: boolean): TemplateResult {
   const answer = ui.lastRead.latest;
+  const offered = ui.lesson?.actions?.();
+  if (offered) return html`<div class="deck offered" part="deck" role="group" aria-label=${WORDS.deck.nobody}>${offered.map((it) => stepButton(ui, it))}${answer ? answerText(answer) : nothing}</div>`;
   const [first] = ui.targets;
   const one = ui.targets.length === 1 ? first : undefined;
   const form = writeForm(ui, answer && (calm || !first) ? answerText(answer) : nothing);
@@ -28,6 +31,9 @@ export function selectionBar(ui: UiController, calm: boolean): TemplateResult {
     ${calm ? nothing : form}
   </div>`;
 }
+
+const stepButton = (ui: UiController, { label, refusal, isNext, run }: StepAction): TemplateResult =>
+  html`<button type="button" class=${isNext ? 'next-action' : ''} data-part="step-action" aria-disabled=${refusal !== null} title=${refusal ?? nothing} @click=${() => ui.run({ refusal: () => refusal, run })}>${label}</button>`;
 
 /** The calm page has one place for Crash and Restart. Its "More" has the rest. */
 function serverButtons(ui: UiController, calm: boolean): unknown[] {
