@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { basename, dirname, join } from 'node:path';
 import { availableParallelism, tmpdir } from 'node:os';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { withCatalogue } from './bundling/catalogue.mjs';
+import { withCatalogue } from './site/catalogue.mjs';
 import { featureConstants } from './bundling/settings.mjs';
 
 const here = dirname(fileURLToPath(import.meta.url));

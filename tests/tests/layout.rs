@@ -225,8 +225,18 @@ fn imports_are_found_in_groups_expressions_and_relative_paths() {
 #[test]
 fn long_files_state_a_reason_in_their_head_comment() {
     let marker = "long file because";
-    let folders =
-        ["raft-core", "raft-node", "raft-sim", "raft-cli", "raft-wasm", "tests", "xtask", "web/src", "web/test"];
+    let folders = [
+        "raft-core",
+        "raft-node",
+        "raft-sim",
+        "raft-cli",
+        "raft-wasm",
+        "tests",
+        "xtask",
+        "web/site",
+        "web/src",
+        "web/test",
+    ];
     let mut long: Vec<_> = folders.iter().flat_map(|folder| sources(&root().join(folder))).collect();
     long.retain(|path| {
         let source = read_to_string(path).unwrap();

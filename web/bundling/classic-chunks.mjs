@@ -6,11 +6,11 @@ import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { inside } from './classic.mjs';
-import { withCatalogue } from './catalogue.mjs';
+import { withCatalogue } from '../site/catalogue.mjs';
 import { enginePlugin } from './engine-plugin.mjs';
 import { IMPORT, lateModules, pathOf } from './lazy-imports.mjs';
 import { withLessons } from './lessons.mjs';
-import { withSearchSources } from './search.mjs';
+import { withSearchSources } from '../site/search.mjs';
 import { featureConstants, shared, styleTexts, web, workers } from './settings.mjs';
 import { packedModule } from './compress.mjs';
 

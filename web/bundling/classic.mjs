@@ -2,10 +2,10 @@
 // it and is fetched from there: the modules that write traces and that search, and the worker that searches.
 import { build } from 'esbuild';
 import { join } from 'node:path';
-import { withCatalogue } from './catalogue.mjs';
+import { withCatalogue } from '../site/catalogue.mjs';
 import { enginePlugin } from './engine-plugin.mjs';
 import { withLessons } from './lessons.mjs';
-import { withSearchSources } from './search.mjs';
+import { withSearchSources } from '../site/search.mjs';
 import { featureConstants, main, scenes, shared, styleTexts, web, workers } from './settings.mjs';
 import { packedModule } from './compress.mjs';
 

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { bundled, slottedHeader, themeScript } from './header.mjs';
+import { bundled, slottedHeader, themeScript } from '../site/header.mjs';
 import { web } from './settings.mjs';
 import { compress } from './compress.mjs';
 

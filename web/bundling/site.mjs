@@ -2,11 +2,11 @@
 import { build } from 'esbuild';
 import { readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { withCatalogue } from './catalogue.mjs';
+import { withCatalogue } from '../site/catalogue.mjs';
 import { enginePlugin } from './engine-plugin.mjs';
 import { lateModules } from './lazy-imports.mjs';
 import { withLessons } from './lessons.mjs';
-import { withSearchSources } from './search.mjs';
+import { withSearchSources } from '../site/search.mjs';
 import { exampleTexts, featureConstants, main, shared, styleTexts, web, workers } from './settings.mjs';
 import { lateInPage, lateInWorker } from './starter.mjs';
 

@@ -5,8 +5,8 @@ import { cpSync, existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, wri
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { assembleCatalogue, type Build } from '../src/build/catalogue/assemble';
-import { BY_CHAPTER, BY_LESSON } from '../src/build/catalogue/placement';
+import { assembleCatalogue, type Build } from '../site/catalogue/assemble';
+import { BY_CHAPTER, BY_LESSON } from '../site/catalogue/placement';
 import { findItem, itemsOf, type Kind, relatedTo } from '../src/catalogue/catalogue';
 import catalogue from '../src/catalogue/contents';
 import { STAGE_COUNT } from '../src/storage/code/values';
@@ -43,7 +43,7 @@ const ADDRESSES: Readonly<Record<Kind, string[]>> = {
 };
 
 for (const [kind, expected] of Object.entries(ADDRESSES)) {
-  test(`each ${kind} is listed once, and each address names one (build/catalogue/placement.ts)`, () => {
+  test(`each ${kind} is listed once, and each address names one (site/catalogue/placement.ts)`, () => {
     const listed = itemsOf(catalogue, kind as Kind).map(({ address }) => address);
     assert.ok(expected.length > 0);
     assert.deepEqual(listed.sort(), [...expected].sort());

@@ -1,7 +1,7 @@
 /** The essays' Markdown, with a stand-in for the engine. */
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { type Context, passagesOf, readEssay } from '../src/build/essay/markdown';
+import { type Context, passagesOf, readEssay } from '../site/essay/markdown';
 
 const CONTEXT: Context = {
   firstRule: 14,

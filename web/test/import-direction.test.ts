@@ -77,13 +77,8 @@ const isTest = (file: string): boolean => /^features\/[^/]+\/test\//.test(file);
 
 function foreignFeatureImports(file: string, source: string): string[] {
   const isForeign = (target: string): boolean => ![undefined, featureOf(file)].includes(featureOf(target));
-  // The catalogue and the search index are made from the features' texts, in Node.
-  const isReadAtBuild = (target: string): boolean =>
-    /^build\/(catalogue|search)\//.test(file) && target.includes('/texts/');
   const targets = file === 'features/index.ts' ? [] : importsOf(file, source);
-  return targets
-    .filter((target) => isForeign(target) && !isReadAtBuild(target))
-    .map((target) => `${file} imports ${target}`);
+  return targets.filter(isForeign).map((target) => `${file} imports ${target}`);
 }
 
 function findInSources(find: (file: string, source: string) => string[]): string[] {

@@ -96,15 +96,15 @@ const EXCEPTIONS: Readonly<Record<string, readonly (readonly [literal: string | 
   'views/editor/interface-completion.ts': [['def ', 'Python’s keyword']],
   'views/editor/theme.ts': [[/^calc\(/, 'a length in a style sheet']],
   'ui/clipboard.ts': [['no clipboard', 'whoever copies says in its own words that it did not work']],
-  'build/catalogue/assemble.ts': [[/ has no name; /, 'an error of the build']],
-  'build/catalogue/sources.ts': [[/ has no title; /, 'an error of the build']],
-  'build/essay/markdown.ts': [[/^(line \$|Expected a title)/, 'an error of the build, for the essay’s author']],
+  'site/catalogue/assemble.ts': [[/ has no name; /, 'an error of the build']],
+  'site/catalogue/sources.ts': [[/ has no title; /, 'an error of the build']],
+  'site/essay/markdown.ts': [[/^(line \$|Expected a title)/, 'an error of the build, for the essay’s author']],
   'build/notes/markdown-it.ts': [[/^line /, 'the place of an error in a build']],
   'build/notes/remark.ts': [[/^line /, 'the place of an error in a build']],
   'build/essay/reading.ts': [[/^<script src=/, 'a line of HTML to copy']],
-  'build/essay/sections.ts': [[/^The catalogue lacks/, 'an error of the build, for the essay’s author']],
+  'site/essay/sections.ts': [[/^The catalogue lacks/, 'an error of the build, for the essay’s author']],
   'storage/offline/not-cached.ts': [[/^text\/html/, 'a content type']],
-  'build/essay/texts.ts': [[/./, 'the essay’s own catalogue, in both languages']],
+  'site/essay/texts.ts': [[/./, 'the essay’s own catalogue, in both languages']],
   'programs/whatif/client.ts': [['cancelled', 'the kind of an error']],
   'programs/whatif/edits.ts': [[/^The method /, 'a mistake in the listed changes']],
   'programs/whatif/jobs.ts': [['No search has begun.', 'a mistake in the page itself']],
@@ -154,7 +154,7 @@ test('the finder of literals finds them where people would read or hear them', (
 test('no text that is read or heard stands outside the catalogues', () => {
   const left: string[] = [];
   const unused = new Set(Object.entries(EXCEPTIONS).flatMap(([file, list]) => list.map(([literal]) => `${file}: ${literal}`)));
-  for (const path of sources('src')) {
+  for (const path of [...sources('src'), ...sources('site')]) {
     const file = path.replaceAll('\\', '/').replace('src/', '');
     for (const literal of literals(readFileSync(path, 'utf8'))) {
       const known = (EXCEPTIONS[file] ?? []).find(([text]) => (typeof text === 'string' ? text === literal : text.test(literal)));

@@ -11,10 +11,10 @@ test('the manual lists every page of docs/', () => {
   assert.deepEqual(missing, [], `Add a line to docs/SUMMARY.md for: ${missing.join(', ')}`);
 });
 
-const bundling = (name: string): string => pathToFileURL(`bundling/manual/${name}.mjs`).href;
+const inManual = (name: string): string => pathToFileURL(`site/manual/${name}.mjs`).href;
 
 test('addresses and anchors have the released form', async () => {
-  const { manualChapters } = await import(bundling('chapters'));
+  const { manualChapters } = await import(inManual('chapters'));
   const chapters: { address: string; sections: { id: string }[] }[] = manualChapters();
   const links = chapters.flatMap(({ address, sections }) => sections.map(({ id }) => `${address}#${id}`));
   for (const released of [
@@ -27,7 +27,7 @@ test('addresses and anchors have the released form', async () => {
 });
 
 test('each moved address is free, and leads to a chapter or a section', async () => {
-  const [{ manualChapters }, { MOVES }] = [await import(bundling('chapters')), await import(bundling('moved'))];
+  const [{ manualChapters }, { MOVES }] = [await import(inManual('chapters')), await import(inManual('moved'))];
   const chapters: { address: string; sections: { id: string }[] }[] = manualChapters();
   const places = chapters.flatMap(({ address, sections }) => [
     address,
@@ -41,7 +41,7 @@ test('each moved address is free, and leads to a chapter or a section', async ()
 });
 
 test('only a link to a missing file is reported, with its chapter', async () => {
-  const [{ manualChapters }, { rewriteLinks }] = [await import(bundling('chapters')), await import(bundling('links'))];
+  const [{ manualChapters }, { rewriteLinks }] = [await import(inManual('chapters')), await import(inManual('links'))];
   const tokens = markdownIt().parse('[gone](gone.md), [a folder](embed), `[code](none.md)`', {});
   const { mistakes } = rewriteLinks([
     ...manualChapters(),

@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { assembleCatalogue } from '../src/build/catalogue/assemble';
-import { bundledSources } from '../src/build/search/sources';
-import { QUOTES } from '../src/build/search/texts/quotes';
-import { TOPICS } from '../src/build/search/texts/topics';
+import { assembleCatalogue } from '../site/catalogue/assemble';
+import { bundledSources } from '../site/search/sources';
+import { QUOTES } from '../site/search/texts/quotes';
+import { TOPICS } from '../site/search/texts/topics';
 import type { SearchLanguage } from '../src/search/entry';
 import { buildIndex, TextIndex } from '../src/search/text-index';
 import { idOf, isExpected, searchIn, storedIndex } from './search-page';

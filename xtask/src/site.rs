@@ -9,9 +9,10 @@ use crate::{engine, npm, sizes};
 use std::path::{Path, PathBuf};
 
 /// What the bundler reads, apart from the engine and the source files that the manual links to.
-const SOURCES: [&str; 17] = [
+const SOURCES: [&str; 18] = [
     "web/src",
     "web/bundling",
+    "web/site",
     "web/build.mjs",
     "web/index.html",
     "web/embed.html",

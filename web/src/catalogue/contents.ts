@@ -1,4 +1,4 @@
 import type { Catalogue } from './catalogue';
 
-/** bundling/catalogue.mjs fills this with the items of the build. */
+/** site/catalogue.mjs fills this with the items of the build. */
 export default { chapters: [], tour: { title: { en: '' }, lessons: [] }, essays: [], items: [] } as Catalogue;

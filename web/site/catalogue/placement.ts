@@ -1,6 +1,6 @@
 /** The place of each item in the course. An item is in the chapter of its lesson, unless `BY_CHAPTER` lists it. */
 
-import type { ChapterName, Kind } from '../../catalogue/catalogue';
+import type { ChapterName, Kind } from '../../src/catalogue/catalogue';
 
 export type NamesByKind = Readonly<Partial<Record<Kind, readonly string[]>>>;
 

@@ -1,8 +1,8 @@
 /** Collects what a build's search can find. It runs in Node; `root` is the repository's folder. */
 
-import type { Item } from '../../catalogue/catalogue';
-import { indexFileOf, type SearchLanguage, type Source, type StoredIndex } from '../../search/entry';
-import { buildIndex } from '../../search/text-index';
+import type { Item } from '../../src/catalogue/catalogue';
+import { indexFileOf, type SearchLanguage, type Source, type StoredIndex } from '../../src/search/entry';
+import { buildIndex } from '../../src/search/text-index';
 import { incidentsOf, textsOfItem } from './item-texts';
 import { type ManualChapter, manualSources } from './manual-sources';
 import { PLACES } from './texts/places';

@@ -1,6 +1,6 @@
 /** The places of the site that are not items of the catalogue. The first three are offered when nothing matches. */
 
-import type { Kind } from '../../../catalogue/catalogue';
+import type { Kind } from '../../../src/catalogue/catalogue';
 
 type Texts = readonly [title: string, sentence: string, otherNames: string];
 

@@ -1,6 +1,6 @@
 /** Connects an essay's sections with the catalogue. It runs in Node.js, during the build. */
 
-import { type Catalogue, type Item, findItem, relatedTo } from '../../catalogue/catalogue';
+import { type Catalogue, type Item, findItem, relatedTo } from '../../src/catalogue/catalogue';
 import { escapeHtml } from './markdown';
 import { ESSAY_TEXTS, type Language } from './texts';
 

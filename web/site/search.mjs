@@ -3,10 +3,10 @@ import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { buildOf, importInNode, readCatalogue } from './catalogue.mjs';
 import { manualChapters, repository } from './manual/chapters.mjs';
-import { main } from './settings.mjs';
+import { main } from '../bundling/settings.mjs';
 
-/** @type {typeof import('../src/build/search/sources')} */
-const { bundledSources, siteIndexes } = await importInNode('src/build/search/sources.ts');
+/** @type {typeof import('./search/sources')} */
+const { bundledSources, siteIndexes } = await importInNode('site/search/sources.ts');
 
 /** @returns {Promise<ReturnType<typeof siteIndexes>>} */
 export const readSearchIndexes = async () => siteIndexes(repository, (await readCatalogue()).items, manualChapters());

@@ -1,9 +1,9 @@
 /** The texts around an essay, by the language in its file's name. */
 
-import { GUIDE } from '../../i18n/en/guide';
-import { PLACES } from '../../i18n/en/places';
-import { guide } from '../../i18n/zh-Hans/guide';
-import { places } from '../../i18n/zh-Hans/places';
+import { GUIDE } from '../../src/i18n/en/guide';
+import { PLACES } from '../../src/i18n/en/places';
+import { guide } from '../../src/i18n/zh-Hans/guide';
+import { places } from '../../src/i18n/zh-Hans/places';
 
 const EN = {
   languageName: 'English',

@@ -2,7 +2,7 @@
 import markdownIt from 'markdown-it';
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { web } from '../settings.mjs';
+import { web } from '../../bundling/settings.mjs';
 
 /**
  * @typedef {import('markdown-it').Token} Token

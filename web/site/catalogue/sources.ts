@@ -2,18 +2,18 @@
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Essay, Item, Series, Translated } from '../../catalogue/catalogue';
-import { CASES } from '../../programs/whatif/cases';
-import { STORIES as SCENE_TEXTS } from '../../i18n/en/stories';
-import { LANGUAGES } from '../../i18n/languages';
-import { sceneTitle } from '../../i18n/zh-Hans/scenes';
-import * as changesEn from '../../features/changes/texts/en';
-import * as changesZh from '../../features/changes/texts/zh-Hans';
-import { STAGE_FACTS, STAGES } from '../../features/workshop/texts/en/stages';
-import { STAGES as STAGES_ZH } from '../../features/workshop/texts/zh-Hans/stages';
-import { ROWS } from '../../views/story/rows';
-import { RULE_QUESTIONS } from '../../views/story/texts/en/questions';
-import { RULE_QUESTIONS as RULE_QUESTIONS_ZH } from '../../views/story/texts/zh-Hans/questions';
+import type { Essay, Item, Series, Translated } from '../../src/catalogue/catalogue';
+import { CASES } from '../../src/programs/whatif/cases';
+import { STORIES as SCENE_TEXTS } from '../../src/i18n/en/stories';
+import { LANGUAGES } from '../../src/i18n/languages';
+import { sceneTitle } from '../../src/i18n/zh-Hans/scenes';
+import * as changesEn from '../../src/features/changes/texts/en';
+import * as changesZh from '../../src/features/changes/texts/zh-Hans';
+import { STAGE_FACTS, STAGES } from '../../src/features/workshop/texts/en/stages';
+import { STAGES as STAGES_ZH } from '../../src/features/workshop/texts/zh-Hans/stages';
+import { ROWS } from '../../src/views/story/rows';
+import { RULE_QUESTIONS } from '../../src/views/story/texts/en/questions';
+import { RULE_QUESTIONS as RULE_QUESTIONS_ZH } from '../../src/views/story/texts/zh-Hans/questions';
 import { passagesOf } from '../essay/markdown';
 
 export type UnplacedItem = Omit<Item, 'id' | 'chapter'>;

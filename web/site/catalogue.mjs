@@ -1,7 +1,7 @@
 // Gives the catalogue to the other bundling scripts, and puts it into a build.
 import { build } from 'esbuild';
 import { join } from 'node:path';
-import { web } from './settings.mjs';
+import { web } from '../bundling/settings.mjs';
 
 /** Compiles and imports a TypeScript module. @param {string} path Relative to web/. */
 export async function importInNode(path) {
@@ -15,21 +15,21 @@ export async function importInNode(path) {
   return import(`data:text/javascript;base64,${Buffer.from(outputFiles[0].contents).toString('base64')}`);
 }
 
-/** @type {Promise<typeof import('../src/build/catalogue/assemble')> | undefined} */
+/** @type {Promise<typeof import('./catalogue/assemble')> | undefined} */
 let assembler;
 
 /**
- * @param {import('../src/build/catalogue/assemble').Build} [ofBuild] The whole site by default.
+ * @param {import('./catalogue/assemble').Build} [ofBuild] The whole site by default.
  * @returns {Promise<import('../src/catalogue/catalogue').Catalogue>}
  */
 export async function readCatalogue(ofBuild) {
-  const { assembleCatalogue } = await (assembler ??= importInNode('src/build/catalogue/assemble.ts'));
+  const { assembleCatalogue } = await (assembler ??= importInNode('site/catalogue/assemble.ts'));
   return assembleCatalogue(join(web, '..'), ofBuild);
 }
 
 /**
  * @param {import('esbuild').PluginBuild} plugin
- * @returns {import('../src/build/catalogue/assemble').Build}
+ * @returns {import('./catalogue/assemble').Build}
  */
 export function buildOf(plugin) {
   const { BUILD_KIND = '"site"', WITH_LESSONS = 'true' } = plugin.initialOptions.define ?? {};

@@ -1,8 +1,8 @@
 /** Makes an entry of each section of the manual. */
 
-import type { Source } from '../../search/entry';
+import type { Source } from '../../src/search/entry';
 
-/** The fields that the search reads of a chapter of bundling/manual/chapters.mjs. */
+/** The fields that the search reads of a chapter of site/manual/chapters.mjs. */
 export interface ManualChapter {
   readonly source: string;
   readonly address: string;

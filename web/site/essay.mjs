@@ -5,20 +5,20 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { readCatalogue } from './catalogue.mjs';
 import { documentPage } from './documents.mjs';
-import { enginePlugin } from './engine-plugin.mjs';
+import { enginePlugin } from '../bundling/engine-plugin.mjs';
 import { bundled } from './header.mjs';
-import { shared, web } from './settings.mjs';
+import { shared, web } from '../bundling/settings.mjs';
 
 /** All essays share the style sheet and the script that were released under the first one's name. */
 const FRAME = { section: 'learn', styles: 'invent-raft.css', scripts: ['invent-raft.js', 'raft-figure.js'] };
 
 /** @param {string} name */
-const source = (name) => join(web, 'src/build/essay', name);
+const source = (name) => join(web, 'site/essay', name);
 
 /**
  * Compiles and imports the page's writer, which draws stills with the figure's own code.
  * @param {string} pkg
- * @returns {Promise<typeof import('../src/build/essay/page')>}
+ * @returns {Promise<typeof import('./essay/page')>}
  */
 async function loadWriter(pkg) {
   const { outputFiles } = await build({
@@ -49,7 +49,7 @@ export async function buildEssays(pkg, out) {
     /** @param {string} language */
     const fileOf = (language) => `essay/${stemOf(name, language)}.md`;
     const languages = LANGUAGES.filter((language) => existsSync(join(web, '..', fileOf(language))));
-    /** It comes first, and names the anchors. @type {import('../src/build/essay/page').Page | undefined} */
+    /** It comes first, and names the anchors. @type {import('./essay/page').Page | undefined} */
     let english;
     for (const language of languages) {
       const text = await readFile(join(web, '..', fileOf(language)), 'utf8');

@@ -2,21 +2,21 @@
 
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Item } from '../../catalogue/catalogue';
-import { CASES } from '../../programs/whatif/cases';
-import * as changesEn from '../../features/changes/texts/en';
-import * as changesZh from '../../features/changes/texts/zh-Hans';
-import { STAGE_FACTS, STAGES } from '../../features/workshop/texts/en/stages';
-import { STAGES as STAGES_ZH } from '../../features/workshop/texts/zh-Hans/stages';
-import { RULES } from '../../i18n/en/rules';
-import { STORIES } from '../../i18n/en/stories';
-import { inEnglish } from '../../i18n/registry';
-import { rules } from '../../i18n/zh-Hans/rules';
-import { stories } from '../../i18n/zh-Hans/stories';
-import type { SearchLanguage, Source } from '../../search/entry';
-import { rowNamed } from '../../views/story/rows';
-import { RULE_QUESTIONS } from '../../views/story/texts/en/questions';
-import { RULE_QUESTIONS as RULE_QUESTIONS_ZH } from '../../views/story/texts/zh-Hans/questions';
+import type { Item } from '../../src/catalogue/catalogue';
+import { CASES } from '../../src/programs/whatif/cases';
+import * as changesEn from '../../src/features/changes/texts/en';
+import * as changesZh from '../../src/features/changes/texts/zh-Hans';
+import { STAGE_FACTS, STAGES } from '../../src/features/workshop/texts/en/stages';
+import { STAGES as STAGES_ZH } from '../../src/features/workshop/texts/zh-Hans/stages';
+import { RULES } from '../../src/i18n/en/rules';
+import { STORIES } from '../../src/i18n/en/stories';
+import { inEnglish } from '../../src/i18n/registry';
+import { rules } from '../../src/i18n/zh-Hans/rules';
+import { stories } from '../../src/i18n/zh-Hans/stories';
+import type { SearchLanguage, Source } from '../../src/search/entry';
+import { rowNamed } from '../../src/views/story/rows';
+import { RULE_QUESTIONS } from '../../src/views/story/texts/en/questions';
+import { RULE_QUESTIONS as RULE_QUESTIONS_ZH } from '../../src/views/story/texts/zh-Hans/questions';
 import { type Passage, passagesOf } from '../essay/markdown';
 import { DEPENDENT_RULES, FRAMES, QUOTES } from './texts/quotes';
 

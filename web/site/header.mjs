@@ -2,7 +2,7 @@
 import { build } from 'esbuild';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { shared, web } from './settings.mjs';
+import { shared, web } from '../bundling/settings.mjs';
 
 /**
  * A script or style sheet with all that it imports, as one text.
@@ -15,8 +15,8 @@ export async function bundled(path, format) {
   return outputFiles[0].text.trim();
 }
 
-/** @type {typeof import('../src/build/header/html')} */
-const writer = await import(`data:text/javascript,${encodeURIComponent(await bundled('build/header/html.ts', 'esm'))}`);
+/** @type {typeof import('./header/html')} */
+const writer = await import(`data:text/javascript,${encodeURIComponent(await bundled('../site/header/html.ts', 'esm'))}`);
 
 export const { headerHead, siteHeader, slottedHeader } = writer;
 export const themeScript = await bundled('build/header/theme.ts', 'iife');

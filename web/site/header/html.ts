@@ -3,15 +3,15 @@
  * header.css shows the one of the page.
  */
 
-import type { Section } from '../../controller/place';
-import { WORDS } from '../../i18n/en/common';
-import { PAGE_MENUS } from '../../i18n/en/page-menus';
-import { PLACES } from '../../i18n/en/places';
-import { SITE } from '../../i18n/en/site';
-import { LANGUAGES } from '../../i18n/languages';
-import { catalogue as CHINESE } from '../../i18n/zh-Hans';
-import { THEMES } from '../../storage/preferences';
-import { DOCUMENTS, documentAddress } from '../../ui/site-documents';
+import type { Section } from '../../src/controller/place';
+import { WORDS } from '../../src/i18n/en/common';
+import { PAGE_MENUS } from '../../src/i18n/en/page-menus';
+import { PLACES } from '../../src/i18n/en/places';
+import { SITE } from '../../src/i18n/en/site';
+import { LANGUAGES } from '../../src/i18n/languages';
+import { catalogue as CHINESE } from '../../src/i18n/zh-Hans';
+import { THEMES } from '../../src/storage/preferences';
+import { DOCUMENTS, documentAddress } from '../../src/ui/site-documents';
 
 const ENGLISH = { site: SITE, places: PLACES, page: WORDS, pageMenus: PAGE_MENUS };
 const TEXTS = Object.entries({ en: ENGLISH, 'zh-Hans': CHINESE });

@@ -1,7 +1,7 @@
 /** Turns an essay's Markdown into HTML, and collects its headings and rules. docs/internals/builds.md has the format. */
 
 import markdownIt, { type StateBlock, type Token } from 'markdown-it';
-import { type Tag, readTag } from '../figure/tag-text';
+import { type Tag, readTag } from '../../src/build/figure/tag-text';
 
 const COMMENT = /<!--[^]*?-->/g;
 const RULE_NUMBER = /^\D*(\d+)\W*$/;

@@ -1,12 +1,12 @@
 /** An essay's page in one language, with a still in each figure. It runs in Node.js, during the build. */
 
-import type { Catalogue } from '../../catalogue/catalogue';
-import { readBlock } from '../../figure/block';
-import { type FigureModule, glueOf } from '../../figure/instance';
-import { type Still, stillOf } from '../../figure/pictures';
-import { drawBlock } from '../../figure/render';
-import { stemOf } from '../../ui/site-documents';
-import type { Tag } from '../figure/tag-text';
+import type { Catalogue } from '../../src/catalogue/catalogue';
+import { readBlock } from '../../src/figure/block';
+import { type FigureModule, glueOf } from '../../src/figure/instance';
+import { type Still, stillOf } from '../../src/figure/pictures';
+import { drawBlock } from '../../src/figure/render';
+import { stemOf } from '../../src/ui/site-documents';
+import type { Tag } from '../../src/build/figure/tag-text';
 import { type Context, type Essay, type Part, escapeHtml, readEssay } from './markdown';
 import { type Anchors, linkSections } from './sections';
 import { ESSAY_TEXTS, type EssayTexts, type Language } from './texts';

@@ -1,7 +1,7 @@
 // Renews only the manual of a built site, by default in dist/manual/.
-//   node bundling/manual.mjs [FOLDER]
+//   node site/manual.mjs [FOLDER]
 import { join, resolve } from 'node:path';
 import { buildManual } from './manual/pages.mjs';
-import { web } from './settings.mjs';
+import { web } from '../bundling/settings.mjs';
 
 await buildManual(resolve(process.argv[2] ?? join(web, '../dist/manual')));

@@ -1,7 +1,7 @@
 /** Assembles the catalogue of one build. It runs in Node. */
 
-import { type Catalogue, type Chapter, CHAPTER_NAMES, type Item } from '../../catalogue/catalogue';
-import { STORIES } from '../../views/story/library';
+import { type Catalogue, type Chapter, CHAPTER_NAMES, type Item } from '../../src/catalogue/catalogue';
+import { STORIES } from '../../src/views/story/library';
 import { BY_CHAPTER, BY_LESSON, type NamesByKind } from './placement';
 import {
   type CourseFile,

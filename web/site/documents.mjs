@@ -2,9 +2,9 @@
 import { build } from 'esbuild';
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { enginePlugin } from './engine-plugin.mjs';
+import { enginePlugin } from '../bundling/engine-plugin.mjs';
 import { headerHead, siteHeader } from './header.mjs';
-import { shared, styleTexts, web } from './settings.mjs';
+import { shared, styleTexts, web } from '../bundling/settings.mjs';
 
 const POLICY =
   "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; style-src 'self'; img-src 'self' data: blob:; connect-src 'self'; " +
