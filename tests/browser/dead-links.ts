@@ -19,7 +19,7 @@ export interface Crawl {
 
 async function catalogueAddresses(): Promise<string[]> {
   const script = pathToFileURL(resolve(import.meta.dirname, '../../web/site/catalogue.mjs'));
-  const { items, essays }: Catalogue = await (await import(script.href)).readCatalogue();
+  const { items, essays }: Catalogue = (await import(script.href)).readCatalogue();
   return [...items, ...essays].map(({ address }) => address);
 }
 

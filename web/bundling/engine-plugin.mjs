@@ -2,9 +2,9 @@
 // only once. After a panic the page needs a fresh instance. This plugin turns the glue into a function: each call runs
 // the whole glue anew, with variables of its own. `console` is a parameter so that the page also hears what the panic
 // hook says.
-import { build } from 'esbuild';
 import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { buildText } from './in-memory.mjs';
 
 /** The names of the modules in pkg/, by the specifiers that import them. */
 export const MODULES = { 'wasm-engine': 'raft_wasm', 'wasm-engine-trace': 'raft_wasm_trace', 'wasm-engine-hosted': 'raft_wasm_hosted', 'wasm-engine-explore': 'raft_wasm_explore', 'wasm-engine-lesson': 'raft_wasm_lesson', 'wasm-engine-figure': 'raft_wasm_figure' };
@@ -16,26 +16,29 @@ async function figureGlue(pkg) {
   const glue = await readFile(join(pkg, `${FIGURE}.js`), 'utf8');
   const contents = `${glue.replace(/^export (\{.*)?/gm, '')}\nglue = { Figure, initSync };`;
   // Its only warnings are about deprecated arguments.
-  const { outputFiles } = await build({ stdin: { contents }, treeShaking: true, minifySyntax: true, pure: ['console.warn'], write: false });
-  return `export function freshGlue(console) {\nlet glue;\n${outputFiles[0].text}\nreturn glue;\n}`;
+  const code = await buildText({ stdin: { contents }, treeShaking: true, minifySyntax: true, pure: ['console.warn'] });
+  return `export function freshGlue(console) {\nlet glue;\n${code}\nreturn glue;\n}`;
 }
 
 /** @param {string} path The glue as wasm-bindgen wrote it. @returns {Promise<string>} A module that exports `freshGlue`. */
 export async function glueModule(path) {
-  const glue = await build({
+  const code = await buildText({
     // Leaves out the default export, an asynchronous loader that the page does not use.
     stdin: { contents: `export * from ${JSON.stringify(path)};`, resolveDir: dirname(path) },
     bundle: true,
     format: 'iife',
     globalName: 'glue',
-    write: false,
     define: { 'import.meta.url': '""' },
     logLevel: 'warning',
   });
-  return `export function freshGlue(console) {\n${glue.outputFiles[0].text}\nreturn glue;\n}`;
+  return `export function freshGlue(console) {\n${code}\nreturn glue;\n}`;
 }
 
-/** `first` is the module that the page opens with. */
+/**
+ * @param {string} pkg
+ * @param {string} first The module that the page opens with.
+ * @returns {import('esbuild').Plugin}
+ */
 export const enginePlugin = (pkg, first = 'raft_wasm') => ({
   name: 'wasm-engine',
   setup(plugin) {

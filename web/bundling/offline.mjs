@@ -1,8 +1,8 @@
 // The service worker of the page, which knows all files of the site and the hash of what is in them.
-import { build } from 'esbuild';
 import { createHash } from 'node:crypto';
 import { readFile, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
+import { buildText } from './in-memory.mjs';
 import { shared, web } from './settings.mjs';
 
 /** What is large and few ask for: a first visit would fetch it for nothing. The modules are kept once somebody has asked for them. */
@@ -20,7 +20,7 @@ export async function serviceWorker(out, onDemand) {
     version.update(`${name} ${createHash('sha256').update(bytes).digest('hex')}\n`);
     if (!FOR_FEW.test(name) && !FOR_LESSONS.test(name) && !onDemand.includes(name)) kept.push(name);
   }
-  const made = await build({
+  return buildText({
     ...shared,
     inject: [],
     entryPoints: [join(web, 'src/storage/offline/worker.ts')],
@@ -31,7 +31,5 @@ export async function serviceWorker(out, onDemand) {
       UNCACHED_PAGES: JSON.stringify(names.filter((name) => name.endsWith('.html') && !kept.includes(name))),
       VERSION: JSON.stringify(version.digest('hex').slice(0, 16)),
     },
-    write: false,
   });
-  return made.outputFiles[0].text;
 }

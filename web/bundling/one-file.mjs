@@ -2,8 +2,9 @@
 import { createHash } from 'node:crypto';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { bundled, slottedHeader, themeScript } from '../site/header.mjs';
-import { web } from './settings.mjs';
+import { slottedHeader, themeScript } from '../site/header.mjs';
+import { importInNode } from './in-memory.mjs';
+import { bundled, web } from './settings.mjs';
 import { compress } from './compress.mjs';
 
 const hash = (text) => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;
@@ -23,8 +24,8 @@ const policy = (scripts, style) =>
 
 /** The page as a file, by its classic script. Its header links to `sections`. */
 export async function oneFile(script, sections) {
-  const loader = await bundled('build/single-file/loader.ts', 'iife');
-  const { encodeBase85 } = await import(`data:text/javascript,${encodeURIComponent(await bundled('build/single-file/base85.ts', 'esm'))}`);
+  const loader = await bundled('build/single-file/loader.ts', { format: 'iife' });
+  const { encodeBase85 } = await importInNode(new URL('../src/build/single-file/base85.ts', import.meta.url));
   const style = await bundled('page.css');
   const page = await readFile(join(web, 'src/build/single-file/page.html'), 'utf8');
   const parts = { policy: policy([themeScript, loader, script], style), theme: themeScript, header: slottedHeader('', sections), style, packed: encodeBase85(await compress(script)), loader };

@@ -1,36 +1,25 @@
-// Gives the catalogue to the other bundling scripts, and puts it into a build.
-import { build } from 'esbuild';
-import { join } from 'node:path';
-import { web } from '../bundling/settings.mjs';
+// Gives the catalogue to the other generators, and puts it into a build.
+import { importInNode } from '../bundling/in-memory.mjs';
+import { repository } from '../bundling/settings.mjs';
 
-/** Compiles and imports a TypeScript module. @param {string} path Relative to web/. */
-export async function importInNode(path) {
-  const { outputFiles } = await build({
-    entryPoints: [join(web, path)],
-    bundle: true,
-    format: 'esm',
-    platform: 'node',
-    write: false,
-  });
-  return import(`data:text/javascript;base64,${Buffer.from(outputFiles[0].contents).toString('base64')}`);
+/** @typedef {import('./catalogue/assemble').Build} Build */
+/** @typedef {import('../src/catalogue/catalogue').Catalogue} Catalogue */
+
+/** @type {typeof import('./catalogue/assemble')} */
+const { assembleCatalogue } = await importInNode(new URL('./catalogue/assemble.ts', import.meta.url));
+
+/** Assembling one parses every essay and lesson, and each is needed several times. @type {Map<string, Catalogue>} */
+const assembled = new Map();
+
+/** @param {Build} build @returns {Catalogue} */
+export function readCatalogue(build = { kind: 'site', withLessons: true }) {
+  const key = `${build.kind} ${build.withLessons}`;
+  const catalogue = assembled.get(key) ?? assembleCatalogue(repository, build);
+  assembled.set(key, catalogue);
+  return catalogue;
 }
 
-/** @type {Promise<typeof import('./catalogue/assemble')> | undefined} */
-let assembler;
-
-/**
- * @param {import('./catalogue/assemble').Build} [ofBuild] The whole site by default.
- * @returns {Promise<import('../src/catalogue/catalogue').Catalogue>}
- */
-export async function readCatalogue(ofBuild) {
-  const { assembleCatalogue } = await (assembler ??= importInNode('site/catalogue/assemble.ts'));
-  return assembleCatalogue(join(web, '..'), ofBuild);
-}
-
-/**
- * @param {import('esbuild').PluginBuild} plugin
- * @returns {import('./catalogue/assemble').Build}
- */
+/** @param {import('esbuild').PluginBuild} plugin @returns {Build} */
 export function buildOf(plugin) {
   const { BUILD_KIND = '"site"', WITH_LESSONS = 'true' } = plugin.initialOptions.define ?? {};
   return { kind: JSON.parse(BUILD_KIND), withLessons: JSON.parse(WITH_LESSONS) };
@@ -43,8 +32,8 @@ export function buildOf(plugin) {
 export const withCatalogue = {
   name: 'with-catalogue',
   setup(plugin) {
-    plugin.onLoad({ filter: /[\\/]catalogue[\\/]contents\.ts$/ }, async () => ({
-      contents: `export default ${JSON.stringify(await readCatalogue(buildOf(plugin)))};`,
+    plugin.onLoad({ filter: /[\\/]catalogue[\\/]contents\.ts$/ }, () => ({
+      contents: `export default ${JSON.stringify(readCatalogue(buildOf(plugin)))};`,
     }));
   },
 };

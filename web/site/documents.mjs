@@ -77,17 +77,17 @@ const OFFLINE_NOTICE = {
 
 /** The documents' scripts, and the pages that have no Markdown source. @param {string} pkg @param {string} out */
 export async function buildDocuments(pkg, out) {
-  const entries = [
-    ['essay/reading.ts', 'invent-raft'],
-    ['figure/gallery.ts', 'raft-figure.gallery'],
-    ['figure/gallery.css', 'raft-figure.gallery'],
-    ['manual/reading.ts', 'raft-manual'],
-    ['manual/page.css', 'raft-manual'],
-  ];
+  const entries = {
+    'essay/reading.ts': 'invent-raft',
+    'figure/gallery.ts': 'raft-figure.gallery',
+    'figure/gallery.css': 'raft-figure.gallery',
+    'manual/reading.ts': 'raft-manual',
+    'manual/page.css': 'raft-manual',
+  };
   await build({
     ...shared,
     inject: [],
-    entryPoints: entries.map(([source, name]) => ({ in: join(web, 'src/build', source), out: name })),
+    entryPoints: Object.entries(entries).map(([source, name]) => ({ in: join(web, 'src/build', source), out: name })),
     outdir: out,
     format: 'esm',
     splitting: true,

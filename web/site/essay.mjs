@@ -1,58 +1,38 @@
 // The essays: a page for each text in essay/. They need the scripts of documents.mjs and figure.mjs.
-import { build, transform } from 'esbuild';
+import { transform } from 'esbuild';
 import { existsSync } from 'node:fs';
 import { readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
+import { enginePlugin } from '../bundling/engine-plugin.mjs';
+import { importInNode } from '../bundling/in-memory.mjs';
+import { bundled, repository, shared } from '../bundling/settings.mjs';
 import { readCatalogue } from './catalogue.mjs';
 import { documentPage } from './documents.mjs';
-import { enginePlugin } from '../bundling/engine-plugin.mjs';
-import { bundled } from './header.mjs';
-import { shared, web } from '../bundling/settings.mjs';
 
 /** All essays share the style sheet and the script that were released under the first one's name. */
-const FRAME = { section: 'learn', styles: 'invent-raft.css', scripts: ['invent-raft.js', 'raft-figure.js'] };
-
-/** @param {string} name */
-const source = (name) => join(web, 'site/essay', name);
-
-/**
- * Compiles and imports the page's writer, which draws stills with the figure's own code.
- * @param {string} pkg
- * @returns {Promise<typeof import('./essay/page')>}
- */
-async function loadWriter(pkg) {
-  const { outputFiles } = await build({
-    entryPoints: [source('page.ts')],
-    bundle: true,
-    format: 'esm',
-    platform: 'node',
-    write: false,
-    plugins: [enginePlugin(pkg)],
-    logLevel: 'silent',
-  });
-  return import(`data:text/javascript;base64,${Buffer.from(outputFiles[0].contents).toString('base64')}`);
-}
+const FRAME = { section: /** @type {const} */ ('learn'), styles: 'invent-raft.css', scripts: ['invent-raft.js', 'raft-figure.js'] };
 
 /**
  * @param {string} pkg
  * @param {string} out
  */
 export async function buildEssays(pkg, out) {
-  const { LANGUAGES, essayPage, stemOf } = await loadWriter(pkg);
+  /** It draws stills with the figure's own code. @type {typeof import('./essay/page')} */
+  const { LANGUAGES, essayPage, stemOf } = await importInNode(new URL('./essay/page.ts', import.meta.url), [enginePlugin(pkg)]);
   const engine = await WebAssembly.compile(await readFile(join(pkg, 'raft_wasm_figure_bg.wasm')));
   const styles = [await bundled('build/essay/page.css')];
-  const catalogue = await readCatalogue();
+  const catalogue = readCatalogue();
   /** Reported at the end, so that a mistake in one text leaves the other pages complete. @type {string[]} */
   const mistakes = [];
   let rulesBefore = 0;
   for (const { name } of catalogue.essays) {
     /** @param {string} language */
     const fileOf = (language) => `essay/${stemOf(name, language)}.md`;
-    const languages = LANGUAGES.filter((language) => existsSync(join(web, '..', fileOf(language))));
+    const languages = LANGUAGES.filter((language) => existsSync(join(repository, fileOf(language))));
     /** It comes first, and names the anchors. @type {import('./essay/page').Page | undefined} */
     let english;
     for (const language of languages) {
-      const text = await readFile(join(web, '..', fileOf(language)), 'utf8');
+      const text = await readFile(join(repository, fileOf(language)), 'utf8');
       try {
         const site = { engine, catalogue, name, rulesBefore, languages, anchors: english?.anchors };
         const page = essayPage(text, language, site);
@@ -60,7 +40,7 @@ export async function buildEssays(pkg, out) {
         styles.push(...page.styles);
         await writeFile(join(out, `${stemOf(name, language)}.html`), documentPage({ ...page, ...FRAME, language }));
       } catch (error) {
-        mistakes.push(`${fileOf(language)}: ${error.message}`);
+        mistakes.push(`${fileOf(language)}: ${/** @type {Error} */ (error).message}`);
       }
     }
     rulesBefore += english?.ruleCount ?? 0;

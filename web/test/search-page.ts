@@ -16,10 +16,8 @@ import { type Result, type Results, resultsFor } from '../src/search/results';
 import { TextIndex } from '../src/search/text-index';
 
 // It finds the repository from its own address, so it must stay out of the test's bundle.
-const generator = (await import(pathToFileURL('site/search.mjs').href)) as {
-  readSearchIndexes(): Promise<Record<string, StoredIndex>>;
-};
-const indexes = await generator.readSearchIndexes();
+const generator = (await import(pathToFileURL('site/search.mjs').href)) as typeof import('../site/search.mjs');
+const indexes = generator.readSearchIndexes();
 
 export const storedIndex = (language: SearchLanguage): StoredIndex => indexes[indexFileOf(language)] ?? assert.fail();
 

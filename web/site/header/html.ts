@@ -66,7 +66,13 @@ export const slottedHeader = (root: string, sections: readonly Section[] = SECTI
   `<h1 class="site-title" slot="title">${TITLE}</h1>\n${navigation(root, sections)}`;
 
 /** The header of the essay, the gallery and the manual. `root` leads to the site's folder; start.ts connects the buttons. */
-export function siteHeader({ root, section }: { readonly root: string; readonly section?: Section }): string {
+export function siteHeader({
+  root,
+  section,
+}: {
+  readonly root: string;
+  readonly section?: Section | undefined;
+}): string {
   return `<header class="site-header">
 <div class="site-title">${TITLE}</div>
 ${navigation(root || './', SECTIONS, section)}

@@ -2,7 +2,7 @@
 import markdownIt from 'markdown-it';
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { web } from '../../bundling/settings.mjs';
+import { repository } from '../../bundling/settings.mjs';
 
 /**
  * @typedef {import('markdown-it').Token} Token
@@ -22,7 +22,6 @@ import { web } from '../../bundling/settings.mjs';
  * @property {Section[]} sections
  */
 
-export const repository = join(web, '..');
 export const SUMMARY = 'docs/SUMMARY.md';
 
 const parser = markdownIt({ html: true });
@@ -30,9 +29,9 @@ const parser = markdownIt({ html: true });
 /** @param {string} source @returns {Token[]} */
 const parse = (source) => parser.parse(readFileSync(join(repository, source), 'utf8'), {});
 
-/** @param {Token} inline @returns {string} */
+/** @param {Token | undefined} inline @returns {string} */
 function plainText(inline) {
-  const visible = (inline.children ?? []).filter(({ type }) => type !== 'html_inline' && type !== 'image');
+  const visible = (inline?.children ?? []).filter(({ type }) => type !== 'html_inline' && type !== 'image');
   const pieces = visible.map(({ type, content }) => (type.endsWith('break') ? ' ' : content));
   return pieces.join('').trim();
 }
@@ -80,7 +79,7 @@ export function manualChapters() {
   for (const line of parse(SUMMARY).filter(({ type }) => type === 'inline')) {
     const path = line.children?.[0]?.attrGet('href');
     if (path) {
-      const source = posix.join(posix.dirname(SUMMARY), path);
+      const source = posix.join(posix.dirname(SUMMARY), String(path));
       const address = `manual/${source.replace(/\.md$/, '.html')}`;
       const tokens = parse(source);
       chapters.push({ source, address, title: plainText(line), part, tokens, sections: sectionsOf(tokens) });

@@ -1,7 +1,8 @@
 // Turns the links of a chapter, which lead to files of the repository, into links within the site.
 import { statSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { SUMMARY, repository } from './chapters.mjs';
+import { repository } from '../../bundling/settings.mjs';
+import { SUMMARY } from './chapters.mjs';
 
 /** @typedef {import('./chapters.mjs').Chapter} Chapter */
 
@@ -31,6 +32,7 @@ const copyOf = (file) => `manual/${SHOWN_BY_BROWSERS.test(file) ? file : `${file
  */
 export function rewriteLinks(chapters) {
   const copies = new Map();
+  /** @type {string[]} */
   const mistakes = [];
 
   /** @param {Chapter} chapter @param {string} link @returns {string | undefined} */
@@ -52,9 +54,9 @@ export function rewriteLinks(chapters) {
       const attribute = token.type === 'image' ? 'src' : 'href';
       const link = token.attrGet(attribute);
       if (!link) continue;
-      const address = rewritten(chapter, link);
+      const address = rewritten(chapter, String(link));
       if (address) token.attrSet(attribute, address);
-      else token.attrs = token.attrs.filter(([name]) => name !== attribute);
+      else token.attrs = token.attrs?.filter(([name]) => name !== attribute) ?? null;
     }
   }
   return { copies, mistakes };

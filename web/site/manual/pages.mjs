@@ -1,8 +1,10 @@
 // Writes the manual: a page for each chapter, the list of contents, and the files that the chapters link to.
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
+import { importText } from '../../bundling/in-memory.mjs';
+import { repository } from '../../bundling/settings.mjs';
 import { documentPage } from '../documents.mjs';
-import { manualChapters, repository } from './chapters.mjs';
+import { manualChapters } from './chapters.mjs';
 import { CONTENTS_ADDRESS, linkBetween, rewriteLinks } from './links.mjs';
 import { MOVES } from './moved.mjs';
 import { blocksOf, chapterText, escapeHtml } from './text.mjs';
@@ -54,15 +56,16 @@ function movedSections(address) {
   return moves.map(({ anchor, to }) => `<a hidden data-moved="#${anchor}" href="${linkBetween(address, to)}"></a>`).join('');
 }
 
-/** @param {Chapter[]} chapters @param {number} at @param {Render} [render] @returns {string} */
-function chapterPage(chapters, at, render) {
-  const { address, title } = chapters[at];
+/** @param {Chapter} chapter @param {Chapter[]} chapters @param {Render} [render] @returns {string} */
+function chapterPage(chapter, chapters, render) {
+  const { address, title } = chapter;
+  const at = chapters.indexOf(chapter);
   /** @param {Chapter | undefined} to @param {string} rel @param {string} label */
   const turn = (to, rel, label) =>
     to ? `<a rel="${rel}" href="${linkBetween(address, to.address)}"><small>${label}</small> ${escapeHtml(to.title)}</a>` : '';
   // The long list comes last, so that the keyboard reaches the text first.
   const body = `<main>
-${chapterText(chapters[at], render)}${movedSections(address)}
+${chapterText(chapter, render)}${movedSections(address)}
 <div class="turn">${turn(chapters[at - 1], 'prev', 'Previous')}${turn(chapters[at + 1], 'next', 'Next')}</div>
 </main>
 <nav aria-label="Manual">
@@ -83,13 +86,13 @@ async function renderOf(site) {
   const script = join(site, 'raft-figure.render.js');
   if (!existsSync(script)) return undefined;
   // By its path, Node.js would not take the file for a module.
-  return (await import(`data:text/javascript;base64,${readFileSync(script, 'base64')}`)).render;
+  return (await importText(readFileSync(script, 'utf8'))).render;
 }
 
 /** A block with `src` needs a file that only its reader has. @param {Chapter} chapter @param {Render} render @returns {string[]} */
 function wrongBlocks({ source, tokens }, render) {
   const results = tokens.flatMap(blocksOf).map((block) => render(block));
-  return results.filter(({ mistake, src }) => mistake && !src).map(({ mistake }) => `${source} has a wrong block: ${mistake}`);
+  return results.flatMap((it) => ('mistake' in it && !it.src ? `${source} has a wrong block: ${it.mistake}` : []));
 }
 
 /**
@@ -109,8 +112,11 @@ export async function buildManual(folder) {
   const render = await renderOf(dirname(folder));
   if (render) mistakes.push(...chapters.flatMap((chapter) => wrongBlocks(chapter, render)));
   for (const { from, to } of MOVES.filter(({ anchor }) => !anchor)) write(from, movedPage(from, to));
-  for (const [at, { address }] of chapters.entries()) write(address, chapterPage(chapters, at, render));
-  write('manual/index.html', chapterPage(chapters, 0, render));
+  for (const chapter of chapters) {
+    const page = chapterPage(chapter, chapters, render);
+    write(chapter.address, page);
+    if (chapter === chapters[0]) write('manual/index.html', page);
+  }
   const contents = `<main><h1>Contents</h1>${chapterList(chapters, CONTENTS_ADDRESS)}</main>`;
   write(CONTENTS_ADDRESS, manualPage(CONTENTS_ADDRESS, 'Contents', contents));
   for (const [address, file] of copies) write(address, readFileSync(join(repository, file)));

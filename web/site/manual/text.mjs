@@ -5,6 +5,7 @@ import { parser as javascript } from '@lezer/javascript';
 import { parser as python } from '@lezer/python';
 import markdownIt from 'markdown-it';
 
+/** @typedef {import('markdown-it').Token} Token */
 /** @typedef {typeof import('../../src/raft-figure.render').render} Render */
 
 const FIGURE = /<raft-figure\b[^]*?<\/raft-figure>/g;
@@ -54,7 +55,7 @@ function liveBlock(block, render) {
 
 /**
  * The texts of the `raft` blocks in a fence: itself, or those of an example of Markdown.
- * @param {import('markdown-it').Token} token
+ * @param {Token} token
  * @returns {string[]}
  */
 export function blocksOf({ info, content }) {
@@ -62,28 +63,36 @@ export function blocksOf({ info, content }) {
   return info === 'raft' ? [content] : [];
 }
 
+/** @param {string} type @param {(token: Token, render: Render | undefined) => string} write */
+function setRule(type, write) {
+  renderer.rules[type] = (tokens, at, _options, env) =>
+    write(/** @type {Token} */ (tokens[at]), /** @type {Render | undefined} */ (env?.['render']));
+}
+
 // Code and tables can scroll sideways, so the keyboard must reach them.
-renderer.rules.fence = (tokens, at, _options, { render }) => {
-  const { content, info: language } = tokens[at];
+setRule('fence', (token, render) => {
+  const { content, info: language } = token;
   const code = `<div class="example"><pre tabindex="0"><code>${coloured(content, language)}</code></pre></div>\n`;
   if (language === 'html') return code + liveFigures(content);
-  const blocks = render ? blocksOf(tokens[at]) : [];
-  return code + blocks.map((block) => liveBlock(block, render)).join('');
-};
-renderer.rules.table_open = () => '<div class="table" tabindex="0"><table>\n';
-renderer.rules.table_close = () => '</table></div>\n';
+  const figures = render ? blocksOf(token).map((block) => liveBlock(block, render)) : [];
+  return code + figures.join('');
+});
+setRule('table_open', () => '<div class="table" tabindex="0"><table>\n');
+setRule('table_close', () => '</table></div>\n');
 
 // The security policy forbids inline styles, so a column's alignment becomes a class.
-renderer.rules.th_open = renderer.rules.td_open = (tokens, at) => {
-  const side = tokens[at].attrGet('style')?.replace('text-align:', '');
-  return `<${tokens[at].tag}${side ? ` class="${side}"` : ''}>`;
-};
+for (const type of ['th_open', 'td_open']) {
+  setRule(type, (cell) => {
+    const side = cell.attrGet('style')?.toString().replace('text-align:', '');
+    return `<${cell.tag}${side ? ` class="${side}"` : ''}>`;
+  });
+}
 
-renderer.rules.heading_open = (tokens, at) => {
-  const id = tokens[at].attrGet('id');
-  return `<${tokens[at].tag} id="${id}"><a href="#${id}">`;
-};
-renderer.rules.heading_close = (tokens, at) => `</a></${tokens[at].tag}>\n`;
+setRule('heading_open', (heading) => {
+  const id = heading.attrGet('id');
+  return `<${heading.tag} id="${id}"><a href="#${id}">`;
+});
+setRule('heading_close', ({ tag }) => `</a></${tag}>\n`);
 
 /** @param {import('./chapters.mjs').Chapter} chapter @param {Render} [render] @returns {string} */
 export const chapterText = ({ tokens }, render) => renderer.render(tokens, options, { render });

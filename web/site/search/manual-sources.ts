@@ -1,20 +1,7 @@
 /** Makes an entry of each section of the manual. */
 
 import type { Source } from '../../src/search/entry';
-
-/** The fields that the search reads of a chapter of site/manual/chapters.mjs. */
-export interface ManualChapter {
-  readonly source: string;
-  readonly address: string;
-  readonly title: string;
-  readonly part: string;
-  readonly sections: readonly {
-    readonly id: string;
-    readonly level: number;
-    readonly title: string;
-    readonly paragraphs: readonly string[];
-  }[];
-}
+import type { Chapter } from '../manual/chapters.mjs';
 
 /** These chapters describe broken Rafts or earlier releases. Their results show only the chapter's opening. */
 const NOT_QUOTED = /(harm|break|guide\/search|change-raft|whatif|rules|measurements|CHANGELOG)\.md$/;
@@ -32,7 +19,7 @@ function sentencesOf(paragraphs: readonly string[]): string[] {
   return sentences.filter((it) => it.endsWith('.') && it.length <= SENTENCE_CHARACTERS_MAX);
 }
 
-function quotableIn({ source, part }: ManualChapter, paragraphs: readonly string[]): string[] {
+function quotableIn({ source, part }: Chapter, paragraphs: readonly string[]): string[] {
   if (NOT_QUOTED.test(source)) return [];
   // Few readers search the design notes, and all would download them.
   if (part === 'Design') return sentencesOf(paragraphs).slice(0, 1);
@@ -40,7 +27,7 @@ function quotableIn({ source, part }: ManualChapter, paragraphs: readonly string
   return [...sentencesOf(paragraphs), ...rows.filter((row) => row.length <= SENTENCE_CHARACTERS_MAX)];
 }
 
-export function manualSources(chapter: ManualChapter): Source[] {
+export function manualSources(chapter: Chapter): Source[] {
   const opening = sentencesOf(chapter.sections[0]?.paragraphs ?? []).slice(0, 1);
   return chapter.sections.map(({ id, level, title, paragraphs }) => {
     const sentences = quotableIn(chapter, paragraphs);

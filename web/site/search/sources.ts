@@ -3,8 +3,9 @@
 import type { Item } from '../../src/catalogue/catalogue';
 import { indexFileOf, type SearchLanguage, type Source, type StoredIndex } from '../../src/search/entry';
 import { buildIndex } from '../../src/search/text-index';
+import type { Chapter } from '../manual/chapters.mjs';
 import { incidentsOf, textsOfItem } from './item-texts';
-import { type ManualChapter, manualSources } from './manual-sources';
+import { manualSources } from './manual-sources';
 import { PLACES } from './texts/places';
 import { FRAMES } from './texts/quotes';
 import { INCIDENT_TOPICS, TOPICS } from './texts/topics';
@@ -65,7 +66,7 @@ const sourcesOf = (root: string, items: readonly Item[], language: SearchLanguag
 export function siteIndexes(
   root: string,
   items: readonly Item[],
-  manual: readonly ManualChapter[],
+  manual: readonly Chapter[],
 ): Record<string, StoredIndex> {
   const ofManual = manual.flatMap(manualSources);
   const indexOf = (language: SearchLanguage): StoredIndex =>
