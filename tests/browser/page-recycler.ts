@@ -1,4 +1,5 @@
 /** The part of shared-page.ts that runs in the browser: it replaces the element, and finds what a test left behind. */
+import type { SchedulerState } from '../../web/src/engine/scheduler';
 
 export interface Recycler {
   /** Records the state of the loaded page, to which later tests must return. */
@@ -96,6 +97,9 @@ export function installRecycler(): void {
   let lastTimer = 0;
   function cancelTimers(): void {
     for (const newest = window.setTimeout(() => undefined); lastTimer < newest;) clearTimeout((lastTimer += 1));
+    const scheduler: SchedulerState = Reflect.get(window, Symbol.for('raft-playground.scheduler'));
+    scheduler.pending.clear();
+    scheduler.liftsDeadlines = true;
   }
 
   (window as RecyclingWindow).recycler = {

@@ -7,7 +7,7 @@ import { type Browser, type BrowserContextOptions, type CDPSession, expect, type
 import type { ClusterState, RaftPlayground, Scenario, ServerState } from '../../web/src/raft-playground';
 import { complaintsOf, logPolicyViolations } from './complaints';
 import { between, parting, type Point, type Segment } from './geometry';
-import { awaitLazyScripts, watchLazyScripts } from './lazy-scripts';
+import { controlScheduler, frames, settled } from './scheduler';
 import { canSharePage, FRESH, SharedPage, sharingKey } from './shared-page';
 
 export { expect, FRESH };
@@ -44,7 +44,7 @@ async function newPage(browser: Browser, visited: boolean): Promise<Page> {
       }
     });
   }
-  context.on('page', watchLazyScripts);
+  await controlScheduler(context);
   const page = await context.newPage();
   complaintsOf(page);
   await page.addInitScript(logPolicyViolations);
@@ -224,15 +224,9 @@ export class Playground {
     expect(after, 'the run lived again ends otherwise').toBe(before);
   }
 
-  /** Waits until what was last asked for is on the screen, with the scripts that it had to fetch. */
-  async settled(): Promise<void> {
-    do await this.twoFrames();
-    while (await awaitLazyScripts(this.page));
-  }
-
-  /** Takes the place of `settled` while a test holds a script back. */
-  async twoFrames(): Promise<void> {
-    await this.page.evaluate(() => new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done))));
+  /** Waits until what was last asked for is on the screen. While a test holds a script or a worker back, use `frames`. */
+  settled(): Promise<void> {
+    return settled(this.page);
   }
 
   // ---- what is on the page ----
@@ -375,7 +369,7 @@ export class Playground {
     await Promise.all(path.map((point, at) => touch(at === 0 ? 'touchStart' : 'touchMove', [point])));
     await this.settled();
     // Where a finger is lifted at full speed, Chromium takes the next tap for the one that stops a fling.
-    await this.page.waitForTimeout(120);
+    await frames(this.page, 8);
     await touch('touchEnd', []);
     await this.settled();
   }
@@ -405,7 +399,7 @@ export class Playground {
   async filePicker(open: () => Promise<void>): Promise<FileChooser> {
     const picker = this.page.waitForEvent('filechooser');
     // Input takes another way to the page, and could overtake the request to intercept the picker.
-    await this.settled();
+    await frames(this.page, 2);
     await open();
     return picker;
   }

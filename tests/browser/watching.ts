@@ -1,6 +1,5 @@
 /** Observations that do not depend on how fast the machine is. */
-import { setTimeout as sleep } from 'node:timers/promises';
-import { expect, type Locator } from '@playwright/test';
+import type { Locator } from '@playwright/test';
 
 /** Runs in the page. Returns a list that grows by each new text of the first match in the element's shadow root. */
 export function observeTexts({ shadowRoot }: Element, selector: string): string[] {
@@ -19,17 +18,4 @@ export function observeTexts({ shadowRoot }: Element, selector: string): string[
 export async function recordTexts(host: Locator, selector: string): Promise<() => Promise<string[]>> {
   const texts = await host.evaluateHandle(observeTexts, selector);
   return () => texts.jsonValue();
-}
-
-/** Waits until a value has stayed the same for `quietMs`, and returns it. */
-export async function restingValue(read: () => Promise<number>, quietMs = 400): Promise<number> {
-  let value = NaN;
-  const hasRested = async (): Promise<boolean> => {
-    const before = await read();
-    await sleep(quietMs);
-    value = await read();
-    return value === before;
-  };
-  await expect.poll(hasRested, { message: 'the value comes to rest', intervals: [0] }).toBe(true);
-  return value;
 }

@@ -4,6 +4,7 @@ import { deflateSync } from 'node:zlib';
 import { atStage, solution } from '../workshop/solutions.mjs';
 import { replaceCode } from './editor';
 import { Playground } from './page';
+import { frames } from './scheduler';
 
 export const LONG = process.env['RAFT_WORKSHOP_LONG'] === '1';
 export const TESTED = { timeout: LONG ? 600_000 : 180_000 };
@@ -43,9 +44,10 @@ export class Workshop extends Playground {
     return this.tests.locator(`[data-test="${name}"]`);
   }
 
+  /** Does not wait for the runs, so that a test can act while they are under way. */
   async write(source: string): Promise<void> {
     await replaceCode(this.code, source);
-    await this.settled();
+    await frames(this.page, 2);
   }
 
   async expectVerdict(state: 'passed' | 'failed' | 'not-run'): Promise<void> {

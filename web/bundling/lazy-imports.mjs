@@ -10,6 +10,13 @@ export const IMPORT = /(?<!typeof )\bimport\('(\.[^']+)'\)/g;
 /** The path within src/ of the module that the file `from` imports as `name`. */
 export const pathOf = (from, name) => relative(src, join(dirname(from), name)).replaceAll('\\', '/');
 
+/** Passes each dynamic import of a source through the scheduler, whose `idle` then waits for it. */
+export function withTrackedImports(source) {
+  const tracked = source.replace(IMPORT, 'trackImport($&)');
+  const scheduler = JSON.stringify(join(src, 'engine/scheduler'));
+  return tracked === source ? source : `${tracked}\nimport { track as trackImport } from ${scheduler};\n`;
+}
+
 const onlyScripts = {
   name: 'only-scripts',
   setup(plugin) {

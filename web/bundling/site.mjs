@@ -4,7 +4,7 @@ import { readFile, writeFile } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { withCatalogue } from '../site/catalogue.mjs';
 import { enginePlugin } from './engine-plugin.mjs';
-import { lateModules } from './lazy-imports.mjs';
+import { lateModules, withTrackedImports } from './lazy-imports.mjs';
 import { withLessons } from './lessons.mjs';
 import { withSearchSources } from '../site/search.mjs';
 import { exampleTexts, featureConstants, main, shared, styleTexts, web, workers } from './settings.mjs';
@@ -21,11 +21,11 @@ const oneFirstPart = {
   async setup(plugin) {
     // Found in advance, because a static import may load such a module before its dynamic import is seen.
     const late = new Set((await lateModules(CONSTANTS)).map((path) => join(web, 'src', `${path}.ts`)));
-    plugin.onLoad({ filter: /\.ts$/ }, async ({ path }) =>
-      late.has(path)
-        ? { contents: `${await readFile(path, 'utf8')}\nimport ${JSON.stringify(main)};\n`, loader: 'ts' }
-        : undefined,
-    );
+    plugin.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
+      const source = await readFile(path, 'utf8');
+      const contents = withTrackedImports(source) + (late.has(path) ? `\nimport ${JSON.stringify(main)};\n` : '');
+      return contents === source ? undefined : { contents, loader: 'ts' };
+    });
   },
 };
 

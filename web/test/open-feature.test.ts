@@ -72,7 +72,7 @@ for (const [attributes, address, expected] of [
     // The steps of the element's start, without the browser's history.
     ui.arriving = namesPlace(ui);
     await new PlaybackAttributes(ui).begin();
-    if (ui.arriving) await openAddress(ui, placeIn(ui, address), new AbortController().signal);
+    if (ui.arriving) await openAddress(ui, placeIn(ui, address));
     await nextTurn();
     assert.deepEqual(opened, expected);
   });

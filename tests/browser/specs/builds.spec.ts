@@ -6,8 +6,8 @@ import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { openLearn } from '../learn';
 import { expect, FRESH, openHostPage, Playground, type RaftPlayground, test } from '../page';
+import { frames, grows } from '../scheduler';
 import { shareTab } from '../share';
-import { restingValue } from '../watching';
 
 const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');
 const ONE_FILE = pathToFileURL(resolve(DIST, 'raft-playground.html')).href;
@@ -173,14 +173,14 @@ test('a frame of another host waits until somebody comes near, and stops when th
     await page.goto(`http://127.0.0.1:${(notes.address() as AddressInfo).port}/`);
     const element = page.frameLocator('iframe').locator('raft-playground');
     await element.waitFor({ state: 'attached' });
-    await page.waitForTimeout(400);
+    await frames(page, 20);
     expect(asked).toEqual([]);
     await page.evaluate(() => scrollTo(0, 5_800));
     const time = (): Promise<number> => element.evaluate((it: RaftPlayground) => it.time);
     await expect.poll(time).toBeGreaterThan(10);
     expect(asked).toHaveLength(1);
     await page.evaluate(() => scrollTo(0, 0));
-    await restingValue(time);
+    await expect.poll(() => grows(page, time)).toBe(false);
     expect(await element.evaluate((it: RaftPlayground) => it.playing), 'it rests, but is not paused').toBe(true);
   } finally {
     notes.close();

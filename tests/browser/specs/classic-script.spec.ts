@@ -7,6 +7,7 @@ import type { Page } from '@playwright/test';
 import { serveFolders } from '../folder';
 import { Panel } from '../violation-search';
 import { expect, openHostPage, Playground, type RaftPlayground, test } from '../page';
+import { spareWorkDone } from '../scheduler';
 
 const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');
 const [FIRST, LATE, CHINESE] = ['raft-playground.iife.js', 'raft-playground.late.iife.js', 'raft-playground.zh-Hans.iife.js'];
@@ -47,7 +48,7 @@ for (const [where, element] of [
       await expect(playground.host.locator('.events li').first()).toBeVisible();
     }
     // What is fetched while a page rests would be by now.
-    await page.waitForTimeout(600);
+    await spareWorkDone(page);
     expect(names).toEqual([FIRST]);
   });
 }

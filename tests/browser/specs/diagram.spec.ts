@@ -248,7 +248,7 @@ test('a wheel with Ctrl zooms where it points, alone it scrolls the page; a doub
   await expect.poll(async () => { const { from, to } = await drawn.shown(); return to - from; }).toBeLessThan((first.to - first.from) * 0.8);
   await drawn.canvas.dblclick({ position: { x: 200, y: 60 } });
   await expect.poll(async () => (await drawn.shown()).from).toBe(0);
-  await page.waitForTimeout(400);
+  await playground.settled();
   expect(await playground.time(), 'and goes nowhere').toBe(now);
 });
 

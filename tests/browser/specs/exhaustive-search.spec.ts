@@ -6,7 +6,7 @@ import { axeViolationsInBothSchemes } from '../axe';
 import { raftSim } from '../cli';
 import { Panel } from '../violation-search';
 import { expect, test } from '../page';
-import { restingValue } from '../watching';
+import { applyDeadlines, grows } from '../scheduler';
 
 /** What the command prints, whatever its exit code says of what it found. */
 function exhaust(...words: string[]): string {
@@ -111,7 +111,8 @@ test('it is paused, goes on where it was, and is cancelled; what was tried until
   await playground.call((element) => element.advance(500));
   await panel.part('pause').click();
   await expect(panel.status).toHaveText('Paused.');
-  const paused = await restingValue(() => panel.figure('States'), 700);
+  await expect.poll(() => grows(page, () => panel.figure('States'), 45)).toBe(false);
+  const paused = await panel.figure('States');
   await panel.part('pause').click();
   await expect.poll(() => panel.figure('States')).toBeGreaterThan(paused);
   await panel.part('cancel').click();
@@ -196,6 +197,7 @@ test('a worker that says nothing any more is ended, and that is said', async ({ 
   await panel.part('start').click();
   await expect(panel.part('cancel')).toBeVisible();
   await expect.poll(() => page.workers().length).toBeGreaterThan(0);
+  await applyDeadlines(page);
   await page.clock.runFor(24_000);
   await expect(panel.status).toHaveText('The search ended: the worker stopped responding. Up to then no violation: every run of up to 0 steps was tried.');
   await expect.poll(() => page.workers().length).toBe(0);

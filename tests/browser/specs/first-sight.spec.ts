@@ -1,6 +1,7 @@
 /** How the page and a frame come to be seen: what they need is asked for at once, and what comes late moves nothing that stands there. */
 import type { Page } from '@playwright/test';
 import { expect, type RaftPlayground, test } from '../page';
+import { settled } from '../scheduler';
 
 const PHONE = { width: 412, height: 823 };
 
@@ -39,7 +40,7 @@ test.describe('on a phone', () => {
       await page.goto('./');
       await isThere(page);
       await expect(page.locator('.invitation')).toBeVisible();
-      await page.waitForTimeout(300);
+      await settled(page);
       expect(await shifted()).toBeLessThan(0.01);
     });
 
@@ -58,7 +59,7 @@ test.describe('on a phone', () => {
     await page.goto('embed.html?scenario=figure-8');
     await isThere(page);
     await expect(page.locator('raft-playground .slim .controls')).toBeVisible();
-    await page.waitForTimeout(300);
+    await settled(page);
     expect(await shifted()).toBeLessThan(0.01);
   });
 });
@@ -76,7 +77,7 @@ for (const [name, path, engine] of [
     expect(named.some((address) => address.endsWith('.wasm'))).toBe(engine);
     expect(named.some((address) => address.endsWith('.js'))).toBe(true);
     for (const address of named) expect(asked.filter((it) => it === address)).toHaveLength(1);
-    // The browser complains of what was fetched for nothing, a while after.
-    await page.waitForTimeout(4_000);
+    // The browser would complain later of a preload that nothing uses. The element is ready, so it has used the engine's.
+    await expect(page.locator('link[rel="preload"]:not([href$=".wasm"])')).toHaveCount(0);
   });
 }

@@ -5,8 +5,8 @@ import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import type { Page } from '@playwright/test';
 import { expect, openHostPage, Playground, type RaftPlayground, test } from '../page';
+import { grows } from '../scheduler';
 import { withTabs } from '../tabs';
-import { restingValue } from '../watching';
 
 const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');
 const SCRIPT = '<script type="module" src="raft-playground.js"></script>';
@@ -50,7 +50,8 @@ test('out of sight time rests, and goes on when somebody looks again', async ({ 
   const playground = new Playground(page);
   await expect.poll(() => playground.time()).toBeGreaterThan(20);
   await page.evaluate(() => scrollTo(0, 3_000));
-  const rested = await restingValue(() => playground.time());
+  await expect.poll(() => grows(page, () => playground.time())).toBe(false);
+  const rested = await playground.time();
   expect(await playground.call((element) => element.playing)).toBe(true);
   await page.evaluate(() => scrollTo(0, 0));
   await expect.poll(() => playground.time()).toBeGreaterThan(rested);

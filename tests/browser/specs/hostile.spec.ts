@@ -1,5 +1,6 @@
 /** Hosts and files that mean no good, or know no better: each gets a clear state, nothing runs that should not, nothing hangs. */
 import { expect, openHostPage, Playground, type RaftPlayground, test } from '../page';
+import { frames } from '../scheduler';
 
 const SCRIPT = '<script type="module" src="raft-playground.js"></script>';
 
@@ -31,7 +32,7 @@ test('a frame that shrinks to nothing goes on when it grows again', async ({ pag
     );
   for (const [width, height] of [[0, 0], [1, 300], [300, 1], [0, 420]] as const) {
     await resize(width, height);
-    await page.waitForTimeout(100);
+    await frames(page, 6);
   }
   await resize(640, 420);
   const before = await time();
@@ -84,7 +85,7 @@ test('a hundred elements on one page leave it responsive, and only those in sigh
     // All the way down, as somebody scrolls who looks for something.
     for (let y = 0; y < document.documentElement.scrollHeight; y += 700) {
       scrollTo(0, y);
-      await new Promise((done) => requestAnimationFrame(() => setTimeout(done, 30)));
+      await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
     }
     scrollTo(0, 0);
     await Promise.all([...document.querySelectorAll('raft-playground')].map((element) => element.ready));

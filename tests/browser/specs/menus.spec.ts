@@ -1,6 +1,7 @@
 import type { Locator } from '@playwright/test';
 import { axeViolationsInBothSchemes } from '../axe';
 import { expect, leaderOf, type Playground, type Point, test } from '../page';
+import { frames } from '../scheduler';
 
 const menuOf = (playground: Playground): Locator => playground.host.getByRole('menu');
 /** An item by its id, of whatever role. */
@@ -314,7 +315,7 @@ test.describe('by touch', () => {
     const at = await playground.serverCentre(2);
     const before = await playground.serverState(2);
     await playground.dragByTouch(at, { x: at.x - 60, y: at.y + 40 }, 20);
-    await playground.page.waitForTimeout(700);
+    await frames(playground.page, 45);
     await expect(menuOf(playground)).toHaveCount(0);
     expect((await playground.serverState(2)).x).not.toBe(before.x);
   });

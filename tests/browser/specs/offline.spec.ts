@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { openLearn } from '../learn';
 import { expect, Playground, test } from '../page';
+import { spareWorkDone } from '../scheduler';
 
 test.use({ serviceWorkers: 'allow' });
 
@@ -46,7 +47,7 @@ test('with a network the page is what the host has now, not what was kept', asyn
 test('an element in somebody else’s page leaves nothing behind', async ({ page }) => {
   await page.goto('embed.html');
   await page.locator('raft-playground').evaluate((element: import('../page').RaftPlayground) => element.ready);
-  await page.waitForTimeout(800);
+  await spareWorkDone(page);
   expect(await page.evaluate(async () => [(await navigator.serviceWorker.getRegistrations()).length, (await caches.keys()).length])).toEqual([0, 0]);
 });
 

@@ -5,6 +5,7 @@ import { DIST } from '../dist';
 import { axeViolations } from '../axe';
 import { replaceCode } from '../editor';
 import { type ClusterState, committedOf, expect, leaderOf, type Playground, test } from '../page';
+import { applyDeadlines } from '../scheduler';
 
 const LONG = process.env['RAFT_GO_LONG'] === '1';
 const BUILD = { timeout: 400_000 };
@@ -169,6 +170,7 @@ test('"Find a bug" names the property and its line, its link shows it again, and
   await page.keyboard.press('Enter');
   await expect(code.locator('.cm-searchMatch-selected').first()).toBeInViewport();
   const leader = leaderOf(await runUntil(playground, leaderOf));
+  await applyDeadlines(page);
   await playground.call((element) => element.propose('loop'));
   await expect(host.locator('.own-problem')).toContainText(`S${leader?.id} entered a loop that never waits`, BUILD);
 });

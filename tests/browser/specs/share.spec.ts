@@ -2,6 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { BrowserContext, Page } from '@playwright/test';
 import { openPausedScene } from '../learn';
 import { expect, openHostPage, Playground, test } from '../page';
+import { frames } from '../scheduler';
 import { shareTab } from '../share';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
@@ -294,7 +295,7 @@ test('a moment that is far away is said to be lived up to, and whoever does some
   const time = await playground.time();
   await expect.poll(() => playground.time()).toBeGreaterThan(time);
   await playground.press('f');
-  await page.waitForTimeout(500);
+  await frames(page);
   expect(await playground.time()).toBe(0);
 });
 

@@ -4,6 +4,7 @@ import { createRequire } from 'node:module';
 import type { Frame, Page } from '@playwright/test';
 import { serveFolders } from '../folder';
 import { expect, type RaftPlayground, test } from '../page';
+import { frames } from '../scheduler';
 
 const DIST = resolve(import.meta.dirname, '..', process.env['RAFT_TEST_DIST'] ?? '../../dist');
 const RECIPES = resolve(import.meta.dirname, '../../../examples/recipes/reveal');
@@ -23,10 +24,10 @@ async function open(page: Page): Promise<void> {
 const go = (page: Page, slide: number): Promise<void> => page.evaluate((it) => window.Reveal.slide(it), slide);
 const times = (where: Page | Frame): Promise<[number, boolean]> => where.locator('raft-playground').evaluate((element: RaftPlayground) => [element.time, element.playing]);
 
-/** Whether time goes on within a third of a second. */
+/** Whether time goes on within twenty frames. */
 async function passes(where: Page | Frame): Promise<boolean> {
   const [before] = await times(where);
-  await new Promise((done) => setTimeout(done, 350));
+  await frames('page' in where ? where.page() : where, 20);
   const [after] = await times(where);
   return after > before;
 }
@@ -55,7 +56,7 @@ test('a frame that stays stands still until it is let run, rests while its slide
   await open(page);
   await go(page, 2);
   const frame = await frameOf(page, 'kept');
-  await page.waitForTimeout(300);
+  await frames(page, 20);
   expect(await times(frame)).toEqual([0, false]);
   await frame.locator('raft-playground').evaluate((element: RaftPlayground) => element.play());
   await expect.poll(() => passes(frame)).toBe(true);
@@ -69,7 +70,7 @@ test('a frame that stays stands still until it is let run, rests while its slide
   await frame.locator('raft-playground').evaluate((element: RaftPlayground) => element.pause());
   await go(page, 1);
   await go(page, 2);
-  await page.waitForTimeout(300);
+  await frames(page, 20);
   expect((await times(frame))[1]).toBe(false);
 });
 
@@ -78,7 +79,7 @@ test('whoever wants less motion is not shown any by a slide', async ({ page }) =
   await open(page);
   await go(page, 1);
   const frame = await frameOf(page, 'anew');
-  await page.waitForTimeout(300);
+  await frames(page, 20);
   expect(await times(frame)).toEqual([0, false]);
 });
 

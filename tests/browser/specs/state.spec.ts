@@ -47,7 +47,7 @@ test('what a term means is shown under a mouse, with the focus, and goes with Es
   await votedFor.hover();
   await expect(tip(playground)).toContainText('one vote a term');
   await tip(playground).hover();
-  await page.waitForTimeout(300);
+  await playground.settled();
   await expect(tip(playground), 'one can go and read it').toBeVisible();
   await page.mouse.move(5, 5);
   await expect(tip(playground)).toBeHidden();

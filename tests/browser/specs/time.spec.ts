@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { expect, FRESH, openHostPage, Playground, type Scenario, test } from '../page';
-import { restingValue } from '../watching';
+import { frames, grows } from '../scheduler';
 
 interface NativeRun {
   readonly fingerprint: string;
@@ -21,7 +21,7 @@ test('the page opens at rest, at time 0, at a pace where a message takes about a
   expect(state.servers).toHaveLength(5);
   const speed = await speedIs(playground);
   expect(20 / (speed * 1_000), 'seconds on its way for a message of 20 ms').toBeCloseTo(1, 1);
-  await playground.page.waitForTimeout(150);
+  await frames(playground.page);
   expect(await playground.time()).toBe(0);
 });
 
@@ -47,7 +47,7 @@ test('Play lets time run at the chosen speed, and Pause stops it', async ({ play
   expect((virtual as number) / (real as number)).toBeLessThan(0.028);
   await host.getByRole('button', { name: 'Pause' }).click();
   const stopped = await playground.time();
-  await page.waitForTimeout(150);
+  await frames(page);
   expect(await playground.time()).toBe(stopped);
 });
 
@@ -221,7 +221,7 @@ test('time rests while the page is hidden, and goes on afterwards as though noth
   await setHidden(true);
   await playground.settled();
   const hidden = await playground.time();
-  await page.waitForTimeout(300);
+  await frames(page);
   expect(await playground.time()).toBe(hidden);
   expect(await playground.call((element) => element.playing), 'it rests, but is not paused').toBe(true);
   const resumed = await page.evaluateHandle((hidden) => {
@@ -248,7 +248,8 @@ test('time rests while the element is out of sight, and goes on when it is back'
   await playground.call((element) => element.play());
   await expect.poll(() => playground.time()).toBeGreaterThan(1);
   await page.evaluate(() => scrollTo(0, 3_000));
-  const away = await restingValue(() => playground.time());
+  await expect.poll(() => grows(page, () => playground.time())).toBe(false);
+  const away = await playground.time();
   await page.evaluate(() => scrollTo(0, 0));
   await expect.poll(() => playground.time()).toBeGreaterThan(away);
 });

@@ -2,7 +2,8 @@ import type { Page } from '@playwright/test';
 import { axeViolations, axeViolationsInBothSchemes } from '../axe';
 import { Panel } from '../violation-search';
 import { expect, test } from '../page';
-import { recordTexts, restingValue } from '../watching';
+import { applyDeadlines, grows } from '../scheduler';
+import { recordTexts } from '../watching';
 
 const RULE = 'vote_only_for_up_to_date_log';
 
@@ -180,7 +181,8 @@ test('a search can be paused, goes on, and is cancelled; meanwhile the page live
 
   await panel.part('pause').click();
   await expect(panel.status).toHaveText('Paused.');
-  const paused = await restingValue(runs, 700);
+  await expect.poll(() => grows(page, runs, 45)).toBe(false);
+  const paused = await runs();
   await panel.part('pause').click();
   await expect.poll(runs).toBeGreaterThan(paused);
   await panel.part('cancel').click();
@@ -239,6 +241,7 @@ test('a worker that says nothing any more is replaced, and its epoch and seed ar
   await panel.root.getByRole('spinbutton', { name: 'Seed' }).fill('7');
   await panel.part('start').click();
   await expect.poll(() => page.workers().length).toBeGreaterThan(0);
+  await applyDeadlines(page);
   await page.clock.runFor(24_000);
   await expect(panel.root.locator('.hunt-lost')).toHaveText('A worker failed at epoch 0 of seed 7: the worker stopped responding. The search continues with the next batch.');
   await expect(panel.status).toHaveText(/^Found: /);

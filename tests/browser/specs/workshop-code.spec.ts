@@ -2,11 +2,11 @@
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { NOTICE_MS } from '../../../web/src/controller/notice';
 import { withHost } from '../host.mjs';
 import { expect, FRESH, test } from '../page';
 import { linkWith, TESTED, Workshop, written } from '../workshop';
 import { DIST } from '../dist';
+import { applyDeadlines } from '../scheduler';
 
 /** `body` is on line 4. */
 const onTimer = (body: string): string =>
@@ -38,13 +38,7 @@ test('code survives a reload, an upload and a restart', FRESH, async ({ page }) 
 });
 
 test('a notice outlasts the runs that were under way, and ends with the next request', FRESH, async ({ page }) => {
-  // On a busy machine, a notice could expire before one run has ended. Here it waits for a signal.
-  await page.addInitScript((noticeMs) => {
-    const start = setTimeout;
-    const onSignal = (act: () => void) => setInterval(() => 'noticesExpire' in window && act(), 50);
-    const startOrWait = (act: () => void, ms?: number) => (ms === noticeMs ? onSignal(act) : start(act, ms));
-    Object.assign(window, { setTimeout: startOrWait });
-  }, NOTICE_MS);
+  await page.clock.install();
   const workshop = await Workshop.open(page, './#build=2');
   const requests = [
     // The first test passes and a later one fails, so the page asks for a second run by itself.
@@ -65,7 +59,8 @@ test('a notice outlasts the runs that were under way, and ends with the next req
     await expect(workshop.headline).toHaveAttribute('aria-busy', 'false');
     await expect(workshop.notice).toContainText('100001 characters');
   }
-  await page.evaluate(() => Object.assign(window, { noticesExpire: true }));
+  await applyDeadlines(page);
+  await page.clock.fastForward('01:00');
   await expect(workshop.notice).toHaveCount(0);
 });
 

@@ -18,6 +18,8 @@ export type Group = 'time' | 'server' | 'members' | 'network' | 'run' | 'page';
 
 export interface Action {
   readonly id: keyof typeof ACTION_NAMES;
+  /** Whether it also works on a full page, which hides the run. */
+  readonly worksWithoutStage?: true;
   readonly group: Group;
   readonly label: (ui: UiController) => string;
   /** Values of KeyboardEvent.key; letters in lower case, capitals need Shift. `Mod+` before one is Ctrl, or Command on a Mac. */
@@ -350,6 +352,7 @@ const DEFINED: readonly Defined[] = [
   },
   {
     id: 'break',
+    worksWithoutStage: true,
     group: 'run',
     keys: ['W'],
     refusal: always,
@@ -358,15 +361,16 @@ const DEFINED: readonly Defined[] = [
   { id: 'hunt', group: 'run', keys: ['B'], refusal: always, run: (ui) => ui.emit('openViolationSearch') },
   {
     id: 'copy-link',
+    worksWithoutStage: true,
     group: 'page',
     keys: ['y'],
     refusal: (ui) => (ui.hasAddress ? null : REFUSALS.notOurs),
     run: (ui) => ui.emit('copyLink'),
   },
-  { id: 'share', group: 'page', keys: ['o'], refusal: always, run: (ui) => ui.toggle('share') },
-  { id: 'open-trace', group: 'page', keys: ['O'], refusal: always, run: (ui) => pickFiles((files) => ui.emit('openFiles', files)) },
+  { id: 'share', worksWithoutStage: true, group: 'page', keys: ['o'], refusal: always, run: (ui) => ui.toggle('share') },
+  { id: 'open-trace', worksWithoutStage: true, group: 'page', keys: ['O'], refusal: always, run: (ui) => pickFiles((files) => ui.emit('openFiles', files)) },
   { id: 'print', group: 'page', keys: ['Mod+p'], refusal: always, run: (ui) => ui.emit('print') },
-  { id: 'search', group: 'page', keys: ['/', 'Mod+k'], refusal: always, run: (ui) => ui.toggle('search') },
+  { id: 'search', worksWithoutStage: true, group: 'page', keys: ['/', 'Mod+k'], refusal: always, run: (ui) => ui.toggle('search') },
   {
     id: 'present',
     group: 'page',
@@ -377,8 +381,8 @@ const DEFINED: readonly Defined[] = [
   },
   { id: 'menu', group: 'page', keys: ['d'], refusal: always, run: (ui) => ui.emit('openMenu') },
   { id: 'faults', group: 'page', keys: ['F'], refusal: always, run: (ui) => ui.emit('openFaults', 0, 0) },
-  { id: 'clear', group: 'page', keys: ['Escape'], refusal: always, run: (ui) => ui.clearChoice() },
-  { id: 'help', group: 'page', keys: ['?'], refusal: always, run: (ui) => ui.toggle('help') },
+  { id: 'clear', worksWithoutStage: true, group: 'page', keys: ['Escape'], refusal: always, run: (ui) => ui.clearChoice() },
+  { id: 'help', worksWithoutStage: true, group: 'page', keys: ['?'], refusal: always, run: (ui) => ui.toggle('help') },
 ];
 
 export const ACTIONS: readonly Action[] = DEFINED.map((it) => ({

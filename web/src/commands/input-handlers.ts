@@ -3,9 +3,6 @@
 import { type Action, action, actionForKey } from './actions';
 import type { UiController } from '../controller/ui-controller';
 
-/** The actions whose keys also work on a full page, which hides the run. */
-const FULL_PAGE_ACTIONS = /^(search|share|copy-link|help|break|open-trace|clear)$/;
-
 /** What the keys of a presenter's remote ask for. With Ctrl and the like they are the browser's. */
 function presenterAction({ key, ctrlKey, altKey, metaKey }: KeyboardEvent): Action | undefined {
   if (ctrlKey || altKey || metaKey) return undefined;
@@ -24,7 +21,7 @@ export function handleKey(ui: UiController, event: KeyboardEvent): void {
   if (!(target instanceof Element)) return;
   // Wherever somebody writes: this is no letter.
   const found = (ui.presenting ? presenterAction(event) : undefined) ?? actionForKey(event);
-  const isForHiddenRun = ui.fullPage && !FULL_PAGE_ACTIONS.test(found?.id ?? '');
+  const isForHiddenRun = ui.fullPage && !found?.worksWithoutStage;
   if (found && !isForHiddenRun && (event.ctrlKey || event.metaKey)) {
     if (found.id === 'undo' && !ownsUndo(ui, event, target)) return;
     event.preventDefault();

@@ -12,6 +12,7 @@ import { pageOf } from './menu-pages';
 import { messageAt, type Spot, spotAt } from './hit-test';
 import { handlePosition } from './handle-position';
 import type { UiController } from '../controller/ui-controller';
+import { later } from '../engine/scheduler';
 
 /** For how long a finger rests before it means the menu. */
 const LONG_PRESS_MS = 480;
@@ -149,7 +150,7 @@ export class Menus {
     this.message = messageAt(stage.scene, event.clientX - left, event.clientY - top, byFinger);
     const press = byFinger ? stage.hands.resting : null;
     if (!press) return;
-    setTimeout(
+    later(
       () => {
         if (stage.hands.resting === press) this.openAt(event.clientX, event.clientY, true);
       },

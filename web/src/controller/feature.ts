@@ -36,9 +36,9 @@ export interface Feature extends FeatureNames {
 export interface FeatureCode {
   /**
    * Gets only the kinds of request that the feature has names for. Throws if the request is refused.
-   * After `signal`, the user has gone elsewhere.
+   * After each `await`, it checks the signal of `ui.activity`.
    */
-  open(ui: UiController, request: FeatureRequest, signal?: AbortSignal): void | Promise<void>;
+  open(ui: UiController, request: FeatureRequest): void | Promise<void>;
   readonly texts?: FeatureTexts;
   readonly course?: Course;
   /** The warning for an initial state that Raft cannot reach. */

@@ -3,6 +3,7 @@
  * `Navigation.show`, where the address decides the screen. An embedded element has its address only in this object.
  */
 
+import { track } from '../engine/scheduler';
 import { PLACES } from '../i18n/en/places';
 import { SHARE } from '../i18n/en/share';
 import { currentEntry, entryId, prefixTitle, pushAddress, replaceAddress } from '../storage/address';
@@ -25,15 +26,11 @@ const LOCAL_PLACES: Readonly<Record<string, { section: Section; notice(): string
 /** One attempt to show an address. */
 interface Trip {
   readonly address: string;
-  readonly cancel: AbortController;
+  readonly signal: AbortSignal;
   state: EntryState | undefined;
   /** The place that was open before. A damaged link returns to it. */
   readonly origin: Pick<Trip, 'address' | 'state'> | undefined;
-  /** Set if an abandoned trip has opened its place meanwhile. */
-  isDisturbed?: boolean;
 }
-
-const kindOf = (address: string): string => address.replace(/=.*/s, '');
 
 export class Navigation {
   /** The place that is shown, or on its way. */
@@ -41,8 +38,6 @@ export class Navigation {
   /** The history entry of that place. */
   private entry = '';
   private trip: Trip | undefined;
-  /** Trips that a later one has replaced, and whose part is still loading. */
-  private readonly abandoned = new Set<Trip>();
   private readonly states: EntryStates | undefined;
   private readonly reopeners = new Map<string, Place['reopen']>();
   /** Whether the free playground's run has to be restored before it is shown. */
@@ -80,19 +75,17 @@ export class Navigation {
     const origin =
       ui.place && !ui.place.reopen ? { address: this.address, state: this.states?.get(this.entry) } : undefined;
     this.write(address, link !== undefined && address !== this.shownAddress);
-    await this.show(link === undefined, origin);
+    await track(this.show(link === undefined, origin));
   }
 
   /** Records what a part has put on the screen. */
   enter(place: Place, replaces: boolean): void {
     const { ui, trip } = this;
-    const isLate = this.isLate(place);
     const isNew = !trip && !replaces && ui.hasBegun && place.address !== this.address;
     if (isNew) this.keepState();
     ui.place = place;
     this.isAway = true;
-    if (isLate) this.repair();
-    else if (!trip) this.record(place, isNew);
+    if (!trip) this.record(place, isNew);
     ui.invalidate();
   }
 
@@ -108,14 +101,6 @@ export class Navigation {
     return this.ui.ownsPage ? placeIn(this.ui, location.href) : this.address;
   }
 
-  /** Whether an abandoned trip has opened this. A part may complete its address, as from `#build=` to `#build=3`. */
-  private isLate({ address }: Place): boolean {
-    const isOtherKind = kindOf(address) !== kindOf(this.address);
-    const hasOpened = (trip: Trip): boolean =>
-      trip.address === address || (isOtherKind && kindOf(trip.address) === kindOf(address));
-    return address !== this.address && [...this.abandoned].some(hasOpened);
-  }
-
   private pageOf(section: Section): string {
     return this.ui.features.some(({ parameters, load }) => load && parameters?.includes(section)) ? `?${section}` : '';
   }
@@ -125,23 +110,22 @@ export class Navigation {
     else open(href, '_blank', 'noopener');
   }
 
-  private async show(restores: boolean, origin?: Trip['origin']): Promise<void> {
+  private async show(restores: boolean, origin: Trip['origin']): Promise<void> {
     const { ui, address } = this;
     const takesFocus = ui.hasBegun && (ui.ownsPage || ui.element.matches(':focus-within'));
     ui.arriving = true;
     ui.invalidate();
     // The element asks again when its engine has loaded.
     if (!ui.live) return;
-    if (this.trip) this.abandoned.add(this.trip);
-    this.trip?.cancel.abort();
     const state = restores ? this.states?.get(this.entry) : undefined;
-    const trip: Trip = (this.trip = { address, state, origin, cancel: new AbortController() });
+    const trip: Trip = (this.trip = { address, state, origin, signal: ui.activity.begin() });
     if (ui.hasBegun) closeOverlays(ui);
     const focusBefore = focused(ui);
     await this.open(trip, restores);
-    if (this.abandoned.delete(trip) || ui.disposed) return;
+    if (trip !== this.trip || ui.disposed) return;
     this.trip = undefined;
-    if (trip.isDisturbed) return this.show(restores);
+    // A dropped file has interrupted the trip.
+    if (trip.signal.aborted && !ui.place) this.write('', false);
     if (ui.place) this.record(ui.place, false);
     else [this.isAway, this.playEntry] = [false, this.entry];
     ui.arriving = false;
@@ -155,30 +139,30 @@ export class Navigation {
 
   /** An address that opens nothing leaves the free playground, with the reason. */
   private async open(trip: Trip, restores: boolean): Promise<void> {
-    const { address, origin } = trip;
-    const { signal } = trip.cancel;
+    const { address, origin, signal } = trip;
     const { ui } = this;
     const reopen = restores && this.reopeners.get(this.entry);
     const isPlay = !address || (restores && isRunLink(address) && this.isAway && this.entry === this.playEntry);
     const local = LOCAL_PLACES[address];
     try {
       closePlace(ui);
-      ui.tell('');
+      ui.clearNotice();
       scroller(ui)?.scrollTo(0, 0);
       if (reopen) await reopen();
       else if (local) {
         this.write(this.pageOf(local.section), false);
-        await openAddress(ui, this.address, signal);
-        ui.tell(local.notice());
+        await openAddress(ui, this.address);
+        if (!signal.aborted) ui.tell(local.notice());
       } else if (!isPlay) {
-        await openAddress(ui, address, signal);
+        await openAddress(ui, address);
         if (isRunLink(address)) return;
       }
     } catch (error) {
       if (signal.aborted) return;
       if (origin && error instanceof BadLink) {
         trip.state = origin.state;
-        await openAddress(ui, origin.address, signal).catch((next: unknown) => ui.showError(next));
+        await openAddress(ui, origin.address).catch((next: unknown) => ui.showError(next));
+        if (signal.aborted) return;
       }
       if (isUnreachable(error)) ui.tell(PLACES.unreachable);
       else ui.showError(error, address.startsWith('#') ? SHARE.badLink : undefined);
@@ -186,16 +170,7 @@ export class Navigation {
     if (signal.aborted || ui.place || ui.lesson || ui.recording || !this.isAway) return;
     // A first load that fails stays still, so that its message can be read.
     if (!ui.hasBegun && !isPlay) return;
-    const { notice } = ui;
     await restoreFreeRun(ui);
-    if (notice) ui.tell(notice);
-  }
-
-  /** An abandoned part has taken the screen, so the present address is shown again. */
-  private repair(): void {
-    this.ui.arriving = true;
-    if (this.trip) this.trip.isDisturbed = true;
-    else queueMicrotask(() => void this.show(true));
   }
 
   private record(place: Place, pushes: boolean): void {
@@ -254,7 +229,7 @@ export function showPage(ui: UiController, page: FullPage, place: Place, how?: '
   keepFreeRun(ui);
   if (ui.lesson || ui.recording) closePlace(ui);
   if (ui.fullPage !== page) closePage(ui);
-  ui.fullPage = page;
+  ui.activity.enter('fullPage', page);
   ui.pause();
   showPlace(ui, place, how);
 }
@@ -262,7 +237,7 @@ export function showPage(ui: UiController, page: FullPage, place: Place, how?: '
 /** Gives the stage its place back. */
 export function closePage(ui: UiController): void {
   const { fullPage } = ui;
-  ui.fullPage = undefined;
+  ui.activity.leave('fullPage', fullPage);
   fullPage?.close?.();
   ui.invalidate();
 }

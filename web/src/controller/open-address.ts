@@ -13,7 +13,8 @@ import type { UiController } from './ui-controller';
 /** Leaves a simulation without a guide on the stage. */
 export function closePlace(ui: UiController): void {
   const { fullPage, place, lesson, narrator } = ui;
-  ui.fullPage = ui.place = undefined;
+  ui.place = undefined;
+  ui.activity.leave('fullPage', fullPage);
   ui.emit('placeLeft');
   fullPage?.close?.();
   const hadOwnRun = !ui.recording && (lesson?.ownsRun || (place && !fullPage && narrator));
@@ -28,30 +29,33 @@ export function closePlace(ui: UiController): void {
     session.arrive();
   } else if (hadOwnRun) {
     ui.open({ version: 1, ...ui.beforeScene });
-    ui.narrator = undefined;
+    ui.activity.leave('narrator', narrator);
   }
 }
 
-/** `address` is a result of `placeIn`. Rejects if it is refused. After `signal`, code that was still loading opens nothing. */
-export async function openAddress(ui: UiController, address: string, signal: AbortSignal): Promise<void> {
+/** `address` is a result of `placeIn`. Rejects if it is refused. */
+export async function openAddress(ui: UiController, address: string): Promise<void> {
+  const { signal } = ui.activity;
   if (isRunLink(address)) return openRun(ui, readFragment(address) as Link, SHARE.arrived);
-  if (address.startsWith('#')) return void (await openFeature(ui, { kind: 'link', hash: address }, signal));
+  if (address.startsWith('#')) return void (await openFeature(ui, { kind: 'link', hash: address }));
   const parameters = new URLSearchParams(address);
   const scene = parameters.get('scene');
-  if (!scene) return void (await openFeature(ui, { kind: 'parameters', parameters }, signal));
+  if (!scene) return void (await openFeature(ui, { kind: 'parameters', parameters }));
   const library = await ui.scenes.want();
   if (!library || signal.aborted) return;
   if (library.scenes.some(({ name }) => name === scene)) return void (await library.play(scene));
-  await openFeature(ui, { kind: 'button', name: 'learn' }, signal);
-  ui.tell(PLACES.noScene(scene.slice(0, 64)));
+  await openFeature(ui, { kind: 'button', name: 'learn' });
+  if (!signal.aborted) ui.tell(PLACES.noScene(scene.slice(0, 64)));
 }
 
 /** Throws if the run is refused, and nothing has changed then. A long way to the link's moment goes on in view. */
 export function openRun(ui: UiController, link: Link, arrived?: (us: number) => string): void {
+  const { signal } = ui.activity;
   const live = ui.running();
   ui.open(scenarioOf(live, link));
   arrive(live, link, ui)
     .then((notice) => {
+      if (signal.aborted) return;
       ui.tell(notice ?? arrived?.(live.cluster.timeUs) ?? '', notice === null);
       checkStart(ui);
     })

@@ -56,15 +56,16 @@ async function featureOf(ui: UiController, request: FeatureRequest): Promise<Fea
  * Returns false if no feature takes the request, and rejects if it is refused. A build without the feature says
  * which one has it: to the author of an attribute by an error, and to the user by a notice.
  */
-export async function openFeature(ui: UiController, request: FeatureRequest, signal?: AbortSignal): Promise<boolean> {
+export async function openFeature(ui: UiController, request: FeatureRequest): Promise<boolean> {
+  const { signal } = ui.activity;
   keepFreeRun(ui);
   const feature = await featureOf(ui, request);
   if (!feature) return false;
   const isFromAuthor = request.kind === 'attributes' || request.kind === 'src';
   if (feature.load || isFromAuthor) {
     const code = await loadFeature(feature);
-    if (!signal?.aborted) await code.open(ui, request, signal);
-  } else ui.tell(absence(feature.name));
+    if (!signal.aborted) await code.open(ui, request);
+  } else if (!signal.aborted) ui.tell(absence(feature.name));
   return true;
 }
 

@@ -16,13 +16,12 @@ import { keep, type Kept } from '../storage/recent-runs';
 import { isExpected } from '../ui/errors';
 import type { Lazy } from '../ui/lazy';
 import { LiveRegion } from '../ui/live-region';
+import { Activity, type Modes } from './activity';
 import { ClockEvents } from './clock-events';
 import type { Feature } from './feature';
-import type { Guide, Narrator } from './guide';
 import { LastRead } from './last-read';
 import type { Navigation } from './navigation';
-import type { FullPage, Place } from './place';
-import type { ShownRecording } from './shown-recording';
+import type { Place } from './place';
 import type { UiEvents, UiListeners } from './ui-events';
 
 /** The base of `UiController`: the run, its inputs, playback and time travel. These methods throw when they are refused. */
@@ -30,14 +29,7 @@ export abstract class RunController {
   /** Undefined until the engine has loaded, and after disposal. */
   live: Session | undefined;
   stage: Stage | undefined;
-  /** Set while a recording is shown in place of the simulation. */
-  declare recording: ShownRecording | undefined;
-  /** Set while a lesson, a story or a question is open. */
-  declare lesson: Guide | undefined;
-  /** Set while the run is a built-in scene or a history of the solver. */
-  declare narrator: Narrator | undefined;
-  /** Set while a page such as Learn is shown in place of the stage. */
-  declare fullPage: FullPage | undefined;
+  readonly activity = new Activity();
   /** What the open part has said about itself. Undefined in the free playground. */
   declare place: Place | undefined;
   /** Set once navigation.ts is in use. */
@@ -78,6 +70,24 @@ export abstract class RunController {
   ) {}
 
   abstract reportBug(error: unknown): void;
+
+  // ---- the screen's mode ----
+
+  get recording(): Modes['recording'] {
+    return this.activity.modes.recording;
+  }
+
+  get lesson(): Modes['lesson'] {
+    return this.activity.modes.lesson;
+  }
+
+  get narrator(): Modes['narrator'] {
+    return this.activity.modes.narrator;
+  }
+
+  get fullPage(): Modes['fullPage'] {
+    return this.activity.modes.fullPage;
+  }
 
   // ---- events ----
 

@@ -14,7 +14,7 @@ import { serverNames, timeText, WORDS } from '../i18n/format';
 import { Panicked, type Panic } from '../engine/simulation';
 import { layoutModeFor, type LayoutMode } from '../ui/layout-mode';
 import type { Feature } from './feature';
-import { NOTICE_MS } from './notice';
+import { Notice } from './notice';
 import { RunController } from './run-controller';
 
 /** The sheets that are fetched when somebody first wants them. */
@@ -38,8 +38,6 @@ export class UiController extends RunController implements StageHost {
   wallChosen = 0;
   /** The entry that is pointed out, wherever it is shown. */
   entry: EntryChosen | null = null;
-  notice = '';
-  news = false;
   /** The steps of the open explanation. */
   reasons: readonly Reason[] | null = null;
   /** The open error report. */
@@ -60,7 +58,9 @@ export class UiController extends RunController implements StageHost {
   sheet: SheetName | null = null;
   /** What was typed for the search box before it was there. */
   typedAhead = '';
-  private noticeTimer: ReturnType<typeof setTimeout> | undefined;
+  private wallWasShown = false;
+  // Each step of a drag clears the notice. Redrawing all panels for that would overrun the frame.
+  private readonly shownNotice = new Notice(() => this.invalidate(this.stage?.hands.dragging));
 
   constructor(element: LitElement, features: readonly Feature[]) {
     super(element, features);
@@ -116,7 +116,7 @@ export class UiController extends RunController implements StageHost {
   /** Does what may be refused, and tells the reason. Returns whether it was done. */
   attempt(act: () => void): boolean {
     // What was said before is over; what the act itself has to say stays.
-    this.tell('');
+    this.clearNotice();
     try {
       act();
       return true;
@@ -166,20 +166,39 @@ export class UiController extends RunController implements StageHost {
   private refused(refused: unknown): void {
     const why = messageOf(refused);
     if (spokenLanguage() === LANGUAGES[0]) return this.tell(why);
-    void import('../i18n/engine-text').then(({ refusalText }) => this.tell(refusalText((refused as Refusal).refusal, why))).catch((error: unknown) => this.showError(error, () => why));
+    this.tellWhenLoaded(import('../i18n/engine-text'), ({ refusalText }) => refusalText((refused as Refusal).refusal, why), why);
   }
 
-  /** Says what was not done and why; or, as news, what was. */
+  get notice(): string {
+    return this.shownNotice.text;
+  }
+  get news(): boolean {
+    return this.shownNotice.isNews;
+  }
+
+  /** Says what was not done and why; or, as news, what was. An empty text changes nothing. */
   tell(notice: string, news = false): void {
-    clearTimeout(this.noticeTimer);
-    if (notice) {
-      this.say(notice);
-      this.noticeTimer = setTimeout(() => this.tell(''), NOTICE_MS);
-    }
-    this.notice = notice;
-    this.news = news;
-    // Each step of a drag clears the notice. Redrawing all panels for that would overrun the frame.
-    this.invalidate(this.stage?.hands.dragging);
+    if (!notice) return;
+    this.say(notice);
+    this.shownNotice.show(notice, news);
+  }
+
+  /** Only a user's action calls this. A result that arrives later leaves the notice, which may still be unread. */
+  clearNotice(): void {
+    this.shownNotice.show('');
+  }
+
+  /** Takes back a report of progress whose work has ended. Any other notice stays. */
+  withdraw(notice: string): void {
+    if (this.notice === notice) this.shownNotice.show('');
+  }
+
+  /** Tells a notice whose words load lazily, unless an action or another notice comes first. Without them it tells `fallback`. */
+  private tellWhenLoaded<Words>(loading: Promise<Words>, text: (words: Words) => string, fallback: string, news = false): void {
+    const isLatest = this.shownNotice.reserve();
+    loading
+      .then((words) => isLatest() && this.tell(text(words), news))
+      .catch((error: unknown) => this.showError(error, () => (isLatest() ? fallback : '')));
   }
 
   get atBeginning(): boolean {
@@ -207,15 +226,13 @@ export class UiController extends RunController implements StageHost {
     if (this.ended) return;
     const live = this.live as Session;
     const { eventCount } = live.cluster;
-    void import('./no-progress-text')
-      .then(({ stallOf, stalledText }) => live.cluster.eventCount === eventCount && this.tell(stalledText(wanted, stallOf(live))))
-      .catch((error: unknown) => this.showError(error, () => REFUSALS.noneAhead[wanted]));
+    this.tellWhenLoaded(import('./no-progress-text'), ({ stallOf, stalledText }) => (live.cluster.eventCount === eventCount ? stalledText(wanted, stallOf(live)) : ''), REFUSALS.noneAhead[wanted]);
   }
   /** What was committed here: it may be nobody's write. */
   private tellCommit(): void {
     const { cluster } = this.live as Session;
     const { eventCount } = cluster;
-    void import('./commit-text').then(({ committedText }) => cluster.eventCount === eventCount && this.tell(committedText(cluster), true)).catch((error: unknown) => this.showError(error, () => ''));
+    this.tellWhenLoaded(import('./commit-text'), ({ committedText }) => (cluster.eventCount === eventCount ? committedText(cluster) : ''), '', true);
   }
   get bookmarked(): readonly Bookmark[] {
     return this.bookmarks.all;
@@ -279,12 +296,9 @@ export class UiController extends RunController implements StageHost {
   }
   heal(): void {
     this.dispatch({ kind: 'heal' });
-    this.wallChosen = 0;
   }
   removeWall(wall: number): void {
     this.dispatch({ kind: 'remove_wall', wall });
-    this.wallChosen = 0;
-    this.invalidate();
   }
 
   /** A straight wall where one parts the chosen servers from the others; where none does, their links are cut. */
@@ -330,6 +344,7 @@ export class UiController extends RunController implements StageHost {
 
   /** Selects a server. While a lesson asks for servers, it picks it instead, unless `forMenu` is set. */
   choose(server: number, add: boolean, forMenu?: boolean): void {
+    this.clearNotice();
     if (!forMenu && this.pointing?.take(server, 0)) return;
     if (add && this.chosen.delete(server)) return this.changed();
     if (!add) this.chosen.clear();
@@ -338,9 +353,20 @@ export class UiController extends RunController implements StageHost {
     this.changed();
   }
   chooseWall(wall: number): void {
+    this.clearNotice();
     this.chosen.clear();
     this.wallChosen = wall;
+    this.wallWasShown = this.stage?.scene.wall(wall) !== undefined;
     this.changed();
+  }
+  /** Deselects a wall that an input or a move in time has removed. One that has not appeared yet, as in a real cluster, stays selected. */
+  followChosenWall(): void {
+    if (this.wallChosen === 0) return;
+    if (this.scene.wall(this.wallChosen)) this.wallWasShown = true;
+    else if (this.wallWasShown) {
+      this.wallChosen = 0;
+      this.changed();
+    }
   }
   chooseEntry(entry: EntryChosen | null): void {
     this.entry = entry;
@@ -359,24 +385,22 @@ export class UiController extends RunController implements StageHost {
     this.wallChosen = 0;
     this.entry = null;
     this.choice += 1;
-    // Its timer runs on, so that a notice that is put back still expires.
-    this.notice = '';
   }
 
   dispose(): void {
+    this.activity.abort();
     this.emit('disposed');
     this.stage?.dispose();
     this.liveRegion.dispose();
     this.recording?.dispose();
     this.live?.ownSimulation.dispose();
     this.live = undefined;
-    clearTimeout(this.noticeTimer);
+    this.shownNotice.cancelExpiry();
   }
 
   private changed(): void {
     this.addressing = true;
     this.choice += 1;
-    this.notice = '';
     this.invalidate();
   }
 }

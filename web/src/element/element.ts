@@ -19,7 +19,7 @@ import { spokenLanguage, whenSpoken } from '../i18n/languages';
 import { handleClick, handleKey } from '../commands/input-handlers';
 import { ElementLanguage } from './language';
 import { RenderLoop } from './render-loop';
-import { whenIdle } from '../ui/when-idle';
+import { inSpareTime } from '../engine/scheduler';
 import { SessionListener } from './session-listener';
 
 /** The window's events for errors that nothing has caught. */
@@ -217,7 +217,7 @@ export class RaftPlaygroundElement extends PublicApi {
       this.ui.hasBegun = true;
       this.resolveReady();
       this.ui.emitDomEvent('ready', { time_ms: this.time });
-      whenIdle(() => void this.shell.prepare());
+      inSpareTime(() => void this.shell.prepare());
       if (this.ui.wantsToPlay || (this.hasAttribute('autoplay') && !matchMedia('(prefers-reduced-motion: reduce)').matches)) this.play();
     } catch (error) {
       // What is wrong may be put right.

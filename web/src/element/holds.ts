@@ -7,6 +7,7 @@ import { type AnyGlue, instanceOf } from '../engine/instance';
 import type { Scenario } from '../engine/types';
 import { HOLDS } from '../i18n/en/holds';
 import { refuse } from '../engine/refusal';
+import { sleep } from '../engine/scheduler';
 
 /** See raft-wasm/src/evaluate.rs. */
 interface Evaluator {
@@ -59,7 +60,7 @@ async function evaluate(expression: string, { scenario, timeUs, events }: RunMom
       cached = replay;
       return result;
     }
-    await new Promise((resolve) => setTimeout(resolve));
+    await sleep();
   }
 }
 

@@ -51,7 +51,7 @@ export class ElementLanguage {
     if (!again) return;
     this.ui.stage?.name();
     this.ui.liveRegion.forget();
-    this.ui.tell('');
+    this.ui.clearNotice();
     this.ui.said = '';
     this.shell.onLanguageChange();
     this.ui.invalidate();

@@ -46,7 +46,7 @@ export async function openLink(ui: UiController, text: string): Promise<void> {
     if (!link) return;
     // Links come from attributes and from `setState`, so from the author, whom `readonly` does not restrict.
     ui.open(scenarioOf(live, link), true);
-    await arrive(live, link, { tell: () => undefined, invalidate: () => ui.invalidate() });
+    await arrive(live, link, { tell: () => undefined, withdraw: () => undefined, invalidate: () => ui.invalidate() });
   } catch (error) {
     throw explained(error, EMBED.badLink);
   }

@@ -2,6 +2,7 @@
 
 import { featureOfAttributes } from '../controller/feature';
 import type { UiController } from '../controller/ui-controller';
+import { isOverdue } from '../engine/scheduler';
 import { Simulation } from '../engine/simulation';
 import type { Scenario } from '../engine/types';
 import { type Assets, prepareAssets } from '../export/print/assets';
@@ -21,8 +22,8 @@ const SLICE_US = 50_000;
 
 /** Returns false if the replay takes too long. */
 function replay(run: Simulation, untilUs: number): boolean {
-  const deadline = performance.now() + REPLAY_MS_MAX;
-  while (performance.now() < deadline) {
+  const startMs = performance.now();
+  while (!isOverdue(performance.now() - startMs, REPLAY_MS_MAX)) {
     const fromUs = run.timeUs;
     run.pass(Math.min(SLICE_US, untilUs - fromUs));
     // Time stands still after a violation.

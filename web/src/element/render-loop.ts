@@ -24,8 +24,6 @@ export class RenderLoop {
   private turn = 0;
   /** Whether this frame takes a step. The frames in between draw the open tab's view. */
   private stepped = false;
-  /** The selected wall, if the last frame had it. */
-  private shownWall: number | undefined;
   private inSight = true;
   declare private theme: Colours;
   /** The theme with the page's own colours. */
@@ -134,7 +132,7 @@ export class RenderLoop {
       stage.chosen = this.ui.chosen;
       stage.chosenWall = this.ui.wallChosen;
       session.frame(timestamp);
-      this.deselectVanishedWall();
+      this.ui.followChosenWall();
       session.guarded(() => stage.readValues(session));
       this.colours ??= worn(this.theme, getComputedStyle(this.ui.element));
       // Playback makes images of the servers, which pay off only in later frames.
@@ -151,14 +149,6 @@ export class RenderLoop {
     }
     this.paintOnly = false;
     if (from >= 0) performance.measure('raft-frame', { start: from, end: performance.now() });
-  }
-
-  /** A move in time can remove the selected wall. One that has not appeared yet, as in a real cluster, stays selected. */
-  private deselectVanishedWall(): void {
-    const { stage, wallChosen } = this.ui;
-    const wasShown = this.shownWall === wallChosen;
-    this.shownWall = stage?.scene.wall(wallChosen)?.id;
-    if (wasShown && this.shownWall === undefined) this.ui.chooseWall(0);
   }
 
   private drawPanels(timestamp: number, step: (typeof STEPS)[number] | undefined): void {

@@ -2,6 +2,7 @@
 
 import { LoadError } from './load-error';
 import { WRONG } from '../i18n/en/argument-errors';
+import { track } from './scheduler';
 
 /** Apart, as tools that bundle look for names of files where it stands within `new URL()`, and here is none. */
 const here = import.meta.url;
@@ -16,7 +17,9 @@ export function beside(name: string): URL {
 }
 
 /** Compiles during the download if possible. Browsers allow that only for the exact content type, without a charset. */
-export async function compile(name: string): Promise<WebAssembly.Module> {
+export const compile = (name: string): Promise<WebAssembly.Module> => track(download(name));
+
+async function download(name: string): Promise<WebAssembly.Module> {
   const address = beside(name);
   const response = await fetch(address);
   if (!response.ok) throw new LoadError(WRONG.notLoaded(address.pathname, response.status));

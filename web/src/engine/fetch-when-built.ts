@@ -1,5 +1,7 @@
 /** Fetches a file that `cargo xtask play` may still be building. */
 
+import { sleep } from './scheduler';
+
 /** Set by xtask/src/play/answers.rs. It tells a build from the outage of an ordinary host. */
 const BUILDING_HEADER = 'raft-playground-building';
 const RETRY_MS = 1_000;
@@ -10,6 +12,6 @@ export async function fetchWhenBuilt(address: string | URL, onWait: () => void, 
     const response = await fetch(address, init);
     if (!response.headers.has(BUILDING_HEADER)) return response;
     onWait();
-    await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    await sleep(RETRY_MS);
   }
 }

@@ -7,6 +7,7 @@ import { WRONG } from '../i18n/en/argument-errors';
 import { Player } from './player';
 import { refuse } from './refusal';
 import type { Run } from './run';
+import { isOverdue } from './scheduler';
 
 interface ServerSummary {
   readonly id: number;
@@ -297,7 +298,7 @@ export class Session {
       const flags = this.collect(this.cluster.step());
       found = (flags & until) !== 0 && (until !== FLAG.commit || this.cluster.commitCount > commitCount);
       if (found || (flags & FLAG.any) === 0 || (flags & FLAG.violation) !== 0) break;
-      if (events % 256 === 255 && performance.now() - start > JUMP_MS_MAX) break;
+      if (events % 256 === 255 && isOverdue(performance.now() - start, JUMP_MS_MAX)) break;
     }
     this.settle();
     return found;

@@ -1,6 +1,7 @@
 /** The page's side of a worker: one request at a time, with progress, cancellation and a watchdog. */
 
 import { beside } from './compile';
+import { cancel, every, isOverdue, type Timer, track } from './scheduler';
 import { trusted } from './trusted-types';
 
 /** A request ended without a reply. If the worker `crashed`, `message` is the text of its exception. */
@@ -21,13 +22,15 @@ export interface RequestOptions<Progress, Reply> {
   readonly silentSecondsMax?: number;
   /** Silence counts only while this returns true. */
   readonly isBusy?: () => boolean;
+  /** Whether it belongs to a long job that the user can stop. The scheduler's `idle` does not wait for those. */
+  readonly isLongJob?: boolean;
 }
 
 /** Starts its worker with the first request, and a new one after `end` or a failure. */
 export class WorkerClient<Request, Reply, Progress = never> {
   private worker: Worker | undefined;
   private rejectRequest: ((error: WorkerError) => void) | undefined;
-  private watchdog: ReturnType<typeof setInterval> | undefined;
+  private watchdog: Timer | undefined;
 
   /** `address` is the default export of a module `worker:PATH` (bundling/settings.mjs). */
   constructor(private readonly address: string) {}
@@ -36,15 +39,16 @@ export class WorkerClient<Request, Reply, Progress = never> {
   request(request: Request, options: RequestOptions<Progress, Reply> = {}): Promise<Reply> {
     const { isProgress, onProgress, silentSecondsMax = Infinity, isBusy = () => true } = options;
     if (this.rejectRequest) this.end();
-    return new Promise((resolve, reject) => {
+    const reply = new Promise<Reply>((resolve, reject) => {
+      // eslint-disable-next-line no-restricted-syntax -- the one place that starts workers
       const worker = (this.worker ??= new Worker(trusted(beside(this.address)), { type: 'module' }));
       worker.postMessage(request);
       this.rejectRequest = reject;
       let silentSeconds = 0;
       // Counting ticks ignores the time in which the page or the computer was suspended.
-      this.watchdog = setInterval(() => {
+      this.watchdog = every(() => {
         silentSeconds = isBusy() ? silentSeconds + 1 : 0;
-        if (silentSeconds > silentSecondsMax) this.end(new WorkerError('silent'));
+        if (isOverdue(silentSeconds, silentSecondsMax)) this.end(new WorkerError('silent'));
       }, 1000);
       worker.onmessage = ({ data }: MessageEvent<Progress | Reply>) => {
         silentSeconds = 0;
@@ -57,6 +61,7 @@ export class WorkerClient<Request, Reply, Progress = never> {
         if (worker === this.worker) this.end(new WorkerError(event.message ? 'crashed' : 'not_loaded', event.message));
       };
     });
+    return options.isLongJob ? reply : track(reply);
   }
 
   /** Sends a further message that belongs to the open request. */
@@ -73,7 +78,7 @@ export class WorkerClient<Request, Reply, Progress = never> {
   }
 
   private closeRequest(): void {
-    clearInterval(this.watchdog);
+    cancel(this.watchdog);
     this.rejectRequest = undefined;
     if (this.worker) this.worker.onmessage = null;
   }

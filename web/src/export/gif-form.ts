@@ -9,6 +9,7 @@ import { speedText, timeText } from '../i18n/format';
 import { BEFORE_US, GIF_SPEEDS, type GifPlan, nearestSpeed, planOf, SECONDS_MAX, type Stretch } from './gif-plan';
 import { GifTooLarge, renderGif } from './render-gif';
 import type { UiController } from '../controller/ui-controller';
+import { sleep } from '../engine/scheduler';
 
 /** How often its progress is told. */
 const TOLD_MS = 1_500;
@@ -96,7 +97,7 @@ export class GifForm {
         toldAt = performance.now();
         ui.tell(words.making(Math.round(share * 100)), true);
       }
-      await new Promise((done) => setTimeout(done));
+      await sleep();
       if (this.wanted !== wanted) throw new Stopped();
     };
     const { recording, stage } = ui;

@@ -4,6 +4,7 @@ import { freshGlue } from 'wasm-engine-trace/glue';
 import wasmAddress from 'wasm-engine-trace/wasm';
 import { instanceOf } from '../engine/instance';
 import { compile } from '../engine/compile';
+import { sleep } from '../engine/scheduler';
 import { fileOf, type Lines } from './trace-file';
 
 /** The class that the module adds to those of the door. */
@@ -28,7 +29,7 @@ export async function traceOf({ bytes, timeUs, events }: Stand): Promise<Blob> {
   const { glue } = instanceOf<Glue>(freshGlue, await compile(wasmAddress));
   const trace = new glue.Trace(bytes, timeUs, events);
   try {
-    return await fileOf(trace, () => new Promise((done) => setTimeout(done)));
+    return await fileOf(trace, () => sleep());
   } finally {
     trace.free();
   }

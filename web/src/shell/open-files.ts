@@ -34,8 +34,11 @@ async function open(ui: UiController, files: readonly File[]): Promise<void> {
   if (!first) throw refuse(Error, RECORDING.errors.noFiles);
   if (/"raft_progress"\s*:/.test(await headOf(first)))
     return (await import('../views/progress/view')).openProgressFiles(ui, files);
+  const signal = ui.activity.begin();
   if (await openFeature(ui, { kind: 'files', files })) return;
-  ui.open(await readScenario(first));
+  const scenario = await readScenario(first);
+  if (signal.aborted) return;
+  ui.open(scenario);
   closePage(ui);
   leaveAddress(ui.ownsPage);
   ui.tell(SHARE.opened(first.name || RECORDING.pasted, ui.bookmarked.length), true);

@@ -54,7 +54,7 @@ function cutButton(ui: UiController): TemplateResult {
   const pointer = ui.stage?.hands;
   const toggle = (): void => {
     if (pointer) pointer.cutting = !pointer.cutting;
-    ui.tell(pointer?.cutting ? WORDS.hint : '', true);
+    ui.attempt(() => pointer?.cutting && ui.tell(WORDS.hint, true));
   };
   return html`<button type="button" class="cut" aria-pressed=${pointer?.cutting ? 'true' : 'false'} @click=${toggle}>${WORDS.deck.cut}</button>`;
 }

@@ -239,6 +239,7 @@ export class Share {
   private openRecent(link: Link): void {
     const { ui } = this;
     try {
+      ui.activity.begin();
       openRun(ui, link);
       closePage(ui);
       leaveAddress(ui.ownsPage);

@@ -228,6 +228,7 @@ export class PointerInput {
     this.cutting = false;
     const { target } = drag;
     if (!drag.moved) {
+      this.stage.host.clearNotice();
       if (target.kind === 'server') this.stage.host.choose(target.id, drag.add);
       else if (target.kind === 'empty') this.stage.host.chooseNothing();
       else this.stage.host.chooseWall(target.wall);

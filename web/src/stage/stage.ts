@@ -24,6 +24,7 @@ export interface StageHost {
   choose(server: number, add: boolean): void;
   chooseWall(wall: number): void;
   chooseNothing(): void;
+  clearNotice(): void;
   removeWall(wall: number): void;
   invalidate(soon: boolean): void;
   showError(error: unknown): void;

@@ -1,5 +1,7 @@
 /** File names, and saving a file. */
 
+import { later } from '../engine/scheduler';
+
 /** A name that every system takes: the title's letters and digits, or the seed. */
 export function fileName(title: string | undefined, seed: number, ending = 'json'): string {
   return `raft-${wordsOf(title) || `seed-${seed}`}.${ending}`;
@@ -31,5 +33,5 @@ export function saveAs(blob: Blob, name: string): void {
   link.download = name;
   link.click();
   // The download has its own hold on what is behind the address.
-  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+  later(() => URL.revokeObjectURL(link.href), 60_000);
 }

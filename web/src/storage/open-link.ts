@@ -3,6 +3,7 @@
 import type { Scenario } from '../engine/types';
 import { OPEN_LINK } from '../i18n/en/open-link';
 import { Refusal } from '../engine/refusal';
+import { isOverdue, sleep, track } from '../engine/scheduler';
 import type { Session } from '../engine/session';
 import { BadLink } from './parse-link';
 import type { Link, Place } from './format-link';
@@ -29,11 +30,16 @@ export function scenarioOf(live: Session, { bytes }: Link): Scenario {
 /** Who is told on the way: that it takes long, and that there is something new to be drawn. */
 export interface ProgressListener {
   tell(notice: string, news: boolean): void;
+  withdraw(notice: string): void;
   invalidate(): void;
 }
 
 /** Lives up to a moment, unless somebody does something meanwhile. Returns what there is to say about it. */
-export async function arrive(live: Session, { time_us, events }: Place, listener: ProgressListener): Promise<string | null> {
+export function arrive(live: Session, place: Place, listener: ProgressListener): Promise<string | null> {
+  return simulateTo(live, place, listener).finally(() => listener.withdraw(OPEN_LINK.living(place.time_us)));
+}
+
+async function simulateTo(live: Session, { time_us, events }: Place, listener: ProgressListener): Promise<string | null> {
   const { cluster, generation, player } = live;
   let worked = 0;
   for (let told = false; ; ) {
@@ -44,14 +50,15 @@ export async function arrive(live: Session, { time_us, events }: Place, listener
     // Only a run that has played on has a moment after its violation.
     if (live.ended && (cluster.timeUs < time_us || (events ?? 0) > cluster.eventsOfNow)) live.playOn();
     else if (there) break;
-    if (worked > WORK_MS_MAX) return OPEN_LINK.tooFar(cluster.timeUs, time_us);
+    if (isOverdue(worked, WORK_MS_MAX)) return OPEN_LINK.tooFar(cluster.timeUs, time_us);
     if (worked > QUIET_MS && !told) {
       told = true;
       listener.tell(OPEN_LINK.living(time_us), true);
     }
     listener.invalidate();
     const [us, count] = [cluster.timeUs, cluster.eventCount];
-    await new Promise((done) => setTimeout(done));
+    // Once it has said that it takes long, it is a job that the user can interrupt.
+    await (told ? sleep() : track(sleep()));
     if (live.generation !== generation || player.playing || cluster.timeUs !== us || cluster.eventCount !== count) return '';
   }
   if (events !== undefined && events !== cluster.eventsOfNow) live.seek(time_us, events);

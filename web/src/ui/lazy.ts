@@ -1,3 +1,5 @@
+import { track } from '../engine/scheduler';
+
 /** A part of the page that is fetched when it is first wanted: whoever never wants it does not pay for it. */
 export class Lazy<T> {
   /** Once it is there. */
@@ -30,7 +32,7 @@ export class Lazy<T> {
 
   private async fetch(): Promise<T | undefined> {
     try {
-      this.part = await this.load();
+      this.part = await track(this.load());
     } catch (why) {
       this.loading = undefined;
       this.failed(why);

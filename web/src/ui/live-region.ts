@@ -1,7 +1,9 @@
+import { cancel, later, type Timer } from '../engine/scheduler';
+
 /** Says through a live region what has changed, politely: what comes close together is said together. */
 export class LiveRegion {
   private readonly waiting: string[] = [];
-  private timer: ReturnType<typeof setTimeout> | undefined;
+  private timer: Timer | undefined;
 
   constructor(
     private readonly say: (text: string) => void,
@@ -13,12 +15,12 @@ export class LiveRegion {
     const at = this.waiting.findIndex((other) => other.startsWith(`${subject}|`));
     if (at >= 0) this.waiting.splice(at, 1);
     this.waiting.push(`${subject}|${text}`);
-    this.timer ??= setTimeout(() => this.speak(), this.pauseMs);
+    this.timer ??= later(() => this.speak(), this.pauseMs);
   }
 
   /** What is waiting, said now. */
   speak(): void {
-    clearTimeout(this.timer);
+    cancel(this.timer);
     this.timer = undefined;
     const text = this.waiting.map((one) => one.slice(one.indexOf('|') + 1)).join(' ');
     this.waiting.length = 0;
@@ -27,12 +29,12 @@ export class LiveRegion {
 
   /** What is waiting is not said: another language is spoken. */
   forget(): void {
-    clearTimeout(this.timer);
+    cancel(this.timer);
     this.timer = undefined;
     this.waiting.length = 0;
   }
 
   dispose(): void {
-    clearTimeout(this.timer);
+    cancel(this.timer);
   }
 }

@@ -7,6 +7,7 @@
 import { LoadError } from '../../engine/load-error';
 import { ownScript } from '../../engine/script-url';
 import { beside } from '../../engine/compile';
+import { track } from '../../engine/scheduler';
 import { trusted } from '../../engine/trusted-types';
 import { PIECES } from '../../i18n/en/chunk-errors';
 import { pieces as inChinese } from '../../i18n/zh-Hans/chunk-errors';
@@ -36,7 +37,7 @@ export const keep = (modules: Modules): unknown => Object.assign(here, modules);
 
 /** A module that was left out of what is run at first, by its path. */
 export async function part(path: string): Promise<unknown> {
-  return here[path] ?? (await modulesOf(/(?:^i18n|\/texts)\/([a-z]{2,3}(-[A-Z]\w+)*)$/.exec(path)?.[1] ?? (path.includes('/shipped-') ? 'lessons' : LATE)))[path];
+  return here[path] ?? (await track(modulesOf(/(?:^i18n|\/texts)\/([a-z]{2,3}(-[A-Z]\w+)*)$/.exec(path)?.[1] ?? (path.includes('/shipped-') ? 'lessons' : LATE))))[path];
 }
 
 /** Comes true once the late parts are there, since somebody asked for one or because the page has them in a script of its own. */

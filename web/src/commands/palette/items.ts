@@ -20,8 +20,7 @@ export interface PaletteItem extends Command {
 export function actionsOf(ui: UiController, run: (id: string) => void): PaletteItem[] {
   return ACTIONS.filter(({ id }) => id !== 'search').map((it) => {
     const refusal = it.refusal(ui);
-    const worksWithoutStage = ['share', 'copy-link', 'help', 'break', 'open-trace'].includes(it.id);
-    return { id: `action:${it.id}`, kind: 'action', name: it.label(ui), about: refusal ?? ACTION_HELP[it.id], keywords: [inEnglish(ACTION_NAMES)[it.id]], keys: it.keys.map(keyText), worksWithoutStage, refusal, run: () => run(it.id) };
+    return { id: `action:${it.id}`, kind: 'action', name: it.label(ui), about: refusal ?? ACTION_HELP[it.id], keywords: [inEnglish(ACTION_NAMES)[it.id]], keys: it.keys.map(keyText), worksWithoutStage: it.worksWithoutStage, refusal, run: () => run(it.id) };
   });
 }
 

@@ -2,7 +2,6 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
-import { untilLeft } from '../../controller/until-left';
 import type { StreamedRun } from '../../programs/hosted/streamed-run';
 import { SPEED } from '../../engine/player';
 import type { Harm } from '../../engine/types';
@@ -168,7 +167,7 @@ class ChangeStory implements Script {
 /** Replays the steps, unless they are judged already. It shows nothing if the user has gone elsewhere meanwhile. */
 export async function playStory(ui: UiController, subject: Subject, evidence: Steps | Comparison): Promise<void> {
   const client = new WhatIfClient();
-  const left = untilLeft(ui);
+  const { signal } = ui.activity;
   const [{ lesson }, { runs: runsBefore }] = [ui, ui.running()];
   const driver = {
     grown: (): void => ui.repaint(),
@@ -187,7 +186,7 @@ export async function playStory(ui: UiController, subject: Subject, evidence: St
       client.open(variant, comparison, 'changed', { ...driver, grown, disposed: () => client.end() }),
       client.open(variant, comparison, 'unchanged', driver),
     ]);
-    if (ui.disposed || left.aborted || ui.lesson !== lesson || ui.running().runs !== runsBefore) {
+    if (signal.aborted || ui.lesson !== lesson || ui.running().runs !== runsBefore) {
       unchanged.dispose();
       return changed.dispose();
     }

@@ -3,6 +3,7 @@
 import { javascriptLanguage, localCompletionSource } from '@codemirror/lang-javascript';
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
+import { cancel, soon, type Timer } from '../../engine/scheduler';
 import { SOURCE_LENGTH_MAX } from '../../programs/interpreters/types';
 import { applyEdits } from '../../programs/whatif/edits';
 import type { Comparison } from '../../programs/whatif/types';
@@ -50,7 +51,7 @@ export class EditorScreen extends Screen {
   private saving: WriteResult | undefined;
   /** Code from a link keeps that link in the address until it is edited. */
   private hash: string | undefined;
-  private typing: ReturnType<typeof setTimeout> | undefined;
+  private typing: Timer | undefined;
   private isOpeningStory = false;
   private announced = '';
 
@@ -171,14 +172,14 @@ export class EditorScreen extends Screen {
       this.statePlace('replace');
     }
     this.search.clear();
-    clearTimeout(this.typing);
-    this.typing = setTimeout(() => this.examine(), TYPING_PAUSE_MS);
+    cancel(this.typing);
+    this.typing = soon(() => this.examine(), TYPING_PAUSE_MS);
   }
 
   /** Marks the changed lines, and searches. */
   private examine(): void {
     const { draft } = this;
-    clearTimeout(this.typing);
+    cancel(this.typing);
     this.typing = undefined;
     this.hunks = draft ? hunksOf(draft, this.reference) : [];
     const added = this.hunks.flatMap(({ lines }) => lines).filter(({ kind }) => kind === 'added');

@@ -4,7 +4,6 @@ import type { FeatureRequest } from '../../controller/feature';
 import { navigate } from '../../controller/place';
 import type { Turn } from '../../controller/turn';
 import type { UiController } from '../../controller/ui-controller';
-import { untilLeft } from '../../controller/until-left';
 import { refuse } from '../../engine/refusal';
 import type { Story } from '../../programs/whatif/types';
 import { WRONG } from '../../i18n/en/argument-errors';
@@ -54,9 +53,9 @@ class Screens {
   /** A link's story is shown without the whole code, and so without a warning. */
   async openLink(hash: string): Promise<void> {
     const { ui } = this;
-    const left = untilLeft(ui);
+    const { signal } = ui.activity;
     const [{ story, ...code }, reference] = await Promise.all([readChangeLink(hash), loadReference()]);
-    if (left.aborted) return;
+    if (signal.aborted) return;
     if (ui.running().bounds.readonly) throw refuse(Error, WRONG.readonly);
     if (!story) return this.openEditor(code, hash);
     const showCode = (): void => this.attempt(writeChangeLink(code).then((address) => navigate(ui, address)));
@@ -66,21 +65,21 @@ class Screens {
 
   /** Only a history entry has the steps of the user's own story. Without them, the editor searches again. */
   private async openOwn(wantsStory: boolean): Promise<void> {
-    const left = untilLeft(this.ui);
+    const { signal } = this.ui.activity;
     const { draft: kept, isSaved, isFromLink, story } = keptFields(this.ui);
     const draft = new Drafts().restored(kept, isSaved === true);
     if (!wantsStory || !draft || !story) return this.openEditor(draft);
     const hunks = hunksOf(draft, await loadReference());
-    if (left.aborted) return;
+    if (signal.aborted) return;
     const subject = subjectOfCode(draft, hunks, isFromLink === true, () => this.edit(draft));
     await this.play(subject, story as Story, () => this.openEditor(draft));
   }
 
   /** The engine validates the steps. If it refuses them, the code is shown with the reason. */
   private async play(subject: Subject, story: Story, showCode: () => Promise<void>): Promise<void> {
-    const left = untilLeft(this.ui);
+    const { signal } = this.ui.activity;
     await playStory(this.ui, subject, story).catch(async (error: unknown) => {
-      if (left.aborted) return;
+      if (signal.aborted) return;
       await showCode();
       this.ui.tell(en.CHANGE_LINK.badStory(messageOf(error)));
     });
@@ -97,18 +96,18 @@ class Screens {
   /** Without `start`, it has the latest draft. */
   private async openEditor(start: Question | Draft | undefined, hash?: string): Promise<void> {
     const { ui } = this;
-    const left = untilLeft(ui);
+    const { signal } = ui.activity;
     const [{ EditorScreen }, reference] = await Promise.all([import('./editor-screen'), loadReference()]);
-    if (!ui.disposed && !left.aborted) (this.editorScreen ??= new EditorScreen(ui)).open(reference, start, hash);
+    if (!signal.aborted) (this.editorScreen ??= new EditorScreen(ui)).open(reference, start, hash);
   }
 }
 
 const screensOf = new WeakMap<UiController, Screens>();
 
 export async function open(ui: UiController, request: FeatureRequest): Promise<void> {
-  const left = untilLeft(ui);
+  const { signal } = ui.activity;
   await addTexts(storyTexts);
-  if (left.aborted) return;
+  if (signal.aborted) return;
   adopt(ui.renderRoot, styles);
   const screens = screensOf.get(ui) ?? new Screens(ui);
   screensOf.set(ui, screens);

@@ -3,7 +3,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Turn } from '../../controller/turn';
 import type { UiController } from '../../controller/ui-controller';
-import { untilLeft } from '../../controller/until-left';
 import type { Expected } from '../../programs/whatif/cases';
 import type { Comparison, Quorums, Story } from '../../programs/whatif/types';
 import { WORDS } from '../../i18n/format';
@@ -44,12 +43,12 @@ export class QuestionScreen extends QuestionCard {
   /** Shows the answer instead if the story has yet to be found, or cannot be played. */
   async showStory(): Promise<void> {
     const { ui } = this;
-    const left = untilLeft(ui);
+    const { signal } = ui.activity;
     // The engine validates the kept steps when it replays them.
     const story = this.question.story ?? (keptFields(ui)['story'] as Story | undefined);
     this.showsAnswer = true;
     if (story) await this.play(story);
-    if (!left.aborted && !ui.lesson) this.show();
+    if (!signal.aborted && !ui.lesson) this.show();
   }
 
   override close(): void {

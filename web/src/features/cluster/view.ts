@@ -4,13 +4,14 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { ShownRecording } from '../../controller/shown-recording';
 import type { UiController } from '../../controller/ui-controller';
 import type { Operation } from '../../engine/recording/capabilities';
+import { later, sleep } from '../../engine/scheduler';
 import type { JumpKind } from '../../engine/types';
 import { adopt } from '../../ui/adopt-styles';
 import { isExpected } from '../../ui/errors';
 import { makeRoom, replaceRun } from '../../views/recording/show';
 import { Verdicts } from '../../views/recording/verdicts';
 import { clusterBar } from './bar';
-import { type ClusterClient, delay, type Outage } from './engine/client';
+import { type ClusterClient, type Outage } from './engine/client';
 import { ClusterRun } from './engine/cluster-run';
 import type { Status, StreamLine } from './engine/protocol';
 import { processesTab } from './processes';
@@ -66,7 +67,7 @@ export class ClusterView implements ShownRecording {
       if (ui.live) ui.live.player.speed = speed;
     };
     ui.bookmarks.all = [];
-    ui.recording = this;
+    ui.activity.enter('recording', this);
     replaceRun(ui, this.run);
     ui.play();
     // After the action that caused the change, which may pause only for an instant.
@@ -136,7 +137,7 @@ export class ClusterView implements ShownRecording {
   }
 
   dispose(): void {
-    this.ui.recording = undefined;
+    this.ui.activity.leave('recording', this);
     this.client.close();
     this.restore();
   }
@@ -145,7 +146,7 @@ export class ClusterView implements ShownRecording {
     const { ui } = this;
     this.run.returnToNow();
     ui.running().arrive();
-    ui.tell('');
+    ui.clearNotice();
     ui.play();
     // The pressed button goes.
     ui.renderRoot.querySelector<HTMLElement>('.controls [data-action="play"]')?.focus({ preventScroll: true });
@@ -165,7 +166,7 @@ export class ClusterView implements ShownRecording {
   private readAfter(ms: number): void {
     this.isReading = true;
     const pausedAt = performance.now();
-    setTimeout(() => {
+    later(() => {
       if (this.client.isClosed) return;
       const now = performance.now();
       const untilMs = now + Math.min(SLICE_MS.max, Math.max(SLICE_MS.min, now - pausedAt));
@@ -176,7 +177,7 @@ export class ClusterView implements ShownRecording {
 
   /** It also renders a paused page, whose timeline grows. */
   private async pollStatus(): Promise<void> {
-    for (await delay(STATUS_EVERY_MS); !this.client.isClosed; await delay(STATUS_EVERY_MS)) {
+    for (await sleep(STATUS_EVERY_MS); !this.client.isClosed; await sleep(STATUS_EVERY_MS)) {
       if (this.outage || document.hidden) continue;
       try {
         this.run.status = await this.client.status();

@@ -1,5 +1,6 @@
 /** Distributes seeds or schedules among workers until one fails, and shortens that one. */
 
+import { deadlinesApply, later } from '../../engine/scheduler';
 import type { Coverage, Failure, Outcome, Schedule, SearchSettings } from '../../programs/hosted/types';
 import type { Compiled } from './compiled';
 import { GoWorker } from './engine/go-worker';
@@ -73,7 +74,7 @@ export class BugSearch {
       this.shortening = shortens && !!failure && !['loop', 'doubt'].includes(kindOf(failure)) && !this.stopped;
       if (failure && this.shortening) {
         this.changed();
-        setTimeout(() => this.stop(), SHORTENING_MS_MAX);
+        later(() => deadlinesApply() && this.stop(), SHORTENING_MS_MAX);
         const [{ engine }, { build }] = [this.compiled, this];
         await this.workers[0]?.run(
           'shorten',

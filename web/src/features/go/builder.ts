@@ -1,6 +1,7 @@
 /** Compiles the user's sources and makes the trial run, in a worker that keeps the toolchain loaded. */
 
 import { beside } from '../../engine/compile';
+import { cancel, later, type Timer } from '../../engine/scheduler';
 import { hostedModule } from '../../programs/hosted/instance';
 import type { Compiled } from './compiled';
 import { GoWorker } from './engine/go-worker';
@@ -14,7 +15,7 @@ const keepCompilerMs = (): number => (matchMedia('(pointer: coarse)').matches ? 
 
 export class Builder {
   private compiler: GoWorker | undefined;
-  private timer: ReturnType<typeof setTimeout> | undefined;
+  private timer: Timer | undefined;
 
   constructor(
     private readonly panel: Panel,
@@ -32,7 +33,7 @@ export class Builder {
     const manifest = this.compiler?.site.manifest ?? (await findManifest(folder, onWait));
     signal.throwIfAborted();
     panel.progress(OWN.compiling);
-    clearTimeout(this.timer);
+    cancel(this.timer);
     const compiler = (this.compiler ??= new GoWorker({ folder, manifest }));
     const { site } = compiler;
     signal.onabort = () => compiler.end();
@@ -64,7 +65,7 @@ export class Builder {
       signal.onabort = null;
       const keepMs = this.isDisposed() ? 0 : keepCompilerMs();
       if (keepMs === 0) compiler.end();
-      else this.timer = setTimeout(() => compiler.end(), keepMs);
+      else this.timer = later(() => compiler.end(), keepMs);
     }
   }
 

@@ -1,5 +1,6 @@
 /** Watches a folder on the user's disk, where the browser allows that. */
 
+import { sleep } from '../../engine/scheduler';
 import type { Sources } from './engine/sources';
 
 const POLL_MS = 1_000;
@@ -31,11 +32,7 @@ export async function watchFolder(
   isWanted: () => boolean,
 ): Promise<void> {
   const folder = await picker.showDirectoryPicker?.().catch(() => undefined);
-  for (
-    let known: string | undefined;
-    folder && isWanted();
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS))
-  ) {
+  for (let known: string | undefined; folder && isWanted(); await sleep(POLL_MS)) {
     try {
       const files = [...(await goFilesIn(folder, folder.name, new Map()))];
       const version = files

@@ -8,7 +8,8 @@ import * as en from './texts/en';
 
 export const texts: FeatureTexts<typeof en> = { en, 'zh-Hans': () => import('./texts/zh-Hans') };
 
-export async function open(ui: UiController, request: FeatureRequest, signal?: AbortSignal): Promise<void> {
+export async function open(ui: UiController, request: FeatureRequest): Promise<void> {
+  const { signal } = ui.activity;
   const name = (request.kind === 'parameters' && request.parameters.get('learn')) || '';
   const isLaboratory = `?learn=${name}` === LABORATORY_ADDRESS && hasCourse(ui);
   new LearnPage(ui).open(isLaboratory ? '' : name);

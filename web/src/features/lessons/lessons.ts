@@ -279,7 +279,7 @@ export class Lessons implements Guide {
     this.language = language;
     this.reserve = undefined;
     this.shownLevel = 'stage';
-    ui.lesson = this;
+    ui.activity.enter('lesson', this);
     if (tour !== undefined) lessonStore.update(first.lesson.key, { tour });
     this.isOnTour = !reviewing && lessonStore.get(first.lesson.key).tour;
     this.goTo(reviewing ? 0 : first.lesson.resumeAt());
@@ -430,7 +430,8 @@ export class Lessons implements Guide {
     this.requests += 1;
     if (this.items.length === 0) return;
     this.items = [];
-    this.player = this.end = this.ui.lesson = undefined;
+    this.player = this.end = undefined;
+    this.ui.activity.leave('lesson', this);
     this.clips.cancel();
     this.changed();
   }

@@ -9,9 +9,10 @@ import { lessonForNotes, teacherTools } from './teacher-tools';
 
 export const texts: FeatureTexts<typeof en> = { en, 'zh-Hans': () => import('./texts/zh-Hans') };
 
-export async function open(ui: UiController, request: FeatureRequest, signal?: AbortSignal): Promise<void> {
+export async function open(ui: UiController, request: FeatureRequest): Promise<void> {
+  const { signal } = ui.activity;
   const requests = await import('./requests');
-  if (signal?.aborted) return;
+  if (signal.aborted) return;
   if (request.kind === 'files') await requests.openFromFiles(ui, request.files);
   else if (request.kind === 'parameters') await requests.openFromAddress(ui, request.parameters);
   else await requests.openFromAttributes(ui);

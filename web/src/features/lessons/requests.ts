@@ -35,6 +35,7 @@ export function openFromAttributes(ui: UiController): Promise<void> {
 }
 
 export async function openFromAddress(ui: UiController, parameters: URLSearchParams): Promise<void> {
+  const { signal } = ui.activity;
   const valueOf = (name: string): string => parameters.get(name) ?? '';
   try {
     if (await openSeries(ui, valueOf('lesson'))) return;
@@ -43,14 +44,18 @@ export async function openFromAddress(ui: UiController, parameters: URLSearchPar
     );
     if (unknown) {
       await openFeature(ui, { kind: 'button', name: 'learn' });
-      return ui.tell(LESSONS.unknown(valueOf(unknown).slice(0, 64)));
+      if (!signal.aborted) ui.tell(LESSONS.unknown(valueOf(unknown).slice(0, 64)));
+      return;
     }
     leaveTourIfDone(valueOf('lesson'));
     await openNamed(ui, valueOf, [], true);
   } catch (error) {
     // If an answer cannot be fetched, as when offline, the scene with its title plays instead.
     const scene = findItem(catalogue, 'answer', valueOf('question'))?.scene;
-    if (scene && isExpected(error) && !(error instanceof Refusal)) await (await ui.scenes.want())?.play(scene);
+    const playsScene = scene && isExpected(error) && !(error instanceof Refusal);
+    const library = playsScene ? await ui.scenes.want() : undefined;
+    if (signal.aborted) return;
+    if (playsScene) await library?.play(scene);
     else if (isUnreachable(error)) throw error;
     else showRefusal(ui, error);
   }

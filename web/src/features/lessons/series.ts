@@ -37,6 +37,7 @@ function openTour(ui: UiController): Promise<void> {
 async function openReview(ui: UiController, name: string, lessons: readonly string[]): Promise<void> {
   const missed = missedIn(lessons, lessonStore);
   if (missed.length > 0) return lessonsOf(ui).review(missed, `?lesson=${name}`);
+  const { signal } = ui.activity;
   await openFeature(ui, { kind: 'button', name: 'learn' });
-  ui.tell(LESSONS.nothingToReview, true);
+  if (!signal.aborted) ui.tell(LESSONS.nothingToReview, true);
 }

@@ -6,7 +6,6 @@ import { openFeature } from '../../controller/open-feature';
 import { hrefOf } from '../../controller/place';
 import type { Turn } from '../../controller/turn';
 import type { UiController } from '../../controller/ui-controller';
-import { untilLeft } from '../../controller/until-left';
 import { isExpected } from '../../ui/errors';
 import { pageFrame } from '../../views/page/page';
 import { STORY_SUFFIX } from '../../views/story/address';
@@ -59,19 +58,20 @@ function showMissing(ui: UiController, turn: Turn): void {
 }
 
 async function ask(ui: UiController, { kind, name }: Question, turn: Turn, wantsStory: boolean): Promise<void> {
-  const left = untilLeft(ui);
+  const { signal } = ui.activity;
   // A story would give the answer away before the guess.
   const value = wantsStory && kind === 'change' && turn.reply() ? name + STORY_SUFFIX : name;
   try {
-    await openFeature(ui, { kind: 'button', name: KINDS[kind].feature, value, turn }, left);
+    await openFeature(ui, { kind: 'button', name: KINDS[kind].feature, value, turn });
   } catch (error) {
     if (!isExpected(error)) throw error;
   }
-  if (!left.aborted && !ui.place?.address.startsWith(turn.address)) showMissing(ui, turn);
+  if (!signal.aborted && !ui.place?.address.startsWith(turn.address)) showMissing(ui, turn);
 }
 
 /** A round that this browser does not have is chosen now, and starts with its first question. */
 export async function openRound(ui: UiController, place: RoundPlace, wantsStory: boolean): Promise<void> {
+  const { signal } = ui.activity;
   const seed = place.seed ?? unusedSeed();
   const known = rounds.get(seed);
   const round = known ?? rounds.start(seed, chooseQuestions(poolsOf(ui, seed), seed));
@@ -79,5 +79,5 @@ export async function openRound(ui: UiController, place: RoundPlace, wantsStory:
   const question = round.questions[step];
   if (question) await ask(ui, question, turnOf(round, step), wantsStory);
   else showSummary(ui, round);
-  if (!known && place.step > 0) ui.tell(ROUND.foreign, true);
+  if (!known && place.step > 0 && !signal.aborted) ui.tell(ROUND.foreign, true);
 }

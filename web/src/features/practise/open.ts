@@ -3,7 +3,6 @@
 import type { FeatureRequest } from '../../controller/feature';
 import { showPage } from '../../controller/navigation';
 import type { UiController } from '../../controller/ui-controller';
-import { untilLeft } from '../../controller/until-left';
 import { addTexts, type FeatureTexts } from '../../i18n/feature-texts';
 import { adopt } from '../../ui/adopt-styles';
 import { PRACTISE_ADDRESS, readName } from '../../views/story/address';
@@ -17,9 +16,9 @@ import * as en from './texts/en';
 export const texts: FeatureTexts<typeof en> = { en, 'zh-Hans': () => import('./texts/zh-Hans') };
 
 export async function open(ui: UiController, request: FeatureRequest): Promise<void> {
-  const left = untilLeft(ui);
+  const { signal } = ui.activity;
   await addTexts(storyTexts);
-  if (left.aborted) return;
+  if (signal.aborted) return;
   adopt(ui.renderRoot, styles);
   const value = request.kind === 'parameters' ? request.parameters.get('practise') : null;
   const { name, wantsStory } = readName(value ?? '');

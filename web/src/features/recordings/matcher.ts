@@ -27,7 +27,10 @@ export class Matcher {
   async match({ line, text }: Block, signal: AbortSignal): Promise<Match[]> {
     signal.throwIfAborted();
     signal.onabort = () => this.worker.end();
-    const request = this.worker.request({ pattern: this.pattern, line, text }, { silentSecondsMax: BLOCK_SECONDS_MAX });
+    const request = this.worker.request(
+      { pattern: this.pattern, line, text },
+      { silentSecondsMax: BLOCK_SECONDS_MAX, isLongJob: true },
+    );
     const matches = await request.catch((error: unknown) => {
       signal.throwIfAborted();
       const { slowPattern, badPattern, noWorker } = TRACE_FILES.errors;

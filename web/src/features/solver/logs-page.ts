@@ -5,6 +5,7 @@ import { showPage, showPlace } from '../../controller/navigation';
 import type { Place } from '../../controller/place';
 import type { UiController } from '../../controller/ui-controller';
 import type { SolvedText } from '../../engine-data';
+import { cancel, soon, type Timer } from '../../engine/scheduler';
 import { LINK_CHARACTERS_MAX } from '../../storage/parse-link';
 import { NEW_GAME_ADDRESS } from '../../storage/progress/games';
 import { focusPart } from '../../views/guide/focus';
@@ -63,7 +64,7 @@ export class LogsPage extends SolverPage implements Field {
   /** The text that `result` is about. */
   private answered: string | undefined;
   private isSolving = false;
-  private addressTimer: ReturnType<typeof setTimeout> | undefined;
+  private addressTimer: Timer | undefined;
 
   constructor(
     ui: UiController,
@@ -83,7 +84,7 @@ export class LogsPage extends SolverPage implements Field {
   }
 
   override close(): void {
-    clearTimeout(this.addressTimer);
+    cancel(this.addressTimer);
     super.close();
   }
 
@@ -118,10 +119,10 @@ export class LogsPage extends SolverPage implements Field {
     this.text = text;
     this.logs.showPresent();
     this.actions.typed(text);
-    this.ui.tell('');
+    this.ui.clearNotice();
     this.redraw();
-    clearTimeout(this.addressTimer);
-    this.addressTimer = setTimeout(() => showPlace(this.ui, this.place, 'replace'), ADDRESS_DELAY_MS);
+    cancel(this.addressTimer);
+    this.addressTimer = soon(() => showPlace(this.ui, this.place, 'replace'), ADDRESS_DELAY_MS);
     if (!this.isSolving) this.attempt(() => this.solve());
   }
 

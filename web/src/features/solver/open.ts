@@ -4,7 +4,6 @@ import type { FeatureRequest } from '../../controller/feature';
 import { keptState } from '../../controller/navigation';
 import { navigate } from '../../controller/place';
 import type { UiController } from '../../controller/ui-controller';
-import { untilLeft } from '../../controller/until-left';
 import type { PlayedRows } from '../../engine-data';
 import type { Scenario } from '../../engine/types';
 import type { FeatureTexts } from '../../i18n/feature-texts';
@@ -73,9 +72,9 @@ class Solver implements LogsActions, PlaybackActions {
   /** If there is no such run, it shows the logs instead. */
   async startPlayback(text: string, future: Future | undefined): Promise<void> {
     const { ui } = this;
-    const left = untilLeft(ui);
+    const { signal } = ui.activity;
     const played = await findRun(text, future);
-    if (left.aborted || ui.disposed) return;
+    if (signal.aborted) return;
     if (played) return this.playback.start(played, future, text);
     this.showLogs(text);
     ui.tell(en.SOLVER.future.none);

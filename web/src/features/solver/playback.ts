@@ -67,7 +67,7 @@ export class Playback implements Narrator {
     const terms = Math.max(1, (future ? played.future : played.history).length);
     const speed = Math.min(1, Math.max(ui.speed, (endUs - startUs) / terms / TERM_US));
     this.playing = { played, future, endUs, stepEndsUs, pace: speed / ui.speed, text };
-    ui.narrator = this;
+    ui.activity.enter('narrator', this);
     const address = writeLink({ text, play: future ?? 'history' });
     showPlace(ui, { address, section: 'practise', title: () => titleOf(future), isOpen: () => ui.narrator === this });
     this.frame();
@@ -173,6 +173,6 @@ export class Playback implements Narrator {
     this.playing = undefined;
     this.setBare(false);
     this.pacer.release();
-    if (this.ui.narrator === this) this.ui.narrator = undefined;
+    this.ui.activity.leave('narrator', this);
   }
 }

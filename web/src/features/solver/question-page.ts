@@ -27,7 +27,7 @@ export abstract class QuestionPage extends SolverPage {
   protected waiting(): TemplateResult {
     if (this.isLoading) return html`<p class="quiet">${SOLVER.loading}</p>`;
     return button('retry', SOLVER.quiz.retry, () => {
-      this.ui.tell('');
+      this.ui.clearNotice();
       this.startLoading();
     });
   }

@@ -4,7 +4,6 @@ import type { FeatureRequest } from '../../controller/feature';
 import { openFeature } from '../../controller/open-feature';
 import type { Asking } from '../../controller/turn';
 import type { UiController } from '../../controller/ui-controller';
-import { untilLeft } from '../../controller/until-left';
 import { isExpected } from '../../ui/errors';
 import { keptFields, OWN, PARAMETER, readName } from '../../views/story/address';
 import { guessIn } from '../../views/story/guesses';
@@ -25,14 +24,14 @@ export async function open(ui: UiController, request: FeatureRequest): Promise<v
 
 async function show(ui: UiController, value: string, asking: Asking): Promise<void> {
   const { name, wantsStory } = readName(value);
-  const left = untilLeft(ui);
+  const { signal } = ui.activity;
   if (await openRuleStory(ui, name, asking)) return;
   const row = rowNamed(name);
   if (row?.hasCode || name === OWN || QUORUM_NAME.test(name)) {
     // The name of a rule without a story opens the changed code that shows its harm.
     if (await openChanges(ui, row && isRule(name) ? row.name : value, asking)) return;
   }
-  if (left.aborted) return;
+  if (signal.aborted) return;
   if (wantsStory && row?.rule && (await openRuleStory(ui, row.rule, asking))) return;
   if (!openRuleQuestion(ui, name, asking.turn)) showList(ui, name);
 }
@@ -52,7 +51,7 @@ async function openChanges(ui: UiController, value: string, { turn }: Asking): P
   const before = ui.place;
   try {
     lackingChanges.delete(ui);
-    await openFeature(ui, { kind: 'button', name: 'changes', value, turn }, untilLeft(ui));
+    await openFeature(ui, { kind: 'button', name: 'changes', value, turn });
     return ui.place !== before;
   } catch (error) {
     if (!isExpected(error)) throw error;

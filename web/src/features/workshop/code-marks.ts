@@ -2,6 +2,7 @@
 
 import { html, nothing, render, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
+import { cancel, soon, type Timer } from '../../engine/scheduler';
 import type { Mark, StepNote } from '../../programs/interpreters/types';
 import { HOSTED } from '../../i18n/en/hosted';
 import { timeText } from '../../i18n/format';
@@ -46,7 +47,7 @@ export class CodeMarks {
   private drawn: readonly unknown[] = [];
   private scrolls = false;
   /** Set while the learner types. New marks would move the lines under the cursor. */
-  private typing: ReturnType<typeof setTimeout> | undefined;
+  private typing: Timer | undefined;
 
   constructor(
     private readonly ui: UiController,
@@ -73,8 +74,8 @@ export class CodeMarks {
   }
 
   edited(): void {
-    clearTimeout(this.typing);
-    this.typing = setTimeout(() => {
+    cancel(this.typing);
+    this.typing = soon(() => {
       this.typing = undefined;
       this.ui.invalidate();
     }, TYPING_PAUSE_MS);

@@ -23,7 +23,9 @@ const subscribed = new WeakSet<UiController>();
 export async function open(ui: UiController, request: FeatureRequest): Promise<void> {
   if (request.kind === 'attributes') return openFromAttribute(ui);
   const hash = request.kind === 'link' ? request.hash : BUILD_PREFIX;
-  show(ui, hash === BUILD_PREFIX ? undefined : await readWorkshopLink(hash), hash);
+  const { signal } = ui.activity;
+  const link = hash === BUILD_PREFIX ? undefined : await readWorkshopLink(hash);
+  if (!signal.aborted) show(ui, link, hash);
 }
 
 function openFromAttribute(ui: UiController): void {
@@ -39,7 +41,6 @@ function openFromAttribute(ui: UiController): void {
 }
 
 function show(ui: UiController, link: WorkshopLink | undefined, hash?: string): void {
-  if (ui.disposed) return;
   if (ui.running().bounds.readonly) throw refuse(Error, WRONG.readonly);
   const current = (): Screen | undefined => (ui.recording instanceof Screen ? ui.recording : undefined);
   if (!subscribed.has(ui)) ui.subscribe({ tabShown: () => current()?.panelShown() });

@@ -24,7 +24,7 @@ export class Projection {
 
   constructor(
     private readonly ui: UiController,
-    recording: ShownRecording,
+    private readonly recording: ShownRecording,
     private readonly marks: CodeMarks,
   ) {
     ui.lesson?.close();
@@ -32,7 +32,7 @@ export class Projection {
     // A recording that was open is disposed of by now.
     replaceRun(ui, ui.running().ownSimulation);
     const { speed, bookmarked } = ui;
-    ui.recording = recording;
+    ui.activity.enter('recording', recording);
     ui.presenting = false;
     ui.bookmarks.all = [];
     if (!ui.element.hasAttribute('speed')) ui.speed = SPEED;
@@ -45,7 +45,7 @@ export class Projection {
   /** Without a target, the new run takes the moment of the previous one. */
   show(shown: Shown, previous: Shown | undefined, target: Target | undefined): void {
     const { ui } = this;
-    const { playing, notice } = ui;
+    const { playing } = ui;
     const chosen = [...ui.chosen];
     const us = target || !previous ? target?.us : keptMoment(shown, previous);
     if (ui.stage) ui.stage.painter = this.painter(shown);
@@ -54,10 +54,8 @@ export class Projection {
     const [first] = shown.result.marks;
     ui.running().seek(Math.min(us ?? first?.time_us ?? 0, shown.run.livedUs));
     if (target) this.marks.reveal();
-    else for (const server of chosen) ui.choose(server, true);
+    else for (const server of chosen) ui.chosen.add(server);
     this.choice = ui.choice;
-    // Replacing a run clears the notice. This one is newer than the learner's request, and may still be unread.
-    ui.notice = notice;
     const startsOver = us === undefined && !first && !matchMedia('(prefers-reduced-motion: reduce)').matches;
     const goesOn = playing && (shown.own || shown.run.timeUs < shown.result.schedule.time_us);
     if (target ? startsOver : goesOn) ui.play();
@@ -81,7 +79,7 @@ export class Projection {
 
   end(): void {
     const { ui } = this;
-    ui.recording = undefined;
+    ui.activity.leave('recording', this.recording);
     if (ui.stage) ui.stage.painter = paint;
     this.restore();
   }

@@ -8,9 +8,11 @@ import type { ShownRecording } from '../../controller/shown-recording';
 import type { UiController } from '../../controller/ui-controller';
 import { type Mark, SOURCE_LENGTH_MAX } from '../../programs/interpreters/types';
 import type { Operation } from '../../engine/recording/capabilities';
+import { refuse } from '../../engine/refusal';
 import { adopt } from '../../ui/adopt-styles';
 import { hasSiteHeader } from '../../ui/site';
 import { isSaved, type WorkshopStore } from '../../storage/code/store';
+import { isExpected } from '../../ui/errors';
 import { Editor } from '../../views/editor/editor';
 import { relatedLinks } from '../../views/guide/related';
 import { button } from './buttons';
@@ -24,7 +26,6 @@ import { problemHelp } from './help-steps';
 import { Hints } from './hints';
 import { PageLayout } from './page-layout';
 import { Projection } from './projection';
-import { shareLink } from './share';
 import { stagePicker, task } from './stages';
 import { BUILD_PREFIX, type WorkshopLink, writeWorkshopLink } from './storage/link';
 import { languageOfFile } from './storage/file';
@@ -170,10 +171,10 @@ export class Screen implements ShownRecording {
     const { ui, work, trial } = this;
     // The site's header has Share and the ways out.
     const hasOwnButtons = !hasSiteHeader(ui.element);
-    const page = hasOwnButtons && pageAddress(ui);
+    const canShare = hasOwnButtons && pageAddress(ui);
     return html`<div class="workshop-top">
       ${stagePicker(work, trial.grader.passed, this.openStage)}
-      ${page ? button('workshop-share', WORKSHOP.share, () => shareLink(ui, page, this.link), 'plain') : nothing}
+      ${canShare ? button('workshop-share', WORKSHOP.share, () => ui.emit('copyLink'), 'plain') : nothing}
       ${!hasOwnButtons || ui.element.getAttribute('build') ? nothing : button('workshop-leave', WORKSHOP.leave, () => leavePlace(ui), 'plain')}
     </div>`;
   }
@@ -282,7 +283,7 @@ export class Screen implements ShownRecording {
       address: work.borrowed ? this.borrowedAddress : BUILD_PREFIX + work.stage,
       section: 'code',
       title: () => stageOf(work.stage).title,
-      link: async (page) => new URL(await writeWorkshopLink(this.link), page),
+      link: async (page) => new URL(await writeWorkshopLink(this.link).catch(refuseLongCode), page),
       aboutLink: () => WORKSHOP.link.about,
       // The learner's own code is saved with each edit.
       keep: () => (work.borrowed ? JSON.stringify({ stage: work.stage, code: work.code }) : ''),
@@ -332,4 +333,8 @@ export class Screen implements ShownRecording {
     if (ui.playing) return;
     if (marks.pick(shown, subject) && onStage) this.tabs.show('code');
   }
+}
+
+function refuseLongCode(error: unknown): never {
+  throw isExpected(error) ? refuse(RangeError, WORKSHOP.link.tooLong) : error;
 }

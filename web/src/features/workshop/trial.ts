@@ -1,6 +1,7 @@
 /** Runs the code after each change: first the test on the stage, then all others. */
 
 import type { UiController } from '../../controller/ui-controller';
+import { cancel, soon, type Timer } from '../../engine/scheduler';
 import type { StreamedRun } from '../../programs/hosted/streamed-run';
 import type { HarmSearch } from '../../programs/hosted/types';
 import { WorkerError } from '../../engine/worker';
@@ -81,7 +82,7 @@ export class Trial {
   private isGradingDue = false;
   private busy = false;
   private ended = false;
-  private problemDelay: ReturnType<typeof setTimeout> | undefined;
+  private problemDelay: Timer | undefined;
   private editedAtMs = -Infinity;
 
   constructor(
@@ -119,7 +120,7 @@ export class Trial {
   }
 
   choose(target: Target): void {
-    this.ui.tell('');
+    this.ui.clearNotice();
     this.turnTo(target);
   }
 
@@ -147,7 +148,7 @@ export class Trial {
 
   end(): void {
     this.ended = true;
-    clearTimeout(this.problemDelay);
+    cancel(this.problemDelay);
     this.grader.cancel();
     this.shown?.run.dispose();
     for (const client of [this.player, this.tester]) client.end();
@@ -160,13 +161,13 @@ export class Trial {
   }
 
   private takeCode(code: Code): void {
-    clearTimeout(this.problemDelay);
+    cancel(this.problemDelay);
     this.code = code;
     this.obstacle = '';
     this.notes = [];
     this.isGradingDue = true;
     this.grader.reset(this.outline, this.stage);
-    this.ui.tell('');
+    this.ui.clearNotice();
     this.ui.invalidate();
   }
 
@@ -276,9 +277,9 @@ export class Trial {
     if (this.ended || code !== this.code) return;
     this.grader.cancel();
     if (!(error instanceof CodeError)) return this.obstruct(error);
-    clearTimeout(this.problemDelay);
+    cancel(this.problemDelay);
     const delayMs = Math.max(0, this.editedAtMs + PROBLEM_DELAY_MS - performance.now());
-    this.problemDelay = setTimeout(() => this.setProblem(error.problem), delayMs);
+    this.problemDelay = soon(() => this.setProblem(error.problem), delayMs);
   }
 
   private obstruct(error: unknown): void {

@@ -108,19 +108,19 @@ export class WorkshopClient {
     return this.run(language, job, args) as Promise<ReturnType<Jobs[Name]>>;
   }
 
-  /** Runs any job of the worker. */
-  run(language: Language, job: string, args: unknown[]): Promise<unknown> {
+  /** Runs any job of the worker. `isLongJob` is that of `RequestOptions`. */
+  run(language: Language, job: string, args: unknown[], isLongJob = false): Promise<unknown> {
     const { ends } = this;
     const result = this.queue.then(async () => {
       const modules = await Promise.all([hostedModule(), interpreterOf(language)]);
       if (ends !== this.ends) throw new WorkerError('cancelled');
-      return this.request(language, { modules, job, args });
+      return this.request(language, { modules, job, args }, isLongJob);
     });
     this.queue = result.catch(() => undefined);
     return result;
   }
 
-  private async request(language: Language, request: Request): Promise<unknown> {
+  private async request(language: Language, request: Request, isLongJob: boolean): Promise<unknown> {
     if (this.worker?.language !== language) {
       this.worker?.client.end();
       this.worker = { language, client: new WorkerClient(this.script ?? ADDRESSES[language].worker) };
@@ -134,6 +134,7 @@ export class WorkshopClient {
         onProgress: () => (hasBegun = true),
         isBusy: () => hasBegun,
         silentSecondsMax: STEP_SECONDS_MAX,
+        isLongJob,
       })
       .catch((error: unknown) => {
         if (!(error instanceof WorkerError) || error.kind !== 'silent') throw error;

@@ -79,6 +79,7 @@ export class WhatIfClient {
     job: Name,
     ...args: Parameters<WhatIfJobs[Name]>
   ): Promise<ReturnType<WhatIfJobs[Name]>> {
-    return this.worker.run('javascript', job, args) as Promise<ReturnType<WhatIfJobs[Name]>>;
+    const isSearch = job === 'begin' || job === 'advance';
+    return this.worker.run('javascript', job, args, isSearch) as Promise<ReturnType<WhatIfJobs[Name]>>;
   }
 }

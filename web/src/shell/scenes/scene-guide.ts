@@ -62,8 +62,8 @@ export class SceneGuide implements Narrator {
     this.comparedRun = run;
     this.scene = scene;
     this.divergesUs = scene ? divergesAtUs(scene.normalised, ui.scenario()) : 0;
-    if (scene) ui.narrator = this;
-    else if (ui.narrator === this) ui.narrator = undefined;
+    if (scene) ui.activity.enter('narrator', this);
+    else ui.activity.leave('narrator', this);
     this.frame();
     ui.invalidate(true);
   }

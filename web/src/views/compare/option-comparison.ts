@@ -3,6 +3,7 @@
 import type { UiController } from '../../controller/ui-controller';
 import { propertyName } from '../../engine/properties';
 import type { Options } from '../../engine/raft-options';
+import { later, type Timer } from '../../engine/scheduler';
 import type { Session } from '../../engine/session';
 import type { Scenario } from '../../engine/types';
 import { TWIN } from '../../i18n/en/compare';
@@ -29,7 +30,7 @@ export class OptionComparison {
   private twin: SecondStage | undefined;
   /** The inputs of the second run, as JSON. */
   private inputs = '';
-  private syncTimer: ReturnType<typeof setTimeout> | undefined;
+  private syncTimer: Timer | undefined;
 
   constructor(private readonly ui: UiController) {
     ui.subscribe({
@@ -75,7 +76,7 @@ export class OptionComparison {
   follow(colours: Colours): void {
     const { ui, twin, before } = this;
     if (!twin || !before) return;
-    this.syncTimer ??= setTimeout(() => this.closeOnError(() => this.copyInputs()), SYNC_MS);
+    this.syncTimer ??= later(() => this.closeOnError(() => this.copyInputs()), SYNC_MS);
     if (ui.live?.cluster.playsOn && !twin.cluster.playsOn) this.closeOnError(() => twin.cluster.playOn());
     this.closeOnError(() =>
       twin.follow(ui.running().cluster.timeUs, colours, (there, violated) => ({

@@ -1,5 +1,7 @@
 /** What a hand, a finger or a key does to the diagram; what it means is for the diagram to say. */
 
+import { cancel, soon, type Timer } from '../../engine/scheduler';
+
 export interface DiagramPointerTarget {
   /** Moves what is in sight by so many pixels. */
   pan(px: number): void;
@@ -30,7 +32,7 @@ export class DiagramPointerInput {
   private start = { x: 0, y: 0 };
   private dragging: 'no' | 'pan' | 'scrub' | 'pinch' = 'no';
   private apart = 0;
-  private clickTimer: ReturnType<typeof setTimeout> | undefined;
+  private clickTimer: Timer | undefined;
 
   constructor(
     private readonly canvas: HTMLCanvasElement,
@@ -107,9 +109,9 @@ export class DiagramPointerInput {
     }
     this.dragging = 'no';
     if (was !== 'no') return;
-    clearTimeout(this.clickTimer);
+    cancel(this.clickTimer);
     if (event.pointerType !== 'mouse') this.grip.point(at.x, at.y);
-    this.clickTimer = setTimeout(() => this.grip.click(at.x, at.y, event.shiftKey || event.ctrlKey || event.metaKey), DOUBLE_MS);
+    this.clickTimer = soon(() => this.grip.click(at.x, at.y, event.shiftKey || event.ctrlKey || event.metaKey), DOUBLE_MS);
   };
 
   private readonly cancel = (event: PointerEvent): void => {
@@ -123,7 +125,7 @@ export class DiagramPointerInput {
   };
 
   private readonly double = (event: MouseEvent): void => {
-    clearTimeout(this.clickTimer);
+    cancel(this.clickTimer);
     event.preventDefault();
     this.grip.fit();
   };
@@ -165,7 +167,7 @@ export class DiagramPointerInput {
   };
 
   dispose(): void {
-    clearTimeout(this.clickTimer);
+    cancel(this.clickTimer);
   }
 
   private distance(): number {

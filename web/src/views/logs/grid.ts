@@ -15,6 +15,7 @@ import { CellRow, Spare } from './cell-row';
 import { RowView } from './server-row';
 import { LogSource } from './log-data';
 import type { EntryChosen, UiController } from '../../controller/ui-controller';
+import { cancel, soon, type Timer } from '../../engine/scheduler';
 
 /** With more servers than this, other views may need its room more. */
 const MANY = 12;
@@ -62,7 +63,7 @@ export class LogGrid {
   private readonly spareHeads = new Spare();
   private shown: Range = { from: 0, to: 0 };
   private scrolledMs = -Infinity;
-  private resting: ReturnType<typeof setTimeout> | undefined;
+  private resting: Timer | undefined;
 
   constructor(private readonly ui: UiController) {
     const { scroller } = this;
@@ -228,10 +229,10 @@ export class LogGrid {
 
   /** Once nobody scrolls, cells stand in their order and are called what they show. */
   private rest(live: Session): void {
-    clearTimeout(this.resting);
+    cancel(this.resting);
     const wait = this.scrolledMs + REST_MS - performance.now();
     if (wait <= 0) this.settle(live);
-    else this.resting = setTimeout(() => this.settle(live), wait);
+    else this.resting = soon(() => this.settle(live), wait);
   }
 
   private settle(live: Session): void {

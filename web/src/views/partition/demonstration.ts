@@ -2,6 +2,7 @@
 
 import { html, render } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
+import { later } from '../../engine/scheduler';
 import type { Stage } from '../../stage/stage';
 import styles from '../../styles/demonstration.css';
 import { adopt } from '../../ui/adopt-styles';
@@ -16,7 +17,7 @@ export function demonstrate(ui: UiController, stage: Stage): void {
 
   function lookLater(): void {
     // A hidden tab gets no frames, so nothing repeats there.
-    setTimeout(() => requestAnimationFrame(look), LOOK_EVERY_MS);
+    later(() => requestAnimationFrame(look), LOOK_EVERY_MS);
   }
 
   function look(): void {

@@ -9,6 +9,7 @@ import type { Operation } from '../../engine/recording/capabilities';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
 import type { RecordingOptions, SourceLines } from '../../engine/recording/types';
 import type { Run } from '../../engine/run';
+import { cancel, every } from '../../engine/scheduler';
 import { LOG } from '../../i18n/en/log-recording';
 import { RECORDING } from '../../i18n/en/recording';
 import type { LogClock } from '../../i18n/log-clock';
@@ -68,7 +69,7 @@ export function showRecording(ui: UiController, run: RecordedRun, options: ShowO
   run.sources = options.sources;
   run.finishLine = (record, item) => finishLine(run, record, item);
   const view = new RecordingView(ui, run, options);
-  ui.recording = view;
+  ui.activity.enter('recording', view);
   replaceRun(ui, run);
   const { violations } = view.verdicts;
   const { startEvent } = options;
@@ -111,9 +112,9 @@ class RecordingView implements ShownRecording {
         message_us === null ? SPEED.opening : Math.min(1, Math.max(SPEED_MIN, message_us / MESSAGE_SHOWN_US));
     ui.bookmarks.all = [];
     if (stage) stage.painter = recordingPainter(run);
-    const timer = setInterval(() => this.skipSilence(), SILENCE.checkMs);
+    const timer = every(() => this.skipSilence(), SILENCE.checkMs);
     this.restore = () => {
-      clearInterval(timer);
+      cancel(timer);
       player.minSpeed = SPEED.min;
       player.speed = speed;
       ui.bookmarks.all = bookmarked;
@@ -174,7 +175,7 @@ class RecordingView implements ShownRecording {
   }
 
   dispose(): void {
-    this.ui.recording = undefined;
+    this.ui.activity.leave('recording', this);
     this.restore();
     this.shown.tab?.dispose?.();
     this.run.dispose();

@@ -1,5 +1,6 @@
 /** What a term means, shown beside it: while it is pointed at, has the focus, or was tapped. */
 
+import { cancel, soon, type Timer } from '../../engine/scheduler';
 import { sectionText } from '../../i18n/section-text';
 import { DEFINITIONS, type Term } from '../../i18n/en/state';
 
@@ -11,7 +12,7 @@ const HEIGHT_PX = 130;
 /** From a term to its definition a hand may take so long. */
 const LINGER_MS = 150;
 
-let leaving: ReturnType<typeof setTimeout> | undefined;
+let leaving: Timer | undefined;
 
 const tipOf = (root: Element): HTMLElement | null => root.querySelector('.term-tip');
 const termOf = (event: Event): HTMLElement | null => (event.target as Element).closest<HTMLElement>('[data-term]');
@@ -19,7 +20,7 @@ const termOf = (event: Event): HTMLElement | null => (event.target as Element).c
 function show(root: Element, term: HTMLElement): void {
   const tip = tipOf(root);
   if (!tip) return;
-  clearTimeout(leaving);
+  cancel(leaving);
   const [text, section] = DEFINITIONS[term.dataset['term'] as Term];
   const where = document.createElement('span');
   where.className = 'section';
@@ -43,7 +44,7 @@ function place({ style }: HTMLElement, term: HTMLElement): void {
 
 function hide(root: Element): boolean {
   const tip = tipOf(root);
-  clearTimeout(leaving);
+  cancel(leaving);
   if (!tip?.matches(':popover-open')) return false;
   tip.hidePopover();
   return true;
@@ -56,12 +57,12 @@ export const definitionListeners = {
     const term = termOf(event);
     if (term) show(rootOf(event), term);
     // On the definition itself it stays.
-    else if ((event.target as Element).closest('.term-tip')) clearTimeout(leaving);
+    else if ((event.target as Element).closest('.term-tip')) cancel(leaving);
   },
   out(event: PointerEvent): void {
     const root = rootOf(event);
-    clearTimeout(leaving);
-    if (event.pointerType === 'mouse') leaving = setTimeout(() => hide(root), LINGER_MS);
+    cancel(leaving);
+    if (event.pointerType === 'mouse') leaving = soon(() => hide(root), LINGER_MS);
   },
   focus(event: FocusEvent): void {
     const term = termOf(event);

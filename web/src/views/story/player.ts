@@ -103,7 +103,7 @@ export class StoryPlayer implements Guide {
     adoptFrame(ui.renderRoot);
     for (const sheet of [styles, pictureStyles]) adopt(ui.renderRoot, sheet);
     ui.chooseNothing();
-    ui.lesson = this;
+    ui.activity.enter('lesson', this);
     ui.subscribe({ runReplaced: () => this.close() });
     showPlace(ui, {
       address: script.place.address,
@@ -130,7 +130,7 @@ export class StoryPlayer implements Guide {
       related: isAtEnd && relatedLinks(ui, 'change', script.place.listedName ?? ''),
       pictures: SIDES.map((name) => this.pictures[name].root),
     };
-    return storyPanel(state, this.actions);
+    return storyPanel(state, this.panelActions);
   }
 
   frame(colours: Colours): void {
@@ -155,13 +155,13 @@ export class StoryPlayer implements Guide {
     const { ui } = this;
     this.twin.dispose();
     for (const side of SIDES) this.pictures[side].dispose();
-    if (ui.lesson === this) ui.lesson = undefined;
+    ui.activity.leave('lesson', this);
     if (ui.live) Object.assign(ui.live.bounds, this.boundsBefore);
     this.pacer.release();
     ui.invalidate();
   }
 
-  private readonly actions: PanelActions = {
+  private readonly panelActions: PanelActions = {
     goTo: (step) => this.ui.attempt(() => this.goTo(step)),
     next: () => this.ui.attempt(() => this.next()),
     togglePlay: () => (this.playsAll ? this.ui.pause() : this.playUpTo(Infinity)),

@@ -4,7 +4,6 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { openFeature } from '../../controller/open-feature';
 import { navigate } from '../../controller/place';
 import type { Turn } from '../../controller/turn';
-import { untilLeft } from '../../controller/until-left';
 import type { Rule } from '../../engine/rules';
 import type { Expected } from '../../programs/whatif/cases';
 import { marks } from '../../storage/progress/marks';
@@ -71,7 +70,7 @@ export abstract class QuestionCard extends Screen {
 
   protected async playRuleStory(rule: Rule): Promise<void> {
     const { ui, turn, guess } = this;
-    const opening = openFeature(ui, { kind: 'button', name: 'stories', value: rule, turn, guess }, untilLeft(ui));
+    const opening = openFeature(ui, { kind: 'button', name: 'stories', value: rule, turn, guess });
     await opening.catch((error: unknown) => ui.showError(error));
   }
 

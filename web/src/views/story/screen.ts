@@ -79,8 +79,7 @@ export abstract class Screen implements Guide {
   }
 
   close(): void {
-    if (this.ui.lesson !== this) return;
-    this.ui.lesson = undefined;
+    this.ui.activity.leave('lesson', this);
     this.ui.invalidate();
   }
 
@@ -95,7 +94,7 @@ export abstract class Screen implements Guide {
     for (const sheet of [storyStyles, styles]) adopt(ui.renderRoot, sheet);
     if (!latestScreens.has(ui)) ui.subscribe({ runReplaced: () => latestScreens.get(ui)?.close() });
     latestScreens.set(ui, this);
-    ui.lesson = this;
+    ui.activity.enter('lesson', this);
     this.statePlace();
     if (takesFocus) void focusPart(ui, '.change h2');
   }

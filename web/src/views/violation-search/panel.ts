@@ -31,6 +31,7 @@ import { boundsOf, initialExhaustiveFormState } from './exhaustive-bounds';
 import { askOf, initialFormState, type FormState, withRulesOff } from './form-state';
 import { Pacer } from '../../controller/pacer';
 import type { UiController } from '../../controller/ui-controller';
+import { cancel, every, type Timer } from '../../engine/scheduler';
 
 const LOOK_MS = 250;
 
@@ -55,7 +56,7 @@ export class ViolationSearchPanel implements TabView {
   /** What the engine has against the expression. */
   private wrong = '';
   private fetching = false;
-  private ticking: ReturnType<typeof setInterval> | undefined;
+  private ticking: Timer | undefined;
   private toldEnding = false;
   /** Whether the first result plays as soon as the search ends. */
   private autoplay = false;
@@ -96,7 +97,7 @@ export class ViolationSearchPanel implements TabView {
 
   dispose(): void {
     this.hunt?.cancel();
-    clearInterval(this.ticking);
+    cancel(this.ticking);
     this.closeTwin();
     render(nothing, this.root);
   }
@@ -206,7 +207,7 @@ export class ViolationSearchPanel implements TabView {
     const { ui } = this;
     const search = this.searchFor();
     if (typeof search === 'string') return ui.tell(search);
-    ui.tell('');
+    ui.clearNotice();
     this.wrong = '';
     this.hunt = undefined;
     this.toldEnding = false;
@@ -219,7 +220,7 @@ export class ViolationSearchPanel implements TabView {
       // Cancelled meanwhile.
       if (!this.fetching) return;
       this.hunt = search(start);
-      this.ticking = setInterval(() => this.tick(), LOOK_MS);
+      this.ticking = every(() => this.tick(), LOOK_MS);
     } catch (error) {
       ui.showError(error, HUNT.failed);
     } finally {
@@ -251,7 +252,7 @@ export class ViolationSearchPanel implements TabView {
     hunt?.look();
     if (hunt?.ending && !this.toldEnding) {
       this.toldEnding = true;
-      clearInterval(this.ticking);
+      cancel(this.ticking);
       if (hunt.ending.kind === 'failed' && 'refusal' in hunt.ending && this.refused(hunt.ending.refusal)) return;
       const inside = this.root.contains((this.root.getRootNode() as ShadowRoot).activeElement);
       this.again();

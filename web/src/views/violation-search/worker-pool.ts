@@ -31,7 +31,7 @@ export async function workersReady(onBug: (error: Error) => void): Promise<Start
       onBug(new Error(`${report.message}\n${JSON.stringify(begin)}`));
     };
     // The request has no reply: the search ends the worker when it has heard enough.
-    worker.request({ ...begin, module }, { isProgress: () => true, onProgress, silentSecondsMax: SILENT_SECONDS_MAX, isBusy }).catch((error: unknown) => {
+    worker.request({ ...begin, module }, { isProgress: () => true, onProgress, silentSecondsMax: SILENT_SECONDS_MAX, isBusy, isLongJob: true }).catch((error: unknown) => {
       if (!(error instanceof WorkerError)) heard({ kind: 'refused', message: messageOf(error), refusal: {} });
       else if (error.kind !== 'cancelled') heard({ kind: 'failed', message: error.kind === 'not_loaded' ? 'error' : error.message });
     });

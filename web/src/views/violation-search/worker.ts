@@ -2,6 +2,7 @@
 
 import { freshGlue } from 'wasm-engine-explore/glue';
 import { instanceOf } from '../../engine/instance';
+import { later } from '../../engine/scheduler';
 import { type Explorer, RandomSearchWorker } from './random-worker';
 import type { SearchRequest, Begin, BeginAll, Bounds, WorkerRequest, Report } from './worker-messages';
 import { type Thorough, ExhaustiveWorker } from './exhaustive-worker';
@@ -35,7 +36,7 @@ scope.onmessage = ({ data }: MessageEvent<First | WorkerRequest>) => {
   const around = {
     // What the panic hook says tells more than the trap that follows.
     post: (report: Report) => scope.postMessage(report.kind === 'failed' ? { ...report, message: said[0] ?? report.message } : report),
-    later: (work: () => void) => void setTimeout(work),
+    later: (work: () => void) => void later(work),
     now: () => performance.now(),
   };
   labour =

@@ -1,6 +1,7 @@
 /** The HTTP requests to `raft-sim cluster`, and its stream with reconnection. */
 
 import { refuse } from '../../../engine/refusal';
+import { sleep } from '../../../engine/scheduler';
 import type { Input } from '../../../engine/types';
 import { refusalText } from '../../../i18n/engine-text';
 import { CLUSTER } from '../texts/en';
@@ -33,8 +34,6 @@ const orLost = <T>(request: Promise<T>): Promise<T> =>
   request.catch(() => {
     throw new Unreachable('lost');
   });
-
-export const delay = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 
 export class ClusterClient {
   private readonly closing = new AbortController();
@@ -76,7 +75,7 @@ export class ClusterClient {
       if (this.isClosed) return;
       listener.interrupted(outage);
       if (outage !== 'lost') return;
-      await delay(RETRY_MS);
+      await sleep(RETRY_MS);
     }
   }
 

@@ -1,8 +1,8 @@
 /** Sends inputs one at a time and in order. Of the steps of a drag, it sends only the latest. */
 
 import { Refusal } from '../../../engine/refusal';
+import { sleep } from '../../../engine/scheduler';
 import type { Input } from '../../../engine/types';
-import { delay } from './client';
 
 /** The pause after each step of a drag. */
 const DRAG_GAP_MS = 50;
@@ -51,7 +51,7 @@ export class Outbox {
     for (let input; (input = this.waiting.shift());) {
       this.sent.push(input);
       await this.send(input).catch(this.refused(input));
-      if (isDrag(input)) await delay(DRAG_GAP_MS);
+      if (isDrag(input)) await sleep(DRAG_GAP_MS);
     }
     this.isSending = false;
   }

@@ -23,7 +23,13 @@ export class GoWorker {
       running = progress.running ?? running;
       onProgress?.(progress);
     };
-    const options = { isProgress, onProgress: takeProgress, silentSecondsMax: LOOP_SECONDS, isBusy: () => !!running };
+    const options = {
+      isProgress,
+      onProgress: takeProgress,
+      silentSecondsMax: LOOP_SECONDS,
+      isBusy: () => !!running,
+      isLongJob: true,
+    };
     const reply = await this.worker.request({ site: this.site, job, args }, options).catch((error: unknown) => {
       if (!(error instanceof WorkerError) || error.kind === 'crashed') throw error;
       if (error.kind === 'not_loaded') throw new JobError({ kind: 'download', name: String(workerAddress) });

@@ -1,5 +1,6 @@
 /** Notices which device the learner uses, and when they have done nothing for a while. */
 
+import { cancel, later, type Timer } from '../../../engine/scheduler';
 import type { Device } from './controls';
 
 /** Long enough to read a step's two or three sentences. */
@@ -7,7 +8,7 @@ const IDLE_MS = 6_000;
 
 export class Attention {
   device: Device = matchMedia('(pointer: coarse)').matches ? 'touch' : 'mouse';
-  private timer: ReturnType<typeof setTimeout> | undefined;
+  private timer: Timer | undefined;
 
   constructor(
     root: EventTarget,
@@ -26,8 +27,8 @@ export class Attention {
 
   /** Calls `idle` after a while, unless this is called again first. */
   await(idle: (() => void) | undefined): void {
-    clearTimeout(this.timer);
-    this.timer = idle && setTimeout(idle, IDLE_MS);
+    cancel(this.timer);
+    this.timer = idle && later(idle, IDLE_MS);
   }
 
   private use(device: Device): void {

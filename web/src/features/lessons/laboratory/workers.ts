@@ -1,6 +1,7 @@
 /** The laboratory's workers. Where none can start, as in a single file or a notebook, the page runs the batches itself. */
 
 import workerAddress from 'worker:features/lessons/laboratory/worker';
+import { sleep } from '../../../engine/scheduler';
 import { WorkerClient } from '../../../engine/worker';
 import { workerCount } from '../../../views/violation-search/worker-pool';
 import { type Batch, type LaboratoryGlue, runBatch } from './experiment';
@@ -15,11 +16,13 @@ function runner(module: WebAssembly.Module, glue: LaboratoryGlue, signal: AbortS
   let failed = false;
   signal.addEventListener('abort', () => worker.end());
   return async (batch) => {
-    const downtimesUs = failed ? null : await worker.request({ ...batch, module }).catch(() => null);
+    const downtimesUs = failed
+      ? null
+      : await worker.request({ ...batch, module }, { isLongJob: true }).catch(() => null);
     if (downtimesUs) return downtimesUs;
     // Runs are deterministic: if a bug stopped the worker, it recurs here and is reported.
     failed = true;
-    await new Promise((resolve) => setTimeout(resolve));
+    await sleep();
     return signal.aborted ? [] : runBatch(glue, batch);
   };
 }

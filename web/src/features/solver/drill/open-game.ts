@@ -4,7 +4,6 @@ import { hasFeature } from '../../../controller/feature';
 import { openFeature } from '../../../controller/open-feature';
 import type { Turn } from '../../../controller/turn';
 import type { UiController } from '../../../controller/ui-controller';
-import { untilLeft } from '../../../controller/until-left';
 import type { DrillGame } from '../../../engine-data';
 import { loadErrorText } from '../../../engine/load-error';
 import { GAME_ROUNDS } from '../../../storage/progress/games';
@@ -44,17 +43,17 @@ function turnOf(link: GameLink): Turn {
 
 export async function openGame(ui: UiController, link: GameLink): Promise<void> {
   adopt(ui.renderRoot, styles);
-  const left = untilLeft(ui);
+  const { signal } = ui.activity;
   const game = await gameOf(link.seed);
-  if (left.aborted || ui.disposed) return;
+  if (signal.aborted) return;
   const round = game.rounds[link.number - 1];
   const rule = link.wantsStory && round && link.given && brokenRule(round, link.given);
   if (!rule || !hasFeature(ui, 'stories')) return new GamePage(ui, game, link).show();
   try {
-    await openFeature(ui, { kind: 'button', name: 'stories', value: rule, turn: turnOf(link) }, left);
+    await openFeature(ui, { kind: 'button', name: 'stories', value: rule, turn: turnOf(link) });
   } catch (error) {
     // Offline, the story may not load. The game goes on.
-    if (!isExpected(error) || left.aborted) throw error;
+    if (!isExpected(error) || signal.aborted) throw error;
     new GamePage(ui, game, link).show();
     ui.tell(loadErrorText(DRILL.story, error));
   }
