@@ -265,7 +265,7 @@ const DEFINED: readonly Defined[] = [
     keys: ['p'],
     refusal: always,
     run: (ui) => {
-      // The calm page hides the field until it is asked for.
+      // Without a selection, the field is hidden until it is asked for.
       valueField(ui)?.classList.add('asked');
       valueField(ui)?.focus();
     },

@@ -2,6 +2,7 @@
 
 import type { Input } from '../engine/types';
 import type { Colours } from '../ui/theme';
+import type { UiController } from './ui-controller';
 
 /** The type of `ui.lesson`: a lesson, a story or a question. It replaces the caption, and inputs pass through it. */
 export interface Guide {
@@ -54,5 +55,9 @@ export interface Narrator extends Pick<Guide, 'link' | 'level'> {
   frame(): void;
 }
 
-/** What is shown besides the stage. `watch` also omits the selection bar, `view` is the open tab, `tabs` adds its row. */
-export type Level = 'watch' | 'stage' | 'logs' | 'view' | 'tabs';
+/** What is shown besides the stage while Details is closed. `watch` also omits the selection bar, `view` is the open tab. */
+export type Level = 'watch' | 'stage' | 'logs' | 'view';
+
+/** Notes, talks and two compared runs need their width for the stage. There, scenes and lessons have a strip above it. */
+export const hasRoomForFrame = ({ ownsPage, layoutMode, presenting, renderRoot }: UiController): boolean =>
+  ownsPage && layoutMode === 'full' && !presenting && !renderRoot.querySelector('.twin');

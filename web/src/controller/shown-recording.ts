@@ -17,6 +17,10 @@ export interface ShownRecording {
   refusal(what: Operation | 'logs' | 'clients'): string | null;
   /** The bar above the stage: the file's name, the verdict, and the way back to the simulation. */
   bar(): TemplateResult;
+  /** Takes the place of "Details" in the control bar. A screen that has it shows the panels in tabs of its own. */
+  barEnd?(): unknown;
+  /** Lies over the timeline's track. */
+  overTimeline?(): unknown;
   replaces(tab: string): boolean;
   /** The content of a tab that differs for recordings; undefined for the other tabs. */
   tab(name: string): TemplateResult | undefined;

@@ -52,8 +52,6 @@ export class UiController extends RunController implements StageHost {
   presentsLogs = false;
   /** A lesson's points and picks; see views/pointing/. */
   declare pointing: { readonly marked: readonly Point[]; reveal: { row: number; index: number } | undefined; take(server: number, index: number): boolean } | undefined;
-  /** The button "Show everything"; see shell/depth.ts. */
-  declare depth: (() => unknown) | undefined;
   /** What lies open over the page. */
   sheet: SheetName | null = null;
   /** What was typed for the search box before it was there. */

@@ -19,13 +19,17 @@ export interface UiEvents {
   focusTab: [tab: 'events' | 'diagram' | 'checks' | 'file'];
   /** A tab of the side panel was chosen, so the panel has to be visible. */
   tabShown: [];
-  /** Show the panels and controls that the tour or a lesson hides. */
-  showEverything: [];
+  /** Show the whole side panel. */
+  openDetails: [];
+  /** A guide has gone to another step. */
+  stepChanged: [];
   /** Open the menu of the selection. */
   openMenu: [];
   /** Open the fault settings of a link; 0 means any server. */
   openFaults: [from: number, to: number];
   openDiskEditor: [server: number];
+  /** Open Setup at the switches of Raft's rules. */
+  openRules: [];
   openViolationSearch: [];
   compareBranches: [branches?: readonly [number, number]];
   explain: [question: Question];

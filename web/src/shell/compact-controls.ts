@@ -6,22 +6,17 @@ import { LINK_CHARACTERS_MAX } from '../storage/parse-link';
 import { BAR } from '../i18n/en/embed';
 import { adopt } from '../ui/adopt-styles';
 import styles from '../styles/compact-controls.css';
-import { WORDS } from '../i18n/format';
-import { clock, icon } from './controls';
+import { controlBar, icon, jumpButtons } from './controls';
 import { actionButton } from '../commands/action-buttons';
 import type { UiController } from '../controller/ui-controller';
 
-export const playButton = (ui: UiController): TemplateResult =>
-  actionButton(ui, 'play', 'primary', html`<span aria-hidden="true">${ui.playing ? '❚❚' : '▶'}</span> <span class="word">${action('play').label(ui)}</span>`);
-
 /** A sign in the place of a name that is heard. */
-export const signed = (ui: UiController, id: string, sign: string): TemplateResult => actionButton(ui, id, '', icon(sign, action(id).label(ui)));
+export const signed = (ui: UiController, id: string, sign: string): TemplateResult => actionButton(ui, id, 'plain sign', icon(sign, action(id).label(ui)));
 
 /** The bar of an element that does not show all its panels. */
-export function compactBar(ui: UiController): TemplateResult | undefined {
-  const timeUs = ui.live?.cluster.timeUs ?? 0;
+export function compactBar(ui: UiController, line: unknown): TemplateResult | undefined {
   adopt(ui.renderRoot, styles);
-  if (ui.layoutMode === 'slim') return slimBar(ui, timeUs);
+  if (ui.layoutMode === 'slim') return slimBar(ui, line);
   // What moves by itself needs a way to pause it (WCAG 2.2.2), and with reduced motion a way to start it.
   return ui.element.hasAttribute('autoplay') ? html`<div class="lone-play" part="play">${signed(ui, 'play', ui.playing ? '❚❚' : '▶')}</div>` : undefined;
 }
@@ -30,22 +25,18 @@ export function compactBar(ui: UiController): TemplateResult | undefined {
 const offersHeal = (ui: UiController): boolean => ui.anyCut && !ui.lesson && !ui.element.hasAttribute('readonly') && !ui.recording?.refusal('heal');
 
 /** What a reader needs who looks at a run in between: time, what is chosen, and the way to the full page. */
-function slimBar(ui: UiController, timeUs: number): TemplateResult {
+function slimBar(ui: UiController, line: unknown): TemplateResult {
   // The address is made when it is asked for: it holds the whole run.
   const leave = (event: Event): void => {
     const link = event.currentTarget as HTMLAnchorElement;
     const fragment = ui.linkFragment();
     link.href = new URL(fragment.length <= LINK_CHARACTERS_MAX ? fragment : '#', new URL(ui.elsewhere ?? '', document.baseURI)).href;
   };
-  return html`<div class="controls" part="controls" role="group" aria-label=${WORDS.controls.time}>
-    ${playButton(ui)} ${signed(ui, 'step-back', '‹')} ${signed(ui, 'step', '›')} ${signed(ui, 'next-election', '›|')}
-    ${clock(ui, timeUs)}
-    <span class="grow"></span>
+  return controlBar(ui, line, html`${jumpButtons(ui)} ${ui.recording?.barEnd?.()}
     ${offersHeal(ui) ? actionButton(ui, 'heal', 'heal') : nothing}
     ${ui.elsewhere === null || ui.recording
       ? nothing
       : html`<a class="remix" part="remix" href=${ui.elsewhere} target="_blank" rel="noopener" title=${BAR.remixTells} @pointerdown=${leave} @focus=${leave} @click=${leave}>
-          <span class="word">${BAR.remix}</span> <span aria-hidden="true">↗</span><span class="unseen short">${BAR.remix}</span>
-        </a>`}
-  </div>`;
+          <span class="word">${BAR.remix}</span> <span aria-hidden="true">↗</span>
+        </a>`}`);
 }

@@ -1,76 +1,126 @@
-/** The button "Details": in the free playground, the side panel and its rarer tabs open on request. */
+/** Decides how much of the side panel is shown, and draws the button "Details", which shows all of it. */
 
 import { html, nothing } from 'lit';
+import { hasRoomForFrame, type Level } from '../controller/guide';
 import type { UiController } from '../controller/ui-controller';
 import { WORDS } from '../i18n/format';
+import { isPhone } from '../ui/layout-mode';
 
-/** No panel; the panel with the tabs that have something to show; all tabs and the event filters. */
-type Extent = '' | 'brief' | 'all';
+/** The page's `data-depth`, which side.css lays out. */
+export type Depth = Level | 'all';
 
-const STORAGE_KEY = 'raft-playground.details';
+/** The free playground and the guides start without the panel. Recordings and embedded elements start with it. */
+type Context = 'free' | 'guide' | 'other';
+
+/** docs/formats.md lists these keys. Any text but the empty one means "open". */
+const STORAGE_KEYS: Partial<Record<Context, string>> = {
+  free: 'raft-playground.details',
+  guide: 'raft-playground.everything',
+};
 
 export class Details {
-  private extent = '';
+  /** As of the last render. */
+  depth: Depth = 'stage';
+  private context: Context = 'free';
+  /** The user's choices with the button. */
+  private readonly choices = new Map<Context, boolean>();
+  /** Whether a command has opened a tab. In a guide, that lasts for one step. */
+  private isRequested = false;
 
   constructor(private readonly ui: UiController) {
-    try {
-      this.extent = localStorage.getItem(STORAGE_KEY) ?? '';
-    } catch {
-      // Storage is refused, so the panel starts closed.
-    }
+    const endRequest = (): void => void (this.isRequested &&= this.context !== 'guide');
+    ui.subscribe({
+      openDetails: () => this.open(),
+      stepChanged: endRequest,
+      closeExplanation: endRequest,
+      runReplaced: () => ui.lesson ?? endRequest(),
+    });
   }
 
-  /** Embedded elements, scenes, lessons and recordings decide about the panel themselves. */
-  get folded(): boolean {
-    return this.ui.isFree && !this.extent;
+  get isOpen(): boolean {
+    return this.depth === 'all';
   }
 
-  /** Whether the page has the layout of calm.css. The parts named here lay it out themselves. */
-  get calm(): boolean {
-    const { presenting, layoutMode, renderRoot, fullPage } = this.ui;
-    return (
-      this.folded &&
-      !presenting &&
-      !fullPage &&
-      layoutMode === 'full' &&
-      !renderRoot.querySelector('[data-workshop], .twin')
-    );
+  get isFolded(): boolean {
+    return this.depth === 'stage' || this.depth === 'watch';
   }
 
-  get brief(): boolean {
-    return this.ui.ownsPage && !this.ui.recording && this.extent !== 'all';
+  /** On a phone the panel is a sheet below the stage, in which the logs are one more tab. */
+  get isSheet(): boolean {
+    return this.isOpen && this.isPhone;
   }
 
-  /** Opens the panel for this visit. It does not wait for the next render, so that a tab can take the focus at once. */
+  private get isPhone(): boolean {
+    const { ownsPage, size, presenting } = this.ui;
+    return ownsPage && isPhone(size.width, innerHeight) && !presenting && !this.hasOwnPanels;
+  }
+
+  private get hasOwnPanels(): boolean {
+    return this.ui.recording?.barEnd !== undefined;
+  }
+
+  /** Call it at the start of each render. */
+  update(): void {
+    const { ui } = this;
+    const level = hasRoomForFrame(ui) ? (ui.lesson ?? ui.narrator)?.level?.() : undefined;
+    const context = level ? 'guide' : ui.isFree ? 'free' : 'other';
+    this.isRequested &&= context === this.context;
+    this.context = context;
+    this.depth = this.isRequested || this.isChosen() ? 'all' : (level ?? 'stage');
+  }
+
+  /** It does not wait for the next render, so that a tab can take the focus at once. */
   open(): void {
-    if (!this.folded) return;
-    this.extent = 'brief';
-    this.ui.renderRoot.querySelector('.page')?.classList.remove('folded', 'calm');
-  }
-
-  /** The user's choice, which later visits keep. */
-  choose(extent: Extent): void {
-    if (extent) this.open();
-    else this.ui.emit('closeExplanation');
-    this.extent = extent;
+    this.update();
+    this.isRequested = true;
+    this.depth = 'all';
+    this.ui.renderRoot.querySelector('.page')?.setAttribute('data-depth', this.depth);
     this.ui.invalidate();
-    try {
-      localStorage.setItem(STORAGE_KEY, extent);
-    } catch {
-      // The choice then lasts for this visit.
-    }
   }
-
-  private readonly toggle = ({ target }: Event): void => {
-    this.choose(this.folded ? 'brief' : '');
-    // On a phone, the panel opens below the window's edge.
-    requestAnimationFrame(() => (target as Element).scrollIntoView({ block: 'center' }));
-  };
 
   button(): unknown {
-    if (!this.ui.isFree) return nothing;
-    // Setup, which names the rules that are off, is hidden with the panel.
-    const off = this.calm && this.ui.options.rules_off?.length;
-    return html`<button type="button" class=${off ? 'warned' : ''} data-part="details" aria-expanded=${!this.folded} @click=${this.toggle}>${off ? html`<span class="unseen">${WORDS.controls.details} </span>${WORDS.rules.off(off)}` : WORDS.controls.details}</button>`;
+    if (this.hasOwnPanels) return nothing;
+    return html`<button type="button" data-part="details" aria-expanded=${this.isOpen} @click=${this.toggle}>${WORDS.controls.details}</button>`;
+  }
+
+  private isChosen(): boolean {
+    const { context, choices } = this;
+    if (this.hasOwnPanels) return true;
+    if (this.coversText) return false;
+    if (!choices.has(context)) choices.set(context, context === 'other' || isStored(context));
+    return choices.get(context) === true;
+  }
+
+  /** A phone's sheet takes the place of a guide's text or a recording's verdict, so there it opens only on request. */
+  private get coversText(): boolean {
+    return this.isPhone && this.context !== 'free';
+  }
+
+  private readonly toggle = (): void => {
+    const opens = !this.isOpen;
+    if (!opens) this.ui.emit('closeExplanation');
+    this.isRequested = opens && this.coversText;
+    if (!this.coversText) {
+      this.choices.set(this.context, opens);
+      store(this.context, opens);
+    }
+    this.ui.invalidate();
+  };
+}
+
+function isStored(context: Context): boolean {
+  try {
+    return Boolean(localStorage.getItem(STORAGE_KEYS[context] ?? ''));
+  } catch {
+    return false;
+  }
+}
+
+function store(context: Context, isOpen: boolean): void {
+  const key = STORAGE_KEYS[context];
+  try {
+    if (key) localStorage.setItem(key, isOpen ? '1' : '');
+  } catch {
+    // Storage is full or refused. The choice then lasts for this visit.
   }
 }

@@ -25,10 +25,8 @@ import { bookmarkList } from '../views/timeline/bookmarks';
 import type { TimelineState } from '../views/timeline/timeline';
 
 const JUMPS = ['election', 'commit', 'input'].flatMap((kind) => [`previous-${kind}`, `next-${kind}`]);
-const SERVER_ACTIONS = ['join', 'learn', 'leave', 'snapshot', 'read'];
-/** The calm page's selection bar may lack these. */
-const BAR_ACTIONS = ['timeout', 'transfer', 'part'];
-const CLUSTER_ACTIONS = ['read', 'add-server'];
+/** A narrow selection bar lacks "Time out" and "Wall off", so they are here too. */
+const MORE_ACTIONS = ['timeout', 'transfer', 'part', 'read', 'snapshot', 'add-server', 'join', 'learn', 'leave'];
 
 export class PageMenus {
   constructor(private readonly ui: UiController) {
@@ -50,24 +48,21 @@ export class PageMenus {
   }
 
   /** "Step back" leaves the menu open, so that it can be repeated. */
-  goTo(timeline: TimelineState | undefined): TemplateResult {
+  goTo(timeline: TimelineState | undefined, branches: unknown): TemplateResult {
     return html`${this.speed()}
       <div class="items pairs">${this.item('step-back')} <span @click=${closesMenu}>${this.item('reset')}</span></div>
       <div class="items pairs" @click=${closesMenu}>${JUMPS.map(this.item)}</div>
-      ${timeline ? bookmarkList(this.ui, timeline) : nothing}`;
+      ${branches} ${timeline ? bookmarkList(this.ui, timeline) : nothing}`;
   }
 
   /** Each action stands above its description, or above the reason why it would change nothing. */
-  more(calm: boolean): TemplateResult {
+  more(): TemplateResult {
     const { ui } = this;
     const described = (id: string): TemplateResult => {
       const it = action(id);
       return html`${this.button(id, `why-${id}`)}<p class="quiet" id="why-${id}">${it.refusal(ui) ?? ACTION_HELP[it.id]}</p>`;
     };
-    // In a lesson, the selection bar itself has the cluster's actions.
-    const ofServer = calm ? [...BAR_ACTIONS, ...SERVER_ACTIONS] : SERVER_ACTIONS;
-    const ids = ui.targets.length > 0 ? ofServer : ui.lesson ? [] : CLUSTER_ACTIONS;
-    return html`<div @click=${closesMenu}>${ids.map(described)}</div>`;
+    return html`<div @click=${closesMenu}>${MORE_ACTIONS.map(described)}</div>`;
   }
 
   /** The site has these under Code. */

@@ -5,11 +5,11 @@ import { BAR } from '../i18n/en/embed';
 import { WORDS } from '../i18n/format';
 import presenterStyles from '../styles/presenter.css';
 import { adopt } from '../ui/adopt-styles';
-import { playButton, signed } from './compact-controls';
-import { clock } from './controls';
+import { signed } from './compact-controls';
+import { controlBar, jumpButtons } from './controls';
 
 /** Playback, bookmarks, a split vote, the logs, and the way back to the page. */
-export function presenterBar(ui: UiController): TemplateResult {
+export function presenterBar(ui: UiController, line: unknown): TemplateResult {
   adopt(ui.renderRoot, presenterStyles);
   const toggleLogs = (): void => {
     ui.presentsLogs = !ui.presentsLogs;
@@ -22,11 +22,9 @@ export function presenterBar(ui: UiController): TemplateResult {
     : bookmarked.length > 0
       ? BAR.between(bookmarked.length)
       : '';
-  return html`<div class="controls" part="controls" role="group" aria-label=${WORDS.controls.time}>
-    ${playButton(ui)} ${signed(ui, 'previous-bookmark', '‹')} ${signed(ui, 'next-bookmark', '›')}
-    <span class="presented" role="status">${where}</span>
-    ${clock(ui, ui.live?.cluster.timeUs ?? 0)} ${actionButton(ui, 'split-vote')}
+  const end = html`<span class="presented" role="status">${where}</span>
+    ${jumpButtons(ui)} ${actionButton(ui, 'split-vote')}
     <button type="button" aria-pressed=${ui.presentsLogs} @click=${toggleLogs}>${WORDS.panels.logs}</button>
-    ${actionButton(ui, 'present')}
-  </div>`;
+    ${actionButton(ui, 'present')}`;
+  return controlBar(ui, line, end, [signed(ui, 'previous-bookmark', '‹'), signed(ui, 'next-bookmark', '›')]);
 }

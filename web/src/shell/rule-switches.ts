@@ -12,15 +12,20 @@ import { OFF_BY_DEFAULT } from './setup-button';
 /** A switch for each rule that a run may have or lack, with what it does, and, folded away, one for each that Raft rests on. */
 export function ruleSwitches(options: Options, change: (options: Options) => void): TemplateResult {
   const words = SWITCHES;
-  return html`${OFF_BY_DEFAULT.map((option) => {
-      const { tells, section } = words.list[option];
-      const name = WORDS.rules.names[option];
-      const barred = option === 'lease_reads' && options.check_quorum !== true;
-      // A lease without what it rests on is no run.
-      const besides = (on: boolean): Options => (option === 'check_quorum' && !on ? { lease_reads: false } : {});
-      const warning = option === 'pre_vote' ? checkQuorumNote(options, words.preVoteAlone, options.pre_vote) : option === 'lease_reads' ? checkQuorumNote(options, words.leaseNeeds) : nothing;
-      return toggle(option, name, options[option] === true, html`${tells}`, section, (on) => change({ [option]: on, ...besides(on) }), barred, warning);
-    })}
+  const extension = (option: (typeof OFF_BY_DEFAULT)[number]): TemplateResult => {
+    const { tells, section } = words.list[option];
+    const name = WORDS.rules.names[option];
+    const barred = option === 'lease_reads' && options.check_quorum !== true;
+    // A lease without what it rests on is no run.
+    const besides = (on: boolean): Options => (option === 'check_quorum' && !on ? { lease_reads: false } : {});
+    const warning = option === 'pre_vote' ? checkQuorumNote(options, words.preVoteAlone, options.pre_vote) : option === 'lease_reads' ? checkQuorumNote(options, words.leaseNeeds) : nothing;
+    return toggle(option, name, options[option] === true, html`${tells}`, section, (on) => change({ [option]: on, ...besides(on) }), barred, warning);
+  };
+  const isTimeout = ({ option }: Size): boolean => option.startsWith('election_timeout');
+  return html`${SIZES.filter(isTimeout).map((one) => size(one, options, change))}
+    ${(['pre_vote', 'check_quorum'] as const).map(extension)}
+    <details class="fold" data-part="more-options"><summary>${words.more}</summary>
+    ${(['lease_reads', 'eager_commit'] as const).map(extension)}
     ${ON_BY_DEFAULT.map((option) => {
       const { name, tells, section } = FEATURES.switches[option];
       return toggle(option, name, options[option] ?? true, html`${tells}`, section, (on) => change({ [option]: on }));
@@ -40,9 +45,9 @@ export function ruleSwitches(options: Options, change: (options: Options) => voi
       ${words.snapshots[1]}
     </label>
     <p id="about-snapshot_every">${words.snapshotsTell} <span class="section">${sectionText(words.snapshotsSection)}</span></p>
-    <h3 class="head">${FEATURES.sizes.head}</h3>
-    ${SIZES.map((one) => size(one, options, change))}
-    <h3 class="head">${words.must}</h3>
+    ${SIZES.filter((one) => !isTimeout(one)).map((one) => size(one, options, change))}
+    </details>
+    <details class="fold" data-part="required-rules"><summary>${words.must}${options.rules_off?.length ? html`<span class="broken">${WORDS.rules.off(options.rules_off.length)}</span>` : nothing}</summary>
     <p>${words.mustTell}</p>
     <button type="button" class="hunt-button" data-action="hunt">${ACTION_NAMES.hunt}</button>
     ${RULE_GROUPS.map((group) => {
@@ -61,7 +66,8 @@ export function ruleSwitches(options: Options, change: (options: Options) => voi
           });
         })}
       </details>`;
-    })}`;
+    })}
+    </details>`;
 }
 
 /** Visible while CheckQuorum is off. It keeps its space, so that the switches below it do not move. */

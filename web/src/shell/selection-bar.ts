@@ -8,45 +8,38 @@ import type { UiController } from '../controller/ui-controller';
 import { writeForm } from './write-form';
 
 /** The bar under the stage: what the chosen servers can be made to do, and a value to write. */
-export function selectionBar(ui: UiController, calm: boolean): TemplateResult {
+export function selectionBar(ui: UiController): TemplateResult {
   const answer = ui.lastRead.latest;
   const offered = ui.lesson?.actions?.();
   if (offered) return html`<div class="deck offered" part="deck" role="group" aria-label=${WORDS.deck.nobody}>${offered.map((it) => stepButton(ui, it))}${answer ? answerText(answer) : nothing}</div>`;
   const [first] = ui.targets;
   const one = ui.targets.length === 1 ? first : undefined;
-  const form = writeForm(ui, answer && (calm || !first) ? answerText(answer) : nothing);
-  return html`<div class="deck${first ? ' selected' : ''}" part="deck" role="group" aria-label=${first ? serverNames(ui.targets.map((server) => server.id)) : WORDS.deck.nobody}>
-    <p class="who">
-      ${first
-        ? html`<b>${serverNames(ui.targets.map((server) => server.id))}</b>
-            ${answer && !calm ? answerText(answer) : one ? html`<span title=${state(one)}>${state(one)}</span>` : html`<span>${WORDS.deck.servers(ui.targets.length)}</span>`}`
-        : ui.wallChosen > 0
-          ? html`<b>${WORDS.wall(ui.wallChosen)}</b>`
-          : html`<b>${WORDS.deck.nobody}</b>`}
-    </p>
-    ${calm ? form : nothing}
-    ${first ? serverButtons(ui, calm) : html`${ui.isFree ? actionButton(ui, 'crash-leader') : nothing} ${cutButton(ui)}`}
-    ${first || !(calm || ui.lesson) ? popoverButton('more', first ? '' : 'plain', WORDS.deck.more, WORDS.deck.moreAbout) : calm ? nothing : ['add-server', 'read'].map((id) => actionButton(ui, id, 'plain'))}
+  const names = serverNames(ui.targets.map((server) => server.id));
+  return html`<div class="deck${first ? ' selected' : ''}" part="deck" role="group" aria-label=${first ? names : WORDS.deck.nobody}>
+    ${first ? html`<p class="who"><b>${names}</b>${one ? html`<span title=${state(one)}>${state(one)}</span>` : html`<span>${WORDS.deck.servers(ui.targets.length)}</span>`}</p>` : nothing}
+    ${writeForm(ui, answer ? answerText(answer) : nothing)}
+    ${first ? serverButtons(ui) : [actionButton(ui, 'crash-leader'), cutButton(ui)]}
     ${healButton(ui)}
-    ${calm ? nothing : form}
   </div>`;
 }
 
 const stepButton = (ui: UiController, { label, refusal, isNext, run }: StepAction): TemplateResult =>
   html`<button type="button" class=${isNext ? 'next-action' : ''} data-part="step-action" aria-disabled=${refusal !== null} title=${refusal ?? nothing} @click=${() => ui.run({ refusal: () => refusal, run })}>${label}</button>`;
 
-/** The calm page has one place for Crash and Restart. Its "More" has the rest. */
-function serverButtons(ui: UiController, calm: boolean): unknown[] {
-  const timeOut = actionButton(ui, 'timeout', 'rare', html`${WORDS.deck.timeOut.seen}<span class="unseen">${WORDS.deck.timeOut.unseen}</span>`);
-  const wallOff = actionButton(ui, 'part', 'rare');
-  if (calm) return [actionButton(ui, ui.targets.some(({ up }) => up) ? 'crash' : 'restart', 'power'), timeOut, wallOff];
-  return [actionButton(ui, 'crash'), actionButton(ui, 'restart'), timeOut, actionButton(ui, 'transfer'), wallOff];
+/** Crash and Restart share one place. "More" has the rest. */
+function serverButtons(ui: UiController): unknown[] {
+  return [
+    actionButton(ui, ui.targets.some(({ up }) => up) ? 'crash' : 'restart', 'power'),
+    actionButton(ui, 'timeout', 'rare', html`${WORDS.deck.timeOut.seen}<span class="unseen">${WORDS.deck.timeOut.unseen}</span>`),
+    actionButton(ui, 'part', 'rare'),
+    popoverButton('more', '', WORDS.deck.more, WORDS.deck.moreAbout),
+  ];
 }
 
 /** Beside "Crash the leader", Heal also restarts the crashed servers. */
 function healButton(ui: UiController): TemplateResult {
-  const restarts = ui.isFree && ui.targets.length === 0 && ui.everyServer.some(({ up }) => !up);
-  return actionButton(ui, restarts ? 'heal-all' : 'heal', 'primary');
+  const restarts = !ui.recording?.refusal('heal-all') && ui.targets.length === 0 && ui.everyServer.some(({ up }) => !up);
+  return actionButton(ui, restarts ? 'heal-all' : 'heal', 'primary heal');
 }
 
 /** On a touch screen a swipe scrolls. After this button, the next one draws a wall. */

@@ -9,15 +9,14 @@ const NAMES_MAX = 2;
 /** Extensions and choices that a run may have. */
 export const OFF_BY_DEFAULT = ['pre_vote', 'check_quorum', 'lease_reads', 'eager_commit'] as const;
 
-/** Opens Setup. Disabled rules and enabled options are named in the free space beside it, so the button keeps its size. */
-export function setupButton(options: Options): TemplateResult {
+/** Opens Setup from the stage's corner. It names the number of servers, disabled rules and enabled options. */
+export function setupButton(options: Options, servers: number): TemplateResult {
   const words = WORDS.rules;
   const on = OFF_BY_DEFAULT.filter((option) => options[option] === true).map((option) => words.names[option]);
   if (options.snapshot_every) on.push(words.snapshotsOn(options.snapshot_every));
   const off = options.rules_off?.length ?? 0;
-  const summary = [...(off > 0 ? [words.off(off)] : []), ...(on.length > NAMES_MAX ? [words.on(on.length)] : on)].join(
-    WORDS.sign.comma,
-  );
-  return html`${popoverButton('rules', off > 0 ? 'warned' : on.length > 0 ? 'on' : '', words.head, summary || words.about)}
-    <span class="grow"><small>${summary}</small></span>`;
+  const changes = [...(off > 0 ? [words.off(off)] : []), ...(on.length > NAMES_MAX ? [words.on(on.length)] : on)];
+  const summary = changes.join(WORDS.sign.comma);
+  const label = html`${words.head} <small>${summary || WORDS.deck.servers(servers)}</small>`;
+  return popoverButton('rules', off > 0 ? 'plain warned' : 'plain', label, summary || words.about);
 }

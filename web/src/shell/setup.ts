@@ -11,6 +11,9 @@ import { adopt } from '../ui/adopt-styles';
 import { OptionComparison } from '../views/compare/option-comparison';
 import { ruleSwitches } from './rule-switches';
 
+/** Each has a button. The field beside them takes any other number. */
+const USUAL_SERVERS = [3, 5, 7, 9];
+
 /** The content of the Setup popover: servers, seed, options and rules. */
 export class Setup {
   readonly comparison: OptionComparison;
@@ -22,12 +25,25 @@ export class Setup {
 
   render(): unknown {
     const { ui } = this;
-    const state = [spokenVersion(), ui.live?.runs, ui.serverCount, ui.recording];
+    const state = [spokenVersion(), ui.live?.runs, ui.serverCount];
     return guard(
       state,
       () =>
-        html`<h2 class="head">${WORDS.rules.head}</h2>${ui.recording ? html`<p class="quiet">${ui.recording.refusal('simulation')}</p>` : this.runSettings()}`,
+        html`<h2 class="unseen">${WORDS.rules.head}</h2>${this.runSettings()}`,
     );
+  }
+
+  /** Opens the popover at the switches of the rules. */
+  async showRules(): Promise<void> {
+    const { element, renderRoot } = this.ui;
+    element.requestUpdate();
+    await element.updateComplete;
+    renderRoot.querySelector<HTMLElement>('[data-part="rules"]')?.click();
+    const fold = renderRoot.querySelector<HTMLDetailsElement>('[data-part="required-rules"]');
+    if (!fold) return;
+    fold.open = true;
+    fold.querySelector('summary')?.focus();
+    fold.scrollIntoView({ block: 'nearest' });
   }
 
   private runSettings(): TemplateResult {
@@ -38,14 +54,24 @@ export class Setup {
       ui.run(comparison);
     };
     return html`<h3 class="head">${SWITCHES.newRun}</h3>
-      <div class="setup-row">${this.runField('servers', ui.serverCount, 1)} ${this.runField('seed', ui.seed, 0)} ${actionButton(ui, 'fresh-seed')}</div>
-      <h3 class="head">${SWITCHES.options}</h3>
+      <div class="setup-row">${this.runField('servers', ui.serverCount, 1)} ${USUAL_SERVERS.map(this.serversButton)}</div>
+      <div class="setup-row">${this.runField('seed', ui.seed, 0)} ${actionButton(ui, 'fresh-seed')}</div>
       <div class="setup-compare">
         <span class="quiet">${SWITCHES.replays}</span>
-        <button type="button" class="primary" data-part="compare-options" aria-disabled=${refusal === null ? 'false' : 'true'} title=${refusal ?? SWITCHES.compareAbout} @click=${compare}>${SWITCHES.compare}</button>
+        <button type="button" data-part="compare-options" aria-disabled=${refusal === null ? 'false' : 'true'} title=${refusal ?? SWITCHES.compareAbout} @click=${compare}>${SWITCHES.compare}</button>
       </div>
       ${ruleSwitches(ui.options, (options) => comparison.change(options))}`;
   }
+
+  private readonly serversButton = (servers: number): TemplateResult => {
+    const { ui } = this;
+    const choose = (): void => {
+      const { playing } = ui;
+      this.close();
+      if (ui.attempt(() => ui.reset({ servers })) && playing) ui.play();
+    };
+    return html`<button type="button" data-part="servers" value=${servers} aria-label=${WORDS.deck.servers(servers)} aria-pressed=${servers === ui.serverCount} @click=${choose}>${servers}</button>`;
+  };
 
   /** A number that starts a new run. The field returns to the current value if the number is refused. */
   private runField(name: 'servers' | 'seed', value: number, min: number): TemplateResult {

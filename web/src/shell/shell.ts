@@ -1,4 +1,5 @@
 import { html, nothing, type TemplateResult } from 'lit';
+import { live as attribute } from 'lit/directives/live.js';
 import { copyText } from '../ui/clipboard';
 import type { Diagram } from '../views/diagram/diagram';
 import { ahead } from '../engine/prefetch';
@@ -16,6 +17,7 @@ import { failure } from './error-dialog';
 import { controlBar, jumpButtons, markSection, topBar } from './controls';
 import { selectionBar } from './selection-bar';
 import type { Lazy } from '../ui/lazy';
+import { isPhone } from '../ui/layout-mode';
 import { hasSiteHeader } from '../ui/site';
 import { Dialogs } from './dialogs';
 import { CaptionSection } from '../views/captions/section';
@@ -25,16 +27,13 @@ import { TimelineSection } from '../views/timeline/section';
 import { lazyPopover } from '../commands/action-buttons';
 import { LazyRegistry } from '../ui/lazy-registry';
 import type { Setup } from './setup';
+import { setupButton } from './setup-button';
 import type { PageMenus } from './page-menus';
 import { FrontPage } from './scenes/front-page';
 import { Scenes } from './scenes/scenes';
 import { SidePanel } from './side-panel';
 import type { UiController } from '../controller/ui-controller';
 
-/** Up to this width, the side panel stands far below the stage. */
-const NARROW_PX = 760;
-/** Below this height, the page with all its panels scrolls. */
-const LOW_PX = 560;
 /** The first frame shows the cluster, and the second its first move, which reaches the screen during the third. */
 const OPENING_FRAMES = 3;
 
@@ -104,6 +103,7 @@ export class Shell {
       openMenu: () => this.menus.want().then((menus) => menus?.openChosen()),
       compareBranches: (branches) => this.pair.want().then((pair) => pair?.show(branches)),
       gesture: (gesture) => this.partition.want().then((view) => (view ? view.finish(gesture) : ui.stage?.hands.drawWall(gesture))),
+      openRules: () => this.setup.want().then((setup) => setup?.showRules()),
       print: () => this.print(),
     });
   }
@@ -153,10 +153,19 @@ export class Shell {
     if (text) this.ui.tell(text, true);
   }
 
-  /** Whether the free playground has the grid of logs beside the stage, which then leaves them out. A violation's evidence stays there. */
+  /** Whether the grid of logs is beside the stage, which then leaves them out. A violation's evidence stays there. */
   get showsLogsBeside(): boolean {
     const { ui } = this;
-    return ui.isFree && !this.side.details.folded && !ui.violation && !ui.presenting && ui.layoutMode === 'full' && ui.size.width > NARROW_PX && !ui.renderRoot.querySelector('.twin');
+    const { depth } = this.side.details;
+    // On a phone, the grid of a step with a task is below the window's edge.
+    const hasGrid = depth === 'all' || (depth === 'logs' && !(ui.lesson?.nextInput && isPhone(ui.size.width, innerHeight)));
+    return hasGrid && ui.ownsPage && !ui.recording && !ui.violation && !ui.presenting && ui.layoutMode === 'full' && !ui.renderRoot.querySelector('.twin');
+  }
+
+  /** Whether the free playground is alone on the page, with the layout of calm.css. */
+  private get isCalm(): boolean {
+    const { isFree, presenting, fullPage, layoutMode, renderRoot } = this.ui;
+    return isFree && this.side.details.isFolded && !presenting && !fullPage && layoutMode === 'full' && !renderRoot.querySelector('.twin');
   }
 
   /** After rendering: focus and scrollers. */
@@ -168,7 +177,7 @@ export class Shell {
       play?.focus();
     }
     // This render may have added or removed a part with a layout of its own.
-    if (this.calm !== this.side.details.calm) this.ui.invalidate();
+    if (this.calm !== this.isCalm || this.ui.stage?.withoutLogs === !this.showsLogsBeside) this.ui.invalidate();
     markSection(this.ui);
     this.side.mount(root);
     this.timeline.adoptStyles(root);
@@ -220,20 +229,22 @@ export class Shell {
     const look = ui.presenting ? 'presenting' : ui.layoutMode;
     const full = look === 'full';
     const { details } = this.side;
-    const folded = full && details.folded;
-    const calm = (this.calm = details.calm);
+    details.update();
+    const calm = (this.calm = this.isCalm);
     // One finger draws where the page has nothing to scroll.
-    const draws = calm || (ui.ownsPage && ui.size.width > NARROW_PX && ui.size.height >= LOW_PX);
+    const scrolls = ui.lesson || ui.recording?.barEnd || ui.renderRoot.querySelector('.twin');
+    const draws = ui.ownsPage && !(scrolls && isPhone(ui.size.width, innerHeight));
     this.hasCut ||= ui.anyCut;
     const hint = ui.recording?.hint ?? (this.hasCut ? '' : this.coarse.matches && !draws ? WORDS.hintTouch : WORDS.hint);
-    // The calm stage has no free line, so a notice stands in the caption.
-    const noticeAbove = calm && this.captions.isShown;
+    // The free playground's stage has no free line, so a notice stands in the caption.
+    const noticeAbove = full && ui.isFree && !details.isSheet && !ui.renderRoot.querySelector('.twin') && this.captions.isShown;
     const caption = this.captions.render(noticeAbove ? ui.notice : '');
     const guide = (ui.lesson ?? ui.narrator)?.render(caption);
+    const line = look === 'none' ? nothing : this.timeline.line();
     const menus = this.pageMenus.part;
     const loadMenus = (): Promise<unknown> => this.pageMenus.want();
     return html`
-      <div class=${`page ${look}${live ? ' live' : ''}${folded ? ' folded' : ''}${calm ? ' calm' : ''}${draws ? ' draws' : ''}${this.front.invitation ? ' invites' : ''}${ui.anyCut ? ' parted' : ''}${ui.isUsed ? ' used' : ''}${hasSiteHeader(ui.element) ? ' site' : ''}${arriving ? ' arriving' : waiting ? ' waiting' : ''}${fullPage ? ' covered' : ''}`} part="page">
+      <div class=${`page ${look}${live ? ' live' : ''}${details.isSheet ? ' has-sheet' : ''}${calm ? ' calm' : ''}${draws ? ' draws' : ''}${this.front.invitation ? ' invites' : ''}${ui.anyCut ? ' parted' : ''}${ui.isUsed ? ' used' : ''}${hasSiteHeader(ui.element) ? ' site' : ''}${arriving ? ' arriving' : waiting ? ' waiting' : ''}${fullPage ? ' covered' : ''}`} part="page" data-depth=${attribute(full ? details.depth : '')}>
         ${!full ? html`<div class="unseen"><slot name="title">${WORDS.title}</slot></div>` : topBar(ui, this.scenes.button())}
         ${arriving ? html`<p class="loading">${WORDS.arriving}</p>` : nothing}
         ${fullPage ? html`<div class="full-page">${fullPage.render()}</div>` : nothing}
@@ -246,18 +257,18 @@ export class Shell {
           ${ui.violation && !ui.recording ? this.parts.unasked(this.violation)?.violationLine(ui, ui.violation) : nothing}
           ${ui.failed ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined) : nothing}
         </div>
-        ${(full || ui.lesson || ui.presenting) && !ui.recording?.refusal('propose') ? selectionBar(ui, calm) : nothing}
+        ${full && !ui.recording && !ui.lesson?.actions?.() ? setupButton(ui.options, ui.serverCount) : nothing}
+        ${(full || ui.lesson || ui.presenting) && !ui.recording?.refusal('propose') ? selectionBar(ui) : nothing}
         ${(full && !this.isOpening) || (ui.presenting ? ui.presentsLogs : ui.lesson?.view) ? this.side.render(this.timeline.number, guide ? nothing : this.scenes.library.part?.guide.steps()) : nothing}
-        ${look === 'none' ? nothing : html`<div class="line-place" part="line">${this.timeline.line(full ? nothing : jumpButtons(ui))}</div>`}
-        ${full ? controlBar(ui, details.button(), calm) : ui.presenting ? this.parts.unasked(this.presenter)?.presenterBar(ui) : this.parts.unasked(this.bars)?.compactBar(ui)}
+        ${full ? controlBar(ui, line, [jumpButtons(ui), ui.recording?.barEnd?.() ?? details.button()]) : ui.presenting ? this.parts.unasked(this.presenter)?.presenterBar(ui, line) : this.parts.unasked(this.bars)?.compactBar(ui, line)}
       </div>
       <div class="told"><slot></slot></div>
       <p class="unseen" role="status" aria-live="polite">${ui.said}</p>
-      ${lazyPopover('rules', WORDS.rules.head, 420, this.setup.part?.render(), () => this.openSetup())}
+      ${lazyPopover('rules', WORDS.rules.head, 500, this.setup.part?.render(), () => this.setup.want())}
       ${lazyPopover('menu', WORDS.controls.menu, 260, menus?.main(), loadMenus)}
-      ${lazyPopover('go-to', WORDS.controls.goTo, 480, menus?.goTo(this.timeline.view), loadMenus)}
-      ${lazyPopover('more', WORDS.deck.moreAbout, 300, menus?.more(calm), loadMenus)}
-      ${this.sheets.render()} ${this.timeline.branches()}
+      ${lazyPopover('go-to', WORDS.controls.goTo, 480, menus?.goTo(this.timeline.view, this.timeline.branches()), loadMenus)}
+      ${lazyPopover('more', WORDS.deck.moreAbout, 300, menus?.more(), loadMenus)}
+      ${this.sheets.render()}
       <div class="menus"></div>
       <div class="print"></div>
     `;
@@ -274,13 +285,6 @@ export class Shell {
   first(): Promise<unknown> | undefined {
     const screen = this.front.begin();
     return this.ui.layoutMode === 'full' ? screen : Promise.all([screen, this.bars.want()]);
-  }
-
-  /** The site has Setup inside Details. */
-  private openSetup(): Promise<unknown> {
-    if (hasSiteHeader(this.ui.element)) this.side.details.open();
-    this.ui.invalidate();
-    return this.setup.want();
   }
 
   private print(): void {

@@ -128,10 +128,7 @@ export class SidePanel {
     lines.adoptStyles(this.ui.renderRoot);
     this.events ??= new lines.EventList(
       () => this.ui.invalidate(),
-      (record) => {
-        this.ui.lastRead.hear(record);
-        if (record.kind === 'client_requested') this.tabs.unused.delete('clients');
-      },
+      (record) => this.ui.lastRead.hear(record),
     );
     // Before it was asked, nobody waits for an answer.
     if (cluster.eventCount < this.events.upTo) this.ui.lastRead.forget();
@@ -158,8 +155,7 @@ export class SidePanel {
 
   /** Mounts the lazily loaded views after rendering. */
   mount(root: ParentNode): void {
-    // The calm page hides this panel.
-    const logs = root.querySelector('.page:not(.calm) .logs-place');
+    const logs = this.details.isFolded && !this.ui.presenting ? null : root.querySelector('.logs-place');
     const grid = logs ? this.parts.unasked(this.logs) : undefined;
     if (logs && grid) {
       grid.mount(logs);
@@ -189,28 +185,25 @@ export class SidePanel {
   render(eventCount: number, story: unknown): TemplateResult {
     const { ui } = this;
     const [server] = ui.targets;
-    const showAll = this.details.brief ? () => this.details.choose('all') : undefined;
-    if (ui.violation || ui.options.rules_off?.length) this.tabs.unused.delete('checks');
-    if (ui.everyServer.some(({ ails }) => ails) || ui.stage?.scene.own.includes(1)) this.tabs.unused.delete('faults');
+    const { isSheet } = this.details;
+    const logs = ui.recording?.tab('logs') ?? html`<div class="logs-place"></div>`;
+    const hasLogsOpen = isSheet && this.tabs.showsLogs;
     return html`<div class="side" part="side">
       <div class="story-place">${story}</div>
-      <section class="panel top" aria-label=${WORDS.panels.logs}>
-        <h2 class="head">${WORDS.panels.logs}</h2>
-        ${ui.recording?.tab('logs') ?? html`<div class="logs-place"></div>`}
-      </section>
+      ${isSheet ? nothing : html`<section class="panel top" aria-label=${WORDS.panels.logs}><h2 class="head">${WORDS.panels.logs}</h2>${logs}</section>`}
       <section class="panel" aria-label=${WORDS.panels.events}>
-        ${this.tabs.render(server?.id ?? 0, ui.recording?.fileTab, showAll)}
-        <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${this.tabs.open}`} @click=${this.clicked} @keydown=${this.eventLines.part?.rove}>
-          ${
-            this.tabs.open === 'events'
-              ? (this.explanation.part?.panel(eventCount) ?? this.eventList())
-              : this.tabs.open === 'server'
-                ? this.server()
-                : (ui.recording?.tab(this.tabs.open) ?? html`<div class="room"></div>`)
-          }
+        ${this.tabs.render(server?.id ?? 0, ui.recording?.fileTab, isSheet)}
+        <div id="tab-panel" role="tabpanel" tabindex="0" aria-labelledby=${`tab-${hasLogsOpen ? 'logs' : this.tabs.open}`} @click=${this.clicked} @keydown=${this.eventLines.part?.rove}>
+          ${hasLogsOpen ? logs : this.openTab(eventCount)}
         </div>
       </section>
     </div>`;
+  }
+
+  private openTab(eventCount: number): unknown {
+    const { open } = this.tabs;
+    if (open === 'events') return this.explanation.part?.panel(eventCount) ?? this.eventList();
+    return open === 'server' ? this.server() : (this.ui.recording?.tab(open) ?? html`<div class="room"></div>`);
   }
 
   private eventList(): unknown {
@@ -277,6 +270,5 @@ export class SidePanel {
     this.editing = false;
     this.details.open();
     this.ui.emit('tabShown');
-    this.ui.invalidate();
   }
 }

@@ -9,8 +9,8 @@ export class Tabs {
   open: Tab = 'events';
   /** The tab of the search for a violation is there once somebody has asked for it. */
   hunts = false;
-  /** The tabs that a brief row leaves out, until they are opened or have something to show. */
-  readonly unused = new Set<Tab>(['checks', 'clients', 'faults']);
+  /** Whether a phone's sheet shows the logs in place of the open tab. */
+  showsLogs = true;
 
   constructor(
     private readonly root: () => ParentNode,
@@ -21,9 +21,7 @@ export class Tabs {
   show(tab: Tab): void {
     this.opens(tab);
     this.open = tab;
-    this.unused.delete(tab);
-    // At once, so that it can take the focus.
-    this.root().querySelector(`#tab-${tab}`)?.removeAttribute('hidden');
+    this.showsLogs = false;
   }
 
   /** Shows a tab, and puts the focus there. */
@@ -32,34 +30,42 @@ export class Tabs {
     this.root().querySelector<HTMLElement>(`#tab-${tab}`)?.focus();
   }
 
-  /** The row of names; a chosen server has the name of its tab. With `showAll` the row is brief, and a button calls that. */
-  render(server: number, file?: string, showAll?: () => void): TemplateResult {
+  private choose(name: Tab | 'logs'): void {
+    this.show(name === 'logs' ? 'events' : name);
+    this.showsLogs = name === 'logs';
+  }
+
+  /** The row of names; a chosen server has the name of its tab. */
+  render(server: number, file: string | undefined, withLogs: boolean): TemplateResult {
     const names = WORDS.panels;
-    const tab = (name: Tab, text: string): TemplateResult => html`<button
+    const selected = withLogs && this.showsLogs ? 'logs' : this.open;
+    const tab = (name: Tab | 'logs', text: string): TemplateResult => html`<button
       type="button"
       role="tab"
-      ?hidden=${showAll && this.unused.has(name)}
       id=${`tab-${name}`}
-      aria-selected=${this.open === name ? 'true' : 'false'}
+      aria-selected=${selected === name ? 'true' : 'false'}
       aria-controls="tab-panel"
-      tabindex=${this.open === name ? 0 : -1}
-      @click=${() => this.show(name)}
+      tabindex=${selected === name ? 0 : -1}
+      @click=${() => this.choose(name)}
       @keydown=${(event: KeyboardEvent) => this.press(event)}
     >
       ${text}
     </button>`;
-    return html`<div class="tabs"><div role="tablist">
+    return html`<div class="tabs" role="tablist">
+      ${withLogs ? tab('logs', names.logs) : nothing}
       ${tab('events', names.events)} ${tab('server', server > 0 ? `S${server}` : names.server)} ${tab('diagram', names.diagram)}
       ${tab('checks', names.checks)} ${tab('clients', names.clients)} ${tab('faults', names.faults)}
       ${file ? tab('file', file) : this.hunts ? tab('hunt', names.hunt) : nothing}
-    </div>${showAll && html`<button type="button" data-part="all-tabs" aria-label=${names.more} title=${names.more} @click=${() => (showAll(), this.goTo(this.open))}>⋯</button>`}</div>`;
+    </div>`;
   }
 
   private press(event: KeyboardEvent): void {
     if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
-    const tabs = [...this.root().querySelectorAll('.tabs [role="tab"]')].map(({ id }) => id.slice('tab-'.length));
+    const tabs = [...this.root().querySelectorAll<HTMLElement>('.tabs [role="tab"]')];
     const by = event.key === 'ArrowRight' ? 1 : tabs.length - 1;
-    this.goTo(tabs[(tabs.indexOf(this.open) + by) % tabs.length] as Tab);
+    const next = tabs[(tabs.indexOf(event.target as HTMLElement) + by) % tabs.length];
+    next?.click();
+    next?.focus();
     event.preventDefault();
   }
 }

@@ -22,9 +22,9 @@ export function writeForm(ui: UiController, answer: unknown): TemplateResult {
 function write(ui: UiController, event: Event): void {
   event.preventDefault();
   const field = (event.target as HTMLFormElement).elements.namedItem('value') as HTMLInputElement;
-  // In the free playground, one press shows an entry at once. A client would first search for the leader, and would
+  // One press shows an entry at once. A client would first search for the leader, and would
   // repeat a cut-off leader's write on the other side.
-  const recipient = recipientOf(ui) ?? (ui.isFree && !field.value ? leaderOf(ui) : undefined);
+  const recipient = recipientOf(ui) ?? (field.value ? undefined : leaderOf(ui));
   ui.run({
     refusal: proposalRefusal,
     run: () => {

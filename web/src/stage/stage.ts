@@ -55,6 +55,8 @@ export class Stage {
   layout: Layout = layoutFor(800, 600, 5);
   chosen: ReadonlySet<number> = new Set();
   chosenWall = 0;
+  /** Whether the last picture left the logs to the grid. */
+  withoutLogs = false;
   /** Whether more messages move than anybody can follow. */
   crowded = false;
   /** A recording replaces it, to draw what is unknown. */
@@ -144,7 +146,8 @@ export class Stage {
     }
   }
 
-  paint(colours: Colours, playing: boolean, withoutLogs?: boolean): void {
+  paint(colours: Colours, playing: boolean, withoutLogs = false): void {
+    this.withoutLogs = withoutLogs;
     const { ctx } = this;
     if (!ctx) return;
     // The browser decides whether a finger scrolls before the page hears of it.

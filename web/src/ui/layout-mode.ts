@@ -11,3 +11,6 @@ export function layoutModeFor(controls: string | null, width: number, height: nu
   if (controls === 'full' || controls === 'none') return controls;
   return height < SLIM.height || (width <= SLIM.width && height < SLIM.narrowHeight) ? 'slim' : 'full';
 }
+
+/** Whether a window is a phone's, upright or on its side. The style sheets use the same limits. */
+export const isPhone = (width: number, height: number): boolean => width <= SLIM.width || height <= SLIM.height;

@@ -51,10 +51,10 @@ export const placesOf = (places: readonly Place[]): PaletteItem[] =>
 const textOf = (thing: Element | null | undefined): string => (thing?.textContent ?? '').replace(/\s+/gu, ' ').trim();
 
 /** All panels, tabs and sheets of the page, and all settings in sheets, as they stand there: so none can be forgotten. */
-export function placesIn(root: ParentNode): Place[] {
+export function placesIn(root: ParentNode, openDetails: () => void): Place[] {
   const places: Place[] = [];
   for (const panel of root.querySelectorAll<HTMLElement>('section.panel[aria-label]')) {
-    if (!panel.querySelector('[role="tab"]')) places.push({ kind: 'view', name: panel.getAttribute('aria-label') ?? '', about: '', go: () => show(panel) });
+    if (!panel.querySelector('[role="tab"]')) places.push({ kind: 'view', name: panel.getAttribute('aria-label') ?? '', about: '', go: () => (openDetails(), show(panel)) });
   }
   for (const tab of root.querySelectorAll<HTMLElement>('[role="tab"]')) {
     places.push({ kind: 'view', name: textOf(tab), about: '', go: () => (tab.click(), show(tab)) });
@@ -78,7 +78,6 @@ export function placesIn(root: ParentNode): Place[] {
 }
 
 function show(thing: HTMLElement): void {
-  thing.closest('.folded')?.querySelector<HTMLElement>('[data-part="details"]')?.click();
   thing.scrollIntoView({ block: 'nearest' });
   const inside = thing.matches('[role="tab"]') ? thing : thing.querySelector<HTMLElement>('button, input, [tabindex]');
   inside?.focus();
@@ -86,8 +85,7 @@ function show(thing: HTMLElement): void {
 
 function showField(button: HTMLElement, field: HTMLElement): void {
   button.click();
-  const fold = field.closest('details');
-  if (fold) fold.open = true;
+  for (let fold = field.closest('details'); fold; fold = fold.parentElement?.closest('details') ?? null) fold.open = true;
   field.focus();
   field.scrollIntoView({ block: 'nearest' });
 }

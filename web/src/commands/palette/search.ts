@@ -99,7 +99,7 @@ export class Search {
       ...actionsOf(ui, (id) => ui.run(action(id))),
       ...serversOf(ui, choose),
       ...this.menuItems(),
-      ...placesOf(placesIn(ui.renderRoot)),
+      ...placesOf(placesIn(ui.renderRoot, () => ui.emit('openDetails'))),
       ...(hasCourse(ui) ? this.courseItems() : []),
     ];
   }
@@ -138,7 +138,6 @@ export class Search {
     const item = this.items[at];
     if (!item) return;
     if (ui.fullPage && !item.worksWithoutStage) await arriveAt(ui, '');
-    if (item.kind === 'view' || item.kind === 'setting') ui.emit('showEverything');
     // After the render that uncovers the page, so that the result can take the focus.
     await ui.element.updateComplete;
     item.run();

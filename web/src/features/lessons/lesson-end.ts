@@ -133,8 +133,6 @@ export class LessonEnd {
   private challengeButton(): Button | false {
     const begin = (): void => {
       this.tries = true;
-      // Many challenges need the timeline.
-      this.ui.emit('showEverything');
       this.ui.invalidate();
       focusPlay(this.ui);
     };

@@ -9,11 +9,10 @@ import { loadEngine } from '../../engine/load';
 import { SPEED } from '../../engine/player';
 import type { Input, Instance, Scenario } from '../../engine/types';
 import { spokenLanguage } from '../../i18n/languages';
-import { depthOf } from '../../shell/depth';
 import { keepLessons } from '../../storage/offline/register';
 import type { MissedQuestion } from '../../storage/progress/course';
 import { focusPlay } from '../../views/guide/focus';
-import { takeOver } from '../../views/guide/hands-on';
+import { adoptHandsOn, takeOver } from '../../views/guide/hands-on';
 import { backToLearn } from '../../views/guide/related';
 import { pointingOf } from '../../views/pointing/pointing';
 import { actionsOf, cardOf, possibleCards } from './cards';
@@ -83,7 +82,7 @@ export class Lessons implements Guide {
 
   constructor(private readonly ui: UiController) {
     this.clips = new ClipPlayer(ui, () => matchMedia('(prefers-reduced-motion: reduce)').matches);
-    depthOf(ui);
+    adoptHandsOn(ui.renderRoot);
     this.strip = new Strip(ui);
     this.readAnswer = new ReadAnswer(ui);
     this.laboratory = new LaboratoryStep(ui);
@@ -302,7 +301,7 @@ export class Lessons implements Guide {
     ui.chooseNothing();
     this.current?.savePlace(item?.step ?? 0);
     if (this.view && this.view !== 'logs') ui.emit('showTab', this.view);
-    depthOf(ui).closeTab();
+    ui.emit('stepChanged');
     if (!item) return this.reachEnd(previous);
     const { lesson, step } = item;
     const about = { lesson: lesson.source.name, step: step + 1 };

@@ -1,13 +1,13 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { repeat } from 'lit/directives/repeat.js';
+import { hasRoomForFrame } from '../../controller/guide';
 import type { UiController } from '../../controller/ui-controller';
 import { WORDS } from '../../i18n/format';
 import { adopt } from '../../ui/adopt-styles';
 import { copyText } from '../../ui/clipboard';
 import { hang } from '../../ui/popover';
 import { type Frame, guideFrame, guideHead, guideSteps } from '../../views/guide/frame';
-import { hasRoomForFrame } from '../../views/guide/hands-on';
 import type { Actions, Button, Card } from './cards';
 import type { Step } from './engine/types';
 import type { Help } from './help/help';

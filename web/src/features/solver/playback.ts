@@ -1,18 +1,17 @@
 /** Plays a history on the stage, with a caption per term. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Level, Narrator } from '../../controller/guide';
+import { hasRoomForFrame, type Level, type Narrator } from '../../controller/guide';
 import { leavePlace, showPlace } from '../../controller/navigation';
 import { openPlain } from '../../controller/open-plain';
 import { after, Pacer } from '../../controller/pacer';
 import type { UiController } from '../../controller/ui-controller';
 import type { PlayedRows } from '../../engine-data';
-import { depthOf } from '../../shell/depth';
 import { paint } from '../../stage/paint';
 import type { Painter } from '../../stage/stage';
 import { focusPlay } from '../../views/guide/focus';
 import { guideFrame } from '../../views/guide/frame';
-import { hasRoomForFrame, takeOver } from '../../views/guide/hands-on';
+import { adoptHandsOn, takeOver } from '../../views/guide/hands-on';
 import { button, type Future } from './answer-view';
 import { writeLink } from './link';
 import { stepText } from './sentences';
@@ -52,7 +51,7 @@ export class Playback implements Narrator {
     private readonly actions: PlaybackActions,
   ) {
     this.pacer = new Pacer(ui);
-    depthOf(ui);
+    adoptHandsOn(ui.renderRoot);
     ui.subscribe({ runReplaced: () => this.close() });
   }
 

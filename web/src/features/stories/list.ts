@@ -58,7 +58,7 @@ function chapterSection(ui: UiController, chapter: Chapter, number: number): Tem
 /** The switches and the search are tools of the free playground. */
 function otherWays(ui: UiController): TemplateResult {
   const inPlay = (open: () => void) => (): void => void arriveAt(ui, '').then(open);
-  const openSwitches = inPlay(() => ui.renderRoot.querySelector<HTMLElement>('[data-part="rules"]')?.click());
+  const openSwitches = inPlay(() => ui.emit('openRules'));
   const openSearch = inPlay(() => ui.emit('openViolationSearch'));
   return html`<div class="list-more">
     ${button('list-switches', '', LIST.switches, openSwitches)} ${button('list-search', '', LIST.search, openSearch)}

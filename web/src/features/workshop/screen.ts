@@ -138,8 +138,25 @@ export class Screen implements ShownRecording {
     const telling = this.telling(finding);
     const { scripted } = this;
     if (scripted) this.projection.stopAtEnd(scripted);
-    return html`${this.top()}${this.column(finding)}${headline(telling)}
-    ${scripted ? timelineMoments(telling, scripted.run.livedUs) : nothing}${this.runButtons(takenOver)}`;
+    return html`${this.top()}${this.column(finding)}${headline(telling)}`;
+  }
+
+  overTimeline(): unknown {
+    const { scripted } = this;
+    return scripted ? timelineMoments(this.telling(findingOf(scripted)), scripted.run.livedUs) : nothing;
+  }
+
+  barEnd(): TemplateResult {
+    const { ui } = this;
+    const { shown } = this.trial;
+    const takenOver = shown !== undefined && (shown.own || isTakenOver(shown));
+    const toggle = (): void => {
+      this.showsInputs = !this.showsInputs && !takenOver;
+      if (this.showsInputs) ui.pause();
+      else if (takenOver) this.trial.backToTest();
+      ui.invalidate();
+    };
+    return html`<button type="button" data-part="take-over" ?hidden=${!shown} title=${WORKSHOP.takeOverAbout} @click=${toggle}>${this.showsInputs || takenOver ? WORKSHOP.backToTest : WORKSHOP.takeOver}</button>`;
   }
 
   dispose(): void {
@@ -203,24 +220,6 @@ export class Screen implements ShownRecording {
       </div>
       ${testList(trial, work, openNext, related)}
     </section>`;
-  }
-
-  private runButtons(takenOver: boolean): TemplateResult {
-    const { ui } = this;
-    const fromStart = (): void => {
-      ui.goToTime(0);
-      ui.play();
-    };
-    const toggle = (): void => {
-      this.showsInputs = !this.showsInputs && !takenOver;
-      if (this.showsInputs) ui.pause();
-      else if (takenOver) this.trial.backToTest();
-      ui.invalidate();
-    };
-    return html`<div class="workshop-take" ?hidden=${!this.trial.shown}>
-      ${button('from-start', WORKSHOP.fromStart, fromStart, 'plain')}
-      <button type="button" data-part="take-over" title=${WORKSHOP.takeOverAbout} @click=${toggle}>${this.showsInputs || takenOver ? WORKSHOP.backToTest : WORKSHOP.takeOver}</button>
-    </div>`;
   }
 
   private telling(finding: Finding | undefined): Telling {

@@ -16,7 +16,6 @@ export const FEATURES = spoken('features', {
     },
   },
   sizes: {
-    head: 'Times and sizes',
     bytes: 'bytes',
     election_timeout_us_min: {
       name: 'Election timeout, shortest',

@@ -8,7 +8,5 @@ export const SCENE_CONTROLS = spoken('sceneControls', {
   next: 'Next step',
   nextScene: 'Next scene',
   afterTour: 'What next?',
-  everything: 'Show everything',
-  less: 'Show less',
   changed: 'You changed this run. “Start again” returns to the scene.',
 });

@@ -6,7 +6,7 @@ export const SWITCHES = spoken('switches', {
   newRun: 'New run',
   servers: 'Servers',
   seed: 'Seed',
-  options: 'Options',
+  more: 'More options',
   replays: 'Changing a setting replays your actions with the new setting.',
   compare: 'Compare',
   compareAbout: 'show the run with the new and the previous settings side by side',
@@ -23,7 +23,7 @@ export const SWITCHES = spoken('switches', {
     },
     lease_reads: {
       tells:
-        'A leader answers reads locally while no other can be elected: for the shortest election timeout after a heartbeat that a majority answered. Raise the timeouts below to have time to act during a lease.',
+        'A leader answers reads locally while no other can be elected: for the shortest election timeout after a heartbeat that a majority answered. Raise the election timeouts to have time to act during a lease.',
       section: 'D§6.4.1',
     },
     eager_commit: {
@@ -38,8 +38,8 @@ export const SWITCHES = spoken('switches', {
   snapshotsTell:
     'After applying this number of entries, a server takes a snapshot and discards the log it covers; 0: only manually.',
   snapshotsSection: 'P§7',
-  must: 'Required rules',
+  must: 'Switch a rule off',
   mustTell:
-    'Switch a rule off to see what it prevents. The properties of Figure 3 and their supporting invariants are still checked.',
+    'Raft needs all these rules. Switch one off to see what it prevents. The properties of Figure 3 and their supporting invariants are still checked.',
   without: (what: string) => `Otherwise: ${what}`,
 });

@@ -16,7 +16,6 @@ export const features: Catalogue['features'] = {
     },
   },
   sizes: {
-    head: '时间与数量',
     bytes: '字节',
     election_timeout_us_min: {
       name: '最短选举超时',

@@ -8,7 +8,5 @@ export const sceneControls: Catalogue['sceneControls'] = {
   next: '下一步',
   nextScene: '下一个场景',
   afterTour: '接下来做什么？',
-  everything: '显示全部',
-  less: '收起面板',
   changed: '你改变了这次运行。按“重新开始”回到原来的场景。',
 };

@@ -6,7 +6,7 @@ export const switches: Catalogue['switches'] = {
   newRun: '新的运行',
   servers: '服务器',
   seed: '种子',
-  options: '选项',
+  more: '更多选项',
   replays: '更改设置后，你的操作会按新设置重放。',
   compare: '对比',
   compareAbout: '并排显示新设置和原设置下的运行',
@@ -20,7 +20,7 @@ export const switches: Catalogue['switches'] = {
       section: 'D§6.2',
     },
     lease_reads: {
-      tells: '只要不可能有别人当选，领导者就不必询问任何人，直接响应读请求：从多数派响应过的那次心跳起，为时一个最短的选举超时。若想亲手在这段时间内操作，请把下面的超时调长。',
+      tells: '只要不可能有别人当选，领导者就不必询问任何人，直接响应读请求：从多数派响应过的那次心跳起，为时一个最短的选举超时。若想亲手在这段时间内操作，请把选举超时调长。',
       section: 'D§6.4.1',
     },
     eager_commit: {
@@ -33,8 +33,8 @@ export const switches: Catalogue['switches'] = {
   snapshots: ['每隔', '条日志创建一次快照'],
   snapshotsTell: '服务器自上次快照以来应用了这么多条日志后，就再创建一次快照，并丢弃此前的日志；0 表示只在收到指示时才创建。',
   snapshotsSection: 'P§7',
-  must: 'Raft 必须做的事',
-  mustTell: '关掉一条规则，看看它防范的是什么：图 3 的各条性质及其依据始终都在检查之中。',
+  must: '关掉一条规则',
+  mustTell: '这些规则 Raft 缺一不可。关掉一条，看看它防范的是什么：图 3 的各条性质及其依据始终都在检查之中。',
   without: (what) => `否则：${what}`,
 };
 

@@ -1,7 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { findItem, itemAfter, TOUR_SCENE } from '../../catalogue/catalogue';
 import { offeredCatalogue } from '../../catalogue/offered';
-import type { Level, Narrator } from '../../controller/guide';
+import { hasRoomForFrame, type Level, type Narrator } from '../../controller/guide';
 import { after, Pacer } from '../../controller/pacer';
 import { navigate } from '../../controller/place';
 import type { UiController } from '../../controller/ui-controller';
@@ -10,9 +10,8 @@ import { WORDS } from '../../i18n/format';
 import { marks } from '../../storage/progress/marks';
 import { focusPlay } from '../../views/guide/focus';
 import { type FrameButton, guideFrame } from '../../views/guide/frame';
-import { hasRoomForFrame, takeOver } from '../../views/guide/hands-on';
+import { adoptHandsOn, takeOver } from '../../views/guide/hands-on';
 import { backToLearn, relatedLinks } from '../../views/guide/related';
-import { depthOf } from '../depth';
 import {
   type BuiltInScene,
   completeAtUs,
@@ -46,7 +45,7 @@ export class SceneGuide implements Narrator {
     private readonly library: Library,
   ) {
     this.pacer = new Pacer(ui);
-    depthOf(ui);
+    adoptHandsOn(ui.renderRoot);
     // The next run may have another guide, whose clock must not be reset later.
     ui.subscribe({ runReplaced: () => this.pacer.release() });
   }

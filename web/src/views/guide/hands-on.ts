@@ -15,10 +15,6 @@ export function adoptHandsOn(root: ParentNode): void {
   adopt(root, styles);
 }
 
-/** Notes, talks and two compared runs need their width for the stage. There, scenes and lessons have a strip above it. */
-export const hasRoomForFrame = ({ ownsPage, layoutMode, presenting, renderRoot }: UiController): boolean =>
-  ownsPage && layoutMode === 'full' && !presenting && !renderRoot.querySelector('.twin');
-
 /** Keeps the run up to this moment, without the guide's later inputs. */
 export function takeOver(ui: UiController): void {
   const { timeUs, eventsOfNow } = ui.running().cluster;

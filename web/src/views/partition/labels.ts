@@ -23,8 +23,8 @@ const FORMS = [
 const ROW = { labelsMax: 4, height: LABEL_ROW_PX } as const;
 /** The room for a second digit in both numbers of a title. */
 const DIGITS_PX = 28;
-/** The front page's card reaches this far into the stage. It can load after the labels are placed. */
-const CARD = { width: 340, height: 48 } as const;
+/** The button of Setup, and the front page's card above it, take this corner. Both can load after the labels are placed. */
+const CORNER = { width: 150, height: 64 } as const;
 /** The line of a violation lies over the foot of the stage. */
 const VIOLATION_LINE_PX = 44;
 const NAMES_PX = 16;
@@ -157,8 +157,7 @@ export class Labels {
       for (let step = 0; step <= steps; step += 1)
         boxes.push(square(ax + ((bx - ax) * step) / steps, ay + ((by - ay) * step) / steps, WALL_STEP_PX));
     }
-    if (this.ui.renderRoot.querySelector('.calm.invites'))
-      boxes.push([layout.width - CARD.width, 0, CARD.width, CARD.height]);
+    if (this.ui.layoutMode === 'full') boxes.push([layout.width - CORNER.width, 0, CORNER.width, CORNER.height]);
     if (this.ui.violation) boxes.push([0, layout.height - VIOLATION_LINE_PX, layout.width, VIOLATION_LINE_PX]);
     return [...boxes, ...(painter.labels ?? [])];
   }

@@ -37,7 +37,7 @@ export function pointingPainter(
     labels.length = 0;
     const servers = scene.servers.items.slice(0, scene.servers.count);
     const strips = servers
-      .filter(({ shown }) => shown > 0)
+      .filter(({ shown }) => shown > 0 && !marks.withoutLogs)
       .map((server): Box => [
         edge(server, 0),
         stripTop(server, layout),
@@ -102,7 +102,8 @@ function paintServer(brush: Brush, server: ServerItem, points: readonly Point[])
     if (!server.timerHeld) ring(ctx, server.x, server.y, ringOf(layout.radius, layout), server.timer);
     labels.push(server.timerHeld ? POINTING.timerHeld : POINTING.msLeft(Math.ceil(server.timerLeftUs / 1e3)));
   }
-  const indexes = [...new Set(points.map(indexOf))]
+  // A stage without logs leaves these marks to the grid.
+  const indexes = [...new Set(brush.strips.length > 0 ? points.map(indexOf) : [])]
     .filter((index) => index > 0 && index <= server.lastIndex)
     .sort((a, b) => a - b);
   const elided = indexes.filter((index) => index < server.shownFirst);

@@ -148,7 +148,7 @@ export class Pointing {
     if (!box || target?.closest('[data-control]')) return;
     const [x, y] = [clientX - box.left, clientY - box.top];
     const entry = entryAt(ui.everyServer, ui.stage.layout, x, y, REACH_PX);
-    if (entry && ui.stage.at(x, y).kind !== 'server') this.take(entry.server, entry.index);
+    if (entry && !ui.stage.withoutLogs && ui.stage.at(x, y).kind !== 'server') this.take(entry.server, entry.index);
   }
 
   private update(revealed: Point | undefined): void {

@@ -29,12 +29,12 @@ export class TimelineSection {
   }
 
   /** The time line, once something was lived: until then there is nothing to go to. */
-  line(buttons: unknown): TemplateResult | typeof nothing {
+  line(): TemplateResult | typeof nothing {
     const { view } = this;
     const past = view && view.livedUs > 0 ? this.parts.unasked(this.past) : undefined;
     if (!view || !past) return nothing;
     this.timeLine ??= new past.TimeLine(this.ui, this.parts);
-    return this.timeLine.render(view, buttons);
+    return this.timeLine.render(view);
   }
 
   branches(): unknown {

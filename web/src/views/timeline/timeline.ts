@@ -3,13 +3,11 @@ import { type Bookmark, onLine } from '../../engine/bookmarks';
 import type { Branch } from '../../engine/types';
 import type { Mark } from '../../engine/timeline-marks';
 import { PAST } from '../../i18n/en/timeline';
-import { lazyPopover } from '../../commands/action-buttons';
 import type { Lazy } from '../../ui/lazy';
 import type { LazyRegistry } from '../../ui/lazy-registry';
 import { termColour } from '../../ui/theme';
 import type { BranchList } from './branch-list';
 import { layOut, markText, momentText, nearest, placeOn } from './timeline-layout';
-import { branchText } from '../../i18n/branch-text';
 import { WORDS } from '../../i18n/format';
 import type { UiController } from '../../controller/ui-controller';
 
@@ -20,7 +18,6 @@ const REACH_COARSE_PX = 12;
 const ARROW = 0.01;
 const PAGE = 0.1;
 const STEP_US_MIN = 1_000;
-const BRANCH_LIST_PX = 420;
 
 export interface TimelineState {
   readonly firstUs: number;
@@ -45,18 +42,17 @@ export class TimeLine {
 
   constructor(
     private readonly ui: UiController,
-    parts: LazyRegistry,
+    private readonly parts: LazyRegistry,
   ) {
     this.branchList = parts.late(async () => new (await import('./branch-list')).BranchList(ui), () => PAST.branches.head);
   }
 
-  /** The popover of the button that names the branch. */
+  /** The part of "Go to" that lists the branches. */
   branches(view: TimelineState | undefined): unknown {
-    if (!view || view.branches.length < 2) return nothing;
-    return lazyPopover('branches', PAST.branches.head, BRANCH_LIST_PX, this.branchList.part?.render(view), () => this.branchList.want());
+    return view && view.branches.length > 1 ? this.parts.unasked(this.branchList)?.render(view) : nothing;
   }
 
-  render(view: TimelineState, buttons: unknown): TemplateResult {
+  render(view: TimelineState): TemplateResult {
     this.view = view;
     const { firstUs, nowUs, livedUs, marks, branches, present } = view;
     const { now, commits, inputs, elections, violations } = layOut(marks, nowUs, livedUs, this.ui.size.width, firstUs);
@@ -105,14 +101,7 @@ export class TimeLine {
           <circle cx=${percent(now)} cy="23" r="7" />
         </svg>
       </div>
-      ${
-        branches.length > 1
-          ? html`<button type="button" class="on" data-part="branches" popovertarget="branches" title=${PAST.branches.about}>
-              <span class="branch-name">${branchText(branches[present]?.name ?? '')}</span> <span aria-hidden="true">▾</span>
-            </button>`
-          : nothing
-      }
-      ${buttons}
+      ${this.ui.recording?.overTimeline?.()}
     </div>`;
   }
 

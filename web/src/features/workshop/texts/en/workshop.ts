@@ -82,7 +82,6 @@ export const WORKSHOP = translatable({
     error: 'Go to the error',
     stall: 'Go to the end',
   },
-  fromStart: 'From the start',
   takeOver: 'Take over',
   takeOverAbout: 'Crash servers, write values and cut the network from this moment on',
   backToTest: 'Back to the test',

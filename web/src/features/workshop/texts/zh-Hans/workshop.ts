@@ -70,7 +70,6 @@ export const WORKSHOP: typeof en.WORKSHOP = {
     error: '转到出错的时刻',
     stall: '转到结尾',
   },
-  fromStart: '从头播放',
   takeOver: '接管',
   takeOverAbout: '从此刻起，自己让服务器崩溃、写入值、切断网络',
   backToTest: '回到测试',
