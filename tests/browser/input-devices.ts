@@ -1,5 +1,5 @@
 /** Three ways to do the same things: by mouse, by keys alone, by finger. */
-import { expect, type Playground } from './page';
+import { expect, leaderOf, type Playground } from './page';
 
 export interface Hands {
   /** One of the buttons of the page, by the id of its action. */
@@ -19,6 +19,9 @@ export interface Hands {
 const REAL_TIME = 0.6;
 const OPENING = 0.26;
 
+/** The field for a value appears with a selection. */
+const leaderId = async (playground: Playground): Promise<number> => leaderOf(await playground.state())?.id ?? 1;
+
 export function byMouse(playground: Playground): Hands {
   const { page } = playground;
   const click = async (thing: Parameters<Playground['centre']>[0]): Promise<void> => {
@@ -33,6 +36,7 @@ export function byMouse(playground: Playground): Hands {
       await playground.clickAt({ x: (box?.x ?? 0) + 8, y: (box?.y ?? 0) + 8 });
     },
     async propose(value) {
+      if (await playground.valueField.isHidden()) await click(playground.server(await leaderId(playground)));
       await click(playground.valueField);
       await page.keyboard.type(value);
       await click(playground.host.locator('.deck').getByRole('button', { name: /^Write/ }));
@@ -106,13 +110,15 @@ export function byTouch(playground: Playground): Hands {
       await playground.tapAt({ x: (box?.x ?? 0) + 8, y: (box?.y ?? 0) + 8 });
     },
     async propose(value) {
+      if (await playground.valueField.isHidden()) await tap(playground.server(await leaderId(playground)));
       await tap(playground.valueField);
       await page.keyboard.insertText(value);
       await tap(playground.host.locator('.deck').getByRole('button', { name: /^Write/ }));
     },
     async wallOff(servers) {
       await this.chooseNothing();
-      await tap(playground.host.getByRole('button', { name: 'Cut the network' }));
+      const cut = playground.host.getByRole('button', { name: 'Cut the network' });
+      if (await cut.isVisible()) await tap(cut);
       const { from, to } = await playground.wallAround(servers);
       await playground.dragByTouch(from, to);
     },

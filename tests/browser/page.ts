@@ -14,7 +14,7 @@ export { expect, FRESH };
 export type { ClusterState, Point, RaftPlayground, Scenario, Segment };
 
 interface Fixtures {
-  /** Whether somebody was on the page before: then the run is at rest, and "Details" is open with all its tabs. */
+  /** Whether somebody was on the page before: then the run is at rest, and "Details" is open. */
   visited: boolean;
   /** Complaints that a test provokes on purpose. */
   expected: RegExp[];
@@ -38,7 +38,7 @@ async function newPage(browser: Browser, visited: boolean): Promise<Page> {
     await context.addInitScript(() => {
       try {
         localStorage.setItem('raft-playground.visited', '1');
-        localStorage.setItem('raft-playground.details', 'all');
+        localStorage.setItem('raft-playground.details', '1');
       } catch {
         // A page without a host of its own has no storage.
       }
@@ -247,9 +247,9 @@ export class Playground {
     return this.host.getByRole('button', { name: `Remove wall ${wall}` });
   }
 
-  /** The button of an action, other than in "Go to". */
+  /** The button of an action, other than in "Go to", and other than the copies in "More". */
   action(id: string): Locator {
-    return this.host.locator(`[data-action="${id}"]:not(#go-to *)`);
+    return this.host.locator(`[data-action="${id}"]:not(#go-to *, #more :is([data-action="timeout"], [data-action="part"]))`);
   }
 
   /** A link of the site's header. */
@@ -265,11 +265,25 @@ export class Playground {
     return menu;
   }
 
-  /** The site has Setup inside Details, which this opens if necessary. */
+  /** Opens Setup with all its options, and with the groups of rules. */
   async openSetup(): Promise<Locator> {
-    const details = this.host.locator('.site.calm [data-part="details"]');
-    if (await details.isVisible()) await details.click();
-    return this.openMenu('rules');
+    const setup = await this.openMenu('rules');
+    await setup.locator('.fold').evaluateAll((folds) => folds.forEach((fold) => fold.setAttribute('open', '')));
+    return setup;
+  }
+
+  /** Opens "Go to", and returns its list of branches. */
+  async openBranches(): Promise<Locator> {
+    const branches = (await this.openMenu('go-to')).locator('.branches');
+    await expect(branches).toBeVisible();
+    return branches;
+  }
+
+  /** Types into the field for a value. Without a selection, the key P first shows that. */
+  async typeValue(value: string): Promise<void> {
+    await this.settled();
+    if (await this.valueField.isHidden()) await this.host.locator('[data-part="propose"]').press('p');
+    await this.valueField.fill(value);
   }
 
   /** The visible button of an action. If it is in a menu, this opens that. */

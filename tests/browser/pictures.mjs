@@ -72,7 +72,8 @@ const VIEWS = {
   features: async (host) => host.locator('[data-part="rules"]').click(),
   break: async (host) => {
     await host.locator('[data-part="rules"]').click();
-    const group = host.locator('#rules summary').first();
+    await host.locator('[data-part="required-rules"] > summary').click();
+    const group = host.locator('#rules .fold details summary').first();
     await group.click();
     await group.scrollIntoViewIfNeeded();
   },
@@ -102,7 +103,7 @@ const VIEWS = {
       element.crash(1);
       element.advance(300);
     });
-    await host.locator('[data-part="branches"]').click();
+    await host.locator('[data-part="go-to"]').click();
     await host.locator('[data-part="compare"]').click();
   },
   pair: async (host, page) => {

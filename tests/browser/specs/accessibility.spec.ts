@@ -62,7 +62,7 @@ test('axe finds nothing with learners, strangers, two majorities and a snapshot,
   await expect(playground.host.locator('#more')).toBeVisible();
   expect(await axeViolationsInBothSchemes(page), 'with what else a server can do').toEqual([]);
   await page.keyboard.press('Escape');
-  await playground.host.locator('[data-part="rules"]').click();
+  await playground.openSetup();
   await expect(playground.host.locator('.rules summary').first()).toBeVisible();
   for (const summary of await playground.host.locator('.rules summary').all()) await summary.click();
   expect(await axeViolationsInBothSchemes(page), 'with all rules').toEqual([]);
@@ -87,8 +87,8 @@ test('axe finds nothing in the past: on the time line, with branches and with re
   await playground.host.locator('.events .ask').first().click();
   await expect(playground.host.locator('.chain li').nth(1)).toBeVisible();
   expect(await axeViolationsInBothSchemes(page), 'with reasons').toEqual([]);
-  await playground.host.locator('[data-part="branches"]').click();
-  await expect(playground.host.locator('#branches')).toBeVisible();
+  await playground.openBranches();
+  await expect(playground.host.locator('.branches')).toBeVisible();
   expect(await axeViolationsInBothSchemes(page), 'with the branches').toEqual([]);
   await page.keyboard.press('Escape');
   await playground.host.locator('[data-part="go-to"]').click();
@@ -170,7 +170,7 @@ test('Tab goes through everything that can be pressed, and the focus is always s
     seen.push(focused.name);
     things.add(focused.thing);
   }
-  for (const name of ['Skip to the controls', 'Setup', 'Go to', 'S1, follower, term 0, commit index 0', 'S5, follower, term 0, commit index 0', 'Value to write', 'Events', '▶ Play']) {
+  for (const name of ['Skip to the controls', 'Setup 5 servers', '1/50 × · Go to', 'S1, follower, term 0, commit index 0', 'S5, follower, term 0, commit index 0', 'Write x=1', 'Events', 'Play']) {
     expect(seen, 'reached by Tab').toContain(name);
   }
   expect(things.size, 'no trap, nothing twice').toBe(seen.length);
@@ -523,7 +523,7 @@ for (const [width, height] of [[320, 640], [390, 844], [640, 400], [768, 1_024],
       element.seek(element.time - 1);
       element.crash(2);
     });
-    await expect(playground.host.locator('[data-part="branches"]')).toBeVisible();
+    await playground.settled();
     expect(await outside(), 'with two branches').toEqual([]);
   });
 }

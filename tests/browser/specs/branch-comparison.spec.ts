@@ -94,12 +94,12 @@ test('it is opened from the branches’ sheet with the two that are chosen there
     element.crash(3);
     element.advance(100);
   });
-  await playground.host.locator('[data-part="branches"]').click();
+  await playground.openBranches();
   await playground.host.getByRole('combobox', { name: 'This branch' }).selectOption({ label: 'run' });
   await playground.host.locator('[data-part="beside"]').click();
   await expect(head(playground, 0)).toContainText('branch 2');
   await expect(head(playground, 1)).toContainText('run');
-  await expect(playground.host.locator('#branches')).toBeHidden();
+  await expect(playground.host.locator('.branches')).toBeHidden();
   await playground.host.locator('[data-part="close-twin"]').click();
   await expect(twin(playground)).toHaveCount(0);
 });

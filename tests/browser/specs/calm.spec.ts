@@ -2,11 +2,13 @@
 import type { Locator } from '@playwright/test';
 import { expect, Playground, test } from '../page';
 
-const CONTROLS_MAX = 21;
+const CONTROLS_MAX = 22;
 const DEVICES = {
   laptop: { viewport: { width: 1280, height: 800 } },
   phone: { viewport: { width: 375, height: 667 }, hasTouch: true, isMobile: true },
 };
+
+const TABS = ['Events', 'Server', 'Diagram', 'Checks', 'Clients', 'Faults'];
 
 const part = (playground: Playground, name: string): Locator => playground.host.locator(`[data-part="${name}"]`);
 const tabs = (playground: Playground): Locator => playground.host.getByRole('tab');
@@ -65,7 +67,7 @@ for (const [name, device] of Object.entries(DEVICES)) {
   });
 }
 
-test('Details moves the logs to the grid, shows tabs as they are needed, and is remembered', async ({
+test('Details moves the logs to the grid, shows all tabs, and is remembered', async ({
   playground,
   page,
 }) => {
@@ -80,9 +82,8 @@ test('Details moves the logs to the grid, shows tabs as they are needed, and is 
 
   await part(playground, 'details').click();
   expect(await timesPainted(playground, 'x=1'), 'only at the client').toBe(1);
-  await expect(tabs(playground)).toHaveText(['Events', 'Server', 'Diagram']);
+  await expect(tabs(playground)).toHaveText(TABS);
   await expect(host.locator('.legend ul')).toBeVisible();
-  await expect(host.locator('.filters')).toBeHidden();
   const ring = (): Promise<string> =>
     host
       .locator('.at-next')
@@ -93,11 +94,6 @@ test('Details moves the logs to the grid, shows tabs as they are needed, and is 
   expect(await ring()).toBe('block');
   await playground.press('w');
   await expect(host.locator('.legend')).not.toContainText('Circle servers');
-  await playground.call((element) => element.propose('x=2'));
-  await expect(tabs(playground)).toHaveText(['Events', `S${leader}`, 'Diagram', 'Clients']);
-
-  await part(playground, 'all-tabs').click();
-  await expect(host.locator('.filters')).toBeVisible();
   await page.reload();
   await expect(tabs(playground)).toHaveCount(6);
 });
@@ -148,22 +144,67 @@ test('the numbers of an explanation leave the stage with its list', async ({ pla
   }
 });
 
-test('Setup is inside Details, whose button counts the rules that are off', async ({ playground }) => {
-  await playground.call((element) => element.reset({ options: { rules_off: ['one_vote_per_term'] } }));
-  await expect(part(playground, 'details')).toHaveAccessibleName('Details 1 rule off');
-  await expect(part(playground, 'rules')).toBeHidden();
+test('Details changes no control, and its tabs do not resize the stage', async ({ playground }) => {
+  const bars = (): Promise<unknown> =>
+    playground.host.locator('.controls button, .track, .deck button').evaluateAll((all) =>
+      all.map((it) => {
+        const { x, y, width, height } = it.getBoundingClientRect();
+        // The selection bar is centred below the stage.
+        return [it.textContent.trim(), it.closest('.deck') ? 0 : x, y, width, height];
+      }),
+    );
+  await pauseWithLeader(playground);
+  const closed = await bars();
   await part(playground, 'details').click();
-  await expect(part(playground, 'rules')).toBeVisible();
-  await expect(playground.host.locator('.controls small')).toHaveText('1 rule off');
+  await playground.settled();
+  expect(await bars()).toEqual(closed);
+  const stage = await playground.stage.boundingBox();
+  for (const name of TABS) {
+    await playground.host.getByRole('tab', { name }).click();
+    await playground.settled();
+    expect(await playground.stage.boundingBox(), name).toEqual(stage);
+  }
 });
 
-test('a lesson has Setup on request, and draws what each server knows', async ({ page }) => {
+test.describe('on a phone', () => {
+  test.use(DEVICES.phone);
+
+  test('Details is a sheet with all its tabs in one row, and the stage stays in view', async ({ playground, page }) => {
+    await pauseWithLeader(playground);
+    await part(playground, 'details').tap();
+    await expect(playground.logCell(1, 1)).toBeInViewport();
+    const stage = await playground.stage.boundingBox();
+    const tops = new Set<number | undefined>();
+    for (const name of [...TABS, 'Logs']) {
+      const tab = playground.host.getByRole('tab', { name });
+      await tab.tap();
+      await playground.settled();
+      tops.add((await tab.boundingBox())?.y);
+      expect(await playground.stage.boundingBox(), name).toEqual(stage);
+      expect(await page.evaluate(() => document.documentElement.scrollHeight), name).toBe(667);
+    }
+    expect(tops.size).toBe(1);
+    await expect(playground.stage).toBeInViewport({ ratio: 1 });
+  });
+});
+
+test('the number of servers takes two clicks, and Setup begins with six settings', async ({ playground }) => {
+  await part(playground, 'rules').click();
+  const setup = playground.host.locator('#rules');
+  await expect(setup.locator('input:visible')).toHaveCount(6);
+  await expect(setup.locator('.fold').last()).toBeInViewport({ ratio: 1 });
+  await setup.getByRole('button', { name: '7 servers' }).click();
+  await expect(playground.server(7)).toBeVisible();
+  await expect(part(playground, 'rules')).toHaveText('Setup 7 servers');
+  await playground.call((element) => element.reset({ options: { rules_off: ['one_vote_per_term'] } }));
+  await expect(part(playground, 'rules')).toHaveText('Setup 1 rule off');
+});
+
+test('a lesson draws what each server knows', async ({ page }) => {
   await page.goto('./?lesson=figure-8');
   const playground = new Playground(page);
   await playground.ready();
-  await expect(part(playground, 'rules')).toBeHidden();
-  await part(playground, 'depth').click();
-  await expect(part(playground, 'rules')).toBeVisible();
+  await part(playground, 'details').click();
   await expect(playground.logCell(1, 1)).toHaveClass(/solid/);
   await playground.call((element) => element.crash(1));
   await expect(playground.logCell(1, 1)).toHaveClass(/dashed/);

@@ -22,7 +22,7 @@ test('captions, logs and events name an election, a value and a partition, and t
   await expect(host.locator('.chain li').first()).toContainText('S4 becomes leader');
   await host.locator('.caption').getByRole('button', { name: 'Back' }).click();
 
-  await playground.valueField.fill('x=1');
+  await playground.typeValue('x=1');
   await playground.valueField.press('Enter');
   await playground.advance(300);
   await expect(caption).toHaveText('x=1 is committed: 5 of 5 servers have it.');

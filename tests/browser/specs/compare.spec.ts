@@ -2,14 +2,14 @@ import { axeViolations } from '../axe';
 import { expect, type Playground, test } from '../page';
 import { twoBranches } from '../runs';
 
-const sheet = (playground: Playground) => playground.host.locator('#branches');
+const sheet = (playground: Playground) => playground.host.locator('.branches');
 const compared = (playground: Playground) => sheet(playground).locator('.compare');
 const present = (playground: Playground) => playground.call((element) => element.branches().present);
 
 /** The branches' sheet, open beside a run of two branches. */
 async function besideEachOther(playground: Playground): Promise<void> {
   await twoBranches(playground);
-  await playground.host.locator('[data-part="branches"]').click();
+  await playground.openBranches();
   await expect(compared(playground)).toBeVisible();
 }
 
@@ -23,7 +23,7 @@ test('each branch stands under the one that it forked off from', async ({ playgr
     element.seek(1_100);
     element.crash(3);
   });
-  await playground.host.locator('[data-part="branches"]').click();
+  await playground.openBranches();
   const under = (name: string) => sheet(playground).getByRole('listitem').filter({ has: playground.page.getByRole('textbox', { name: `Name of ${name}`, exact: true }) });
   await expect(under('run').getByRole('textbox')).toHaveCount(4);
   await expect(under('branch 1').last().getByRole('textbox')).toHaveCount(2);

@@ -18,7 +18,7 @@ const WINDOW = { width: 1280, height: 720 };
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: WINDOW });
 
-const toggle = (playground: Playground): Locator => playground.host.locator('[data-part="depth"]');
+const toggle = (playground: Playground): Locator => playground.host.locator('[data-part="details"]');
 
 /** Which of the parts around the stage are visible. */
 function shownParts(playground: Playground): Promise<string[]> {
@@ -27,15 +27,13 @@ function shownParts(playground: Playground): Promise<string[]> {
       logs: '.panel.top',
       tabs: '.tabs',
       view: '#tab-panel',
-      timeline: '.line-place',
-      speed: '.speed-text',
-      deck: '.deck .propose',
+      deck: '.deck > *',
     })
       .filter(([, selector]) => shadowRoot?.querySelector(selector)?.checkVisibility({ opacityProperty: true }))
       .map(([name]) => name),
   );
 }
-const EVERYTHING = ['logs', 'tabs', 'view', 'timeline', 'speed', 'deck'];
+const EVERYTHING = ['logs', 'tabs', 'view', 'deck'];
 const expectParts = (playground: Playground, parts: readonly string[]): Promise<void> =>
   expect.poll(() => shownParts(playground)).toEqual(parts);
 
@@ -56,24 +54,24 @@ test('the tour shows stage, caption and Play, and adds what the user asks for', 
   expect(await playground.stage.boundingBox()).toEqual(stage);
 
   await playground.host.locator('.caption-why').click();
-  await expectParts(playground, ['tabs', 'view', 'deck']);
+  await expectParts(playground, EVERYTHING);
   await playground.host.locator('.caption-why').click();
   await expectParts(playground, ['deck']);
 
   await playground.section('play').click();
   await expectParts(playground, EVERYTHING);
-  await expect(toggle(playground)).toHaveCount(0);
 });
 
-test('"Show everything" is one click, and holds for later lessons and visits', async ({ playground, page }) => {
+test('Details is one click, and holds for later lessons and visits', async ({ playground, page }) => {
   await openTour(playground);
-  await playground.host.getByRole('button', { name: 'Show everything' }).click();
+  await toggle(playground).click();
   await expectParts(playground, EVERYTHING);
   await expect(toggle(playground)).toBeFocused();
   await page.goto('./?lesson=terms');
-  await playground.host.getByRole('button', { name: 'Show less' }).click();
+  await expect(toggle(playground)).toHaveAttribute('aria-expanded', 'true');
+  await toggle(playground).click();
   await page.reload();
-  await expect(toggle(playground)).toHaveText('Show everything');
+  await expect(toggle(playground)).toHaveAttribute('aria-expanded', 'false');
   await expectParts(playground, ['deck']);
 });
 
@@ -101,7 +99,7 @@ test('a lesson shows the view that its step names, the logs for an index, and a 
   const strip = new LessonStrip(playground);
   await expectParts(playground, ['deck']);
   await playground.press('Shift+F');
-  await expectParts(playground, ['tabs', 'view', 'deck']);
+  await expectParts(playground, EVERYTHING);
   await expect(playground.host.locator('.side :focus')).toBeVisible();
   for (const parts of [['view'], [], ['logs'], ['logs'], [], ['logs']]) {
     await strip.button('next').click();
@@ -119,7 +117,6 @@ test('an embedded lesson keeps all its panels', async ({ page }) => {
   const playground = new Playground(page);
   await playground.host.locator('.lesson').waitFor({ state: 'attached' });
   await expectParts(playground, EVERYTHING);
-  await expect(toggle(playground)).toHaveCount(0);
 });
 
 // lessons.spec.ts checks the same in English.
@@ -152,8 +149,8 @@ test.describe('on a phone', () => {
   /** The controls that the bar with Play covers in part. */
   const cutControls = (playground: Playground): Promise<string[]> =>
     playground.call(({ shadowRoot }) => {
-      const edge = (shadowRoot?.querySelector('.transport')?.getBoundingClientRect().top ?? 0) + 1;
-      return [...(shadowRoot?.querySelectorAll(':is(.deck, .line-place) :is(button, input, .track)') ?? [])]
+      const edge = (shadowRoot?.querySelector('.controls')?.getBoundingClientRect().top ?? 0) + 1;
+      return [...(shadowRoot?.querySelectorAll('.deck :is(button, input)') ?? [])]
         .filter((it) => it.getBoundingClientRect().top < edge - 2 && it.getBoundingClientRect().bottom > edge)
         .map(({ className, textContent }) => textContent.trim() || className);
     });

@@ -5,7 +5,7 @@ const sheet = (playground: Playground): Locator => playground.host.locator('#rul
 const optionsOf = (playground: Playground) => playground.call((element) => element.scenario().options ?? {});
 
 async function openRules(playground: Playground): Promise<void> {
-  await playground.host.getByRole('button', { name: 'Setup' }).click();
+  await playground.openSetup();
   await expect(sheet(playground).getByRole('checkbox', { name: 'No-op at election', exact: true })).toBeVisible();
 }
 

@@ -176,7 +176,7 @@ test('a returning visitor finds the page as it was left', async ({ playground, p
   await expect(start, 'a mere reload keeps it').toBeVisible();
   expect(await axeViolations(page)).toEqual([]);
   await start.click();
-  await part(playground, 'depth').click();
+  await part(playground, 'details').click();
   await playground.host.getByRole('button', { name: 'S1 is elected leader' }).click();
   await playground.call((element) => element.pause());
   const fingerprint = await playground.fingerprint();

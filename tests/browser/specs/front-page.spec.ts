@@ -53,7 +53,7 @@ test('a selected server takes a typed value, or the next one without typing', as
   await expect(playground.valueField).toBeHidden();
   await playground.server(leader).click();
   await expect(button(playground, 'Crash the leader')).toBeHidden();
-  await playground.valueField.fill('x=7');
+  await playground.typeValue('x=7');
   await button(playground, `Write to S${leader}`).click();
   await playground.valueField.press('Enter');
   expect(valuesOf(await playground.serverState(leader))).toEqual(['x=7', 'x=8']);

@@ -1,12 +1,13 @@
 // The header, the control bar and Setup, on a laptop and on a phone.
 import { expect, FRESH, openHostPage, Playground, test } from '../page';
+import { openTallElement } from '../tall-element';
 
 const boxes = (playground: Playground, selector: string): Promise<DOMRect[]> =>
   playground.host.locator(selector).evaluateAll((all) => all.map((it) => it.getBoundingClientRect().toJSON() as DOMRect));
 
 test('controls keep their size and place while they are used', async ({ playground }) => {
   await playground.press('1');
-  const controls = 'header > button, .site-nav > *, .controls :is(button, input), .deck :is(button:not([data-action="heal"]), input), .stage';
+  const controls = 'header > button, .site-nav > *, .controls button, .deck :is(button, input), .stage';
   const before = await boxes(playground, controls);
   const setup = await playground.openSetup();
   const switches = await boxes(playground, '#rules > label');
@@ -78,7 +79,7 @@ test.describe('on a touch screen', () => {
     });
     for (const [lang, setup] of [['en', 'Setup'], ['zh-Hans', '设置']] as const) {
       await playground.call((element, lang) => (element.lang = lang), lang);
-      await expect(playground.host.locator('[data-part="rules"]')).toHaveText(setup);
+      await expect(playground.host.locator('[data-part="rules"]')).toContainText(setup);
       for (const width of [1280, 1024, 768, 640, 390, 375, 320]) {
         await page.setViewportSize({ width, height: 700 });
         await playground.settled();
@@ -96,7 +97,8 @@ test.describe('on a touch screen', () => {
     }
   });
 
-  test('a swipe scrolls with Play and Step in sight; a wall takes "Cut the network" or two fingers', async ({ playground, page }) => {
+  test('in notes a swipe scrolls with Play and Step in sight; a wall takes "Cut the network" or two fingers', async ({ page }) => {
+    const playground = await openTallElement(page);
     const walls = async (): Promise<number> => (await playground.state()).walls.length;
     const { x, y } = await playground.centre(playground.stage);
     await playground.dragByTouch({ x: x - 40, y }, { x: x + 40, y });
@@ -117,6 +119,9 @@ test.describe('on a touch screen', () => {
     const left = { x: 20, y: y + 50 };
     await playground.dragByTouch(left, left, 1, { x: 340, y: 0 });
     expect(await walls()).toBe(2);
+  });
+
+  test('the search for a violation opens in sight', async ({ playground }) => {
     await playground.section('practise').tap();
     await playground.host.locator('[data-exercise="break"]').tap();
     await playground.host.getByRole('button', { name: 'Search for a violation' }).tap();

@@ -2,7 +2,7 @@
 import { expect, leaderOf, test } from '../page';
 
 test('a switch under Setup starts the same seed anew with Pre-Vote, and a server that was cut off then disturbs nobody', async ({ playground, page }) => {
-  await page.getByRole('button', { name: 'Setup' }).click();
+  await playground.openSetup();
   await page.getByRole('checkbox', { name: /Pre-Vote/ }).check();
   await page.keyboard.press('Escape');
   const scenario = await playground.call((element) => element.scenario());
@@ -60,7 +60,7 @@ test('each rule that Raft rests on has a switch: without it the run starts anew,
 });
 
 test('the Pre-Vote switch warns until CheckQuorum is on', async ({ playground, page }) => {
-  await page.getByRole('button', { name: 'Setup' }).click();
+  await playground.openSetup();
   const preVote = page.getByRole('checkbox', { name: /^Pre-Vote/ });
   await expect(preVote).toHaveAccessibleDescription(/Switch CheckQuorum on too/);
   await expect(page.locator('.option-warning')).toHaveCount(0);

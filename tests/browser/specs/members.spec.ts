@@ -45,7 +45,7 @@ async function joins(playground: Playground, add: () => Promise<void>): Promise<
 }
 
 test('a server is added by mouse: it learns, becomes a voter and has the log', ({ playground }) =>
-  joins(playground, () => playground.choose('add-server')));
+  joins(playground, () => playground.server(1).click().then(() => playground.choose('add-server'))));
 
 test('a server is added by its key: it learns, becomes a voter and has the log', ({ playground }) => joins(playground, () => playground.press('a')));
 

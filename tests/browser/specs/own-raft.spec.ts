@@ -65,7 +65,7 @@ test('dropped Go servers survive a wall and a crash, go back in time, and give t
   await playground.dragByMouse(wall.from, wall.to);
   await expect(playground.host.locator('.group-label.stuck b')).toHaveText(/^1 of \d: no majority$/);
   await runUntil(playground, (state) => (leaderOf(state)?.id ?? first) !== first);
-  await playground.valueField.fill('x=7');
+  await playground.typeValue('x=7');
   await playground.valueField.press('Enter');
   await playground.action('heal').click();
   await runUntil(playground, ({ servers }) => servers.every((server) => committedOf(server).includes('x=7')));

@@ -38,7 +38,7 @@ test('each kind of point marks the stage and the diagram, and entries are scroll
 }) => {
   const points = ['S2.2', 'S3', 'S1>S3', 'S2.vote', 'timer', 'S3.term', 'S1.commit'];
   const playground = await open(page, ['at: 10 ms\nview: diagram', ...points.map((point) => `point: ${point}`), '']);
-  await page.getByRole('button', { name: 'Show everything' }).click();
+  await page.getByRole('button', { name: 'Details' }).click();
   await expect(page.locator('.diagram canvas')).toBeVisible();
   const pictures = async (): Promise<string[]> => {
     await playground.settled();

@@ -37,7 +37,7 @@ test('a log opens on its leaderships, which lead to their moments and to the lin
   await expect.poll(() => leaders(playground)).toEqual([1]);
 
   await host.getByRole('slider', { name: 'Leaders over time' }).press('ArrowRight');
-  await expect(host.locator('.transport .time')).toContainText('2025-06-16 09:30:06.500');
+  await expect(host.locator('.controls .time')).toContainText('2025-06-16 09:30:06.500');
   await expect.poll(() => leaders(playground)).toEqual([2]);
 
   await rows.last().getByRole('button', { name: /^Why/ }).click();
@@ -47,7 +47,7 @@ test('a log opens on its leaderships, which lead to their moments and to the lin
   await expect(host.locator('.recording-file li[aria-current]')).toContainText('heartbeat timeout reached');
 
   await rows.first().click();
-  await expect(host.locator('.transport .time')).toContainText('2025-06-10 02:00:06.500');
+  await expect(host.locator('.controls .time')).toContainText('2025-06-10 02:00:06.500');
 });
 
 test('a panic stands in place of the verdict, as text', async ({ playground }) => {

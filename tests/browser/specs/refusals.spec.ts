@@ -126,7 +126,7 @@ test('a call outside its limits names the argument and its range, and the run go
 
 test('a field of the page that is given what cannot be says why, and keeps the text', async ({ playground }) => {
   await playground.elect();
-  await playground.valueField.fill('a\u202eb');
+  await playground.typeValue('a\u202eb');
   await playground.press('Enter');
   await expect(playground.notice).toContainText(/control/);
   await expect(playground.valueField).toHaveValue('a\u202eb');

@@ -320,7 +320,7 @@ function testLearnerData(release: string, learner: LearnerData): void {
       expect(await workshop.stored(), 'copies of damaged records').toMatchObject(Object.fromEntries(damaged));
     });
 
-    test('restores "Show everything" in a begun lesson', async ({ page }) => {
+    test('restores the open panel in a begun lesson', async ({ page }) => {
       const playground = new Playground(page);
       await page.goto(`./?lesson=${learner.begun_lesson.name}`);
       await expect(new LessonStrip(playground).root).toHaveAttribute('data-step', String(learner.begun_lesson.step));

@@ -40,7 +40,7 @@ test('a scene starts clean, tells its steps, yields to the user, survives Reset 
   await playground.call((element) => element.reset({ servers: 3, seed: 7 }));
   const before = await playground.fingerprint();
   await playground.server(2).click();
-  await playground.valueField.fill('y=2');
+  await playground.typeValue('y=2');
   await open();
   await expect(playground.server(2)).toHaveAttribute('aria-pressed', 'false');
   await expect(playground.valueField).toHaveValue('');

@@ -53,7 +53,7 @@ test('a value with markup is shown as it was written', async ({ playground, page
   const leader = await playground.elect();
   await playground.advance(200);
   const value = '<img src=x onerror=alert(1)>=<b>1</b>';
-  await playground.valueField.fill(value);
+  await playground.typeValue(value);
   await playground.press('Enter');
   await playground.advanceUntil((state) => state.servers.every((server) => server.log.length === 2 && server.last_applied === 2), 2_000);
   await playground.clickAt(await playground.serverCentre(leader.id));

@@ -52,7 +52,7 @@ test('a new server is brought up by the snapshot, which is seen on its way', asy
 });
 
 test('servers that are told to take snapshots by themselves do, under Setup', async ({ playground, page }) => {
-  await page.getByRole('button', { name: 'Setup' }).click();
+  await playground.openSetup();
   await page.getByRole('spinbutton', { name: 'Snapshot every' }).fill('3');
   await page.keyboard.press('Enter');
   await page.keyboard.press('Escape');
@@ -66,8 +66,9 @@ test('a read is answered by the leader that a client finds, and by a follower th
   const leader = await written(playground, 2);
   const before = (await playground.serverState(leader)).log.length;
   const answer = playground.host.getByRole('status', { name: 'Answer to the read' });
-  await playground.valueField.fill('k2');
-  await playground.choose('read');
+  await playground.typeValue('k2');
+  await playground.valueField.press('Escape');
+  await playground.press('g');
   await expect(answer).toHaveText('k2 = …');
   await playground.advance(300);
   await playground.settled();
@@ -75,7 +76,7 @@ test('a read is answered by the leader that a client finds, and by a follower th
   await expect(playground.host.locator('.events')).toContainText(`S${leader} reads “k2” as of index 3: “2”.`);
   expect((await playground.serverState(leader)).log.length, 'no entry was needed').toBe(before);
 
-  await playground.valueField.fill('');
+  await playground.typeValue('');
   await playground.press('Escape');
   await playground.press(String(leader === 1 ? 2 : 1));
   await playground.press('g');
@@ -102,7 +103,7 @@ test('a read at a leader that is cut off gets no answer', async ({ playground })
 test('lease reads take CheckQuorum, are answered at once, and go off with it', async ({ playground, page }) => {
   const rules = page.getByRole('button', { name: 'Setup' });
   const lease = page.getByRole('checkbox', { name: 'Lease reads' });
-  await rules.click();
+  await playground.openSetup();
   await expect(lease).toHaveAttribute('aria-disabled', 'true');
   await expect(playground.host.locator('#about-lease_reads')).toContainText('Switch CheckQuorum on first');
   await lease.click({ force: true });

@@ -1,6 +1,7 @@
 /** What the stage and the logs say about commits, votes and timers, and where writes, keys and fingers go. */
 import type { Page } from '@playwright/test';
 import { expect, leaderOf, Playground, type Scenario, test, valuesOf } from '../page';
+import { openTallElement } from '../tall-element';
 
 const HELD = { election_timeout_us_min: 60_000_000, election_timeout_us_max: 120_000_000 };
 const PHONE = { hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } };
@@ -41,7 +42,7 @@ const AROUND = [-60, -60, 120, 120];
 const COLOURS = { term1: '#56B4E9', term2: '#E69F00', pointer: '#8428D8', accent: '#0B6BA8' };
 
 async function write(playground: Playground, value: string): Promise<void> {
-  await playground.valueField.fill(value);
+  await playground.typeValue(value);
   await playground.valueField.press('Enter');
 }
 
@@ -169,7 +170,7 @@ test('a presenter crashes, restarts and writes with large controls', async ({ pl
   const { id } = await playground.elect();
   await playground.press('P');
   await playground.server(id).click();
-  for (const control of [playground.action('crash'), playground.action('restart'), playground.valueField])
+  for (const control of [playground.action('crash'), playground.action('timeout'), playground.valueField])
     expect(await control.evaluate((it) => parseFloat(getComputedStyle(it).fontSize))).toBeGreaterThanOrEqual(20);
   await write(playground, 'x=1');
   expect(valuesOf(await playground.serverState(id))).toEqual(['x=1']);
@@ -187,13 +188,15 @@ test.describe('on a phone', () => {
     expect((await playground.state()).walls).toHaveLength(1);
   });
 
-  test('one finger that draws nothing gets a message', async ({ playground }) => {
+  test('one finger that draws nothing gets a message', async ({ page }) => {
+    const playground = await openTallElement(page);
     const [left, right] = [await playground.placeOnStage(500, 5_800), await playground.placeOnStage(9_500, 5_800)];
     await playground.dragByTouch(left, right);
     await expect(playground.notice).toHaveText('One finger scrolls. Draw a wall with two fingers.');
   });
 
-  test('"Cut the network" ends with the next drag, also one that moves the end of a wall', async ({ playground }) => {
+  test('"Cut the network" ends with the next drag, also one that moves the end of a wall', async ({ page }) => {
+    const playground = await openTallElement(page);
     await playground.call((element) => element.wall({ ax: 1_000, ay: 5_800, bx: 9_000, by: 5_800 }, 1));
     const cut = playground.host.getByRole('button', { name: 'Cut the network' });
     await cut.tap();

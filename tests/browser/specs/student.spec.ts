@@ -27,7 +27,7 @@ class Student {
   }
 
   async proposes(value: string): Promise<void> {
-    await this.playground.valueField.fill(value);
+    await this.playground.typeValue(value);
     await this.playground.press('Enter');
   }
 
@@ -49,7 +49,7 @@ class Student {
   /** One of the times and sizes of the sheet of rules. */
   async sets(name: string, value: string): Promise<void> {
     const { host, page } = this.playground;
-    await host.locator('[data-part="rules"]').click();
+    await this.playground.openSetup();
     await host.locator('#rules').getByRole('spinbutton', { name }).fill(value);
     await page.keyboard.press('Tab');
     await page.keyboard.press('Escape');
@@ -58,7 +58,7 @@ class Student {
 
   async switchesRule(name: string | RegExp, group?: string): Promise<void> {
     const { host, page } = this.playground;
-    await host.locator('[data-part="rules"]').click();
+    await this.playground.openSetup();
     if (group) await host.locator('#rules summary', { hasText: group }).click();
     await host.locator('#rules').getByRole('checkbox', { name }).click();
     await page.keyboard.press('Escape');
@@ -158,7 +158,7 @@ test('a leader that was deposed unknowingly answers no read; without the rule th
     await student.proposes('x=2');
     await playground.advanceUntil(({ servers }, leader) => servers[leader - 1]?.store['x'] === '2', 1_000, { argument: leader });
     await student.chooses(1);
-    await playground.valueField.fill('x');
+    await playground.typeValue('x');
     await playground.host.locator('.deck [data-part="more"]').click();
     await playground.host.locator('#more [data-action="read"]').click();
   };

@@ -161,8 +161,8 @@ test('where the engine cannot keep up the page says how fast it is, and takes it
     element.speed = 100;
     element.play();
   });
-  const slowed = playground.host.locator('.speed-text', { hasText: 'limited' });
-  await expect(slowed).toHaveText(/^speed limited: \d/);
+  const slowed = playground.host.locator('[data-part="go-to"][title*="limited"]');
+  await expect(slowed).toHaveAttribute('title', /^speed limited: \d/);
   const [text, real] = await playground.call(async (element) => {
     const [time, clock] = [element.time, performance.now()];
     for (let frame = 0; frame < 30; frame += 1) await new Promise(requestAnimationFrame);

@@ -127,8 +127,8 @@ const VIEWS: Readonly<Record<string, (playground: Playground) => Promise<void>>>
   },
   'two branches side by side': async (playground) => {
     await twoBranches(playground);
-    await sheet(playground, 'branches', '#branches');
-    await playground.host.locator('#branches').getByRole('button', { name: 'Compare', exact: true }).click();
+    await playground.openBranches();
+    await playground.host.locator('.branches').getByRole('button', { name: 'Compare', exact: true }).click();
     await expect(playground.host.locator('.compare .differs li').first()).toBeVisible();
   },
   'two branches on two stages': async (playground) => {

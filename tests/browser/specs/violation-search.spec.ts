@@ -14,7 +14,7 @@ test('without the check of logs a violation is found, played to its end, and wit
   const fetched: string[] = [];
   page.on('request', (request) => fetched.push(new URL(request.url()).pathname));
   const panel = new Panel(playground);
-  await playground.host.locator('[data-part="rules"]').click();
+  await playground.openSetup();
   const rules = playground.host.locator('#rules');
   await rules.locator('summary', { hasText: 'Voting' }).click();
   await rules.locator(`input[name="${RULE}"]`).uncheck();

@@ -78,10 +78,12 @@ test('a wall that goes before the message reaches it stops nothing', async ({ pl
 test('a wall that is undone is no longer selected', async ({ playground }) => {
   await playground.elect();
   await wallAcross(playground, 1, 2);
-  const selection = playground.host.locator('.deck .who');
-  await expect(selection).toHaveText('Wall 1');
+  const selection = playground.host.locator('.hit-wall[aria-pressed="true"]');
+  await expect(selection).toHaveCount(1);
   await playground.call((element) => element.undo());
-  await expect(selection).toHaveText('The cluster');
+  await playground.settled();
+  await playground.advance(10);
+  await expect(playground.wall(1)).toHaveAttribute('aria-pressed', 'false');
 });
 
 test('a server dragged across a wall has changed sides', async ({ playground }) => {

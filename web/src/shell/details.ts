@@ -86,21 +86,17 @@ export class Details {
   private isChosen(): boolean {
     const { context, choices } = this;
     if (this.hasOwnPanels) return true;
-    if (this.coversText) return false;
+    // A phone's sheet takes the place of the sentences, so it opens only on request.
+    if (this.isPhone) return false;
     if (!choices.has(context)) choices.set(context, context === 'other' || isStored(context));
     return choices.get(context) === true;
-  }
-
-  /** A phone's sheet takes the place of a guide's text or a recording's verdict, so there it opens only on request. */
-  private get coversText(): boolean {
-    return this.isPhone && this.context !== 'free';
   }
 
   private readonly toggle = (): void => {
     const opens = !this.isOpen;
     if (!opens) this.ui.emit('closeExplanation');
-    this.isRequested = opens && this.coversText;
-    if (!this.coversText) {
+    this.isRequested = opens && this.isPhone;
+    if (!this.isPhone) {
       this.choices.set(this.context, opens);
       store(this.context, opens);
     }
