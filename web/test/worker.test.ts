@@ -15,7 +15,7 @@ class FakeWorker {
 
 /** Replies are strings, and progress is a number. */
 function setUp(t: TestContext) {
-  t.mock.timers.enable({ apis: ['setInterval'] });
+  t.mock.timers.enable({ apis: ['setInterval', 'setTimeout'] });
   const workers: FakeWorker[] = [];
   Reflect.set(globalThis, 'Worker', function () {
     workers.push(new FakeWorker());

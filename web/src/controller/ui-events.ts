@@ -10,7 +10,7 @@ export interface UiEvents {
   repaint: [];
   /** Another run replaced the current one. */
   runReplaced: [];
-  /** Another address is about to open. Work that would later take the screen has to stop. */
+  /** Another address is about to open. A part that waits for the user's files or for a connection has to close. */
   placeLeft: [];
   disposed: [];
   /** The page is hidden, and may be closed without further notice. */

@@ -32,9 +32,10 @@ export async function openFiles(
 async function open(ui: UiController, files: readonly File[]): Promise<void> {
   const [first] = files;
   if (!first) throw refuse(Error, RECORDING.errors.noFiles);
+  const signal = ui.activity.begin();
   if (/"raft_progress"\s*:/.test(await headOf(first)))
     return (await import('../views/progress/view')).openProgressFiles(ui, files);
-  const signal = ui.activity.begin();
+  if (signal.aborted) return;
   if (await openFeature(ui, { kind: 'files', files })) return;
   const scenario = await readScenario(first);
   if (signal.aborted) return;

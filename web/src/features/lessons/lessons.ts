@@ -87,10 +87,7 @@ export class Lessons implements Guide {
     this.readAnswer = new ReadAnswer(ui);
     this.laboratory = new LaboratoryStep(ui);
     this.attention = new Attention(ui.renderRoot, () => this.player && this.changed());
-    ui.subscribe({
-      runReplaced: () => this.runReplaced(),
-      placeLeft: () => (this.requests += 1),
-    });
+    ui.subscribe({ runReplaced: () => this.runReplaced() });
     const stage = ui.renderRoot.querySelector('.stage');
     for (const type of ['pointerdown', 'pointerup', 'pointercancel', 'pointerleave', 'contextmenu']) {
       stage?.addEventListener(type, () => {
@@ -137,8 +134,9 @@ export class Lessons implements Guide {
     { steps = '', ownAddress = '?opened=lesson', browsing = this.ui.ownsPage } = {},
   ): Promise<void> {
     const request = ++this.requests;
+    const { signal } = this.ui.activity;
     const source = await loading;
-    if (request === this.requests)
+    if (request === this.requests && !signal.aborted)
       await this.start(async () => itemsOf(await OpenLesson.load(source, steps)), { browsing, ownAddress });
   }
 
@@ -262,12 +260,13 @@ export class Lessons implements Guide {
     const { browsing, tour, reviewing = false, ownAddress = '' } = options;
     const { ui } = this;
     const request = ++this.requests;
+    const { signal } = ui.activity;
     const language = spokenLanguage().tag;
     this.openEngine = await loadEngine();
     const items = await load();
     if (ui.ownsPage) void keepLessons();
     const [first] = items;
-    if (request !== this.requests || ui.disposed || !first) return;
+    if (request !== this.requests || signal.aborted || !first) return;
     // Lessons are timed for the usual speed.
     if (ui.isFree && ui.speed === SPEED.live) ui.speed = SPEED.opening;
     // A read-only element refuses this, before anything has changed. It also stores the user's run among the recent ones.

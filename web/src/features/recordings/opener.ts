@@ -80,9 +80,9 @@ class Opener {
   async load(files: readonly File[], options: ReadOptions = {}): Promise<void> {
     const name = titleOf(namesOf(files));
     const signal = this.restart();
+    this.ui.activity.signal.addEventListener('abort', () => this.restart(), { signal });
     const progress = (share: number): void => {
-      if (this.ui.disposed) this.restart();
-      else if (share < 1) this.progress(TRACE_FILES.opening.reading(name), share);
+      if (share < 1) this.progress(TRACE_FILES.opening.reading(name), share);
       else this.progress(TRACE_FILES.opening.checking(name));
     };
     try {
@@ -95,7 +95,7 @@ class Opener {
         unpacked.map(({ file }) => file),
       );
       const { run, sources } = await readRecording(unpacked, options, signal, progress);
-      if (this.ui.disposed) return;
+      if (signal.aborted) return run.dispose();
       const { around, ...lasting } = options;
       const readAgain = (changes: ReadOptions): void => void this.open(files, { ...lasting, ...changes });
       showRecording(this.ui, run, {
