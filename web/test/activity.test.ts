@@ -10,7 +10,7 @@ import { Headless } from './headless';
 
 /** A promise, and the function that resolves it. */
 function held<T>(): [Promise<T>, (value: T) => void] {
-  let release: (value: T) => void = assert.fail;
+  let release: (value: T) => void = () => undefined;
   return [new Promise((resolve) => (release = resolve)), release];
 }
 
