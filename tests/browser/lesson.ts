@@ -27,6 +27,11 @@ export class LessonStrip {
     return this.root.locator(`[data-part="lesson-${name}"]`);
   }
 
+  /** One of the step's own buttons below the stage. */
+  action(label: string): Locator {
+    return this.playground.host.locator('[data-part="step-action"]').getByText(label, { exact: true });
+  }
+
   answer(text: string): Locator {
     return this.root.locator('[data-answer]', { hasText: text });
   }

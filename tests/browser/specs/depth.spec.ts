@@ -1,19 +1,10 @@
 /** Depth on request: what the tour and the lessons show around the stage, and how large the stage is. */
-import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { axeViolations } from '../axe';
-import { jumpFromLearn, openPausedScene } from '../learn';
+import { openPausedScene } from '../learn';
 import { LessonStrip } from '../lesson';
 import { expect, Playground, test } from '../page';
 
-const read = <T>(file: string): T =>
-  JSON.parse(readFileSync(new URL(`../../../lessons/${file}`, import.meta.url), 'utf8')) as T;
-const LESSONS = [
-  ...read<{ chapters: { lessons: string[] }[] }>('course.json').chapters.flatMap(({ lessons }) =>
-    lessons.map((name) => `lesson:${name}`),
-  ),
-  ...read<{ questions: string[] }>('questions.json').questions.map((name) => `answer:${name}`),
-];
 const WINDOW = { width: 1280, height: 720 };
 
 test.use({ contextOptions: { reducedMotion: 'reduce' }, viewport: WINDOW });
@@ -118,30 +109,6 @@ test('an embedded lesson keeps all its panels', async ({ page }) => {
   await playground.host.locator('.lesson').waitFor({ state: 'attached' });
   await expectParts(playground, EVERYTHING);
 });
-
-// lessons.spec.ts checks the same in English.
-for (const [title, locale, everything] of [
-  ['in Chinese', 'zh-CN', false],
-  ['with everything shown', 'en-GB', true],
-] as const) {
-  test.describe(() => {
-    test.use({ locale });
-
-    test(`the stage keeps its share of the width and half of the height in every step, ${title}`, async ({
-      playground,
-    }) => {
-      test.setTimeout(600_000);
-      await openTour(playground);
-      if (everything) await toggle(playground).click();
-      const { host } = playground;
-      for (const name of LESSONS) {
-        await jumpFromLearn(playground, name);
-        await host.locator('.lesson[data-step="1"]').waitFor();
-        expect.soft((await new LessonStrip(playground).showAll()).smallStages, name).toEqual([]);
-      }
-    });
-  });
-}
 
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });

@@ -1,7 +1,6 @@
 /** What a lesson says after a mistake, and how it ends. web/src/features/lessons/test/lesson-mistakes.slow.test.ts has all steps. */
 import type { Page } from '@playwright/test';
 import { axeViolations } from '../axe';
-import { byTouch } from '../input-devices';
 import { openLearn } from '../learn';
 import { LessonStrip } from '../lesson';
 import { expect, Playground, test } from '../page';
@@ -17,16 +16,46 @@ async function open(page: Page, query: string, phase = 'task'): Promise<[Playgro
   return [playground, strip];
 }
 
-test('a learner who waits is told that the timers are held, and which control to use', async ({ page }) => {
-  const [playground, strip] = await open(page, 'terms&steps=3');
-  await expect(strip.note).toHaveText(/^The timers are held here.* Click S3, then press “Crash”\.$/);
-  await playground.server(3).click();
-  await playground.action('crash').click();
+test('the first step offers its two writes and nothing else, and Play does not end in a violation', async ({
+  page,
+}) => {
+  const [playground, strip] = await open(page, 'one-order');
+  await playground.server(2).click();
+  await playground.wall(1).click();
+  await expect(playground.host.locator(':is(.deck, .stage) :is(button, input):not(.hit):visible')).toHaveText([
+    'Write x=1 to S1',
+    'Write x=2 to S2',
+  ]);
+  await expect(playground.removeButton(1)).toBeHidden();
+  await strip.action('Write x=2 to S2').click({ force: true });
+  await expect(playground.notice).toHaveText('The next action is “Write x=1 to S1”.');
+  for (const label of ['Write x=1 to S1', 'Write x=2 to S2']) await strip.action(label).click();
+  await expect(strip.button('next')).toBeFocused();
   await playground.action('play').click();
-  await expect(strip.note).toHaveText(/no election starts by itself\. Click S1, then press “Time out”\.$/);
-  await playground.press('1');
-  await expect(strip.note).toContainText('press T for “Time out”');
-  await playground.press('t');
+  await expect(strip.note).toContainText('The run has gone back.');
+  await expect(playground.violationCard).toHaveCount(0);
+});
+
+test('a learner who waits is told that the timers are held', async ({ page }) => {
+  const [playground, strip] = await open(page, 'terms&steps=3');
+  await expect(strip.note).toHaveText(/^The timers are held here/);
+  await strip.action('Crash S3').click();
+  await playground.action('play').click();
+  await expect(strip.note).toHaveText(/no election starts by itself\.$/);
+  await strip.action('Time out S1').click();
+  await strip.expectAt(1, 'done');
+});
+
+test('a puzzle offers the usual tools, and marks the right one only after a try', async ({ page }) => {
+  const [playground, strip] = await open(page, 'figure-8&steps=7');
+  const marked = playground.host.locator('.next-action');
+  const tools = playground.host.locator('[data-part="step-action"]');
+  await expect(tools).toHaveText([/^Write/, 'Read x', 'Crash', 'Restart', 'Time out', 'Heal']);
+  await expect(marked).toHaveCount(0);
+  await playground.advance(20);
+  await expect(marked).toHaveText('Restart');
+  await playground.server(1).click();
+  await marked.click();
   await strip.expectAt(1, 'done');
 });
 
@@ -94,18 +123,4 @@ test('the tour ends with what was learnt, the missed questions and the next step
   await strip.button('summary').click();
   await strip.closing.locator('[data-part="closing-following"]').click();
   await expect(page).toHaveURL(/\?lesson=one-order$/);
-});
-
-test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
-
-  test('taps select both servers of a change', async ({ page }) => {
-    const [playground, strip] = await open(page, 'joint-consensus&steps=7', 'question');
-    await strip.root.locator('[data-answer="1"]').tap();
-    await expect(strip.note).toContainText('Tap S4, tap S5, then choose “Add to the cluster” under “More”.');
-    for (const server of [4, 5]) await byTouch(playground).chooseServer(server);
-    await playground.host.locator('[data-part="more"]').tap();
-    await playground.action('join').tap();
-    await expect(strip.root).toHaveAttribute('data-phase', /^(done|missed)$/);
-  });
 });

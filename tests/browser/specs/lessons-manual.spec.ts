@@ -1,4 +1,4 @@
-/** Three lessons without "Show me": by keyboard and by touch, and one of them by mouse. */
+/** Three lessons without "Show me": by shortcuts, and by the steps' buttons with a finger and a mouse. */
 import type { Locator } from '@playwright/test';
 import { byKeyboard, byMouse, byTouch, type Hands } from '../input-devices';
 import { LessonStrip } from '../lesson';
@@ -6,6 +6,7 @@ import { expect, Playground, test } from '../page';
 
 const DEVICES = { mouse: byMouse, keyboard: byKeyboard, touch: byTouch };
 const KEYS = { crash: 'c', restart: 'r', timeout: 't' };
+const LABELS = { crash: 'Crash', restart: 'Restart', timeout: 'Time out' };
 /** The strip's buttons are at most this many Tab presses from where the lesson puts the focus. */
 const TABS_MAX = 6;
 
@@ -33,15 +34,23 @@ class Learner {
 
   async act(server: number, ...actions: (keyof typeof KEYS)[]): Promise<void> {
     await this.hands.chooseServer(server);
-    for (const action of actions)
-      await (this.device === 'keyboard'
-        ? this.playground.press(KEYS[action])
-        : this.press(this.playground.action(action)));
+    for (const action of actions) {
+      // A puzzle's button does not name the server.
+      const button = this.strip.action(`${LABELS[action]} S${server}`).or(this.strip.action(LABELS[action]));
+      await (this.device === 'keyboard' ? this.playground.press(KEYS[action]) : this.press(button));
+    }
   }
 
-  async propose(server: number, value: string): Promise<void> {
+  /** Only the keyboard can type another value than the step's. */
+  async propose(server: number, value: string, typed = value): Promise<void> {
+    if (this.device !== 'keyboard') return this.press(this.strip.action(`Write ${value} to S${server}`));
     await this.hands.chooseServer(server);
-    await this.hands.propose(value);
+    await this.hands.propose(typed);
+  }
+
+  /** Presses the step's button, where the keyboard has its own way. */
+  use(label: string, byKeys: (hands: Hands) => Promise<void>): Promise<void> {
+    return this.device === 'keyboard' ? byKeys(this.hands) : this.press(this.strip.action(label));
   }
 
   predict(answer: string): Promise<void> {
@@ -67,7 +76,7 @@ const LESSONS: Readonly<Record<string, (learner: Learner) => Promise<void>>> = {
     await learner.act(1, 'crash');
     await learner.act(5, 'timeout');
     await learner.next();
-    await learner.propose(5, 'y=7');
+    await learner.propose(5, 'x=3', 'y=7');
     await learner.next();
     await learner.act(1, 'restart', 'timeout', 'timeout');
     await learner.next();
@@ -91,17 +100,17 @@ const LESSONS: Readonly<Record<string, (learner: Learner) => Promise<void>>> = {
     await learner.next();
   },
   async partition(learner) {
-    await learner.hands.wallOff([1, 2]);
+    await learner.use('Cut off S1 and S2', (hands) => hands.wallOff([1, 2]));
     await learner.next();
     await learner.predict('Both S1');
-    await learner.act(4, 'timeout');
+    await learner.act(3, 'timeout');
     await learner.next();
     await learner.predict('Only x=3');
-    await learner.propose(3, 'x=3');
     await learner.propose(1, 'x=1');
+    await learner.propose(3, 'x=3');
     await learner.next();
     await learner.predict('removed');
-    await learner.hands.act('heal');
+    await learner.use('Heal', (hands) => hands.act('heal'));
     await learner.next();
   },
   async 'split-vote'(learner) {

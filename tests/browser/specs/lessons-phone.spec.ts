@@ -1,4 +1,4 @@
-/** On a short phone, each step of each lesson shows its question, all its answers and the control that it names. */
+/** On a short phone, each step of each lesson shows its question, all its answers and its buttons. */
 import { readFileSync } from 'node:fs';
 import { jumpFromLearn } from '../learn';
 import { expect, test } from '../page';
@@ -21,9 +21,9 @@ interface Findings {
   readonly sought: number;
 }
 
-/** Runs in the page. It follows the help as far as buttons lead, and does the rest of a task by "Show me". */
+/** Runs in the page. It presses the marked button while there is one, and does other tasks by "Show me". */
 async function walk(strip: HTMLElement): Promise<Findings> {
-  const ACTIONS_MAX = 4;
+  const ACTIONS_MAX = 6;
   const root = strip.getRootNode() as ShadowRoot;
   const all = (selector: string): HTMLElement[] => [...root.querySelectorAll<HTMLElement>(selector)];
   const position = (): string => `${strip.ariaLabel}, step ${strip.dataset['step']}, ${strip.dataset['phase']}`;
@@ -49,29 +49,27 @@ async function walk(strip: HTMLElement): Promise<Findings> {
     }
   };
 
-  /** Returns whether it has pressed the control. */
-  const followHelp = async (): Promise<boolean> => {
-    const help = all('.lesson-help')[0];
-    const text = help?.innerText ?? '';
-    const labels = [...text.matchAll(/(?:press|under) “(.+?)”/gi)].map(([, label]) => label ?? '');
-    const [label] = labels;
-    if (!label || /touch and hold/i.test(text)) return false;
-    for (const [, id] of text.matchAll(/tap S(\d+)/gi)) all(`.hit-server[data-server="${id}"]`)[0]?.click();
-    if (/tap the wall/i.test(text)) all('.stage button[data-wall]:not([data-control])').at(-1)?.click();
-    await draw();
+  /** Returns whether it has pressed one of the step's own buttons. */
+  const followTask = async (): Promise<boolean> => {
+    const help = all('.lesson-help')[0]?.innerText ?? '';
     // The laboratory is loaded on demand.
-    while (/laboratory/.test(text) && all('.laboratory form').length === 0) await new Promise(request).then(draw);
-    const control = all(':is(.deck, .controls, .lesson-row, .guide-steps, .laboratory form) button, .hit-remove').find(
-      (it) => it.checkVisibility() && it.innerText.includes(label),
-    );
-    for (const part of [...all('.lesson-now .lesson-prompt'), ...all('.lesson-help')]) expectInView(part);
-    expectInView(control, label);
-    if (!control?.closest('.deck, .stage') || control.hasAttribute('popovertarget')) return false;
-    const [field] = all('.propose input') as HTMLInputElement[];
-    if (field) field.value = /type (\S+)/.exec(text)?.[1] ?? '';
-    control.click();
+    while (/laboratory/.test(help) && all('.laboratory form').length === 0) await new Promise(request).then(draw);
+    const buttons = all('[data-part="step-action"]');
+    const [, label] = /press “(.+?)”/i.exec(help) ?? [];
+    if (label) {
+      const controls = all(':is(.controls, .lesson-row, .laboratory form) button');
+      const isNamed = (it: HTMLElement): boolean =>
+        it.checkVisibility() && `${it.innerText}${it.ariaLabel}`.includes(label);
+      expectInView(controls.find(isNamed), label);
+    }
+    if (label || buttons.length > 0)
+      for (const part of [...all('.lesson-now .lesson-prompt, .lesson-help'), ...buttons]) expectInView(part);
+    if (new Set(buttons.map(({ offsetTop }) => offsetTop)).size > 2)
+      hidden.add(`${position()}: three lines of buttons`);
+    const marked = buttons.find((it) => it.matches('.next-action'));
+    marked?.click();
     await draw();
-    return true;
+    return marked !== undefined;
   };
 
   const forward = [
@@ -85,10 +83,11 @@ async function walk(strip: HTMLElement): Promise<Findings> {
       const before = position();
       if (strip.dataset['phase'] === 'question')
         for (const part of all('.lesson-now .lesson-prompt, [data-answer]')) expectInView(part);
-      if (strip.dataset['phase'] === 'task' && actions < ACTIONS_MAX && (await followHelp())) {
+      if (strip.dataset['phase'] === 'task' && actions < ACTIONS_MAX && (await followTask())) {
         actions = position() === before ? actions + 1 : 0;
         continue;
       }
+      if (actions > 0) hidden.add(`${position()}: its own buttons do not finish the task`);
       const [button] = all(forward.join());
       // The laboratory needs several frames for "Show me".
       if (button !== pressed || button?.dataset['part'] !== 'lesson-show') button?.click();
@@ -108,7 +107,7 @@ for (const [title, names] of [
   ...chapters.map(({ title, lessons }) => [title.en, lessons] as const),
   ['Questions', questions] as const,
 ]) {
-  test(`questions, answers and named controls are in view: ${title}`, async ({ playground }) => {
+  test(`questions, answers and buttons are in view: ${title}`, async ({ playground }) => {
     const { host } = playground;
     for (const name of names) {
       await jumpFromLearn(playground, `${title === 'Questions' ? 'answer' : 'lesson'}:${name}`);

@@ -41,7 +41,7 @@ test('a detour is a branch with a way back, a wrong prediction leads on, and a r
   expect(await playground.call((element) => element.scenario().page)).toBeUndefined();
 
   await playground.server(4).click();
-  await playground.action('crash').click();
+  await playground.press('c');
   await strip.expectAt(1, 'detour');
   await playground.advance(500);
   await strip.root.getByRole('button', { name: 'Back to step 1' }).click();

@@ -11,7 +11,7 @@ import { writeForm } from './write-form';
 export function selectionBar(ui: UiController): TemplateResult {
   const answer = ui.lastRead.latest;
   const offered = ui.lesson?.actions?.();
-  if (offered) return html`<div class="deck offered" part="deck" role="group" aria-label=${WORDS.deck.nobody}>${offered.map((it) => stepButton(ui, it))}${answer ? answerText(answer) : nothing}</div>`;
+  if (offered) return html`<div class="deck offered" part="deck" role="group" aria-label=${WORDS.deck.nobody}>${offered.map((it) => stepButton(ui, it))}${writeForm(ui, nothing)}${answer ? answerText(answer) : nothing}</div>`;
   const [first] = ui.targets;
   const one = ui.targets.length === 1 ? first : undefined;
   const names = serverNames(ui.targets.map((server) => server.id));

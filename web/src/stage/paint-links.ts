@@ -9,6 +9,8 @@ import { type Scene, type ServerItem, Way } from './scene';
 
 /** With more servers, single links cannot be told apart. Open ones are then drawn only for a chosen server. */
 const SERVERS_MAX = 16;
+/** Five servers have 10 links, and seven have 21. */
+const LESSON_SERVERS_MAX = 5;
 /** A link with a delay or loss of its own. */
 const IMPAIRED = { ...STROKES.link, dash: [8, 4] };
 const ARROW_SIZE = 8;
@@ -39,8 +41,9 @@ export function paintLinks(
   marks: Marks,
 ): void {
   const isSmall = scene.servers.count <= SERVERS_MAX;
-  // Lessons speak of the links between followers too.
-  const showsAll = marks.draft || scene.ownView;
+  // Lessons speak of the links between followers too. In a larger cluster, those matter only once a link is cut.
+  const isOfInterest = scene.servers.count <= LESSON_SERVERS_MAX || scene.ways.some((way) => way !== Way.open);
+  const showsAll = marks.draft || (scene.ownView && isOfInterest);
   const showsLinks = scene.servers.items.map(
     ({ id, up, role }) =>
       marks.selected.has(id) || marks.hovered === id || (isSmall && (showsAll || (up && role !== 'follower'))),

@@ -109,6 +109,7 @@ export function actionsOf(player: StepPlayer, step: Step, context: StepContext):
       primary: button('return', LESSONS.backTo(context.number), () => player.back()),
       ...(context.help?.corrects ? { help: context.help } : { note: LESSONS.ownWay }),
       next: phase === 'done' ? next : undefined,
+      others: [phase === 'task' && showButton(player)],
     };
   const replay =
     solution &&
@@ -123,11 +124,12 @@ export function actionsOf(player: StepPlayer, step: Step, context: StepContext):
         others: [button('skip', LESSONS.skip, () => context.clips.skip())],
       };
     case 'missed':
-      return { next: button('accept', GUIDE.next, () => player.accept()), others: [replay] };
+      return { next: button('accept', GUIDE.next, () => player.accept()), help: context.help, others: [replay] };
     case 'done':
       return {
         next,
         note: endingNote(player),
+        help: context.help,
         others: [solution?.work.shown ? button('restart', LESSONS.tryMyself, () => player.startOver()) : replay],
       };
     default:
@@ -147,10 +149,12 @@ function taskActions(player: StepPlayer, step: Step, context: StepContext): Acti
     others: [
       touched && button('restart', LESSONS.startOver, () => player.startOver()),
       step.hint !== null && button('hint', LESSONS.hint, () => (player.hintShown = !hintShown)),
-      button('show', LESSONS.show, () => player.perform({ shown: true })),
+      showButton(player),
     ],
   };
 }
+
+const showButton = (player: StepPlayer): Button => button('show', LESSONS.show, () => player.perform({ shown: true }));
 
 function prediction({ chosen = -1, revealed }: StepPlayer, step: Step): string | undefined {
   const answer = step.answers[chosen];

@@ -62,6 +62,11 @@ export class ClipPlayer {
     else this.load(scenario, at);
   }
 
+  /** Makes the next `returnTo` load its run again. */
+  discardBranches(): void {
+    this.loaded = undefined;
+  }
+
   /** Repeats the run with its inputs as manual ones. Unlike a scene's inputs, these can be undone, and a new branch drops them. */
   makeInputsManual(): void {
     const live = this.ui.running();

@@ -22,6 +22,7 @@ import { Challenge } from './challenge';
 import { type Closing, closingCard } from './closing';
 import type { Help } from './help/help';
 import type { OpenLesson } from './open-lesson';
+import { ADVICE } from './texts/en/advice';
 import { LESSONS } from './texts/en/lessons';
 
 /** The ways into other lessons. A lesson that a host page has set has none. */
@@ -56,6 +57,8 @@ export class LessonEnd {
   private readonly chapter: Series | undefined;
   private readonly missed: readonly MissedQuestion[];
   private readonly challenge: Challenge | undefined;
+  /** The time at which the lesson's last run ends. */
+  private readonly endUs: number;
   private tries = false;
   private closing: Closing | undefined;
 
@@ -73,11 +76,17 @@ export class LessonEnd {
     this.missed = this.chapter ? missedIn(this.chapter.lessons, lessonStore) : [];
     const isJudged = !reviewed && lesson.challenge !== null && outline.challenge_parts > 0;
     this.challenge = isJudged ? new Challenge(engine, outline.challenge_parts, ui.running()) : undefined;
+    this.endUs = ui.running().cluster.timeUs;
     this.summarise();
   }
 
   get card(): Card {
     return this.reviewed ? reviewCard(this.reviewed.left) : endCard(this.lesson);
+  }
+
+  /** Whether the learner is at the challenge, which needs the playground's tools. */
+  get allowsAll(): boolean {
+    return !this.reviewed && this.lesson.challenge !== null && !this.challengeButton();
   }
 
   get actions(): Actions {
@@ -99,7 +108,12 @@ export class LessonEnd {
   }
 
   frame(nowMs: number): void {
-    if (this.challenge?.check(nowMs)) this.ui.invalidate();
+    const { ui, endUs } = this;
+    if (this.challenge?.check(nowMs)) ui.invalidate();
+    // As in a step, only the lesson's own violation may stop the run.
+    if (this.allowsAll || !ui.ended || ui.running().cluster.timeUs <= endUs) return;
+    ui.paused().seek(endUs);
+    ui.tell(ADVICE.turnedBack);
   }
 
   render(): unknown {

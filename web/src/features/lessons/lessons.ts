@@ -1,12 +1,13 @@
 import catalogue from '../../catalogue/contents';
 import { titleOf } from '../../catalogue/offered';
-import type { Guide, Level } from '../../controller/guide';
+import type { Guide, Level, StepAction } from '../../controller/guide';
 import { leavePlace, showPlace } from '../../controller/navigation';
 import type { Place } from '../../controller/place';
 import type { UiController } from '../../controller/ui-controller';
 import type { UiEvents } from '../../controller/ui-events';
 import { loadEngine } from '../../engine/load';
 import { SPEED } from '../../engine/player';
+import { cancel, later, type Timer } from '../../engine/scheduler';
 import type { Input, Instance, Scenario } from '../../engine/types';
 import { spokenLanguage } from '../../i18n/languages';
 import { keepLessons } from '../../storage/offline/register';
@@ -15,10 +16,9 @@ import { focusPlay } from '../../views/guide/focus';
 import { adoptHandsOn, takeOver } from '../../views/guide/hands-on';
 import { backToLearn } from '../../views/guide/related';
 import { pointingOf } from '../../views/pointing/pointing';
+import { TaskButtons } from './actions/task-buttons';
 import { actionsOf, cardOf, possibleCards } from './cards';
 import { ClipPlayer } from './clip-player';
-import { Attention } from './help/attention';
-import { memberChange } from './help/controls';
 import { helpOf } from './help/help';
 import { LaboratoryStep } from './laboratory-step';
 import { type Course, endCard, LessonEnd, reviewCard } from './lesson-end';
@@ -32,6 +32,9 @@ import { type StepListener, StepPlayer } from './step-player';
 import { type LessonSource, shippedLesson, shippedNames } from './storage/library';
 import { type Reserve, Strip } from './strip';
 import { LESSONS } from './texts/en/lessons';
+
+/** Long enough to read a step's two or three sentences. */
+const IDLE_MS = 6_000;
 
 export function lessonsOf(ui: UiController): Lessons {
   const lessons = players.get(ui) ?? new Lessons(ui);
@@ -53,12 +56,12 @@ export class Lessons implements Guide {
   private readonly strip: Strip;
   private readonly readAnswer: ReadAnswer;
   private readonly laboratory: LaboratoryStep;
-  private readonly attention: Attention;
   private openEngine!: () => Instance;
   private items: readonly Item[] = [];
   /** An index into `items`, or their number at the end. */
   private position = 0;
   private player: StepPlayer | undefined;
+  private buttons: TaskButtons | undefined;
   private isOnTour = false;
   private reviewing = false;
   /** Whether the user can choose lessons. A lesson that a host page has set offers no way out. */
@@ -74,6 +77,7 @@ export class Lessons implements Guide {
   private readonly attempts = new WeakMap<Item, number>();
   /** The step whose idle time is being counted. */
   private awaited: StepPlayer | undefined;
+  private idleTimer: Timer | undefined;
   private language = '';
   /** Counts requests, so that a slow one cannot replace a later one. */
   private requests = 0;
@@ -86,7 +90,6 @@ export class Lessons implements Guide {
     this.strip = new Strip(ui);
     this.readAnswer = new ReadAnswer(ui);
     this.laboratory = new LaboratoryStep(ui);
-    this.attention = new Attention(ui.renderRoot, () => this.player && this.changed());
     ui.subscribe({ runReplaced: () => this.runReplaced() });
     const stage = ui.renderRoot.querySelector('.stage');
     for (const type of ['pointerdown', 'pointerup', 'pointercancel', 'pointerleave', 'contextmenu']) {
@@ -200,7 +203,7 @@ export class Lessons implements Guide {
     const leave = (): void => leavePlace(ui);
     if (player) this.readAnswer.restore(player.plan.start.time_us);
     const asks = player?.phase === 'question' && !player.ownWay;
-    const help = player && helpOf(player, step, { device: this.attention.device, servers: ui.everyServer });
+    const help = player && helpOf(player, step);
     const context = { clips: this.clips, number: position + 1, advanced: this.advanced, help, next };
     const strip = this.strip.render({
       title: reviewing ? LESSONS.review : lesson.outline.title,
@@ -211,6 +214,7 @@ export class Lessons implements Guide {
       count: items.length,
       needsLogs: this.view === 'logs',
       nextInput: player?.nextInput?.kind,
+      hasOwnActions: this.actions() !== undefined,
       explored: (this.explored ||= player?.ownWay ?? true),
       card: player ? cardOf(player, step) : (this.end?.card ?? {}),
       actions: player ? actionsOf(player, step, context) : (this.end?.actions ?? {}),
@@ -226,6 +230,12 @@ export class Lessons implements Guide {
       takeOver: () => this.takeOver(),
     });
     return [strip, this.laboratory.render(), this.end?.render()];
+  }
+
+  /** Outside a task there are none: they could give a prediction away. A challenge has all of the playground's. */
+  actions(): StepAction[] | undefined {
+    if (this.end?.allowsAll) return undefined;
+    return this.buttons ? this.buttons.list() : [];
   }
 
   level(): Level {
@@ -298,6 +308,8 @@ export class Lessons implements Guide {
     this.clips.cancel();
     this.changed();
     ui.chooseNothing();
+    // The key for a write has brought up the field for a value.
+    ui.renderRoot.querySelector('.propose .asked')?.classList.remove('asked');
     this.current?.savePlace(item?.step ?? 0);
     if (this.view && this.view !== 'logs') ui.emit('showTab', this.view);
     ui.emit('stepChanged');
@@ -380,26 +392,21 @@ export class Lessons implements Guide {
     this.laboratory.follow(player, this.items[this.position]?.lesson);
     pointing.point(step ? player.points(step) : []);
     pointing.reject(player?.picked?.extra ?? []);
-    pointing.adds = this.attention.device === 'touch' && this.needsSeveralServers;
+    if (!step || player.phase !== 'task' || player.plan.mode !== 'act') this.buttons = undefined;
+    else if (this.buttons?.player !== player) this.buttons = new TaskButtons(ui, player, step.puzzle);
     this.awaitIdle(player?.phase === 'task' ? player : undefined);
     ui.invalidate();
-  }
-
-  private get needsSeveralServers(): boolean {
-    const [next] = this.player?.advice?.next ?? [];
-    return next?.kind === 'set_members' && memberChange(next, this.ui.everyServer).ids.length > 1;
   }
 
   private awaitIdle(player: StepPlayer | undefined): void {
     if (player === this.awaited) return;
     this.awaited = player;
-    this.attention.await(
-      player &&
-        (() => {
-          player.idle = true;
-          this.ui.invalidate();
-        }),
-    );
+    cancel(this.idleTimer);
+    if (!player) return;
+    this.idleTimer = later(() => {
+      player.idle = true;
+      this.ui.invalidate();
+    }, IDLE_MS);
   }
 
   private translate(): void {

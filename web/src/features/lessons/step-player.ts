@@ -48,6 +48,8 @@ export class StepPlayer {
   idle = false;
   /** Whether the learner has just tried to run time while it has to stand. */
   heldBack = false;
+  /** Whether the run has just been taken back from a violation that is not part of the step. */
+  turnedBack = false;
   picked: PickVerdict | undefined;
   /** The last range that was measured in vain, with the reason. */
   missedRange: Unmet | undefined;
@@ -84,6 +86,12 @@ export class StepPlayer {
   /** The input that the task needs next. While there is no advice, it is the scene's last one. */
   get nextInput(): Input | undefined {
     return this.judges ? (this.advice?.next[0] ?? this.plan.inputs.at(-1)?.input) : undefined;
+  }
+
+  /** The input that leads on at this moment. Undefined while time has to run, and if none does. */
+  get dueInput(): Input | undefined {
+    if (!this.judges || this.acted) return undefined;
+    return this.touched || this.ownWay ? this.advice?.next[0] : this.plan.inputs[0]?.input;
   }
 
   /** Whether the learner has acted or run time in this task. */
@@ -132,6 +140,15 @@ export class StepPlayer {
     this.solution = undefined;
     this.rewind();
     this.setTask();
+  }
+
+  /** An untouched task goes to the moment of the scene's first input: the learner may be looking at an earlier one. */
+  goToFirstInput(): void {
+    const [first] = this.plan.inputs;
+    if (!first || this.touched || this.ownWay || this.acted) return;
+    const { at_us: time_us, after_events: events = 0 } = first;
+    const { now } = this.clips;
+    if (now.time_us !== time_us || now.events < events) this.clips.returnTo(this.plan.scenario, { time_us, events });
   }
 
   /** Ends a detour. */
@@ -191,7 +208,7 @@ export class StepPlayer {
       if (!applied && input && this.refused.length < REFUSED_MAX)
         this.refused.push({ at_us: time_us, after_events: events, input });
       this.acted = true;
-      this.hintShown = false;
+      this.hintShown = this.turnedBack = false;
       this.clips.cancel();
     } else if (applied && inputs.some(({ kind }) => kind !== 'move')) this.leaveWay();
   }
@@ -199,7 +216,7 @@ export class StepPlayer {
   leaveWay(): void {
     this.clips.cancel();
     this.ownWay = true;
-    this.heldBack = false;
+    this.heldBack = this.turnedBack = false;
     this.listener.changed();
   }
 
@@ -210,7 +227,24 @@ export class StepPlayer {
     else if (watches && this.clips.now.time_us > this.plan.start.time_us) this.perform({});
     else if (this.holdsTime) this.holdTime();
     this.clips.frame();
-    if (!dragging) this.advise(nowMs);
+    if (dragging) return;
+    if (this.hasStrayViolation) this.turnBack();
+    this.advise(nowMs);
+  }
+
+  /** A step's own violation lies on the way to its goal, or within the run that it ends with. */
+  private get hasStrayViolation(): boolean {
+    if (!this.ui.running().ended) return false;
+    const end = this.solution?.ending.clip.to ?? this.plan.start;
+    return this.ownWay || (!this.judges && this.clips.now.time_us > end.time_us);
+  }
+
+  private turnBack(): void {
+    // Only going back would leave the violation on the timeline.
+    this.clips.discardBranches();
+    this.back();
+    this.turnedBack = true;
+    this.listener.changed();
   }
 
   /** A question and a pick are about the step's start, and the time after it would give their answers away. */
@@ -318,7 +352,7 @@ export class StepPlayer {
 
   private enter(phase: Phase): void {
     this.phase = phase;
-    this.heldBack = false;
+    this.heldBack = this.turnedBack = false;
     this.listener.changed();
   }
 }

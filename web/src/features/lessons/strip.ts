@@ -26,6 +26,7 @@ export interface Reserve {
 const NO_RESERVE: Reserve = { cards: [], answers: [] };
 /** The frame's Next, while it continues the step. */
 const NEXT = '.guide-next:not([data-part="lesson-forward"])';
+const STEP_ACTION = '[data-part="step-action"]';
 
 export interface StripView {
   /** The lesson's position on the half-hour tour, or empty. */
@@ -38,6 +39,8 @@ export interface StripView {
   readonly count: number;
   /** Whether the learner has made a detour in this step, or is free to explore. */
   readonly explored: boolean;
+  /** Whether the step's own actions replace the playground's buttons and menus. */
+  readonly hasOwnActions: boolean;
   readonly needsLogs: boolean;
   /** In a task that needs inputs, the kind of the next one. */
   readonly nextInput: string | undefined;
@@ -76,7 +79,7 @@ export class Strip {
     const isFramed = hasRoomForFrame(this.ui);
     const layout = isFramed ? ['guide', 'hands-on'] : ['lesson-strip'];
     this.followFocus(view);
-    return html`<section class="lesson ${layout.join(' ')}" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1} ?data-explored=${view.explored} ?data-logs=${view.needsLogs} ?data-runs=${view.actions.runs} data-next=${view.nextInput ?? nothing}>
+    return html`<section class="lesson ${layout.join(' ')}" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1} ?data-explored=${view.explored} ?data-own-actions=${view.hasOwnActions} ?data-logs=${view.needsLogs} ?data-runs=${view.actions.runs} data-next=${view.nextInput ?? nothing}>
       ${isFramed ? this.framed(view) : this.strip(view)}
       ${view.code ? this.codeSheet(view.code) : nothing}
     </section>`;
@@ -186,15 +189,17 @@ export class Strip {
     this.shown = state;
     if (!focused || focused.closest('dialog, [popover], .guide-head, .guide-back, [data-part="lesson-forward"]'))
       return;
-    const inStrip = focused.closest(`.lesson-actions, ${NEXT}`) !== null;
+    const inStrip = focused.closest(`.lesson-actions, ${NEXT}, ${STEP_ACTION}`) !== null;
     // During a task or a detour, the focus stays with the tool in use.
     const needsStrip = changed && ['question', 'missed', 'done', 'end'].includes(phase);
     if (!inStrip && !needsStrip) return;
     queueMicrotask(() => {
       if (!changed && focused.isConnected) return;
-      (this.find('.lesson-row > .primary') ?? this.find(NEXT) ?? this.find('.lesson-actions'))?.focus({
-        preventScroll: true,
-      });
+      const wanted = ['.lesson-row > .primary', NEXT, `${STEP_ACTION}.next-action`, '.lesson-actions'];
+      wanted
+        .map((selector) => this.find(selector))
+        .find(Boolean)
+        ?.focus({ preventScroll: true });
       this.find('.lesson-top')?.scrollIntoView({ block: 'nearest' });
     });
   }

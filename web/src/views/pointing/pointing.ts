@@ -27,8 +27,6 @@ export class Pointing {
   marked: readonly Point[] = [];
   /** The cell that the log grid has yet to scroll to. */
   reveal: { row: number; index: number } | undefined;
-  /** Whether a click on a server adds it to the selection. A finger has no Shift key. */
-  adds = false;
   private points: readonly Point[] = [];
   private picked: readonly Point[] = [];
   private wrong: readonly Point[] = [];
@@ -84,8 +82,7 @@ export class Pointing {
   /** Offers a click on a server (index 0) or on a cell of its log. Returns false if it is an ordinary selection. */
   take(server: number, index: number): boolean {
     const { picking, ui } = this;
-    if (this.adds && index === 0) ui.choose(server, true, true);
-    if (!picking) return this.adds && index === 0;
+    if (!picking) return false;
     this.listed = server || this.listed;
     if (picking.kind !== 'server' && index === 0) return false;
     if (picking.kind !== 'server' && index > this.lastIndex(picking.kind)) return true;

@@ -1,22 +1,20 @@
 /** The help below a task: how to start, or what is missing, why, and what to do about it. */
 
+import { ACTION_NAMES } from '../../../i18n/en/actions';
 import type { Advice, Cause, Step } from '../engine/types';
 import type { StepPlayer } from '../step-player';
 import { ADVICE } from '../texts/en/advice';
 import { LABORATORY } from '../texts/en/laboratory';
 import { LESSONS } from '../texts/en/lessons';
-import { type Hands, instruction, playInstruction } from './controls';
 import { causeText, measuredText, missingText, sentences, targetOf, wrongPickText } from './sentences';
 
 export interface Help {
   readonly text: string;
-  /** Whether it answers something that the learner has done or omitted. Otherwise it only names the control. */
+  /** Whether it answers something that the learner has done or omitted. Otherwise it only says how to begin. */
   readonly corrects: boolean;
   /** Whether it reports a success. */
   readonly praises?: boolean;
 }
-
-export type Learner = Omit<Hands, 'hidesServers'>;
 
 const correction = (text: string): Help => ({ text, corrects: true });
 const direction = (...clauses: Parameters<typeof sentences>): Help => ({
@@ -24,35 +22,30 @@ const direction = (...clauses: Parameters<typeof sentences>): Help => ({
   corrects: false,
 });
 
-export function helpOf(player: StepPlayer, step: Step, learner: Learner): Help | undefined {
+export function helpOf(player: StepPlayer, step: Step): Help | undefined {
   const { phase, plan, advice } = player;
+  if (player.turnedBack) return correction(ADVICE.turnedBack);
   if (player.heldBack) return correction(phase === 'question' ? ADVICE.answerFirst : ADVICE.selectFirst);
   if (phase !== 'task') return undefined;
   if (plan.mode === 'pick') return pickHelp(player, step);
   if (player.missedRange) return correction(sentences(measuredText(player.missedRange), ADVICE.anotherRange));
   if (plan.mode === 'measure') return direction(ADVICE.how.measure(LABORATORY.measure));
-  if (player.awaitsPlay) return direction(playInstruction(learner.device));
+  if (player.awaitsPlay) return direction(ADVICE.how.play(ACTION_NAMES.play, ACTION_NAMES.step));
   if (!advice) return undefined;
 
-  const [next] = advice.next;
   const isNamed = (server: number | null): boolean => new RegExp(`S${server}(?!\\d)`).test(step.task ?? '');
-  const hidesServers = step.puzzle && !(next && isNamed(targetOf(next)));
-  const how = next && instruction(next, { ...learner, hidesServers });
-  if (player.touched) return correction(diagnosis(player, advice, how, isNamed));
-  if (player.idle && advice.timers_held) return correction(sentences(ADVICE.causes.idle, !step.puzzle && how));
-  return step.puzzle ? undefined : direction(how);
+  if (player.touched) return correction(diagnosis(player, advice, isNamed));
+  const how = step.puzzle ? ADVICE.how.useTools : advice.next[0]?.kind === 'wall' && ADVICE.how.orDrag;
+  if (player.idle && advice.timers_held) return correction(sentences(ADVICE.causes.idle, how));
+  return how ? direction(how) : undefined;
 }
 
-function diagnosis(
-  player: StepPlayer,
-  advice: Advice,
-  how: string | undefined,
-  isNamed: (server: number | null) => boolean,
-): string {
+function diagnosis(player: StepPlayer, advice: Advice, isNamed: (server: number | null) => boolean): string {
   const { missing, cause, next, timers_held } = advice;
   const { latestAction } = player;
   const state = missing && missingText(missing);
-  const remedy = how ? repeated(how, advice) : wayBack(player);
+  // The button of the next input is marked, so it needs no sentence.
+  const remedy = next.length > 0 ? isRetry(advice) && ADVICE.how.again : wayBack(player);
   const choice = otherCandidate(player, advice, isNamed);
   if (!cause) {
     const progress = latestAction?.kind === 'restart' && ADVICE.causes.restarted(`S${latestAction.server}`);
@@ -80,11 +73,9 @@ function otherCandidate(
   return asked && { kind: 'other_action', input, instead: targetOf(asked.input) };
 }
 
-/** Says so if the candidate that has just lost needs another try. */
-function repeated(how: string, { cause, next: [next] }: Advice): string {
-  const isRetry = cause?.kind === 'votes_refused' && next?.kind === 'time_out' && next.server === cause.candidate;
-  return isRetry ? ADVICE.how.again(how) : how;
-}
+/** Whether the candidate that has just lost needs another try. */
+const isRetry = ({ cause, next: [next] }: Advice): boolean =>
+  cause?.kind === 'votes_refused' && next?.kind === 'time_out' && next.server === cause.candidate;
 
 /** On a detour, the button that leads back stands next to the help. */
 function wayBack({ ownWay, latestAction }: StepPlayer): string {

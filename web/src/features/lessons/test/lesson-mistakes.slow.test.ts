@@ -7,7 +7,6 @@ import { addTexts } from '../../../i18n/feature-texts';
 import { firstOf, speakLanguage } from '../../../i18n/languages';
 import { isSamePick, pickOf } from '../../../views/pointing/points';
 import type { Lesson, Point, Step } from '../engine/types';
-import type { Device } from '../help/controls';
 import { type Help, helpOf } from '../help/help';
 import * as en from '../texts/en';
 import { ADVICE } from '../texts/en/advice';
@@ -36,12 +35,12 @@ class Try {
     this.step = lesson.outline().steps[index] as Step;
   }
 
-  get servers(): { id: number; membership: 'voter' }[] {
-    return this.page.live.cluster.state().servers.map(({ id }) => ({ id, membership: 'voter' }));
+  get servers(): readonly { id: number }[] {
+    return this.page.live.cluster.state().servers;
   }
 
-  help(device: Device = 'mouse'): Help | undefined {
-    return helpOf(this.page.player, this.step, { device, servers: this.servers });
+  help(): Help | undefined {
+    return helpOf(this.page.player, this.step);
   }
 
   predict(): this {
@@ -66,7 +65,7 @@ class Try {
     return true;
   }
 
-  /** Does only what the help says. */
+  /** Does only what the help and the marked button say. */
   finish(): void {
     const { player, clips } = this.page;
     for (let moves = 0; moves < 16 && player.phase !== 'done'; moves += 1) {
@@ -76,7 +75,8 @@ class Try {
       else if (mode === 'measure') player.measured(this.step.laboratory.at(-1) ?? { min_ms: 0, max_ms: 0 });
       else if (mode === 'watch') player.perform({});
       else if (player.awaitsPlay) clips.play();
-      else if (player.advice?.next.length) for (const input of player.advice.next) this.page.act(input);
+      else if (player.dueInput && player.advice?.next.length)
+        for (const input of player.advice.next) this.page.act(input);
       else player.startOver();
       this.page.wait();
     }
@@ -155,9 +155,10 @@ async function faultOf(it: Try): Promise<string | undefined> {
   if (help.text.toLowerCase().includes(ADVICE.notTrue) || /undefined|null|S\d\.\w/.test(help.text))
     return `vague: ${help.text}`;
   if (/task needs|anything but|at (least|most)|the goal/.test(help.text)) return `a formula: ${help.text}`;
-  if (help.text.split('. ').length < 2 && !it.page.player.heldBack) return `no cause or no way on: ${help.text}`;
+  const { heldBack, dueInput } = it.page.player;
+  if (help.text.split('. ').length < 2 && !heldBack && !dueInput) return `no cause or no way on: ${help.text}`;
   await speakLanguage(firstOf(['zh-Hans']), true);
-  const translated = it.help('touch')?.text ?? '';
+  const translated = it.help()?.text ?? '';
   await speakLanguage(firstOf(['en']), true);
   if (/任务要求|目标/.test(translated)) return `a formula: ${translated}`;
   return /[a-z]{4,}/.test(translated.replace(/Raft|Shift|nextIndex/g, '')) ? `English in: ${translated}` : undefined;
@@ -196,17 +197,15 @@ test('each natural mistake gets a sentence that names its cause, and the help th
   assert.ok(count > 500, `${count} mistakes`);
 });
 
-test('every task names its control before the learner acts, unless finding it is the task', () => {
+test('every task says how to begin, or has an input for its marked button', () => {
   for (const folder of FOLDERS) {
     const lesson = load(folder);
-    for (const [index, { puzzle }] of lesson.outline().steps.entries()) {
+    for (const index of lesson.outline().steps.keys()) {
       if (!['act', 'run', 'measure'].includes(lesson.plan(index).mode)) continue;
       const it = new Try(lesson, index).predict();
       const where = `${folder}, step ${index + 1}`;
-      for (const device of ['mouse', 'touch', 'keys'] as const) {
-        if (puzzle) assert.equal(it.help(device), undefined, where);
-        else assert.match(it.help(device)?.text ?? '', /“.+”|[Dd]rag|[Pp]ress [A-Z]\b/, where);
-      }
+      if (lesson.plan(index).mode === 'act') assert.ok(it.page.player.dueInput, where);
+      else assert.match(it.help()?.text ?? '', /“.+”/, where);
       it.page.player.idle = true;
       if (it.page.player.advice?.timers_held) assert.match(it.help()?.text ?? '', /^The timers are held/, where);
       it.page.live.ownSimulation.dispose();
@@ -215,14 +214,13 @@ test('every task names its control before the learner acts, unless finding it is
   }
 });
 
-test('waiting for a held timer names the control on each device', () => {
+test('waiting for a held timer is explained, and the timeout is due', () => {
   const it = new Try(load('terms'), 2);
   it.act({ kind: 'crash', server: 3 });
   it.play();
   const cause = 'There is no leader. The timers are held here, so no election starts by itself.';
-  assert.equal(it.help('mouse')?.text, `${cause} Click S1, then press “Time out”.`);
-  assert.equal(it.help('touch')?.text, `${cause} Tap S1, then press “Time out”.`);
-  assert.equal(it.help('keys')?.text, `${cause} Press 1 to select S1, then press T for “Time out”.`);
+  assert.equal(it.help()?.text, cause);
+  assert.deepEqual(it.page.player.dueInput, { kind: 'time_out', server: 1 });
 });
 
 test('three wrong walls get three different sentences', () => {
@@ -238,10 +236,7 @@ test('three wrong walls get three different sentences', () => {
 test('a lost election says who refused and why, and that another try works', () => {
   const it = new Try(load('figure-8'), 5);
   it.act({ kind: 'crash', server: 1 }, { kind: 'restart', server: 5 }, { kind: 'time_out', server: 5 });
-  assert.match(
-    it.help()?.text ?? '',
-    /S2 and S3 have already voted in term 4\. Click S5, then press “Time out” again\.$/,
-  );
+  assert.match(it.help()?.text ?? '', /S2 and S3 have already voted in term 4\. Try once more\.$/);
 });
 
 test('a wrong action gets a sentence about that action', () => {
@@ -283,5 +278,6 @@ test('a teacher’s own goal gets the same help', () => {
   const text = `# Mine\n## Step\nat: 1 ms\ndo: Pause two.\nuntil: count(S: S.paused) >= 2\n~~~json\n${JSON.stringify(scene)}\n~~~`;
   const it = new Try(parse(text), 0);
   it.act({ kind: 'pause', server: 1 });
-  assert.equal(it.help()?.text, 'S2 is not paused. Right-click S2, then choose “Pause”.');
+  assert.equal(it.help()?.text, 'S2 is not paused.');
+  assert.deepEqual(it.page.player.dueInput, { kind: 'pause', server: 2 });
 });

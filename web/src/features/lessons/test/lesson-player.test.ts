@@ -55,6 +55,41 @@ test('an input before the prediction is a detour, and the way back restores the 
   );
 });
 
+test('a rule that a step disables does not stop it, during the task or after it', () => {
+  const page = new Page(load('one-order'), 0);
+  const { player, live } = page;
+  const write = (server: number, value: string): boolean => page.act({ kind: 'propose', server, value });
+  const playOn = (): unknown[] => {
+    live.pass(100_000);
+    assert.ok(live.ended, 'both leaders commit their entry');
+    page.wait();
+    return [live.ended, player.turnedBack, player.phase, live.cluster.livedUs];
+  };
+  write(1, 'x=1');
+  write(2, 'x=1');
+  assert.deepEqual(playOn(), [false, true, 'task', 50_000]);
+  write(1, 'x=1');
+  write(2, 'x=2');
+  page.wait();
+  assert.deepEqual(playOn(), [false, true, 'done', 50_000]);
+});
+
+test('a step whose subject is a violation ends on it', () => {
+  const page = new Page(load('figure-8'), 9);
+  page.player.perform({ shown: true });
+  page.wait();
+  page.wait();
+  assert.deepEqual([page.live.ended, page.player.turnedBack], [true, false]);
+});
+
+test('a task begins at its own moment, also if the learner looks at an earlier one', () => {
+  const page = new Page(load('terms'), 3);
+  page.live.seek(0);
+  page.wait();
+  page.player.goToFirstInput();
+  assert.deepEqual(page.clips.now, page.player.plan.start);
+});
+
 test('after a wrong prediction, the learner continues with their own run and work', () => {
   const page = new Page(load('partition'), 1);
   const answer = page.player.plan.answer ?? 0;

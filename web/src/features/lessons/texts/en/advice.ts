@@ -1,4 +1,4 @@
-/** Help in a lesson: what is missing, why, and which control does it. Clauses start in lower case and have no full stop. */
+/** Help in a lesson: what is missing, and why. Clauses start in lower case and have no full stop. */
 
 import { translatable } from '../../../../i18n/feature-texts';
 import { plural } from '../../../../i18n/en/grammar';
@@ -8,7 +8,6 @@ const are = (count: number, one: string, many: string): string => plural(count, 
 export const ADVICE = translatable({
   sentence: (clause: string) => `${clause}.`,
   and: (one: string, other: string) => `${one}, and ${other}`,
-  then: (first: string, last: string) => `${first}, then ${last}`,
   /** Values of the whole run that have yet to rise. */
   runBelow: {
     leaders: (count: number) => `only ${plural(count, 'server leads', 'servers lead')} so far`,
@@ -159,38 +158,16 @@ export const ADVICE = translatable({
   },
   answerFirst: 'Time waits for your prediction. Choose an answer first.',
   selectFirst: 'Time stands still while you select.',
+  turnedBack: 'Going further would violate a guarantee of Raft, which is not part of this step. The run has gone back.',
   /** Parts of instructions. */
   how: {
-    aServer: 'a server',
-    theWall: 'the wall',
-    theMessage: 'the message',
-    emptySpace: 'an empty spot on the stage',
-    click: (what: string) => `click ${what}`,
-    tap: (what: string) => `tap ${what}`,
-    shiftClick: (what: string) => `click ${what} with Shift held`,
-    rightClick: (what: string) => `right-click ${what}`,
-    longPress: (what: string) => `touch and hold ${what}`,
-    press: (label: string) => `press “${label}”`,
-    choose: (label: string) => `choose “${label}”`,
-    chooseUnder: (label: string, menu: string) => `choose “${label}” under “${menu}”`,
-    key: (key: string, label: string) => `press ${key} for “${label}”`,
-    selectKey: (id: number) => `press ${id} to select S${id}`,
-    addKey: (id: number) => `Shift ${id} to add S${id}`,
-    anyKey: 'press a server’s number to select it',
-    menuKey: 'press Shift F10',
-    deselectKey: 'press Esc to deselect',
-    tabToWall: 'go to the wall with Tab',
-    type: (value: string) => `type ${value} in the field for a value`,
-    typeKeys: (value: string) => `press P, type ${value} and press Enter`,
-    drag: 'drag across the stage to draw a wall',
-    dragFinger: 'drag one finger across the stage to draw a wall',
-    wallKeys: (wall: string, links: string) =>
-      `select one side by the servers’ numbers, adding each with Shift, then press W for “${wall}”. Single links are under “${links}” in a server’s menu (Shift F10)`,
+    useTools: 'select a server, then an action',
+    orDrag: 'you can also draw the wall yourself: drag across the stage',
     play: (play: string, step: string) => `press “${play}”, or “${step}” to go event by event`,
-    playKeys: 'press K to play, or the period key to go event by event',
     measure: (label: string) => `enter the two timeouts in the laboratory, then press “${label}”`,
+    press: (label: string) => `press “${label}”`,
     goBack: 'go back and try again',
-    again: (instruction: string) => `${instruction} again`,
+    again: 'try once more',
     moveWall: (label: string) => `move the wall by its ends, or press “${label}”`,
   },
 });

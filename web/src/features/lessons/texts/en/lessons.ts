@@ -34,7 +34,8 @@ export const LESSONS = translatable({
   challenge: (text: string) => `Challenge: ${text}`,
   finishedWith: (right: number, all: number) => `Lesson finished: ${right} of ${all} predictions right.`,
   tryChallenge: 'Try the challenge',
-  challengeOpen: 'Act on the stage and press Play. Your run is checked as it goes.',
+  challengeOpen:
+    'You now have all tools, and may even violate a guarantee. Act and press Play: your run is checked as it goes.',
   challengePart: (part: number, parts: number) => `Part ${part} of ${parts} of the challenge is done.`,
   challengeDone: 'You have met the challenge.',
   closing: {

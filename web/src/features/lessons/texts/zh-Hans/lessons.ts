@@ -34,7 +34,7 @@ export const LESSONS: typeof en.LESSONS = {
   challenge: (text) => `挑战：${text}`,
   finishedWith: (right, all) => `本课完成：${all} 次预测中答对 ${right} 次。`,
   tryChallenge: '试试挑战',
-  challengeOpen: '在舞台上操作，再按“播放”。运行过程中会自动判定。',
+  challengeOpen: '现在所有工具都可以使用，甚至可能破坏某项保证。操作后按“播放”，运行过程中会自动判定。',
   challengePart: (part, parts) => `挑战共 ${parts} 部分，第 ${part} 部分已完成。`,
   challengeDone: '挑战成功。',
   closing: {
