@@ -26,7 +26,7 @@ export async function pressAtRandom(lesson: HTMLElement, { seed, rounds, announc
     [data-part="menu"], [data-part="rules"], [data-action="pair"], .lesson[data-phase="end"] *`;
 
   const root = lesson.getRootNode() as ShadowRoot;
-  const host = root.host as HTMLElement & { playing: boolean; pause(): void; advance(ms: number): void };
+  const host = root.host as HTMLElementTagNameMap['raft-playground'];
   const faults = new Set<string>();
   let pressed: string[] = [];
   let presses = 0;
@@ -103,8 +103,16 @@ export async function pressAtRandom(lesson: HTMLElement, { seed, rounds, announc
     for (let count = 0; count < PRESSES_PER_ROUND && step() === from; count += 1) {
       const menu = visible(':popover-open').at(-1) ?? root;
       const buttons = visible('button:not(:disabled)').filter((it) => menu.contains(it) && !it.closest(ELSEWHERE));
-      const button = buttons[random(buttons.length)];
+      // The servers are many, and selecting one changes little.
+      const choice = random(3) === 0 ? buttons : buttons.filter((it) => !it.matches('.hit'));
+      const button = choice[random(choice.length)];
       if (button) await press(button);
+    }
+    // A drag on the timeline.
+    if (random(4) === 0) {
+      host.seek(random(host.time));
+      pressed.push(`to ${host.time} ms`);
+      await draw();
     }
     // A press elsewhere closes what is open.
     document.body.dispatchEvent(new PointerEvent('pointerdown', { bubbles: true }));

@@ -67,7 +67,6 @@ export class Lessons implements Guide {
   /** Whether the user can choose lessons. A lesson that a host page has set offers no way out. */
   private browsing = false;
   private advanced = false;
-  private explored = false;
   private picking = false;
   private dragging = false;
   private reserve: Reserve | undefined;
@@ -215,7 +214,6 @@ export class Lessons implements Guide {
       needsLogs: this.view === 'logs',
       nextInput: player?.nextInput?.kind,
       hasOwnActions: this.actions() !== undefined,
-      explored: (this.explored ||= player?.ownWay ?? true),
       card: player ? cardOf(player, step) : (this.end?.card ?? {}),
       actions: player ? actionsOf(player, step, context) : (this.end?.actions ?? {}),
       reserve: (this.reserve ??= this.measure()),
@@ -303,7 +301,7 @@ export class Lessons implements Guide {
     const item = this.items[position];
     const previous = this.player;
     this.position = position;
-    this.advanced = this.explored = false;
+    this.advanced = false;
     this.player = this.end = this.code = undefined;
     this.clips.cancel();
     this.changed();

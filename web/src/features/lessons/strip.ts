@@ -37,8 +37,6 @@ export interface StripView {
   /** From 0; equal to `count` at the end. */
   readonly position: number;
   readonly count: number;
-  /** Whether the learner has made a detour in this step, or is free to explore. */
-  readonly explored: boolean;
   /** Whether the step's own actions replace the playground's buttons and menus. */
   readonly hasOwnActions: boolean;
   readonly needsLogs: boolean;
@@ -79,7 +77,7 @@ export class Strip {
     const isFramed = hasRoomForFrame(this.ui);
     const layout = isFramed ? ['guide', 'hands-on'] : ['lesson-strip'];
     this.followFocus(view);
-    return html`<section class="lesson ${layout.join(' ')}" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1} ?data-explored=${view.explored} ?data-own-actions=${view.hasOwnActions} ?data-logs=${view.needsLogs} ?data-runs=${view.actions.runs} data-next=${view.nextInput ?? nothing}>
+    return html`<section class="lesson ${layout.join(' ')}" aria-label=${view.title} data-phase=${view.phase} data-step=${position + 1} ?data-own-actions=${view.hasOwnActions} ?data-logs=${view.needsLogs} ?data-runs=${view.actions.runs} data-next=${view.nextInput ?? nothing}>
       ${isFramed ? this.framed(view) : this.strip(view)}
       ${view.code ? this.codeSheet(view.code) : nothing}
     </section>`;
