@@ -67,10 +67,7 @@ for (const [name, device] of Object.entries(DEVICES)) {
   });
 }
 
-test('Details moves the logs to the grid, shows all tabs, and is remembered', async ({
-  playground,
-  page,
-}) => {
+test('Details moves the logs to the grid, shows all tabs, and is remembered', async ({ playground, page }) => {
   const { host } = playground;
   const leader = await pauseWithLeader(playground);
   await expect(host.locator('.legend')).toContainText('Circle servers');

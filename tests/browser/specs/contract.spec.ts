@@ -202,7 +202,7 @@ test('events tell of what becomes of the run', async ({ page }) => {
   expect(await heard()).toContain('timeupdate');
 });
 
-test('in little room there are the stage, its time line and one bar, from which the run goes on elsewhere', async ({ page, context }) => {
+test('in little room there are the stage and one bar, from which the run goes on elsewhere', async ({ page, context }) => {
   await openHostPage(page, '<iframe title="Raft" width="640" height="420" src="embed.html?seed=3"></iframe>');
   const frame = page.frameLocator('iframe');
   const element = frame.locator('raft-playground');
@@ -210,7 +210,8 @@ test('in little room there are the stage, its time line and one bar, from which 
   await expect(frame.locator('header, .side, .deck')).toHaveCount(0);
   const stage = await frame.locator('.stage').boundingBox();
   expect(stage?.height).toBeGreaterThan(300);
-  await frame.locator('.controls [data-action="next-election"]').click();
+  await frame.locator('[data-part="go-to"]').click();
+  await frame.locator('[data-action="next-election"]').click();
   const before = await element.evaluate((it: RaftPlayground) => it.state());
   expect(before.servers.filter((server) => server.role === 'leader')).toHaveLength(1);
   const opening = context.waitForEvent('page');

@@ -123,6 +123,7 @@ test('Ctrl Z is left to a text field and to the host page', async ({ page }) => 
   await playground.advance(100);
   await playground.call((element) => element.crash(1));
   await page.getByRole('button', { name: 'Host' }).press('Control+z');
+  await playground.typeValue('');
   await playground.valueField.pressSequentially('x');
   await playground.valueField.press('Control+z');
   await expect(playground.valueField).toHaveValue('');

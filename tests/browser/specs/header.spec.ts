@@ -116,7 +116,7 @@ test.describe('on a touch screen', () => {
     await playground.dragByTouch({ x, y }, { x, y: y - 80 });
     expect(await walls()).toBe(1);
     await expect(cut).toHaveAttribute('aria-pressed', 'false');
-    const left = { x: 20, y: y + 50 };
+    const left = { x: 20, y: y - 10 };
     await playground.dragByTouch(left, left, 1, { x: 340, y: 0 });
     expect(await walls()).toBe(2);
   });

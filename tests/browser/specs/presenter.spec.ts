@@ -20,8 +20,8 @@ test('the stage is shown large with few controls, and one key goes from bookmark
   await playground.press('P');
   await expect(playground.host.locator('header')).toHaveCount(0);
   await expect(playground.host.getByRole('tablist')).toHaveCount(0);
-  await expect(playground.valueField).toBeVisible();
-  await expect(controls(playground).getByRole('button')).toHaveCount(6);
+  await expect(playground.action('crash-leader')).toBeVisible();
+  await expect(controls(playground).getByRole('button')).toHaveCount(7);
   await expect(controls(playground).locator('[data-action="play"]')).toBeFocused();
   await expect(playground.notice).toContainText('move between bookmarks');
   await expect.poll(async () => (await playground.stage.boundingBox())?.width).toBeGreaterThan((before?.width ?? 0) * 1.3);

@@ -108,13 +108,7 @@ test('a standalone page with its own markup keeps the bar of the element', FRESH
   const playground = new Playground(page);
   await playground.ready();
   await expect(page.getByText('Week 5')).toBeVisible();
-  await expect(page.locator('[part="header"] > :is(a, button)')).toHaveText([
-    /Skip/,
-    'Learn',
-    'Setup',
-    'Break Raft',
-    /menu/,
-  ]);
+  await expect(page.locator('[part="header"] > :is(a, button)')).toHaveText([/Skip/, 'Learn', 'Break Raft', /menu/]);
   await playground.action('break').click();
   await page.getByRole('link', { name: 'Back to the cluster' }).click();
   await expect(playground.server(1)).toBeVisible();

@@ -18,12 +18,12 @@ export function ruleSwitches(options: Options, change: (options: Options) => voi
     const barred = option === 'lease_reads' && options.check_quorum !== true;
     // A lease without what it rests on is no run.
     const besides = (on: boolean): Options => (option === 'check_quorum' && !on ? { lease_reads: false } : {});
-    const warning = option === 'pre_vote' ? checkQuorumNote(options, words.preVoteAlone, options.pre_vote) : option === 'lease_reads' ? checkQuorumNote(options, words.leaseNeeds) : nothing;
+    const warning = option === 'pre_vote' && options.pre_vote && !options.check_quorum ? checkQuorumNote(options, words.preVoteAlone, true) : option === 'lease_reads' ? checkQuorumNote(options, words.leaseNeeds) : nothing;
     return toggle(option, name, options[option] === true, html`${tells}`, section, (on) => change({ [option]: on, ...besides(on) }), barred, warning);
   };
   const isTimeout = ({ option }: Size): boolean => option.startsWith('election_timeout');
   return html`${SIZES.filter(isTimeout).map((one) => size(one, options, change))}
-    ${(['pre_vote', 'check_quorum'] as const).map(extension)}
+    ${(['check_quorum', 'pre_vote'] as const).map(extension)}
     <details class="fold" data-part="more-options"><summary>${words.more}</summary>
     ${(['lease_reads', 'eager_commit'] as const).map(extension)}
     ${ON_BY_DEFAULT.map((option) => {

@@ -26,11 +26,7 @@ export class Setup {
   render(): unknown {
     const { ui } = this;
     const state = [spokenVersion(), ui.live?.runs, ui.serverCount];
-    return guard(
-      state,
-      () =>
-        html`<h2 class="unseen">${WORDS.rules.head}</h2>${this.runSettings()}`,
-    );
+    return guard(state, () => html`<h2 class="unseen">${WORDS.rules.head}</h2>${this.runSettings()}`);
   }
 
   /** Opens the popover at the switches of the rules. */
@@ -54,8 +50,8 @@ export class Setup {
       ui.run(comparison);
     };
     return html`<h3 class="head">${SWITCHES.newRun}</h3>
-      <div class="setup-row">${this.runField('servers', ui.serverCount, 1)} ${USUAL_SERVERS.map(this.serversButton)}</div>
-      <div class="setup-row">${this.runField('seed', ui.seed, 0)} ${actionButton(ui, 'fresh-seed')}</div>
+      <div class="setup-row">${this.runField('servers', ui.serverCount, 1)} ${USUAL_SERVERS.map(this.serversButton)}
+        ${this.runField('seed', ui.seed, 0)} ${actionButton(ui, 'fresh-seed')}</div>
       <div class="setup-compare">
         <span class="quiet">${SWITCHES.replays}</span>
         <button type="button" data-part="compare-options" aria-disabled=${refusal === null ? 'false' : 'true'} title=${refusal ?? SWITCHES.compareAbout} @click=${compare}>${SWITCHES.compare}</button>
