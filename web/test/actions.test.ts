@@ -18,7 +18,6 @@ function ui(more: Partial<UiController> = {}): UiController & { calls: string[] 
     play: note('play'),
     pause: note('pause'),
     atBeginning: true,
-    lastDone: 'nothing',
     passed: () => false,
     jump: note('jump'),
     bookmarked: [],

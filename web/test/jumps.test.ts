@@ -1,4 +1,4 @@
-/** "Next election", "Next commit" and undo: where they stop, and their notices. */
+/** "Next election" and "Next commit": where they stop, and their notices. */
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -37,12 +37,6 @@ test('Next election passes a leader that steps down and stops at the next electi
   await page.press('e');
   const terms = page.state.servers.filter(({ role }) => role === 'leader').map(({ current_term }) => current_term);
   assert.deepEqual(terms, [old.current_term + 1]);
-});
-
-test('an action at the start of the run cannot be undone, and undo says so', async () => {
-  const page = new Headless();
-  page.ui.dispatch({ kind: 'crash', server: 1 });
-  assert.match(await page.press('u'), /at the start of the run/);
 });
 
 test('Next commit and Next election say so when no majority can communicate', async (t) => {

@@ -41,7 +41,6 @@ function moment(chosen: readonly number[], sketch: Partial<Sketch> = {}, more: {
     targets: every.filter(({ id }) => chosen.includes(id)),
     wallChosen: 0,
     anyCut: false,
-    lastDone: 'nothing',
     dispatch: (...inputs: Input[]) => void done.push(inputs),
     emit: (name: string, ...args: unknown[]) => void calls.push([name, ...args.map((arg) => JSON.stringify(arg))].join(' ')),
     removeWall: (id: number) => void calls.push(`remove ${id}`),

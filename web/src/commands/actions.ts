@@ -11,6 +11,7 @@ import { serverNames, WORDS } from '../i18n/format';
 import { nextSpeed } from '../engine/player';
 import { hasStories } from '../controller/feature';
 import { navigate } from '../controller/place';
+import { undo } from './undo';
 import type { UiController } from '../controller/ui-controller';
 import { pickFiles } from '../ui/pick-files';
 
@@ -187,13 +188,8 @@ const DEFINED: readonly Defined[] = [
     id: 'undo',
     group: 'time',
     keys: ['u', 'Mod+z'],
-    refusal: ({ lastDone }) =>
-      lastDone === 'something' ? null : lastDone === 'nothing' ? REFUSALS.nothingDone : REFUSALS.doneAtBeginning,
-    run: (ui) => {
-      const playsOn = ui.isFree && ui.playing;
-      ui.paused().undo();
-      if (playsOn) import('./play-after-undo').then(({ playAfterUndo }) => playAfterUndo(ui)).catch((error: unknown) => ui.showError(error));
-    },
+    refusal: ({ live }) => (live?.lastDone ? null : REFUSALS.nothingDone),
+    run: undo,
   },
   {
     id: 'bookmark',

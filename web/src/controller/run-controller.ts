@@ -58,6 +58,8 @@ export abstract class RunController {
   started: Scenario = {};
   /** The run to which leaving a scene returns. */
   beforeScene: Scenario = {};
+  /** The number of calls of `dispatch` that were not refused. */
+  protected actionCount = 0;
   private begunAt = 0;
   /** The options before a scene was opened. Changing the number of servers restores them. */
   private optionsBefore: Partial<WorldOptions> = {};
@@ -125,6 +127,7 @@ export abstract class RunController {
     const { serverCount } = this;
     if (this.lesson) this.lesson.dispatch(inputs);
     else this.running().input(...inputs);
+    this.actionCount += 1;
     const announce = (id: number, text: (id: number) => string): void => this.liveRegion.tell(`up ${id}`, text(id));
     for (const input of inputs) {
       this.addressing &&= input.kind === 'read' || input.kind === 'propose';

@@ -115,8 +115,11 @@ export class UiController extends RunController implements StageHost {
   attempt(act: () => void): boolean {
     // What was said before is over; what the act itself has to say stays.
     this.clearNotice();
+    const { actionCount } = this;
     try {
       act();
+      // A lesson branches off its own run, which is no future of the user's.
+      if (this.actionCount > actionCount && !this.lesson && this.live?.lastFork) this.tell(WORDS.futureKept, true);
       return true;
     } catch (error) {
       if (isExpected(error)) this.refused(error);
@@ -201,11 +204,6 @@ export class UiController extends RunController implements StageHost {
 
   get atBeginning(): boolean {
     return this.time === 0;
-  }
-  get lastDone(): 'nothing' | 'beginning' | 'something' {
-    const done = this.live?.lastDone;
-    if (!done) return 'nothing';
-    return done.fromUs === 0 && done.events === 0 ? 'beginning' : 'something';
   }
   passed(kind: JumpKind, forward: boolean): boolean {
     const { live } = this;

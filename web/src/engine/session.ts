@@ -8,6 +8,7 @@ import { Player } from './player';
 import { refuse } from './refusal';
 import type { Run } from './run';
 import { isOverdue } from './scheduler';
+import type { Moment } from '../raft-playground';
 
 interface ServerSummary {
   readonly id: number;
@@ -245,6 +246,26 @@ export class Session {
   /** What would be undone: what was done by hand last, up to this moment. */
   get lastDone(): Mark | undefined {
     return this.marks.lastDone(this.cluster.eventCount);
+  }
+
+  /** Where the present branch has left its parent, if no action has followed the one that started it. */
+  get lastFork(): (Moment & { readonly parent: number }) | undefined {
+    const { cluster } = this;
+    const branch = cluster.branch > 0 ? cluster.branches()[cluster.branch] : undefined;
+    if (!branch?.forked_at || branch.parent === null) return undefined;
+    const { time_us } = branch.forked_at;
+    const isLast = time_us <= cluster.timeUs && (this.lastDone?.fromUs ?? 0) <= time_us;
+    return isLast ? { ...branch.forked_at, parent: branch.parent } : undefined;
+  }
+
+  /** Undoes an action in the past: returns to its moment in the parent branch. False if the last action was no such one. */
+  returnToParent(): boolean {
+    const fork = this.lastFork;
+    if (!fork) return false;
+    this.guarded(() => this.cluster.switchBranch(fork.parent));
+    this.generation += 1;
+    this.seek(fork.time_us, fork.events);
+    return true;
   }
 
   /** Goes back to just before what was done by hand last. Returns whether something was. */

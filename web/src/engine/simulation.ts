@@ -59,7 +59,7 @@ export class Simulation extends Run {
 
   private constructor(
     private readonly open: () => Instance,
-    private started: Scenario,
+    public started: Scenario,
   ) {
     super();
     this.instance = open();

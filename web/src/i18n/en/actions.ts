@@ -108,7 +108,7 @@ export const REFUSALS = spoken('refusals', {
   bookmarksMax: (most: number) => `Limit reached: at most ${most} bookmarks.`,
   beginning: 'This is the beginning of the run.',
   nothingDone: 'There is no action to undo.',
-  doneAtBeginning: 'That action is at the start of the run. Shift R resets it.',
+  noBranchLeft: (max: number) => `Limit reached: at most ${max} branches. Shift R resets the run.`,
   nothingCut: 'There are no walls or cut links.',
   notOurs: 'Links need the Playground’s own page: save the run as a file instead.',
 });

@@ -44,6 +44,7 @@ export const WORDS = spoken('page', {
   timeoutNow: 'timeout now',
   hint: 'Circle servers to cut them off',
   hintTouch: 'Circle servers with two fingers to cut them off',
+  futureKept: 'You acted in the past. The old future is kept, and Undo returns to it.',
   swiped: 'One finger scrolls. Draw a wall with two fingers.',
   arriving: 'Loading …',
   loading: 'Loading the cluster …',

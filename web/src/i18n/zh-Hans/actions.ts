@@ -103,7 +103,7 @@ export const refusals: Catalogue['refusals'] = {
   bookmarksMax: (most) => `已有 ${most} 个书签，不能再多了。`,
   beginning: '这里是运行的开头。',
   nothingDone: '此刻之前没有手动做过任何操作。',
-  doneAtBeginning: '那次操作就在最开头：请按 Shift R 重置。',
+  noBranchLeft: (max) => `已达上限：最多 ${max} 个分支。按 Shift R 可以重置。`,
   nothingCut: '没有墙，也没有被切断的链路。',
   notOurs: '本页不是 Playground 自己的页面：请改为把运行保存成文件。',
 };

@@ -39,6 +39,7 @@ export const page: Catalogue['page'] = {
   timeoutNow: '立即超时',
   hint: '圈住服务器，把它们隔开',
   hintTouch: '用两根手指圈住服务器，把它们隔开',
+  futureKept: '你在过去做了操作。原来的后续过程仍然保留，撤销即可返回。',
   swiped: '单指是滚动页面。请用两根手指画墙。',
   arriving: '正在加载……',
   loading: '正在加载集群……',

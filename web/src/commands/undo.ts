@@ -1,0 +1,16 @@
+import type { UiController } from '../controller/ui-controller';
+
+/** Takes back the last action. The free playground goes on playing if it was. */
+export function undo(ui: UiController): void {
+  const resumes = ui.isFree && ui.playing;
+  const live = ui.paused();
+  if (live.returnToParent()) {
+    if (resumes) ui.play();
+    return;
+  }
+  const hasGoneBack = live.undo();
+  if (hasGoneBack && !resumes) return;
+  import('./undo-by-rerun')
+    .then(({ playAfterUndo, undoAtStart }) => (hasGoneBack ? playAfterUndo(ui) : undoAtStart(ui, resumes)))
+    .catch((error: unknown) => ui.showError(error));
+}

@@ -1,0 +1,93 @@
+/** Undo after an action in the past, and after one at time 0. */
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import type { Input } from '../src/engine/types';
+import { Headless } from './headless';
+
+const crash = (server: number): Input => ({ kind: 'crash', server });
+const down = (page: Headless): number[] => page.state.servers.filter(({ up }) => !up).map(({ id }) => id);
+
+/** The length of the present branch, and the state at its end. */
+function endOfBranch(page: Headless): unknown {
+  page.ui.seek(page.ui.livedMs);
+  return [page.ui.livedMs, page.state.fingerprint];
+}
+
+test('an action in the past says that the old future is kept, and Undo returns to it', async () => {
+  const page = new Headless();
+  const { ui } = page;
+  page.advance(1_000);
+  ui.tryDispatch(crash(1));
+  assert.equal(ui.notice, '', 'an action in the present');
+  page.advance(1_000);
+  const oldEnd = endOfBranch(page);
+
+  ui.seek(500);
+  const { fingerprint } = page.state;
+  ui.tryDispatch(crash(2));
+  assert.match(ui.notice, /old future is kept, and Undo returns to it/);
+  page.advance(100);
+  ui.tryDispatch(crash(3));
+  assert.equal(ui.notice, '', 'a later action on the new branch');
+
+  await page.press('u');
+  assert.deepEqual([down(page), ui.livedMs], [[2], 600]);
+  assert.equal(await page.press('u'), '');
+  assert.deepEqual([ui.time, page.state.fingerprint], [500, fingerprint]);
+  assert.deepEqual(endOfBranch(page), oldEnd);
+});
+
+test('the element’s undo() stays on its branch, where continuing replays the input', () => {
+  const page = new Headless();
+  page.advance(1_000);
+  page.ui.seek(500);
+  page.ui.dispatch(crash(2));
+  assert.ok(page.ui.running().undo());
+  page.advance(1);
+  assert.deepEqual([down(page), page.ui.notice], [[2], '']);
+});
+
+test('an action at time 0 is undone, and leaves no trace', async () => {
+  const page = new Headless();
+  const { fingerprint } = page.state;
+  page.ui.dispatch(crash(1));
+  assert.equal(await page.press('u'), '');
+  assert.deepEqual([page.state.fingerprint, page.ui.branchCount], [fingerprint, 1]);
+  assert.equal(await page.press('u'), 'There is no action to undo.');
+});
+
+test('undoing an action at time 0 keeps every branch that has followed it, with its name and bookmarks', async () => {
+  const page = new Headless();
+  const { ui } = page;
+  const live = ui.running();
+  ui.dispatch(crash(1));
+  page.elect();
+  live.step(3);
+  ui.propose('x=1');
+  page.advance(700);
+  const ends = [endOfBranch(page)];
+  ui.seek(600);
+  ui.dispatch(crash(2), crash(3));
+  live.step(5);
+  ui.dispatch({ kind: 'restart', server: 2 });
+  page.advance(900);
+  ui.mark();
+  live.cluster.renameBranch(1, 'two more crashes');
+  ends.push(endOfBranch(page));
+
+  // The restart, the crashes, the write and the first crash.
+  for (let times = 0; times < 4; times += 1) await page.press('u');
+  assert.deepEqual([ui.time, down(page)], [0, []]);
+  const untouched = new Headless();
+  for (const run of [page, untouched]) run.advance(500);
+  assert.equal(page.state.fingerprint, untouched.state.fingerprint);
+
+  assert.deepEqual(
+    ui.branches().map(({ name }) => name),
+    ['run', 'branch 1', 'two more crashes'],
+  );
+  assert.equal(ui.bookmarked[0]?.branch, 2);
+  const kept = [1, 2].map((branch) => (live.switchBranch(branch), endOfBranch(page)));
+  assert.deepEqual(kept, ends);
+});
