@@ -40,6 +40,21 @@ for (const [name, body, kind, text] of FAULTS) {
   });
 }
 
+test('a call of something that is no function is named, with the nearest method', () => {
+  for (const [body, text] of [
+    ['this.resetElectiontimer();', 'this.resetElectiontimer is not a function. Did you mean resetElectionTimer?'],
+    ["if ('😀é') this.set_timer('a', Math.min(1, 2));", 'this.set_timer is not a function. Did you mean setTimer?'],
+    ['this.save({ a: this.quorum() });', 'this.quorum is not a function'],
+    ['this.log.psuh(\n[1].map((x) => { return x; }));', 'this.log.psuh is not a function. Did you mean push?'],
+    ['this.peers.map((x) => { return x; }).foreach(print);', '….foreach is not a function. Did you mean forEach?'],
+    ['const print = 1; print();', 'print is not a function'],
+  ]) {
+    const source = onStart(`var print = 1; { ${body} }`).replace(/}$/, 'resetElectionTimer() {} }');
+    const { failure, marks } = javascript.test(source, ALONE);
+    assert.deepEqual([failure.symptom.text, marks[0].line], [`TypeError: ${text}`, 3]);
+  }
+});
+
 test('code that does not load names its problem', () => {
   const problems = [onStart('let = ;'), 'class Other {}', '\nfor (;;);', 'x'.repeat(100_001), `\n${onStart('{')}`];
   const found = problems.map((source) => javascript.check(source));

@@ -44,6 +44,15 @@ function problemOf(source: string): CodeProblem {
   return assert.fail('the code was loaded');
 }
 
+test('Python: a misspelt attribute of the server gets the nearest name', () => {
+  const missing = (line: string): string | undefined =>
+    timeOut(['self.votes = 0', line]).error?.text.replace("AttributeError: 'Raft' object has no attribute ", '');
+  assert.equal(missing('self.ontimer(name)'), "'ontimer'. Did you mean onTimer?");
+  assert.equal(missing('self.set_timer(name, 1)'), "'set_timer'. Did you mean setTimer?");
+  assert.equal(missing('print(self.vote)'), "'vote'. Did you mean votes?");
+  assert.equal(missing('self.quorum()'), "'quorum'");
+});
+
 test('Python: a request gets its reply, and the log is reported when it has changed', () => {
   const python = load(readFileSync('../tests/workshop/solutions/reference.py', 'utf8'), false);
   const started = step(python, { ...START, disk: { currentTerm: 2, votedFor: 3 } });

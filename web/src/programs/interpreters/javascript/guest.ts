@@ -283,7 +283,10 @@ export function guest(): (source: Source) => (line: string) => string {
     const text = faultKind ? message : thrown instanceof Error ? String(thrown) : textOf(thrown);
     const callers = linesIn(thrown);
     const line = callers.pop();
-    return stringify({ kind: faultKind ?? limit ?? 'exception', text, line, callers: watch && callers });
+    // The host replaces the column with the name of what was called.
+    const column =
+      message === 'not a function' ? /raft\.js:\d+:(\d+)/.exec(`${(thrown as Error).stack}`)?.[1] : undefined;
+    return stringify({ column, kind: faultKind ?? limit ?? 'exception', text, line, callers: watch && callers });
   }
 
   function run(): string {

@@ -10,6 +10,7 @@ import {
 } from 'quickjs-emscripten-core';
 import { CodeError, type Interpreter, type Load } from '../interpreter';
 import { type CodeProblem, SOURCE_LENGTH_MAX } from '../types';
+import { failedCallText } from './failed-call';
 import { guest } from './guest';
 import { HOOKS, instrument } from './instrument';
 import { structuredClone } from './structured-clone';
@@ -50,6 +51,8 @@ class QuickJs implements Interpreter {
   private readonly context: QuickJSContext;
   private handler: QuickJSHandle | undefined;
   private polls = 0;
+  /** The text that QuickJS has compiled, in which it counts columns. */
+  private wrapped = '';
 
   constructor(
     quickJs: QuickJSWASMModule,
@@ -74,7 +77,14 @@ class QuickJs implements Interpreter {
     this.polls = 0;
     const result = context.newString(line).consume((text) => context.callFunction(handler, context.undefined, text));
     if (result.error) return JSON.stringify({ error: this.problemOf(result.error) });
-    return result.value.consume((answer) => context.getString(answer));
+    const answer = result.value.consume((text) => context.getString(text));
+    return answer.startsWith('{"error":{"column"') ? this.withCallNamed(answer) : answer;
+  }
+
+  private withCallNamed(answer: string): string {
+    const { error, ...rest } = JSON.parse(answer) as { error: { line: number; column: string } };
+    const text = failedCallText(this.wrapped, { line: error.line, column: Number(error.column) });
+    return JSON.stringify({ error: { ...error, text, column: undefined }, ...rest });
   }
 
   close(): void {
@@ -87,10 +97,10 @@ class QuickJs implements Interpreter {
   private load(source: string): CodeProblem | undefined {
     const { context } = this;
     const head = `(function (Server, ${HOOKS}) { 'use strict'; `;
-    const wrapped = `${head}${source}\n;return typeof Raft === 'undefined' ? undefined : Raft; })`;
+    this.wrapped = `${head}${source}\n;return typeof Raft === 'undefined' ? undefined : Raft; })`;
     // A source can close its wrapper and run at once, so the clock and the random numbers are replaced before it.
     const bind = context.unwrapResult(context.evalCode(GLOBALS + this.script, 'guest.js'));
-    const compiled = context.evalCode(wrapped, 'raft.js');
+    const compiled = context.evalCode(this.wrapped, 'raft.js');
     const bound = compiled.error
       ? compiled
       : compiled.value.consume((value) => context.callFunction(bind, context.undefined, value));

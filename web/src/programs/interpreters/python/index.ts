@@ -1,6 +1,7 @@
 /** Runs the user's Python class in a confined MicroPython. shim.py is the other half. */
 
 import { CodeError, type Interpreter, type Load } from '../interpreter';
+import { SERVER_FIELDS, SERVER_METHODS, withSuggestion } from '../misspelling';
 import { type CodeProblem, SOURCE_LENGTH_MAX } from '../types';
 import { type Instrumented, instrument } from './instrument';
 import { MicroPython, PythonError } from './micropython';
@@ -88,7 +89,7 @@ class PythonInterpreter implements Interpreter {
       const result = (this.python ?? this.start()).call(name, argument, this.operations);
       return this.interruption() ?? result;
     } catch (thrown) {
-      const problem = this.interruption() ?? problemOf(thrown);
+      const problem = this.interruption() ?? withNameMeant(problemOf(thrown), this.source);
       if (!(thrown instanceof PythonError) || problem.kind === 'memory') [this.python, this.damage] = [null, problem];
       return problem;
     }
@@ -165,6 +166,14 @@ function problemOfException({ type, message }: PythonError): Problem {
   if (type === 'NoClassError') return { kind: 'no_class', text: withoutType };
   const isRecursion = type === 'RuntimeError' && /^(pystack exhausted|maximum recursion)/.test(withoutType);
   return isRecursion ? limit('recursion') : { kind: 'exception', text };
+}
+
+/** MicroPython names a missing attribute. Unlike CPython, it suggests no other. */
+function withNameMeant(problem: Problem, source: string): Problem {
+  const [, name] = /^AttributeError: 'Raft' object has no attribute '(\w+)'$/.exec(problem.text) ?? [];
+  if (!name) return problem;
+  const own = source.match(/(?<=\bdef )\w+|(?<=\bself\.)\w+(?= *=[^=])/g) ?? [];
+  return { ...problem, text: withSuggestion(problem.text, name, [...SERVER_METHODS, ...SERVER_FIELDS, ...own]) };
 }
 
 /** The user's lines in a traceback, the innermost last. */
