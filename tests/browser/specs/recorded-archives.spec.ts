@@ -87,6 +87,19 @@ test('a dropped folder opens with its subfolders, and its other files are named'
   await expect(host.locator('.recording-file')).toContainText('S1 = oslo (a1)');
 });
 
+test('JSON with a time in it is a scenario if the scenario’s reader takes it, and else a log or a broken scenario', async ({
+  playground,
+}) => {
+  const title = 'The outage at 10:15:30';
+  await drop(playground, 'outage.json', JSON.stringify({ title, servers: 3 }));
+  await expect(playground.notice).toContainText('outage.json is open');
+  expect((await playground.state()).servers).toHaveLength(3);
+  await drop(playground, 'typo.json', JSON.stringify({ title, sevrers: 3 }));
+  await expect(playground.notice).toContainText('sevrers is no known field');
+  await drop(playground, 'line.json', OSLO[3] ?? '');
+  await expect(playground.host.locator('tr.leadership')).toHaveCount(1);
+});
+
 test('a file that unpacks to more than the limit is refused', async ({ playground }) => {
   const megabyte = gzipSync('a line\n'.repeat(150_000));
   await drop(playground, 'large.gz', Buffer.concat(Array<Buffer>(400).fill(megabyte)));

@@ -49,7 +49,8 @@ export type FeatureRequest =
   | { readonly kind: 'attributes' }
   | { readonly kind: 'parameters'; readonly parameters: URLSearchParams }
   | { readonly kind: 'link'; readonly hash: string }
-  | { readonly kind: 'files'; readonly files: readonly File[] }
+  /** With the `refusal` of the scenario's reader, the feature throws that for files that it does not know either. */
+  | { readonly kind: 'files'; readonly files: readonly File[]; readonly refusal?: unknown }
   | { readonly kind: 'src'; readonly file: File }
   /** A button or a search result, with the name of its feature and what the feature's parameter would hold. */
   | ({ readonly kind: 'button'; readonly name: string; readonly value?: string } & Asking);

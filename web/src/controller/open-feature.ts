@@ -3,7 +3,7 @@
 import { LoadError } from '../engine/load-error';
 import { ABSENT } from '../i18n/en/absent';
 import { addTexts } from '../i18n/feature-texts';
-import { headOf, isScenario } from '../storage/file';
+import { isScenario } from '../storage/file';
 import type { Course } from './course';
 import {
   type Feature,
@@ -23,15 +23,10 @@ async function featureOfFiles(ui: UiController, files: readonly File[]): Promise
   return ui.features[(await Promise.all(recognised)).indexOf(true)] ?? featureOfOtherFiles(ui, files);
 }
 
-/** A document of JSON with clock times and none of a scenario's fields. The reader of logs names its form. */
-const holdsLog = (head: string): boolean =>
-  /\d\d:\d\d:\d\d/.test(head) && !/"(version"\s*:\s*\d|options"|inputs")/.test(head);
-
 /** A folder of logs can hold files of JSON too. */
 async function featureOfOtherFiles({ features }: UiController, files: readonly File[]): Promise<Feature | undefined> {
   for (const file of files)
-    if (!(await isScenario(file)) || holdsLog(await headOf(file)))
-      return features.find(({ takesOtherFiles }) => takesOtherFiles);
+    if (!(await isScenario(file))) return features.find(({ takesOtherFiles }) => takesOtherFiles);
   return undefined;
 }
 
@@ -67,6 +62,20 @@ export async function openFeature(ui: UiController, request: FeatureRequest): Pr
     if (!signal.aborted) await code.open(ui, request);
   } else if (!signal.aborted) ui.tell(absence(feature.name));
   return true;
+}
+
+/** JSON that the scenario's reader has refused may be a log. Rejects with `refusal` unless the reader of logs knows it. */
+export async function openRefusedFiles(
+  ui: UiController,
+  files: readonly File[],
+  refusal: unknown,
+  signal: AbortSignal,
+): Promise<void> {
+  const feature = ui.features.find(({ takesOtherFiles }) => takesOtherFiles);
+  const code = feature && (await loadFeature(feature).catch(() => undefined));
+  if (signal.aborted) return;
+  if (!code) throw refusal;
+  await code.open(ui, { kind: 'files', files, refusal });
 }
 
 export async function loadFeature({ name, load }: Feature): Promise<FeatureCode> {

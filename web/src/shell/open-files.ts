@@ -2,7 +2,7 @@
 
 import { checkStart } from '../controller/impossible-start';
 import { closePage } from '../controller/navigation';
-import { openFeature } from '../controller/open-feature';
+import { openFeature, openRefusedFiles } from '../controller/open-feature';
 import type { UiController } from '../controller/ui-controller';
 import { refuse } from '../engine/refusal';
 import { WRONG } from '../i18n/en/argument-errors';
@@ -10,6 +10,7 @@ import { RECORDING } from '../i18n/en/recording';
 import { SHARE } from '../i18n/en/share';
 import { leaveAddress } from '../storage/address';
 import { headOf, readScenario } from '../storage/file';
+import { isExpected } from '../ui/errors';
 
 const FOLDER_FILES_MAX = 5_000;
 
@@ -37,9 +38,14 @@ async function open(ui: UiController, files: readonly File[]): Promise<void> {
     return (await import('../views/progress/view')).openProgressFiles(ui, files);
   if (signal.aborted) return;
   if (await openFeature(ui, { kind: 'files', files })) return;
-  const scenario = await readScenario(first);
-  if (signal.aborted) return;
-  ui.open(scenario);
+  try {
+    const scenario = await readScenario(first);
+    if (signal.aborted) return;
+    ui.open(scenario);
+  } catch (error) {
+    if (!isExpected(error)) throw error;
+    return openRefusedFiles(ui, files, error, signal);
+  }
   closePage(ui);
   leaveAddress(ui.ownsPage);
   ui.tell(SHARE.opened(first.name || RECORDING.pasted, ui.bookmarked.length), true);

@@ -10,7 +10,7 @@ export const texts: FeatureTexts<typeof en> = { en, 'zh-Hans': () => import('./t
 const byName = (a: File, b: File): number => a.name.localeCompare(b.name, 'en', { numeric: true });
 
 export async function open(ui: UiController, request: FeatureRequest): Promise<void> {
-  if (request.kind === 'files') await openerOf(ui).open([...request.files].sort(byName));
+  if (request.kind === 'files') await openerOf(ui).open([...request.files].sort(byName), {}, request.refusal);
   else if (request.kind === 'src') await openerOf(ui).load([request.file]);
   else if (request.kind === 'parameters') openFromAddress(ui, request.parameters);
 }

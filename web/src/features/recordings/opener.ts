@@ -77,7 +77,7 @@ class Opener {
   }
 
   /** Opens the files of one cluster. Rejects if they cannot be read; resolves also when the user cancels. */
-  async load(files: readonly File[], options: ReadOptions = {}): Promise<void> {
+  async load(files: readonly File[], options: ReadOptions = {}, isTentative = false): Promise<void> {
     const name = titleOf(namesOf(files));
     const signal = this.restart();
     this.ui.activity.signal.addEventListener('abort', () => this.restart(), { signal });
@@ -88,7 +88,7 @@ class Opener {
     try {
       progress(0);
       // A full page would cover the panel.
-      if (this.ui.fullPage) this.enter(DROPPED, files, options);
+      if (this.ui.fullPage && !isTentative) this.enter(DROPPED, files, options);
       const unpacked = await unpack(files, signal);
       this.unpacked.set(
         files,
@@ -117,12 +117,18 @@ class Opener {
     }
   }
 
-  /** Like `load`, but shows an error with a form for another attempt. */
-  async open(files: readonly File[], options: ReadOptions = {}): Promise<void> {
+  /**
+   * Like `load`, but shows an error with a form for another attempt. For files that look like a scenario, it throws
+   * the `refusal` of that reader instead, unless it has found a log in them.
+   */
+  async open(files: readonly File[], options: ReadOptions = {}, refusal?: unknown): Promise<void> {
     try {
-      await this.load(files, options);
+      await this.load(files, options, refusal !== undefined);
     } catch (error) {
       const { kind, source } = (error instanceof Refusal ? error.refusal : {}) as Partial<LoadError>;
+      const hasFoundLog = kind !== undefined && kind !== 'unknown_format' && kind !== 'empty';
+      if (refusal && isExpected(error) && !hasFoundLog) throw refusal;
+      if (refusal && this.ui.fullPage) this.enter(DROPPED, files, options);
       const read = this.unpacked.get(files) ?? files;
       const file = source && read.length > 1 ? `${read[source.file]?.name}${WORDS.sign.colon}` : '';
       if (!isExpected(error)) this.ui.reportBug(error);
