@@ -48,6 +48,8 @@ test('the address follows the unfolded chapter, and one that opens nothing says 
 test('a scene that was seen to its end gets its mark, and leads to the next', async ({ page }) => {
   const playground = new Playground(page);
   await page.goto('./?scene=figure-7');
+  await playground.call((element) => element.ready);
+  expect(await playground.call(({ playing, time }) => [playing, time]), 'reduced motion').toEqual([false, 0]);
   await page.locator('.scene-steps li button').last().click();
   await expect(page.locator('[data-related="lesson"]')).toHaveAttribute('href', /\?lesson=figure-7$/);
   await page.getByRole('button', { name: 'Next scene' }).click();

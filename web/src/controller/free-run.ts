@@ -63,6 +63,5 @@ export async function restoreVisit(ui: UiController, visit: string): Promise<voi
 
 function resume(ui: UiController, visit: string): void {
   ui.speed = parseFloat(visit);
-  const mayPlay = !ui.place && !ui.sceneTitle && !matchMedia('(prefers-reduced-motion: reduce)').matches;
-  if (mayPlay && visit.includes(PLAYING)) ui.play();
+  if (!ui.place && !ui.sceneTitle && visit.includes(PLAYING)) ui.autoplay();
 }

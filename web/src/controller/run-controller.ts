@@ -16,6 +16,7 @@ import { keep, type Kept } from '../storage/recent-runs';
 import { isExpected } from '../ui/errors';
 import type { Lazy } from '../ui/lazy';
 import { LiveRegion } from '../ui/live-region';
+import { prefersStill } from '../ui/motion';
 import { Activity, type Modes } from './activity';
 import { ClockEvents } from './clock-events';
 import type { Feature } from './feature';
@@ -195,6 +196,11 @@ export abstract class RunController {
     session.player.play();
     this.clock.turned();
     this.invalidate();
+  }
+
+  /** Plays although the user has not asked for it. With reduced motion, the run waits for Play. */
+  autoplay(): void {
+    if (!prefersStill()) this.play();
   }
 
   pause(): void {

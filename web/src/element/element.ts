@@ -218,7 +218,8 @@ export class RaftPlaygroundElement extends PublicApi {
       this.resolveReady();
       this.ui.emitDomEvent('ready', { time_ms: this.time });
       inSpareTime(() => void this.shell.prepare());
-      if (this.ui.wantsToPlay || (this.hasAttribute('autoplay') && !matchMedia('(prefers-reduced-motion: reduce)').matches)) this.play();
+      if (this.ui.wantsToPlay) this.play();
+      else if (this.hasAttribute('autoplay')) this.ui.autoplay();
     } catch (error) {
       // What is wrong may be put right.
       this.ui.hasBegun = this.ui.live !== undefined;

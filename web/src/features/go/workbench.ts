@@ -14,6 +14,7 @@ import { FILE_BYTES_MAX, readScenario } from '../../storage/file';
 import recordingStyle from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
 import { isExpected, messageOf } from '../../ui/errors';
+import { prefersStill } from '../../ui/motion';
 import { BugSearch, kindOf } from './bug-search';
 import { Builder } from './builder';
 import type { Compiled } from './compiled';
@@ -231,7 +232,7 @@ export class Workbench {
     const schedule = { seed, link: DEFAULT_LINK, inputs: [], time_us: 0, leaves_out: compiled.doubted };
     const shown = await this.show(compiled, schedule, signal, () => OWN.notes.seed(seed));
     this.enter(ADDRESS, shown.saved);
-    this.ui.play();
+    this.ui.autoplay();
   }
 
   /** A run of version 1 is shown at once, and again with the seed that suits its inputs best. */
@@ -299,7 +300,7 @@ export class Workbench {
 
   /** Plays a stretch, or goes to its end if the user wants less motion. */
   private play(fromUs: number, untilUs: number): void {
-    const isStill = matchMedia('(prefers-reduced-motion: reduce)').matches;
+    const isStill = prefersStill();
     this.ui.running().seek(isStill ? untilUs : Math.max(0, fromUs));
     if (!isStill) this.ui.play();
   }

@@ -47,6 +47,8 @@ class Solver implements LogsActions, PlaybackActions {
   /** A link without logs goes on with these. */
   private lastText = FIGURE_7;
   private readonly playback: Playback;
+  /** Whether the user has pressed Play. A link, Back and a reload lead to the same address. */
+  private isPlayWanted = false;
 
   constructor(private readonly ui: UiController) {
     this.playback = new Playback(ui, this);
@@ -66,6 +68,7 @@ class Solver implements LogsActions, PlaybackActions {
   }
 
   play(text: string, future: Future | undefined): void {
+    this.isPlayWanted = true;
     navigate(this.ui, writeLink({ text, play: future ?? 'history' }));
   }
 
@@ -73,9 +76,14 @@ class Solver implements LogsActions, PlaybackActions {
   async startPlayback(text: string, future: Future | undefined): Promise<void> {
     const { ui } = this;
     const { signal } = ui.activity;
+    const { isPlayWanted } = this;
+    this.isPlayWanted = false;
     const played = await findRun(text, future);
     if (signal.aborted) return;
-    if (played) return this.playback.start(played, future, text);
+    if (played) {
+      this.playback.start(played, future, text);
+      return isPlayWanted ? ui.play() : ui.autoplay();
+    }
     this.showLogs(text);
     ui.tell(en.SOLVER.future.none);
   }

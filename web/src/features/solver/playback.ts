@@ -70,7 +70,6 @@ export class Playback implements Narrator {
     const address = writeLink({ text, play: future ?? 'history' });
     showPlace(ui, { address, section: 'practise', title: () => titleOf(future), isOpen: () => ui.narrator === this });
     this.frame();
-    ui.play();
   }
 
   level(): Level {

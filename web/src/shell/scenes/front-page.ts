@@ -66,5 +66,5 @@ export class FrontPage {
 /** Plays the free playground at the front page's speed, unless the user has chosen a speed or reduced motion. */
 export function playLive(ui: UiController): void {
   if (ui.speed === SPEED.opening) ui.speed = SPEED.live;
-  if (!matchMedia('(prefers-reduced-motion: reduce)').matches) ui.play();
+  ui.autoplay();
 }
