@@ -72,3 +72,26 @@ test('an embedded element opens Learn in its own box, without the documents of t
   ).toHaveCount(0);
   expect(page.url()).toBe(address);
 });
+
+test.describe('while the engine loads', () => {
+  test.use({ serviceWorkers: 'block' });
+
+  test('the pages that need none are shown, and a lesson follows when it arrives', async ({ page }) => {
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await page.route('**/*.wasm', (route) => released.then(() => route.continue()));
+    const playground = new Playground(page);
+    await page.goto('./?learn', { waitUntil: 'commit' });
+    await expect(learnPage(playground)).toBeVisible();
+    for (const section of ['practise', 'code', 'learn'] as const) {
+      await page.locator(`[data-section="${section}"]`).click();
+      await expect(page.locator(`[data-page="${section}"]`)).toBeVisible();
+    }
+    await page.locator('[data-part="continue"]').click();
+    await expect(page.locator('.page > .loading')).toBeVisible();
+    release();
+    await expect(new LessonStrip(playground).root).toBeVisible();
+    await page.goBack();
+    await expect(learnPage(playground)).toBeVisible();
+  });
+});

@@ -17,6 +17,8 @@ export interface FeatureNames {
   readonly modifiers?: readonly string[];
   /** Parameters of the standalone page's address that open it. */
   readonly parameters?: readonly string[];
+  /** Matches those of its addresses that need no engine. Such a page is shown while the engine loads. */
+  readonly plainPages?: RegExp;
   /** The start of its links, such as `#build=`. */
   readonly fragment?: string;
   /** Loads a small module that tells whether dropped, picked or pasted files are the feature's. */
@@ -64,6 +66,9 @@ export const featureOfParameters = (
   given = new URLSearchParams(ownsPage ? location.search : ''),
 ): Feature | undefined =>
   features.find(({ parameters, guides }) => parameters?.some((name) => given[guides ? 'get' : 'has'](name)));
+
+export const isPlainPage = ({ features }: RunController, address: string): boolean =>
+  features.some(({ plainPages }) => plainPages?.test(address));
 
 export const hasFeature = ({ features }: RunController, wanted: string): boolean =>
   features.some(({ name, load }) => name === wanted && load);

@@ -11,6 +11,7 @@ import { type EntryState, EntryStates } from '../storage/entry-states';
 import { BadLink } from '../storage/parse-link';
 import { isRunLink, placeIn, withPlace } from './addresses';
 import { closeOverlays, focused, focusStart, scroller } from './arrival';
+import { isPlainPage } from './feature';
 import { keepFreeRun, restoreFreeRun } from './free-run';
 import { closePlace, openAddress } from './open-address';
 import { type FullPage, hrefOf, type Place, type Section } from './place';
@@ -115,8 +116,7 @@ export class Navigation {
     const takesFocus = ui.hasBegun && (ui.ownsPage || ui.element.matches(':focus-within'));
     ui.arriving = true;
     ui.invalidate();
-    // The element asks again when its engine has loaded.
-    if (!ui.live) return;
+    if (!ui.live && !isPlainPage(ui, address)) return this.waitForEngine();
     const state = restores ? this.states?.get(this.entry) : undefined;
     const trip: Trip = (this.trip = { address, state, origin, signal: ui.activity.begin() });
     if (ui.hasBegun) closeOverlays(ui);
@@ -135,6 +135,13 @@ export class Navigation {
     if (state && ui.fullPage) scroller(ui)?.scrollTo(0, state.scrollTop);
     const hasOwnFocus = ![null, focusBefore].includes(focused(ui));
     if ((takesFocus || (ui.ownsPage && ui.lesson)) && !hasOwnFocus) focusStart(ui);
+  }
+
+  /** The element asks again when its engine has loaded. A plain page that was shown meanwhile ends now. */
+  private waitForEngine(): void {
+    this.trip = undefined;
+    this.ui.activity.begin();
+    closePlace(this.ui);
   }
 
   /** An address that opens nothing leaves the free playground, with the reason. */

@@ -12,7 +12,8 @@ import { isExpected } from '../ui/errors';
 import { openLink, start } from './load-scenario';
 import { scenarioFromAttributes } from './scenario-from-attributes';
 import type { UiController } from '../controller/ui-controller';
-import { featureOfAttributes, featureOfParameters } from '../controller/feature';
+import { featureOfAttributes, featureOfParameters, isPlainPage } from '../controller/feature';
+import { arriveAt } from '../controller/place';
 
 const router = (): Promise<typeof import('../controller/open-feature')> => import('../controller/open-feature');
 
@@ -61,14 +62,15 @@ export class PlaybackAttributes {
     // Fetched in parallel with the engine. Opening it reports a failure.
     if (ui.arriving) import('../controller/navigation').catch(() => undefined);
     if (feature) router().then(({ loadFeature }) => loadFeature(feature)).catch(() => undefined);
+    if (ui.arriving && isPlainPage(ui, placeIn(ui, location.href))) void ui.element.updateComplete.then(() => (ui.live ? undefined : arriveAt(ui)));
   }
 
   /** The run is as its attributes say from here on. */
   async begin(): Promise<void> {
     const { ui } = this;
     // On the standalone page, the address comes before the attributes. The element opens it next.
-    if (ui.arriving && ui.ownsPage) ui.arriving = featureOfParameters(ui) !== undefined || /^#|[?&](scene|opened)=[^&]/.test(placeIn(ui, location.href));
-    await (ui.arriving ? this.beginRun() : this.beginAttributes());
+    if (ui.arriving && ui.ownsPage && !ui.navigation) ui.arriving = featureOfParameters(ui) !== undefined || /^#|[?&](scene|opened)=[^&]/.test(placeIn(ui, location.href));
+    await (ui.arriving || ui.place ? this.beginRun() : this.beginAttributes());
   }
 
   private async open(kind: 'attributes'): Promise<unknown> {

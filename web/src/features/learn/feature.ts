@@ -2,4 +2,4 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const learn: FeatureNames = { name: 'learn', parameters: ['learn'] };
+export const learn: FeatureNames = { name: 'learn', parameters: ['learn'], plainPages: /^\?learn(?!=laboratory)/ };

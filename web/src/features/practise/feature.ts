@@ -2,4 +2,4 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const practise: FeatureNames = { name: 'practise', parameters: ['practise'] };
+export const practise: FeatureNames = { name: 'practise', parameters: ['practise'], plainPages: /^\?practise=?$/ };

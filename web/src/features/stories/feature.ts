@@ -2,4 +2,4 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const stories: FeatureNames = { name: 'stories', parameters: ['break'] };
+export const stories: FeatureNames = { name: 'stories', parameters: ['break'], plainPages: /^\?break=?$/ };
