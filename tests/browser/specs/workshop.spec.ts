@@ -51,13 +51,18 @@ test('typing passes stage 1, triggers no shortcut, and a syntax error keeps the 
     await page.keyboard.type(text);
     await expect(target).toContainText(text);
   };
-  // Half-typed code runs between these keys. Such a run can end early, so the moment is chosen afterwards.
   await type(14, 'this.currentTerm += 1;');
   await type(16, 'this.votedFor = this.id;');
-  await type(18, 'this.resetElectionTimer();');
-  await workshop.settled();
-  await workshop.expectVerdict('failed');
+  await workshop.runShown();
   await workshop.call((element) => element.seek(700));
+  await type(18, 'resetEl');
+  await workshop.runShown();
+  expect(await workshop.time(), 'half-typed code ends its run early').toBeLessThan(700);
+  for (let left = 'resetEl'.length; left > 0; left -= 1) await page.keyboard.press('Backspace');
+  await page.keyboard.type('this.resetElectionTimer();');
+  await workshop.runShown();
+  expect(await workshop.time(), 'the repaired code returns to the moment').toBe(700);
+  await workshop.expectVerdict('failed');
   const playback = (): Promise<unknown> => workshop.call(({ time, playing }) => ({ time, playing }));
 
   const release = await workshop.holdWorkers();
@@ -106,6 +111,9 @@ test('a failure shows its cause and violation, the line, and help in steps', FRE
   await expect(workshop.headline.locator('h2')).toContainText('by counting copies', TESTED);
   await expect(workshop.headline).toContainText(/ms later: .*This violates Leader Completeness/);
   await expect(workshop.markedLine).toContainText('this.commitUpTo(n)');
+  const heightOf = (lines: string): Promise<number> =>
+    workshop.code.locator(lines).evaluateAll((all) => Math.min(...all.map((line) => line.clientHeight)));
+  expect(await heightOf('.cm-line[data-note]'), 'a note leaves its line’s height').toBe(await heightOf('.cm-line'));
   await expect(workshop.part('calls')).toContainText(`→ ${lineOf(written(8), 'this.commitIndex = index')}`);
   await expect(workshop.code.locator('[data-note*="1 → 2"]', { hasText: 'this.commitIndex = index' })).toHaveCount(1);
   for (const text of ['an entry of your current term', 'would leave entry 2']) {

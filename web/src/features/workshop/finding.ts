@@ -4,7 +4,7 @@ import type { Risk } from '../../engine-data';
 import type { Symptom } from '../../programs/hosted/types';
 import type { Mark } from '../../programs/interpreters/types';
 import { type Help, helpFor } from './help-steps';
-import { isTakenOver, type Shown } from './trial';
+import type { Shown } from './trial';
 
 export interface Finding {
   readonly symptom: Symptom;
@@ -13,6 +13,10 @@ export interface Finding {
   /** The cause, if one is known, and then the failure. */
   readonly marks: readonly Mark[];
 }
+
+/** Whether the learner has given inputs of their own up to the current moment. */
+export const isTakenOver = ({ run, result }: Shown): boolean =>
+  run.branch > 0 || run.inputCount > result.schedule.inputs.length;
 
 export function findingOf(shown: Shown): Finding | undefined {
   const { result } = shown;

@@ -6,7 +6,7 @@ import { PROPERTIES, type Property } from '../../i18n/en/properties';
 import { riskText } from '../../views/recording/risk';
 import { link } from './buttons';
 import { lineOf } from './code-marks';
-import { type Finding, kindOf, markAt } from './finding';
+import { type Finding, isTakenOver, kindOf, markAt } from './finding';
 import { problemHelp } from './help-steps';
 import { showHarm } from './show-harm';
 import { spanText } from './span-text';
@@ -14,7 +14,7 @@ import { STAGE_COUNT } from '../../storage/code/values';
 import { describeTest, showRow } from './test-list';
 import { HINTS } from './texts/en/help';
 import { WORKSHOP } from './texts/en/workshop';
-import { isTakenOver, type Shown, type Trial } from './trial';
+import type { Shown, Trial } from './trial';
 
 /** A longer headline gets smaller letters. */
 const SHORT_CHARACTERS_MAX = 56;

@@ -11,8 +11,7 @@ import { Timers } from '../../views/recording/timers';
 import { makeRoom, replaceRun } from '../../views/recording/show';
 import { paintCallout } from './callout';
 import type { CodeMarks } from './code-marks';
-import { findingOf, markAt } from './finding';
-import type { Shown, Target } from './trial';
+import type { Shown } from './trial';
 
 /** A usual election timeout then takes about four seconds. */
 const SPEED = 0.05;
@@ -42,23 +41,22 @@ export class Projection {
     };
   }
 
-  /** Without a target, the new run takes the moment of the previous one. */
-  show(shown: Shown, previous: Shown | undefined, target: Target | undefined): void {
+  /** Without a time, a failure opens at its cause, and a pass plays from the start. An edit keeps selection and playback. */
+  show(shown: Shown, us: number | undefined, reason: 'edit' | 'choice'): void {
     const { ui } = this;
     const { playing } = ui;
     const chosen = [...ui.chosen];
-    const us = target || !previous ? target?.us : keptMoment(shown, previous);
     if (ui.stage) ui.stage.painter = this.painter(shown);
     ui.bookmarks.all = [];
     replaceRun(ui, shown.run);
     const [first] = shown.result.marks;
     ui.running().seek(Math.min(us ?? first?.time_us ?? 0, shown.run.livedUs));
-    if (target) this.marks.reveal();
+    if (reason === 'choice') this.marks.reveal();
     else for (const server of chosen) ui.chosen.add(server);
     this.choice = ui.choice;
-    const startsOver = us === undefined && !first && !matchMedia('(prefers-reduced-motion: reduce)').matches;
-    const goesOn = playing && (shown.own || shown.run.timeUs < shown.result.schedule.time_us);
-    if (target ? startsOver : goesOn) ui.play();
+    const hasMore = shown.own || shown.run.timeUs < shown.result.schedule.time_us;
+    if (reason === 'edit' && playing && hasMore) ui.play();
+    else if (us === undefined && !first) ui.autoplay();
   }
 
   /** Pauses when playback passes the end of a test. Call it with each render. */
@@ -97,13 +95,4 @@ export class Projection {
     };
     return Object.assign(painter, { labels });
   }
-}
-
-/** The same time. If that was the cause or the failure, and the test still fails, it is that moment of the new run. */
-function keptMoment({ result: { marks } }: Shown, previous: Shown): number {
-  const { timeUs } = previous.run;
-  const finding = findingOf(previous);
-  const mark = finding && markAt(finding, timeUs);
-  const moved = mark && (mark === finding.marks[0] ? marks[0] : marks.at(-1));
-  return moved?.time_us ?? timeUs;
 }

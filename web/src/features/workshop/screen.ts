@@ -20,7 +20,7 @@ import { watchClicks } from './clicks';
 import { CodeMarks, lineOf, type Subject } from './code-marks';
 import { EDITOR_LANGUAGES } from './editor-languages';
 import { Files } from './files';
-import { type Finding, findingOf } from './finding';
+import { type Finding, findingOf, isTakenOver } from './finding';
 import { headline, type Telling, timelineMoments } from './headline';
 import { problemHelp } from './help-steps';
 import { Hints } from './hints';
@@ -36,7 +36,7 @@ import { Tabs } from './tabs';
 import { testList } from './test-list';
 import { stageOf } from './texts/en/stages';
 import { WORKSHOP } from './texts/en/workshop';
-import { isTakenOver, type Shown, Trial } from './trial';
+import { type Shown, Trial, type TrialListener } from './trial';
 import { Work } from './work';
 
 /** These need no run. */
@@ -80,12 +80,13 @@ export class Screen implements ShownRecording {
     this.files = new Files(ui, work, () => this.start());
     this.layout = new PageLayout(root);
     this.projection = new Projection(ui, this, this.marks);
-    this.trial = new Trial(ui, work.code, {
-      show: (shown, previous, target) => this.projection.show(shown, previous, target),
+    const listener: TrialListener = {
+      show: (shown, us, reason) => this.projection.show(shown, us, reason),
       problemChanged: () => this.showProblem(),
       passed: () => this.pass(),
       refusedLink: () => ui.tell(WORKSHOP.link.badTest),
-    });
+    };
+    this.trial = new Trial(ui, work.code, listener, this.closing.signal);
     for (const sheet of [columnStyle, referenceStyle, style]) adopt(root, sheet);
     this.listen(this.closing.signal);
   }
@@ -160,9 +161,8 @@ export class Screen implements ShownRecording {
   }
 
   dispose(): void {
-    this.closing.abort();
     this.projection.end();
-    this.trial.end();
+    this.closing.abort();
     this.layout.dispose();
     this.editor.destroy();
     const { store, code } = this.work;

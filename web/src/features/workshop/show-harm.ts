@@ -6,7 +6,8 @@ import type { TestResult } from '../../programs/interpreters/types';
 import { HOSTED } from '../../i18n/en/hosted';
 import { harmSearchText } from '../../i18n/harm-search-text';
 import { link } from './buttons';
-import { isTakenOver, type Shown, type Trial } from './trial';
+import { isTakenOver } from './finding';
+import type { Shown, Trial } from './trial';
 
 const searches = new WeakMap<TestResult, HarmSearch | 'searching'>();
 

@@ -7,8 +7,9 @@ import { stageOf, testText } from './texts/en/stages';
 import { STAGE_WITH_NEW_TESTS } from '../../storage/code/store';
 import { STAGE_COUNT } from '../../storage/code/values';
 import { button } from './buttons';
+import { isTakenOver } from './finding';
 import { isPassed, type Row } from './grader';
-import { isTakenOver, type Trial } from './trial';
+import type { Trial } from './trial';
 import type { Work } from './work';
 
 const SIGNS = { passed: '✓', failed: '✕', open: '·' } as const;

@@ -1,7 +1,7 @@
 /** Runs the code after each change: first the test on the stage, then all others. */
 
 import type { UiController } from '../../controller/ui-controller';
-import { cancel, soon, type Timer } from '../../engine/scheduler';
+import { cancel, soon } from '../../engine/scheduler';
 import type { StreamedRun } from '../../programs/hosted/streamed-run';
 import type { HarmSearch } from '../../programs/hosted/types';
 import { WorkerError } from '../../engine/worker';
@@ -9,18 +9,23 @@ import { WorkshopClient } from '../../programs/interpreters/client';
 import { CodeError } from '../../programs/interpreters/interpreter';
 import type { Code, CodeProblem, PassNote, StageOutline, Test, TestResult } from '../../programs/interpreters/types';
 import { isExpected, messageOf } from '../../ui/errors';
+import { isTakenOver } from './finding';
 import { Grader, type Row } from './grader';
+import { lengthToLoad, WantedMoment } from './wanted-moment';
 
 /** Half-typed code rarely loads, so its problem is shown only after a pause. */
 const PROBLEM_DELAY_MS = 500;
-/** A link's moment is reached only up to this time after its test's end. */
-const BEYOND_TEST_US_MAX = 60_000_000;
-const AFTER_TYPICAL_STEP_US = 1_000_000;
-/** A stall without a marked step is shown whole if it is this short. */
-const SHOWN_WAIT_US_MAX = 10_000_000;
 
-export interface Shown {
+/** One version of the code, from its arrival to the next one's. */
+interface Edit {
   readonly code: Code;
+  /** Aborted by the next edit, and when the screen closes. Results that arrive afterwards are dropped. */
+  readonly signal: AbortSignal;
+  /** The real time of its key. Undefined for code that came with a stage or a link. */
+  readonly typedAtMs?: number | undefined;
+}
+
+export interface Shown extends Edit {
   readonly result: TestResult;
   readonly run: StreamedRun;
   /** Whether the test is a schedule of the learner's own inputs. */
@@ -40,24 +45,11 @@ export interface Target {
 }
 
 export interface TrialListener {
-  /** Puts a run on the stage. Without a target, it is the previous test with new code. */
-  show(shown: Shown, previous: Shown | undefined, target: Target | undefined): void;
+  /** Puts a run on the stage: a chosen test, or the same one after an edit. */
+  show(shown: Shown, us: number | undefined, reason: 'edit' | 'choice'): void;
   problemChanged(): void;
   passed(): void;
   refusedLink(): void;
-}
-
-/** Whether the learner has given inputs of their own up to the current moment. */
-export const isTakenOver = ({ run, result }: Shown): boolean =>
-  run.branch > 0 || run.inputCount > result.schedule.inputs.length;
-
-/** The time up to which a run is computed before it is shown. A stall repeats itself, so its start is enough. */
-function lengthToLoad({ schedule: { time_us: endUs }, failure, marks: [first] }: TestResult, momentUs: number): number {
-  if (!failure) return Math.max(endUs, Math.min(momentUs, endUs + BEYOND_TEST_US_MAX));
-  if (failure.symptom.kind !== 'stall' || !first) return endUs;
-  if (first.kind === 'failure' && failure.symptom.waited_us <= SHOWN_WAIT_US_MAX) return endUs;
-  const repeatsFromUs = Math.max(endUs - failure.symptom.waited_us, first.kind === 'cause' ? first.time_us : 0);
-  return Math.min(endUs, Math.max(momentUs, repeatsFromUs + AFTER_TYPICAL_STEP_US));
 }
 
 export class Trial {
@@ -68,42 +60,55 @@ export class Trial {
   obstacle = '';
   /** The notes on code that has passed. */
   notes: readonly PassNote[] = [];
+  /** The stage has a worker of its own, so that it never waits for the grader's long tests. */
   private readonly player = new WorkshopClient();
   private readonly tester = new WorkshopClient();
   readonly grader = new Grader(this.tester, (row) => this.graded(row));
+  private readonly moment = new WantedMoment();
+  private cancellation = new AbortController();
+  private latest: Edit;
   private stage = 1;
-  /** It stays until its run is on the stage. */
+  /** A chosen test. It stays until its run is on the stage. */
   private target: Target | undefined;
-  /** The latest test that was not the learner's own. */
+  /** The latest chosen test that was not the learner's own. */
   private given: Test | undefined;
   /** Until the learner edits or chooses a test, the stage turns to the first failure. */
   private seeksFailure = false;
-  private isDue = false;
-  private isGradingDue = false;
-  private busy = false;
-  private ended = false;
-  private problemDelay: Timer | undefined;
-  private editedAtMs = -Infinity;
+  private replays: Promise<unknown> = Promise.resolve();
 
+  /** `closing` ends all work. */
   constructor(
     readonly ui: UiController,
-    private code: Code,
+    code: Code,
     private readonly listener: TrialListener,
-  ) {}
+    private readonly closing: AbortSignal,
+  ) {
+    this.latest = { code, signal: this.cancellation.signal };
+    closing.addEventListener('abort', () => this.end());
+  }
 
   /** Starts a stage, by default with its first test. */
   start(code: Code, stage: number, target?: Target): void {
     this.stage = stage;
     this.given = undefined;
     this.seeksFailure = !target;
-    this.takeCode(code);
-    this.target = target ?? this.firstTest;
-    this.request();
+    const edit = this.begin(code);
+    this.aimAt(target ?? this.firstTest);
+    void this.test(edit);
+  }
+
+  edit(code: Code): void {
+    this.seeksFailure = false;
+    void this.test(this.begin(code, performance.now()));
   }
 
   retry(): void {
-    this.takeCode(this.code);
-    this.request();
+    void this.test(this.begin(this.latest.code));
+  }
+
+  choose(target: Target): void {
+    this.ui.clearNotice();
+    this.turnTo(target);
   }
 
   /** Discards the learner's inputs. */
@@ -112,22 +117,10 @@ export class Trial {
     if (target) this.choose(target);
   }
 
-  edit(code: Code): void {
-    this.seeksFailure = false;
-    this.editedAtMs = performance.now();
-    this.takeCode(code);
-    this.request();
-  }
-
-  choose(target: Target): void {
-    this.ui.clearNotice();
-    this.turnTo(target);
-  }
-
   /** Passes the result to `keep`, or null if the search could not run. */
-  async searchHarm({ code, result }: Shown, keep: (search: HarmSearch | null) => void): Promise<void> {
+  async searchHarm(shown: Shown, keep: (search: HarmSearch | null) => void): Promise<void> {
     this.ui.invalidate();
-    keep(await this.player.harm(code, result).catch((error: unknown) => (this.fail(code, error), null)));
+    keep(await this.player.harm(shown.code, shown.result).catch((error: unknown) => (this.fail(shown, error), null)));
     this.ui.invalidate();
   }
 
@@ -143,15 +136,7 @@ export class Trial {
   /** Whether the stage still shows earlier code, or another test than the chosen one. */
   get isBehind(): boolean {
     const { shown, problem, obstacle } = this;
-    return shown !== undefined && !problem && !obstacle && (shown.code !== this.code || this.target !== undefined);
-  }
-
-  end(): void {
-    this.ended = true;
-    cancel(this.problemDelay);
-    this.grader.cancel();
-    this.shown?.run.dispose();
-    for (const client of [this.player, this.tester]) client.end();
+    return shown !== undefined && !problem && !obstacle && (shown.signal.aborted || this.target !== undefined);
   }
 
   /** Undefined until the stages are known. */
@@ -160,107 +145,127 @@ export class Trial {
     return test && { test };
   }
 
-  private takeCode(code: Code): void {
-    cancel(this.problemDelay);
-    this.code = code;
+  private end(): void {
+    this.cancellation.abort();
+    this.grader.cancel();
+    this.shown?.run.dispose();
+    for (const client of [this.player, this.tester]) client.end();
+  }
+
+  /** Cancels the work on the previous code, and discards its results. Its run stays on the stage for now. */
+  private begin(code: Code, typedAtMs?: number): Edit {
+    this.cancellation.abort();
+    this.cancellation = new AbortController();
+    this.latest = { code, signal: this.cancellation.signal, typedAtMs };
     this.obstacle = '';
     this.notes = [];
-    this.isGradingDue = true;
     this.grader.reset(this.outline, this.stage);
     this.ui.clearNotice();
     this.ui.invalidate();
+    return this.latest;
+  }
+
+  /** The steps after each edit. The stage comes first, because the learner is looking at it. */
+  private async test(edit: Edit): Promise<void> {
+    const { code, signal } = edit;
+    try {
+      await this.inTurn(edit, () => this.replay(edit));
+      signal.throwIfAborted();
+      this.setProblem(null);
+
+      await this.grader.run(code);
+      signal.throwIfAborted();
+      this.ui.invalidate();
+      if (!this.grader.passed) return;
+
+      // A pass stands without its notes.
+      const notes = await this.tester.notes(code, this.stage).catch(() => []);
+      signal.throwIfAborted();
+      this.notes = notes;
+      this.ui.invalidate();
+    } catch (error) {
+      this.fail(edit, error);
+    }
+  }
+
+  private aimAt(target: Target | undefined): void {
+    this.target = target;
+    if (target && !target.own) this.given = target.test;
   }
 
   /** Unlike a choice by the learner, this leaves the notice. */
   private turnTo(target: Target): void {
+    const edit = this.latest;
     this.seeksFailure = false;
-    this.target = target;
+    this.aimAt(target);
     this.ui.invalidate();
-    this.request();
+    // A replay that is already waiting may show this test, and a later choice may replace it.
+    const replayIfDue = async (): Promise<void> => (this.target === target ? this.replay(edit) : undefined);
+    this.inTurn(edit, replayIfDue).catch((error: unknown) => this.fail(edit, error));
   }
 
-  private request(): void {
-    this.isDue = true;
-    if (!this.busy) void this.serve();
+  /** One replay runs at a time, and those of outdated code are skipped. Quick typing thus queues no work. */
+  private inTurn({ signal }: Edit, replay: () => Promise<void>): Promise<void> {
+    const turn = this.replays.then(() => (signal.aborted ? undefined : replay()));
+    this.replays = turn.catch(() => undefined);
+    return turn;
   }
 
-  /** One replay runs at a time, so that quick typing queues no work. */
-  private async serve(): Promise<void> {
-    this.busy = true;
-    while (this.isDue && !this.ended) {
-      this.isDue = false;
-      const { code } = this;
-      try {
-        await this.replay(code);
-        if (code === this.code && this.isGradingDue && !this.isDue) void this.grade(code);
-      } catch (error) {
-        this.fail(code, error);
-      }
-    }
-    this.busy = false;
-  }
-
-  private async replay(code: Code): Promise<void> {
-    if (this.outline.length === 0) {
-      this.outline = await this.player.outline();
-      this.grader.reset(this.outline, this.stage);
-      this.ui.invalidate();
-    }
-    if (!this.shown) this.target ??= this.firstTest;
-    const { target, stage } = this;
+  /** Runs the chosen test, or else the one on the stage, and puts its run there. */
+  private async replay(edit: Edit): Promise<void> {
+    if (this.outline.length === 0) await this.listTests();
+    const { target, shown: previous } = this;
     const { test, own = false } = target ?? (this.current as Target);
-    const judged = await this.player.test(code, test);
-    const harmful = code === this.shown?.code ? target?.harm?.found : undefined;
-    const result = harmful ? { ...judged, schedule: harmful.schedule } : judged;
-    if (code !== this.code || this.isDue || this.ended) return;
-    const momentUs = (target ? target.us : this.shown?.run.timeUs) ?? 0;
-    const run = await this.open(code, result, lengthToLoad(result, momentUs));
-    if (this.ended) return run.dispose();
-    if (target === this.target && stage === this.stage) this.target = undefined;
-    if (!own && stage === this.stage) this.given = test;
-    const previous = this.shown;
-    this.shown = { code, result, run, own, harm: harmful ? target?.harm : undefined };
-    this.listener.show(this.shown, previous, target);
-    previous?.run.dispose();
-    if (code !== this.code) return;
-    this.grader.remember(code, judged);
-    if (this.isGradingDue) this.setProblem(null);
-    if (!target) this.measure();
+    const judged = await this.player.test(edit.code, test);
+    if (edit.signal.aborted || target !== this.target) return;
+    this.grader.remember(edit.code, judged);
+
+    // A harmful schedule was found for the code on the stage, and means nothing for other code.
+    const harm = target?.harm?.found && !previous?.signal.aborted ? target.harm : undefined;
+    const result = harm?.found ? { ...judged, schedule: harm.found.schedule } : judged;
+    const momentUs = target || !previous ? target?.us : this.moment.of(previous).us;
+    const run = await this.open(edit, result, lengthToLoad(result, momentUs ?? 0));
+    // Even outdated code is shown now, because opening its run has stopped the previous one from growing.
+    if (this.closing.aborted) run.dispose();
+    else this.show({ ...edit, result, run, own, harm }, target);
   }
 
-  private open(code: Code, result: TestResult, untilUs: number): Promise<StreamedRun> {
+  private async listTests(): Promise<void> {
+    this.outline = await this.player.outline();
+    this.grader.reset(this.outline, this.stage);
+    this.aimAt(this.target ?? this.firstTest);
+    this.ui.invalidate();
+  }
+
+  private open(edit: Edit, result: TestResult, untilUs: number): Promise<StreamedRun> {
     const { ui } = this;
-    return this.player.open(code, result, untilUs, {
+    return this.player.open(edit.code, result, untilUs, {
       grown: (atPosition) => {
         if (atPosition) ui.running().pass(0);
         ui.invalidate();
       },
       reachedProblem: () => ui.pause(),
-      failed: (error) => this.fail(code, error),
+      failed: (error) => this.fail(edit, error),
       disposed: () => undefined,
     });
   }
 
+  private show(shown: Shown, target: Target | undefined): void {
+    const previous = this.shown;
+    this.shown = shown;
+    if (target === this.target) this.target = undefined;
+    if (target || !previous) this.listener.show(shown, target?.us, 'choice');
+    else {
+      this.listener.show(shown, this.moment.carryOver(previous, shown), 'edit');
+      this.measure(shown);
+    }
+    previous?.run.dispose();
+  }
+
   /** The render loop has asked for its frame already, so this callback runs after the drawing. */
-  private measure(): void {
-    const start = this.editedAtMs;
-    if (start >= 0 && this.ui.element.hasAttribute('measure'))
+  private measure({ typedAtMs: start, signal }: Edit): void {
+    if (start !== undefined && !signal.aborted && this.ui.element.hasAttribute('measure'))
       requestAnimationFrame(() => performance.measure('raft-edit', { start }));
-  }
-
-  private async grade(code: Code): Promise<void> {
-    this.isGradingDue = false;
-    await this.grader.run(code).catch((error: unknown) => this.fail(code, error));
-    this.ui.invalidate();
-    if (code === this.code && this.grader.passed) await this.findNotes(code, this.stage);
-  }
-
-  /** A pass stands without its notes. */
-  private async findNotes(code: Code, stage: number): Promise<void> {
-    const notes = await this.tester.notes(code, stage).catch(() => []);
-    if (code !== this.code || stage !== this.stage || this.ended) return;
-    this.notes = notes;
-    this.ui.invalidate();
   }
 
   private graded(row: Row): void {
@@ -273,20 +278,21 @@ export class Trial {
     this.ui.invalidate(true);
   }
 
-  private fail(code: Code, error: unknown): void {
-    if (this.ended || code !== this.code) return;
+  private fail({ signal, typedAtMs = -Infinity }: Edit, error: unknown): void {
+    if (signal.aborted) return;
     this.grader.cancel();
     if (!(error instanceof CodeError)) return this.obstruct(error);
-    cancel(this.problemDelay);
-    const delayMs = Math.max(0, this.editedAtMs + PROBLEM_DELAY_MS - performance.now());
-    this.problemDelay = soon(() => this.setProblem(error.problem), delayMs);
+    const delayMs = Math.max(0, typedAtMs + PROBLEM_DELAY_MS - performance.now());
+    const delay = soon(() => this.setProblem(error.problem), delayMs);
+    signal.addEventListener('abort', () => cancel(delay));
   }
 
+  /** Reports an error that is not the fault of the learner's code. */
   private obstruct(error: unknown): void {
     const { ui } = this;
     if (isExpected(error) || error instanceof WorkerError) this.obstacle = messageOf(error);
     else if (this.target?.fromLink) {
-      this.start(this.code, this.stage);
+      this.start(this.latest.code, this.stage);
       this.listener.refusedLink();
     } else {
       this.obstacle = messageOf(error);

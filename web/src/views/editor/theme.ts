@@ -65,7 +65,9 @@ const marks = {
     marginLeft: '12px',
     overflow: 'hidden',
     color: 'var(--accent)',
-    font: `12px/20.8px ${FONT}`,
+    font: `12px ${FONT}`,
+    // That of its line, which a taller note would stretch.
+    lineHeight: '1lh',
     textIndent: '0',
     textOverflow: 'ellipsis',
     whiteSpace: 'nowrap',
