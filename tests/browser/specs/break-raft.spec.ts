@@ -24,6 +24,7 @@ test('a rule is chosen by its address, and a sentence moves both stages', async 
   const playground = await openStory(page, 'one_vote_per_term');
   await expect(page).toHaveURL(/\?break=one_vote_per_term$/);
   await expect(page.locator('.story li')).toHaveCount(1);
+  await expect(headlines(page), 'both runs take the same step').toHaveText(['', '']);
   await expect(page.locator('.story-ending')).toHaveCount(0);
   await part(page, 'position').press('End');
   await expect(page.locator('.story-ending')).toContainText(LOST);

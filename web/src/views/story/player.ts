@@ -11,6 +11,7 @@ import type { Harm, Input } from '../../engine/types';
 import { WORDS } from '../../i18n/format';
 import { isWhole } from '../../storage/code/values';
 import { adopt } from '../../ui/adopt-styles';
+import { prefersStill } from '../../ui/motion';
 import type { Colours } from '../../ui/theme';
 import { focusPart, focusPlay } from '../guide/focus';
 import { adoptFrame } from '../guide/frame';
@@ -19,7 +20,7 @@ import { keptFields, leaveQuestion } from './address';
 import { type Answer, guessLine } from './guesses';
 import { type PanelActions, storyPanel, type StoryTexts } from './panel';
 import { type Narration, type PaintedRun, StoryPicture } from './picture/picture';
-import { stepText, stepTexts } from './sentences';
+import { differenceText, stepTexts } from './sentences';
 import { endOf, type SideName, stepAt, type Story, timeInTwin } from './steps';
 import pictureStyles from './styles/picture.css';
 import styles from './styles/story.css';
@@ -206,13 +207,14 @@ export class StoryPlayer implements Guide {
     const { ending, isHarmless } = this.script.texts();
     const steps = this.story[side].steps.slice(0, current + 1);
     const step = steps.at(-1);
+    const otherStep = this.story[side === 'off' ? 'on' : 'off'].steps[current];
     const harm = this.script.harm(side);
     const verdict = isHarmless ? 'ink' : side === 'off' || harm ? 'warning' : 'good';
     // A wait means little alone, and a phone shows one run at a time.
     const comparison = harm || isHarmless ? '' : STORY.other + WORDS.sign.gap + ending.on;
     return {
       name: STORY.sides[side],
-      headline: isAtEnd || !step ? (ending.headlines ?? ending)[side] : stepText(step),
+      headline: isAtEnd || !step ? (ending.headlines ?? ending)[side] : differenceText(step, otherStep),
       detail: isAtEnd && side === 'off' ? ending.detail || comparison : '',
       promised: isAtEnd ? ending.promised : undefined,
       verdict: isAtEnd ? verdict : undefined,
@@ -233,7 +235,7 @@ export class StoryPlayer implements Guide {
     if (this.ui.playing) this.goTo(current);
     if (this.isAtEnd) return;
     const step = this.timeUs === endOf(this.story.off, current) ? current + 1 : current;
-    if (matchMedia('(prefers-reduced-motion: reduce)').matches) return this.goTo(step);
+    if (prefersStill()) return this.goTo(step);
     // From its first microsecond on, the step is the current one.
     if (step > current) this.ui.running().seek(this.timeUs + 1);
     this.playUpTo(step);
@@ -270,7 +272,8 @@ export class StoryPlayer implements Guide {
     const place = `${current} ${isAtEnd} ${side}`;
     if (place === this.announced) return;
     this.announced = place;
-    ui.liveRegion.tell('story', isAtEnd ? this.script.texts().ending[side] : this.narration(side).headline);
+    const texts = isAtEnd ? this.script.texts().ending : stepTexts(this.story)[current];
+    ui.liveRegion.tell('story', texts?.[side] ?? '');
     ui.element.requestUpdate();
     void ui.element.updateComplete.then(() => {
       const list = ui.renderRoot.querySelector<HTMLElement>('.guide-text');

@@ -79,7 +79,7 @@ export const openingText = (opening: Opening): string =>
 export const consequenceText = (consequence: Consequence): string =>
   (CONSEQUENCES[consequence.kind] as (consequence: Consequence) => string)(consequence);
 
-export function stepText(step: StoryStep): string {
+function sentencesOf(step: StoryStep): string[] {
   const { opening, consequences, undelivered = [] } = step;
   const shown = shownOf(consequences);
   const isTold = ({ from, delayed }: Undelivered): boolean =>
@@ -93,7 +93,17 @@ export function stepText(step: StoryStep): string {
     ...shown.map(consequenceText),
     ...undeliveredTexts(links.filter((link) => !isFirst(link))),
     ...silence(step, shown),
-  ].join(WORDS.sign.gap);
+  ];
+}
+
+export const stepText = (step: StoryStep): string => sentencesOf(step).join(WORDS.sign.gap);
+
+/** The sentences of a step that the same step of the other run lacks. */
+export function differenceText(step: StoryStep, other: StoryStep = step): string {
+  const shared = new Set(sentencesOf(other));
+  return sentencesOf(step)
+    .filter((sentence) => !shared.has(sentence))
+    .join(WORDS.sign.gap);
 }
 
 export interface StepTexts {

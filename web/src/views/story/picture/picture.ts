@@ -25,6 +25,7 @@ export interface PaintedRun {
 /** What the story says of the run's present moment. */
 export interface Narration {
   readonly name: string;
+  /** The ending, or else what only this run does in the step. The list of steps tells the whole. */
   readonly headline: string;
   /** Evidence for the headline that the picture cannot show, such as the length of a stall. */
   readonly detail: string;
