@@ -9,6 +9,7 @@ const guess = (page: Page, verdict: string): Locator => page.locator(`[data-gues
 /** Gives some answer to either kind of question, and goes on. Returns whether the page has called it right. */
 async function answerAndGoOn(page: Page, number: number): Promise<boolean> {
   await expect(page.getByText(`${number} of 10`).first()).toBeVisible();
+  await expect(page.locator('.guide-position'), 'both kinds have one frame').toContainText(`${number} of 10`);
   await guess(page, 'unsafe').or(part(page, 'yes')).or(part(page, 'check')).click();
   const verdict = await page.locator('.change-answer h3, .solver-verdict b').innerText();
   await part(page, 'round-next').or(part(page, 'next')).click();

@@ -11,6 +11,7 @@ import * as changesEn from '../../src/features/changes/texts/en';
 import * as changesZh from '../../src/features/changes/texts/zh-Hans';
 import { STAGE_FACTS, STAGES } from '../../src/features/workshop/texts/en/stages';
 import { STAGES as STAGES_ZH } from '../../src/features/workshop/texts/zh-Hans/stages';
+import { STORIES, type Story, verdictOf } from '../../src/views/story/library';
 import { ROWS } from '../../src/views/story/rows';
 import { RULE_QUESTIONS } from '../../src/views/story/texts/en/questions';
 import { RULE_QUESTIONS as RULE_QUESTIONS_ZH } from '../../src/views/story/texts/zh-Hans/questions';
@@ -101,6 +102,12 @@ function changeTitle(name: string, ofCode: typeof changesEn, ofRules: typeof RUL
   return title;
 }
 
+function expectedOf(name: string, story: Story | undefined): string {
+  const expected = CASES.find(({ id }) => id === name)?.expected ?? (story && verdictOf(story));
+  if (!expected) throw new Error(`The change ${name} has no answer; expected a case or a stored story.`);
+  return expected;
+}
+
 export function readChanges(): UnplacedItem[] {
   return ROWS.map(({ name, rule }) => ({
     kind: 'change',
@@ -110,6 +117,7 @@ export function readChanges(): UnplacedItem[] {
       'zh-Hans': changeTitle(name, changesZh, RULE_QUESTIONS_ZH),
     },
     address: `?break=${name}`,
+    expected: expectedOf(name, rule && STORIES[rule]),
     ...(rule && { rule }),
   }));
 }

@@ -26,6 +26,8 @@ export interface Item {
   readonly lesson?: string;
   /** The rule that a change disables. */
   readonly rule?: string;
+  /** The answer to a change's question. */
+  readonly expected?: string;
   /** The name of a section's essay. */
   readonly essay?: string;
   /** A section's place in its essay, from 0. The chapters may have another order. */

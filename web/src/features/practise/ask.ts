@@ -12,7 +12,7 @@ import { STORY_SUFFIX } from '../../views/story/address';
 import { CARD } from '../../views/story/texts/en';
 import { addressOfStep, type RoundPlace } from './address';
 import { chooseQuestions } from './choose';
-import { KINDS, poolsOf } from './kinds';
+import { FIRST_NEW_SEED, KINDS, poolsOf } from './kinds';
 import { type Question, type Round, rounds } from './rounds';
 import { showSummary } from './summary';
 import { ROUND } from './texts/en';
@@ -20,7 +20,7 @@ import { ROUND } from './texts/en';
 const SEEDS = 1_000_000;
 
 function unusedSeed(): number {
-  let seed = Math.floor(Math.random() * SEEDS);
+  let seed = FIRST_NEW_SEED + Math.floor(Math.random() * SEEDS);
   while (rounds.get(seed)) seed += 1;
   return seed;
 }

@@ -8,6 +8,10 @@ export const ROUND_LENGTH = 10;
 export interface Candidate<Question> {
   readonly question: Question;
   readonly state: State;
+  /** The right answer, if all questions of its pool offer the same choices. */
+  readonly answer?: string | undefined;
+  /** Whether it is about an extension of Raft whose lesson the learner has not begun. */
+  readonly isAhead?: boolean;
 }
 
 /** The questions of one kind of exercise. */
@@ -25,10 +29,24 @@ function shuffled<Value>(values: readonly Value[], chance: Chance): Value[] {
   return values.flatMap(() => left.splice(chance.below(left.length), 1));
 }
 
-/** The questions of a pool, the most urgent first. */
+/** Most changes are unsafe. With more of one answer in a round, always giving it would score well. */
+const SAME_ANSWER_MAX = 3;
+
+/** The questions of a pool, the most urgent first. Of equally urgent ones, those that are ahead or repeat an answer wait. */
 function ranked<Question>({ weight, candidates }: Pool<Question>, chance: Chance): Ranked<Question>[] {
+  const byUrgency = (a: Candidate<Question>, b: Candidate<Question>): number =>
+    URGENCY[a.state] - URGENCY[b.state] || Number(a.isAhead ?? false) - Number(b.isAhead ?? false);
+  const counts = new Map<string, number>();
+  const surplusOf = (answer: string | undefined): number => {
+    if (answer === undefined) return 0;
+    const earlier = counts.get(answer) ?? 0;
+    counts.set(answer, earlier + 1);
+    return Math.floor(earlier / SAME_ANSWER_MAX);
+  };
   return shuffled(candidates, chance)
-    .sort((a, b) => URGENCY[a.state] - URGENCY[b.state])
+    .sort(byUrgency)
+    .map((candidate) => ({ ...candidate, surplus: surplusOf(candidate.answer) }))
+    .sort((a, b) => byUrgency(a, b) || a.surplus - b.surplus)
     .map(({ question, state }, at) => ({ question, state, position: (at + 0.5) / weight }));
 }
 

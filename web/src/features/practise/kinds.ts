@@ -1,13 +1,13 @@
 /** The kinds of question in a round. A new kind needs an entry here, and a feature that takes a `Turn`. */
 
-import { findItem, type Item, relatedTo } from '../../catalogue/catalogue';
+import { type ChapterName, findItem, type Item, relatedTo } from '../../catalogue/catalogue';
 import { offeredCatalogue, titleOf } from '../../catalogue/offered';
 import { hasFeature } from '../../controller/feature';
 import type { UiController } from '../../controller/ui-controller';
 import type { QuizAsk } from '../../engine-data';
 import { progress } from '../../storage/progress/progress';
 import { playableChanges } from '../../views/story/listed';
-import { type Pool, ROUND_LENGTH } from './choose';
+import { type Candidate, type Pool, ROUND_LENGTH } from './choose';
 import { NAMES, type Question, QUESTION_KINDS } from './rounds';
 import { ROUND } from './texts/en';
 
@@ -18,6 +18,8 @@ interface QuestionKind {
   readonly weight: number;
   /** The questions among which the round of that seed chooses. */
   names(ui: UiController, seed: number): string[];
+  /** What else decides the choice of a question. */
+  traits?(name: string): Pick<Candidate<Question>, 'answer' | 'isAhead'>;
   title(question: Question): string;
   reading(question: Question): Item[];
 }
@@ -42,11 +44,22 @@ function readingFor(kind: 'change' | 'lesson', name: string): Item[] {
   return sameIdea.filter((other) => other.kind === 'section' || other.kind === 'lesson');
 }
 
+const EXTENSION_CHAPTERS: readonly ChapterName[] = ['clients', 'availability', 'members'];
+
+function isAhead({ chapter, lesson = '' }: Item): boolean {
+  const isExtension = EXTENSION_CHAPTERS.includes(chapter) || lesson === 'snapshot';
+  return isExtension && progress.state({ kind: 'lesson', name: lesson }) === 'new';
+}
+
 export const KINDS: Readonly<Record<Question['kind'], QuestionKind>> = {
   change: {
     feature: 'stories',
     weight: 7,
     names: (ui) => playableChanges(ui).map(({ name }) => name),
+    traits(name) {
+      const change = findItem(offeredCatalogue(), 'change', name);
+      return { answer: change?.expected, isAhead: change !== undefined && isAhead(change) };
+    },
     title({ name }) {
       const change = findItem(offeredCatalogue(), 'change', name);
       return change ? titleOf(change) : name;
@@ -67,11 +80,18 @@ export const KINDS: Readonly<Record<Question['kind'], QuestionKind>> = {
   },
 };
 
+/** New rounds get a seed from here on. Earlier releases gave lower ones, which keep their questions by ignoring the traits. */
+export const FIRST_NEW_SEED = 1_000_000;
+
 /** The questions that this build can ask, with the learner's progress. */
 export function poolsOf(ui: UiController, seed: number): Pool<Question>[] {
   return QUESTION_KINDS.filter((kind) => hasFeature(ui, KINDS[kind].feature)).map((kind) => {
     const questions = KINDS[kind].names(ui, seed).map((name) => ({ kind, name }));
-    const candidates = questions.map((question) => ({ question, state: progress.state(question) }));
+    const candidates = questions.map((question) => ({
+      question,
+      state: progress.state(question),
+      ...(seed >= FIRST_NEW_SEED && KINDS[kind].traits?.(question.name)),
+    }));
     return { weight: KINDS[kind].weight, candidates };
   });
 }

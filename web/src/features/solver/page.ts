@@ -30,7 +30,7 @@ export abstract class SolverPage implements FullPage {
     return this.ui.fullPage === this;
   }
 
-  protected linkOn(page: URL): URL {
+  linkOn(page: URL): URL {
     const link = this.link();
     if (link.length > LINK_CHARACTERS_MAX)
       throw refuse(RangeError, SOLVER.link.tooLong(link.length, LINK_CHARACTERS_MAX));

@@ -1,19 +1,23 @@
 /** The page of one question of the log quiz, by itself or in a round. */
 
-import { html, nothing, type TemplateResult } from 'lit';
+import type { TemplateResult } from 'lit';
 import { keptState, showPage } from '../../controller/navigation';
-import { titleInTurn, type Turn } from '../../controller/turn';
+import type { Turn } from '../../controller/turn';
 import type { UiController } from '../../controller/ui-controller';
 import { marks } from '../../storage/progress/marks';
+import { keptFields } from '../../views/story/address';
 import { writeLink } from './link';
 import { QuestionPage } from './question-page';
 import { Quiz } from './quiz';
-import { quizView } from './quiz-view';
+import { QuizCard } from './quiz-card';
+import { helpText, quizView } from './quiz-view';
 import { rowsText } from './rows';
 import { SOLVER } from './texts/en';
 
 export class QuizPage extends QuestionPage {
   private quiz: Quiz | undefined;
+  /** In a round, it stands in place of the page. */
+  private readonly card: QuizCard | undefined;
   /** The work of this round or history entry. A question that is asked again has none. */
   private readonly earlier: string;
 
@@ -23,25 +27,43 @@ export class QuizPage extends QuestionPage {
     private readonly turn?: Turn,
   ) {
     super(ui);
-    this.earlier = turn?.reply()?.choice ?? keptState(ui) ?? '';
+    this.card = turn && new QuizCard(this, turn);
+    const kept = turn ? (turn.reply()?.choice ?? keptFields(ui)['work']) : keptState(ui);
+    this.earlier = typeof kept === 'string' ? kept : '';
+  }
+
+  override get isOpen(): boolean {
+    return this.card?.isOpen ?? super.isOpen;
+  }
+
+  /** The picks and the answer so far. */
+  get work(): string {
+    return this.quiz?.choice ?? this.earlier;
+  }
+
+  get help(): string {
+    return this.quiz ? helpText(this.quiz) : '';
   }
 
   show(): void {
-    showPage(this.ui, this, {
-      address: this.turn?.address ?? this.link(),
-      section: 'practise',
-      title: () => titleInTurn(SOLVER.quiz.head, this.turn),
-      link: (page) => this.linkOn(page),
-      keep: () => this.quiz?.choice ?? this.earlier,
-    });
+    if (this.card) this.card.show();
+    else
+      showPage(this.ui, this, {
+        address: this.link(),
+        section: 'practise',
+        title: () => SOLVER.quiz.head,
+        link: (page) => this.linkOn(page),
+        keep: () => this.work,
+      });
     this.startLoading();
   }
 
   render(): TemplateResult {
-    const { quiz, turn } = this;
-    const round = turn?.texts();
-    const head = { name: 'quiz', title: SOLVER.quiz.head, lead: round && `${round.name} · ${round.position}` };
-    return this.frame(head, html`${quiz ? this.question(quiz) : this.waiting()} ${turn && this.steps(turn)}`);
+    return this.frame({ name: 'quiz', title: SOLVER.quiz.head }, this.content());
+  }
+
+  content(): TemplateResult {
+    return this.quiz ? this.question(this.quiz) : this.waiting();
   }
 
   protected link(): string {
@@ -64,14 +86,8 @@ export class QuizPage extends QuestionPage {
       this.linkTo('next', next, turn?.texts().next ?? SOLVER.quiz.next, 'primary-link'),
       this.linkTo('explore', writeLink({ text: rowsText(quiz.solution.rows) }), SOLVER.quiz.explore),
     ];
-    return quizView(quiz, { changed: () => this.redraw(), checked: () => this.store(quiz), onward });
-  }
-
-  private steps({ back, next }: Turn): TemplateResult {
-    return html`<p class="solver-turn">
-      ${back ? this.linkTo('previous', back, SOLVER.quiz.previous, '') : nothing}
-      ${this.quiz?.isRight === undefined ? this.linkTo('skip', next, SOLVER.quiz.skip, '') : nothing}
-    </p>`;
+    const actions = { changed: () => this.redraw(), checked: () => this.store(quiz), onward };
+    return quizView(quiz, actions, this.card ? '' : this.help);
   }
 
   private store({ isRight = false, choice, ask }: Quiz): void {

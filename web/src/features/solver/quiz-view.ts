@@ -14,7 +14,11 @@ export interface QuizActions {
   readonly onward: unknown;
 }
 
-export function quizView(quiz: Quiz, actions: QuizActions): TemplateResult {
+/** How to read the grid, and how to answer. */
+export const helpText = ({ ask }: Quiz): string =>
+  sentences(SOLVER.quiz.how[ask], (ask === 'certain' || ask === 'doomed') && SOLVER.fate.assumption);
+
+export function quizView(quiz: Quiz, actions: QuizActions, help: string): TemplateResult {
   const { rows, answer } = quiz.solution;
   const words = SOLVER.quiz;
   const isChecked = quiz.isRight !== undefined;
@@ -22,7 +26,6 @@ export function quizView(quiz: Quiz, actions: QuizActions): TemplateResult {
     quiz.check(possible);
     actions.checked();
   };
-  const asksForFates = quiz.ask === 'certain' || quiz.ask === 'doomed';
   const showsFates = isChecked && quiz.ask !== 'possible';
   const table = grid({
     rows,
@@ -41,7 +44,7 @@ export function quizView(quiz: Quiz, actions: QuizActions): TemplateResult {
       : button('check', words.check, check(), 'primary');
   return html`<div class="solver-quiz">
     <h2 class="solver-verdict">${words.ask[quiz.ask]}</h2>
-    <p class="quiet">${sentences(words.how[quiz.ask], asksForFates && SOLVER.fate.assumption)}</p>
+    ${help ? html`<p class="quiet">${help}</p>` : nothing}
     ${table} ${showsFates ? legend() : nothing}
     <div role="status">${isChecked ? result(quiz) : nothing}</div>
     <div class="solver-buttons">${isChecked ? actions.onward : answers}</div>

@@ -1,12 +1,14 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { MemoryStorage } from '../../../../test/memory-storage';
-import { itemsOf } from '../../../catalogue/catalogue';
+import { findItem, type Item, itemsOf } from '../../../catalogue/catalogue';
 import contents from '../../../catalogue/contents';
+import type { UiController } from '../../../controller/ui-controller';
 import type { State } from '../../../storage/progress/progress';
 import { readRoundPlace } from '../address';
 import { chooseQuestions, type Pool } from '../choose';
-import { QUIZ_LESSONS } from '../kinds';
+import { FIRST_NEW_SEED, poolsOf, QUIZ_LESSONS } from '../kinds';
 import { type Question, Rounds, stepToContinue } from '../rounds';
 
 const SEEDS = Array.from({ length: 200 }, (_, seed) => seed);
@@ -57,6 +59,36 @@ test('missed questions exceed the share of their kind, up to a whole round', () 
 test('one kind can fill a round, and no question is asked twice to fill one', () => {
   assert.equal(choose({ new: 41 }, {}, 1).length, 10);
   assert.equal(choose({ right: 4 }, {}, 1).length, 4);
+});
+
+/** The changes of a round in a browser without progress. */
+function firstChanges(seed: number): Item[] {
+  const features = ['stories', 'changes', 'solver'].map((name) => ({ name, load: true }));
+  // The catalogue asks the document whether it belongs to the site.
+  Object.assign(globalThis, { document: { documentElement: { dataset: {} } } });
+  const questions = chooseQuestions(poolsOf({ features } as unknown as UiController, seed), seed);
+  Reflect.deleteProperty(globalThis, 'document');
+  return questions.flatMap(({ kind, name }) => (kind === 'change' && findItem(contents, 'change', name)) || []);
+}
+
+test('a newcomer gets no extension of Raft, and at most three changes with the same answer', () => {
+  for (const seed of SEEDS.slice(0, 40)) {
+    const changes = firstChanges(FIRST_NEW_SEED + seed);
+    assert.equal(changes.length, 7);
+    assert.doesNotMatch(changes.map(({ name }) => name).join(), /lease|member|joint|learner|snapshot|pre-vote/);
+    for (const guess of ['unsafe', 'stalls', 'slower', 'harmless'])
+      assert.ok(changes.filter(({ expected }) => expected === guess).length <= 3, `${guess}, seed ${seed}`);
+    assert.ok(changes.every(({ expected }) => expected));
+  }
+});
+
+test('a released seed keeps its questions', () => {
+  const stored = JSON.parse(readFileSync('../tests/releases/3b037032/progress/storage.json', 'utf8'));
+  const { questions } = JSON.parse(stored.items['raft-playground.round.1']) as { questions: Question[] };
+  assert.deepEqual(
+    firstChanges(1).map(({ name }) => name),
+    questions.flatMap(({ kind, name }) => (kind === 'change' ? name : [])),
+  );
 });
 
 function newStorage(): () => MemoryStorage {

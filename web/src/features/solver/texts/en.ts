@@ -159,8 +159,6 @@ export const SOLVER = translatable({
     mistakes: 'Your answer differs at the marked places.',
     history: 'This history produces them.',
     next: 'Next question',
-    previous: 'Previous question',
-    skip: 'Skip',
     retry: 'Try again',
     explore: 'Explore these logs',
   },

@@ -145,8 +145,6 @@ export const SOLVER: typeof en.SOLVER = {
     mistakes: '标出的位置与正确答案不同。',
     history: '下面的过程会产生这些日志。',
     next: '下一题',
-    previous: '上一题',
-    skip: '跳过',
     retry: '重试',
     explore: '研究这些日志',
   },
