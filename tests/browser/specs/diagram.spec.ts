@@ -283,6 +283,8 @@ test('another run and a step back are followed', async ({ playground }) => {
   const drawn = await new Drawn(playground).open();
   await playground.call((element) => void element.stepBack());
   await drawn.walkTo(/^S\d elected, term 1/);
+  await playground.advance(2_000);
+  await expect(drawn.told).toContainText('such as heartbeats');
   await playground.call((element) => element.reset({ seed: 8 }));
   await expect(drawn.told).toContainText('Nothing has happened yet');
   expect((await drawn.shown()).from).toBe(0);

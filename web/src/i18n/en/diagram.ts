@@ -19,6 +19,7 @@ export const DIAGRAM = spoken('diagram', {
   legend: { append: 'append', reply: 'reply', vote: 'vote', lost: 'lost', blocked: 'blocked', commit: 'commit' },
   shown: (from: number, to: number, time = timeText) => `From ${time(from)} to ${time(to)}.`,
   nothing: 'Nothing has happened yet. Press Play, or step to the first event.',
+  routine: 'The latest events are routine ones, such as heartbeats.',
   every: (every: number) => `1 of ${every} routine messages`,
   gap: 'ran too fast to draw; pause to see it',
   elected: (server: number, term: number | string) => `S${server} elected, term ${term}`,

@@ -20,6 +20,7 @@ export const diagram: Catalogue['diagram'] = {
   legend: { append: '追加', reply: '回复', vote: '投票', lost: '丢失', blocked: '被阻断', commit: '提交' },
   shown: (from, to, time = timeText) => `从 ${time(from)} 到 ${time(to)}。`,
   nothing: '还没有发生任何事。按“播放”，或单步到第一个事件。',
+  routine: '最近只有心跳之类的常规事件。',
   every: (every) => `常规消息每 ${every} 条画 1 条`,
   gap: '经过得太快，来不及画；暂停即可看到',
   elected: (server, term) => `S${server} 当选，任期 ${term}`,

@@ -385,7 +385,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
       if (!(error instanceof Panicked)) throw error;
     }
     const told = latest.map(sentence).filter((one) => !one.quiet).slice(-TOLD).map((one) => one.text);
-    this.description.textContent = [shownText(this.plan, this.view, this.source.model), ...(told.length > 0 ? told : [DIAGRAM.nothing]), DIAGRAM.about].join(' ');
+    this.description.textContent = [shownText(this.plan, this.view, this.ui.timeText), ...(told.length > 0 ? told : [live.cluster.eventCount > 0 ? DIAGRAM.routine : DIAGRAM.nothing]), DIAGRAM.about].join(' ');
   }
 
   /** Buttons for those who have no wheel, and what the lines mean. */
