@@ -24,7 +24,8 @@ test('a sentence knows the entry that it is about', () => {
 test('times are grouped and keep one figure behind the point', () => {
   assert.equal(timeText(1_238_449), '1 238.4 ms');
   assert.equal(timeText(0), '0.0 ms');
-  assert.equal(timeText(4), '0.004 ms');
+  assert.equal(timeText(4), '0.0 ms');
+  assert.equal(timeText(1_004, 1), '1.004 ms');
   assert.equal(timeText(12_345_678_999), '12 345 679.0 ms');
 });
 

@@ -8,7 +8,7 @@ import type { Session } from '../engine/session';
 import type { Run } from '../engine/run';
 import type { Input, Scenario, Violation, WorldOptions } from '../engine/types';
 import { WRONG } from '../i18n/en/argument-errors';
-import { WORDS } from '../i18n/format';
+import { timeText, WORDS } from '../i18n/format';
 import type { Scene } from '../stage/scene';
 import type { Stage } from '../stage/stage';
 import { writeFragment } from '../storage/format-link';
@@ -164,6 +164,9 @@ export abstract class RunController {
   get time(): number {
     return this.live ? this.live.cluster.timeUs / 1000 : 0;
   }
+
+  /** A moment, as the shown run writes it. */
+  readonly timeText = (us: number): string => this.live?.cluster.timeText(us) ?? timeText(us);
 
   get livedMs(): number {
     return this.live ? this.live.cluster.livedUs / 1000 : 0;

@@ -10,7 +10,7 @@ import type { Session } from '../engine/session';
 import { partingWall } from '../stage/geometry';
 import type { Membership, ServerItem } from '../stage/scene';
 import type { StageHost } from '../stage/stage';
-import { serverNames, timeText, WORDS } from '../i18n/format';
+import { serverNames, WORDS } from '../i18n/format';
 import { Panicked, type Panic } from '../engine/simulation';
 import { layoutModeFor, type LayoutMode } from '../ui/layout-mode';
 import type { Feature } from './feature';
@@ -246,7 +246,7 @@ export class UiController extends RunController implements StageHost {
   mark(): void {
     const { moment } = this;
     if (!moment) return;
-    const name = WORDS.bookmark.at(this.ended ? WORDS.bookmark.broken : WORDS.bookmark.leads(this.scene.leader()?.id), timeText(moment.timeUs));
+    const name = WORDS.bookmark.at(this.ended ? WORDS.bookmark.broken : WORDS.bookmark.leads(this.scene.leader()?.id), this.timeText(moment.timeUs));
     this.bookmarks.put({ ...moment, name });
     this.tell(WORDS.bookmark.set(name), true);
   }

@@ -1,4 +1,5 @@
 import type { Group } from '../engine-data';
+import { RESOLUTION_US, timeText } from '../i18n/format';
 import type { Settings } from './fault-settings';
 import { Frame } from './frame';
 import { FLAG } from './frame-layout';
@@ -51,8 +52,14 @@ export type RunEngine = Pick<
   | 'commit_count'
 >;
 
+/** Who has computed a run: the simulator, the user's code in the page, real processes, or whoever wrote a file. */
+export type Origin = 'simulation' | 'hosted' | 'cluster' | 'file';
+
 /** A run that the views can show: a simulation, or the recording of any Raft implementation. */
 export abstract class Run {
+  abstract readonly origin: Origin;
+  /** The smallest step of time that its texts tell apart. */
+  readonly resolutionUs: number = RESOLUTION_US;
   readonly frame = new Frame();
   /** The time at which playback ends. A run that can go on has none. */
   declare readonly endUs?: number;
@@ -88,6 +95,19 @@ export abstract class Run {
     method: K,
     ...args: Parameters<Playground[K]>
   ): ReturnType<Playground[K]>;
+
+  /** Only a simulation has clients that are the user's own. */
+  get isRecorded(): boolean {
+    return this.origin !== 'simulation';
+  }
+
+  /** A time since the start, in the run's resolution. */
+  readonly elapsedText = (us: number): string => timeText(us, this.resolutionUs);
+
+  /** A moment. A recording may have a clock of its own. */
+  timeText(us: number): string {
+    return this.elapsedText(us);
+  }
 
   get timeUs(): number {
     return this.call('time_us');

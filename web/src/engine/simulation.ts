@@ -48,6 +48,7 @@ export class Panicked extends Error {
  * that after a panic, which leaves the instance's memory in an unknown state, the run can be lived again in a fresh one.
  */
 export class Simulation extends Run {
+  readonly origin = 'simulation';
   private instance: Instance;
   private playground: Playground;
   /** The address of the frame records, as long as they are up to date. */

@@ -103,7 +103,7 @@ export class GifForm {
     const { recording, stage } = ui;
     const source = recording ? live.cluster : live.guarded(() => live.simulation.decode(live.simulation.encode({ bookmarks: [] })));
     const colours = coloursFor(ui.element);
-    const caption = (us: number): readonly [string, string] => [recording ? `${recording.title} · ${recording.clock?.text(us) ?? timeText(us)}` : words.caption(seed, timeText(us)), speedText(speed)];
+    const caption = (us: number): readonly [string, string] => [recording ? `${recording.title} · ${this.ui.timeText(us)}` : words.caption(seed, timeText(us)), speedText(speed)];
     ui.tell(words.making(0), true);
     void renderGif({ source, painter: stage?.painter, momentsUs: plan.momentsUs, colours, caption, rest })
       .then(

@@ -42,10 +42,12 @@ export function serverLabel(server: Labelled): string {
   return [label, server.countsVotes && votesText(server as Votes), server.timerHeld && WORDS.legend.held].filter(Boolean).join(WORDS.sign.comma);
 }
 
-/** "1 238.4 ms": tabular, grouped by thin spaces. */
-export function timeText(us: number): string {
-  // The times of a trace may only count its events.
-  if (us > 0 && us < 1_000) return `${Math.round(us) / 1_000} ms`;
+/** A tenth of a millisecond. */
+export const RESOLUTION_US = 100;
+
+/** "1 238.4 ms": tabular, grouped by thin spaces. `Run.elapsedText` passes a run's resolution. */
+export function timeText(us: number, resolutionUs = RESOLUTION_US): string {
+  if (resolutionUs < RESOLUTION_US) return `${(us / 1_000).toFixed(3)} ms`;
   const tenths = Math.round(us / 100);
   const whole = String(Math.floor(tenths / 10)).replace(/\B(?=(\d{3})+$)/g, ' ');
   return `${whole}.${tenths % 10} ms`;

@@ -1,12 +1,12 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { action } from '../commands/actions';
-import { speedText, timeText, WORDS } from '../i18n/format';
+import { speedText, WORDS } from '../i18n/format';
 import { loadedTexts } from '../i18n/registry';
 import { hasSiteHeader } from '../ui/site';
 import { actionButton, popoverButton } from '../commands/action-buttons';
 import type { UiController } from '../controller/ui-controller';
 
-const clock = (ui: UiController, timeUs: number): TemplateResult => html`<span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${ui.recording?.clock?.text(timeUs) ?? timeText(timeUs)}</span>`;
+const clock = (ui: UiController, timeUs: number): TemplateResult => html`<span class="time" data-time-us=${timeUs}><span class="unseen">${WORDS.controls.time} </span>${ui.timeText(timeUs)}</span>`;
 
 /** A recording is read in both directions, so it also has "Step back". */
 const steps = (ui: UiController): unknown[] => [

@@ -135,7 +135,7 @@ export class SidePanel {
     // While time runs, a list that nobody sees waits, unless an answer is to be heard.
     const seen = this.tabs.open === 'events' || !this.ui.playing || this.ui.lastRead.waits;
     if (seen) this.events.catchUp(cluster, !this.ui.playing, lines.sentence);
-    if (this.events.root.isConnected) this.events.draw(this.ui.chosen);
+    if (this.events.root.isConnected) this.events.draw(this.ui.chosen, this.ui.live?.cluster.elapsedText);
   }
 
   refreshLogs(live: Session): void {
@@ -209,7 +209,7 @@ export class SidePanel {
   private eventList(): unknown {
     const { ui, events } = this;
     if (!events?.upTo) return html`<p class="quiet">${ui.playing ? WORDS.events.waiting : WORDS.events.none}</p>`;
-    return events.draw(ui.chosen);
+    return events.draw(ui.chosen, ui.live?.cluster.elapsedText);
   }
 
   private server(): TemplateResult | typeof nothing {

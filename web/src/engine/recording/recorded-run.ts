@@ -1,13 +1,13 @@
 import type { LeadershipTable } from '../../engine-data';
 import { RECORDING } from '../../i18n/en/recording';
 import type { Sentence } from '../../i18n/event-category';
-import { timeText } from '../../i18n/format';
+import { RESOLUTION_US } from '../../i18n/format';
 import { LogClock } from '../../i18n/log-clock';
 import { recordedSentence } from '../../i18n/recorded-event-text';
 import type { Settings } from '../fault-settings';
 import type { Frame } from '../frame';
 import { refuse } from '../refusal';
-import { Run, type RunEngine, type Standing } from '../run';
+import { type Origin, Run, type RunEngine, type Standing } from '../run';
 import type { Branch, ClusterState, EventRecord, Harm, Input, JumpKind, Playground, Reason } from '../types';
 import { type Capabilities, type Operation, refusalOf } from './capabilities';
 import { messageIn } from './log-message';
@@ -30,6 +30,8 @@ interface AddedFaults {
 
 /** The trace of any Raft implementation, as a run that can be viewed but not changed. */
 export class RecordedRun extends Run {
+  readonly origin: Origin = 'file';
+  override readonly resolutionUs: number;
   override readonly endUs: number;
   /** Null unless the files are ordinary logs. */
   readonly leaderships: LeadershipTable | null;
@@ -51,7 +53,9 @@ export class RecordedRun extends Run {
   ) {
     super();
     this.endUs = engine.lived_us();
-    const { first_event, start_us, clock, origin_us } = engine.info();
+    const { first_event, start_us, clock, origin_us, events } = engine.info();
+    // The times of a trace may only count its events, which would then all seem to be at the same time.
+    this.resolutionUs = this.endUs > 0 && this.endUs < events * RESOLUTION_US ? 1 : RESOLUTION_US;
     [this.firstEvent, this.startUs] = [first_event, start_us];
     this.leaderships = engine.leaderships();
     const hasTimes = this.leaderships?.has_times ?? true;
@@ -64,13 +68,13 @@ export class RecordedRun extends Run {
   }
 
   /** A moment, by the clock of the files if they have one. */
-  timeText(us: number): string {
-    return this.clock?.text(us) ?? timeText(us);
+  override timeText(us: number): string {
+    return this.clock?.text(us) ?? this.elapsedText(us);
   }
 
   /** A span of time, in the units of the files' clock if they have one. */
   durationText(us: number): string {
-    return this.clock ? this.engine.duration_text(us) : timeText(us);
+    return this.clock ? this.engine.duration_text(us) : this.elapsedText(us);
   }
 
   get capabilities(): Capabilities {

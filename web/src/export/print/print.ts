@@ -89,7 +89,7 @@ export class Print {
   private head({ cluster, sceneTitle, seed, violation }: Printed, servers: number): HTMLElement[] {
     const branches = cluster.branches();
     const branch = branches.length > 1 ? branchText(branches[cluster.branch]?.name ?? '') : '';
-    const head = [text('h1', this.ui.recording?.title ?? sceneTitle ?? WORDS.title), text('p', this.ui.recording ? (this.ui.recording.clock?.text ?? timeText)(cluster.timeUs) : PRINT.moment(timeText(cluster.timeUs), seed, servers, branch))];
+    const head = [text('h1', this.ui.recording?.title ?? sceneTitle ?? WORDS.title), text('p', this.ui.recording ? cluster.timeText(cluster.timeUs) : PRINT.moment(timeText(cluster.timeUs), seed, servers, branch))];
     return violation ? [...head, text('p', PRINT.broken(PROPERTIES.list[violation.property as Property]?.[0] ?? violation.property))] : head;
   }
 

@@ -48,8 +48,8 @@ export const CHECKS = spoken('checks', {
   broken: {
     head: (name: string) => `${name} is violated`,
     some: 'A property is violated',
-    at: (us: number) => `At ${timeText(us)}.`,
-    later: (us: number) => `That is at ${timeText(us)}, after this moment.`,
+    at: (us: number, time = timeText) => `At ${time(us)}.`,
+    later: (us: number, time = timeText) => `That is at ${time(us)}, after this moment.`,
     goThere: 'Go there',
     servers: 'Servers',
     choose: (server: number) => `Select S${server}`,
@@ -65,7 +65,7 @@ export const CHECKS = spoken('checks', {
     events: 'Events that led to it',
     operation: ({ client, kind, key, value }: ClientOperation, isRecorded: boolean) =>
       `${clientName(client, isRecorded)}: ${kind} ${key}${kind === 'read' ? ` → ${value ?? 'nothing'}` : ` ${kind === 'append' ? '+=' : '='} ${value ?? ''}`}`,
-    asked: (us: number) => `asked at ${timeText(us)}`,
-    answered: (us: number | null) => (us === null ? 'no answer' : `answered at ${timeText(us)}`),
+    asked: (us: number, time = timeText) => `asked at ${time(us)}`,
+    answered: (us: number | null, time = timeText) => (us === null ? 'no answer' : `answered at ${time(us)}`),
   },
 });

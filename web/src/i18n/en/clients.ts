@@ -23,11 +23,11 @@ export const CLIENTS = spoken('clients', {
   stale: 'wrong: no order of the operations explains it',
   named: (who: string, did: string) => `${who}: ${did}`,
   /** `ended` and `what` may be empty; it was asked so many times. */
-  story: (us: number, ended: string, tries: number, what: string) => `Asked at ${timeText(us)}${ended ? `, ${ended}` : ''}${tries > 1 ? `, asked ${tries} times` : ''}${what ? `; ${what}` : ''}.`,
-  answered: (us: number, by: number) => `answered at ${timeText(us)}${by > 0 ? ` by S${by}` : ''}`,
-  ended: (us: number) => `ended at ${timeText(us)}`,
+  story: (us: number, ended: string, tries: number, what: string, time = timeText) => `Asked at ${time(us)}${ended ? `, ${ended}` : ''}${tries > 1 ? `, asked ${tries} times` : ''}${what ? `; ${what}` : ''}.`,
+  answered: (us: number, by: number, time = timeText) => `answered at ${time(us)}${by > 0 ? ` by S${by}` : ''}`,
+  ended: (us: number, time = timeText) => `ended at ${time(us)}`,
   table: { head: 'Operations, the latest first; times in ms', who: 'Client', what: 'Operation', when: 'Asked', until: 'Answered', outcome: 'Outcome' },
-  goTo: (what: string, us: number) => `Go to ${what}, asked at ${timeText(us)}`,
+  goTo: (what: string, us: number, time = timeText) => `Go to ${what}, asked at ${time(us)}`,
   latest: (count: number) => `The latest ${count}.`,
 });
 

@@ -34,13 +34,13 @@ export const DIAGRAM = spoken('diagram', {
   copyOf: (message: string) => `${message}, a copy`,
   /** What became of a message, one after the other, as one sentence. */
   story: (parts: readonly string[]) => `${parts.join(', ')}.`,
-  sent: (us: number) => `Sent at ${timeText(us)}`,
+  sent: (us: number, time = timeText) => `Sent at ${time(us)}`,
   fates: {
     unreceived: 'fate unknown',
     open: 'in flight',
-    delivered: (us: number, tookUs: number) => `arrived at ${timeText(us)}, after ${ms(tookUs)}`,
-    lost: (us: number, why: string) => `lost at ${timeText(us)}: ${why}`,
-    blocked: (us: number, wall: number) => `stopped at ${timeText(us)} ${wall > 0 ? `by wall ${wall}` : 'by a cut link'}`,
+    delivered: (us: number, tookUs: number, time = timeText) => `arrived at ${time(us)}, after ${ms(tookUs)}`,
+    lost: (us: number, why: string, time = timeText) => `lost at ${time(us)}: ${why}`,
+    blocked: (us: number, wall: number, time = timeText) => `stopped at ${time(us)} ${wall > 0 ? `by wall ${wall}` : 'by a cut link'}`,
   },
   whyLost: {
     chance: 'the link lost it',
@@ -49,7 +49,7 @@ export const DIAGRAM = spoken('diagram', {
     by_hand: 'you dropped it',
     backlog_full: 'its receiver’s queue was full',
   },
-  waited: (us: number) => `it waited at its receiver from ${timeText(us)}`,
+  waited: (us: number, time = timeText) => `it waited at its receiver from ${time(us)}`,
   held: 'held in flight',
   committed: (server: number, index: number, counted: boolean) => `S${server} ${counted ? 'commits' : 'learns of commits'} up to index ${index}`,
   marks: { crashed: 'crashes', restarted: 'restarts', appeared: 'starts', refused: 'refuses a message', violated: 'A property of Raft is violated' },

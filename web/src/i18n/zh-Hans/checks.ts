@@ -42,8 +42,8 @@ export const checks: Catalogue['checks'] = {
   broken: {
     head: (name) => `“${name}”被破坏`,
     some: '有一条性质被破坏',
-    at: (us) => `发生在 ${timeText(us)}。`,
-    later: (us) => `发生在 ${timeText(us)}，在这一时刻之后。`,
+    at: (us, time = timeText) => `发生在 ${time(us)}。`,
+    later: (us, time = timeText) => `发生在 ${time(us)}，在这一时刻之后。`,
     goThere: '转到那里',
     servers: '服务器',
     choose: (server) => `选择 S${server}`,
@@ -62,7 +62,7 @@ export const checks: Catalogue['checks'] = {
       const did = kind === 'read' ? `读取 ${key} → ${value ?? '空'}` : kind === 'append' ? `追加 ${key} += ${value ?? ''}` : `写入 ${key} = ${value ?? ''}`;
       return `${who}：${did}`;
     },
-    asked: (us) => `请求于 ${timeText(us)}`,
-    answered: (us) => (us === null ? '没有响应' : `响应于 ${timeText(us)}`),
+    asked: (us, time = timeText) => `请求于 ${time(us)}`,
+    answered: (us, time = timeText) => (us === null ? '没有响应' : `响应于 ${time(us)}`),
   },
 };

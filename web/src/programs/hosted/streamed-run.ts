@@ -68,6 +68,7 @@ interface StreamedBranch {
 }
 
 export class StreamedRun extends RecordedRun {
+  override readonly origin = 'hosted';
   override readonly endUs = Infinity;
   protected override readonly wired: WiredFaults;
   private readonly all: StreamedBranch[];
@@ -88,7 +89,7 @@ export class StreamedRun extends RecordedRun {
     { glue, memory }: { glue: HostedModuleGlue; memory: { readonly buffer: ArrayBuffer } },
     cluster: Cluster,
     private readonly initial: Schedule,
-    private readonly origin: RunSource,
+    private readonly driver: RunSource,
   ) {
     const wiring = new glue.HostedWiring(JSON.stringify(cluster), initial);
     const engine = new glue.Recording({ mode: 'growing' });
@@ -152,11 +153,11 @@ export class StreamedRun extends RecordedRun {
   }
 
   override info(): RecordingInfo {
-    return { ...super.info(), ...(!this.origin.knowsLogs && { content: 'elections' }) };
+    return { ...super.info(), ...(!this.driver.knowsLogs && { content: 'elections' }) };
   }
 
   override verdicts(): Verdict[] {
-    const isChecked = ({ id }: Verdict): boolean => this.origin.knowsLogs || ELECTION_PROPERTIES.includes(id);
+    const isChecked = ({ id }: Verdict): boolean => this.driver.knowsLogs || ELECTION_PROPERTIES.includes(id);
     return super
       .verdicts()
       .map((one) => (isChecked(one) ? one : { ...one, conclusion: 'not_checked', gaps: [{ kind: 'no_logs' }] }));
@@ -181,7 +182,7 @@ export class StreamedRun extends RecordedRun {
   }
 
   override get capabilities(): Capabilities {
-    return this.origin.capabilities();
+    return this.driver.capabilities();
   }
 
   override refusal(what: Operation): string | null {
@@ -190,7 +191,7 @@ export class StreamedRun extends RecordedRun {
       const { lines } = this.current;
       for (let index = this.position + 1; index < lines.length; index += 1)
         if (lines[index]?.event === event) return null;
-      return HOSTED.refusals[event](this.origin.aheadUs / 1e6);
+      return HOSTED.refusals[event](this.driver.aheadUs / 1e6);
     }
     return super.refusal(what);
   }
@@ -212,7 +213,7 @@ export class StreamedRun extends RecordedRun {
     if (this.timeUs < playsOnToUs) flags &= ~FLAG.violation;
     else this.playsOnToUs = undefined;
     void this.fetchAhead();
-    if (stopUs === this.timeUs) this.origin.reachedProblem();
+    if (stopUs === this.timeUs) this.driver.reachedProblem();
     else if (untilUs < reachableUs) return flags & ~FLAG.reached;
     return flags;
   }
@@ -229,7 +230,7 @@ export class StreamedRun extends RecordedRun {
   override apply(requested: Input): void {
     const input = this.validated(requested);
     const { current, timeUs, inputCount } = this;
-    const before = this.origin.before?.(this.schedule) ?? [];
+    const before = this.driver.before?.(this.schedule) ?? [];
     const added = [...before, input].map((each) => ({ at_us: timeUs, input: each }));
     // A step of a server cannot be divided, so its remaining events come first.
     const later = current.lines.findIndex(({ us }) => us > timeUs);
@@ -298,7 +299,7 @@ export class StreamedRun extends RecordedRun {
 
   override dispose(): void {
     this.stopped = true;
-    this.origin.disposed();
+    this.driver.disposed();
     super.dispose();
   }
 
@@ -407,7 +408,7 @@ export class StreamedRun extends RecordedRun {
     try {
       const lines =
         untilUs > branch.knownUs
-          ? await this.origin.lines(
+          ? await this.driver.lines(
               { ...this.initial, inputs: branch.inputs.filter(({ at_us }) => at_us <= untilUs), time_us: untilUs },
               branch.lines.length,
             )
@@ -428,19 +429,19 @@ export class StreamedRun extends RecordedRun {
     try {
       for (
         let branch;
-        !this.stopped && !(branch = this.current).end && branch.knownUs < branch.shownUs + this.origin.aheadUs;
+        !this.stopped && !(branch = this.current).end && branch.knownUs < branch.shownUs + this.driver.aheadUs;
       ) {
         const isPending = branch.knownUs < branch.shownUs;
         const sinceInputUs = branch.knownUs - (branch.inputs.at(-1)?.at_us ?? 0);
-        const longestUs = this.origin.stretchUs ?? STRETCH_US.max;
+        const longestUs = this.driver.stretchUs ?? STRETCH_US.max;
         await this.fetch(branch.knownUs + Math.max(STRETCH_US.min, Math.min(longestUs, sinceInputUs)));
         if (this.stopped || branch !== this.current) continue;
         const atPosition = isPending && this.timeUs === branch.shownUs && this.nextEventUs === undefined;
         this.show(branch.shownUs);
-        this.origin.grown(atPosition);
+        this.driver.grown(atPosition);
       }
     } catch (error) {
-      if (!this.stopped) this.origin.failed(error);
+      if (!this.stopped) this.driver.failed(error);
       this.stopped = true;
     } finally {
       this.fetching = false;

@@ -91,7 +91,7 @@ export class Checks implements TabView {
     }
     const violation = breaks && cluster.standing().violation;
     // After "Play on", the entries and events of that moment are gone, unless this tab has seen them.
-    const bare = violation ? { violation, isRecorded: false, events: [], entries: [] } : undefined;
+    const bare = violation ? { violation, events: [], entries: [] } : undefined;
     const found = (breaks && this.evidence.get(breaks)) ?? bare;
     const broken = violation?.property ?? '';
     const isPastViolation = broken !== '' && !live.ended;

@@ -26,7 +26,6 @@ interface Held {
 
 export interface Evidence {
   readonly violation: Violation;
-  readonly isRecorded: boolean;
   /** The events that brought it about, the latest first. */
   readonly events: readonly EventRecord[];
   readonly entries: readonly { readonly index: number; readonly held: readonly Held[] }[];
@@ -53,7 +52,7 @@ export function gather(cluster: Run, violation: Violation): Evidence {
     .filter((index) => index > 0)
     .slice(0, ENTRIES_MAX)
     .map((index) => ({ index, held: heldAt(cluster, index, violation.servers) }));
-  return { violation, isRecorded: Boolean(cluster.refusal?.('simulation')), events, entries };
+  return { violation, events, entries };
 }
 
 const termOf = (record: EventRecord): number => Number((record['event'] as { term?: unknown } | undefined)?.term ?? 0);
@@ -73,12 +72,13 @@ function heldAt(cluster: Run, index: number, servers: readonly number[]): Held[]
 /** What broke, with ways to what shows it. */
 export function evidenceCard(us: number, here: boolean, evidence: Evidence | undefined, chosen: ReadonlySet<number>, ui: UiController): TemplateResult {
   const words = CHECKS.broken;
-  const { violation, isRecorded = false, entries = [], events = [] } = evidence ?? {};
+  const { violation, entries = [], events = [] } = evidence ?? {};
+  const { isRecorded, elapsedText } = ui.running().cluster;
   const isLater = !here && us >= (ui.stage?.scene.timeUs ?? 0);
   const head = (text: string): TemplateResult => html`<h4 class="head">${text}</h4>`;
   return html`<section class="evidence" aria-labelledby="evidence-head">
     <h3 id="evidence-head"><i aria-hidden="true">✕</i> ${violation ? words.head(propertyName(violation.property)) : words.some} <span class="section">${violation ? sectionText(violation.section) : ''}</span></h3>
-    <p>${violation ? violationText({ ...violation, isRecorded }) : ''}${WORDS.sign.gap}${isLater ? words.later(us) : words.at(us)}</p>
+    <p>${violation ? violationText({ ...violation, isRecorded }) : ''}${WORDS.sign.gap}${isLater ? words.later(us, elapsedText) : words.at(us, elapsedText)}</p>
     ${here ? nothing : html`<button type="button" data-part="go-to-violation" @click=${() => ui.goToTime(us)}>${words.goThere}</button>`}
     ${violation && violation.servers.length > 0
       ? html`${head(words.servers)}
@@ -112,9 +112,9 @@ export function evidenceCard(us: number, here: boolean, evidence: Evidence | und
               (operation, at, all) => html`<li class=${at === all.length - 1 ? 'odd' : ''}>
                 <b>${words.operation(operation, isRecorded)}</b>${at === all.length - 1 ? html` <span class="standing">${words.odd}</span>` : nothing}
                 <span class="quiet"
-                  ><button type="button" @click=${() => ui.goToTime(operation.asked_us)}>${words.asked(operation.asked_us)}</button>${operation.answered_us === null
+                  ><button type="button" @click=${() => ui.goToTime(operation.asked_us)}>${words.asked(operation.asked_us, elapsedText)}</button>${operation.answered_us === null
                     ? html`${WORDS.sign.comma}${words.answered(null)}`
-                    : html`${WORDS.sign.comma}<button type="button" @click=${() => ui.goToTime(operation.answered_us ?? 0)}>${words.answered(operation.answered_us)}</button>`}</span
+                    : html`${WORDS.sign.comma}<button type="button" @click=${() => ui.goToTime(operation.answered_us ?? 0)}>${words.answered(operation.answered_us, elapsedText)}</button>`}</span
                 >
               </li>`,
             )}
@@ -123,7 +123,7 @@ export function evidenceCard(us: number, here: boolean, evidence: Evidence | und
     ${events.length > 0
       ? html`${head(words.events)}
           <ol class="events">
-            ${events.map((record, at) => stop(line(placed(record, sentence), at > 0 && typeof record.cause === 'number'), at === 0))}
+            ${events.map((record, at) => stop(line(placed(record, sentence), elapsedText, at > 0 && typeof record.cause === 'number'), at === 0))}
           </ol>`
       : nothing}
   </section>`;

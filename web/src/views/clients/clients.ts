@@ -7,11 +7,11 @@ import { EventFeed } from '../../engine/event-feed';
 import { Panicked } from '../../engine/simulation';
 import { adopt } from '../../ui/adopt-styles';
 import type { TabView } from '../tab-view';
+import type { Run } from '../../engine/run';
 import type { Session } from '../../engine/session';
 import style from '../../styles/clients.css';
 import diagramStyle from '../../styles/diagram.css';
 import type { Colours } from '../../ui/theme';
-import { timeText } from '../../i18n/format';
 import { CLIENTS } from '../../i18n/en/clients';
 import { DIAGRAM } from '../../i18n/en/diagram';
 import { type Bar, barAt, barsIn, heightFor, laneOf, listed, momentAt, nextOf, planFor } from './lane-layout';
@@ -111,7 +111,7 @@ export class Clients implements TabView, DiagramPointerTarget {
     if (look !== this.painted) {
       this.painted = look;
       this.ctx.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, 0);
-      paint(this.ctx, this.plan, this.view, model, colours, nowUs, marked);
+      paint(this.ctx, this.plan, this.view, model, colours, nowUs, marked, this.ui.running().cluster.isRecorded);
       this.showTip(bar);
     }
     if (!playing || timestamp - this.listedAt > TABLE_MS) {
@@ -176,7 +176,7 @@ export class Clients implements TabView, DiagramPointerTarget {
       this.view = { ...this.view, startUs: next.fromUs - spanUs(this.plan, this.view) / 2 };
     }
     this.plot.scrollTop = Math.max(0, yOf(this.plan, laneOf(this.source.model.lanes, next)) - this.plot.clientHeight / 2);
-    this.ui.say(tell(next, this.source.model.isRecorded).join('. '));
+    this.ui.say(tell(next, this.ui.running().cluster).join('. '));
     this.ui.repaint();
   }
 
@@ -210,7 +210,7 @@ export class Clients implements TabView, DiagramPointerTarget {
       const fromUs = Math.min(...operations.map(({ asked_us }) => asked_us));
       // The last read's label needs a place beside its bar.
       this.view = fitted(this.plan, fromUs, fromUs + Math.max(1, this.nowUs - fromUs) * 1.4);
-    } else if (model.isRecorded && cluster !== this.shownRun) {
+    } else if (cluster.isRecorded && cluster !== this.shownRun) {
       this.shownRun = cluster;
       this.fit();
     }
@@ -248,7 +248,7 @@ export class Clients implements TabView, DiagramPointerTarget {
     const { tip, plan } = this;
     tip.hidden = !bar;
     if (!bar) return;
-    const [head, more] = tell(bar.operation, this.source.model.isRecorded);
+    const [head, more] = tell(bar.operation, this.ui.running().cluster);
     const strong = document.createElement('b');
     strong.textContent = head;
     tip.replaceChildren(strong, more);
@@ -281,6 +281,8 @@ export class Clients implements TabView, DiagramPointerTarget {
     const words = CLIENTS.table;
     const rows = listed(model, nowUs, LISTED_MAX);
     if (rows.length === 0) return html`<p class="quiet">${CLIENTS.none}</p>`;
+    const { isRecorded, elapsedText } = this.ui.running().cluster;
+    const short = (us: number): string => elapsedText(us).replace(' ms', '');
     return html`<table @keydown=${rowKey}>
         <caption class="head">${words.head}</caption>
         <thead>
@@ -291,9 +293,9 @@ export class Clients implements TabView, DiagramPointerTarget {
             const seen = over ? operation : { ...operation, outcome: 'open' as const, stale: false };
             const what = CLIENTS.did(seen);
             return html`<tr class=${seen.stale ? 'stale' : ''}>
-              <td>${CLIENTS.who(operation.client, operation.slot, model.isRecorded)[0]}</td>
+              <td>${CLIENTS.who(operation.client, operation.slot, isRecorded)[0]}</td>
               <th scope="row">${what}</th>
-              <td><button type="button" class="go" tabindex=${at === 0 ? 0 : -1} aria-label=${CLIENTS.goTo(what, operation.fromUs)} @click=${() => this.go(operation.fromUs)}>${short(operation.fromUs)}</button></td>
+              <td><button type="button" class="go" tabindex=${at === 0 ? 0 : -1} aria-label=${CLIENTS.goTo(what, operation.fromUs, elapsedText)} @click=${() => this.go(operation.fromUs)}>${short(operation.fromUs)}</button></td>
               <td>${over && operation.outcome === 'answered' ? short(operation.toUs) : '–'}</td>
               <td>${seen.stale ? html`<b>✕ ${CLIENTS.stale}</b>` : CLIENTS.outcomes[seen.outcome]}</td>
             </tr>`;
@@ -304,14 +306,12 @@ export class Clients implements TabView, DiagramPointerTarget {
   }
 }
 
-const short = (us: number): string => timeText(us).replace(' ms', '');
-
 /** An operation in words: what it is, and when. */
-function tell(operation: Operation, isRecorded: boolean): readonly [string, string] {
+function tell(operation: Operation, { isRecorded, elapsedText }: Run): readonly [string, string] {
   const { client, slot, fromUs, toUs, outcome, by, tries, stale } = operation;
-  const ended = outcome === 'answered' ? CLIENTS.answered(toUs, by) : outcome === 'unknown' ? CLIENTS.ended(toUs) : '';
+  const ended = outcome === 'answered' ? CLIENTS.answered(toUs, by, elapsedText) : outcome === 'unknown' ? CLIENTS.ended(toUs, elapsedText) : '';
   const what = stale ? CLIENTS.stale : outcome === 'answered' ? '' : CLIENTS.outcomes[outcome];
-  return [CLIENTS.named(CLIENTS.who(client, slot, isRecorded)[0], CLIENTS.did(operation)), CLIENTS.story(fromUs, ended, tries, what)];
+  return [CLIENTS.named(CLIENTS.who(client, slot, isRecorded)[0], CLIENTS.did(operation)), CLIENTS.story(fromUs, ended, tries, what, elapsedText)];
 }
 
 /** Up and down go from row to row. */

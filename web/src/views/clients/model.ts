@@ -46,8 +46,6 @@ export class ClientModel extends EventModel {
   readonly lanes: Lane[] = [];
   /** Whether some are forgotten. */
   forgot = false;
-  /** In a recording, no client is the user's. */
-  isRecorded = false;
 
   private readonly open = new Map<string, Operation>();
   private readonly direct: Direct[] = [];
@@ -61,7 +59,6 @@ export class ClientModel extends EventModel {
     const operation = this.open.get(name(record));
     switch (record.kind) {
       case 'client_requested': {
-        this.isRecorded = 'trace' in record;
         const text = String(record['value'] ?? '');
         const begun = record['reads'] === true ? this.begin(record, num(record['client']), server, 'read', text.slice(0, -1), null) : this.write(record, num(record['client']), server, text);
         this.open.set(name(record), begun);

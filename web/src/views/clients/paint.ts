@@ -8,7 +8,7 @@ import type { ClientModel, Operation } from './model';
 
 const FUTURE_ALPHA = 0.36;
 
-export function paint(ctx: CanvasRenderingContext2D, plan: Plan, view: View, model: ClientModel, colours: Colours, nowUs: number, marked: Operation | null): void {
+export function paint(ctx: CanvasRenderingContext2D, plan: Plan, view: View, model: ClientModel, colours: Colours, nowUs: number, marked: Operation | null, isRecorded: boolean): void {
   ctx.fillStyle = colours.panel;
   ctx.fillRect(0, 0, plan.width, plan.height);
   ctx.textBaseline = 'middle';
@@ -42,7 +42,7 @@ export function paint(ctx: CanvasRenderingContext2D, plan: Plan, view: View, mod
   ctx.textAlign = 'left';
   ctx.font = `600 11px ${FONT}`;
   ctx.fillStyle = colours.ink;
-  model.lanes.forEach(({ client, slot }, at) => ctx.fillText(CLIENTS.who(client, slot, model.isRecorded)[1], 0, yOf(plan, at + 1), plan.left - 4));
+  model.lanes.forEach(({ client, slot }, at) => ctx.fillText(CLIENTS.who(client, slot, isRecorded)[1], 0, yOf(plan, at + 1), plan.left - 4));
 }
 
 function times(ctx: CanvasRenderingContext2D, plan: Plan, view: View, colours: Colours): void {

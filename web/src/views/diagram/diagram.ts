@@ -241,7 +241,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
       this.follows = false;
       this.view = { ...this.view, startUs: next.us - spanUs(this.plan, this.view) / 2 };
     }
-    this.ui.say(tellSpot(next.spot, this.present, this.source.model).join('. '));
+    this.ui.say(tellSpot(next.spot, this.present, this.source.model, this.ui.timeText).join('. '));
     this.ui.repaint();
   }
 
@@ -356,7 +356,7 @@ export class Diagram implements DiagramPointerTarget, TabView {
     const { spot, plan, view, tip } = this;
     tip.hidden = spot === null;
     if (!spot) return;
-    const [head, more] = tellSpot(spot, this.present, this.source.model);
+    const [head, more] = tellSpot(spot, this.present, this.source.model, this.ui.timeText);
     const strong = document.createElement('b');
     strong.textContent = head;
     tip.replaceChildren(strong, more);

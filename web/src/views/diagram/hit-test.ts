@@ -102,13 +102,12 @@ export function nextSpot(model: Model, from: Spot | null, forward: boolean, us: 
 }
 
 /** A spot in words: what it is, and when. */
-export function tellSpot(spot: Spot, present: (server: number) => { readonly role: keyof typeof WORDS.roles; readonly term: number; readonly up: boolean; readonly unknown?: boolean } | undefined, model?: Model): readonly [head: string, more: string] {
-  const time = model?.clock?.text;
+export function tellSpot(spot: Spot, present: (server: number) => { readonly role: keyof typeof WORDS.roles; readonly term: number; readonly up: boolean; readonly unknown?: boolean } | undefined, model?: Model, time?: (us: number) => string): readonly [head: string, more: string] {
   switch (spot.kind) {
     case 'message':
-      return tellMessage(spot.message);
+      return tellMessage(spot.message, time);
     case 'commit':
-      return [DIAGRAM.committed(spot.commit.server, spot.commit.index, spot.commit.counted), DIAGRAM.at(spot.commit.atUs)];
+      return [DIAGRAM.committed(spot.commit.server, spot.commit.index, spot.commit.counted), DIAGRAM.at(spot.commit.atUs, time)];
     case 'mark':
       return [spot.mark.kind === 'note' ? sentence(spot.mark.record).text : DIAGRAM.markAt(spot.mark.server, DIAGRAM.marks[spot.mark.kind]), DIAGRAM.at(spot.mark.atUs, time)];
     case 'election': {
@@ -118,7 +117,7 @@ export function tellSpot(spot: Spot, present: (server: number) => { readonly rol
     case 'step':
       return [DIAGRAM.why.step(spot.mark.text), spot.mark.steps.map(({ text }) => text).join(' ')];
     case 'barrier':
-      return [DIAGRAM.wall(spot.wall), spot.toUs < 0 ? DIAGRAM.since(spot.fromUs) : DIAGRAM.took(spot.fromUs, spot.toUs)];
+      return [DIAGRAM.wall(spot.wall), spot.toUs < 0 ? DIAGRAM.since(spot.fromUs, time) : DIAGRAM.took(spot.fromUs, spot.toUs, time)];
     case 'span': {
       const { role, term, up, paused, unknown } = withPresent(spot.span, present(spot.server));
       if (unknown) return [`S${spot.server}`, DIAGRAM.unknownState];
@@ -128,15 +127,15 @@ export function tellSpot(spot: Spot, present: (server: number) => { readonly rol
   }
 }
 
-function tellMessage(message: MessageLine): readonly [string, string] {
+function tellMessage(message: MessageLine, time?: (us: number) => string): readonly [string, string] {
   const head = DIAGRAM.message(message.name, message.term, message.from, message.to);
   const { fates } = DIAGRAM;
-  const parts = [DIAGRAM.sent(message.sentUs)];
+  const parts = [DIAGRAM.sent(message.sentUs, time)];
   if (message.held) parts.push(DIAGRAM.held);
-  if (message.waitsUs >= 0) parts.push(DIAGRAM.waited(message.waitsUs));
+  if (message.waitsUs >= 0) parts.push(DIAGRAM.waited(message.waitsUs, time));
   if (message.fate === 'open' || message.fate === 'unreceived') parts.push(fates[message.fate]);
-  else if (message.fate === 'delivered') parts.push(fates.delivered(message.endUs, message.endUs - message.sentUs));
-  else if (message.fate === 'blocked') parts.push(fates.blocked(message.endUs, message.wall));
-  else if (message.fate === 'lost') parts.push(fates.lost(message.endUs, (DIAGRAM.whyLost as Readonly<Record<string, string>>)[message.why] ?? message.why));
+  else if (message.fate === 'delivered') parts.push(fates.delivered(message.endUs, message.endUs - message.sentUs, time));
+  else if (message.fate === 'blocked') parts.push(fates.blocked(message.endUs, message.wall, time));
+  else if (message.fate === 'lost') parts.push(fates.lost(message.endUs, (DIAGRAM.whyLost as Readonly<Record<string, string>>)[message.why] ?? message.why, time));
   return [message.copy ? DIAGRAM.copyOf(head) : head, DIAGRAM.story(parts)];
 }

@@ -525,4 +525,4 @@ function paintSpot(ctx: CanvasRenderingContext2D, plan: Plan, view: View, colour
 }
 
 /** What is in sight, for those who do not see it. */
-export const shownText = (plan: Plan, view: View, model?: Model): string => DIAGRAM.shown(Math.max(0, view.startUs), Math.max(0, view.startUs + spanUs(plan, view)), model?.clock?.text);
+export const shownText = (plan: Plan, view: View, time?: (us: number) => string): string => DIAGRAM.shown(Math.max(0, view.startUs), Math.max(0, view.startUs + spanUs(plan, view)), time);

@@ -32,7 +32,7 @@ function button(look: string, text: string, says: string): HTMLButtonElement {
  * A line of a list of events: its moment is a way there, and it can be asked why. Built by hand rather than by a template:
  * there are many, and each is drawn once.
  */
-export function line(told: Placed, asks = told.caused): HTMLLIElement {
+export function line(told: Placed, time: (us: number) => string, asks = told.caused): HTMLLIElement {
   const item = document.createElement('li');
   item.dataset['number'] = String(told.number);
   item.dataset['us'] = String(told.timeUs);
@@ -54,7 +54,7 @@ export function line(told: Placed, asks = told.caused): HTMLLIElement {
     section.textContent = told.section;
     text.append(' ', section);
   }
-  item.append(button('when', timeText(told.timeUs).replace(' ms', ''), EVENT_LIST.goTo), text);
+  item.append(button('when', time(told.timeUs).replace(' ms', ''), EVENT_LIST.goTo), text);
   told.finish?.(item);
   if (asks) item.append(button('ask', EVENT_LIST.why, EVENT_LIST.whyAbout));
   return item;
@@ -78,8 +78,8 @@ export function stop(item: HTMLLIElement, here: boolean): HTMLLIElement {
 }
 
 /** The line of a row, with the button that unfolds its echoes. */
-function rowLine({ told, count, open, toggle }: Row): HTMLLIElement {
-  const item = (told.line ??= line(told));
+function rowLine({ told, count, open, toggle }: Row, time: (us: number) => string): HTMLLIElement {
+  const item = (told.line ??= line(told, time));
   item.classList.toggle('decisive', told.decisive === true);
   if (!told.echo) return item;
   let echoes = item.querySelector<HTMLButtonElement>('.echoes');
@@ -95,11 +95,11 @@ function rowLine({ told, count, open, toggle }: Row): HTMLLIElement {
 }
 
 /** Renders the lines of a list, reusing those that exist. */
-const renderLines = (rows: readonly Row[]): unknown =>
+const renderLines = (rows: readonly Row[], time: (us: number) => string): unknown =>
   repeat(
     rows,
     ({ told }) => told.number,
-    (row, at) => stop(rowLine(row), at === 0),
+    (row, at) => stop(rowLine(row, time), at === 0),
   );
 
 /** The event list in an element of its own, so that playback can update it in another frame than the page around it. */
@@ -107,9 +107,10 @@ export class EventList extends EventsPanel {
   readonly root = document.createElement('div');
   private drawn = '';
 
-  draw(chosen: ReadonlySet<number>): HTMLElement {
+  draw(chosen: ReadonlySet<number>, elapsedText: (us: number) => string = timeText): HTMLElement {
     const state = [spokenVersion(), this.version, ...chosen].join();
-    if (state !== this.drawn) render(this.render(chosen, renderLines), this.root);
+    const lines = (rows: readonly Row[]): unknown => renderLines(rows, elapsedText);
+    if (state !== this.drawn) render(this.render(chosen, lines), this.root);
     this.drawn = state;
     return this.root;
   }

@@ -202,7 +202,7 @@ export class LogGrid {
     this.dashed.data = ui.lesson ? LOGS.unaware : LOGS.dashed;
     this.latest.hidden = this.follows || last === 0;
     this.empty.hidden = last > 0;
-    if (last === 0) this.empty.textContent = live.cluster.refusal?.('propose') ? LOGS.noneRecorded : LOGS.empty;
+    if (last === 0) this.empty.textContent = live.cluster.origin === 'file' ? LOGS.noneRecorded : LOGS.empty;
     this.root.classList.toggle('empty', last === 0);
     this.tell(live);
   }

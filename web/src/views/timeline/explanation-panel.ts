@@ -11,7 +11,7 @@ import { chain, hereOf } from './cause-chain';
  * The chain of causes as sentences, newest first, each a way to its moment. Without reasons there is no such event; where there
  * are none, it was before all that is looked through. `now` is the number of the latest event.
  */
-export function explanationPanel(reasons: readonly Reason[] | null, now: number, back: () => void, onDiagram: () => void): TemplateResult {
+export function explanationPanel(reasons: readonly Reason[] | null, now: number, time: (us: number) => string, back: () => void, onDiagram: () => void): TemplateResult {
   const words = EXPLANATION;
   const links = chain(reasons ?? []);
   const here = hereOf(links.map(({ reason }) => reason.record), now);
@@ -25,7 +25,7 @@ export function explanationPanel(reasons: readonly Reason[] | null, now: number,
     ${links.length === 0 ? html`<p class="quiet">${reasons ? words.before : words.none}</p>` : nothing}
     <ol class="events chain">
       ${links.map(({ reason: { record }, link }, at) => {
-        const item = stop(line(placed(record, sentence), link === 'also'), link === 'asked');
+        const item = stop(line(placed(record, sentence), time, link === 'also'), link === 'asked');
         item.classList.add(link);
         const what = item.querySelector('.what');
         if (link !== 'asked') what?.prepend(span('quiet', link === 'because' ? words.because : words.also), WORDS.sign.gap);

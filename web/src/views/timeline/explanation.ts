@@ -22,7 +22,7 @@ export class Explanation {
   /** The explanation in sentences, in place of the events. */
   panel(number: number): TemplateResult | undefined {
     const { asked } = this;
-    return asked && explanationPanel(asked.reasons, number, () => this.close(), () => this.ui.emit('focusTab', 'diagram'));
+    return asked && explanationPanel(asked.reasons, number, this.ui.running().cluster.elapsedText, () => this.close(), () => this.ui.emit('focusTab', 'diagram'));
   }
 
   ask(why: (run: Run) => Reason[] | null): void {

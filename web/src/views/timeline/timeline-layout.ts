@@ -64,8 +64,8 @@ export function nearest<T extends { readonly us: number; readonly kind?: Mark['k
 }
 
 /** What a mark stands for, in words. */
-export function markText({ kind, us, leader = 0, term = 0, input }: Mark): string {
-  const time = timeText(us);
+export function markText({ kind, us, leader = 0, term = 0, input }: Mark, resolutionUs?: number): string {
+  const time = timeText(us, resolutionUs);
   if (kind === 'leader') return `${time}${WORDS.sign.colon}${PAST.elected(leader, term)}`;
   if (kind === 'commit') return `${time}${WORDS.sign.colon}${PAST.committed}`;
   if (kind === 'harm') return `${time}${WORDS.sign.colon}${PAST.harmed}`;
@@ -74,9 +74,9 @@ export function markText({ kind, us, leader = 0, term = 0, input }: Mark): strin
 }
 
 /** The present moment in words: when, and who was elected last. */
-export function momentText(marks: readonly Mark[], nowUs: number, livedUs: number): string {
+export function momentText(marks: readonly Mark[], nowUs: number, livedUs: number, resolutionUs?: number): string {
   let last: Mark | undefined;
   for (const mark of marks) if (mark.kind === 'leader' && mark.us <= nowUs && mark.us >= (last?.us ?? 0)) last = mark;
-  const when = PAST.of(timeText(nowUs), timeText(livedUs));
+  const when = PAST.of(timeText(nowUs, resolutionUs), timeText(livedUs, resolutionUs));
   return last ? `${when}${WORDS.sign.semicolon}${PAST.leads(last.leader ?? 0, last.term ?? 0)}` : when;
 }

@@ -71,7 +71,7 @@ export class TimeLine {
         aria-valuemin=${firstUs / 1000}
         aria-valuemax=${livedUs / 1000}
         aria-valuenow=${nowUs / 1000}
-        aria-valuetext=${(this.ui.recording?.clock?.text(nowUs) ?? momentText(marks, nowUs, livedUs)) + (here ? `${WORDS.sign.semicolon}${here.name}` : '')}
+        aria-valuetext=${(this.ui.recording?.clock?.text(nowUs) ?? momentText(marks, nowUs, livedUs, this.ui.live?.cluster.resolutionUs)) + (here ? `${WORDS.sign.semicolon}${here.name}` : '')}
         @pointerdown=${this.press}
         @pointermove=${this.drag}
         @pointerup=${this.release}
@@ -128,7 +128,7 @@ export class TimeLine {
     }
     const bookmark = this.bookmarkAt(event);
     const mark = this.markAt(event);
-    (event.currentTarget as HTMLElement).title = bookmark ? bookmark.name : mark ? (this.ui.recording?.clock?.text(mark.us) ?? markText(mark)) : '';
+    (event.currentTarget as HTMLElement).title = bookmark ? bookmark.name : mark ? (this.ui.recording?.clock?.text(mark.us) ?? markText(mark, this.ui.live?.cluster.resolutionUs)) : '';
   };
 
   private readonly release = (): void => {

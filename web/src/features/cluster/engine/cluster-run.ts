@@ -38,6 +38,7 @@ export interface ClusterHost {
 }
 
 export class ClusterRun extends RecordedRun {
+  override readonly origin = 'cluster';
   override readonly endUs = Infinity;
   declare firstUs: number;
   /** Whether the view shows the present. Any move in time ends that. */
