@@ -74,7 +74,8 @@ export class EditorScreen extends Screen {
     const isQuestion = start !== undefined && 'edits' in start;
     const untouched =
       reference === undefined ? undefined : { source: applyEdits(reference, isQuestion ? start.edits : []) };
-    const own = this.hash ? undefined : this.draft;
+    const isDeleted = this.draft?.id !== undefined && !this.drafts.all().some(({ id }) => id === this.draft?.id);
+    const own = this.hash || isDeleted ? undefined : this.draft;
     const draft = isQuestion ? untouched : (start ?? own ?? this.drafts.all()[0] ?? untouched);
     // Loading the same code again would discard its undo history.
     if (!draft || !own || hash || !isSameDraft(draft, own)) this.load(draft, hash);

@@ -21,6 +21,9 @@ import styles from './styles/learn.css';
 import { LEARN } from './texts/en';
 
 const FIRST_BEYOND_CORE: ChapterName = 'clients';
+/** `?learn=progress` opens the page at "Your progress". */
+const PROGRESS_NAME = 'progress';
+const UNFOLDED = '.learn-chapter[open]';
 /** As in learn.css. */
 const NARROW_WIDTH_MAX_PX = 760;
 
@@ -43,9 +46,10 @@ export class LearnPage implements FullPage {
     const kept = keptState(ui);
     this.unfolded = named ?? this.chapterNamed(kept) ?? this.suggestedChapter();
     showPage(ui, this, this.place(named));
-    if (name && !named) ui.tell(LEARN.unknown(name.slice(0, 64)));
+    if (name && !named && name !== PROGRESS_NAME) ui.tell(LEARN.unknown(name.slice(0, 64)));
     // Back and a reload restore their own scroll position.
-    if (named && !kept) this.scrollToUnfolded();
+    if (named && !kept) this.scrollTo(UNFOLDED);
+    if (name === PROGRESS_NAME) this.scrollTo('.your-progress');
   }
 
   render(): TemplateResult {
@@ -100,16 +104,16 @@ export class LearnPage implements FullPage {
   private unfold(chapter: Chapter | undefined): void {
     this.unfolded = chapter;
     showPage(this.ui, this, this.place(chapter), 'replace');
-    this.scrollToUnfolded();
+    this.scrollTo(UNFOLDED);
   }
 
-  /** Shows as much of the chapter as fits, from its title on. */
-  private scrollToUnfolded(): void {
+  /** Shows as much of a section as fits, from its title on. */
+  private scrollTo(selector: string): void {
     const { element, renderRoot } = this.ui;
     element.requestUpdate();
     void element.updateComplete.then(() => {
-      const chapter = renderRoot.querySelector('.learn-chapter[open]');
-      for (const part of [chapter, chapter?.firstElementChild]) part?.scrollIntoView({ block: 'nearest' });
+      const section = renderRoot.querySelector(selector);
+      for (const part of [section, section?.firstElementChild]) part?.scrollIntoView({ block: 'nearest' });
     });
   }
 

@@ -34,6 +34,19 @@ export const PROGRESS = spoken('progress', {
   unsaved: 'This browser has not stored your progress. Save it to a file before you leave the page.',
   save: 'Save to a file',
   load: 'Load a file',
+  reset: {
+    ask: 'Reset …',
+    title: 'Reset your progress?',
+    deletes:
+      'This deletes from this browser: what you have opened and finished, your work in lessons, all your answers, and the record of passed stages. Your settings and saved runs stay.',
+    withCode: 'Also delete my code: my own Raft with all its versions, and my changes to Raft',
+    saveFirst:
+      'Only a saved file can bring it back. A lesson or editor that is open in another tab stores your next step there again.',
+    confirm: 'Delete my progress',
+    cancel: 'Cancel',
+    done: 'Your progress was deleted.',
+    doneWithCode: 'Your progress and your code were deleted.',
+  },
   loaded: (name: string) => `Loaded ${name}.`,
   nothingNew: 'Nothing was added.',
   added: {

@@ -25,6 +25,18 @@ export const progress: Catalogue['progress'] = {
   unsaved: '浏览器未能存储进度。请在离开本页之前保存为文件。',
   save: '保存为文件',
   load: '导入文件',
+  reset: {
+    ask: '重置……',
+    title: '要重置进度吗？',
+    deletes:
+      '将从这个浏览器中删除：浏览和完成记录、你在课程中的操作、所有答题记录，以及编程的通关记录。设置和已保存的运行会保留。',
+    withCode: '同时删除我的代码：自己实现的 Raft 及其所有版本，以及对 Raft 的修改',
+    saveFirst: '删除后只能用保存的文件恢复。如果其他标签页还开着课程或编辑器，在那里继续操作会再次写入记录。',
+    confirm: '删除进度',
+    cancel: '取消',
+    done: '进度已删除。',
+    doneWithCode: '进度和代码已删除。',
+  },
   loaded: (name) => `已导入 ${name}。`,
   nothingNew: '没有新增内容。',
   added: {

@@ -11,7 +11,7 @@ import { marks } from '../../storage/progress/marks';
 import type { Added } from '../../storage/progress/merge';
 import { addRecords, collectRecords, type Stores } from '../../storage/progress/transfer';
 
-const STORES: Stores = { storing: () => localStorage, marks, lessons: lessonStore };
+export const STORES: Stores = { storing: () => localStorage, marks, lessons: lessonStore };
 
 export interface LoadReport {
   readonly isLoaded: boolean;

@@ -1,4 +1,4 @@
-/** "Your progress", at the foot of a full page: counts, right and wrong answers, and the file. */
+/** "Your progress", at the foot of a full page: counts, right and wrong answers, the file, and the reset. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Item } from '../../catalogue/catalogue';
@@ -12,34 +12,54 @@ import { adopt } from '../../ui/adopt-styles';
 import { pickFiles } from '../../ui/pick-files';
 import { loadProgress, type LoadReport, saveProgress } from './files';
 import { mistakeList } from './mistakes';
+import { resetQuestion } from './reset-question';
 import styles from './styles/progress.css';
 
 const COUNTED_KINDS = ['section', 'lesson', 'answer', 'scene', 'stage'] as const;
 
-/** The result of the latest load, for as long as the page that showed it stays open. */
+/** The result of the latest load or reset, for as long as the page that showed it stays open. */
 const reports = new WeakMap<object, LoadReport>();
+/** The pages that show the question before a reset. */
+const asking = new WeakSet<object>();
 const watched = new WeakSet<UiController>();
 
 /** `items` are all those of this build. */
 export function progressView(ui: UiController, items: readonly Item[]): TemplateResult {
   adopt(ui.renderRoot, styles);
   watchProgress(ui);
-  const report = reports.get(ui.fullPage ?? ui);
-  const isUnsaved = !marks.records.isAllowed || marks.records.holdsAny || lessonStore.holdsAny;
-  const load = (files: File[]): void =>
-    void openProgressFiles(ui, files).catch((error: unknown) => ui.showError(error));
+  const page = ui.fullPage ?? ui;
+  const report = reports.get(page);
   return html`<section class="your-progress" aria-labelledby="your-progress">
     <h2 id="your-progress">${PROGRESS.title}</h2>
     <dl>${COUNTED_KINDS.map((kind) => finishedCount(kind, items))}</dl>
     <dl>${scores(ui, items)}</dl>
     ${mistakeList(ui, items, hasFeature(ui, 'solver'))}
-    <div class="progress-file">
-      <p class=${isUnsaved ? 'progress-wrong' : 'quiet'}>${isUnsaved ? PROGRESS.unsaved : PROGRESS.about}</p>
-      <button type="button" class="secondary-link" data-part="save-progress" @click=${saveProgress}>${PROGRESS.save}</button>
-      <button type="button" class="secondary-link" data-part="load-progress" @click=${() => pickFiles(load)}>${PROGRESS.load}</button>
-    </div>
-    <p class="progress-report" role="status" ?data-refused=${report?.isLoaded === false}>${report?.text ?? nothing}</p>
+    ${asking.has(page) ? resetQuestion((text) => void showQuestion(ui, false, text)) : fileButtons(ui)}
+    <p class="progress-report" role="status" ?data-refused=${report?.isLoaded === false}>${report?.text || nothing}</p>
   </section>`;
+}
+
+function fileButtons(ui: UiController): TemplateResult {
+  const isUnsaved = !marks.records.isAllowed || marks.records.holdsAny || lessonStore.holdsAny;
+  const load = (files: File[]): void =>
+    void openProgressFiles(ui, files).catch((error: unknown) => ui.showError(error));
+  return html`<div class="progress-file">
+    <p class=${isUnsaved ? 'progress-wrong' : 'quiet'}>${isUnsaved ? PROGRESS.unsaved : PROGRESS.about}</p>
+    <button type="button" class="secondary-link" data-part="save-progress" @click=${saveProgress}>${PROGRESS.save}</button>
+    <button type="button" class="secondary-link" data-part="load-progress" @click=${() => pickFiles(load)}>${PROGRESS.load}</button>
+    <button type="button" class="secondary-link" data-part="reset-progress" @click=${() => showQuestion(ui, true)}>${PROGRESS.reset.ask}</button>
+  </div>`;
+}
+
+/** The question replaces the button that has the focus. It starts on "Save", so that a second Enter deletes nothing. */
+async function showQuestion(ui: UiController, isShown: boolean, report = ''): Promise<void> {
+  const page = ui.fullPage ?? ui;
+  if (isShown) asking.add(page);
+  else asking.delete(page);
+  reports.set(page, { isLoaded: true, text: report });
+  ui.element.requestUpdate();
+  await ui.element.updateComplete;
+  ui.renderRoot.querySelector<HTMLElement>(`[data-part="${isShown ? 'save' : 'reset'}-progress"]`)?.focus();
 }
 
 /** Loads picked or dropped files. The result appears in "Your progress" if that is shown, and otherwise as a notice. */
