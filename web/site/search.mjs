@@ -4,12 +4,15 @@ import { join } from 'node:path';
 import { importInNode } from '../bundling/in-memory.mjs';
 import { main, repository } from '../bundling/settings.mjs';
 import { buildOf, readCatalogue } from './catalogue.mjs';
-import { manualChapters } from './manual/chapters.mjs';
+import { CONTRIBUTORS_PART, manualChapters } from './manual/chapters.mjs';
 
 /** @type {typeof import('./search/sources')} */
 const { bundledSources, siteIndexes } = await importInNode(new URL('./search/sources.ts', import.meta.url));
 
-export const readSearchIndexes = () => siteIndexes(repository, readCatalogue().items, manualChapters());
+export function readSearchIndexes() {
+  const forUsers = manualChapters().filter(({ part }) => part !== CONTRIBUTORS_PART);
+  return siteIndexes(repository, readCatalogue().items, forUsers);
+}
 
 /** @param {string} out */
 export async function writeSearchIndexes(out) {

@@ -36,9 +36,11 @@ test('every word has to match', () => {
     assert.deepEqual(index.find(query), { named: [], others: [] }, query);
 });
 
-test('a question never puts a command first', () => {
+test('only a question on how to do it puts a command first, and only by its whole name', () => {
   assert.deepEqual(named('crash leader'), ['Crash the leader']);
-  for (const query of ['what if I crash the leader', 'S1 crashes?', 'leader dies']) assert.deepEqual(named(query), []);
+  assert.deepEqual(named('how do I crash the leader?'), ['Crash the leader']);
+  for (const query of ['what if I crash the leader', 'S1 crashes?', 'leader dies', 'how to elect'])
+    assert.deepEqual(named(query), []);
 });
 
 test('of two that fit alike, the one that would do something comes first', () => {

@@ -19,6 +19,7 @@ const sentencesOf = (id: string, language: SearchLanguage = 'en'): readonly stri
 /** Every edit of a text moves the scores a little, so the lists of free questions may have a few misses. */
 const QUERY_FILES = [
   { file: 'first', top: 1, missesMax: 0 },
+  { file: 'controls', top: 1, missesMax: 0 },
   { file: 'words', top: 3, missesMax: 0 },
   { file: 'exams', top: 3, missesMax: 2 },
   { file: 'questions', top: 3, missesMax: 5 },
@@ -122,6 +123,19 @@ test('teaching material comes before the manual for a question on Raft', async (
     assert.doesNotMatch(search(query).list.slice(0, 2).map(idOf).join(), /manual:/, query);
 });
 
+test('the design notes are not searched', () => {
+  const ofManual = storedIndex('en').entries.filter(({ kind }) => kind === 'manual');
+  const addresses = ofManual.map(({ address }) => address).join('\n');
+  assert.match(addresses, /docs\/page\.html/);
+  assert.doesNotMatch(addresses, /internals\/|ARCHITECTURE|CONTRIBUTING|bench/);
+});
+
+test('a question on what happens is answered by an explanation, and not by a control', async () => {
+  const search = await searchIn('en');
+  for (const query of ['what happens if a message is dropped?', 'why take a snapshot?', '如何处理服务器崩溃'])
+    assert.doesNotMatch(search(query).list.slice(0, 1).map(idOf).join(), /control:|action:/, query);
+});
+
 test('an unrelated query has no good match, and gets the nearest results', async () => {
   const search = await searchIn('zh-Hans');
   const unrelated = ['will it rain in Paris tomorrow?', 'pizza with cheese', '今天天气怎么样', '.*[\\', '💥'];
@@ -134,8 +148,8 @@ test('an unrelated query has no good match, and gets the nearest results', async
 
 test('a single file finds only what it contains', () => {
   for (const [withLessons, address, kinds] of [
-    [false, '?scene=two-leaders', ['place', 'scene']],
-    [true, '?question=two-leaders', ['answer', 'change', 'lesson', 'place', 'scene']],
+    [false, '?scene=two-leaders', ['control', 'place', 'scene', 'sign']],
+    [true, '?question=two-leaders', ['answer', 'change', 'control', 'lesson', 'place', 'scene', 'sign']],
   ] as const) {
     const sources = bundledSources('..', assembleCatalogue('..', { kind: 'file', withLessons }).items)['en'] ?? [];
     assert.equal(new TextIndex(buildIndex(sources)).find('multiple leaders').hits[0]?.entry.address, address);

@@ -105,3 +105,32 @@ test('wrong answers are listed, and each link asks its question again', async ({
   await expect(page.locator('[data-answered="change"]')).toContainText('1 right · 0 wrong');
   await expect(mistakes).not.toContainText('Every suitable candidate');
 });
+
+test('the search leads to the reset, which offers a file first and keeps the code unless asked', async ({ page }) => {
+  await openWith(page, released('257bca80/build.json'));
+  const button = (name: string) => page.getByRole('button', { name });
+  const stages = page.locator('[data-finished="stage"]');
+  const storedCode = () => page.evaluate(() => localStorage.getItem('raft-playground.build.code.javascript'));
+  await button('Search').click();
+  await page.getByRole('combobox', { name: 'Search' }).fill('reset my progress');
+  await page.getByRole('option', { name: 'Your progress' }).click();
+  await expect(button('Reset …')).toBeInViewport();
+
+  await button('Reset …').click();
+  await expect(button('Save to a file')).toBeFocused();
+  const text = await savedFile(page);
+  await button('Cancel').click();
+  await expect(stages).toContainText('3 of 12');
+  await button('Reset …').click();
+  await button('Delete my progress').click();
+  await expect(stages).toContainText('0 of 12');
+  expect(await storedCode()).not.toBeNull();
+
+  await button('Reset …').click();
+  await page.getByRole('checkbox', { name: 'Also delete my code' }).check();
+  await button('Delete my progress').click();
+  await expect(page.locator('.progress-report')).toHaveText('Your progress and your code were deleted.');
+  expect(await storedCode()).toBeNull();
+  await load(page, text);
+  await expect(stages).toContainText('3 of 12');
+});

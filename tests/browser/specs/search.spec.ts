@@ -121,6 +121,10 @@ test('questions and lessons are found and opened, and everyday words act', async
     await expect(playground.host.locator('.lesson')).toContainText(title);
     await expect(page).toHaveURL(address);
   }
+  await search(playground, 'drop a message');
+  await playground.press('Enter');
+  await expect(playground.notice).toContainText('long-press a message, and choose “Drop”');
+  await expect(page, 'a hint leaves the lesson open').toHaveURL(/lesson=asked-twice/);
   await search(playground, 'kill s2');
   await playground.press('Enter');
   expect((await playground.serverState(2)).up).toBe(false);

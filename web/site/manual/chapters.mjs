@@ -23,6 +23,8 @@ import { repository } from '../../bundling/settings.mjs';
  */
 
 export const SUMMARY = 'docs/SUMMARY.md';
+/** The search omits this part. Only the full contents and its own chapters list it. */
+export const CONTRIBUTORS_PART = 'Design';
 
 const parser = markdownIt({ html: true });
 

@@ -4,7 +4,7 @@ import { dirname, join, posix } from 'node:path';
 import { importText } from '../../bundling/in-memory.mjs';
 import { repository } from '../../bundling/settings.mjs';
 import { documentPage } from '../documents.mjs';
-import { manualChapters } from './chapters.mjs';
+import { CONTRIBUTORS_PART, manualChapters } from './chapters.mjs';
 import { CONTENTS_ADDRESS, linkBetween, rewriteLinks } from './links.mjs';
 import { MOVES } from './moved.mjs';
 import { blocksOf, chapterText, escapeHtml } from './text.mjs';
@@ -14,8 +14,6 @@ import { blocksOf, chapterText, escapeHtml } from './text.mjs';
 
 /** The parts of docs/SUMMARY.md that are never folded. The introduction's has no name. */
 const OPEN_PARTS = ['', 'Guide'];
-/** Only the full contents and its own chapters list this part. */
-const CONTRIBUTORS_PART = 'Design';
 
 /** @param {Chapter} chapter @param {string} here The address of the page with the list. @returns {string} */
 function listItem({ address, title, sections }, here) {

@@ -19,10 +19,8 @@ function sentencesOf(paragraphs: readonly string[]): string[] {
   return sentences.filter((it) => it.endsWith('.') && it.length <= SENTENCE_CHARACTERS_MAX);
 }
 
-function quotableIn({ source, part }: Chapter, paragraphs: readonly string[]): string[] {
+function quotableIn({ source }: Chapter, paragraphs: readonly string[]): string[] {
   if (NOT_QUOTED.test(source)) return [];
-  // Few readers search the design notes, and all would download them.
-  if (part === 'Design') return sentencesOf(paragraphs).slice(0, 1);
   const rows = ROWS_QUOTED.test(source) ? paragraphs.filter(isTableRow) : [];
   return [...sentencesOf(paragraphs), ...rows.filter((row) => row.length <= SENTENCE_CHARACTERS_MAX)];
 }

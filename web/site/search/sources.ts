@@ -1,20 +1,18 @@
 /** Collects what a build's search can find. It runs in Node; `root` is the repository's folder. */
 
 import type { Item } from '../../src/catalogue/catalogue';
-import { indexFileOf, type SearchLanguage, type Source, type StoredIndex } from '../../src/search/entry';
+import { indexFileOf, isHint, type SearchLanguage, type Source, type StoredIndex } from '../../src/search/entry';
 import { buildIndex } from '../../src/search/text-index';
 import type { Chapter } from '../manual/chapters.mjs';
+import { controlSources } from './control-sources';
 import { incidentsOf, textsOfItem } from './item-texts';
 import { manualSources } from './manual-sources';
+import { namesIn } from './names';
 import { PLACES } from './texts/places';
 import { FRAMES } from './texts/quotes';
 import { INCIDENT_TOPICS, TOPICS } from './texts/topics';
 
 const LANGUAGES: readonly SearchLanguage[] = ['en', 'zh-Hans'];
-
-const namesIn = (lists: readonly (string | undefined)[]): string[] => [
-  ...new Set(lists.flatMap((list) => list?.split(/, |，/) ?? [])),
-];
 
 function placeSources(items: readonly Item[], language: SearchLanguage): Source[] {
   const offered = Object.entries(PLACES).filter(([, { comesWith }]) => items.some(({ kind }) => kind === comesWith));
@@ -60,6 +58,7 @@ const sourcesOf = (root: string, items: readonly Item[], language: SearchLanguag
   ...placeSources(items, language),
   ...items.map((item) => itemSource(root, item, language)),
   ...items.flatMap((item) => incidentSources(root, item, language)),
+  ...controlSources(language),
 ];
 
 /** The site's index of each language, by the name of its file. */
@@ -77,6 +76,7 @@ export function siteIndexes(
 /** For an element without the site, by language. To keep its script small, an item has only its names and one sentence. */
 export function bundledSources(root: string, items: readonly Item[]): Record<string, Source[]> {
   const inElement = items.filter(({ kind }) => kind !== 'section');
-  const summary = (source: Source): Source => ({ ...source, sentences: source.sentences.slice(0, 1), body: '' });
+  const summary = (source: Source): Source =>
+    isHint(source) ? source : { ...source, sentences: source.sentences.slice(0, 1), body: '' };
   return Object.fromEntries(LANGUAGES.map((language) => [language, sourcesOf(root, inElement, language).map(summary)]));
 }

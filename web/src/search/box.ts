@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Command, CommandIndex } from './command-index';
-import type { SearchLanguage } from './entry';
+import { isHint, type SearchLanguage } from './entry';
 import { type Result, type Results, resultsFor } from './results';
 import type { Hit, TextIndex } from './text-index';
 import { BOX_TEXTS, type BoxTexts } from './texts/box';
@@ -16,6 +16,8 @@ export interface BoxHost {
   /** Returns the same object while the commands are the same. */
   readonly commands?: () => CommandIndex;
   hrefOf(address: string): string;
+  /** Keeps a hint in view beside the stage. Without it, a hint is a link to the playground. */
+  showHint?(text: string): void;
   /** Renders the box before the next key arrives. */
   update(): void;
   closed(): void;
@@ -108,7 +110,8 @@ export class SearchBox {
     />`;
   }
 
-  private link({ entry: { kind, title, address }, sentence }: Hit, at: number): TemplateResult {
+  private link(hit: Hit, at: number): TemplateResult {
+    const { kind, title, address } = hit.entry;
     const language = kind === 'manual' ? 'en' : nothing;
     return html`<a
       id="found-${at}"
@@ -116,11 +119,11 @@ export class SearchBox {
       tabindex="-1"
       aria-selected=${at === this.selected}
       href=${this.host.hrefOf(address)}
-      @click=${(event: MouseEvent) => event.ctrlKey || event.metaKey || event.shiftKey || this.close()}
+      @click=${(event: MouseEvent) => this.follow(event, hit)}
     >
       <span lang=${language}>${kind === 'change' ? this.texts.change(title) : title}</span>
       <span class="kind">${this.texts.kinds[kind]}</span>
-      <small lang=${language}>${sentence}</small>
+      <small lang=${language}>${hit.sentence}</small>
     </a>`;
   }
 
@@ -171,6 +174,14 @@ export class SearchBox {
     this.selected = at;
     this.host.update();
     requestAnimationFrame(() => this.selectedRow()?.scrollIntoView({ block: 'nearest' }));
+  }
+
+  private follow(event: MouseEvent, { entry, sentence }: Hit): void {
+    if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+    this.close();
+    if (!isHint(entry) || !this.host.showHint) return;
+    event.preventDefault();
+    this.host.showHint(`${entry.title} · ${sentence}`);
   }
 
   /** A refused command shows its reason, and the box stays open. */

@@ -3,7 +3,7 @@
 import MiniSearch, { type Query } from 'minisearch';
 import { Spelling } from './spelling';
 import { cached, termsOf, type Token, tokensOf, wordsOf, wordsOfQuery } from './terms';
-import { QUESTION } from './texts/vocabulary';
+import { HOW_TO, QUESTION } from './texts/vocabulary';
 
 export interface Command {
   readonly kind: 'action' | 'doing' | 'server' | 'view' | 'setting';
@@ -27,6 +27,8 @@ export interface FoundCommands {
 
 /** A command is named by at least this share of its name. */
 const NAMED_SHARE_MIN = 0.5;
+/** A whole keyword counts as this share. "How do I …" names a command only by that, or by its whole name. */
+const KEYWORD_SHARE = 0.9;
 /** A word such as "snapshot" names a command for each server. They must leave room for its lesson. */
 const NAMED_MAX = 2;
 const MENU_WEIGHT = 0.85;
@@ -70,7 +72,7 @@ function namedShare(words: readonly string[], command: Command): number {
   const shares = [name, label].map((text) => shareOfName(query, text));
   // A part of a keyword names nothing, and a real name wins over a whole keyword.
   const isKeyword = query.length > 0 && keywords.some((keyword) => shareOfName(query, keyword) === 1);
-  return Math.max(...shares, isKeyword ? 0.9 : 0);
+  return Math.max(...shares, isKeyword ? KEYWORD_SHARE : 0);
 }
 
 /** A playing run changes a few commands with each event, and the others keep their words. */
@@ -96,10 +98,12 @@ export class CommandIndex {
     const isQuestion = QUESTION.test(typed);
     const found = asTyped.length > 0 || isQuestion ? asTyped : this.matching(this.corrected(words));
     const all = found.map(({ command }) => command);
-    if (isQuestion) return { named: [], others: all };
+    if (isQuestion && !HOW_TO.test(typed)) return { named: [], others: all };
     if (words.some(isServer)) return { named: all, others: [] };
     // This dictionary is small, so its correction may have changed a right word. Such a guess stays below the texts.
-    const best = asTyped.filter(({ share }) => share >= NAMED_SHARE_MIN).slice(0, NAMED_MAX);
+    const best = asTyped
+      .filter(({ share }) => share >= (isQuestion ? KEYWORD_SHARE : NAMED_SHARE_MIN))
+      .slice(0, NAMED_MAX);
     const named = best.map(({ command }) => command).filter(({ refusal }, at) => at === 0 || refusal === null);
     return { named, others: all.filter((command) => !named.includes(command)) };
   }

@@ -10,7 +10,7 @@ export const searchLanguage = (tag: string): SearchLanguage => (tag === 'zh-Hans
 export interface Entry {
   /** `KIND:NAME`, as in the catalogue. */
   readonly id: string;
-  readonly kind: Kind | 'place' | 'manual';
+  readonly kind: Kind | 'place' | 'manual' | 'control' | 'sign';
   readonly title: string;
   /** Relative to the site's folder. */
   readonly address: string;
@@ -19,6 +19,9 @@ export interface Entry {
   /** Other names of its subject. */
   readonly topics: readonly string[];
 }
+
+/** A hint says how to reach a control, or what a sign means. Its sentence is the whole answer. */
+export const isHint = ({ kind }: Entry): boolean => kind === 'control' || kind === 'sign';
 
 export interface Source extends Entry {
   /** The rest of its text, which is searched but never shown. */

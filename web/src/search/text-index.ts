@@ -4,7 +4,7 @@ import MiniSearch, { type Options } from 'minisearch';
 import type { Entry, Source, StoredIndex } from './entry';
 import { dictionaryOf, Spelling } from './spelling';
 import { cached, isRaftTerm, relatedTerms, termsOf, termsOfWords, wordsOf, wordsOfQuery } from './terms';
-import { ASKS_WHY } from './texts/vocabulary';
+import { ASKS_WHY, HOW_TO, QUESTION } from './texts/vocabulary';
 
 export interface Hit {
   readonly entry: Entry;
@@ -54,6 +54,8 @@ const KIND_WEIGHTS: Readonly<Record<Entry['kind'], number>> = {
   scene: 0.75,
   stage: 0.65,
   manual: 0.8,
+  control: 0.9,
+  sign: 0.75,
 };
 /** Each of the first two signs of a question on Raft lowers the manual's score by this factor. */
 const MANUAL_DISCOUNT = 0.6;
@@ -71,6 +73,9 @@ const SCORE_MIN = 0.2;
 const CANDIDATES_MAX = 60;
 const HITS_MAX = 10;
 const NEAREST_MAX = 3;
+
+/** "What if a message is dropped?" has the same terms as "How do I drop a message?", but asks for an explanation. */
+const controlFactor = (typed: string): number => (HOW_TO.test(typed) ? 1.5 : QUESTION.test(typed) ? 0.1 : 1);
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((total, each) => total + each, 0);
 const byScore = (a: { score: number }, b: { score: number }): number => b.score - a.score;
@@ -142,7 +147,7 @@ export class TextIndex {
 
   find(typed: string): Findings {
     const words = this.spelling.correct(wordsOfQuery(typed));
-    const ranked = this.rank(words).map((hit) => (ASKS_WHY.test(typed) ? withReason(hit) : hit));
+    const ranked = this.rank(words, controlFactor(typed)).map((hit) => (ASKS_WHY.test(typed) ? withReason(hit) : hit));
     const named = this.named(words);
     const hits = [...named, ...ranked.filter(({ entry }) => !named.some((hit) => hit.entry === entry))];
     const isGood = named.length > 0 || ranked.slice(0, NEAREST_MAX).some((it) => it.coverage >= GOOD_COVERAGE_MIN);
@@ -160,15 +165,19 @@ export class TextIndex {
     return this.postings.search(term).length > 0;
   }
 
-  private rank(words: readonly string[]): (Candidate & Hit)[] {
+  private rank(words: readonly string[], ofControls: number): (Candidate & Hit)[] {
     const terms = [...new Set(termsOfWords(words))];
     const ofField = terms.filter(isRaftTerm).length;
     const isMostlyOfField = 2 * ofField >= terms.filter((term) => this.isIndexed(term)).length;
     const signsOfRaft = Math.min(2, ofField + Number(isMostlyOfField) + Number(words.includes('raft')));
     const query = this.lookUp(terms, signsOfRaft === 2);
+    const factors: Partial<typeof KIND_WEIGHTS> = {
+      manual: MANUAL_DISCOUNT ** signsOfRaft,
+      control: ofControls,
+    };
     const candidates = this.entries.flatMap((entry, at) => {
       const coverage = sum(query.map(({ scores, share }) => (scores.has(at) ? share : 0)));
-      const weight = KIND_WEIGHTS[entry.kind] * (entry.kind === 'manual' ? MANUAL_DISCOUNT ** signsOfRaft : 1);
+      const weight = KIND_WEIGHTS[entry.kind] * (factors[entry.kind] ?? 1);
       const score = sum(query.map(({ scores }) => scores.get(at) ?? 0)) * coverage * weight;
       return score > 0 ? { entry, coverage, score } : [];
     });

@@ -16,12 +16,8 @@ export const PLACES: Readonly<Record<string, Place>> = {
   learn: {
     address: '?learn',
     comesWith: 'scene',
-    en: [
-      'Learn',
-      'Raft by chapter. At its end, you can save your progress to a file, or load one.',
-      'lessons, course, chapters, contents, progress, save my progress',
-    ],
-    'zh-Hans': ['学习', '按章节学习 Raft。在页面末尾可以把进度保存为文件，或从文件导入。', '课程，目录，进度'],
+    en: ['Learn', 'Raft by chapter.', 'lessons, course, chapters, contents'],
+    'zh-Hans': ['学习', '按章节学习 Raft。', '课程，目录'],
   },
   essay: {
     address: 'invent-raft.html',
@@ -152,6 +148,20 @@ export const PLACES: Readonly<Record<string, Place>> = {
       'home, front page, sandbox, simulator, visualization',
     ],
     'zh-Hans': ['自由探索', '在运行中的集群里让服务器崩溃、切断网络、写入值。', '首页，模拟器，可视化'],
+  },
+  progress: {
+    address: '?learn=progress',
+    comesWith: 'scene',
+    en: [
+      'Your progress',
+      'At the foot of Learn. Save your progress to a file, load one, or reset it.',
+      'progress, save my progress, load my progress, reset my progress, delete my progress, start the course again',
+    ],
+    'zh-Hans': [
+      '学习进度',
+      '在“学习”页的末尾：可以把进度保存为文件、从文件导入，或者重置。',
+      '进度，保存进度，重置进度，删除进度',
+    ],
   },
   gallery: {
     address: 'figures.html',

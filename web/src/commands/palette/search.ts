@@ -69,6 +69,7 @@ export class Search {
       index: loadIndex(language),
       commands: () => this.commands(),
       hrefOf: (address: string) => hrefOf(ui, address),
+      showHint: (text: string) => void this.showHint(text),
       update: () => ui.element.requestUpdate(),
       closed: () => {
         if (ui.sheet === 'search') ui.sheet = null;
@@ -131,6 +132,12 @@ export class Search {
       this.ofMenus = { moment, items };
     }
     return this.ofMenus.items;
+  }
+
+  private async showHint(text: string): Promise<void> {
+    const { ui } = this;
+    if (ui.fullPage) await arriveAt(ui, '');
+    ui.tell(text, true);
   }
 
   private async run(at: number): Promise<void> {

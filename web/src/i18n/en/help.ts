@@ -41,6 +41,7 @@ export const HELP = spoken('help', {
   paperName: 'In Search of an Understandable Consensus Algorithm',
   reading: [
     ['Fill', 'the colour of a server’s term; solid, with a crown: leader; tinted: follower; hollow: crashed'],
+    ['Stripes', 'the six colours of the terms repeat, so from term 7 on, stripes distinguish terms of the same colour; in a recording, with “?”: the role is unknown'],
     ['Outline', 'continuous and coloured: candidate; dotted, with “pre-vote”: pre-candidate; a red halo: the violation involves this server'],
     ['Lines', 'the links of a leader, a candidate or the selected server; red and dashed: cut; an arrow: the direction that still passes'],
     ['Members', 'smaller, with a dashed outline: a learner, which receives the log but does not vote; faint: not a member'],
@@ -51,6 +52,7 @@ export const HELP = spoken('help', {
     ['Stack', 'InstallSnapshot: a state that replaces the entries it covers'],
     ['Pill', 'TimeoutNow: the leader transfers leadership, and the receiver starts an election at once; read: ReadIndex, the index that a read must see'],
     ['Hollow', 'a reply: + yes, − no; small and empty: yes'],
+    ['Cross', 'a message that a wall or a cut link has blocked; a burst of rays: a lost message'],
     ['Timeline', 'numbers: elections with their terms; short strokes above: commits, below: your actions; dashed: where this branch begins; ribbons: bookmarks; thick: a violation'],
     ['Ringed numbers', 'the steps of the open explanation, shown at their servers and, on the diagram, joined to their effects'],
     ['Sign ≠', 'with two branches side by side: this server differs between them'],

@@ -12,6 +12,7 @@ export const SEARCH_WORDS = spoken('searchWords', {
     'action:crash': 'stop a server, shut down',
     'action:restart': 'revive, recover, reboot',
     'action:propose': 'propose, put, set',
+    'action:step-back': 'go back in time, rewind',
     'action:slower': 'slow motion, slow down, speed',
     'action:faster': 'fast forward, speed up',
     'action:present': 'full screen, fullscreen, presentation, slides, projector',

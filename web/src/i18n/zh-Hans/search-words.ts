@@ -11,6 +11,7 @@ export const searchWords: Catalogue['searchWords'] = {
     'action:crash': '停止服务器，关机',
     'action:restart': '复活，开机',
     'action:propose': '提议',
+    'action:step-back': '回到过去，倒带',
     'action:slower': '慢动作，慢放，减速',
     'action:faster': '快进，加速',
     'action:present': '全屏，幻灯片，投影，讲课',

@@ -27,6 +27,8 @@ const en = {
     stage: 'coding stage',
     place: 'page',
     manual: 'manual',
+    control: 'how to',
+    sign: 'symbol',
   },
 };
 
@@ -58,6 +60,8 @@ const zhHans: BoxTexts = {
     stage: '编程',
     place: '页面',
     manual: '英文手册',
+    control: '操作方法',
+    sign: '图形',
   },
 };
 

@@ -196,7 +196,7 @@ become: became 成为 变成
 find: figure-out found discover 找到
 detect: 发现 检测
 replay: 回放 重放
-asymmetric: 非对称 不对称 单向
+asymmetric: one-way one-direction unidirectional 非对称 不对称 单向
 batch: 批量
 parallel: 并行
 liveness: 活性
@@ -206,6 +206,14 @@ open: 打开
 grade: 评分
 student: 学生
 host: deploy 部署
+force: trigger 强制 触发
+cut: sever 切断 断开
+pause: freeze suspend 暂停 冻结
+colour: color 颜色
+dash: 虚线
+stripe: hatch 条纹 斜线
+ring: circle 圆环 圆圈
+symbol: sign icon 符号 图标 图形
 `;
 
 /** Near in meaning, but not the same. A query with the first term also finds the others, at a lower score. */
@@ -282,11 +290,15 @@ guaranteed guarantees instead like meaning occur occurs over people prevent prev
 better issue issues purpose regarding require required requires situation thing understand understanding way
 为什么 为何 怎么办 怎么样 怎么 怎样 什么时候 什么 如何 如果 可以 可能 能否 是否 一个 一直 需要 必须 应该 哪些 哪个 这些 这个 时候 之后 已经
 解决 避免 防止 确保 出现 导致 进行 关于 理解 疑问 机制 过程 原因 到底 是不是 会不会 能不能 有没有 以后 或者 但是
-期间 发生 处理 保证 作用 问题 情况 算法 协议 不能 不会 的 了 吗 呢 会 是 有 被 把 在 我 它 要 能 还 就 和 与 或 后 都 也 却 谁
+意思 含义 表示 代表 期间 发生 处理 保证 作用 问题 情况 算法 协议 不能 不会 的 了 吗 呢 会 是 有 被 把 在 我 它 要 能 还 就 和 与 或 后 都 也 却 谁
 `;
 
-/** A query of this form asks for an explanation, and never for a command. */
+/** A query of this form asks for an explanation, unless it is a `HOW_TO`. */
 export const QUESTION = /[?？吗呢]|什么|怎|如何|^(why|what|how|when|which|who|can|could|does|do|is|are|should|will)\s/i;
+
+/** In Chinese, "how is it handled" starts like "how do I", and only the verb tells them apart. */
+export const HOW_TO =
+  /^(how to|(how |where )?(do|can) i)\s|^(怎么|怎样|如何|在?哪里)(?!处理|保证|确保|避免|防止|解决|实现|判断|知道|理解|会|办)/i;
 
 /** The title of a post often says that it is a question. Elsewhere, that word means an exercise. */
 export const PREAMBLE = /\bquestions?(\s+(about|regarding)\b|\s*[:\]])/gi;

@@ -1,0 +1,4 @@
+/** The distinct names in lists that are written with commas. */
+export const namesIn = (lists: readonly (string | undefined)[]): string[] => [
+  ...new Set(lists.flatMap((list) => list?.split(/, |，/) ?? [])),
+];
