@@ -17,9 +17,9 @@ export async function headOf(file: Blob): Promise<string> {
   return new TextDecoder(encodingOf(bytes)).decode(bytes);
 }
 
-/** A scenario is one JSON value, valid or not. Traces and logs are text, or have one object per line. */
+/** A scenario is one JSON value, valid or not, and perhaps with comments or a code fence. Traces and logs are text, or have one object per line. */
 export async function isScenario(file: Blob): Promise<boolean> {
-  const head = await headOf(file);
+  const head = (await headOf(file)).replace(/^(```|\/\/|#).*/gm, '');
   return /^\s*(\{\s*(["'}/]|\w+:|$)|\[\s*\])/.test(head) && !/^\s*\{("raft_trace"|\s*"events"|.*\}\r?\n\s*[^\s,\]}])/.test(head);
 }
 
