@@ -127,7 +127,7 @@ test('the tour leads from lesson to lesson, and a scene ends it', async ({ page,
   await expect(strip.root).toHaveCount(0);
 });
 
-test('the answer to a read stays in the selection bar when its step ends', async ({ playground }) => {
+test('the answer to a read stays available to screen readers when its step ends', async ({ playground }) => {
   const strip = new LessonStrip(playground);
   await strip.open('reads');
   await strip.answer('heartbeats').click();

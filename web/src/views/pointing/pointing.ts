@@ -142,7 +142,7 @@ export class Pointing {
     const header = target?.closest<HTMLElement>('.logs-index');
     if (header && picking.kind === 'index') this.take(0, Number(header.dataset['index']));
     const box = target?.closest('.stage')?.getBoundingClientRect();
-    if (!box || target?.closest('[data-control]')) return;
+    if (!box || ui.stage.withoutLogs || target?.closest('[data-control]')) return;
     const [x, y] = [clientX - box.left, clientY - box.top];
     const entry = entryAt(ui.everyServer, ui.stage.layout, x, y, REACH_PX);
     if (entry && !ui.stage.withoutLogs && ui.stage.at(x, y).kind !== 'server') this.take(entry.server, entry.index);
