@@ -107,6 +107,7 @@ const MENU_OF: Readonly<Record<string, 'menu' | 'go-to' | 'more'>> = {
   'next-election': 'go-to',
   'next-commit': 'go-to',
   reset: 'go-to',
+  transfer: 'more',
   read: 'more',
   'add-server': 'more',
 };
@@ -270,6 +271,14 @@ export class Playground {
     const setup = await this.openMenu('rules');
     await setup.locator('.fold').evaluateAll((folds) => folds.forEach((fold) => fold.setAttribute('open', '')));
     return setup;
+  }
+
+  /** On a phone, the panel is closed until it is asked for. */
+  async openDetails(): Promise<void> {
+    await this.settled();
+    const closed = this.host.locator('[data-part="details"][aria-expanded="false"]');
+    if (await closed.isVisible()) await closed.click();
+    await this.settled();
   }
 
   /** Opens "Go to", and returns its list of branches. */

@@ -64,7 +64,7 @@ test('axe finds nothing with learners, strangers, two majorities and a snapshot,
   await page.keyboard.press('Escape');
   await playground.openSetup();
   await expect(playground.host.locator('.rules summary').first()).toBeVisible();
-  for (const summary of await playground.host.locator('.rules summary').all()) await summary.click();
+  for (const summary of await playground.host.locator('.rules .fold details summary').all()) await summary.click();
   expect(await axeViolationsInBothSchemes(page), 'with all rules').toEqual([]);
 });
 
@@ -434,7 +434,7 @@ test('the help lists every shortcut, and every shortcut works', async ({ playgro
 });
 
 test('keys in a text field write, and keys with Ctrl belong to the browser', async ({ playground, page }) => {
-  await playground.valueField.focus();
+  await playground.typeValue('');
   await page.keyboard.type('k=c r.');
   await expect(playground.valueField).toHaveValue('k=c r.');
   const { time_ms, servers } = await playground.state();
@@ -503,8 +503,8 @@ for (const [width, height] of [[320, 640], [390, 844], [640, 400], [768, 1_024],
   test(`nothing is cut off at the side at ${width} pixels`, async ({ playground, page }) => {
     await page.setViewportSize({ width, height });
     await membersAndSnapshot(playground);
-    await expect(playground.host.locator('.legend li', { hasText: 'snapshot' })).toBeVisible();
-    await expect(playground.host.locator('.legend li', { hasText: 'read' })).toBeVisible();
+    await playground.openDetails();
+    await expect(playground.host.locator('.legend ul')).toContainText(/snapshot.*read/s);
     const over = await page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
     expect(over, 'the page scrolls sideways').toBe(0);
     const outside = () => playground.host.locator('button:visible, input:visible, select:visible, output:visible, .track, .legend li').evaluateAll((things, width) =>

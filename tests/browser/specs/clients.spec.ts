@@ -10,6 +10,7 @@ const rows = (playground: Playground) => lanes(playground).locator('tbody tr');
 const tip = (playground: Playground) => lanes(playground).locator('.diagram-tip');
 
 async function open(playground: Playground): Promise<void> {
+  await playground.openDetails();
   await playground.host.getByRole('tab', { name: 'Clients', exact: true }).click();
   await expect(canvas(playground)).toBeVisible();
   await playground.settled();

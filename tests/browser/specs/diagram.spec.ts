@@ -16,6 +16,7 @@ class Drawn {
   }
 
   async open(): Promise<this> {
+    await this.playground.openDetails();
     await this.playground.host.getByRole('tab', { name: 'Diagram' }).click();
     await expect(this.canvas).toBeVisible();
     await expect(this.told).toContainText('From');

@@ -163,6 +163,7 @@ test.describe('by touch', () => {
       await thing.scrollIntoViewIfNeeded();
       await playground.tapAt(await playground.centre(thing));
     };
+    await playground.openDetails();
     await tap(playground.host.getByRole('tab', { name: 'Faults', exact: true }));
     await expect(drawer(playground)).toBeVisible();
     await tap(button(playground, 'Data centre'));

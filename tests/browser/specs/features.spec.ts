@@ -99,6 +99,7 @@ test.describe('by touch', () => {
       await playground.tapAt(await playground.centre(thing));
     };
     await tap(playground.host.getByRole('button', { name: 'Setup' }));
+    await tap(sheet(playground).getByText('More options'));
     const sessions = sheet(playground).getByText('Sessions', { exact: true });
     await expect(sessions).toBeVisible();
     await tap(sessions);

@@ -101,7 +101,7 @@ for (const screen of SCREENS) {
         await playground.server(1).click();
         await expect(playground.action('crash')).toBeVisible();
         const deck = await playground.host.locator('.deck').boundingBox();
-        const play = await playground.host.locator('.guide-controls').boundingBox();
+        const play = await playground.host.locator('.controls').boundingBox();
         expect((deck?.y ?? Infinity) + (deck?.height ?? 0)).toBeLessThanOrEqual(play?.y ?? 0);
       });
     });
@@ -142,10 +142,7 @@ test('each of the six questions is a lesson that gives its answer after one pred
     await (await questionLink(playground, question)).click();
     const texts = [await read('question'), ...(await host.locator('[data-answer]').allInnerTexts())];
     await host.getByRole('button', { name: prediction }).click();
-    if (question === QUESTIONS[0][0]) {
-      await playground.server(1).click();
-      await host.locator('.deck [data-action="crash"]').click();
-    }
+    if (question === QUESTIONS[0][0]) await host.getByRole('button', { name: 'Crash S1' }).click();
     texts.push(await read('done'));
     await part(playground, 'lesson-next').click();
     texts.push(await read('end'));

@@ -1,6 +1,7 @@
 // The grid of logs: what a cell shows, and how far one comes in it with a mouse, keys and fingers.
 import type { Locator } from '@playwright/test';
 import { expect, type Playground, test } from '../page';
+import { openTallElement } from '../tall-element';
 
 const grid = (playground: Playground): Locator => playground.host.getByRole('grid', { name: 'Logs', exact: true });
 
@@ -145,8 +146,9 @@ test('while the end stays in sight the first column is whole, whatever the width
   await expect.poll(covered, 'it stays where the hand left it').toBe(52 - 37);
 });
 
-test('an upright wheel is the page’s, unless the grid has the focus', async ({ playground, page }) => {
+test('an upright wheel is the page’s, unless the grid has the focus', async ({ page }) => {
   await page.setViewportSize({ width: 700, height: 500 });
+  const playground = await openTallElement(page);
   await written(playground, 40);
   await grid(playground).scrollIntoViewIfNeeded();
   const left = (): Promise<number> => grid(playground).evaluate((element) => element.scrollLeft);

@@ -92,8 +92,8 @@ test('title, text, Back, Next and the ways out have the same places in all guide
         const key = `${part} at ${size.width} px`;
         const box = boxes[`guide-${part}`] as Box;
         if (!first.has(key)) first.set(key, box);
-        // On a phone, "Next question" starts at the same place, and is wider.
-        const wider = !hasRun && part === 'next' && size === PHONE && { right: box.right };
+        // On a phone, Next starts at the same place, and takes the room that the guide leaves.
+        const wider = part === 'next' && size === PHONE && { right: box.right };
         expect.soft(box, `${name}: ${key}`).toEqual({ ...first.get(key), ...wider });
         expect.soft(box.bottom, `${name}: ${key}`).toBeLessThanOrEqual(size.height);
       }

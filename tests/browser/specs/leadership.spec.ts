@@ -26,7 +26,7 @@ test('the chosen follower is made leader, within a round trip', async ({ playgro
   const leader = leaderOf(await playground.state());
   const next = leader?.id === 1 ? 2 : 1;
   await playground.server(next).click();
-  await page.getByRole('button', { name: 'Make leader' }).click();
+  await playground.choose('transfer');
   await playground.advance(200);
   const after = leaderOf(await playground.state());
   expect([after?.id, after?.current_term]).toEqual([next, (leader?.current_term ?? 0) + 1]);
@@ -34,9 +34,9 @@ test('the chosen follower is made leader, within a round trip', async ({ playgro
 
 test('each rule that Raft rests on has a switch: without it the run starts anew, and the button says so', async ({ playground, page }) => {
   const rules = page.getByRole('button', { name: 'Setup' });
-  await rules.click();
-  const sheet = playground.host.locator('#rules');
-  await expect(sheet.locator('summary')).toHaveText(['Voting 10', 'Log 10', 'Commit 2', 'Terms and timers 6', 'Membership 8', 'Snapshots 3', 'Reads 5']);
+  await playground.openSetup();
+  const sheet = playground.host.locator('[data-part="required-rules"]');
+  await expect(sheet.locator('summary').filter({ hasNotText: 'Switch' })).toHaveText(['Voting 10', 'Log 10', 'Commit 2', 'Terms and timers 6', 'Membership 8', 'Snapshots 3', 'Reads 5']);
   await expect(sheet.locator('details input')).toHaveCount(44);
   await expect(sheet.getByText('A quorum is more than half of the voters.'), 'folded away').toBeHidden();
   await sheet.getByText('Voting').click();
@@ -62,10 +62,10 @@ test('each rule that Raft rests on has a switch: without it the run starts anew,
 test('the Pre-Vote switch warns until CheckQuorum is on', async ({ playground, page }) => {
   await playground.openSetup();
   const preVote = page.getByRole('checkbox', { name: /^Pre-Vote/ });
-  await expect(preVote).toHaveAccessibleDescription(/Switch CheckQuorum on too/);
   await expect(page.locator('.option-warning')).toHaveCount(0);
   await preVote.check();
   await expect(page.locator('.option-warning')).toBeVisible();
+  await expect(preVote).toHaveAccessibleDescription(/Switch CheckQuorum on too/);
   await page.getByRole('checkbox', { name: /^CheckQuorum/ }).check();
   await expect(preVote).not.toHaveAccessibleDescription(/CheckQuorum/);
   expect((await playground.call((element) => element.scenario())).options).toMatchObject({ pre_vote: true, check_quorum: true });

@@ -144,6 +144,7 @@ test('a change of members that cannot begin is marked, and says why', async ({ p
     await playground.clickAt(await playground.centre(button));
     await expect(playground.notice).toHaveText(reason);
   };
+  await playground.press('1');
   await refuses('add-server', /There is no leader/);
   await playground.press('Escape');
   expect((await playground.state()).servers.length).toBe(5);

@@ -43,7 +43,7 @@ test('a scene starts clean, tells its steps, yields to the user, survives Reset 
   await playground.typeValue('y=2');
   await open();
   await expect(playground.server(2)).toHaveAttribute('aria-pressed', 'false');
-  await expect(playground.valueField).toHaveValue('');
+  await expect(playground.valueField, 'an empty field is hidden').toBeHidden();
 
   await press('Next');
   for (const place of [caption, current]) await expect(place).toContainText('(b) S1 crashes');

@@ -13,7 +13,7 @@ async function search(playground: Playground, query: string): Promise<void> {
 }
 
 test('Ctrl K opens the box from anywhere, Escape closes it, and the focus is where it was', async ({ playground, page }) => {
-  await playground.valueField.focus();
+  await playground.typeValue('');
   await playground.press('Control+k');
   await expect(box(playground)).toBeFocused();
   await playground.press('Escape');

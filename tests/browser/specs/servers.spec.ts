@@ -49,7 +49,8 @@ test('an action that would change nothing is marked, and says why when it is pre
   await playground.press('h');
   await expect(playground.notice).toHaveText(/There are no walls/);
   await playground.clickAt(await playground.serverCentre(follower));
-  await refuses('restart', /running/);
+  await playground.press('r');
+  await expect(playground.notice).toHaveText(/running/);
   await playground.typeValue('x=1');
   await playground.clickAt(await playground.centre(playground.host.locator('[data-part="propose"]')));
   await expect(playground.notice).toHaveText(/is a follower and cannot accept writes\. Select the leader, S\d/);

@@ -20,6 +20,7 @@ async function lively(playground: Playground): Promise<number> {
 }
 
 async function tab(playground: Playground, name: string, shows: string): Promise<void> {
+  await playground.openDetails();
   await playground.host.locator(`#tab-${name}`).click();
   await expect(playground.host.locator(shows).first()).toBeVisible();
 }
@@ -41,6 +42,7 @@ async function sheet(playground: Playground, part: string, shows: string): Promi
 const VIEWS: Readonly<Record<string, (playground: Playground) => Promise<void>>> = {
   'events, with reasons': async (playground) => {
     await lively(playground);
+    await tab(playground, 'events', '.events');
     await playground.host.locator('.events .ask').first().click();
     await expect(playground.host.locator('.chain li').first()).toBeVisible();
   },

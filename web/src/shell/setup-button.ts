@@ -18,5 +18,5 @@ export function setupButton(options: Options, servers: number): TemplateResult {
   const changes = [...(off > 0 ? [words.off(off)] : []), ...(on.length > NAMES_MAX ? [words.on(on.length)] : on)];
   const summary = changes.join(WORDS.sign.comma);
   const label = html`${words.head} <small>${summary || WORDS.deck.servers(servers)}</small>`;
-  return popoverButton('rules', off > 0 ? 'plain warned' : 'plain', label, summary || words.about);
+  return popoverButton('rules', off > 0 ? 'warned' : '', label, summary || words.about);
 }

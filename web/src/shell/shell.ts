@@ -267,7 +267,7 @@ export class Shell {
       ${lazyPopover('rules', WORDS.rules.head, 500, this.setup.part?.render(), () => this.setup.want())}
       ${lazyPopover('menu', WORDS.controls.menu, 260, menus?.main(), loadMenus)}
       ${lazyPopover('go-to', WORDS.controls.goTo, 480, menus?.goTo(this.timeline.view, this.timeline.branches()), loadMenus)}
-      ${lazyPopover('more', WORDS.deck.moreAbout, 300, menus?.more(), loadMenus)}
+      ${lazyPopover('more', WORDS.deck.moreAbout, 460, menus?.more(), loadMenus)}
       ${this.sheets.render()}
       <div class="menus"></div>
       <div class="print"></div>

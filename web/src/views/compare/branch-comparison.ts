@@ -54,7 +54,7 @@ export class BranchComparison {
     const { live, renderRoot } = ui;
     if (!live) return;
     if (this.twin && !wanted) return this.close();
-    renderRoot.querySelector<HTMLElement>('#branches:popover-open')?.hidePopover();
+    renderRoot.querySelector<HTMLElement>('#go-to:popover-open')?.hidePopover();
     ui.attempt(() => {
       const branches = live.guarded(() => live.cluster.branches());
       const { branch: present } = live.cluster;
