@@ -120,6 +120,9 @@ export async function pressAtRandom(lesson: HTMLElement, { seed, rounds, announc
   };
 
   const goOn = async (): Promise<void> => {
+    // A disabled rule often does its harm only some time after the step.
+    const [play] = visible('.controls [data-action="play"]');
+    if (play && lesson.dataset['phase'] === 'done') await press(play);
     const [button] = [...visible(FORWARD), ...visible(part('return'))];
     const before = lesson.dataset['phase'];
     if (button) await press(button);
