@@ -67,9 +67,10 @@ export async function pressAtRandom(lesson: HTMLElement, { seed, rounds, announc
   };
 
   const checkViolation = (): void => {
-    const line = root.querySelector('.violation p');
+    // The line that reports it is loaded on demand, and may come too late for this test.
+    const { violation } = host.state();
     // The end still shows the run of the last step.
-    if (line && !announcing.includes(isOver() ? step() - 1 : step())) report(`unannounced "${line.textContent}"`);
+    if (violation && !announcing.includes(isOver() ? step() - 1 : step())) report(`unannounced ${violation.property}`);
   };
 
   const { requestAnimationFrame: request } = window;
@@ -79,8 +80,8 @@ export async function pressAtRandom(lesson: HTMLElement, { seed, rounds, announc
       await Promise.resolve();
       for (const callback of waiting.splice(0)) callback(performance.now());
       await Promise.resolve();
-      checkViolation();
     }
+    checkViolation();
   };
   const awaitBrowser = (): Promise<void> => new Promise(request).then(draw);
 

@@ -59,8 +59,6 @@ export class Stage {
   withoutLogs = false;
   /** Whether more messages move than anybody can follow. */
   crowded = false;
-  /** Whether the latest painting left the logs to the grid. */
-  withoutLogs = false;
   /** A recording replaces it, to draw what is unknown. */
   painter: Painter = paint;
   evidence: ReadonlySet<number> = new Set();
@@ -152,7 +150,6 @@ export class Stage {
     this.withoutLogs = withoutLogs;
     const { ctx } = this;
     if (!ctx) return;
-    this.withoutLogs = !!withoutLogs;
     // The browser decides whether a finger scrolls before the page hears of it.
     this.root.classList.toggle('wants-wall', this.host.lesson?.wantsWall ?? false);
     this.crowded = playing && this.scene.messages.count > DETAILED_MAX / (this.crowded ? 2 : 1);
