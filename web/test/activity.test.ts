@@ -37,11 +37,9 @@ test('of two dropped files the later one stays, also if the earlier one is read 
   const { ui } = new Headless();
   const [isReadable, release] = held<void>();
   const slow = new File(['{"version":1,"servers":3}'], 'slow.json');
-  slow.slice = (...range) => {
-    const part = Blob.prototype.slice.apply(slow, range);
-    return Object.assign(part, { text: () => isReadable.then(() => Blob.prototype.text.call(part)) });
-  };
+  slow.arrayBuffer = () => isReadable.then(() => Blob.prototype.arrayBuffer.call(slow));
   const first = openFiles(ui, [slow]);
+  await idle();
   await openFiles(ui, [new File(['{"version":1,"servers":7}'], 'quick.json')]);
   release();
   await first;
