@@ -21,7 +21,7 @@ test('a switch under Setup starts the same seed anew with Pre-Vote, and a server
   expect([after?.id, after?.current_term]).toEqual([leader?.id, leader?.current_term]);
 });
 
-test('the chosen follower is made leader, within a round trip', async ({ playground, page }) => {
+test('the chosen follower is made leader, within a round trip', async ({ playground }) => {
   await playground.advance(1_000);
   const leader = leaderOf(await playground.state());
   const next = leader?.id === 1 ? 2 : 1;

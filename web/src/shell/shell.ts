@@ -237,7 +237,7 @@ export class Shell {
     this.hasCut ||= ui.anyCut;
     const hint = ui.recording?.hint ?? (this.hasCut ? '' : this.coarse.matches && !draws ? WORDS.hintTouch : WORDS.hint);
     // The free playground's stage has no free line, so a notice stands in the caption.
-    const noticeAbove = !fullPage && full && ui.isFree && !details.isSheet && !ui.renderRoot.querySelector('.twin') && this.captions.isShown;
+    const noticeAbove = full && ui.isFree && !details.isSheet && !ui.renderRoot.querySelector('.twin') && this.captions.isShown;
     const caption = this.captions.render(noticeAbove && !fullPage ? ui.notice : '');
     const guide = (ui.lesson ?? ui.narrator)?.render(caption);
     const line = look === 'none' ? nothing : this.timeline.line();
