@@ -6,7 +6,7 @@ use clap::{Command, CommandFactory};
 use clap_complete::Shell;
 
 use crate::args::Args;
-use crate::error::Error;
+use crate::shared::error::Error;
 
 pub(crate) fn completions(shell: Shell, out: &mut impl Write) -> Result<(), Error> {
     // The generators offer hidden commands too, so they get a program without those.

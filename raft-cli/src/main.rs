@@ -1,85 +1,48 @@
 //! `raft-sim`: the simulated world of the Raft Playground, as a command.
 //!
-//! - [`args`] is the command line, [`error`] what can go wrong, said with its facts.
-//! - [`load`] reads scenarios, [`run`] lives one, and writes its trace; [`check`] checks anybody's trace.
-//! - [`trace_input`] reads traces, [`convert`] rewrites them, and [`open`] shows them in the page with [`serve`].
-//! - [`cluster`] starts real servers, and connects them to the page.
-//! - [`diagnosis`] reports what a run did not do, and why. [`output`] escapes all output and handles closed pipes.
-//! - [`output_file`] opens every file that is written. [`results`] reads stored results, to resume or merge them.
-//! - [`shrink`] removes the inputs that a violation does not need.
-//! - [`expect`] reports the results of a scenario's expectations.
-//! - [`test`] searches for bugs in a program of any language, or runs the stages on it. [`new`] writes its skeleton.
-//! - [`whatif`] searches for the harm that a change of Raft does.
-//! - [`lab`] runs the tests of a Go lab in virtual time. [`lesson`] checks lessons and grades completion codes.
-//! - [`process_group`] ends the programs that [`test`] and [`lab`] start.
-//! - [`solve`] answers questions about typed logs, and prints exercises.
-//! - `schema` prints [`raft_sim::Scenario::schema`], and [`completions`] a script for a shell.
-//! - [`soak`] lives many, drawn from seeds; [`outcome`] is what each and all of them came to, [`parallel`] how threads share them.
-//! - [`progress`] shows how far long work is, and [`interrupt`] stops it at Ctrl+C.
-//! - [`rules`] switches off rules of Raft and searches for runs that show it; [`rule_searches`] repeats searches, and [`cpu_time`] measures them.
-//! - [`explore`] searches step by step, and makes what was found short; [`explore_rules`] measures how soon it finds out that a rule is
-//!   switched off, and writes stories as links have them; [`exhaust`] tries everything in a small world.
-//! - [`explore_harm`] prints the story of a search for harm.
-//! - [`figure`] draws the figures of course notes. Like [`test`], it runs a script of the page: [`node_script`].
-//! - [`show`] draws a run: [`show::text`] as lanes, [`show::mermaid`] as a sequence diagram, of what [`show::diagram`] chose.
+//! Each group of `raft-sim --help` is a module, with one module per command. [`args`] lists the commands, and [`shared`] has
+//! the parts that several groups use.
+//!
+//! | group | module |
+//! | --- | --- |
+//! | Run a scenario | [`scenario`] |
+//! | Teach | [`teach`] |
+//! | Test your own Raft | [`own_raft`] |
+//! | Read logs and traces | [`logs`] |
+//! | Run real servers | [`cluster`] |
+//! | Search the built-in Raft | [`search`] |
+//! | Measure those searches | [`measure`] |
+//! | Set up | [`completions`] |
 #![forbid(unsafe_code)]
 #![warn(clippy::print_stdout, clippy::print_stderr)]
 #![cfg_attr(test, allow(clippy::unwrap_used, clippy::expect_used, clippy::panic))]
 
 mod args;
-mod check;
 mod cluster;
 mod completions;
-mod convert;
-mod cpu_time;
-mod diagnosis;
-mod error;
-mod exhaust;
-mod expect;
-mod explore;
-mod explore_harm;
-mod explore_rules;
-mod figure;
-mod interrupt;
-mod lab;
-mod leaderships;
-mod leaderships_json;
-mod lesson;
-mod load;
-mod new;
-mod node_script;
-mod open;
-mod outcome;
-mod output;
-mod output_file;
-mod parallel;
-mod process_group;
-mod progress;
-mod require;
-mod results;
-mod risk;
-mod rule_searches;
-mod rules;
-mod run;
-mod serve;
-mod serve_routes;
-mod show;
-mod shrink;
-mod soak;
-mod solve;
-mod test;
-mod trace_files;
-mod trace_input;
-mod whatif;
+mod logs;
+mod measure;
+mod own_raft;
+mod scenario;
+mod search;
+mod shared;
+mod teach;
 
 use std::io::{self, Write};
 use std::process::ExitCode;
 
 use args::{Args, Task};
-use error::Error;
-use output::{Output, note};
+use logs::{check, convert, open};
+use measure::{explore_rules, rules};
+use own_raft::{lab, new, test, whatif};
 use raft_sim::Conclusion;
+use scenario::{run, show, shrink};
+use search::{exhaust, explore, soak};
 use serde::Serialize;
+use shared::error::Error;
+use shared::output::{Output, note};
+use shared::{interrupt, progress};
+use teach::{figure, lesson, solve};
 
 /// The result of a command, which selects its exit code.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]

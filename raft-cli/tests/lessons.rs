@@ -82,7 +82,7 @@ fn the_indexes_list_each_folder_once_and_all_references_exist() {
 fn every_shipped_lesson_is_graded_without_its_files() {
     let mut copy = "Generated from lessons/; see shipped.rs.\n".to_owned();
     copy.extend(shipped().iter().map(|name| format!("\n# {name}\n{}", definition(&file(name, "")).skeleton())));
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/lesson/shipped.txt");
+    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/teach/lesson/shipped.txt");
     if std::env::var_os("RAFT_BLESS").is_some() {
         return fs::write(path, copy).unwrap();
     }

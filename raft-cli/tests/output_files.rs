@@ -214,13 +214,13 @@ const WRITING_CALLS: &str = r"(?x)
 /// The files that write only in a folder that the command owns, each with its number of such calls.
 const PRIVATE_WRITERS: [(&str, usize); 8] = [
     ("cluster/folder.rs", 3),
-    ("lab/capture.mjs", 4),
-    ("lab/compile.rs", 3),
-    ("lab/files.mjs", 4),
-    ("lab/program.rs", 4),
-    ("lab/run.mjs", 2),
-    ("lab/run.rs", 1),
-    ("lab/watchdog.mjs", 2),
+    ("own_raft/lab/capture.mjs", 4),
+    ("own_raft/lab/compile.rs", 3),
+    ("own_raft/lab/files.mjs", 4),
+    ("own_raft/lab/program.rs", 4),
+    ("own_raft/lab/run.mjs", 2),
+    ("own_raft/lab/run.rs", 1),
+    ("own_raft/lab/watchdog.mjs", 2),
 ];
 
 #[test]

@@ -125,7 +125,7 @@ fn both_python_adapters_use_utf8_whatever_the_code_page_is() {
     );
     let class = Path::new(env!("CARGO_TARGET_TMPDIR")).join("code-page.py");
     std::fs::write(&class, format!("import sys\nclass Raft(Server):\n def onPropose{handler}")).unwrap();
-    let adapter = concat!(env!("CARGO_MANIFEST_DIR"), "/src/new/python/adapter.py");
+    let adapter = concat!(env!("CARGO_MANIFEST_DIR"), "/src/own_raft/new/python/adapter.py");
     // These lines have the fields of both protocols.
     let requests = ["start", "start", "propose"].map(|action| {
         let request = json!({

@@ -8,7 +8,7 @@ const HOST = 'web/src/features/go/engine/go-process.ts';
 const banner = `// Generated from ${HOST} by \`node web/bundling/go-host.mjs\`. Do not edit.`;
 const source = readFileSync(new URL(`../../${HOST}`, import.meta.url), 'utf8');
 
-export const COPY = new URL('../../raft-cli/src/lab/go-process.mjs', import.meta.url);
+export const COPY = new URL('../../raft-cli/src/own_raft/lab/go-process.mjs', import.meta.url);
 export const expectedText = transformSync(source, { loader: 'ts', target: 'node20', banner }).code;
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) writeFileSync(COPY, expectedText);

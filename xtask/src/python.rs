@@ -13,7 +13,7 @@ const SETTINGS: &str = "tests/lint/ruff.toml";
 /// The project's Python programs. Both groups have a module `raft`, so mypy checks them apart.
 const SOURCES: [&[&str]; 2] = [
     &["examples/any-language"],
-    &["raft-cli/src/new/python", "tests/workshop/solutions", "web/src/programs/interpreters/python"],
+    &["raft-cli/src/own_raft/new/python", "tests/workshop/solutions", "web/src/programs/interpreters/python"],
 ];
 
 /// Debian's Python may lack pip, and `python3` on Windows may be a stub that opens the Store.

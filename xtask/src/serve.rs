@@ -1,7 +1,7 @@
 //! Serves the built site with the server of `raft-sim open`.
 
 // Included by path, so that xtask does not have to compile the simulator.
-#[path = "../../raft-cli/src/serve/mod.rs"]
+#[path = "../../raft-cli/src/shared/serve/mod.rs"]
 pub(crate) mod server;
 
 use crate::error::Error;

@@ -8,7 +8,7 @@ use raft_core::ServerId;
 use raft_sim::cluster::SERVERS_MAX;
 use serde::{Deserialize, Serialize};
 
-use crate::error::Error;
+use crate::shared::error::Error;
 
 const VERSION: u32 = 1;
 const SERVERS_DEFAULT: u32 = 5;

@@ -10,7 +10,7 @@ use raft_node::{Clock, Observer, Settings};
 use raft_sim::cluster::Reporter;
 
 use super::folder::server_dir;
-use crate::error::Error;
+use crate::shared::error::Error;
 
 #[derive(clap::Args, Debug)]
 pub(crate) struct ServerArgs {

@@ -14,7 +14,7 @@ use super::folder::Folder;
 use super::links::Links;
 use super::orders::REQUESTS_MAX;
 use super::process::{Handle, Launcher, Process};
-use crate::output::note;
+use crate::shared::output::note;
 
 pub(super) struct Cluster {
     pub(super) launcher: Launcher,

@@ -72,7 +72,7 @@ test('Python: a request gets its reply, and the log is reported when it has chan
 });
 
 test('Python: the skeleton of `raft-sim new` loads', () => {
-  const python = load(readFileSync('../raft-cli/src/new/python/raft.py', 'utf8'), true);
+  const python = load(readFileSync('../raft-cli/src/own_raft/new/python/raft.py', 'utf8'), true);
   assert.deepEqual(step(python, START).effects, []);
 });
 

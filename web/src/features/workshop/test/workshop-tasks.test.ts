@@ -4,7 +4,7 @@ import { test } from 'node:test';
 import { STAGE_FACTS, stageOf, STAGES } from '../texts/en/stages';
 
 /** `raft-sim new` appends it to the README, and `raft-sim test` reads the lines of the tests. */
-const FILE = '../raft-cli/src/new/tasks.md';
+const FILE = '../raft-cli/src/own_raft/new/tasks.md';
 
 function task(number: number): string {
   const { title, why, write } = stageOf(number);

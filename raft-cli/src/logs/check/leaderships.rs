@@ -1,0 +1,330 @@
+//! The table of leaderships that `raft-sim check` prints, and the lines that explain each change.
+
+use std::cmp::Reverse;
+use std::io::{self, Write};
+use std::path::PathBuf;
+
+use raft_core::ServerId;
+use raft_sim::trace::{
+    ChangeCause, Ending, LeadershipTable, Outage, Place, Reason, ReasonKind, Relation, RoundedDuration, RowKind,
+    Source, TableRow, Totals, Trace, UnusedLines,
+};
+use serde_json::{Map, Value};
+
+use crate::shared::output::{counted, escape};
+
+/// The number of changes that are explained without `--why`.
+const EXPLAINED_MAX: usize = 10;
+/// The same for the quotes under each heading of unused lines.
+const QUOTED_MAX: usize = 6;
+const TEXT_CHARS_MAX: usize = 150;
+
+pub(crate) struct Table<'a> {
+    trace: &'a Trace,
+    files: &'a [PathBuf],
+    rows: Vec<TableRow>,
+    totals: Option<Totals>,
+    ending: Ending,
+    has_times: bool,
+    unordered: Vec<ServerId>,
+    only_witness: Option<ServerId>,
+    /// With their headings.
+    unused: [(&'static str, UnusedLines); 2],
+}
+
+impl<'a> Table<'a> {
+    pub(crate) fn new(trace: &'a Trace, files: &'a [PathBuf]) -> Self {
+        let LeadershipTable {
+            rows,
+            totals,
+            ending,
+            has_times,
+            unordered,
+            only_witness,
+            not_recognised,
+            other_errors,
+            ..
+        } = trace.leadership_table();
+        let unused = [("Not recognised", not_recognised), ("Other errors", other_errors)];
+        Self { trace, files, rows, totals, ending, has_times, unordered, only_witness, unused }
+    }
+
+    /// Writes the headline, the table and the reasons: those of all changes, or only those of the longest outages.
+    pub(crate) fn write(&self, all_reasons: bool, out: &mut impl Write) -> io::Result<()> {
+        writeln!(out, "{}", self.headline())?;
+        for &server in &self.unordered {
+            writeln!(out, "The lines of {} have no times, and are left out. Check its log alone.", self.name(server))?;
+        }
+        if !self.rows.is_empty() {
+            self.write_totals(out)?;
+            if let Some(server) = self.only_witness {
+                writeln!(
+                    out,
+                    "This is only the view of {server}. If it was cut off, other servers may have had a leader."
+                )?;
+            }
+            writeln!(out)?;
+            self.write_rows(out)?;
+            self.write_reasons(all_reasons, out)?;
+        }
+        for (heading, lines) in self.unused.iter().filter(|(_, lines)| lines.count > 0) {
+            writeln!(out, "\n{heading} ({})", counted(lines.count, "line"))?;
+            self.write_unused(lines, all_reasons, out)?;
+        }
+        writeln!(out)
+    }
+
+    fn write_unused(&self, lines: &UnusedLines, all: bool, out: &mut impl Write) -> io::Result<()> {
+        let mut shown: Vec<_> = lines.quotes.iter().take(if all { usize::MAX } else { QUOTED_MAX }).collect();
+        shown.sort_by_key(|line| (line.place.map_or(usize::MAX, |place| place.position), line.source));
+        for line in &shown {
+            let time = line.place.map(|place| self.time(place) + " ").unwrap_or_default();
+            let writer = line.server.map_or_else(|| "a server".to_owned(), |server| server.to_string());
+            let what = if line.is_error { "logs an error" } else { "writes" };
+            writeln!(out, "  {time}{writer} {what}{}", repeats(line.count))?;
+            writeln!(out, "      {}", quote(self.files, line.source, &line.text))?;
+        }
+        let hint = if shown.len() < lines.quotes.len() { "; --why shows more" } else { "" };
+        match lines.count - shown.iter().map(|line| line.count).sum::<u64>() {
+            0 => Ok(()),
+            rest => writeln!(out, "  and {}{hint}", counted(rest, "other line")),
+        }
+    }
+
+    /// The time of a line, or its number if it has none.
+    fn time(&self, Place { at_us, source, .. }: Place) -> String {
+        match self.files {
+            _ if self.trace.has_time(source) => self.trace.clock.text(at_us),
+            [_] => format!("line {}", source.line),
+            files => quote(files, source, ""),
+        }
+    }
+
+    fn write_rows(&self, out: &mut impl Write) -> io::Result<()> {
+        let time = self.trace.clock.zone().map_or_else(|| "time".to_owned(), |zone| format!("time ({zone})"));
+        let time = if self.has_times { time } else { "line".to_owned() };
+        let head = [time, "term".into(), "leader".into(), "cause".into(), "without a leader".into()];
+        let lines: Vec<[String; 5]> =
+            std::iter::once(head).chain(self.rows.iter().map(|row| self.cells(row))).collect();
+        let width = |column: usize| lines.iter().map(|cells| cells[column].chars().count()).max().unwrap_or(0);
+        let [times, terms, leaders, causes] = [0, 1, 2, 3].map(width);
+        for [time, term, leader, cause, length] in &lines {
+            let line = format!("{time:<times$}  {term:>terms$}  {leader:<leaders$}  {cause:<causes$}  {length}");
+            writeln!(out, "{}", line.trim_end())?;
+        }
+        if lines.iter().any(|[_, _, leader, cause, _]| leader.ends_with(" *") || cause.ends_with(" *")) {
+            writeln!(out, "* inferred: no recognised line states this cause, or only other servers name this leader")?;
+        }
+        if self.rows.iter().any(|row| row.seen_by.is_some()) {
+            writeln!(out, "seen by: if this server was cut off, the others may have had a leader")?;
+        }
+        Ok(())
+    }
+
+    fn cells(&self, row: &TableRow) -> [String; 5] {
+        let time = self.time(row.place);
+        let term = row.term.map_or_else(|| "?".to_owned(), |term| term.to_string());
+        let leader = marked(&row.leader.map_or_else(|| "?".to_owned(), |leader| self.name(leader)), row.inferred);
+        let (time, term, leader) = match row.kind {
+            RowKind::Elected => (time, term, leader),
+            RowKind::Resumed => (time, term, format!("still {leader}")),
+            RowKind::ElectedEarlier => (format!("before {time}"), term, leader),
+            RowKind::UnnamedLeader => (format!("after {time}"), term, leader),
+            RowKind::End => (time, "-".to_owned(), "none".to_owned()),
+        };
+        let (cause, length) =
+            row.outage.as_ref().map(|outage| (cause(outage), length(row, outage))).unwrap_or_default();
+        [time, term, leader, cause, length]
+    }
+
+    fn name(&self, server: ServerId) -> String {
+        let name = self.trace.names.get(server.0 as usize - 1).filter(|name| **name != server.0.to_string());
+        let name = self.trace.member_name(server).or(name);
+        name.map_or_else(|| server.to_string(), |name| format!("{server} {}", escape(name)))
+    }
+
+    /// What happened to the leader in the end.
+    fn headline(&self) -> String {
+        let input = if self.trace.statements.is_empty() { "trace" } else { "log" };
+        match (self.ending, self.rows.last()) {
+            (Ending::Shutdown, _) => {
+                format!("The {input} ends without a leader, after a shutdown of every server in it.")
+            }
+            (Ending::NoLeader, Some(&TableRow { seen_by: Some(server), place, .. })) => {
+                format!("At the end of the {input}, {server} has no leader, since {}.", self.time(place))
+            }
+            (Ending::NoLeader, Some(row)) => {
+                format!("The {input} ends without a leader, since {}.", self.time(row.place))
+            }
+            (Ending::Leader, Some(&TableRow { leader: Some(leader), .. })) => {
+                format!("The last known leader is {}.", self.name(leader))
+            }
+            (Ending::Empty, _) => "No leader was recognised, and no time without one.".to_owned(),
+            _ => format!("The last leader in the {input} was not recognised."),
+        }
+    }
+
+    fn write_totals(&self, out: &mut impl Write) -> io::Result<()> {
+        if !self.has_times {
+            return writeln!(out, "The lines have no times, so no length is known.");
+        }
+        let Some(Totals { changes, length, length_max, longest_row, is_longest_certain, .. }) = &self.totals else {
+            return Ok(());
+        };
+        let row = &self.rows[*longest_row];
+        let (total, longest) = (range(length.as_ref(), length_max.as_ref()), range_of(row));
+        let when = format!("{} {}", if row.leader.is_some() { "before" } else { "from" }, self.time(row.place));
+        if *changes == 1 {
+            return writeln!(out, "One outage took {longest}, {when}.");
+        }
+        match (length, length_max) {
+            (None, None) => write!(out, "There were {changes} outages.")?,
+            _ => write!(out, "{changes} outages took {total} in total.")?,
+        }
+        if *is_longest_certain {
+            writeln!(out, " The longest took {longest}, {when}.")
+        } else {
+            writeln!(out, " Possibly the longest: {longest}, {when}.")
+        }
+    }
+
+    fn write_reasons(&self, all: bool, out: &mut impl Write) -> io::Result<()> {
+        let has_reasons =
+            |&number: &usize| self.rows[number].outage.as_ref().is_some_and(|outage| !outage.reasons.is_empty());
+        let mut chosen: Vec<usize> = (0..self.rows.len()).filter(has_reasons).collect();
+        let total = chosen.len();
+        if !all {
+            let weight = |row: &TableRow| (row.kind == RowKind::End, row.weight_us());
+            chosen.sort_by_key(|&number| Reverse((weight(&self.rows[number]), number)));
+            chosen.truncate(EXPLAINED_MAX);
+            chosen.sort_unstable();
+        }
+        match chosen.len() {
+            0 => {}
+            shown if shown == total => writeln!(out, "\nWhy")?,
+            shown => writeln!(out, "\nWhy (the {shown} longest of {total} changes; --why shows all)")?,
+        }
+        for row in chosen.into_iter().map(|number| &self.rows[number]) {
+            let [time, term, leader, cause, _] = self.cells(row);
+            let title =
+                if row.kind == RowKind::End { "no leader".to_owned() } else { format!("term {term}, {leader}") };
+            writeln!(out, "{time}, {title}: {cause}")?;
+            for reason in row.outage.iter().flat_map(|outage| &outage.reasons) {
+                writeln!(out, "  {}", self.describe(reason))?;
+                writeln!(out, "      {}", quote(self.files, reason.place.source, &reason.text))?;
+            }
+        }
+        Ok(())
+    }
+
+    fn describe(&self, reason: &Reason) -> String {
+        let other = |word: &str| reason.other.map(|other| format!(" {word} {other}")).unwrap_or_default();
+        let other_or = |words: &str| reason.other.map_or_else(|| words.to_owned(), |other| other.to_string());
+        let what = match reason.kind {
+            ReasonKind::Timeout => "no longer hears from a leader".to_owned(),
+            ReasonKind::Transfer => format!("takes part in a leadership transfer{}", other("with")),
+            ReasonKind::LostQuorum => "steps down without a majority".to_owned(),
+            ReasonKind::HigherTerm => format!("sees a higher term{}", other("from")),
+            ReasonKind::SlowDisk => "has a slow disk".to_owned(),
+            ReasonKind::FailedContact => format!("has a failed contact{}", other("with")),
+            ReasonKind::LateHeartbeat => format!("sends a late heartbeat{}", other("to")),
+            ReasonKind::Overload => "is overloaded".to_owned(),
+            ReasonKind::Removed => format!("reports the removal of {}", reason.other.unwrap_or(reason.server)),
+            ReasonKind::Stopped => "stops".to_owned(),
+            ReasonKind::Panicked => "panics".to_owned(),
+            ReasonKind::Restarted => "starts again".to_owned(),
+            ReasonKind::LastLine => "writes its last line before the change".to_owned(),
+            ReasonKind::NoLeader => "has no leader".to_owned(),
+            ReasonKind::WrongCluster => format!("is in another cluster than {}", other_or("a peer")),
+            ReasonKind::VoteRefused => format!("refuses its vote{}", other("to")),
+            ReasonKind::DiskError => "cannot write to its disk".to_owned(),
+            ReasonKind::NotVoter => "is no voter, and starts no election".to_owned(),
+            ReasonKind::Error => "logs an unusual error".to_owned(),
+            _ => "writes".to_owned(),
+        };
+        let count = repeats(reason.count.into());
+        format!("{} {} {what}{count}", self.time(reason.place), reason.server)
+    }
+}
+
+fn repeats(count: u64) -> String {
+    if count > 1 { format!(" (the first of {count} such lines)") } else { String::new() }
+}
+
+fn length(row: &TableRow, outage: &Outage) -> String {
+    let text = range_of(row) + &row.seen_by.map(|server| format!(", seen by {server}")).unwrap_or_default();
+    match outage.failed_elections {
+        0 => text,
+        1 => format!("{text}, 1 failed election"),
+        count => format!("{text}, {count} failed elections"),
+    }
+}
+
+fn range_of(row: &TableRow) -> String {
+    range(row.length.as_ref(), row.length_max.as_ref())
+}
+
+fn range(length: Option<&RoundedDuration>, length_max: Option<&RoundedDuration>) -> String {
+    match (length, length_max) {
+        (Some(length), Some(length_max)) => format!("{} to {}", length.text, length_max.text),
+        _ => length.or(length_max).map_or_else(|| "?".to_owned(), duration),
+    }
+}
+
+fn duration(RoundedDuration { relation, text, .. }: &RoundedDuration) -> String {
+    match relation {
+        Relation::About => text.clone(),
+        Relation::Under => format!("under {text}"),
+        Relation::AtLeast => format!("at least {text}"),
+        Relation::AtMost => format!("at most {text}"),
+    }
+}
+
+fn marked(text: &str, inferred: bool) -> String {
+    if inferred { format!("{text} *") } else { text.to_owned() }
+}
+
+fn cause(outage: &Outage) -> String {
+    let name = match outage.cause {
+        ChangeCause::Start => "start",
+        ChangeCause::Timeout => "timeout",
+        ChangeCause::Transfer => "transfer",
+        ChangeCause::LostQuorum => "lost quorum",
+        ChangeCause::HigherTerm => "higher term",
+        ChangeCause::Restart => "stop or restart",
+        ChangeCause::Removed => "left the cluster",
+        _ => return "unknown".to_owned(),
+    };
+    marked(name, outage.cause_inferred)
+}
+
+/// A line as `file:line: text`, shortened and escaped.
+pub(crate) fn quote(files: &[PathBuf], source: Source, text: &str) -> String {
+    let message = message_of_json(text).unwrap_or_else(|| message(text).to_owned());
+    let end = message.char_indices().nth(TEXT_CHARS_MAX).map_or(message.len(), |(end, _)| end);
+    let (shown, rest) = (message[..end].replace('\t', " "), if end < message.len() { "..." } else { "" });
+    let colon = if shown.is_empty() { "" } else { ": " };
+    escape(format_args!("{}:{}{colon}{shown}{rest}", files[source.file as usize].display(), source.line))
+}
+
+/// The message of a line of JSON, followed by its values as `name=value`.
+fn message_of_json(line: &str) -> Option<String> {
+    const ROUTINE: [&str; 8] =
+        ["ts", "timestamp", "level", "caller", "logger", "module", "stacktrace", "local-member-id"];
+    let mut fields: Map<String, Value> = serde_json::from_str(line).ok()?;
+    let plain = |value: Value| if let Value::String(text) = value { text } else { value.to_string() };
+    let message = plain(fields.remove("msg").or_else(|| fields.remove("@message"))?);
+    let values = fields.into_iter().filter(|(name, _)| !ROUTINE.contains(&name.trim_start_matches('@')));
+    Some(values.fold(message, |text, (name, value)| format!("{text} {name}={}", plain(value))))
+}
+
+/// A line from its message on, without the time and the level before it.
+fn message(line: &str) -> &str {
+    let is_time = |word: &str| word.contains([':', '/', '-']) && !word.contains(|it: char| it.is_lowercase());
+    let is_prefix = |word: &str| is_time(word) || word.starts_with('[') && word.ends_with(']') || word.len() == 1;
+    let mut rest = line.trim_start();
+    while let Some((_, after)) = rest.split_once(char::is_whitespace).filter(|(word, _)| is_prefix(word)) {
+        rest = after.trim_start();
+    }
+    rest
+}

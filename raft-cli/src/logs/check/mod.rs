@@ -1,0 +1,359 @@
+//! `raft-sim check`: checks Raft's properties on the trace of any implementation.
+
+mod leaderships;
+mod leaderships_json;
+
+use std::io::Write;
+use std::path::PathBuf;
+
+use raft_core::ServerId;
+use raft_sim::trace::{
+    Content, Departure, Finding, Format, Gap, LeadershipTable, LoadOptions, PropertyVerdict, Risk, Source, Trace,
+    UnusedLines, Verdict as Known,
+};
+use raft_sim::{Conclusion, Harm, Linearizability, Property, Violation};
+use serde::Serialize;
+
+use crate::args::Check;
+use crate::logs::trace_input::{self, place};
+use crate::shared::error::Error;
+use crate::shared::output::{counted, escape};
+use crate::shared::risk::risk_text;
+use crate::{Verdict, write_line};
+use leaderships::{Table, quote};
+
+/// The number of recorded failures and of runs that are listed.
+const LISTED_MAX: usize = 20;
+
+/// The result as a line of JSON.
+#[derive(Serialize)]
+struct Outcome<'a> {
+    /// The released field, which only tells whether a violation was found.
+    verdict: &'static str,
+    conclusion: Conclusion,
+    lines: u64,
+    facts: usize,
+    left_out_count: u64,
+    left_out: Vec<LeftOut<'a>>,
+    properties: Vec<Row>,
+    /// The first of `violations`.
+    evidence: Option<Evidence<'a>>,
+    linearizability: Linearizability,
+    violations: Vec<Evidence<'a>>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    harm: Option<Harm>,
+    format: Format,
+    lines_used: u64,
+    run: u32,
+    runs: u32,
+    names: &'a [String],
+    member_names: &'a [Option<String>],
+    /// The files that `file` counts in a source.
+    files: Vec<String>,
+    clock_corrections_us: &'a [i64],
+    run_names: &'a [String],
+    failures: Vec<Failure<'a>>,
+    not_recognised: &'a UnusedLines,
+    other_errors: &'a UnusedLines,
+    #[serde(flatten)]
+    leaderships: leaderships_json::Fields<'a>,
+}
+
+#[derive(Serialize)]
+struct Failure<'a> {
+    #[serde(flatten)]
+    source: Source,
+    server: Option<ServerId>,
+    text: &'a str,
+}
+
+#[derive(Serialize)]
+struct LeftOut<'a> {
+    #[serde(flatten)]
+    source: Source,
+    why: &'a str,
+}
+
+#[derive(Serialize)]
+struct Row {
+    property: Property,
+    #[serde(flatten)]
+    known: Known,
+    conclusion: Conclusion,
+    gaps: Vec<Gap>,
+}
+
+#[derive(Clone, Serialize)]
+struct Evidence<'a> {
+    #[serde(flatten)]
+    source: Source,
+    violation: &'a Violation,
+    /// The line numbers of `related`.
+    lines: Vec<u32>,
+    related: Vec<Source>,
+    doubt: Option<Gap>,
+    cause: Option<Cause>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    risk: Option<Risk>,
+}
+
+/// The step that probably led to a violation.
+#[derive(Clone, Serialize)]
+struct Cause {
+    #[serde(flatten)]
+    source: Source,
+    #[serde(flatten)]
+    departure: Departure,
+}
+
+impl<'a> Evidence<'a> {
+    fn all(trace: &'a Trace) -> Vec<Self> {
+        trace
+            .findings
+            .iter()
+            .zip(trace.likely_causes())
+            .map(|(finding, cause)| Self::new(trace, finding, cause))
+            .collect()
+    }
+
+    fn new(trace: &Trace, finding: &'a Finding, departure: Option<Departure>) -> Self {
+        let mut related: Vec<Source> =
+            finding.related.iter().filter_map(|&position| Some(trace.event(position)?.source)).collect();
+        related.dedup();
+        let lines = related.iter().map(|source| source.line).collect();
+        let Finding { source, ref violation, doubt, .. } = *finding;
+        let risk = Risk::of(violation, departure.map(|departure| departure.kind));
+        let cause =
+            departure.and_then(|departure| Some(Cause { source: trace.event(departure.position)?.source, departure }));
+        Self { source, violation, lines, related, doubt, cause, risk }
+    }
+}
+
+pub(crate) fn check(args: &Check, out: &mut impl Write) -> Result<Verdict, Error> {
+    let options = LoadOptions { except: args.except.clone(), strict: true, ..LoadOptions::default() };
+    let (trace, files) = trace_input::load(&args.input, options)?;
+    if trace.content == Content::Text && !is_log(&trace) && trace.failures.is_empty() {
+        let why = "expected terms and roles to check, found text only. View it with `raft-sim open`, or write a trace (docs/trace.md)";
+        return Err(Error::unreadable(&args.input.files[0], why));
+    }
+    if args.json {
+        write_line(out, &outcome(&trace, &trace.leadership_table(), &files))?;
+    } else {
+        if args.why || is_log(&trace) {
+            Table::new(&trace, &files).write(args.why, out)?;
+        }
+        // A log records so little that "holds" says nearly nothing.
+        let is_plain_log = is_log(&trace) && trace.findings.is_empty() && trace.conclusion() != Conclusion::Undecided;
+        if is_plain_log && !args.properties {
+            write_input(&trace, &files, out)?;
+            write_failures(&trace, &files, out)?;
+        } else {
+            report(&trace, &files, out)?;
+        }
+    }
+    Ok(match trace.conclusion() {
+        // The result for a log is its table of leaders, also if it has no terms to check.
+        Conclusion::NotChecked if is_log(&trace) => Verdict::Holds,
+        // Released scripts rely on this code after `--keep-going`, and for the last line of a killed process.
+        Conclusion::Undecided if is_decided_without_skipped_events(&trace) => Verdict::Holds,
+        conclusion => conclusion.into(),
+    })
+}
+
+fn is_decided_without_skipped_events(trace: &Trace) -> bool {
+    let mut gaps = trace.verdicts().into_iter().flat_map(|verdict| verdict.gaps);
+    gaps.all(|gap| gap == Gap::SkippedEvents || !gap.is_undecided())
+}
+
+/// Whether the input is the ordinary log of a system.
+const fn is_log(trace: &Trace) -> bool {
+    !trace.statements.is_empty()
+}
+
+fn outcome<'a>(trace: &'a Trace, table: &'a LeadershipTable, files: &[PathBuf]) -> Outcome<'a> {
+    let failures = trace.failures.iter().map(|one| Failure { source: one.source, server: one.server, text: &one.text });
+    let violations = Evidence::all(trace);
+    let rows = trace.verdicts().into_iter().map(|one| Row {
+        property: one.property,
+        known: one.in_words(),
+        conclusion: one.conclusion(),
+        gaps: one.gaps,
+    });
+    Outcome {
+        verdict: if trace.conclusion() == Conclusion::Violated { "violated" } else { "holds" },
+        conclusion: trace.conclusion(),
+        lines: trace.lines,
+        facts: trace.len(),
+        left_out_count: trace.skipped_count,
+        left_out: trace.skipped.iter().map(|line| LeftOut { source: line.source, why: &line.why }).collect(),
+        properties: rows.collect(),
+        evidence: violations.first().cloned(),
+        linearizability: trace.linearizability,
+        violations,
+        harm: trace.harm(),
+        format: trace.format,
+        lines_used: trace.lines_used,
+        run: trace.run,
+        runs: trace.runs,
+        names: &trace.names,
+        member_names: &trace.member_names,
+        files: files.iter().map(|path| path.display().to_string()).collect(),
+        clock_corrections_us: &trace.clock_corrections_us,
+        run_names: &trace.run_names,
+        failures: failures.collect(),
+        not_recognised: &table.not_recognised,
+        other_errors: &table.other_errors,
+        leaderships: leaderships_json::Fields::new(trace, table),
+    }
+}
+
+/// Lines that report what was read, corrected and skipped. They are not escaped.
+pub(crate) fn describe_input(trace: &Trace, files: &[PathBuf]) -> Vec<String> {
+    let counts =
+        [(trace.lines, "line"), (trace.len() as u64, "event"), (trace.header.servers.into(), "initial server")];
+    let mut lines = vec![counts.map(|(count, noun)| counted(count, noun)).join(", ")];
+    if trace.format != Format::RaftTrace || trace.lines_used != trace.lines {
+        lines.push(format!("format: {}, {} used", trace.format.name(), counted(trace.lines_used, "line")));
+    }
+    if trace.run_names.len() > 1 {
+        lines.push(format!("run {} of {} is shown; --run N shows another:", trace.run, trace.runs));
+        let listed = (1..).zip(&trace.run_names).take(LISTED_MAX);
+        lines.extend(listed.map(|(run, name): (u32, _)| format!("  run {run}: {name}")));
+        lines.extend((trace.run_names.len() > LISTED_MAX).then(|| "  `check --json` lists all runs".to_owned()));
+    } else if trace.runs > 1 {
+        let others = if trace.findings.is_empty() { "" } else { " (--run N checks another)" };
+        let colon = if trace.header.about.is_empty() { "" } else { ": " };
+        lines.push(format!("run {} of {}{colon}{}{others}", trace.run, trace.runs, trace.header.about));
+    }
+    let names = (1..).zip(&trace.names).filter(|(server, name)| server.to_string() != **name);
+    let describe = |(server, name)| match trace.member_name(ServerId(server)) {
+        Some(own) => format!("S{server} is {own} ({name})"),
+        None => format!("S{server} is {name}"),
+    };
+    let clocks = (1..).zip(&trace.clock_corrections_us).filter(|&(_, &us)| us != 0);
+    let lists: [(&str, Vec<String>); 3] = [
+        ("servers", names.map(describe).collect()),
+        ("clocks corrected", clocks.map(|(server, us)| format!("S{server} by {us:+} µs")).collect()),
+        ("servers without a line", trace.silent.iter().map(ToString::to_string).collect()),
+    ];
+    lines.extend(
+        lists.iter().filter(|(_, list)| !list.is_empty()).map(|(title, list)| format!("{title}: {}", list.join(", "))),
+    );
+    lines.extend(trace.skipped.iter().map(|line| format!("skipped: line {}: {}", place(files, line.source), line.why)));
+    let unnamed = trace.skipped_count - trace.skipped.len() as u64;
+    if unnamed > 0 {
+        lines.push(format!("skipped: {unnamed} more"));
+    }
+    lines
+}
+
+fn write_input(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> std::io::Result<()> {
+    describe_input(trace, files).into_iter().try_for_each(|line| writeln!(out, "{}", escape(line)))
+}
+
+/// Prints the result for people.
+pub(crate) fn report(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> Result<(), Error> {
+    write_input(trace, files, out)?;
+    let verdicts = trace.verdicts();
+    let is_folded = |verdict: &&PropertyVerdict| is_log(trace) && is_beyond_logs(verdict);
+    for verdict in verdicts.iter().filter(|verdict| !is_folded(verdict)) {
+        writeln!(out, "{:<28} {}{}", verdict.property.name(), verdict.conclusion(), gaps_text(trace, verdict))?;
+    }
+    if let folded @ 1.. = verdicts.iter().filter(is_folded).count() {
+        let properties = format!("{folded} other properties");
+        writeln!(out, "{properties:<28} not checked: an ordinary log does not record what they need")?;
+    }
+    for gap in verdicts.iter().flat_map(|verdict| &verdict.gaps) {
+        if let Gap::CommitOrder { source } = *gap {
+            writeln!(
+                out,
+                "By the clocks, line {} commits an entry before a quorum has saved it.",
+                escape(place(files, source))
+            )?;
+            writeln!(out, "If all servers share one clock, that is a violation: check again with --one-clock.")?;
+        }
+    }
+    if let Some((source, key)) = trace.first_undecided_read() {
+        let (line, key) = (escape(place(files, source)), escape(key));
+        writeln!(out, "line {line}: the search for an order that explains this read of {key} reached its limit.")?;
+        writeln!(out, "Use distinct values, more keys or fewer clients. docs/checks.md lists the limits.")?;
+    }
+    for evidence in Evidence::all(trace) {
+        write_evidence(&evidence, files, out)?;
+    }
+    if let Some(harm) = trace.harm() {
+        writeln!(out, "harm: {}", escape(harm))?;
+    }
+    match trace.conclusion() {
+        Conclusion::Holds => writeln!(out, "no checked property is violated")?,
+        Conclusion::Undecided if is_decided_without_skipped_events(trace) => writeln!(
+            out,
+            "undecided: a skipped event may hide a violation. The other lines have none, so the exit code is 0"
+        )?,
+        Conclusion::Undecided => writeln!(out, "undecided: no violation was found, but a check is incomplete")?,
+        Conclusion::NotChecked => writeln!(out, "no property was checked")?,
+        Conclusion::Violated => {}
+    }
+    write_failures(trace, files, out)
+}
+
+/// The text after a verdict.
+fn gaps_text(trace: &Trace, verdict: &PropertyVerdict) -> String {
+    for gap in &verdict.gaps {
+        if let Gap::UndecidedRun { run } = gap {
+            return format!(": {gap}; --run {run} shows it");
+        }
+    }
+    match verdict.in_words() {
+        Known::Holds { but } if but.is_empty() || (is_log(trace) && trace.skipped_count == 0) => String::new(),
+        Known::Holds { .. } if is_log(trace) => "; not checked: the skipped lines".to_owned(),
+        Known::Holds { but } => format!("; not checked: {}", but.join("; ")),
+        Known::Violated => String::new(),
+        Known::NotChecked { because } => format!(": {because}"),
+    }
+}
+
+/// Whether a property is not checked for a reason that all ordinary logs share.
+fn is_beyond_logs(verdict: &PropertyVerdict) -> bool {
+    let is_special = verdict.property == Property::ElectionSafety || verdict.gaps.contains(&Gap::Excepted);
+    matches!(verdict.in_words(), Known::NotChecked { .. }) && !is_special
+}
+
+fn write_failures(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> Result<(), Error> {
+    match trace.failures.len() {
+        0 => {}
+        1 => writeln!(out, "the input itself records a failure:")?,
+        count => writeln!(out, "the input itself records {count} failures:")?,
+    }
+    for failure in trace.failures.iter().take(LISTED_MAX) {
+        let server = failure.server.map(|server| format!("{server}, ")).unwrap_or_default();
+        writeln!(out, "  {server}{}", quote(files, failure.source, &failure.text))?;
+    }
+    if trace.failures.len() > LISTED_MAX {
+        writeln!(out, "  --json lists all failures")?;
+    }
+    Ok(())
+}
+
+fn write_evidence(evidence: &Evidence<'_>, files: &[PathBuf], out: &mut impl Write) -> Result<(), Error> {
+    let line = |source: &Source| escape(place(files, *source));
+    writeln!(out, "line {}: {}", line(&evidence.source), escape(evidence.violation))?;
+    writeln!(out, "see lines {}", evidence.related.iter().map(line).collect::<Vec<_>>().join(", "))?;
+    if let Some(Cause { source, departure }) = &evidence.cause {
+        writeln!(out, "likely cause, line {}: {departure}", line(source))?;
+    }
+    if let Some(risk) = evidence.risk {
+        writeln!(out, "risk: {}", risk_text(risk))?;
+    }
+    if evidence.violation.property == Property::CommittedIsDurable {
+        writeln!(out, "If the members were changing, check `configuration_from` in the header (docs/trace.md).")?;
+    }
+    match evidence.doubt {
+        Some(Gap::SkippedLines) => {
+            writeln!(out, "Lines were skipped. The missing events may be the cause of this violation.")?
+        }
+        Some(gap) => writeln!(out, "Missing events may be the cause of this violation: {gap}.")?,
+        None => {}
+    }
+    Ok(())
+}

@@ -1,0 +1,7 @@
+//! The group "Read logs and traces": `check`, `open` and `convert`, and the reading of their files.
+
+pub(crate) mod check;
+pub(crate) mod convert;
+pub(crate) mod open;
+pub(crate) mod trace_files;
+pub(crate) mod trace_input;

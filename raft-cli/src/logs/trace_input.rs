@@ -1,0 +1,169 @@
+//! Reads the files of a trace.
+
+use std::path::{Path, PathBuf};
+
+use raft_sim::trace::{
+    Decoder, Limits, LoadError, LoadErrorKind, LoadOptions, Loader, OnError, Source, Trace, TraceCheck, Unpacker,
+};
+use regex::Regex;
+
+use crate::args::TraceInput;
+use crate::logs::trace_files::{self, Listed};
+use crate::shared::error::Error;
+use crate::shared::progress::Progress;
+
+/// The number of events between two updates of the progress.
+const SLICE_EVENTS: usize = 1_000;
+
+/// Reads, orders and checks a trace. `options` supplies what `input` does not set.
+///
+/// Also returns the files that its sources count, with those inside folders and archives.
+pub(crate) fn load(input: &TraceInput, options: LoadOptions) -> Result<(Trace, Vec<PathBuf>), Error> {
+    let progress = Progress::waiting("Reading");
+    let mut listed = trace_files::list(&input.files)?;
+    measure(&mut listed, options.limits)?;
+    let on_error = if input.keep_going { OnError::LeaveOut } else { OnError::Refuse };
+    let mut reading = Reading {
+        input,
+        unpacker: Unpacker::new(options.limits.bytes),
+        loader: Loader::new(LoadOptions { on_error, format: input.format, one_clock: input.one_clock, ..options }),
+        files: Vec::new(),
+    };
+    if let Some(run) = input.run {
+        reading.loader.select_run(run);
+    }
+    for file in &mut listed {
+        progress.set_status(&file.path.to_string_lossy());
+        reading.read(file).map_err(|error| explain(input, &reading.files, &file.path, &error))?;
+    }
+    let loaded = reading.loader.finish();
+    drop(progress);
+    match loaded.and_then(check_all) {
+        Ok(trace) => Ok((trace, reading.files)),
+        Err(error) => Err(explain(input, &reading.files, &input.files[0], &error)),
+    }
+}
+
+/// The check counts as one step, which the first Ctrl+C lets finish: only its end shows whether a finding stands.
+fn check_all(mut check: TraceCheck) -> Result<Trace, LoadError> {
+    let progress = Progress::start(check.progress().1 as u64, "events");
+    for _ in 0..check.progress().1 / SLICE_EVENTS {
+        check.advance(SLICE_EVENTS);
+        progress.advance(SLICE_EVENTS as u64);
+    }
+    check.finish()
+}
+
+/// Refuses packed files that are too large, before their lines take any memory.
+fn measure(listed: &mut [Listed], limits: Limits) -> Result<(), Error> {
+    let mut unpacker = Unpacker::new(limits.bytes);
+    for file in listed.iter_mut().filter(|file| !file.is_pipe()) {
+        if let Ok(bytes) = file.open() {
+            unpacker.add("", bytes, file.is_found);
+            unpacker.measure().map_err(|error| Error::unreadable(&file.path, error))?;
+        }
+    }
+    Ok(())
+}
+
+struct Reading<'a> {
+    input: &'a TraceInput,
+    unpacker: Unpacker,
+    loader: Loader,
+    files: Vec<PathBuf>,
+}
+
+impl Reading<'_> {
+    /// Reads a file, or those inside it.
+    fn read(&mut self, file: &mut Listed) -> Result<(), LoadError> {
+        let name = file.path.to_string_lossy().into_owned();
+        match file.open() {
+            Ok(bytes) => self.unpacker.add(&name, bytes, file.is_found),
+            Err(why) => return self.start(name).map(|()| self.loader.skip_rest(&why)),
+        }
+        while let Some(name) = self.unpacker.next_file()? {
+            self.start(name)?;
+            let mut matcher = self.input.pattern.as_ref().map(Matcher::new);
+            while !self.loader.has_stopped()
+                && let Some(chunk) = self.unpacker.read()?
+            {
+                match &mut matcher {
+                    Some(matcher) => matcher.push(&chunk, false, &mut self.loader)?,
+                    None => self.loader.push(&chunk)?,
+                }
+            }
+            if let Some(matcher) = &mut matcher {
+                matcher.push(&[], true, &mut self.loader)?;
+            }
+            if let Some(why) = self.unpacker.unread() {
+                self.loader.skip_rest(&why);
+            }
+        }
+        Ok(())
+    }
+
+    fn start(&mut self, name: String) -> Result<(), LoadError> {
+        self.loader.start_file()?;
+        self.loader.name_file(&name);
+        self.files.push(name.into());
+        Ok(())
+    }
+}
+
+/// Adds the file and the next step. `current` is named if the error has no line.
+fn explain(input: &TraceInput, files: &[PathBuf], current: &Path, error: &LoadError) -> Error {
+    let hint = match error.kind {
+        LoadErrorKind::InvalidLine => ". --keep-going skips invalid lines",
+        LoadErrorKind::UnknownFormat => ". See docs/trace-formats.md, or describe the lines with --pattern",
+        LoadErrorKind::Empty if input.pattern.is_some() => " that matches --pattern",
+        _ => "",
+    };
+    let path = error.source.and_then(|source| files.get(source.file as usize)).map_or(current, PathBuf::as_path);
+    Error::unreadable(path, format!("{error}{hint}"))
+}
+
+/// A line number, with its file if there are several.
+pub(crate) fn place(files: &[PathBuf], source: Source) -> String {
+    match files {
+        [_] => source.line.to_string(),
+        _ => format!("{} of {}", source.line, files[source.file as usize].display()),
+    }
+}
+
+/// Applies a regular expression to each line of one file.
+struct Matcher<'a> {
+    pattern: &'a Regex,
+    decoder: Decoder,
+    partial: Vec<u8>,
+    line: u32,
+}
+
+impl<'a> Matcher<'a> {
+    fn new(pattern: &'a Regex) -> Self {
+        Self { pattern, decoder: Decoder::default(), partial: Vec::new(), line: 0 }
+    }
+
+    fn push(&mut self, chunk: &[u8], last: bool, loader: &mut Loader) -> Result<(), LoadError> {
+        self.partial.extend(self.decoder.decode(chunk, last)?);
+        let whole_lines = self.partial.iter().rposition(|&byte| byte == b'\n').map_or(0, |end| end + 1);
+        let rest = self.partial.split_off(if last { self.partial.len() } else { whole_lines });
+        for line in String::from_utf8_lossy(&std::mem::replace(&mut self.partial, rest)).lines() {
+            self.line += 1;
+            let groups = self.pattern.captures(line);
+            let group = |name| Some(groups.as_ref()?.name(name)?.as_str());
+            loader.push_match(
+                self.line,
+                group("time").unwrap_or(""),
+                group("server").unwrap_or(""),
+                group("text").unwrap_or(line),
+            )?;
+        }
+        let Limits { line_bytes, lines, .. } = Limits::DEFAULT;
+        if self.partial.len() > line_bytes || u64::from(self.line) > lines {
+            let message =
+                format!("line {}: expected at most {lines} lines of {line_bytes} bytes, found more", self.line + 1);
+            return Err(LoadError { source: None, kind: LoadErrorKind::Limit, message });
+        }
+        Ok(())
+    }
+}

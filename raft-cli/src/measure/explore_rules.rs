@@ -1,0 +1,130 @@
+//! `raft-sim explore-rules`: how soon a search finds out that a rule of Raft is switched off, and how short its story is.
+
+use std::io::Write;
+
+use base64::Engine;
+use base64::prelude::BASE64_URL_SAFE_NO_PAD;
+use raft_core::Rule;
+use raft_sim::explore::{Counterexample, Found, HarmStory, HarmfulRun, Search, SearchRequest, StoryStep};
+use raft_sim::{Scenario, ScenarioError};
+use serde::Serialize;
+
+use crate::args::ExploreRules;
+use crate::measure::cpu_time::CpuTime;
+use crate::measure::rule_searches::{Detection, search_each};
+use crate::search::explore::shortest_story;
+use crate::shared::error::Error;
+use crate::shared::interrupt::interrupted;
+use crate::{Verdict, write_line};
+
+/// What the searches for one rule's absence came to.
+#[derive(Serialize, Debug)]
+struct Explored {
+    rule: Rule,
+    searches: Vec<Searched>,
+    /// The shortest story of all searches, as in a link.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    story: Option<String>,
+    /// Its sentences, if it is a story of harm.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    sentences: Vec<StoryStep>,
+}
+
+/// What one search came to: epoch after epoch, until one finds something.
+#[derive(Clone, Serialize, Debug, Default)]
+struct Searched {
+    seed: u64,
+    runs: u64,
+    actions: u64,
+    /// The processor time up to the end of the epoch that found something, in milliseconds.
+    cpu_ms: u64,
+    #[serde(flatten, skip_serializing_if = "Option::is_none")]
+    found: Option<Told>,
+}
+
+impl Detection for Searched {
+    fn has_detected(&self) -> bool {
+        self.found.is_some()
+    }
+}
+
+/// The shortest story of the epoch that found something.
+#[derive(Clone, Serialize, Debug)]
+struct Told {
+    #[serde(skip_serializing_if = "Option::is_none")]
+    property: Option<&'static str>,
+    /// How many steps the story has.
+    steps: usize,
+    /// The processor time that it took to make all of the epoch's finds short, in milliseconds.
+    shrink_ms: u64,
+    #[serde(skip)]
+    story: String,
+    #[serde(skip)]
+    sentences: Vec<StoryStep>,
+}
+
+pub(crate) fn explore_rules(args: &ExploreRules, out: &mut impl Write) -> Result<Verdict, Error> {
+    let search = |rule, seed| search(args, rule, seed).map_err(|why| Error::Scenario(why.to_string()));
+    search_each(&args.rules, args.seeds.clone(), args.jobs, search, |rule, searches| {
+        let told = searches.iter().filter_map(|searched| searched.found.as_ref());
+        let shortest = told.min_by_key(|told| told.steps);
+        let story = shortest.map(|told| told.story.clone());
+        let sentences = shortest.map(|told| told.sentences.clone()).unwrap_or_default();
+        write_line(out, &Explored { rule, searches, story, sentences })?;
+        Ok(out.flush()?)
+    })
+}
+
+fn search(args: &ExploreRules, rule: Rule, seed: u64) -> Result<Searched, ScenarioError> {
+    let mut search =
+        SearchRequest { seed, rules_off: vec![rule], shares: args.shares(), ..SearchRequest::default() }.search()?;
+    if args.empty_heartbeats {
+        search.harm_version = 2;
+    }
+    let begun = CpuTime::now();
+    let mut searched = Searched { seed, ..Searched::default() };
+    for number in 0.. {
+        let mut count = |runs, actions| {
+            (searched.runs, searched.actions) = (searched.runs + runs, searched.actions + actions);
+            searched.cpu_ms = begun.passed().as_millis() as u64;
+        };
+        searched.found = if args.harm {
+            let epoch = search.harm_epoch(number)?;
+            count(epoch.runs, epoch.moves);
+            tell_harm(&epoch.found)?
+        } else {
+            let epoch = search.epoch(number)?;
+            count(epoch.runs, epoch.actions);
+            tell(&search, &epoch.found)?
+        };
+        if searched.found.is_some() || begun.passed().as_micros() >= args.cpu_max.into() || interrupted() {
+            break;
+        }
+    }
+    Ok(searched)
+}
+
+/// The shortest of these that can be given times.
+fn tell(search: &Search, found: &[Found]) -> Result<Option<Told>, ScenarioError> {
+    let begun = CpuTime::now();
+    let Some(Counterexample { scenario, property, steps, .. }) = shortest_story(search, found)? else {
+        return Ok(None);
+    };
+    Ok(property.map(|property| Told::new(&scenario, Some(property.name()), steps.len(), &begun)))
+}
+
+/// The steps of a story of harm are its sentences up to the harm, and that of the harm.
+fn tell_harm(found: &[HarmfulRun]) -> Result<Option<Told>, ScenarioError> {
+    let begun = CpuTime::now();
+    let Some(story) = HarmStory::shortest(found)? else { return Ok(None) };
+    let up_to_harm = story.steps.partition_point(|step| step.at < story.harm.at) + 1;
+    let told = Told::new(&story.scenario, None, up_to_harm + 1, &begun);
+    Ok(Some(Told { sentences: story.steps, ..told }))
+}
+
+impl Told {
+    fn new(scenario: &Scenario, property: Option<&'static str>, steps: usize, begun: &CpuTime) -> Self {
+        let story = scenario.to_bytes().map(|bytes| BASE64_URL_SAFE_NO_PAD.encode(bytes)).unwrap_or_default();
+        Self { property, steps, shrink_ms: begun.passed().as_millis() as u64, story, sentences: Vec::new() }
+    }
+}

@@ -1,0 +1,82 @@
+//! `raft-sim rules`: how soon random runs find out that a rule of Raft is switched off.
+
+use std::io::Write;
+
+use raft_core::Rule;
+use serde::Serialize;
+
+use crate::args::Rules;
+use crate::measure::cpu_time::CpuTime;
+use crate::measure::rule_searches::{Detection, search_each};
+use crate::search::soak::live;
+use crate::search::soak::outcome::{Kind, Outcome};
+use crate::shared::error::Error;
+use crate::shared::interrupt::interrupted;
+use crate::{Verdict, write_line};
+
+/// What searches for the consequences of one rule's absence came to.
+#[derive(Serialize, Debug)]
+struct Searched {
+    rule: Rule,
+    plan: &'static str,
+    /// How long each run was to be, in microseconds of virtual time.
+    duration_us: u64,
+    searches: Vec<Search>,
+}
+
+/// One search: seed after seed, until a run does not end well.
+#[derive(Clone, Serialize, Debug)]
+struct Search {
+    first_seed: u64,
+    /// How many runs were lived, the last one included.
+    runs: u64,
+    /// How many of them have no verdict, and may hide a violation.
+    undecided: u64,
+    /// The processor time that they took together, in milliseconds.
+    cpu_ms: u64,
+    /// What the last one broke: a property's name, or `Progress`. None: the search was given up.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    caught_by: Option<String>,
+}
+
+impl Detection for Search {
+    fn has_detected(&self) -> bool {
+        self.caught_by.is_some()
+    }
+}
+
+/// How far the first seeds of two searches for a rule are apart.
+const BETWEEN_SEARCHES: u64 = 1_000_000;
+
+pub(crate) fn rules(args: &Rules, out: &mut impl Write) -> Result<Verdict, Error> {
+    let search = |rule, number| Ok(search(args, rule, number * BETWEEN_SEARCHES));
+    search_each(&args.rules, 0..args.searches.get() as u64, args.jobs, search, |rule, searches| {
+        write_line(out, &Searched { rule, plan: args.faults.name(), duration_us: args.duration, searches })?;
+        Ok(out.flush()?)
+    })
+}
+
+fn search(args: &Rules, rule: Rule, first_seed: u64) -> Search {
+    let begun = CpuTime::now();
+    let given_up = |runs: u64| runs >= args.runs_max || begun.passed().as_micros() >= args.cpu_max.into();
+    let mut runs = 0;
+    let mut undecided = 0;
+    let mut caught_by = None;
+    while caught_by.is_none() && !given_up(runs) && !interrupted() {
+        let outcome = live(args.faults, &args.faults.run(first_seed + runs, args.duration, &[rule]));
+        caught_by = broken(&outcome);
+        undecided += u64::from(matches!(outcome.kind(), Kind::Undecided | Kind::Unlivable));
+        runs += 1;
+    }
+    Search { first_seed, runs, undecided, cpu_ms: begun.passed().as_millis() as u64, caught_by }
+}
+
+/// What a run broke, in a word or two.
+fn broken(outcome: &Outcome) -> Option<String> {
+    match outcome.kind() {
+        Kind::Holds | Kind::Undecided | Kind::Unlivable => None,
+        Kind::Violated => outcome.property.clone(),
+        Kind::Stalled => Some("Progress".to_owned()),
+        Kind::ExcessTraffic | Kind::Panicked => outcome.why.clone(),
+    }
+}

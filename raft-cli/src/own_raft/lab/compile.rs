@@ -1,0 +1,108 @@
+//! Compiles a package's tests to WebAssembly, with an overlay that adapts the lab (overlay/main.go).
+
+use std::fs;
+use std::io::Write;
+use std::path::{Path, PathBuf};
+use std::process::{Command, Output};
+
+use super::embedded::FILES;
+use super::program::in_file;
+use crate::shared::error::Error;
+use crate::shared::output::{note, stderr};
+use crate::shared::require::require;
+
+/// The levels of the overlay, each with what is lost if the tests do not compile at that level.
+const LEVELS: [(&str, &str); 3] = [
+    ("traced", "The tests do not compile with tracing, so they run without it"),
+    ("timed", "The tests do not compile with interruptible loops, so a loop that never waits stops the clock"),
+    ("layout", ""),
+];
+
+/// The installed Go.
+pub(super) struct Go {
+    root: PathBuf,
+    /// The path of the working directory's go.mod, if it has one.
+    go_mod: String,
+}
+
+impl Go {
+    pub(super) fn find() -> Result<Self, Error> {
+        let found = require("lab", "Go 1.22", &["go", "env", "GOVERSION", "GOROOT", "GOMOD"], "go1.", 22)?;
+        let line = |number| found.lines().nth(number).unwrap_or_default();
+        Ok(Self { root: line(1).into(), go_mod: line(2).to_owned() })
+    }
+
+    /// Fills `folder` with all that run.mjs needs. `arguments` are those of `go test`.
+    pub(super) fn compile(&self, folder: &Path, arguments: &[String], traces: bool) -> Result<(), Error> {
+        for (name, text) in FILES {
+            let path = folder.join(name);
+            path.parent()
+                .map_or(Ok(()), fs::create_dir_all)
+                .and_then(|()| fs::write(&path, text))
+                .map_err(in_file(&path))?;
+        }
+        // The file moved in Go 1.24.
+        let [new, old] = ["lib", "misc"].map(|parent| self.root.join(parent).join("wasm/wasm_exec.js"));
+        let glue = if old.is_file() { old } else { new };
+        fs::copy(&glue, folder.join("wasm_exec.js")).map_err(in_file(&glue))?;
+
+        let tool = self.build_tool(folder)?;
+        let levels = &LEVELS[usize::from(!traces)..];
+        let mut errors = Vec::new();
+        for (tried, (level, _)) in levels.iter().enumerate() {
+            let mut write = Command::new(&tool);
+            write.arg(level).arg(folder.join("added")).arg(folder.join(level)).arg(&self.go_mod);
+            succeed(&mut write, "the lab cannot be read")?;
+            let output = capture(folder, &folder.join(level).join("overlay.json"), arguments)?;
+            if output.status.success() && folder.join("tests.wasm").is_file() {
+                levels[..tried].iter().for_each(|(_, loss)| note!("{loss}"));
+                return Ok(());
+            }
+            // The last level changes least, so its errors are the lab's own.
+            errors = [output.stderr, output.stdout].concat();
+            if output.status.success() || folder.join("tests.json").is_file() {
+                break;
+            }
+        }
+        stderr().write_all(&errors)?;
+        Err(Error::Scenario("`go test` built no tests; expected one package that compiles".to_owned()))
+    }
+
+    /// Builds the program in overlay/ for this machine, whatever the settings for the lab are.
+    fn build_tool(&self, folder: &Path) -> Result<PathBuf, Error> {
+        let (sources, tool) = (folder.join("overlay"), folder.join("write-overlay.exe"));
+        fs::write(sources.join("go.mod"), "module overlay\n\ngo 1.22\n").map_err(in_file(&sources))?;
+        let mut build = Command::new(self.root.join("bin/go"));
+        build.args(["build", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-o"]).arg(&tool).current_dir(sources);
+        build.envs([
+            ("GOENV", "off"),
+            ("GOFLAGS", ""),
+            ("GOOS", ""),
+            ("GOARCH", ""),
+            ("GO111MODULE", "on"),
+            ("GOWORK", "off"),
+        ]);
+        succeed(&mut build, "Go cannot build a program for this machine")?;
+        Ok(tool)
+    }
+}
+
+/// Go itself separates build flags from test flags. Without paths, a seed gives the same run in any folder.
+fn capture(folder: &Path, overlay: &Path, arguments: &[String]) -> Result<Output, Error> {
+    let mut go = Command::new("go");
+    go.args(["test", "-trimpath", "-vet=off", "-exec", &format!("node \"{}\"", folder.join("capture.mjs").display())]);
+    go.arg("-overlay").arg(overlay).args(arguments).envs([("GOOS", "js"), ("GOARCH", "wasm")]);
+    // The overlay turns a lab without go.mod into a module.
+    if fs::read_to_string(overlay).is_ok_and(|text| text.contains("go.mod\":")) {
+        go.env("GO111MODULE", "on");
+    }
+    go.output().map_err(in_file(Path::new("go")))
+}
+
+fn succeed(command: &mut Command, failure: &str) -> Result<(), Error> {
+    let output = command.output().map_err(in_file(Path::new(command.get_program())))?;
+    if output.status.success() {
+        return Ok(());
+    }
+    Err(Error::Program(format!("{failure}: {}", String::from_utf8_lossy(&output.stderr).trim_end())))
+}

@@ -1,0 +1,79 @@
+//! A class in JavaScript or Python. The page's runner script loads it into a confined interpreter.
+
+use std::ffi::OsString;
+use std::path::Path;
+use std::time::Duration;
+
+use raft_sim::hosted::{Guest, ProgramError};
+use serde::{Deserialize, Serialize};
+use serde_json::json;
+
+use super::pool::NoResult;
+use super::process::Process;
+use super::protocol::Connection;
+use crate::shared::error::Error;
+use crate::shared::{load, node_script};
+
+/// Built from web/src/build/runner.ts.
+const RUNNER: &str = "raft-runner.mjs";
+
+pub(super) struct SourceFile {
+    /// Without its folders.
+    pub(super) name: String,
+    language: &'static str,
+    pub(super) source: String,
+    runner: [OsString; 2],
+}
+
+/// Why the code does not load, or why its interpreter has stopped.
+#[derive(Serialize, Deserialize)]
+pub(super) struct Problem {
+    kind: String,
+    pub(super) text: String,
+    pub(super) line: Option<u32>,
+}
+
+#[derive(Deserialize)]
+struct Refusal {
+    problem: Problem,
+}
+
+impl Problem {
+    /// The interpreters cannot interrupt all built-in functions, such as that in `7**(10**7)`.
+    pub(super) fn stopped(error: &ProgramError) -> Self {
+        let why = error.to_string();
+        let text = format!("The interpreter hangs or has ended: {}", why.lines().next().unwrap_or_default());
+        Self { kind: "stopped".to_owned(), text, line: None }
+    }
+}
+
+impl SourceFile {
+    pub(super) fn read(path: &Path, page: Option<&Path>) -> Result<Self, Error> {
+        let language = match path.extension().unwrap_or_default().to_ascii_lowercase().to_str() {
+            Some("js") => "javascript",
+            Some("py") => "python",
+            _ => {
+                return Err(Error::unreadable(
+                    path,
+                    "expected a .js or .py file; to test a program, put `--` before it",
+                ));
+            }
+        };
+        let source = load::text(path)?;
+        let runner = node_script::command("test", page, RUNNER, ". The page has the interpreters for a file")?;
+        let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
+        Ok(Self { name, language, source, runner })
+    }
+
+    pub(super) fn start(&self, patience: Duration, hooks: bool) -> Result<Connection, NoResult> {
+        let mut process = Process::start(&self.runner, patience)?;
+        let request = json!({"language": self.language, "hooks": hooks}).to_string();
+        // The first answer shows that the runner works, so a later hang is the code's.
+        let ready = process.exchange(&request)?;
+        let loaded = process.exchange(&json!({"source": self.source}).to_string());
+        match serde_json::from_str(&loaded.map_err(|error| NoResult::Code(Problem::stopped(&error)))?) {
+            Ok(Refusal { problem }) => Err(NoResult::Code(problem)),
+            Err(_) => Ok(Connection::of_first_answer(process, &ready)?),
+        }
+    }
+}

@@ -1,0 +1,74 @@
+//! The running copies of the tested program.
+
+use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
+
+use raft_sim::hosted::{Program, ProgramError};
+
+use super::Test;
+use super::file::{Problem, SourceFile};
+use super::process::Process;
+use super::protocol::Connection;
+use crate::shared::error::Error;
+
+pub(super) struct Pool<'a> {
+    pub(super) args: &'a Test,
+    pub(super) file: Option<SourceFile>,
+    /// The copies that no thread is using.
+    idle: Mutex<Vec<Connection>>,
+}
+
+/// Why a run has no result.
+pub(super) enum NoResult {
+    /// The code of a file is at fault, so it fails.
+    Code(Problem),
+    /// There is no verdict.
+    Program(ProgramError),
+}
+
+impl From<ProgramError> for NoResult {
+    fn from(error: ProgramError) -> Self {
+        Self::Program(error)
+    }
+}
+
+impl From<NoResult> for Error {
+    fn from(error: NoResult) -> Self {
+        Self::Program(match error {
+            NoResult::Code(problem) => problem.text,
+            NoResult::Program(error) => error.to_string(),
+        })
+    }
+}
+
+impl<'a> Pool<'a> {
+    pub(super) fn new(args: &'a Test) -> Result<Self, Error> {
+        let file = args.file.as_deref().map(|path| SourceFile::read(path, args.page.as_deref())).transpose()?;
+        Ok(Self { args, file, idle: Mutex::default() })
+    }
+
+    /// Works with an idle copy, or with a new one.
+    pub(super) fn with<T>(
+        &self,
+        work: impl FnOnce(&mut dyn Program) -> Result<T, ProgramError>,
+    ) -> Result<T, NoResult> {
+        let idle = || self.idle.lock().unwrap_or_else(PoisonError::into_inner);
+        let waiting = idle().pop();
+        let mut connection = waiting.map_or_else(|| self.start(false), Ok)?;
+        let result = work(connection.program()).map_err(|error| match self.file {
+            Some(_) => NoResult::Code(Problem::stopped(&error)),
+            None => NoResult::Program(error),
+        })?;
+        idle().push(connection);
+        Ok(result)
+    }
+
+    /// Starts a copy outside the pool. With `hooks`, a file reports its lines.
+    pub(super) fn start(&self, hooks: bool) -> Result<Connection, NoResult> {
+        let patience = Duration::from_millis(self.args.step_timeout);
+        match &self.file {
+            Some(file) => file.start(patience, hooks),
+            None => Ok(Connection::greet(Process::start(&self.args.program, patience)?, self.args.servers)?),
+        }
+    }
+}

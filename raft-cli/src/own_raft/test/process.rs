@@ -1,0 +1,154 @@
+//! A program in a child process, which answers each line on its standard input with one line.
+
+use std::collections::VecDeque;
+use std::ffi::OsString;
+use std::io::{self, BufRead, BufReader, Read, Write};
+use std::process::{self, ChildStderr, ChildStdin, ChildStdout, Stdio};
+use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::sync::{Arc, Mutex, PoisonError};
+use std::thread::{self, JoinHandle};
+use std::time::{Duration, Instant};
+
+use raft_sim::hosted::{Guest, ProgramError};
+
+use crate::shared::process_group::ProcessGroup;
+
+const LINE_BYTES_MAX: u64 = 16_000_000;
+/// The first answer may wait for a compiler.
+const FIRST_ANSWER_TIMES: u32 = 12;
+/// How much of the program's own output an error quotes.
+const QUOTED_CHARS: usize = 200;
+const QUOTED_LINES: usize = 12;
+/// How long an ended program's last error lines are awaited.
+const LAST_WORDS: Duration = Duration::from_millis(500);
+
+type Lines = Arc<Mutex<VecDeque<String>>>;
+
+pub(crate) struct Process {
+    group: ProcessGroup,
+    requests: Sender<Vec<u8>>,
+    responses: Receiver<io::Result<Vec<u8>>>,
+    /// The latest lines of its standard error, and the thread that reads them.
+    errors: (Lines, JoinHandle<()>),
+    patience: Duration,
+    steps: u64,
+}
+
+impl Process {
+    /// `patience` is the real time that one step may take.
+    pub(crate) fn start(words: &[OsString], patience: Duration) -> Result<Self, ProgramError> {
+        let cannot_start = |why: &dyn ToString| {
+            ProgramError::Broken(format!("cannot start {}: {}", words[0].display(), why.to_string()))
+        };
+        let mut command = process::Command::new(&words[0]);
+        command.args(&words[1..]).stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped());
+        let mut group = ProcessGroup::spawn(&mut command).map_err(|error| cannot_start(&error))?;
+        let child = &mut group.leader;
+        let (Some(input), Some(output), Some(errors)) = (child.stdin.take(), child.stdout.take(), child.stderr.take())
+        else {
+            return Err(cannot_start(&"it has no pipes"));
+        };
+        let ((requests, to_write), (answered, responses)) = (mpsc::channel(), mpsc::channel());
+        // Pipes have no timeouts, so other threads wait for them.
+        thread::spawn(move || exchange(input, output, &to_write, &answered));
+        let lines = Lines::default();
+        let kept = Arc::clone(&lines);
+        let reader = thread::spawn(move || keep_last_lines(errors, &kept));
+        Ok(Self { group, requests, responses, errors: (lines, reader), patience, steps: 0 })
+    }
+
+    fn receive(&mut self, request: &[u8]) -> Result<Vec<u8>, String> {
+        let patience = if self.steps == 1 { self.patience * FIRST_ANSWER_TIMES } else { self.patience };
+        match self.responses.recv_timeout(patience) {
+            Ok(Ok(line)) if line.ends_with(b"\n") => Ok(line),
+            Ok(Ok(line)) if line.len() as u64 >= LINE_BYTES_MAX => {
+                Err(format!("line {} of the program's output has more than {LINE_BYTES_MAX} bytes", self.steps))
+            }
+            Err(RecvTimeoutError::Timeout) => Err(format!(
+                "the program did not answer line {} of its input within {patience:?}: {}\n\
+                 It must end each answer with a line break, and flush it.",
+                self.steps,
+                quoted(request)
+            )),
+            _ => {
+                let deadline = Instant::now() + LAST_WORDS;
+                let is_over = |this: &mut Self| {
+                    this.errors.1.is_finished() && matches!(this.group.leader.try_wait(), Ok(Some(_)))
+                };
+                while !is_over(self) && Instant::now() < deadline {
+                    thread::sleep(LAST_WORDS / 100);
+                }
+                let status = self.group.leader.try_wait().ok().flatten();
+                let end = status.map_or_else(|| "closed its output".to_owned(), |status| format!("ended ({status})"));
+                Err(format!("the program {end} at line {} of its input: {}", self.steps, quoted(request)))
+            }
+        }
+    }
+
+    /// The number of lines that were sent.
+    pub(super) const fn steps(&self) -> u64 {
+        self.steps
+    }
+
+    /// The error for an answer that breaks the protocol.
+    pub(crate) fn wrong(&self, why: &str, answer: &[u8]) -> ProgramError {
+        self.broken(format!("line {} of the program's output {why}: {}", self.steps, quoted(answer)))
+    }
+
+    fn broken(&self, why: String) -> ProgramError {
+        let lines = self.errors.0.lock().unwrap_or_else(PoisonError::into_inner);
+        let title = if lines.is_empty() { "" } else { "\nThe end of its standard error:" };
+        ProgramError::Broken(lines.iter().fold(why + title, |text, line| text + "\n  " + line))
+    }
+}
+
+impl Guest for Process {
+    fn exchange(&mut self, line: &str) -> Result<String, ProgramError> {
+        self.steps += 1;
+        // If the other thread has ended, the missing response says why.
+        let _ = self.requests.send([line.as_bytes(), b"\n"].concat());
+        let answer = self.receive(line.as_bytes()).map_err(|why| self.broken(why))?;
+        let json = answer.strip_prefix("\u{feff}".as_bytes()).unwrap_or(&answer);
+        if !json.trim_ascii_start().starts_with(b"{") {
+            return Err(self.wrong("is no answer; print other text to the standard error", &answer));
+        }
+        str::from_utf8(json).map(str::to_owned).map_err(|_| self.wrong("is not UTF-8", &answer))
+    }
+}
+
+fn exchange(
+    mut input: ChildStdin,
+    output: ChildStdout,
+    requests: &Receiver<Vec<u8>>,
+    responses: &Sender<io::Result<Vec<u8>>>,
+) {
+    let mut output = BufReader::new(output);
+    for request in requests {
+        // A program that has ended may still have printed the reason.
+        let _ = input.write_all(&request);
+        let mut line = Vec::new();
+        let read = output.by_ref().take(LINE_BYTES_MAX).read_until(b'\n', &mut line);
+        if responses.send(read.map(|_| line)).is_err() {
+            return;
+        }
+    }
+}
+
+fn keep_last_lines(errors: ChildStderr, lines: &Lines) {
+    let (mut errors, mut line) = (BufReader::new(errors), Vec::new());
+    while errors.by_ref().take(LINE_BYTES_MAX).read_until(b'\n', &mut line).is_ok_and(|bytes| bytes > 0) {
+        let mut lines = lines.lock().unwrap_or_else(PoisonError::into_inner);
+        lines.push_back(quoted(&line));
+        if lines.len() > QUOTED_LINES {
+            lines.pop_front();
+        }
+        line.clear();
+    }
+}
+
+fn quoted(line: &[u8]) -> String {
+    let start = String::from_utf8_lossy(&line[..line.len().min(4 * QUOTED_CHARS)]);
+    let mut text: String = start.trim_end().chars().take(QUOTED_CHARS).collect();
+    text.extend((text.len() < line.trim_ascii_end().len()).then_some('…'));
+    text
+}

@@ -1,0 +1,170 @@
+//! `raft-sim run`: one life of a scenario, its trace, and how it ends.
+
+mod diagnosis;
+mod expect;
+
+use std::io::{self, Write};
+use std::path::Path;
+
+use raft_core::{ServerId, Term};
+use raft_sim::solve::Impossibility;
+use raft_sim::{Conclusion, ExpectationResult, Harm, Violation, World};
+use serde::Serialize;
+
+use crate::args::Run;
+use crate::shared::error::Error;
+use crate::shared::interrupt::interrupted;
+use crate::shared::load::{Loaded, MINUTE_US};
+use crate::shared::output;
+use crate::shared::output_file::{Kind, OutputFile};
+use crate::shared::progress::Progress;
+use crate::{Verdict, write_line};
+use diagnosis::Diagnosis;
+
+/// How a run ended.
+#[derive(Serialize, Debug)]
+struct Ending<'a> {
+    seed: u64,
+    time_us: u64,
+    events: u64,
+    committed: u64,
+    leader: Option<(ServerId, Term)>,
+    fingerprint: String,
+    conclusion: Conclusion,
+    violation: Option<&'a Violation>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    harm: Option<&'a Harm>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    impossible_start: Option<&'a Impossibility>,
+    #[serde(flatten)]
+    diagnosis: Diagnosis<'a>,
+    expectations: &'a [ExpectationResult],
+}
+
+pub(crate) fn run(args: &Run, out: &mut impl Write) -> Result<Verdict, Error> {
+    let loaded = args.source.load(args.seed)?;
+    let until_us = loaded.until_us(args.until, MINUTE_US)?;
+    let world = match &args.trace {
+        None => simulate(args, &loaded, until_us, &mut io::sink())?,
+        Some(path) if path == Path::new("-") => simulate(args, &loaded, until_us, out)?,
+        Some(path) => {
+            let mut file = OutputFile::open(path, Kind::Trace, args.source.file().as_slice())?;
+            let simulated = simulate(args, &loaded, until_us, &mut file)?;
+            file.finish()?;
+            simulated
+        }
+    };
+    let mut errors = output::stderr();
+    let out: &mut dyn Write = if args.trace.as_deref() == Some(Path::new("-")) { &mut errors } else { out };
+
+    let is_cut_short = interrupted() && world.now().0 < until_us;
+    // An expectation may be about a moment that the run has not reached.
+    let expectations = if is_cut_short {
+        Vec::new()
+    } else {
+        loaded.file.judge(&world).map_err(|why| Error::unreadable(&loaded.name, why))?
+    };
+    let ending = Ending {
+        seed: loaded.file.scenario.seed,
+        time_us: world.now().0,
+        events: world.events(),
+        committed: world.committed().0,
+        leader: world.leader().map(|server| (server.id(), server.current_term())),
+        fingerprint: format!("{:016x}", world.fingerprint()),
+        conclusion: if is_cut_short { world.conclusion().max(Conclusion::Undecided) } else { world.conclusion() },
+        violation: world.violation(),
+        harm: world.harm(),
+        impossible_start: loaded.impossible_start.as_ref(),
+        diagnosis: Diagnosis::of(&world),
+        expectations: &expectations,
+    };
+    if args.json {
+        write_line(out, &ending)?;
+    } else {
+        write_for_people(args, &ending, &world, out)?;
+    }
+    let verdict = if expect::unmet(&expectations) > 0 { Verdict::Fails } else { verdict(&world) };
+    verdict.after(out.flush())
+}
+
+fn verdict(world: &World) -> Verdict {
+    world.conclusion().into()
+}
+
+/// So many events are lived before what they wrote down is passed on.
+const STEPS: u64 = 10_000;
+
+/// Runs the scenario and writes its trace, if one is requested. Returns the final world.
+fn simulate(args: &Run, loaded: &Loaded, until_us: u64, trace: &mut impl Write) -> Result<World, Error> {
+    let scenario = loaded.file.scenario.clone();
+    let invalid = |why| Error::unreadable(&loaded.name, why);
+    let mut world = if args.trace.is_some() {
+        let (world, header) = World::traced(scenario).map_err(invalid)?;
+        writeln!(trace, "{}", header.to_json())?;
+        world
+    } else {
+        World::new(scenario).map_err(invalid)?
+    };
+    world.observe(false);
+    if args.continue_after_violation {
+        world.judge_harm();
+        world.continue_after_violation();
+    }
+    let progress = Progress::start(until_us / 1_000_000, "virtual seconds");
+    loop {
+        let advanced = world.advance(until_us - world.now().0, STEPS);
+        for line in world.take_trace() {
+            writeln!(trace, "{}", line.to_json())?;
+        }
+        progress.set_position(world.now().0 / 1_000_000);
+        if advanced.reached || advanced.violation || interrupted() {
+            return Ok(world);
+        }
+        if let Err(error) = trace.flush() {
+            return verdict(&world).after(Err(error)).map(|_| world);
+        }
+    }
+}
+
+fn write_for_people(args: &Run, ending: &Ending<'_>, world: &World, out: &mut dyn Write) -> Result<(), Error> {
+    let Ending {
+        seed, time_us, events, committed, leader, fingerprint, violation, harm, diagnosis, expectations, ..
+    } = ending;
+    writeln!(out, "seed         {seed}")?;
+    writeln!(out, "time         {} ms", milliseconds(*time_us))?;
+    writeln!(out, "events       {events}")?;
+    writeln!(out, "committed    {committed} entries")?;
+    match leader {
+        Some((leader, term)) => writeln!(out, "leader       {leader} in term {term}")?,
+        None => writeln!(out, "leader       none")?,
+    }
+    writeln!(out, "fingerprint  {fingerprint}")?;
+    diagnosis.write(out)?;
+    expect::write(expectations, world, out)?;
+    match harm {
+        Some(harm) => writeln!(out, "harm         at {} ms: {}", milliseconds(harm.at.0), output::escape(harm))?,
+        None if args.continue_after_violation => writeln!(out, "harm         none in this run")?,
+        None => {}
+    }
+    match (violation, expect::unmet(expectations)) {
+        (Some(violation), _) if ending.impossible_start.is_some() => {
+            writeln!(out, "verdict      the initial state is impossible, so Raft is not at fault: {violation}")?;
+        }
+        (Some(violation), _) => writeln!(out, "verdict      {violation}")?,
+        (None, 0) if ending.conclusion == Conclusion::Undecided && interrupted() => {
+            writeln!(out, "verdict      undecided: no violation was found before the interruption")?;
+        }
+        (None, 0) if ending.conclusion == Conclusion::Undecided => {
+            writeln!(out, "verdict      undecided: no violation was found, but Linearizability was not fully checked")?;
+        }
+        (None, 0) => writeln!(out, "verdict      every property holds")?,
+        (None, 1) => writeln!(out, "verdict      1 expectation is not met; no property is violated")?,
+        (None, unmet) => writeln!(out, "verdict      {unmet} expectations are not met; no property is violated")?,
+    }
+    Ok(())
+}
+
+/// Microseconds as milliseconds with three digits behind the point.
+pub(crate) fn milliseconds(us: u64) -> String {
+    format!("{}.{:03}", us / 1_000, us % 1_000)
+}

@@ -1,0 +1,223 @@
+//! What is drawn of a run: its rows, in the order in which things happened.
+
+use std::collections::BTreeMap;
+
+use raft_core::{Event, RoleName, ServerId, Time};
+use raft_sim::{EventKind, MessageInfo, Record, World};
+use serde::Serialize;
+use serde_json::Value;
+
+use crate::scenario::run::milliseconds;
+
+/// A run as rows.
+#[derive(Debug)]
+pub(super) struct Diagram {
+    /// How many servers there are at the end; they are numbered from 1.
+    pub(super) servers: u32,
+    /// What each was at the first row.
+    pub(super) standing: Vec<Standing>,
+    pub(super) rows: Vec<Row>,
+}
+
+/// What a server is, as far as a picture shows it.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Standing {
+    NotThere,
+    Crashed,
+    Is(RoleName),
+}
+
+#[derive(PartialEq, Eq, Debug)]
+pub(super) struct Row {
+    pub(super) at: Time,
+    pub(super) what: What,
+}
+
+impl Row {
+    /// Whether it is an append or an answer to one, of which most only say that the leader is alive.
+    fn may_say_nothing(&self) -> bool {
+        matches!(&self.what, What::Message { label, end: End::Arrived, .. } if label.name.starts_with("AppendEntries"))
+    }
+}
+
+#[derive(PartialEq, Eq, Debug)]
+pub(super) enum What {
+    /// A message came to the end of its way.
+    Message { label: MessageInfo, sent_at: Option<Time>, end: End },
+    /// Something happened at a server. `now` is what it is since then, when that changed.
+    At { server: ServerId, now: Option<Standing>, text: String },
+    /// An input was applied or refused, as the heading says.
+    Input { heading: &'static str, text: String },
+    /// Something happened that is no one server's.
+    Around { text: String },
+}
+
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum End {
+    Arrived,
+    /// Lost by chance, or because nobody was there.
+    Lost,
+    /// A wall or a cut stopped it.
+    Blocked,
+}
+
+impl Diagram {
+    /// Lives a world from its beginning and draws what happens from a moment until `step` returns false. Without `all`,
+    /// decisions that change nothing are left out.
+    pub(super) fn of(world: &mut World, from_us: u64, all: bool, step: impl Fn(&mut World) -> bool) -> Self {
+        let mut sent_at = BTreeMap::new();
+        let mut standing = vec![Standing::Is(RoleName::Follower); world.servers().len()];
+        let mut first_standing = None;
+        let (mut rows, mut seen) = (Vec::new(), 0);
+        loop {
+            // A heartbeat that arrives: it is drawn if something comes of it.
+            let mut waits = None;
+            for record in world.events_since(seen) {
+                if record.at.0 >= from_us {
+                    first_standing.get_or_insert_with(|| standing.clone());
+                }
+                let drawn = what(record, all, &mut sent_at, &mut standing).map(|what| Row { at: record.at, what });
+                let is_drawn = drawn.is_some();
+                if drawn.as_ref().is_some_and(|row| !all && row.may_say_nothing()) {
+                    waits = drawn;
+                    continue;
+                }
+                if is_drawn || matches!(&record.happening, EventKind::Decision { event, .. } if tells_something(event))
+                {
+                    rows.extend(waits.take());
+                }
+                rows.extend(drawn);
+            }
+            rows.drain(..rows.partition_point(|row: &Row| row.at.0 < from_us));
+            seen = world.event_count();
+            if !step(world) {
+                break;
+            }
+        }
+        rows.extend(violation_note(world, from_us).map(|text| Row { at: world.now(), what: What::Around { text } }));
+        let servers = world.servers().len();
+        let mut first_standing = first_standing.unwrap_or(standing);
+        first_standing.resize(servers, Standing::NotThere);
+        Self { servers: servers as u32, standing: first_standing, rows }
+    }
+}
+
+/// The last row of a run that continued after a violation, or that stopped before the interval that is drawn.
+pub(super) fn violation_note(world: &World, from_us: u64) -> Option<String> {
+    let violation = world.violation()?;
+    let cause = format!("{} was violated at {} ms", violation.property, milliseconds(violation.at.0));
+    if !world.is_stopped() {
+        return Some(format!("the run continued without checks after {cause}"));
+    }
+    (violation.at.0 < from_us).then(|| format!("the run stopped before this interval, because {cause}"))
+}
+
+/// What a record is in a picture, if anything.
+fn what(record: &Record, all: bool, sent_at: &mut BTreeMap<u64, Time>, standing: &mut Vec<Standing>) -> Option<What> {
+    let mut ends =
+        |label: MessageInfo, end| Some(What::Message { label, sent_at: sent_at.remove(&label.message), end });
+    match &record.happening {
+        EventKind::Sent { label } | EventKind::Duplicated { label, .. } => {
+            sent_at.insert(label.message, record.at);
+            None
+        }
+        &EventKind::Delivered { label } => ends(label, End::Arrived),
+        &EventKind::Lost { label, .. } => ends(label, End::Lost),
+        &EventKind::Blocked { label, .. } => ends(label, End::Blocked),
+        EventKind::Decision { server, event, section } => {
+            let now = role_after(event).map(Standing::Is);
+            become_(standing, *server, now);
+            let is_drawn = all || now.is_some() || changes_something(event);
+            is_drawn.then(|| at(*server, now, format!("{} ({section})", words(event))))
+        }
+        &EventKind::Crashed { server, .. } => {
+            become_(standing, server, Some(Standing::Crashed));
+            Some(at(server, Some(Standing::Crashed), "crashed".into()))
+        }
+        &EventKind::Restarted { server } => {
+            let now = Some(Standing::Is(RoleName::Follower));
+            become_(standing, server, now);
+            Some(at(server, now, "restarted".into()))
+        }
+        &EventKind::ServerAppeared { server } => {
+            let now = Standing::Is(RoleName::Follower);
+            standing.resize(server.0 as usize, now);
+            Some(at(server, Some(now), "appeared".into()))
+        }
+        EventKind::Refused { server, from, why } => Some(at(*server, None, format!("refuses {from}'s message: {why}"))),
+        EventKind::InputApplied { input } => Some(What::Input { heading: "input", text: words(input) }),
+        EventKind::InputRefused { input, why } => {
+            Some(What::Input { heading: "input refused", text: format!("{} ({why})", words(input)) })
+        }
+        EventKind::Violated { property } => Some(What::Around { text: format!("{property} is violated") }),
+        other if all => Some(What::Around { text: words(other) }),
+        _ => None,
+    }
+}
+
+fn at(server: ServerId, now: Option<Standing>, text: String) -> What {
+    What::At { server, now, text }
+}
+
+fn become_(standing: &mut [Standing], server: ServerId, now: Option<Standing>) {
+    if let (Some(now), Some(place)) = (now, standing.get_mut(server.0 as usize - 1)) {
+        *place = now;
+    }
+}
+
+/// What a server is after a decision that changes it.
+const fn role_after(event: &Event) -> Option<RoleName> {
+    match event {
+        Event::BecameLeader { .. } => Some(RoleName::Leader),
+        Event::BecameCandidate { .. } => Some(RoleName::Candidate),
+        Event::BecamePreCandidate { .. } => Some(RoleName::PreCandidate),
+        Event::BecameFollower { .. } => Some(RoleName::Follower),
+        _ => None,
+    }
+}
+
+/// Whether a decision changes what the cluster knows: timers, repeated answers and questions do not.
+pub(super) const fn changes_something(event: &Event) -> bool {
+    !matches!(
+        event,
+        Event::TimerReset { .. }
+            | Event::QuorumHeard { .. }
+            | Event::ReplyIgnored { .. }
+            | Event::AppendAccepted { appended: 0, .. }
+            | Event::FollowerMatches { .. }
+            | Event::ReadConfirmed { .. }
+            | Event::ReadWaits { .. }
+            | Event::SnapshotPartTaken { .. }
+    )
+}
+
+/// Whether a server has learned something, although that alone is not drawn.
+const fn tells_something(event: &Event) -> bool {
+    changes_something(event) || matches!(event, Event::FollowerMatches { .. })
+}
+
+/// A value as its kind and its fields: `vote_granted again=false candidate=1`.
+fn words(value: &impl Serialize) -> String {
+    let Ok(Value::Object(fields)) = serde_json::to_value(value) else { return String::new() };
+    let mut text = fields.get("kind").and_then(Value::as_str).unwrap_or_default().to_owned();
+    for (name, value) in fields.iter().filter(|(name, _)| *name != "kind") {
+        text += &format!(" {name}={}", short(value));
+    }
+    text
+}
+
+/// A value in few characters: an entry as `index/term`, votes as `have/needed`.
+fn short(value: &Value) -> String {
+    let fields = match value {
+        Value::Object(fields) => fields,
+        // As typed, without JSON's backslashes.
+        Value::String(text) => return format!("\"{text}\""),
+        _ => return value.to_string(),
+    };
+    let pair = |first: &str, second: &str| Some(format!("{}/{}", fields.get(first)?, fields.get(second)?));
+    let two = pair("index", "term").or_else(|| pair("have", "needed")).filter(|_| fields.len() == 2);
+    two.unwrap_or_else(|| {
+        let each = fields.iter().map(|(name, value)| format!("{name}:{}", short(value)));
+        format!("{{{}}}", each.collect::<Vec<_>>().join(" "))
+    })
+}

@@ -1,0 +1,42 @@
+//! `raft-sim show`: a run as a picture of who sent what to whom.
+
+mod diagram;
+mod mermaid;
+mod sentences;
+mod sequence;
+mod text;
+
+use std::io::Write;
+
+use raft_sim::World;
+
+use crate::args::{As, Show};
+use crate::shared::error::Error;
+use crate::shared::interrupt::interrupted;
+use crate::shared::progress::Progress;
+use diagram::Diagram;
+
+/// The default length of the interval.
+const INTERVAL_US: u64 = 2_000_000;
+
+pub(crate) fn show(args: &Show, out: &mut impl Write) -> Result<(), Error> {
+    let loaded = args.source.load(args.seed)?;
+    let until_us = loaded.until_us(args.until, INTERVAL_US)?;
+    let from_us = args.from.unwrap_or(if args.until.is_some() { 0 } else { until_us - INTERVAL_US });
+    let mut world = World::new(loaded.file.scenario).map_err(|why| Error::unreadable(loaded.name, why))?;
+    if args.continue_after_violation {
+        world.continue_after_violation();
+    }
+    let progress = Progress::start(until_us / 1_000_000, "virtual seconds");
+    let step = |world: &mut World| {
+        progress.set_position(world.now().0 / 1_000_000);
+        !interrupted() && world.next_event_at().is_some_and(|next| next.0 <= until_us) && world.step_event()
+    };
+    match args.r#as {
+        As::Text => text::draw(&Diagram::of(&mut world, from_us, args.all, step), out),
+        As::Mermaid => {
+            let rows = sequence::rows(&mut world, from_us, args.all, step);
+            mermaid::draw(rows, world.servers().len() as u32, out)
+        }
+    }
+}

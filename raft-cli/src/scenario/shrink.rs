@@ -1,0 +1,50 @@
+//! `raft-sim shrink`: keeps only the inputs that a scenario's violation needs.
+
+use std::path::Path;
+
+use raft_sim::Conclusion;
+use raft_sim::explore::shorten_while;
+
+use crate::Verdict;
+use crate::args::Shrink;
+use crate::search::explore::save_scenario;
+use crate::shared::error::Error;
+use crate::shared::output::{counted, note};
+use crate::shared::output_file::{Kind, OutputFile};
+use crate::shared::progress::Progress;
+use crate::shared::{interrupt, load};
+
+pub(crate) fn shrink(args: &Shrink) -> Result<Verdict, Error> {
+    let loaded = args.source.load(None)?;
+    let until_us = loaded.until_us(args.until, load::MINUTE_US)?;
+    let path = args.out.as_deref().unwrap_or(Path::new("-"));
+    let file = OutputFile::open(path, Kind::Scenario, args.source.file().as_slice())?;
+    let scenario = loaded.file.scenario;
+    let before = scenario.inputs.len();
+
+    interrupt::catch();
+    let progress = Progress::waiting("Shrinking");
+    let mut goes_on = |inputs| {
+        progress.set_status(&format!("{inputs} of {before} inputs are left"));
+        !interrupt::interrupted()
+    };
+    let (shortened, conclusion) =
+        shorten_while(&scenario, until_us, &mut goes_on).map_err(|why| Error::Scenario(why.to_string()))?;
+    drop(progress);
+
+    let Some(property) = shortened.property else {
+        if conclusion == Conclusion::Holds {
+            note!("nothing is violated within {} ms: nothing to shrink", until_us / 1_000);
+        } else {
+            note!("undecided: no violation was found, but the run was not fully checked");
+        }
+        if args.out.is_some() {
+            file.skip("no violation was found");
+        }
+        return Ok(conclusion.into());
+    };
+    let after = shortened.scenario.inputs.len();
+    let (inputs, runs) = (counted(before as u64, "input"), counted(shortened.replays, "run"));
+    note!("{property}: {inputs} before, {after} now, {runs}");
+    Verdict::Fails.after(save_scenario(file, &shortened.scenario))
+}

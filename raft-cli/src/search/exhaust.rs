@@ -1,0 +1,199 @@
+//! `raft-sim exhaust`: trying everything in a small world, up to a bound that is always said.
+
+use std::io::Write;
+use std::time::{Duration, Instant};
+
+use raft_sim::Conclusion;
+use raft_sim::explore::{Counterexample, Exhaustive, Level, Shrunk, SmallWorld, Tally};
+use serde::Serialize;
+
+use crate::args::Exhaust;
+use crate::search::explore::{save_story, tell_story};
+use crate::shared::error::Error;
+use crate::shared::interrupt::interrupted;
+use crate::shared::output::note;
+use crate::shared::output_file::{Kind, OutputFile};
+use crate::shared::parallel::in_parallel;
+use crate::shared::progress::Progress;
+use crate::{Verdict, write_line};
+
+/// Why the search ended.
+#[derive(Serialize, Clone, Copy)]
+#[serde(rename_all = "snake_case")]
+enum Ended {
+    Violation,
+    Depth,
+    /// No step leads to a new state.
+    Nothing,
+    Memory,
+    Time,
+    Interrupted,
+}
+
+impl Ended {
+    /// The verdict on all runs up to the requested depth.
+    const fn conclusion(self) -> Conclusion {
+        match self {
+            Self::Violation => Conclusion::Violated,
+            Self::Depth | Self::Nothing => Conclusion::Holds,
+            Self::Memory | Self::Time | Self::Interrupted => Conclusion::Undecided,
+        }
+    }
+}
+
+/// How far a search has come, as a line of JSON: one for each level, and one at the end.
+#[derive(Serialize)]
+struct Line {
+    depth: u32,
+    all: u64,
+    unique: u64,
+    /// How many states of the next level were tried, and how many there are.
+    beyond: (u64, u64),
+    bytes: u64,
+    ms: u64,
+    per_second: u64,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    ended: Option<Ended>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    conclusion: Option<Conclusion>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    property: Option<&'static str>,
+    #[serde(skip_serializing_if = "Option::is_none")]
+    says: Option<String>,
+}
+
+impl Line {
+    fn of(tally: &Tally, since: Instant) -> Self {
+        let &Tally { depth, beyond, all, unique, bytes } = tally;
+        let ms = u64::try_from(since.elapsed().as_millis()).unwrap_or(u64::MAX);
+        let per_second = all.saturating_mul(1_000) / ms.max(1);
+        Self {
+            depth,
+            all,
+            unique,
+            beyond,
+            bytes,
+            ms,
+            per_second,
+            ended: None,
+            conclusion: None,
+            property: None,
+            says: None,
+        }
+    }
+
+    fn tell(&self) {
+        let Self { depth, all, unique, bytes, ms, per_second, .. } = self;
+        note!(
+            "{depth} steps: {all} states, {unique} unique, {ms} ms, {per_second} states/s, {} bytes per unique state",
+            bytes / (*unique).max(1)
+        );
+    }
+}
+
+pub(crate) fn exhaust(args: &Exhaust, out: &mut impl Write) -> Result<Verdict, Error> {
+    let small = SmallWorld {
+        noop_on_election: args.noop,
+        terms: args.terms,
+        writes: args.writes,
+        crashes: args.crashes,
+        duplicates: args.duplicates,
+        symmetry: !args.no_symmetry,
+        ..SmallWorld::new(args.servers, &args.rules_off)
+    };
+    let mut search = Exhaustive::new(small).map_err(|why| Error::Scenario(why.to_string()))?;
+    let story_file = OutputFile::open_if_given(args.story.as_deref(), Kind::Scenario, &[])?;
+    let since = Instant::now();
+    let (ended, tally, found) = loop {
+        let chunks = search.chunks();
+        if chunks.is_empty() || search.tally(None).depth >= args.depth {
+            let ended = if chunks.is_empty() { Ended::Nothing } else { Ended::Depth };
+            break (ended, search.tally(None), None);
+        }
+        let mut level = Level::default();
+        let known = search.tally(None).bytes;
+        let progress = Progress::start(chunks.len() as u64, "chunks of the next depth");
+        let stopped = in_parallel(
+            args.jobs,
+            chunks.iter(),
+            |chunk| search.expand(chunk),
+            |expanded| {
+                progress.advance(1);
+                level.take(expanded);
+                if level.is_violated() {
+                    Err(Ended::Violation)
+                } else if known + level.bytes() > args.memory {
+                    Err(Ended::Memory)
+                } else if since.elapsed() > Duration::from_micros(args.time) {
+                    Err(Ended::Time)
+                } else if interrupted() {
+                    Err(Ended::Interrupted)
+                } else {
+                    Ok(())
+                }
+            },
+        );
+        drop(progress);
+        if let Err(ended) = stopped {
+            break (ended, search.tally(Some(&level)), search.violation(&level));
+        }
+        search.finish(level);
+        let line = Line::of(&search.tally(None), since);
+        if args.json {
+            write_line(out, &line)?;
+            out.flush()?;
+        } else {
+            line.tell();
+        }
+    };
+    let story = tell(args, &search, (ended, tally, found), since, out)?;
+    let verdict = match ended {
+        // Scripts rely on the documented exit code 0 for a search that ends at the limit which they set.
+        Ended::Memory | Ended::Time => Verdict::Holds,
+        _ => ended.conclusion().into(),
+    };
+    verdict.after(save_story(story_file, story.as_ref().map(|story| &story.scenario), out))
+}
+
+/// Prints the result, and returns its counterexample.
+fn tell(
+    args: &Exhaust,
+    search: &Exhaustive,
+    (ended, tally, found): (Ended, Tally, Option<Shrunk>),
+    since: Instant,
+    out: &mut impl Write,
+) -> Result<Option<Counterexample>, Error> {
+    let property = found.as_ref().and_then(|found| Some((found.property?, found.actions.len())));
+    let says = search.summary(&tally, property);
+    let line = Line {
+        ended: Some(ended),
+        conclusion: Some(ended.conclusion()),
+        property: property.map(|(property, _)| property.name()),
+        says: Some(says.clone()),
+        ..Line::of(&tally, since)
+    };
+    match ended {
+        Ended::Memory => note!("stopped: memory limit of {} bytes reached", args.memory),
+        Ended::Time => note!("stopped: time limit reached"),
+        Ended::Violation | Ended::Depth | Ended::Nothing | Ended::Interrupted => {}
+    }
+    line.tell();
+    if args.json {
+        write_line(out, &line)?;
+    } else {
+        writeln!(out, "{says}")?;
+        if ended.conclusion() == Conclusion::Undecided {
+            writeln!(
+                out,
+                "Undecided: the search stopped after {} of the {} requested steps.",
+                tally.depth, args.depth
+            )?;
+        }
+    }
+    let Some(found) = found else { return Ok(None) };
+    let story = found.counterexample().map_err(|why| Error::Scenario(why.to_string()))?;
+    if let Some(story) = story.as_ref().filter(|_| !args.json) {
+        tell_story(&story.scenario, &story.steps, out)?;
+    }
+    Ok(story)
+}

@@ -1,0 +1,66 @@
+//! The seeds or epochs that stored results cover. Memory grows with the results, never with a range.
+
+use std::collections::{BTreeMap, BTreeSet};
+use std::ops::Range;
+use std::path::{Path, PathBuf};
+
+use super::Stored;
+use crate::args::Shard;
+use crate::shared::output::counted;
+
+#[derive(Default)]
+pub(crate) struct Coverage {
+    fingerprints: BTreeMap<u64, String>,
+    /// The ranges that the results name.
+    planned: BTreeSet<[u64; 2]>,
+    /// Old results name no range. A gap within the span of one file still shows a missing shard.
+    old_spans: BTreeMap<PathBuf, [u64; 2]>,
+}
+
+impl Coverage {
+    /// Returns whether the result is new. A repeated one, as from a shard that was started twice, must be the same.
+    pub(crate) fn add<T: Stored>(&mut self, path: &Path, line: &T) -> Result<bool, String> {
+        let number = line.number();
+        if let Some(range) = line.range() {
+            self.planned.insert(range);
+        } else {
+            let [start, end] = self.old_spans.entry(path.into()).or_insert([number, number]);
+            *start = number.min(*start);
+            *end = number.saturating_add(1).max(*end);
+        }
+        match self.fingerprints.insert(number, line.fingerprint()) {
+            Some(earlier) if earlier != line.fingerprint() => {
+                Err(format!("{} {number} has conflicting fingerprints: {} and {earlier}", T::UNIT, line.fingerprint()))
+            }
+            earlier => Ok(earlier.is_none()),
+        }
+    }
+
+    /// The count and the sequence of a shard's numbers that have no result.
+    pub(crate) fn remaining(&self, range: &Range<u64>, shard: Shard) -> (u64, impl Iterator<Item = u64>) {
+        let numbers = shard.within(range);
+        let done = self.fingerprints.range(range.clone()).filter(|&(&number, _)| shard.holds(number)).count();
+        let count = numbers.size_hint().0 - done;
+        (count as u64, numbers.filter(|number| !self.fingerprints.contains_key(number)))
+    }
+
+    /// A sentence about the results that `required` lacks, if any. The default is what the results name.
+    pub(crate) fn missing<T: Stored>(&self, required: Option<&Range<u64>>) -> Option<String> {
+        let ranges: BTreeSet<[u64; 2]> = match required {
+            Some(range) => [[range.start, range.end]].into(),
+            None => self.planned.iter().chain(self.old_spans.values()).copied().collect(),
+        };
+        let (mut count, mut first, mut counted_until) = (0, None, 0);
+        for [start, end] in ranges {
+            // The ranges are sorted by their starts, and may overlap.
+            let mut range = start.max(counted_until)..end;
+            if !range.is_empty() {
+                count += end - range.start - self.fingerprints.range(range.clone()).count() as u64;
+                first = first.or_else(|| range.find(|number| !self.fingerprints.contains_key(number)));
+                counted_until = end;
+            }
+        }
+        let (units, verb) = (counted(count, T::UNIT), if count == 1 { "is" } else { "are" });
+        first.map(|first| format!("{units} {verb} missing, the first is {first}"))
+    }
+}

@@ -1,0 +1,66 @@
+//! Result files of `soak` and `explore`: JSON Lines that are resumed and merged (docs/searching.md).
+
+mod coverage;
+mod experiment;
+mod lines;
+
+use std::path::Path;
+
+use serde::de::DeserializeOwned;
+
+use crate::shared::error::Error;
+use crate::shared::output::note;
+use crate::shared::progress::Progress;
+pub(crate) use coverage::Coverage;
+pub(crate) use experiment::Experiment;
+pub(crate) use lines::{LINE_BYTES_MAX, is_cut_off};
+
+/// A line of a result file.
+pub(crate) trait Stored: DeserializeOwned {
+    /// "seed" or "epoch".
+    const UNIT: &str;
+    /// The command that merges such lines.
+    const MERGE: &str;
+    /// The facts that lines up to version 0.1.3 lack.
+    const UNRECORDED: &str;
+
+    /// Its seed or epoch.
+    fn number(&self) -> u64;
+    /// A text that is equal whenever the same work is repeated.
+    fn fingerprint(&self) -> String;
+    /// The start and end of the range that all shards together were to cover. `None` up to version 0.1.3.
+    fn range(&self) -> Option<[u64; 2]>;
+}
+
+/// Reads the earlier results in the file of `--out`. A device or a pipe has none.
+pub(crate) fn resume<T: Stored>(path: &Path, take: impl FnMut(T) -> Result<(), String>) -> Result<(), Error> {
+    if path.is_file() && path != Path::new("-") {
+        read(path, take)?;
+    }
+    Ok(())
+}
+
+/// Reads a file to merge. It must have a result: a shard that failed at its start leaves an empty file.
+pub(crate) fn merge<T: Stored>(path: &Path, take: impl FnMut(T) -> Result<(), String>) -> Result<(), Error> {
+    if read(path, take)? == 0 {
+        return Err(Error::unreadable(path, "expected at least one result to merge, found none"));
+    }
+    Ok(())
+}
+
+/// Returns the number of results.
+fn read<T: Stored>(path: &Path, mut take: impl FnMut(T) -> Result<(), String>) -> Result<u64, Error> {
+    let progress = Progress::waiting("Reading results");
+    progress.set_status(&path.to_string_lossy());
+    let (mut all, mut old) = (0, 0_u64);
+    lines::for_each(path, |line: T| {
+        all += 1;
+        old += u64::from(line.range().is_none());
+        take(line)
+    })?;
+    if old > 0 {
+        let (path, lacking) = (path.display(), T::UNRECORDED);
+        note!("notice: {path}: {old} results are from raft-sim 0.1.3 or earlier, which did not record {lacking}");
+    }
+    Ok(all)
+}

@@ -1,0 +1,157 @@
+//! `raft-sim soak`: many runs drawn from seeds, each with its verdict.
+
+pub(crate) mod outcome;
+
+use std::collections::BTreeMap;
+use std::io::Write;
+use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::path::Path;
+
+use raft_sim::Property;
+use raft_sim::soak::profiles::{Plan, Planned};
+
+use crate::args::{Merge, Soak};
+use crate::search::results::{self, Coverage, Experiment};
+use crate::shared::error::Error;
+use crate::shared::interrupt::until_interrupted;
+use crate::shared::output::{escape, stderr};
+use crate::shared::output_file::{Kind, OutputFile};
+use crate::shared::parallel::in_parallel;
+use crate::shared::progress::Progress;
+use crate::{Verdict, write_line};
+use outcome::{Ended, Outcome, Sum};
+
+/// The number of old results that are run again before a soak resumes.
+const REPEATED_MAX: usize = 8;
+const RESUME_REMEDY: &str = "Use the same settings and version, or another file for --out";
+
+pub(crate) fn soak(args: &Soak) -> Result<Verdict, Error> {
+    let experiment =
+        with_faults(Experiment::new(&args.rules_off), args.faults.name(), args.duration, args.scenario_version);
+    let path = args.out.as_deref().unwrap_or(Path::new("-"));
+    let (mut sum, stored) = resume(path, args, &experiment)?;
+    let mut file = OutputFile::open(path, Kind::Results, &[])?;
+
+    let (count, seeds) = stored.remaining(&args.seeds, args.shard);
+    let progress = Progress::start(count, "runs");
+    let work = |seed| run_seed(args, seed);
+    let ended = in_parallel(args.jobs, until_interrupted(seeds), work, |mut outcome| {
+        sum.add(&outcome);
+        progress.advance(1);
+        progress.set_status(&format!("{} failed", sum.failures()));
+        outcome.experiment = Some(experiment.clone());
+        outcome.range = Some([args.seeds.start, args.seeds.end]);
+        write_line(&mut file, &outcome)?;
+        // A command that is killed loses no finished run.
+        file.flush().map_err(Error::from)
+    });
+    drop(progress);
+    let verdict = Verdict::from(sum.conclusion()).after(ended)?;
+    write!(stderr(), "{sum}")?;
+    Ok(verdict)
+}
+
+fn run_seed(args: &Soak, seed: u64) -> Outcome {
+    let mut planned = args.faults.run(seed, args.duration, &args.rules_off);
+    planned.scenario.version = args.scenario_version;
+    live(args.faults, &planned)
+}
+
+/// One run, whatever becomes of it.
+pub(crate) fn live(plan: Plan, planned: &Planned) -> Outcome {
+    // A panic is a mistake of this program, and one run's mistake must not take the others with it.
+    catch_unwind(AssertUnwindSafe(|| live_planned(plan, planned)))
+        .unwrap_or_else(|_| Outcome::of(plan, planned, Ended::Panicked))
+}
+
+fn live_planned(plan: Plan, planned: &Planned) -> Outcome {
+    match planned.run() {
+        Ok(lived) => Outcome::of_lived(plan, planned, &lived),
+        Err(why) => Outcome::of(plan, planned, Ended::Unlivable { why: why.to_string() }),
+    }
+}
+
+/// Adds the settings that select the scenario of a seed.
+fn with_faults(experiment: Experiment, plan: &str, duration_us: u64, scenario_version: u32) -> Experiment {
+    let duration = if duration_us.is_multiple_of(1_000_000) {
+        format!("{}s", duration_us / 1_000_000)
+    } else {
+        format!("{duration_us}us")
+    };
+    experiment.with("faults", plan).with("duration", duration).with("scenario-version", scenario_version)
+}
+
+/// The part of its experiment that a result of any version has.
+fn faults_of(outcome: &Outcome) -> Experiment {
+    with_faults(Experiment::default(), &outcome.plan, outcome.duration_us, outcome.scenario_version)
+}
+
+/// Reads the stored results of the requested seeds.
+fn resume(path: &Path, args: &Soak, experiment: &Experiment) -> Result<(Sum, Coverage), Error> {
+    let (mut sum, mut stored) = (Sum::default(), Coverage::default());
+    let mut repeated = 0;
+    results::resume(path, |outcome: Outcome| {
+        outcome.experiment.as_ref().unwrap_or(&faults_of(&outcome)).require(experiment, RESUME_REMEDY)?;
+        if outcome.experiment.is_none() && repeated < REPEATED_MAX {
+            repeated += 1;
+            require_same_run(args, &outcome)?;
+        }
+        if args.seeds.contains(&outcome.seed) && stored.add(path, &outcome)? {
+            sum.add(&outcome);
+        }
+        Ok(())
+    })?;
+    Ok((sum, stored))
+}
+
+/// An old result does not name its rules, but other rules often give another run.
+fn require_same_run(args: &Soak, old: &Outcome) -> Result<(), String> {
+    // A run ends at its first violation, and later versions decide more histories.
+    let may_end_elsewhere = old.undecided > 0 || old.property.as_deref() == Some(Property::Linearizability.name());
+    if may_end_elsewhere || run_seed(args, old.seed).fingerprint == old.fingerprint {
+        return Ok(());
+    }
+    let cause = "so --rules-off or the version differs";
+    Err(format!(
+        "the result is of another experiment: seed {} now gives another run, {cause}. {RESUME_REMEDY}",
+        old.seed
+    ))
+}
+
+/// `raft-sim merge`: the totals of several soaks, such as the shards of one.
+///
+/// All must test the same Raft: one version with one set of rules. Their faults may differ, but the seeds of one
+/// setting never fill the gaps of another.
+pub(crate) fn merge(args: &Merge, out: &mut impl Write) -> Result<Verdict, Error> {
+    let mut sum = Sum::default();
+    let mut settings = BTreeMap::<Experiment, Coverage>::new();
+    let mut first_raft = None;
+    for path in &args.results {
+        results::merge(path, |mut outcome: Outcome| {
+            let faults = faults_of(&outcome);
+            if let Some(raft) = outcome.experiment.take().map(|experiment| experiment.without(&faults)) {
+                let remedy = || format!("Merge it apart from the results at the start of {}", path.display());
+                let (expected, remedy) = first_raft.get_or_insert_with(|| (raft.clone(), remedy()));
+                raft.require(expected, remedy)?;
+            }
+            if settings.entry(faults).or_default().add(path, &outcome)? {
+                sum.add(&outcome);
+            }
+            Ok(())
+        })?;
+    }
+    write!(out, "{sum}")?;
+    let mut verdict = sum.conclusion().into();
+    for (faults, coverage) in &settings {
+        let missing = coverage.missing::<Outcome>(args.seeds.as_ref());
+        if missing.is_some() {
+            verdict = Verdict::Fails;
+        }
+        if settings.len() > 1 {
+            writeln!(out, "{}: {}", escape(faults), missing.as_deref().unwrap_or("no seed is missing"))?;
+        } else if let Some(missing) = missing {
+            writeln!(out, "{missing}")?;
+        }
+    }
+    Ok(verdict)
+}

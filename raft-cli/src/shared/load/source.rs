@@ -1,0 +1,99 @@
+//! The scenario argument of `run`, `show` and `shrink`: a file, a scene, a link or nothing.
+
+use std::io::ErrorKind;
+use std::path::{Path, PathBuf};
+
+use raft_sim::solve::{Impossibility, impossible_start};
+use raft_sim::{ScenarioFile, scenes};
+
+use super::{link, scene_names};
+use crate::shared::error::Error;
+use crate::shared::output::note;
+
+/// The default duration of `run` and `shrink`.
+pub(crate) const MINUTE_US: u64 = 60_000_000;
+/// The latest moment that a link can request without `--until`.
+const LINK_MOMENT_US_MAX: u64 = 60 * MINUTE_US;
+
+#[derive(clap::Args, Debug)]
+pub(crate) struct Source {
+    #[arg(help = format!(
+        "Scenario file in JSON, `-` for standard input, a link of the page in quotes, or a scene: {}. \
+         Default: five servers without faults",
+        scene_names()
+    ))]
+    scenario: Option<PathBuf>,
+}
+
+/// A validated scenario.
+pub(crate) struct Loaded {
+    pub(crate) file: ScenarioFile,
+    /// The name of its source in error messages.
+    pub(crate) name: PathBuf,
+    /// Why correct Raft cannot reach its initial state.
+    pub(crate) impossible_start: Option<Impossibility>,
+    /// The moment that a link opens, otherwise 0.
+    moment_us: u64,
+}
+
+impl Source {
+    /// The file that is read, or `-`. A scene or a link has none.
+    pub(crate) fn file(&self) -> Option<&Path> {
+        self.scenario.as_deref().filter(|&path| path.is_file() || path == Path::new("-"))
+    }
+
+    /// Reads the scenario, with another seed if one is given. A file takes precedence over a scene of the same name.
+    pub(crate) fn load(&self, seed: Option<u64>) -> Result<Loaded, Error> {
+        let mut loaded = match &self.scenario {
+            Some(argument) => read(argument)?,
+            None => {
+                note!("no scenario given: running five servers without faults (--help lists the scenes)");
+                Loaded {
+                    file: link::plain_cluster(),
+                    name: "default scenario".into(),
+                    impossible_start: None,
+                    moment_us: 0,
+                }
+            }
+        };
+        loaded.file.scenario.seed = seed.unwrap_or(loaded.file.scenario.seed);
+        loaded.file.check().map_err(|why| Error::unreadable(&loaded.name, why))?;
+        loaded.impossible_start = impossible_start(&loaded.file.scenario);
+        if let Some(reason) = &loaded.impossible_start {
+            note!("warning: Raft cannot reach the initial state. {reason}");
+        }
+        Ok(loaded)
+    }
+}
+
+impl Loaded {
+    /// The end of the run: `--until` if given, otherwise the later of the default and a link's moment.
+    pub(crate) fn until_us(&self, given: Option<u64>, default_us: u64) -> Result<u64, Error> {
+        if given.is_none() && self.moment_us > LINK_MOMENT_US_MAX {
+            let why = format!("its moment is later than 1h; pass --until {}us to run that far", self.moment_us);
+            return Err(Error::unreadable(&self.name, why));
+        }
+        Ok(given.unwrap_or(default_us.max(self.moment_us)))
+    }
+}
+
+fn read(argument: &Path) -> Result<Loaded, Error> {
+    // Pipes such as /dev/stdin count as files.
+    let is_file = argument.exists() && !argument.is_dir();
+    let word = argument.to_str().filter(|_| !is_file).unwrap_or_default().trim();
+    if link::is_link(word) {
+        let (file, moment_us) = link::read(word).map_err(|why| Error::unreadable("link", why))?;
+        return Ok(Loaded { file, name: "link".into(), impossible_start: None, moment_us });
+    }
+    let text = match scenes::json(word) {
+        Some(json) => json.to_owned(),
+        None => super::text(argument).map_err(|error| match error {
+            Error::File { path, error } if error.kind() == ErrorKind::NotFound => {
+                Error::unreadable(path, format!("{error}; expected a file, a link or a scene: {}", scene_names()))
+            }
+            other => other,
+        })?,
+    };
+    let file = serde_json::from_str(&text).map_err(|why| Error::unreadable(argument, super::describe(&text, &why)))?;
+    Ok(Loaded { file, name: argument.into(), impossible_start: None, moment_us: 0 })
+}

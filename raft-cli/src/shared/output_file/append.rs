@@ -1,0 +1,30 @@
+//! Opens a result file to add lines.
+
+use std::fs::File;
+use std::io::{self, Read, Seek, SeekFrom, Write};
+use std::path::Path;
+
+use crate::search::results::{LINE_BYTES_MAX, is_cut_off};
+use crate::shared::load::decode;
+
+/// A last line that is cut off is removed; a complete one gets its line ending.
+pub(super) fn open(path: &Path) -> io::Result<File> {
+    let mut file = File::options().create(true).read(true).append(true).open(path)?;
+    let mut head = Vec::new();
+    (&file).take(4).read_to_end(&mut head)?;
+    if decode::is_utf16(&head)? {
+        return Err(io::Error::other("expected UTF-8 to append to, found UTF-16; save the file as UTF-8"));
+    }
+    let tail_start = file.metadata()?.len().saturating_sub(LINE_BYTES_MAX as u64);
+    let mut tail = Vec::new();
+    file.seek(SeekFrom::Start(tail_start))?;
+    file.read_to_end(&mut tail)?;
+    let line_start = tail.iter().rposition(|&byte| byte == b'\n').map_or(0, |end| end + 1);
+    if is_cut_off(&tail[line_start..]) {
+        // On Windows a file that is open for appending cannot be truncated.
+        File::options().write(true).open(path)?.set_len(tail_start + line_start as u64)?;
+    } else if line_start < tail.len() {
+        file.write_all(b"\n")?;
+    }
+    Ok(file)
+}

@@ -1,0 +1,108 @@
+//! Recognises the command's own earlier outputs, including those of released versions.
+
+use std::fs::File;
+use std::io::{self, Read};
+use std::path::{Path, PathBuf};
+
+use serde_json::{Value, json};
+
+use crate::shared::load::decode;
+use crate::teach::figure::mark;
+
+/// Enough for any scenario or picture. A trace is known by its first line.
+const READ_BYTES_MAX: u64 = 32_000_000;
+const TRACE_HEAD_BYTES: u64 = 100_000;
+
+/// Every version writes all options of a scenario, even these. People write only those that they change.
+const RARE_OPTIONS: [&str; 3] = ["entries_in_flight_max", "snapshot_chunk_bytes", "clock_drift_ppm_max"];
+
+/// The content of an output, which decides what it may replace. An empty file may always be replaced.
+pub(crate) enum Kind {
+    /// A trace of `run` or `test`.
+    Trace,
+    Scenario,
+    /// The picture of a figure in these notes.
+    Picture {
+        notes: PathBuf,
+    },
+    /// A trace of a Go test.
+    LabTrace,
+    /// The output of a Go test, or a file that it has created. It can have any content, so only its name marks it.
+    LabFile,
+    /// A file of `new`, which replaces nothing.
+    Skeleton,
+    /// The notes that `figure --embed` was asked to change.
+    Notes,
+    /// Lines are added to it. The caller has read the file to resume, and has refused any other content.
+    Results,
+}
+
+impl Kind {
+    /// Whether the user names a folder, and the command names the files in it.
+    pub(super) const fn creates_folders(&self) -> bool {
+        matches!(self, Self::Picture { .. } | Self::LabTrace | Self::LabFile | Self::Skeleton)
+    }
+
+    /// Fails if `path` has a file that this kind must not replace.
+    pub(super) fn check(&self, path: &Path) -> io::Result<()> {
+        let limit = match self {
+            Self::LabFile | Self::Notes | Self::Results => return Ok(()),
+            Self::Trace | Self::LabTrace => TRACE_HEAD_BYTES,
+            Self::Scenario | Self::Picture { .. } | Self::Skeleton => READ_BYTES_MAX,
+        };
+        if !path.is_file() {
+            return Ok(());
+        }
+        let text = read_start(path, limit)?;
+        if text.trim().is_empty() {
+            return Ok(());
+        }
+        let Some(objection) = self.objection(path, &text) else { return Ok(()) };
+        let other = if self.creates_folders() { "folder for the output" } else { "name for the output" };
+        Err(io::Error::other(format!("{objection}. The file is unchanged; remove it, or choose another {other}")))
+    }
+
+    fn objection(&self, path: &Path, text: &str) -> Option<String> {
+        let (is_own, expected) = match self {
+            Self::Picture { notes } if mark::is_marked(text) => return mark::objection(path, text, notes),
+            Self::Picture { .. } => (false, "a picture of this command"),
+            Self::Trace => (trace_header(text).is_some_and(|header| is_simulated(&header)), "a trace of raft-sim"),
+            Self::LabTrace => (trace_header(text).is_some(), "a trace"),
+            Self::Scenario => (is_generated_scenario(text), "a scenario that raft-sim wrote"),
+            Self::Skeleton => (false, "an empty one"),
+            Self::LabFile | Self::Notes | Self::Results => return None,
+        };
+        let start: String = text.trim().chars().take(40).collect();
+        (!is_own).then(|| format!("expected a new file or {expected}, found one that starts with {start:?}"))
+    }
+}
+
+fn read_start(path: &Path, limit: u64) -> io::Result<String> {
+    let mut bytes = Vec::new();
+    File::open(path)?.take(limit).read_to_end(&mut bytes)?;
+    Ok(String::from_utf8_lossy(&decode::utf8(&bytes).unwrap_or(bytes)).into_owned())
+}
+
+fn trace_header(text: &str) -> Option<Value> {
+    serde_json::from_str(text.lines().next()?).ok().filter(|header: &Value| header["raft_trace"].is_u64())
+}
+
+/// The recording of another program may be the only copy.
+fn is_simulated(header: &Value) -> bool {
+    header["about"].as_str().is_some_and(|about| about.starts_with("raft-sim ")) || is_header_of_test(header)
+}
+
+/// The traces of `test` name no origin, so their whole header is compared.
+fn is_header_of_test(header: &Value) -> bool {
+    [json!(["send", "apply"]), json!(["send", "apply", "save"])].into_iter().any(|observed| {
+        *header
+            == json!({"raft_trace": 1, "servers": header["servers"], "observed": observed, "own_term_commit": false})
+    })
+}
+
+/// Only people add expectations.
+fn is_generated_scenario(text: &str) -> bool {
+    serde_json::from_str(text).is_ok_and(|scenario: Value| {
+        RARE_OPTIONS.iter().all(|name| scenario["options"].get(name).is_some()) && scenario.get("expect").is_none()
+    })
+}

@@ -1,0 +1,57 @@
+//! The mark of a saved picture: it names the notes, and has a checksum that shows later edits.
+
+use std::io;
+use std::path::Path;
+
+use percent_encoding::{percent_decode_str, utf8_percent_encode};
+
+use super::{ESCAPED_IN_PATHS, still};
+use crate::shared::output_file::paths::{is_same, resolve};
+
+const NOTES: &str = "data-notes";
+const CHECKSUM: &str = "data-checksum";
+
+/// The content of the file `picture`.
+pub(super) fn marked(svg: &str, picture: &Path, notes: &Path) -> io::Result<String> {
+    let body = svg.strip_prefix("<svg").unwrap_or(svg);
+    let notes = relative_path(picture, notes)?;
+    let notes = utf8_percent_encode(&notes, ESCAPED_IN_PATHS);
+    Ok(format!("{} {NOTES}=\"{notes}\" {CHECKSUM}=\"{}\"{body}\n", still::marked("<svg"), checksum(body)))
+}
+
+pub(crate) fn is_marked(text: &str) -> bool {
+    text.starts_with(&still::marked("<svg"))
+}
+
+/// Why a picture of `notes` must not replace this marked one. Those of 0.1.3 have neither attribute, and are replaced.
+pub(crate) fn objection(picture: &Path, text: &str, notes: &Path) -> Option<String> {
+    let (owner, rest) = attribute(text, NOTES)?;
+    if attribute(rest, CHECKSUM).is_none_or(|(stored, body)| stored != checksum(body)) {
+        return Some("the picture was edited after this command wrote it".to_owned());
+    }
+    let owner = percent_decode_str(owner).decode_utf8_lossy();
+    let owner_path = resolve(picture).ok()?.with_file_name(&*owner);
+    // Notes that no longer exist were moved, and may be these.
+    let is_of_others = owner_path.exists() && !is_same(notes, &owner_path);
+    is_of_others.then(|| format!("the picture belongs to other notes, {owner}"))
+}
+
+/// The value of an attribute, and the text after it.
+fn attribute<'a>(text: &'a str, name: &str) -> Option<(&'a str, &'a str)> {
+    text.split_once(&format!(" {name}=\""))?.1.split_once('"')
+}
+
+/// Git and editors change line endings, which is no edit.
+fn checksum(body: &str) -> String {
+    format!("{:08x}", crc32fast::hash(body.trim_end().replace('\r', "").as_bytes()))
+}
+
+/// The path from the folder of one file to another file, which stays valid in a copy of the course.
+pub(super) fn relative_path(from: &Path, to: &Path) -> io::Result<String> {
+    let (from, to) = (resolve(from)?, resolve(to)?);
+    let folder = from.parent().unwrap_or(&from);
+    let shared = folder.iter().zip(&to).take_while(|(ours, theirs)| ours == theirs).count();
+    let up = folder.iter().skip(shared).map(|_| "..".into());
+    let down = to.iter().skip(shared).map(|name| name.to_string_lossy());
+    Ok(up.chain(down).collect::<Vec<_>>().join("/"))
+}
