@@ -4,7 +4,7 @@ use std::io::Write;
 
 use raft_sim::trace::{Gap, LoadOptions};
 
-use crate::args::TraceInput;
+use crate::logs::trace_input::TraceInput;
 use crate::logs::{check, trace_input};
 use crate::shared::error::Error;
 use crate::shared::interrupt::until_interrupted;

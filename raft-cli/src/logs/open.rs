@@ -6,13 +6,33 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
+use raft_core::Rule;
 use raft_sim::trace::Limits;
 
-use crate::args::Open;
+use crate::args::values::rule;
 use crate::logs::trace_files;
 use crate::shared::error::Error;
 use crate::shared::output::note;
 use crate::shared::serve::{self, Site};
+
+#[derive(clap::Args, Debug)]
+pub(crate) struct Open {
+    /// Trace or log files of one run (docs/trace-formats.md), also as gzip, zip or a folder.
+    #[arg(required_unless_present = "story", value_name = "TRACE")]
+    pub(crate) files: Vec<PathBuf>,
+    /// Show the story of a Raft without this rule, instead of a trace.
+    #[arg(long, value_name = "RULE", value_parser = rule, conflicts_with = "files")]
+    pub(crate) story: Option<Rule>,
+    /// Directory of the built page. The default is $RAFT_PLAYGROUND_PAGE, or `dist` in or above this program's directory.
+    #[arg(long, value_name = "DIR")]
+    pub(crate) page: Option<PathBuf>,
+    /// Port on 127.0.0.1, or 0 for any. The default is the first free port from 8080.
+    #[arg(long)]
+    pub(crate) port: Option<u16>,
+    /// Print the address without starting a browser.
+    #[arg(long)]
+    pub(crate) no_open: bool,
+}
 
 const PAGE_VARIABLE: &str = "RAFT_PLAYGROUND_PAGE";
 

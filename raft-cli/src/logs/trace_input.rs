@@ -2,15 +2,51 @@
 
 use std::path::{Path, PathBuf};
 
+use clap::builder::{PossibleValuesParser, TypedValueParser};
 use raft_sim::trace::{
-    Decoder, Limits, LoadError, LoadErrorKind, LoadOptions, Loader, OnError, Source, Trace, TraceCheck, Unpacker,
+    Decoder, Format, Limits, LoadError, LoadErrorKind, LoadOptions, Loader, OnError, Source, Trace, TraceCheck,
+    Unpacker,
 };
 use regex::Regex;
 
-use crate::args::TraceInput;
 use crate::logs::trace_files::{self, Listed};
 use crate::shared::error::Error;
 use crate::shared::progress::Progress;
+
+#[derive(clap::Args, Debug, Default)]
+pub(crate) struct TraceInput {
+    /// Trace or log files of one run (docs/trace-formats.md), also as gzip, zip or a folder, or `-` for standard input.
+    #[arg(required = true, value_name = "TRACE")]
+    pub(crate) files: Vec<PathBuf>,
+    /// Skip unreadable or inconsistent lines and use the rest.
+    #[arg(long)]
+    pub(crate) keep_going: bool,
+    /// Format of the files. By default it is detected from their content.
+    #[arg(long, value_parser = format())]
+    pub(crate) format: Option<Format>,
+    /// Read any text with a regular expression that has the group `server`, and optionally `time` and `text`.
+    #[arg(long, value_name = "REGEX", value_parser = pattern, conflicts_with = "format")]
+    pub(crate) pattern: Option<Regex>,
+    /// Declare that all servers share one clock. A commit before its saves is then a violation.
+    #[arg(long)]
+    pub(crate) one_clock: bool,
+    /// Which of several runs or Raft groups to use, from 1. The default is the first with a violation, or else the last.
+    #[arg(long, value_name = "N")]
+    pub(crate) run: Option<u32>,
+}
+
+fn format() -> impl TypedValueParser<Value = Format> {
+    PossibleValuesParser::new(Format::ALL.iter().map(|&(name, _)| name))
+        .try_map(|name| Format::ALL.iter().find(|(known, _)| *known == name).map(|&(_, format)| format).ok_or(name))
+}
+
+fn pattern(text: &str) -> Result<Regex, String> {
+    let pattern = Regex::new(text).map_err(|error| error.to_string())?;
+    if !pattern.capture_names().any(|name| name == Some("server")) {
+        return Err(r"expected a group named `server`, as in '(?<time>\S+) node (?<server>\d+) (?<text>.*)'".to_owned());
+    }
+    Ok(pattern)
+}
 
 /// The number of events between two updates of the progress.
 const SLICE_EVENTS: usize = 1_000;

@@ -1,21 +1,62 @@
 //! `raft-sim explore-rules`: how soon a search finds out that a rule of Raft is switched off, and how short its story is.
 
 use std::io::Write;
+use std::num::NonZeroUsize;
+use std::ops::Range;
 
 use base64::Engine;
 use base64::prelude::BASE64_URL_SAFE_NO_PAD;
 use raft_core::Rule;
-use raft_sim::explore::{Counterexample, Found, HarmStory, HarmfulRun, Search, SearchRequest, StoryStep};
+use raft_sim::explore::{Counterexample, Found, HarmStory, HarmfulRun, Search, SearchRequest, Shares, StoryStep};
 use raft_sim::{Scenario, ScenarioError};
 use serde::Serialize;
 
-use crate::args::ExploreRules;
+use crate::args::values::{duration_us, rule, seeds};
 use crate::measure::cpu_time::CpuTime;
 use crate::measure::rule_searches::{Detection, search_each};
+use crate::search::explore::args::{shares, shares_of};
 use crate::search::explore::shortest_story;
 use crate::shared::error::Error;
 use crate::shared::interrupt::interrupted;
 use crate::{Verdict, write_line};
+
+/// Measure how quickly `explore` detects each disabled rule.
+#[derive(clap::Args, Debug)]
+#[command(after_help = HELP)]
+pub(crate) struct ExploreRules {
+    /// Names of the rules to measure. Default: all.
+    #[arg(value_name = "RULE", value_parser = rule)]
+    rules: Vec<Rule>,
+    /// Range of seeds, with one search per rule and seed; B is excluded.
+    #[arg(long, value_name = "A..B", default_value = "0..20", value_parser = seeds)]
+    seeds: Range<u64>,
+    /// Maximum CPU time per search.
+    #[arg(long, default_value = "10s", value_parser = duration_us)]
+    cpu_max: u64,
+    /// Search for harm instead of a violation.
+    #[arg(long, conflicts_with = "shares")]
+    harm: bool,
+    /// With --harm, search scenarios of version 2, whose heartbeats are empty.
+    #[arg(long, requires = "harm")]
+    empty_heartbeats: bool,
+    /// Share of the epochs for each strategy: swarm, weighted, macro steps, link priorities, coverage.
+    #[arg(long, value_name = "N,N,N,N,N", value_parser = shares)]
+    shares: Option<[u32; 5]>,
+    /// Number of threads. Default: one per processor.
+    #[arg(long)]
+    jobs: Option<NonZeroUsize>,
+}
+
+impl ExploreRules {
+    fn shares(&self) -> Shares {
+        self.shares.map_or_else(Shares::default, shares_of)
+    }
+}
+
+const HELP: &str = "\
+Prints one line of JSON per rule. For each search it has the seed, the numbers of runs and steps, the CPU time, the \
+violated property, the number of steps after shrinking, and the time spent shrinking. The field `story` is the shortest \
+counterexample, encoded as in a page link after #r=. The exit code is 1 if a search reached its limit.";
 
 /// What the searches for one rule's absence came to.
 #[derive(Serialize, Debug)]

@@ -1,18 +1,51 @@
 //! `raft-sim rules`: how soon random runs find out that a rule of Raft is switched off.
 
 use std::io::Write;
+use std::num::NonZeroUsize;
 
 use raft_core::Rule;
+use raft_sim::soak::profiles::Plan;
 use serde::Serialize;
 
-use crate::args::Rules;
+use crate::args::values::{duration_us, rule};
 use crate::measure::cpu_time::CpuTime;
 use crate::measure::rule_searches::{Detection, search_each};
-use crate::search::soak::live;
 use crate::search::soak::outcome::{Kind, Outcome};
+use crate::search::soak::{live, plan};
 use crate::shared::error::Error;
 use crate::shared::interrupt::interrupted;
 use crate::{Verdict, write_line};
+
+/// Measure how quickly random runs detect each disabled rule.
+#[derive(clap::Args, Debug)]
+#[command(after_help = HELP)]
+pub(crate) struct Rules {
+    /// Names of the rules to measure. Default: all.
+    #[arg(value_name = "RULE", value_parser = rule)]
+    rules: Vec<Rule>,
+    /// Fault profile.
+    #[arg(long, value_name = "PROFILE", default_value = "hunt", value_parser = plan())]
+    faults: Plan,
+    /// Duration of each run in virtual time, such as `60s`.
+    #[arg(long, default_value = "10s", value_parser = duration_us)]
+    duration: u64,
+    /// Number of searches per rule. Their first seeds are a million apart.
+    #[arg(long, default_value = "5")]
+    searches: NonZeroUsize,
+    /// Maximum number of runs per search.
+    #[arg(long, default_value = "1000000", value_parser = clap::value_parser!(u64).range(1..=1_000_000))]
+    runs_max: u64,
+    /// Maximum CPU time per search.
+    #[arg(long, default_value = "60s", value_parser = duration_us)]
+    cpu_max: u64,
+    /// Number of threads. Default: one per processor.
+    #[arg(long)]
+    jobs: Option<NonZeroUsize>,
+}
+
+const HELP: &str = "\
+Prints one line of JSON per rule. For each search it has the first seed, the number of runs, the CPU time, and the check \
+that failed in the last run. The exit code is 1 if a search reached its limit.";
 
 /// What searches for the consequences of one rule's absence came to.
 #[derive(Serialize, Debug)]

@@ -1,18 +1,31 @@
 //! `raft-sim shrink`: keeps only the inputs that a scenario's violation needs.
 
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use raft_sim::Conclusion;
 use raft_sim::explore::shorten_while;
 
 use crate::Verdict;
-use crate::args::Shrink;
+use crate::args::values::duration_us;
 use crate::search::explore::save_scenario;
 use crate::shared::error::Error;
 use crate::shared::output::{counted, note};
 use crate::shared::output_file::{Kind, OutputFile};
 use crate::shared::progress::Progress;
 use crate::shared::{interrupt, load};
+
+/// Remove inputs from a scenario while it still violates the same property.
+#[derive(clap::Args, Debug)]
+pub(crate) struct Shrink {
+    #[command(flatten)]
+    source: load::Source,
+    /// Virtual time within which the violation must occur. Default: 60s, or a link's moment if that is later.
+    #[arg(long, value_parser = duration_us)]
+    until: Option<u64>,
+    /// Write the reduced scenario to this file instead of standard output.
+    #[arg(long)]
+    out: Option<PathBuf>,
+}
 
 pub(crate) fn shrink(args: &Shrink) -> Result<Verdict, Error> {
     let loaded = args.source.load(None)?;

@@ -1,13 +1,16 @@
 //! `raft-sim exhaust`: trying everything in a small world, up to a bound that is always said.
 
 use std::io::Write;
+use std::num::NonZeroUsize;
+use std::path::PathBuf;
 use std::time::{Duration, Instant};
 
+use raft_core::Rule;
 use raft_sim::Conclusion;
 use raft_sim::explore::{Counterexample, Exhaustive, Level, Shrunk, SmallWorld, Tally};
 use serde::Serialize;
 
-use crate::args::Exhaust;
+use crate::args::values::{duration_us, rule};
 use crate::search::explore::{save_story, tell_story};
 use crate::shared::error::Error;
 use crate::shared::interrupt::interrupted;
@@ -16,6 +19,69 @@ use crate::shared::output_file::{Kind, OutputFile};
 use crate::shared::parallel::in_parallel;
 use crate::shared::progress::Progress;
 use crate::{Verdict, write_line};
+
+/// Check every event order of a small cluster, up to a number of steps.
+#[derive(clap::Args, Debug)]
+#[command(after_help = HELP)]
+pub(crate) struct Exhaust {
+    /// Number of servers, 1 to 4.
+    #[arg(long, default_value = "3")]
+    servers: u32,
+    /// Maximum number of steps.
+    #[arg(long, default_value = "10", value_parser = clap::value_parser!(u32).range(1..=i64::from(SmallWorld::DEPTH_MAX)))]
+    depth: u32,
+    /// Names of the rules to disable on all servers.
+    #[arg(long, value_name = "RULE,...", value_delimiter = ',', value_parser = rule)]
+    rules_off: Vec<Rule>,
+    /// Highest term in which a server can start an election, 1 to 7.
+    #[arg(long, default_value = "3")]
+    terms: u32,
+    /// Maximum number of client writes.
+    #[arg(long, default_value = "1")]
+    writes: u32,
+    /// Maximum number of crashes.
+    #[arg(long, default_value = "0")]
+    crashes: u32,
+    /// Maximum number of duplicated messages.
+    #[arg(long, default_value = "0")]
+    duplicates: u32,
+    /// Make each new leader append a no-op entry.
+    #[arg(long)]
+    noop: bool,
+    /// Disable symmetry reduction: count states that differ only in server ids separately.
+    #[arg(long)]
+    no_symmetry: bool,
+    /// Memory limit for the states, such as `512MB` or `8GB`.
+    #[arg(long, value_name = "SIZE", default_value = "2GB", value_parser = size)]
+    memory: u64,
+    /// Time limit, such as `10min`.
+    #[arg(long, value_name = "TIME", default_value = "10min", value_parser = duration_us)]
+    time: u64,
+    /// Number of threads. Default: one per processor.
+    #[arg(long)]
+    jobs: Option<NonZeroUsize>,
+    /// Write the shortest counterexample to this file, as a scenario.
+    #[arg(long, value_name = "FILE")]
+    story: Option<PathBuf>,
+    /// Print JSON instead of text: one line per completed depth, and one for the result.
+    #[arg(long)]
+    json: bool,
+}
+
+const HELP: &str = "\
+The search is breadth-first, so a counterexample has the fewest possible steps. The summary states the bounds reached \
+and the features not covered. A lost message is one that is never delivered, so a loss takes no step.
+The exit code is 0 if no violation was found, even if the time or memory limit stopped the search. The result then \
+reads \"undecided\".";
+
+/// A number of bytes.
+fn size(text: &str) -> Result<u64, String> {
+    const UNITS: [(&str, u64); 3] = [("kB", 1_000), ("MB", 1_000_000), ("GB", 1_000_000_000)];
+    let found = UNITS.iter().find_map(|&(unit, bytes)| Some((text.strip_suffix(unit)?, bytes)));
+    let parsed = found.and_then(|(number, bytes)| number.trim_end().parse::<u64>().ok()?.checked_mul(bytes));
+    let expected = || "expected a whole number and a unit: kB, MB or GB, such as 8GB; at most 1000000GB".to_owned();
+    parsed.filter(|&bytes| bytes <= 1_000_000_000_000_000).ok_or_else(expected)
+}
 
 /// Why the search ended.
 #[derive(Serialize, Clone, Copy)]
@@ -196,4 +262,19 @@ fn tell(
         tell_story(&story.scenario, &story.steps, out)?;
     }
     Ok(story)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn sizes_have_units() {
+        for (text, bytes) in [("1kB", 1_000), ("512MB", 512_000_000), ("8 GB", 8_000_000_000)] {
+            assert_eq!(size(text), Ok(bytes));
+        }
+        for text in ["", "5", "GB", "-1GB", "1.5GB", "8TB", "99999999999999999999kB", "1000001GB"] {
+            assert!(size(text).unwrap_err().contains("a unit: kB, MB or GB"), "{text}");
+        }
+    }
 }

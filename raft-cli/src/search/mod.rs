@@ -3,4 +3,5 @@
 pub(crate) mod exhaust;
 pub(crate) mod explore;
 pub(crate) mod results;
+mod shards;
 pub(crate) mod soak;

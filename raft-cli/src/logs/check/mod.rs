@@ -14,13 +14,38 @@ use raft_sim::trace::{
 use raft_sim::{Conclusion, Harm, Linearizability, Property, Violation};
 use serde::Serialize;
 
-use crate::args::Check;
-use crate::logs::trace_input::{self, place};
+use crate::logs::trace_input::{self, TraceInput, place};
 use crate::shared::error::Error;
 use crate::shared::output::{counted, escape};
 use crate::shared::risk::risk_text;
 use crate::{Verdict, write_line};
 use leaderships::{Table, quote};
+
+#[derive(clap::Args, Debug)]
+pub(crate) struct Check {
+    #[command(flatten)]
+    input: TraceInput,
+    /// Do not check this property, for example `durable_before_sent`. Can be repeated.
+    #[arg(long, value_name = "PROPERTY", value_delimiter = ',', value_parser = property)]
+    except: Vec<Property>,
+    /// Print the table of leaderships for any trace, with the reasons for every change (docs/logs.md).
+    #[arg(long)]
+    why: bool,
+    /// For an ordinary log, print the properties even if none is violated.
+    #[arg(long)]
+    properties: bool,
+    /// Print the result as one line of JSON.
+    #[arg(long)]
+    json: bool,
+}
+
+/// Accepts a property as the report prints it and as the JSON output names it.
+fn property(name: &str) -> Result<Property, String> {
+    let id = |name: &str| name.to_ascii_lowercase().replace([' ', '-'], "_");
+    let ids: Vec<String> = Property::ALL.iter().map(|property| id(property.name())).collect();
+    let found = ids.iter().position(|known| *known == id(name));
+    found.map(|position| Property::ALL[position]).ok_or_else(|| format!("expected one of {}", ids.join(", ")))
+}
 
 /// The number of recorded failures and of runs that are listed.
 const LISTED_MAX: usize = 20;

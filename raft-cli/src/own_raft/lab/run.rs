@@ -9,8 +9,8 @@ use raft_sim::trace::LoadOptions;
 
 use super::Lab;
 use super::program::{Exit, Program, in_file};
-use crate::args::TraceInput;
 use crate::logs::trace_input;
+use crate::logs::trace_input::TraceInput;
 use crate::shared::error::Error;
 use crate::shared::output::{escape, note};
 use crate::shared::output_file::{Kind, OutputFile};

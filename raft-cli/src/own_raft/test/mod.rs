@@ -20,8 +20,8 @@ use clap::value_parser;
 use raft_sim::hosted::{Failure, SERVERS_MAX, STAGES};
 
 use crate::Verdict;
-use crate::args::Open;
 use crate::logs::open;
+use crate::logs::open::Open;
 use crate::shared::error::Error;
 use crate::shared::interrupt;
 use crate::shared::output_file::{Kind, OutputFile};

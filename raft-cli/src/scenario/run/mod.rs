@@ -4,22 +4,45 @@ mod diagnosis;
 mod expect;
 
 use std::io::{self, Write};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
 use raft_core::{ServerId, Term};
 use raft_sim::solve::Impossibility;
 use raft_sim::{Conclusion, ExpectationResult, Harm, Violation, World};
 use serde::Serialize;
 
-use crate::args::Run;
+use crate::args::values::duration_us;
 use crate::shared::error::Error;
 use crate::shared::interrupt::interrupted;
-use crate::shared::load::{Loaded, MINUTE_US};
+use crate::shared::load::{Loaded, MINUTE_US, Source};
 use crate::shared::output;
 use crate::shared::output_file::{Kind, OutputFile};
 use crate::shared::progress::Progress;
 use crate::{Verdict, write_line};
 use diagnosis::Diagnosis;
+
+/// Run a scenario and print the result.
+#[derive(clap::Args, Debug)]
+pub(crate) struct Run {
+    #[command(flatten)]
+    source: Source,
+    /// Override the seed of the scenario.
+    #[arg(long, value_parser = clap::value_parser!(u64).range(..1 << 53))]
+    seed: Option<u64>,
+    /// Duration in virtual time, such as `90s`, `250ms` or `10min`. Default: 60s, or a link's moment if that is later.
+    #[arg(long, value_parser = duration_us)]
+    until: Option<u64>,
+    /// Write a trace (docs/trace.md) to this file. With `-`, the trace goes to standard output and the result to
+    /// standard error.
+    #[arg(long, value_name = "FILE")]
+    trace: Option<PathBuf>,
+    /// Continue after a violation, and report the harm that follows. No later violation is reported.
+    #[arg(long)]
+    continue_after_violation: bool,
+    /// Print the result as one line of JSON.
+    #[arg(long)]
+    json: bool,
+}
 
 /// How a run ended.
 #[derive(Serialize, Debug)]

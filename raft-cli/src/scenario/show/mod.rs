@@ -8,13 +8,48 @@ mod text;
 
 use std::io::Write;
 
+use clap::ValueEnum;
 use raft_sim::World;
 
-use crate::args::{As, Show};
+use crate::args::values::duration_us;
 use crate::shared::error::Error;
 use crate::shared::interrupt::interrupted;
+use crate::shared::load::Source;
 use crate::shared::progress::Progress;
 use diagram::Diagram;
+
+/// Draw the messages and decisions of a run as a sequence diagram.
+#[derive(clap::Args, Debug)]
+pub(crate) struct Show {
+    #[command(flatten)]
+    source: Source,
+    /// Override the seed of the scenario.
+    #[arg(long, value_parser = clap::value_parser!(u64).range(..1 << 53))]
+    seed: Option<u64>,
+    /// Start of the interval to draw. Default: 0s, or without --until, 2s before a link's moment.
+    #[arg(long, value_parser = duration_us)]
+    from: Option<u64>,
+    /// End of the interval to draw. Default: 2s, or a link's moment if that is later.
+    #[arg(long, value_parser = duration_us)]
+    until: Option<u64>,
+    /// Output format.
+    #[arg(long, value_enum, default_value_t = As::Text)]
+    r#as: As,
+    /// Continue after a violation to show its consequences. Later events are not checked.
+    #[arg(long)]
+    continue_after_violation: bool,
+    /// Include timers and decisions that change nothing.
+    #[arg(long)]
+    all: bool,
+}
+
+#[derive(ValueEnum, Clone, Copy, PartialEq, Eq, Debug)]
+enum As {
+    /// Text with one column per server and one event per line.
+    Text,
+    /// A Mermaid sequence diagram, trimmed to the latest 50,000 characters.
+    Mermaid,
+}
 
 /// The default length of the interval.
 const INTERVAL_US: u64 = 2_000_000;

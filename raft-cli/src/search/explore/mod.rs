@@ -1,6 +1,7 @@
 //! `raft-sim explore`: searches for a violation step by step.
 
-pub(crate) mod harm;
+pub(crate) mod args;
+mod harm;
 mod line;
 mod settings;
 
@@ -12,7 +13,6 @@ use std::path::{Path, PathBuf};
 use raft_sim::explore::{Counterexample, Found, Goal, HarmStory, Search, Shrunk};
 use raft_sim::{Conclusion, Scenario, ScenarioError};
 
-use crate::args::Explore;
 use crate::search::results::{self, Coverage, Experiment, Stored};
 use crate::shared::error::Error;
 use crate::shared::interrupt::{interrupted, until_interrupted};
@@ -21,6 +21,7 @@ use crate::shared::output_file::{Kind, OutputFile};
 use crate::shared::parallel::in_parallel;
 use crate::shared::progress::Progress;
 use crate::{Verdict, write_line};
+use args::Explore;
 use harm::{Sought, write_story};
 use line::{Line, Sum};
 use settings::Settings;

@@ -5,8 +5,9 @@ use std::collections::BTreeSet;
 use raft_core::Rule;
 use raft_sim::explore::{FeatureSet, Goal, Search, SearchConfig, SearchRequest, Shares};
 
-use crate::args::{self, Explore, shares_of};
-use crate::search::explore::harm::Sought;
+use super::args::{self, Explore, shares_of};
+use super::harm::Sought;
+use crate::args::values::rule;
 use crate::search::results::Experiment;
 
 #[derive(Clone)]
@@ -99,7 +100,7 @@ impl Settings {
             spares: number(spares),
             actions: number(actions),
             shares: args::shares(shares).ok(),
-            rules_off: rules.strip_prefix("without ")?.split('+').flat_map(args::rule).collect(),
+            rules_off: rules.strip_prefix("without ")?.split('+').flat_map(rule).collect(),
             goal: goal.parse().ok()?,
         };
         // An unreadable part has become a default, and gives another name.

@@ -5,7 +5,7 @@ use std::ops::Range;
 use std::path::{Path, PathBuf};
 
 use super::Stored;
-use crate::args::Shard;
+use crate::search::shards::Shard;
 use crate::shared::output::counted;
 
 #[derive(Default)]

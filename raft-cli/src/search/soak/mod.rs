@@ -4,14 +4,19 @@ pub(crate) mod outcome;
 
 use std::collections::BTreeMap;
 use std::io::Write;
+use std::num::NonZeroUsize;
+use std::ops::Range;
 use std::panic::{AssertUnwindSafe, catch_unwind};
-use std::path::Path;
+use std::path::{Path, PathBuf};
 
+use clap::builder::{PossibleValue, PossibleValuesParser, TypedValueParser};
+use raft_core::Rule;
 use raft_sim::Property;
 use raft_sim::soak::profiles::{Plan, Planned};
 
-use crate::args::{Merge, Soak};
+use crate::args::values::{duration_us, rule, seeds};
 use crate::search::results::{self, Coverage, Experiment};
+use crate::search::shards::{self, Shard};
 use crate::shared::error::Error;
 use crate::shared::interrupt::until_interrupted;
 use crate::shared::output::{escape, stderr};
@@ -20,6 +25,64 @@ use crate::shared::parallel::in_parallel;
 use crate::shared::progress::Progress;
 use crate::{Verdict, write_line};
 use outcome::{Ended, Outcome, Sum};
+
+/// Run many randomly generated scenarios and report the result of each.
+#[derive(clap::Args, Debug)]
+#[command(after_help = help())]
+pub(crate) struct Soak {
+    /// Range of seeds; B is excluded.
+    #[arg(long, value_name = "A..B", value_parser = seeds)]
+    seeds: Range<u64>,
+    /// Fault profile.
+    #[arg(long, value_name = "PROFILE", default_value = "swarm", value_parser = plan())]
+    faults: Plan,
+    /// Duration of each run in virtual time, such as `60s`.
+    #[arg(long, default_value = "60s", value_parser = duration_us)]
+    duration: u64,
+    /// Number of threads. Default: one per processor.
+    #[arg(long)]
+    jobs: Option<NonZeroUsize>,
+    /// Run only the seeds of shard I of N, counted from 0.
+    #[arg(long, value_name = "I/N", default_value = "0/1")]
+    shard: Shard,
+    /// Names of the rules to disable on all servers.
+    #[arg(long, value_name = "RULE,...", value_delimiter = ',', value_parser = rule)]
+    rules_off: Vec<Rule>,
+    /// Version of the scenarios. With 3, servers replicate as those of raft-node do. From 2, repeated data fails a run.
+    #[arg(long, value_name = "N", default_value = "1")]
+    #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(raft_sim::Scenario::VERSION_MAX)))]
+    scenario_version: u32,
+    /// Append the results to this file, and skip the seeds that it already contains.
+    #[arg(long)]
+    out: Option<PathBuf>,
+}
+
+const HELP: &str = "\
+Prints one line of JSON per run, with its verdict. With --out, an interrupted soak resumes where it stopped. \
+A file of other settings or of another version is refused. If no run fails but one is undecided, the exit code is 2.";
+
+fn help() -> String {
+    let examples = shards::examples("soak", "--seeds 0..1000000 --faults swarm", "merge --seeds 0..1000000");
+    format!("{HELP}\n\n{examples}")
+}
+
+/// Merge the result files of several soak runs.
+#[derive(clap::Args, Debug)]
+pub(crate) struct Merge {
+    /// Result files of `soak`. Each must contain at least one result.
+    #[arg(required = true)]
+    results: Vec<PathBuf>,
+    /// Range of seeds that the files must cover with each setting; B is excluded. Default: the range that they name.
+    #[arg(long, value_name = "A..B", value_parser = seeds)]
+    seeds: Option<Range<u64>>,
+}
+
+/// A plan by its name.
+pub(crate) fn plan() -> impl TypedValueParser<Value = Plan> {
+    let values = Plan::ALL.iter().map(|plan| PossibleValue::new(plan.name()).help(plan.about()));
+    PossibleValuesParser::new(values)
+        .map(|name| Plan::ALL.iter().copied().find(|plan| plan.name() == name).unwrap_or(Plan::Calm))
+}
 
 /// The number of old results that are run again before a soak resumes.
 const REPEATED_MAX: usize = 8;

@@ -85,3 +85,24 @@ are missing:
 raft-sim {merge} {name}-*.jsonl"
     )
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn shards_are_read_strictly_and_hold_each_seed_once() {
+        let shards: Vec<Shard> = ["0/3", "1/3", "2/3"].iter().map(|text| text.parse().unwrap()).collect();
+        for seed in 0..20 {
+            assert_eq!(shards.iter().filter(|shard| shard.holds(seed)).count(), 1, "{seed}");
+        }
+        for shard in shards.into_iter().chain([format!("1/{}", u64::MAX).parse().unwrap()]) {
+            for range in [0..9, 1..2, 5..20] {
+                assert!(shard.within(&range).eq(range.filter(|&seed| shard.holds(seed))), "{shard:?}");
+            }
+        }
+        for text in ["", "3/3", "0/0", "1", "-1/3", "1/3/5"] {
+            assert!(text.parse::<Shard>().is_err(), "{text}");
+        }
+    }
+}
