@@ -60,7 +60,7 @@ fn the_schema_is_printed_as_it_stands_in_docs() {
 }
 
 #[test]
-fn what_cannot_be_read_is_named_and_there_is_no_verdict() {
+fn an_unreadable_input_is_named_and_has_no_verdict() {
     for (scenario, message) in [
         (r#"{"servers":0}"#, "error: -: servers is 0; expected 1 to 50\n"),
         (r#"{"server":3}"#, "error: -: server is no known field; expected one of "),
@@ -305,7 +305,7 @@ fn a_search_for_a_scene_says_whether_it_is_reached() {
 }
 
 #[test]
-fn trying_everything_comes_to_the_same_however_many_share_the_work_and_says_how_far_it_came() {
+fn exhaust_has_the_same_result_on_any_number_of_threads_and_states_its_bounds() {
     let counts = |jobs: &'static str| {
         let done = raft_sim(&["exhaust", "--depth", "7", "--json", "--jobs", jobs]);
         assert_eq!(done.status.code(), Some(0), "{}", err(&done));
@@ -334,7 +334,7 @@ fn trying_everything_comes_to_the_same_however_many_share_the_work_and_says_how_
 }
 
 #[test]
-fn trying_everything_tells_the_shortest_story_that_there_is() {
+fn exhaust_prints_the_shortest_counterexample() {
     let story = file("shortest.json");
     let story = story.to_str().unwrap();
     let rule = "vote_only_for_up_to_date_log";
@@ -375,7 +375,7 @@ fn shards_of_a_search_are_taken_up_again_and_merged() {
 }
 
 #[test]
-fn a_search_on_what_cannot_be_is_refused() {
+fn a_search_with_invalid_settings_is_refused() {
     let refused = raft_sim(&["explore", "--servers", "9"]);
     assert_eq!((refused.status.code(), err(&refused)), (Some(2), "error: servers is 9; expected 1 to 7\n"));
     assert!(err(&raft_sim(&["explore", "--shares", "1,2"])).contains("such as 20,10,60,5,5"));

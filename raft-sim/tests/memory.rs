@@ -160,7 +160,7 @@ fn number(mut number: u64) -> Vec<u8> {
 }
 
 #[test]
-fn a_link_takes_at_most_so_much_whatever_it_announces() {
+fn a_link_needs_bounded_resources_whatever_size_it_announces() {
     let long = |length: usize| 200_000_usize.min(length);
     let mut links: Vec<Vec<u8>> = Vec::new();
     // Lengths of up to 2^60 that nothing follows, or a little, of each kind.
@@ -238,7 +238,7 @@ fn what_is_like_a_scenario_takes_no_more_either() {
 }
 
 #[test]
-fn the_largest_initial_state_takes_at_most_so_much_to_be_looked_at() {
+fn the_largest_initial_state_is_checked_with_bounded_resources() {
     let server = |log: &str| {
         let servers = (1..=50).map(|id| {
             let role = if id == 1 { "leader" } else { "follower" };

@@ -176,7 +176,7 @@ fn every_field_and_every_kind_of_input_is_documented_and_described_and_stands_in
 }
 
 #[test]
-fn what_is_left_out_is_as_the_schema_says() {
+fn omitted_fields_have_the_defaults_of_the_schema() {
     let of = Scenario::schema();
     let mut tried = BTreeSet::new();
     for json in whole() {
@@ -240,7 +240,7 @@ fn between_fields(error: &str) -> Option<usize> {
 }
 
 #[test]
-fn what_the_reader_accepts_the_schema_accepts() {
+fn the_schema_accepts_all_that_the_parser_accepts() {
     let schema = validator();
     let mut tried = 0;
     let mut accepted = |of: &str, json: &Value| {

@@ -422,7 +422,7 @@ fn config(cases: u32, seed: u64) -> Config {
 proptest! {
     #![proptest_config(config(4_000, 0x5afe))]
     #[test]
-    fn whatever_happens_the_properties_hold_and_the_servers_come_to_agree(
+    fn any_sequence_keeps_the_properties_and_the_servers_converge(
         count in 1..=5_u32,
         options in options(),
         actions in prop::collection::vec(action(), 0..250),
@@ -434,7 +434,7 @@ proptest! {
 proptest! {
     #![proptest_config(config(4_000, 0xc4a6e))]
     #[test]
-    fn whatever_happens_while_members_change_the_properties_hold_and_the_members_come_to_agree(
+    fn any_sequence_with_membership_changes_keeps_the_properties_and_the_members_converge(
         count in 2..=5_u32,
         options in options(),
         actions in prop::collection::vec(action(), 0..250),

@@ -164,7 +164,7 @@ fn two_leaders_changes_from_the_same_members_need_not_overlap() {
 }
 
 #[test]
-fn what_cannot_be_is_refused_with_the_reason_and_changes_nothing() {
+fn an_invalid_request_is_refused_with_the_reason_and_changes_nothing() {
     let mut cluster = led(3, 0, &Options::default());
     let invalid = |reason| Rejected::InvalidMembers(reason);
     let cases = [

@@ -253,7 +253,7 @@ fn run(seed: u64, options: &Options) -> Option<(u64, String)> {
 
 #[test]
 #[ignore = "slow"]
-fn nothing_breaks_in_any_world_and_all_come_to_rest() {
+fn every_random_run_keeps_the_properties_and_converges() {
     let mut done = [0_usize; 4];
     let mut longest = 0;
     for seed in 0..WORLDS {

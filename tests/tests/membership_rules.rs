@@ -165,7 +165,7 @@ fn holders_of_a_re_adding(options: &Options) -> (usize, usize) {
 }
 
 #[test]
-fn what_is_remembered_of_a_removed_server_counts_without_being_there() {
+fn stale_progress_of_a_removed_server_counts_as_a_copy() {
     assert_eq!(holders_of_a_re_adding(&Options::default()), (3, 3));
     let broken = holders_of_a_re_adding(&without(Rule::ProgressFreshOnReAdding, Options::default()));
     assert_eq!(broken, (3, 2), "committed on two of five");

@@ -211,7 +211,7 @@ fn followers_learn_of_a_commit_at_once_when_asked_to_and_otherwise_with_the_next
 }
 
 #[test]
-fn what_was_lost_goes_again_with_the_next_heartbeat() {
+fn a_lost_append_is_repeated_with_the_next_heartbeat() {
     let mut cluster = Cluster::with_logs(0, &[&[], &[]], &as_in_the_figures()).unwrap();
     assert!(cluster.elect(1, &[1, 2]));
     cluster.propose(1, "x=1").unwrap();
@@ -475,7 +475,7 @@ fn a_heartbeats_answer_tells_nothing_new() {
 }
 
 #[test]
-fn what_a_restarted_server_has_on_disk_is_durable() {
+fn the_log_of_a_restarted_server_is_durable() {
     let cluster = Cluster::with_logs(2, &[&[1, 2]], &as_in_the_figures()).unwrap();
     assert_eq!(cluster.server(1).durable_index(), Index(2));
 }

@@ -41,7 +41,7 @@ fn a_vote_that_is_not_persisted_is_given_twice() {
 }
 
 #[test]
-fn a_term_that_is_not_persisted_is_lived_twice() {
+fn a_term_that_is_not_persisted_is_used_twice() {
     assert_guards("Election Safety", told(Rule::TermPersisted, votes_twice_over_a_restart));
 }
 
@@ -404,7 +404,7 @@ fn an_acknowledgement_in_advance_counts_for_what_is_appended_later() {
 }
 
 #[test]
-fn what_a_follower_held_in_an_earlier_leadership_commits_what_it_does_not_hold() {
+fn a_match_index_of_an_earlier_leadership_commits_an_entry_that_the_follower_lacks() {
     let story = |options: &Options| {
         let mut cluster = Cluster::with_logs(0, &[&[], &[], &[], &[], &[]], options).unwrap();
         // S1 leads term 1; S2 alone acknowledges two entries.

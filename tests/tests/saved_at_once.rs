@@ -65,7 +65,7 @@ fn one_server_leads_and_commits_within_a_step() {
 
 /// No message waits: what it promises stands before it in the list.
 #[test]
-fn what_a_message_rests_on_stands_before_it_and_nothing_waits() {
+fn a_save_precedes_the_message_that_needs_it_and_nothing_waits() {
     let mut effects = Effects::new().saved_at_once();
     let voters = Configuration::of_voters([1, 2, 3].map(ServerId)).unwrap();
     let mut server = Server::start(ServerId(1), voters, Options::default(), Durable::default(), Time::ZERO).unwrap();

@@ -90,7 +90,7 @@ fn a_follower_knows_its_leader_and_hands_out_only_what_is_committed_later() {
 }
 
 #[test]
-fn where_no_server_can_stand_is_refused_with_what_was_expected() {
+fn an_impossible_start_state_is_refused_with_the_expected_value() {
     let snapshot = |mut durable: Durable| {
         let last_included = EntryId { index: Index(4), term: Term(1) };
         let configuration = Configuration::of_voters(ids(&[1, 2, 3])).unwrap().into();

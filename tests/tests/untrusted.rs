@@ -312,7 +312,7 @@ fn every_absurd_message_is_refused_by_name_and_changes_nothing() {
 }
 
 #[test]
-fn what_a_correct_server_can_send_late_is_no_absurdity() {
+fn a_late_message_of_a_correct_server_is_valid() {
     let mut once_more = append((0, 0), &[], 3);
     if let Body::AppendEntries { entries, .. } = &mut once_more {
         *entries = raft_tests::entries_of(1, 1..=1);

@@ -398,7 +398,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_understood_is_named_with_what_is_expected() {
+    fn an_unknown_word_is_named_with_the_expected_ones() {
         assert!(refusal("").contains("needs a command"));
         assert!(refusal("sevre").contains("no command `sevre`"));
         assert!(refusal("sevre").contains("serve   "));

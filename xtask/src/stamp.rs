@@ -128,7 +128,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_made_stays_fresh_when_only_times_change() {
+    fn an_output_stays_fresh_when_only_times_change() {
         let scratch = Scratch::new("touched");
         scratch.stamp().make(|| Ok(())).unwrap();
         assert!(scratch.stamp().is_fresh());

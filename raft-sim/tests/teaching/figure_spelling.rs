@@ -108,7 +108,7 @@ fn healing_one_server_leaves_another_cut_off() {
 }
 
 #[test]
-fn what_is_ignored_or_doubtful_gets_a_notice() {
+fn ignored_or_doubtful_input_gets_a_notice() {
     for (name, value, found, detail) in [
         ("nodes", "3", "nodes", "servers"),
         ("control", "steps", "control", "controls"),

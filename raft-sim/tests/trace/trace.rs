@@ -69,7 +69,7 @@ fn a_run_in_which_a_disk_is_written_by_hand_has_no_trace_and_says_so() {
 }
 
 #[test]
-fn scenes_that_begin_in_the_middle_come_to_in_their_traces_what_they_come_to() {
+fn a_scene_with_an_initial_state_has_the_same_verdict_as_its_trace() {
     let mut violated = 0;
     for file in std::fs::read_dir("../scenarios").unwrap() {
         let path = file.unwrap().path();
@@ -110,7 +110,7 @@ fn the_same_scenario_gives_the_same_trace_observed_or_not_and_a_trace_changes_no
 }
 
 #[test]
-fn of_a_run_that_lost_lines_the_rest_is_kept_and_what_is_missing_is_said() {
+fn a_trace_with_lost_lines_keeps_the_rest_and_reports_the_gap() {
     let (_, text) = lived(Plan::Swarm.run(5, 20_000_000, &[]).scenario, 2_000_000);
     let damaged: String = text
         .lines()

@@ -251,7 +251,7 @@ fn match_index_may_fall_only_after_a_restart_that_lost_acknowledged_entries() {
 }
 
 #[test]
-fn what_a_leader_knows_of_a_follower_begins_anew_with_its_leadership_and_with_the_followers_membership() {
+fn follower_progress_is_reset_by_a_new_leadership_and_by_a_new_membership() {
     let header = "\"servers\":3,\"observed\":[\"progress\"]";
     let again = ["1 term term=2", "1 leader term=2", "1 progress follower=3 match=0 next=1"];
     let knows = ["1 progress follower=3 match=1 next=2"];

@@ -228,7 +228,7 @@ fn lines_may_end_as_on_other_systems_and_the_last_need_not_end() {
 }
 
 #[test]
-fn what_is_read_is_written_alike() {
+fn reading_and_writing_changes_nothing() {
     for line in [
         r#"{"time_us":1,"server":1,"event":"begin","term":3,"vote":2,"snapshot":[4,2],"entries":[[2],[3,"a\"b"]],"commit":4,"leads":true}"#,
         r#"{"time_us":1,"server":4,"event":"join"}"#,

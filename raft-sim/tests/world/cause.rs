@@ -136,7 +136,7 @@ fn in_storms_every_cause_is_earlier_than_its_effect_and_can_have_brought_it_abou
 }
 
 #[test]
-fn what_waited_for_a_disk_is_put_down_to_the_decision_that_sent_it() {
+fn a_message_that_waited_for_a_disk_is_traced_to_the_decision_that_sent_it() {
     let records = storm(3, 10_000_000);
     let mut later = 0;
     for record in &records {
@@ -159,7 +159,7 @@ fn what_waited_for_a_disk_is_put_down_to_the_decision_that_sent_it() {
 }
 
 #[test]
-fn an_election_is_put_down_to_what_set_its_timer_last() {
+fn an_election_is_traced_to_the_last_reset_of_its_timer() {
     let records = storm(5, 20_000_000);
     let mut timeouts = 0;
     for record in &records {

@@ -39,7 +39,7 @@ fn value<'a>(world: &'a World, server: ServerId, key: &str) -> Option<&'a str> {
 }
 
 #[test]
-fn what_the_persons_client_asks_for_is_applied_everywhere_and_answered() {
+fn a_request_of_the_users_client_is_applied_everywhere_and_answered() {
     let mut world = led_by(S1, 0);
     world.apply(ask("color=blue")).unwrap();
     world.apply(ask("plain")).unwrap();
@@ -103,7 +103,7 @@ fn an_operation_that_was_committed_without_its_client_learning_of_it_is_not_appl
 }
 
 #[test]
-fn a_client_whose_server_leads_no_longer_is_told_that_nobody_knows_and_asks_again() {
+fn a_client_of_a_deposed_leader_gets_an_unknown_outcome_and_retries() {
     let mut world = led_by(S1, 0);
     // S1 can hear but not be heard: what it takes, it cannot spread.
     world.apply(Input::Cut { from: S1, to: S2 }).unwrap();

@@ -100,7 +100,7 @@ fn observing_makes_no_difference() {
 }
 
 #[test]
-fn a_clone_lives_on_as_the_original_does() {
+fn a_clone_continues_like_the_original() {
     let mut world = World::new(eventful(3)).unwrap();
     world.advance(UNTIL_US / 3, 5_001);
     let mut clone = world.clone();
@@ -150,7 +150,7 @@ fn whim(world: &World, number: u64) -> Input {
 }
 
 #[test]
-fn whatever_was_done_is_lived_again_from_the_scenario() {
+fn the_scenario_replays_every_applied_input() {
     let (mut done, mut within_a_moment) = (0, 0);
     for seed in 0..20 {
         let mut world = World::new(eventful(seed)).unwrap();
@@ -222,7 +222,7 @@ fn removing_an_input_leaves_the_draws_of_all_other_messages_as_they_were() {
 }
 
 #[test]
-fn a_refused_input_of_the_scenario_is_told_and_passed_over() {
+fn a_refused_input_of_the_scenario_is_reported_and_skipped() {
     let mut scenario = Scenario { seed: 4, ..Scenario::default() };
     let restart = Input::Restart { server: ServerId(1) };
     scenario.inputs = vec![raft_sim::TimedInput { at_us: 50_000, after_events: 0, input: restart.clone() }];

@@ -33,7 +33,7 @@ fn restart(world: &mut World, server: u32) {
 }
 
 #[test]
-fn what_cannot_stand_on_a_disk_is_refused_and_nothing_changes() {
+fn invalid_disk_content_is_refused_and_changes_nothing() {
     let (mut world, leader) = settled();
     let other = leader % 3 + 1;
     let refusal = |world: &mut World, input: Input| {
@@ -63,7 +63,7 @@ fn what_cannot_stand_on_a_disk_is_refused_and_nothing_changes() {
 }
 
 #[test]
-fn a_server_starts_from_what_was_written_and_the_others_bring_it_into_line() {
+fn a_server_starts_from_its_edited_disk_and_is_repaired() {
     let (mut world, leader) = settled();
     let other = leader % 3 + 1;
     crash(&mut world, other);
@@ -81,7 +81,7 @@ fn a_server_starts_from_what_was_written_and_the_others_bring_it_into_line() {
 }
 
 #[test]
-fn what_was_promised_and_is_gone_from_disks_breaks_what_rests_on_it() {
+fn removing_promised_state_from_disks_violates_a_property() {
     // A term that others have heard.
     let (mut world, leader) = settled();
     let other = leader % 3 + 1;

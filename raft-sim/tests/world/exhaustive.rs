@@ -101,7 +101,7 @@ fn servers_that_change_places_change_nothing_but_how_many_states_there_are() {
 }
 
 #[test]
-fn a_level_comes_to_the_same_in_whatever_order_its_chunks_are_lived() {
+fn a_level_has_the_same_result_for_any_order_of_its_chunks() {
     let mut forward = Exhaustive::new(small(&[], (2, 1, 1))).unwrap();
     let mut backward = Exhaustive::new(small(&[], (2, 1, 1))).unwrap();
     for depth in 1..=7 {
@@ -135,7 +135,7 @@ fn a_small_world_has_an_end_and_it_is_said() {
 }
 
 #[test]
-fn what_is_said_names_the_bound() {
+fn the_summary_names_the_bound() {
     let (search, _) = search(small(&[], (2, 1, 0)), 4);
     let tally: Tally = search.tally(None);
     let says = search.summary(&tally, None);

@@ -200,7 +200,7 @@ fn message(kind: Kind, from: u32, to: u32) -> MessageSignature {
 }
 
 #[test]
-fn what_is_lost_doubled_and_waited_for_is_so_in_the_story() {
+fn the_counterexample_keeps_its_losses_duplicates_and_waits() {
     let mut ground = SearchConfig::plain(4, &[Rule::QuorumIsMoreThanHalf]);
     ground.weights.wait = 1;
     let actions = vec![

@@ -77,7 +77,7 @@ fn reached_at(text: &str, scenario: &Scenario, step_us: u64, until_us: u64) -> O
 }
 
 #[test]
-fn a_story_that_does_not_come_to_its_goal_is_none() {
+fn a_run_that_misses_its_goal_is_no_counterexample() {
     let shrunk = shortest(&search_for("two_leaders", &[]), 20);
     let told = |goal: Goal, property| Shrunk { goal, property, ..shrunk.clone() }.counterexample().unwrap().is_some();
     assert!(told(shrunk.goal.clone(), None));
@@ -153,7 +153,7 @@ fn by_hand(mut look: impl FnMut(&World)) -> World {
 }
 
 #[test]
-fn an_expression_says_of_a_world_what_it_is() {
+fn an_expression_evaluates_to_the_state_of_a_world() {
     let yes = [
         "1 = 1 and 2 != 3",
         "leaders = 1",
@@ -219,7 +219,7 @@ fn an_expression_says_of_a_world_what_it_is() {
 }
 
 #[test]
-fn what_was_so_far_is_counted_at_each_look_and_once() {
+fn past_values_are_counted_once_per_evaluation() {
     let options = WorldOptions {
         noop_on_election: true,
         pre_vote: false,
@@ -275,7 +275,7 @@ fn what_was_so_far_is_counted_at_each_look_and_once() {
 }
 
 #[test]
-fn what_is_no_goal_is_refused_with_its_place() {
+fn an_invalid_goal_is_refused_with_its_position() {
     let deep = format!("{}1 = 1{}", "(".repeat(33), ")".repeat(33));
     let nots = format!("{}S1.up", "not ".repeat(33));
     let long = "1 = 1 or ".repeat(60) + "1 = 1";

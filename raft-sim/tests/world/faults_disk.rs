@@ -77,7 +77,7 @@ fn the_entries_of_one_write_get_onto_the_disk_one_by_one() {
 }
 
 #[test]
-fn what_entries_replace_is_cut_off_with_the_first_of_them() {
+fn replaced_entries_are_truncated_with_the_first_new_one() {
     // S3 has two entries of term 1 that nobody else has. S1 leads term 2 with others in their place.
     let parted = || {
         let mut world =

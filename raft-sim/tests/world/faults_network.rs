@@ -53,7 +53,7 @@ fn a_message_that_is_held_stays_where_it_is_and_then_goes_the_rest_of_its_way() 
 }
 
 #[test]
-fn what_stands_in_the_way_of_a_message_counts_again_when_it_is_released() {
+fn obstacles_apply_again_when_a_message_is_released() {
     for (held_at, gets_through) in [(5_000, false), (15_000, true)] {
         let mut world = asking();
         until(&mut world, held_at);
@@ -105,7 +105,7 @@ fn a_message_is_dropped_by_hand_held_or_not() {
 }
 
 #[test]
-fn a_message_can_be_delivered_at_once_through_whatever_stands_in_its_way() {
+fn a_message_can_be_delivered_at_once_through_any_obstacle() {
     for held in [false, true] {
         let mut world = asking();
         world.apply(Input::Cut { from: S1, to: S2 }).unwrap();
@@ -193,7 +193,7 @@ fn inputs_for_messages_that_are_not_there_or_would_change_nothing_are_refused() 
 }
 
 #[test]
-fn a_held_message_is_part_of_the_fingerprint_and_of_the_run_lived_again() {
+fn a_held_message_is_part_of_the_fingerprint_and_of_the_replay() {
     let mut world = asking();
     let free = world.fingerprint();
     world.apply(Input::Hold { message: 1 }).unwrap();
@@ -273,7 +273,7 @@ fn no_message_takes_longer_than_a_minute() {
 }
 
 #[test]
-fn a_link_that_is_set_in_order_is_so_for_what_is_sent_from_then_on() {
+fn setting_a_link_in_order_affects_later_messages() {
     let mut world = asking();
     let link = |delay_us, in_order| Input::SetLink {
         from: S1,

@@ -82,7 +82,7 @@ fn correct_servers_come_through_hunts_and_get_on_in_each_calm() {
 }
 
 #[test]
-fn a_run_that_is_lived_ends_where_a_property_is_violated_or_nothing_gets_on() {
+fn a_run_ends_at_a_violation_or_a_stall() {
     let broken = Plan::Hunt.run(0, 10_000_000, &[Rule::QuorumIsMoreThanHalf]).run().unwrap();
     assert!(broken.world.violation().is_some() && broken.stalled.is_none());
     // Nobody comes back from these crashes.

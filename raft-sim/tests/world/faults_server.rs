@@ -49,7 +49,7 @@ fn timeouts(world: &World, of: ServerId) -> Vec<u64> {
 }
 
 #[test]
-fn what_comes_to_a_paused_server_waits_and_is_handled_in_order_when_it_goes_on() {
+fn a_paused_server_queues_its_inputs_and_handles_them_in_order_on_resuming() {
     let mut world = led();
     let before = deliveries(&world, S2).len();
     world.apply(Input::Pause { server: S2 }).unwrap();
@@ -110,7 +110,7 @@ fn the_timer_of_a_paused_server_is_late_and_its_disk_works_on() {
 }
 
 #[test]
-fn a_crash_takes_what_waited_at_a_paused_server_and_the_pause_with_it() {
+fn a_crash_discards_the_queue_of_a_paused_server_and_ends_the_pause() {
     let mut world = led();
     world.apply(Input::Pause { server: S2 }).unwrap();
     until(&mut world, 300_000);
@@ -226,7 +226,7 @@ fn inputs_for_servers_that_would_change_nothing_or_cannot_be_are_refused() {
 }
 
 #[test]
-fn pace_disk_and_clock_are_part_of_the_fingerprint_and_of_the_run_lived_again() {
+fn pace_disk_and_clock_are_part_of_the_fingerprint_and_of_the_replay() {
     let inputs = [
         Input::Pause { server: S2 },
         Input::Slow { server: S2, step_us: 5_000 },
@@ -262,7 +262,7 @@ fn a_disk_is_as_slow_as_it_is_set() {
 }
 
 #[test]
-fn a_lying_disk_loses_at_a_crash_what_it_said_it_had_and_one_that_stops_lying_keeps_it() {
+fn a_lying_disk_loses_confirmed_saves_at_a_crash_unless_it_has_stopped_lying() {
     for stops in [false, true] {
         let mut world = led();
         world.apply(Input::SetDisk { server: S2, us_min: 1_000, us_max: 1_000, lies: true }).unwrap();

@@ -173,7 +173,7 @@ fn every_place_within_a_moment_can_be_sought() {
 }
 
 #[test]
-fn acting_in_the_past_keeps_the_old_future_with_what_was_done_and_what_is_planned_in_it() {
+fn acting_in_the_past_keeps_the_old_future_with_its_applied_and_planned_inputs() {
     let planned = TimedInput { at_us: 5_000_000, after_events: 0, input: Input::Restart { server: ServerId(1) } };
     let scenario = Scenario { seed: 4, inputs: vec![planned.clone()], ..Scenario::default() };
     let mut history = History::new(scenario).unwrap();
@@ -218,7 +218,7 @@ fn acting_in_the_past_keeps_the_old_future_with_what_was_done_and_what_is_planne
 }
 
 #[test]
-fn what_is_done_where_a_checkpoint_stands_is_done_again_from_it() {
+fn an_input_at_the_moment_of_a_checkpoint_is_replayed_from_it() {
     let mut history = History::new(Scenario::default()).unwrap();
     // The beginning is a checkpoint, and these are done just there.
     history.apply(Input::Crash { server: ServerId(3), written: 0 }).unwrap();

@@ -62,7 +62,7 @@ fn logs_terms_votes_and_leaders_are_filled_in_as_they_must_have_been() {
 }
 
 #[test]
-fn what_is_written_is_what_servers_begin_with() {
+fn servers_begin_with_the_given_initial_state() {
     let run = world(
         r#"{"servers": [
             {"server": 1, "role": "leader", "term": 4, "log": [[2, "x=1", 1, "y=2"], [3, {"voters": [1, 2, 3, 4]}]], "commit_index": 3},
@@ -120,7 +120,7 @@ fn a_candidate_has_the_votes_it_was_given_and_wins_with_one_on_its_way() {
 }
 
 #[test]
-fn messages_on_their_way_say_what_their_sender_would_and_stop_at_walls() {
+fn initial_messages_match_their_senders_state_and_stop_at_walls() {
     let initial = r#"{"servers": [{"server": 1, "role": "leader", "log": [1, [2, 3]], "commit_index": 1},
             {"server": 2, "log": [1]}, {"server": 3, "log": [1, [2, 2]]}, {"server": 4, "log": [1]}],
         "messages": [{"from": 1, "to": 2, "kind": "append_entries", "prev_log_index": 1, "entries": 2, "arrives_us": 5000},
@@ -146,7 +146,7 @@ fn messages_on_their_way_say_what_their_sender_would_and_stop_at_walls() {
 }
 
 #[test]
-fn a_scenario_with_an_initial_state_is_written_as_it_is_read_and_lives_the_same_life() {
+fn a_scenario_with_an_initial_state_survives_a_round_trip_and_runs_alike() {
     let json = r#"{"version":1,"title":"A scene","text":"What there is to see.","seed":0,"servers":3,"initial":{"configuration":{"voters":[1,2],"old":[2,3],"learners":[3]},"servers":[{"server":1,"term":4,"voted_for":1,"log":[1,[1,2],[2,"x=1",3,{"voters":[1,2,3]}]],"commit_index":2,"role":"leader"},{"server":2,"log":[1],"snapshot":{"last_included_index":1,"last_included_term":1,"configuration":{"voters":[1,2],"old":[2,3],"learners":[3]},"values":["x=1"]}},{"server":3,"down":true}],"messages":[{"from":1,"to":2,"kind":"append_entries","term":4,"prev_log_index":1,"entries":1,"arrives_us":10}]},"#;
     let read: Scenario = serde_json::from_str(&format!("{}}}", json.trim_end_matches(','))).unwrap();
     assert!(serde_json::to_string(&read).unwrap().starts_with(json));
@@ -164,7 +164,7 @@ fn a_scenario_with_an_initial_state_is_written_as_it_is_read_and_lives_the_same_
 }
 
 #[test]
-fn what_cannot_be_is_refused_at_its_field() {
+fn an_invalid_state_is_refused_at_its_field() {
     let servers = |servers: &str| format!(r#"{{"servers": [{servers}]}}"#);
     let leader = r#"{"server": 1, "role": "leader", "term": 3, "log": [1, 3], "commit_index": 1}, {"server": 2, "log": [1]}, {"server": 3, "log": [1]}"#;
     let message =
@@ -363,7 +363,7 @@ fn what_cannot_be_is_refused_at_its_field() {
 }
 
 #[test]
-fn a_title_and_what_there_is_to_see_are_texts_of_limited_length() {
+fn the_title_and_the_description_have_a_limited_length() {
     let refused = |json: &str| World::new(serde_json::from_str(json).unwrap()).map(drop).unwrap_err().to_string();
     let long = |field: &str, length: usize| format!(r#"{{"{field}": "{}"}}"#, "é".repeat(length));
     assert_eq!(refused(&long("title", 65)), "title is 65 characters long; expected 1 to 64");

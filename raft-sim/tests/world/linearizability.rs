@@ -82,7 +82,7 @@ fn found(name: &str, options: &WorldOptions) -> World {
 }
 
 #[test]
-fn what_breaks_it_is_found_out_in_storms() {
+fn random_faults_find_its_violations() {
     found("local reads", &WorldOptions { client_reads_by: ReadsBy::Local, ..WorldOptions::default() });
     let world = found("no sessions", &WorldOptions { sessions: false, ..WorldOptions::default() });
     // The same run comes to the same evidence.
@@ -173,7 +173,7 @@ fn retry_without_session_is_done_twice() {
 }
 
 #[test]
-fn what_a_person_asks_a_server_directly_counts_too() {
+fn direct_requests_are_checked_too() {
     let mut world = led_by_s1(crate::common::calm_options());
     world.apply(Input::Propose { value: "x=1".into(), server: Some(S1) }).unwrap();
     world.advance(300_000, u64::MAX);
@@ -209,7 +209,7 @@ fn a_client_is_handed_what_was_read() {
 }
 
 #[test]
-fn what_stood_in_logs_from_the_beginning_may_be_read_and_is_not_held_against_anyone() {
+fn reading_a_value_of_the_initial_logs_is_no_violation() {
     // y=1 is in a snapshot, x=1 is committed, and x=2 is not yet.
     let json = r#"{"servers": 3, "initial": {"servers": [
         {"server": 1, "role": "leader", "commit_index": 3, "log": [[1, "x=1"], [2, "x+=2"]],

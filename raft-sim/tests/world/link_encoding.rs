@@ -205,7 +205,7 @@ fn a_hundred_ordinary_inputs_are_far_below_1500_bytes() {
 }
 
 #[test]
-fn what_is_malformed_is_refused_with_the_byte_where_it_is() {
+fn malformed_bytes_are_refused_with_their_offset() {
     assert_eq!(refused(&[]), "byte 1 is missing; expected a byte");
     assert_eq!(refused(&[2, 5, 0]), "byte 1 is 2; expected the version 1");
     assert_eq!(refused(&[1]), "byte 2 is missing; expected a byte");
@@ -237,7 +237,7 @@ fn every_cut_of_a_link_is_refused() {
 }
 
 #[test]
-fn what_is_too_large_or_too_deep_is_refused() {
+fn oversized_or_deeply_nested_input_is_refused() {
     assert_eq!(refused(&[0; 256_001]), "the link is 256001 bytes long; expected at most 256000 bytes");
     // One object of three words, and then again and again with a byte each.
     let mut swollen = vec![1, 0x84, 0xf4, 0x03, 5, 3, 3, 0, 5, 1, 7, 2];

@@ -121,7 +121,7 @@ fn joint_consensus_that_stays_is_left_when_asked_for() {
 }
 
 #[test]
-fn a_change_whose_new_voter_does_not_come_up_is_given_up_and_told() {
+fn a_change_whose_new_voter_does_not_catch_up_is_aborted_and_reported() {
     let mut world = led_by_s1();
     world.apply(Input::NewServer {}).unwrap();
     world.apply(Input::Crash { server: S4, written: 0 }).unwrap();
@@ -214,7 +214,7 @@ fn changes_that_cannot_be_are_refused_and_change_nothing() {
 }
 
 #[test]
-fn a_scenario_names_servers_that_appear_in_it_and_is_lived_again() {
+fn a_scenario_can_name_servers_that_it_adds_and_replays() {
     let timed = |at_us, input| TimedInput { at_us, after_events: 0, input };
     let inputs = vec![
         timed(500_000, Input::NewServer {}),

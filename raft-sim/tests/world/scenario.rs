@@ -195,7 +195,7 @@ fn a_scenario_comes_back_from_json_as_it_was() {
 }
 
 #[test]
-fn what_is_left_out_of_a_scenario_is_as_by_default() {
+fn omitted_fields_of_a_scenario_have_their_defaults() {
     assert_eq!(serde_json::from_str::<Scenario>("{}").unwrap(), Scenario::default());
     let json = r#"{"servers": 3, "options": {"clients": 2}, "inputs": [{"at_us": 9, "input": {"kind": "heal"}}]}"#;
     let scenario: Scenario = serde_json::from_str(json).unwrap();
@@ -277,7 +277,7 @@ fn a_list_longer_than_any_that_can_be_meant_is_refused_where_it_stands() {
 }
 
 #[test]
-fn errors_repeat_so_much_of_a_long_text_as_tells_it_from_others() {
+fn errors_quote_enough_of_a_long_text_to_identify_it() {
     let (long, shown) = ("ä".repeat(1_000), "ä".repeat(64));
     let refused = |json: String| serde_json::from_str::<Scenario>(&json).unwrap_err().to_string();
     assert_eq!(
@@ -305,13 +305,13 @@ fn a_whole_number_is_one_however_it_is_written() {
 }
 
 #[test]
-fn what_is_given_twice_is_refused() {
+fn a_duplicate_field_is_refused() {
     let error = serde_json::from_str::<Scenario>(r#"{"seed": 1, "seed": 2}"#).unwrap_err().to_string();
     assert!(error.starts_with("seed is given twice; expected one of $schema, version, title"), "{error}");
 }
 
 #[test]
-fn what_is_too_large_or_too_deep_is_refused_while_it_is_read() {
+fn oversized_or_deeply_nested_input_is_refused_during_parsing() {
     let refused = |json: String| serde_json::from_str::<Scenario>(&json).unwrap_err().to_string();
     let text = format!(r#"{{"text": "{}"}}"#, "a".repeat(5_000_000));
     assert!(refused(text).contains("the plain data is more than 5000000 bytes; expected at most 5000000 bytes"));
@@ -378,7 +378,7 @@ fn the_largest_world_runs() {
 }
 
 #[test]
-fn what_a_page_keeps_beside_a_run_changes_nothing_of_it_and_stays_with_it() {
+fn page_data_stays_with_a_run_and_does_not_affect_it() {
     let json = r#"{"seed": 4, "page": {"bookmarks": [{"at_us": 9, "after_events": 2, "name": "S1 leads"}, {"at_us": 7, "name": "<b>"}]}}"#;
     let with: Scenario = serde_json::from_str(json).unwrap();
     let lived = |scenario: Scenario| {
@@ -395,7 +395,7 @@ fn what_a_page_keeps_beside_a_run_changes_nothing_of_it_and_stays_with_it() {
 }
 
 #[test]
-fn what_a_page_keeps_is_bounded() {
+fn page_data_is_bounded() {
     let refused = |page: &str| {
         let read =
             serde_json::from_str::<Scenario>(&format!(r#"{{"page": {page}}}"#)).map_err(|error| error.to_string());

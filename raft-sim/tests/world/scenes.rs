@@ -115,7 +115,7 @@ fn figure_6_seven_entries_are_committed_and_the_eighth_follows_when_a_majority_h
 
 /// "When the leader at the top comes to power, it is possible that any of scenarios (a-f) could occur in follower logs."
 #[test]
-fn figure_7_all_followers_come_to_the_leaders_log() {
+fn figure_7_all_followers_end_with_the_leaders_log() {
     let mut scene = Scene::of(scene!("figure-7"));
     let drawn: [&[u64]; 7] = [
         &[1, 1, 1, 4, 4, 5, 5, 6, 6, 6],

@@ -88,7 +88,7 @@ fn with_snapshot_every_servers_take_them_by_themselves() {
 }
 
 #[test]
-fn who_waits_for_an_entry_whose_place_a_snapshot_takes_is_told_and_asks_again() {
+fn a_client_retries_if_a_snapshot_covers_its_awaited_entry() {
     let mut world = led_by_s1(crate::common::calm_options());
     // The person's client asks S1, whose word gets nowhere: its entry stays at index 2.
     world.apply(Input::Partition { groups: vec![vec![S1], vec![S2, S3]] }).unwrap();

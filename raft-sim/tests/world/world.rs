@@ -273,7 +273,7 @@ fn a_link_that_loses_everything_delivers_nothing_and_one_that_doubles_delivers_t
 }
 
 #[test]
-fn what_arrives_at_a_crashed_server_is_lost() {
+fn a_message_to_a_crashed_server_is_lost() {
     let mut world = asking();
     world.apply(Input::Crash { server: S2, written: 0 }).unwrap();
     until(&mut world, 30_000);
@@ -283,7 +283,7 @@ fn what_arrives_at_a_crashed_server_is_lost() {
 }
 
 #[test]
-fn a_crash_takes_what_was_not_saved_and_what_waited_for_it() {
+fn a_crash_discards_unsaved_state_and_the_messages_that_waited_for_it() {
     let mut world = calm();
     world.apply(Input::TimeOut { server: S1 }).unwrap();
     until(&mut world, 999);

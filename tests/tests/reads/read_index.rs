@@ -171,7 +171,7 @@ fn a_delayed_answer_to_an_older_round_releases_nothing() {
 }
 
 #[test]
-fn a_refusal_of_an_older_terms_append_is_no_absurdity_for_whoever_leads_again() {
+fn a_reelected_leader_accepts_a_refusal_of_its_older_append_as_valid() {
     let mut cluster = led_by_s1(&as_in_the_figures());
     for _ in 0..9 {
         cluster.lose_all();

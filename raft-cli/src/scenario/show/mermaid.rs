@@ -92,7 +92,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn what_mermaid_would_read_as_its_own_is_written_as_an_entity() {
+    fn mermaid_syntax_is_escaped_as_entities() {
         assert_eq!(plain("a; b #1 <c>"), "a#59; b #35;1 #60;c#62;");
         assert_eq!(plain("\\n\n`\u{fb02}\u{b6}"), "#92;n#10;#96;#64258;#182;");
     }

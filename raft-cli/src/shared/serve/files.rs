@@ -263,7 +263,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_not_there_is_a_plain_404() {
+    fn a_missing_file_is_a_plain_404() {
         let response = Site::new("absent").get("/nowhere.js");
         assert_eq!((response.status, response.body.as_slice()), (StatusCode::NOT_FOUND, b"404 Not Found\n".as_slice()));
         assert_eq!(sent(response, "Content-Type").unwrap(), "text/plain; charset=utf-8");

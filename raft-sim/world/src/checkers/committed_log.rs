@@ -368,7 +368,7 @@ mod tests {
     }
 
     #[test]
-    fn of_what_is_committed_no_more_is_kept_than_the_run_that_goes_on() {
+    fn only_the_committed_entries_that_the_run_still_needs_are_kept() {
         let mut chain = CommittedLog::new(Arc::default());
         let mut log = OwnLog::default();
         let runs = [(1, 3), (2, 2), (5, 4), (6, 1)];

@@ -140,7 +140,7 @@ fn own_term_commit_a_leader_that_counts_copies_of_an_older_entry_is_found() {
 }
 
 #[test]
-fn durable_before_sent_what_a_disk_does_not_hold_is_not_promised() {
+fn durable_before_sent_a_promise_of_unsaved_state_is_found() {
     let checkers = checkers();
     let first = |message: &Message, disk: &Durable| checkers.clone().sent(NOW, message, disk);
     let nothing = |result: Check, text: &str| assert_violated(result, Property::DurableBeforeSent, text);
@@ -177,7 +177,7 @@ fn committed_is_durable_a_leader_that_commits_what_no_quorum_has_on_disk_is_foun
 }
 
 #[test]
-fn what_a_quorum_of_disks_has_lost_is_found_with_the_first_entry_and_whether_a_client_was_told() {
+fn a_loss_on_a_quorum_of_disks_names_the_first_entry_and_whether_it_was_acknowledged() {
     let mut checkers = three_committed();
     checkers.acknowledged(NOW, S1, EntryId::new(2, 1)).unwrap();
     checkers.stopped(NOW, S2, &Upto([3, 0, 3])).unwrap();

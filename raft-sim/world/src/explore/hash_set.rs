@@ -76,7 +76,7 @@ mod tests {
     }
 
     #[test]
-    fn memory_grows_as_evenly_as_what_is_in_it() {
+    fn memory_grows_in_proportion_to_its_content() {
         let per_hash = |parts: &SegmentedSet| parts.bytes() / parts.len();
         let mut parts = SegmentedSet::default();
         for (number, hash) in (1..).zip(hashes(0, 300_000)) {

@@ -301,7 +301,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_on_its_way_tells_states_apart_by_what_it_says_and_how_often_but_not_by_when_it_left() {
+    fn messages_in_flight_distinguish_states_by_content_and_count_but_not_by_send_time() {
         let one_then_two = field(&[Action::TimeOut(S1), Action::TimeOut(S2)]);
         let two_then_one = field(&[Action::TimeOut(S2), Action::TimeOut(S1)]);
         assert_eq!(of(&one_then_two, false), of(&two_then_one, false));

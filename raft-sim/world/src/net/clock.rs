@@ -123,7 +123,7 @@ mod tests {
     }
 
     #[test]
-    fn what_was_shown_before_the_clock_was_set_lies_in_the_past() {
+    fn a_reading_from_before_the_clock_was_set_lies_in_the_past() {
         let mut clock = Clock::default();
         clock.set(Time(1_000), 2_000_000, 0);
         assert_eq!(clock.shows_at(Time(400)), Time(700));

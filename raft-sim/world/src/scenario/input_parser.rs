@@ -179,7 +179,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_missing_or_too_much_is_named_with_its_kind() {
+    fn a_missing_or_extra_field_is_named_with_its_kind() {
         let error = |json: &str| read(json).err().unwrap_or_default();
         assert!(error(r#"{"kind":"crash"}"#).starts_with("server is missing; expected"));
         assert!(error(r#"{"kind":"move","server":1,"x":2}"#).starts_with("y is missing; expected a value"));

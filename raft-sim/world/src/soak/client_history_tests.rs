@@ -35,7 +35,7 @@ fn storm(seed: u64, until_us: u64, options: WorldOptions) -> World {
 }
 
 #[test]
-fn read_rules_that_are_switched_off_are_found_out_by_what_clients_are_answered() {
+fn disabled_read_rules_are_detected_from_the_clients_answers() {
     // Contexts of reads that repeat are found in one of some hundred storms.
     for rule in [Rule::ReadNeedsFreshConfirmation, Rule::ReadAfterOwnTermCommit] {
         let found = (0..300).find_map(|seed| {
@@ -49,7 +49,7 @@ fn read_rules_that_are_switched_off_are_found_out_by_what_clients_are_answered()
 }
 
 #[test]
-fn of_a_long_run_only_what_is_not_decided_is_kept() {
+fn a_long_run_keeps_only_undecided_operations() {
     for (seed, client_retries, client_loop) in
         [(1, true, ClientLoop::Closed), (2, false, ClientLoop::Closed), (3, false, ClientLoop::Open)]
     {

@@ -275,7 +275,7 @@ mod tests {
     }
 
     #[test]
-    fn what_is_no_snapshot_is_refused() {
+    fn an_invalid_snapshot_is_refused() {
         let mut store = Store::default();
         store.apply(&entry(1, 1, "b=1"), true);
         store.apply(&entry(1, 2, "a=1"), true);
@@ -294,7 +294,7 @@ mod tests {
     }
 
     #[test]
-    fn what_a_person_hands_to_a_server_has_no_session_and_is_applied_each_time() {
+    fn a_direct_write_has_no_session_and_is_applied_each_time() {
         let mut store = Store::default();
         for text in ["1", "2", "1"] {
             store.apply(&entry(0, 1, text), true);

@@ -149,7 +149,7 @@ fn random_history(seed: u64, operations: u64) -> Vec<RecordedOperation> {
 }
 
 #[test]
-fn it_says_of_twenty_thousand_small_histories_what_trying_everything_says() {
+fn it_agrees_with_an_exhaustive_search_on_twenty_thousand_small_histories() {
     let (mut explained, mut not) = (0, 0);
     for seed in 0..20_000 {
         let history = random_history(seed, 2 + seed % 6);
