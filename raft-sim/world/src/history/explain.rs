@@ -4,6 +4,7 @@ use raft_core::{CommitReason, Event, Index, ServerId, StepDown, Term, VoteRefusa
 use serde::Serialize;
 
 use super::History;
+use super::find_event::Sought;
 use crate::world::World;
 use crate::world::record::{EventKind, Record};
 
@@ -38,8 +39,8 @@ impl History {
     #[must_use]
     pub fn why_leader(&self, server: ServerId) -> Option<Vec<Reason>> {
         let won = |record: &Record| of(record, server).is_some_and(|event| matches!(event, Event::BecameLeader { .. }));
-        let (_, number) = self.find_back(&World::leader_changes, &won, true)?;
-        self.why(number)
+        let election = self.last_up_to_now(Sought { matches: &won, counter: &World::leader_changes })?;
+        self.why(election.record)
     }
 
     /// Explains how a leader first counted a quorum for the entry at `index`, up to the current moment.
@@ -50,13 +51,13 @@ impl History {
                 event: Event::Committed { from, to, reason: CommitReason::QuorumHolds { .. } }, ..
             } if *from < index && index <= *to)
         };
-        // What was ever committed does not become less, so the first time is where this becomes true.
-        let is = |world: &World| u64::from(world.committed() >= index);
-        if index == Index::ZERO || is(&self.world) == 0 {
+        // The highest committed index never falls, so this changes exactly once.
+        let is_committed = |world: &World| u64::from(world.committed() >= index);
+        if index == Index::ZERO || is_committed(&self.world) == 0 {
             return None;
         }
-        let (_, number) = self.find_back(&is, &commits, true)?;
-        self.why_entry(number, index)
+        let commit = self.last_up_to_now(Sought { matches: &commits, counter: &is_committed })?;
+        self.why_entry(commit.record, index)
     }
 
     /// Like `why`, for the entry at `index` among those that the event covers. The explanation follows the origin of

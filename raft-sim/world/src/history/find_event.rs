@@ -1,81 +1,105 @@
-//! Jumps between marked events.
+//! Finds the next or previous event of a kind.
+//!
+//! A history stores checkpoints, and not every event record. So a search replays the stretch between two checkpoints. It
+//! skips each stretch in which a counter of the world, such as the number of commits, has not changed.
 
 use super::{History, Mark, Moment};
 use crate::world::World;
 use crate::world::record::Record;
 
+/// An event: the moment just after it, and the number of its record.
+#[derive(Clone, Copy)]
+pub(super) struct Found {
+    moment: Moment,
+    pub(super) record: u64,
+}
+
+/// The events that a search looks for.
+#[derive(Clone, Copy)]
+pub(super) struct Sought<'a> {
+    pub(super) matches: &'a dyn Fn(&Record) -> bool,
+    /// A number that changes with each such event.
+    pub(super) counter: &'a dyn Fn(&World) -> u64,
+}
+
+const COMMITS: Sought<'static> = Sought { matches: &is_commit, counter: &World::commits };
+
 impl History {
     /// Seeks to the next or previous event of this kind in the simulated part of the current branch. Returns the number
     /// of its record. If there is no such event, returns `None` and changes nothing.
     pub fn jump(&mut self, mark: Mark, forward: bool) -> Option<u64> {
+        let found = if forward { self.next_of_kind(mark) } else { self.previous_of_kind(mark) }?;
+        self.go_to(found.moment);
+        Some(found.record)
+    }
+
+    fn next_of_kind(&self, kind: Mark) -> Option<Found> {
         // A long run has unmarked commits, so commits are found by replay.
-        let (moment, number) = match mark {
-            Mark::Commit if forward => self.next_commit(),
-            Mark::Commit => self.find_back(&World::commits, &is_commit, false),
-            _ => self.nearest_mark(mark, forward),
-        }?;
-        self.go_to(moment);
-        Some(number)
-    }
-
-    /// The next or previous mark of a kind; of several at one moment, the last.
-    fn nearest_mark(&self, kind: Mark, forward: bool) -> Option<(Moment, u64)> {
-        let here = self.moment();
-        let mut found = None;
-        for mark in self.marks() {
-            let is_nearest = if forward {
-                here < mark.moment && found.is_none_or(|(moment, _)| moment == mark.moment)
-            } else {
-                mark.moment < here
-            };
-            if mark.kind == kind && is_nearest {
-                found = Some((mark.moment, mark.record.number));
-            }
+        if kind == Mark::Commit {
+            return self.first_after_now(COMMITS);
         }
-        found
+        let mut later = self.marked(kind).filter(|found| found.moment > self.moment());
+        let first = later.next()?;
+        // Of several marks at one moment, the last one counts.
+        Some(later.filter(|found| found.moment == first.moment).last().unwrap_or(first))
     }
 
-    fn next_commit(&self) -> Option<(Moment, u64)> {
-        let lived = self.simulated_until();
-        let mut from = self.moment();
-        while from < lived {
-            // To the end of what one checkpoint covers.
-            let next = self.checkpoint_after(from);
-            let upto = next.map_or(lived, |(moment, _)| moment);
-            let mut world = self.replay(self.current, from);
-            if next.is_none_or(|(_, reached)| reached.commits() != world.commits())
-                && let Some(found) = find(&mut world, &is_commit, upto, true)
-            {
+    fn previous_of_kind(&self, kind: Mark) -> Option<Found> {
+        // The event at the current moment is left out, so that repeated jumps move on.
+        if kind == Mark::Commit {
+            return self.last_before(self.moment(), COMMITS);
+        }
+        self.marked(kind).filter(|found| found.moment < self.moment()).last()
+    }
+
+    /// The marked events of a kind, oldest first.
+    fn marked(&self, kind: Mark) -> impl Iterator<Item = Found> {
+        let of_kind = self.marks().iter().filter(move |mark| mark.kind == kind);
+        of_kind.map(|mark| Found { moment: mark.moment, record: mark.record.number })
+    }
+
+    /// The first sought event after the current moment.
+    fn first_after_now(&self, sought: Sought<'_>) -> Option<Found> {
+        let simulated = self.simulated_until();
+        let mut start = self.moment();
+        while start < simulated {
+            let checkpoint = self.checkpoint_after(start);
+            let end = checkpoint.map_or(simulated, |(moment, _)| moment);
+            let mut world = self.replay(self.current, start);
+            // The last stretch ends without a checkpoint, so it has no counter to compare.
+            let may_have_one =
+                checkpoint.is_none_or(|(_, at_end)| (sought.counter)(at_end) != (sought.counter)(&world));
+            if may_have_one && let Some(found) = step_to_next(&mut world, sought, end) {
                 return Some(found);
             }
-            from = upto;
+            start = end;
         }
         None
     }
 
-    /// The latest record before the present moment, or up to it, for which `is` holds, with its moment. `count` changes with
-    /// each such record.
-    pub(super) fn find_back(
-        &self,
-        count_of: &dyn Fn(&World) -> u64,
-        is: &dyn Fn(&Record) -> bool,
-        here_too: bool,
-    ) -> Option<(Moment, u64)> {
-        let mut upto = self.moment();
-        let mut count = count_of(&self.world);
-        let mut before = Moment { events: upto.events.saturating_add(here_too.into()), ..upto };
-        while upto > Moment::default() {
-            let checkpoint = self.checkpoint_before(self.current, upto.just_before());
-            let mut world = self.replay_from(checkpoint, self.current, checkpoint.moment());
-            let at_checkpoint = count_of(&world);
-            if count != at_checkpoint
-                && let Some(found) = find(&mut world, is, before, false)
-            {
-                return Some(found);
+    /// The latest sought event, which may be the one at the current moment.
+    pub(super) fn last_up_to_now(&self, sought: Sought<'_>) -> Option<Found> {
+        self.last_before(just_after(self.moment()), sought)
+    }
+
+    /// The latest sought event before `limit`, which is the current moment or just after it.
+    fn last_before(&self, mut limit: Moment, sought: Sought<'_>) -> Option<Found> {
+        let mut end = self.moment();
+        let mut count_at_end = (sought.counter)(&self.world);
+        while end > Moment::default() {
+            let checkpoint = self.checkpoint_before(self.current, end.just_before());
+            let start = checkpoint.moment();
+            let mut world = self.replay_from(checkpoint, self.current, start);
+            let count_at_start = (sought.counter)(&world);
+            if count_at_start != count_at_end {
+                // A world only runs forward, so the last event is known at the end of the stretch.
+                let events = std::iter::from_fn(|| step_to_next(&mut world, sought, limit));
+                if let Some(found) = events.take_while(|found| found.moment < limit).last() {
+                    return Some(found);
+                }
             }
-            upto = checkpoint.moment();
-            before = Moment { events: upto.events.saturating_add(1), ..upto };
-            count = at_checkpoint;
+            // The event at a checkpoint's own moment belongs to the stretch before it.
+            (end, limit, count_at_end) = (start, just_after(start), count_at_start);
         }
         None
     }
@@ -101,23 +125,21 @@ const fn is_commit(record: &Record) -> bool {
     matches!(Mark::of(record), Some(Mark::Commit))
 }
 
-/// The first such record up to and at a moment, or the last one before it.
-fn find(world: &mut World, is: &dyn Fn(&Record) -> bool, upto: Moment, first: bool) -> Option<(Moment, u64)> {
-    let mut found = None;
-    loop {
-        let seen = world.event_count();
-        let next = world.next_event_at();
-        if next.is_none_or(|next| next.0 > upto.time_us) || world.moment() >= upto || !world.step_event() {
-            return found;
+const fn just_after(moment: Moment) -> Moment {
+    Moment { events: moment.events.saturating_add(1), ..moment }
+}
+
+/// Runs a world up to its next sought event, which may be at `end` but not later.
+fn step_to_next(world: &mut World, sought: Sought<'_>, end: Moment) -> Option<Found> {
+    while world.moment() < end && world.next_event_at().is_some_and(|at| at.0 <= end.time_us) {
+        let records_before = world.event_count();
+        if !world.step_event() || world.moment() > end {
+            return None;
         }
-        let moment = world.moment();
-        if moment > upto || (!first && moment == upto) {
-            return found;
-        }
-        let of_step = world.events_since(seen).filter(|record| is(record));
-        found = of_step.last().map(|record| (moment, record.number)).or(found);
-        if first && found.is_some() {
-            return found;
+        // Of several records of one event, the last one counts.
+        if let Some(record) = world.events_since(records_before).filter(|record| (sought.matches)(record)).last() {
+            return Some(Found { moment: world.moment(), record: record.number });
         }
     }
+    None
 }
