@@ -114,7 +114,7 @@ impl World {
         let record_input = EventKind::InputApplied { input: input.clone() };
         let appended = self.hand(index_of(server), CoreInput::Propose(operation.encode()), Some(record_input));
         if let Some(EntryId { index, term }) = appended.map_err(|why| InputError::Refused { server, why })? {
-            let asked = self.ask_directly(operation.wants());
+            let asked = self.begin_direct_request(operation.wants());
             self.follow_request((DIRECT, asked.sequence), server, text, false);
             self.nodes[index_of(server)].awaited.insert(index, Awaited { term, client: DIRECT, asked });
         }
@@ -123,15 +123,14 @@ impl World {
 
     fn read(&mut self, input: &Input, server: ServerId, key: &str) -> Result<(), InputError> {
         let (reads_before, history_before) = (self.reads_asked, self.history.counts());
-        let asked = self.ask_directly(Wanted::Read(key));
+        let asked = self.begin_direct_request(Wanted::Read(key));
         self.follow_request((DIRECT, asked.sequence), server, key, true);
-        let read = self.new_read(server, key.to_owned(), self.answered, DIRECT, asked);
+        let read = self.register_read(server, key.to_owned(), self.answered, DIRECT, asked);
         let handed = self.hand_input(input, server, CoreInput::Read(read));
         if handed.is_err() {
             self.reads.remove(&read);
             self.reads_asked = reads_before;
-            self.history.take_back((DIRECT, asked.sequence), history_before);
-            self.trace.take_back((DIRECT, asked.sequence));
+            self.withdraw_request((DIRECT, asked.sequence), history_before);
         }
         handed
     }
@@ -163,7 +162,7 @@ impl World {
         }
         self.record_input(input);
         self.clients.enqueue(PERSON, queued);
-        self.client_begins(PERSON);
+        self.send_next_request(PERSON);
         Ok(())
     }
 }

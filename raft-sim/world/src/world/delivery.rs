@@ -27,10 +27,10 @@ impl World {
         self.journal.link(|links| links.client_message_arrives(number));
         match message {
             ClientMessage::Request { client, server, asked, queued, answered } => {
-                self.request_arrives(client, server, asked, &queued, answered);
+                self.receive_request(client, server, asked, &queued, answered);
             }
             ClientMessage::Answer { client, server, asked, answer } => {
-                self.answer_arrives(client, server, asked, answer);
+                self.receive_answer(client, server, asked, answer);
             }
         }
     }

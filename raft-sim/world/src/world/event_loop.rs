@@ -193,11 +193,11 @@ impl World {
                 self.journal.link(|links| links.client_waited(client));
                 self.clients.called(client);
                 let outcome = self.clients.give_up(self.now, client);
-                self.client_goes_on(client, outcome);
+                self.retry_or_give_up(client, outcome);
             }
             Due::ClientWrites { client } => {
                 self.journal.link(|links| links.client_waited(client));
-                self.client_makes_request(client);
+                self.generate_request(client);
             }
         }
     }

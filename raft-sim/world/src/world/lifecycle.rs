@@ -62,11 +62,11 @@ impl World {
         if led {
             self.setbacks.leader_lost_at = self.now;
         }
-        self.direct_requests_end(node);
+        self.end_direct_writes(node);
         let written = self.nodes[node].crash(written);
         let server = self.nodes[node].id;
         self.tell_harm_judge(|judge, _| judge.stopped(server));
-        self.reads_are_gone(server);
+        self.fail_reads_of(server);
         self.trace.stopped(self.now, server, self.nodes[node].durable());
         let check = self.checkers.stopped(self.now, server, &self.nodes[..]);
         self.stop_unless(check);

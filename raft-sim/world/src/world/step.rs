@@ -10,7 +10,7 @@ use crate::net::event_queue::Due;
 use crate::util::kv_store::Store;
 use crate::world::World;
 use crate::world::causes::PendingCauses;
-use crate::world::clients::{Answer, Awaited, ClientMessage, DIRECT};
+use crate::world::clients::{Answer, Awaited, DIRECT};
 use crate::world::inbox::Work;
 use crate::world::node::Node;
 use crate::world::record::EventKind;
@@ -269,8 +269,7 @@ impl World {
                 self.end_request((client, asked.sequence));
                 continue;
             }
-            let answer = Answer::Unknown;
-            self.send_to_or_from_client(client, ClientMessage::Answer { client, server, asked, answer });
+            self.send_answer(client, server, asked, Answer::Unknown);
         }
     }
 }
