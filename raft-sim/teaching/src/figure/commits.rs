@@ -101,7 +101,7 @@ impl Commits {
     }
 }
 
-pub(super) fn configuration_of(payload: &Payload) -> Option<&Configuration> {
+fn configuration_of(payload: &Payload) -> Option<&Configuration> {
     if let Payload::Configuration(configuration) = payload { Some(configuration) } else { None }
 }
 

@@ -7,14 +7,14 @@ use serde::Serialize;
 
 use super::arrows::Arrow;
 use super::client::Request;
-use super::commits::{Membership, log_of, members_text, snapshot_of, text_of};
+use super::commits::{Membership, log_of, snapshot_of, text_of};
 use super::network::{Split, cuts, is_cut, is_cut_off, pairs};
 use super::past::{Election, LaneMark, Note, Past, Phase, Timer};
 use super::perform::has_held_timers;
 use super::plan::Outline;
 use super::run::Run;
 use super::tag::View;
-use super::voters::{counted_by, is_quorum_for, may_campaign};
+use super::voters::{is_quorum_for, may_campaign, voters_text};
 
 /// The most columns of the logs. Earlier entries are left out.
 const COLUMNS_MAX: u64 = 24;
@@ -167,7 +167,7 @@ impl Picture {
                 term: shown(term),
                 votes: membership == Membership::Voter,
                 membership,
-                voters: members_text(counted_by(world, node), &[]),
+                voters: voters_text(world, node),
                 erased: past.is_erased(id),
                 lease_us: lease_holder.map(|leader| leader.lease_until(own_time).map_or(0, |end| end.since(own_time))),
                 clock_ppm: node.clock().rate_ppm(),

@@ -1,20 +1,28 @@
 //! The access that figures and lessons need beyond the public API. The fields of a world stay private to this crate.
 
+use std::borrow::Cow;
 use std::num::NonZeroU8;
 use std::sync::Arc;
 
-use raft_core::Configuration;
+use raft_core::{Configuration, Server};
 
 use crate::net::InFlight;
 use crate::scenario::input::{Input, TimedInput};
 use crate::scenario::input_error::InputError;
 use crate::world::World;
+use crate::world::node::Node;
 
 #[doc(hidden)]
 impl World {
     /// The configuration at the start of the logs.
     pub const fn first_configuration(&self) -> &Configuration {
         &self.configuration
+    }
+
+    /// The running server of a node, or the one that a restart would give. `None` if it cannot start from its disk.
+    pub fn running_or_restarted<'a>(&self, node: &'a Node) -> Option<Cow<'a, Server>> {
+        let restarted = || self.start(node.id, node.incarnation, node.durable().clone(), self.now).ok();
+        node.server().map(Cow::Borrowed).or_else(|| restarted().map(Cow::Owned))
     }
 
     /// Like [`messages`](Self::messages), without those that have just ended.
