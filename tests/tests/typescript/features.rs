@@ -14,6 +14,7 @@ const HOSTED: Target = Target {
         ("raft-sim/hosted/src/hosted/search.rs", Internal, "Search=SearchSettings"),
         ("raft-sim/hosted/src/hosted/schedule.rs", Internal, "Schedule TimedAction Action"),
         ("raft-sim/hosted/src/hosted/failure.rs", Internal, "Failure Symptom"),
+        ("raft-sim/hosted/src/hosted/lab_failure.rs", Internal, "LabFailure"),
         ("raft-sim/hosted/src/hosted/journal.rs", Internal, "ShownLine=Line"),
         ("raft-sim/hosted/src/hosted/harm.rs", Internal, "HarmSearch"),
         ("raft-wasm/src/hosted.rs", Internal, "OutcomeView=Outcome WiringView"),

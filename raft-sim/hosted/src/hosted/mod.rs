@@ -21,6 +21,7 @@ mod goal;
 mod handlers;
 mod harm;
 mod journal;
+mod lab_failure;
 mod lapse;
 mod messages;
 mod observer;

@@ -5,6 +5,7 @@ use raft_sim_trace::trace::{Damage, Departure, Risk};
 
 use super::clue::StepClue;
 use super::failure::Symptom;
+use super::lab_failure::LabFailure;
 
 impl Symptom {
     /// `None` for a stall or an error of the code that no rule explains.
@@ -22,25 +23,18 @@ impl Symptom {
     /// A Go lab shows these at their own lines. An earlier wrong step may be another bug, so its rule would mislead.
     fn is_own_fault(&self) -> bool {
         let Self::Error { detail, .. } = self else { return false };
-        matches!(
-            detail["kind"].as_str(),
-            Some("panic" | "stuck" | "lost_snapshot" | "wrong_snapshot" | "resumed_elsewhere")
-        )
+        LabFailure::of(detail).is_some_and(LabFailure::has_own_line)
     }
 
     fn own_risk(&self) -> Option<Risk> {
         match self {
             Self::Violation { violation } => Risk::of(violation, None),
             Self::Stall { .. } => None,
-            // The checks of the state machine, in the course and in the service of a Go lab.
+            // The course's checks of the state machine, and then the failures of a Go lab.
             Self::Error { detail, .. } => match detail["kind"].as_str()? {
                 "restore_back" => Some(Risk::without(Rule::OlderSnapshotIgnored)),
-                "apply" | "restore_data" | "diverged" | "skipped" | "wrong_snapshot" | "resumed_elsewhere" => {
-                    Some(Risk::of_unknown_rule(Damage::WrongState))
-                }
-                // The snapshot was that server's only copy of the entries that it had acknowledged.
-                "lost_snapshot" => Some(Risk::of_unknown_rule(Damage::LostWrite)),
-                _ => None,
+                "apply" | "restore_data" => Some(Risk::of_unknown_rule(Damage::WrongState)),
+                _ => LabFailure::of(detail)?.damage().map(Risk::of_unknown_rule),
             },
         }
     }

@@ -66,7 +66,37 @@ impl Risk {
             // These two have no story. Their tests violate State Machine Safety and Log Matching.
             Rule::AckBoundedByLog => Damage::WrongState,
             Rule::SnapshotEdgeChecked => Damage::DifferentLogs,
-            _ => Damage::LostWrite,
+            Rule::QuorumIsMoreThanHalf
+            | Rule::OneVotePerTerm
+            | Rule::EachVoteCountsOnce
+            | Rule::VoteOnlyForUpToDateLog
+            | Rule::LastTermComparedFirst
+            | Rule::ThenLengthCompared
+            | Rule::VoteKeptWithinItsTerm
+            | Rule::VotePersisted
+            | Rule::TermPersisted
+            | Rule::TermAndVoteInOneWrite
+            | Rule::OnlyGrantedVotesCount
+            | Rule::VotesOfThisTermOnly
+            | Rule::HigherTermDeposes
+            | Rule::PreviousEntryChecked
+            | Rule::TruncateOnlyOnConflict
+            | Rule::EntriesPersistedBeforeAck
+            | Rule::AckNamesWhatAppendReached
+            | Rule::MatchStartsAtZero
+            | Rule::HintIsNoMatch
+            | Rule::AppendReplyTermChecked
+            | Rule::OldTermAppendRefused
+            | Rule::OverwrittenWriteMarksNothing
+            | Rule::JointNeedsBothMajorities
+            | Rule::ConfigurationInForceWhenAppended
+            | Rule::ConfigurationUndoneWhenTruncated
+            | Rule::OneChangeAtATime
+            | Rule::OwnTermCommitBeforeChange
+            | Rule::RemovedLeaderCountsNot
+            | Rule::ProgressFreshOnReAdding
+            | Rule::SnapshotCarriesConfiguration
+            | Rule::OlderSnapshotIgnored => Damage::LostWrite,
         };
         let has_story =
             !matches!(rule, Rule::AckBoundedByLog | Rule::SnapshotEdgeChecked | Rule::TermAndVoteInOneWrite);

@@ -219,6 +219,22 @@ export type Symptom =
   | { readonly kind: 'error'; readonly server: number; readonly text: string; readonly detail?: { readonly kind: string; readonly pattern?: Pattern } };
 
 // prettier-ignore
+/** The `kind` in the detail of a Go server's error. */
+export type LabFailure =
+  | 'panic'
+  | 'stuck'
+  | 'lost_snapshot'
+  | 'wrong_snapshot'
+  | 'resumed_elsewhere'
+  | 'diverged'
+  | 'skipped'
+  | 'doubt'
+  | 'loop'
+  | 'flood'
+  | 'memory'
+  | 'limit';
+
+// prettier-ignore
 /** One result of a run. It has a `trace`, an `output`, a `note` or a `symptom`. */
 export type Line = {
   readonly us: number;

@@ -1,7 +1,7 @@
 /** The interface of a Go server (web/go/labrpc/host.go), and what can go wrong with one. */
 
 import type { LinkSetting } from '../../../engine/fault-settings';
-import type { Cluster, Line, StallFacts, Symptom } from '../../../programs/hosted/types';
+import type { Cluster, LabFailure, Line, StallFacts, Symptom } from '../../../programs/hosted/types';
 import type { Layout } from './layout';
 
 export const SERVERS = 5;
@@ -152,14 +152,18 @@ export interface ServiceTrouble {
   readonly isUnread?: boolean;
 }
 
+/** raft-sim rates the risk of each kind, so a kind that it lacks is a compile error. */
+type Rated<Trouble extends { readonly kind: LabFailure }> = Trouble;
+
 /** A failure other than a violation or a stall. Places are `file:line` in the user's code. */
-export type GoTrouble =
+export type GoTrouble = Rated<
   | ServiceTrouble
   | { readonly kind: 'panic'; readonly text: string; readonly places: readonly string[] }
   | { readonly kind: 'stuck'; readonly sinceUs: number; readonly places: readonly string[] }
   | { readonly kind: 'doubt'; readonly doubt: Doubt; readonly guessed: boolean }
   | { readonly kind: 'diverged' | 'skipped'; readonly index: number; readonly other: number }
-  | { readonly kind: 'loop' | 'flood' | 'memory' | 'limit' };
+  | { readonly kind: 'loop' | 'flood' | 'memory' | 'limit' }
+>;
 
 export type Problem = { readonly us: number; readonly server: number } & (GoTrouble | StallFacts);
 
