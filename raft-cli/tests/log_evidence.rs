@@ -408,3 +408,37 @@ fn an_outage_in_the_log_of_one_server_is_called_its_view() {
         assert_eq!(json(&etcd(&script))["only_witness"], Value::Null, "{script}");
     }
 }
+
+/// The reader of logs has its own list of these texts, because its crate cannot ask the command.
+#[test]
+fn each_headline_and_heading_marks_a_saved_report() {
+    let after_election = |script: &str| etcd(&format!("{A1_LEADS}; {script}"));
+    let stop = |server| format!("9 {server} received signal; shutting down");
+    let cases = [
+        (etcd(A1_LEADS), "last known leader"),
+        (after_election("- a1 panic: no space"), "ends without a leader, since"),
+        (after_election("- a1 panic: no space"), "records a failure"),
+        (after_election("- a1 panic: no space; - b2 panic: no space"), "records 2 failures"),
+        (after_election("") + &["a1", "b2", "c3"].map(|it| format!("node-{it} | {}\n", stop(it))).concat(), "shutdown"),
+        (after_election("9 b2 candidate 3; 12 b2 candidate 4; 15 b2 candidate 5"), "has no leader"),
+        (etcd("9 a1 candidate 7; 16 a1 candidate 8; 22 a1 follower 8"), "The last leader"),
+        (etcd("1 a1 starts 2"), "No leader"),
+        (etcd("1 b2 follows a1 2"), "inferred:"),
+        (after_election("5 b2 raft: the leader has a new hat"), "Not recognised"),
+        (hashicorp(&format!("{A_LEADS}; 900 a raft: failed to commit logs")), "Other errors"),
+    ];
+    let mut faults = Vec::new();
+    for (log, words) in cases {
+        let report = raft_sim("check -", &log).out;
+        let Some(heading) = report.lines().find(|line| line.contains(words)) else {
+            faults.push(format!("no line has {words:?}:\n{report}"));
+            continue;
+        };
+        let quoted = etcd("50 b2 candidate 9; 50.01 b2 leader 9");
+        let read = json(&format!("{}{heading}\n{quoted}", etcd(A1_LEADS)));
+        if read["leaderships"].as_array().unwrap().len() != 1 {
+            faults.push(format!("the lines below {heading:?} are read as a log"));
+        }
+    }
+    assert!(faults.is_empty(), "{}", faults.join("\n"));
+}

@@ -17,7 +17,8 @@ use std::num::NonZeroUsize;
 use std::path::{Path, PathBuf};
 
 use clap::value_parser;
-use raft_sim::hosted::{Failure, SERVERS_MAX, STAGES};
+use raft_sim::hosted::{Cluster, Failure, Profile, SERVERS_MAX, STAGES};
+use serde_json::Value;
 
 use crate::Verdict;
 use crate::logs::open;
@@ -112,5 +113,32 @@ fn keep_trace(args: &Test, file: OutputFile, failure: &Failure, out: &mut impl W
         open::open(&Open { files: vec![path], story: None, page: args.page.clone(), port: None, no_open: false }, out)
     } else {
         Ok(())
+    }
+}
+
+/// Whether this command wrote a trace. Its traces name no origin, so the whole header is compared.
+pub(crate) fn is_own_header(header: &Value) -> bool {
+    let Some(servers) = header["servers"].as_u64().and_then(|servers| servers.try_into().ok()) else { return false };
+    // The header of a stage's trace equals that of a search which checks disks.
+    [false, true].into_iter().any(|checks_disks| {
+        let own = Cluster { servers, profile: Profile::General, checks_disks }.header().to_json();
+        serde_json::from_str(&own).is_ok_and(|own: Value| own == *header)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use serde_json::json;
+
+    use super::*;
+
+    #[test]
+    fn the_headers_of_released_versions_are_recognised() {
+        for observed in [json!(["send", "apply"]), json!(["send", "apply", "save"])] {
+            let mut header = json!({"raft_trace": 1, "servers": 5, "observed": observed, "own_term_commit": false});
+            assert!(is_own_header(&header), "{header}");
+            header["about"] = "etcd/raft".into();
+            assert!(!is_own_header(&header), "{header}");
+        }
     }
 }

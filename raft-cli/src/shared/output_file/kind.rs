@@ -4,8 +4,9 @@ use std::fs::File;
 use std::io::{self, Read};
 use std::path::{Path, PathBuf};
 
-use serde_json::{Value, json};
+use serde_json::Value;
 
+use crate::own_raft::test;
 use crate::shared::load::decode;
 use crate::teach::figure::mark;
 
@@ -89,15 +90,7 @@ fn trace_header(text: &str) -> Option<Value> {
 
 /// The recording of another program may be the only copy.
 fn is_simulated(header: &Value) -> bool {
-    header["about"].as_str().is_some_and(|about| about.starts_with("raft-sim ")) || is_header_of_test(header)
-}
-
-/// The traces of `test` name no origin, so their whole header is compared.
-fn is_header_of_test(header: &Value) -> bool {
-    [json!(["send", "apply"]), json!(["send", "apply", "save"])].into_iter().any(|observed| {
-        *header
-            == json!({"raft_trace": 1, "servers": header["servers"], "observed": observed, "own_term_commit": false})
-    })
+    header["about"].as_str().is_some_and(|about| about.starts_with("raft-sim ")) || test::is_own_header(header)
 }
 
 /// Only people add expectations.

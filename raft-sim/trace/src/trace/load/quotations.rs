@@ -7,7 +7,8 @@ use crate::trace::convert::documents;
 const REPORT: &str = "this is a report of `raft-sim check`; the file is not read from here on";
 pub(super) const JSON_REPORT: &str = "this is a report of `raft-sim check --json`, which is not read";
 
-/// The starts of the headlines and headings of a report, also those of earlier versions.
+/// The starts of the headlines and headings of a report, also those of earlier versions. The command writes them, and
+/// depends on this crate. So its test `each_headline_and_heading_marks_a_saved_report` compares the two.
 const REPORT_STARTS: [&str; 11] = [
     "The last known leader is S",
     "The log ends without a leader, ",
