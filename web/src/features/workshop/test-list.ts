@@ -5,7 +5,7 @@ import type { Test } from '../../programs/interpreters/types';
 import { WORKSHOP } from './texts/en/workshop';
 import { stageOf, testText } from './texts/en/stages';
 import { STAGE_WITH_NEW_TESTS } from '../../storage/code/store';
-import { STAGE_COUNT } from '../../storage/code/values';
+import { stageAfter } from '../../storage/code/values';
 import { button } from './buttons';
 import { isTakenOver } from './finding';
 import { isPassed, type Row } from './grader';
@@ -35,16 +35,15 @@ export function testList(
   const { stage } = work;
   const words = WORKSHOP.tests;
   const { rows, passed } = trial.grader;
-  const offersNext = passed && stage < STAGE_COUNT;
-  const next = (): TemplateResult =>
-    button('next-stage', words.next(stageOf(stage + 1).title), () => openStage(stage + 1), 'primary');
+  const next = passed ? stageAfter(stage) : undefined;
+  const offer = next && button('next-stage', words.next(stageOf(next).title), () => openStage(next), 'primary');
   const [state, text] = verdict(trial, stage);
   const notes = trial.notes.map((note) => words.notes[note]);
   if (work.hasOlderPass && stage >= STAGE_WITH_NEW_TESTS) notes.push(words.newTests(STAGE_WITH_NEW_TESTS));
   return html`<section class="workshop-tests" aria-label=${words.head} data-state=${state}>
     <div class="workshop-verdict">
       <h2 class=${passed ? 'workshop-good' : ''}>${text}</h2>
-      ${offersNext ? next() : html`<small>${words.again}</small>`}
+      ${offer || html`<small>${words.again}</small>`}
     </div>
     ${notes.map((note) => html`<p class="workshop-pass-note">${note}</p>`)}
     <ul>${rows.map((row) => item(trial, row, stage))}</ul>
@@ -59,7 +58,7 @@ function verdict(
   const words = WORKSHOP.tests;
   const failed = rows.filter((row) => row.failed).length;
   if (problem || obstacle) return ['not-run', words.notRun];
-  if (passed) return ['passed', stage < STAGE_COUNT ? words.passed(stage) : words.allPassed];
+  if (passed) return ['passed', stageAfter(stage) ? words.passed(stage) : words.allPassed];
   return failed > 0 ? ['failed', words.failing(failed, rows.length)] : ['running', words.running];
 }
 

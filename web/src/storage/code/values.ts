@@ -15,6 +15,9 @@ export const isWhole = (value: unknown, least = 0, most = Number.MAX_SAFE_INTEGE
 
 export const isStage = (value: unknown): value is number => isWhole(value, 1, STAGE_COUNT);
 
+/** Undefined after the last stage. */
+export const stageAfter = (stage: number): number | undefined => (isStage(stage + 1) ? stage + 1 : undefined);
+
 export const isLanguage = (value: unknown): value is Language => value === 'javascript' || value === 'python';
 
 /** A saved change to Raft. */
