@@ -67,6 +67,15 @@ fn the_skeletons_fail_stage_1() {
 }
 
 #[test]
+fn a_misspelt_own_vote_fails_stage_1() {
+    let source = reference_with("self.role, self.votedFor, self.votes =", "self.role, self.votedfor, self.votes =");
+    let finished = test_class("misspelt-vote", "--stage 1", Some(&source));
+    assert_eq!(finished.code, Some(1), "{finished:?}");
+    assert_contains(&finished.out, "S1 had asked for votes without voting for itself: its votedFor was not 1.");
+    assert_contains(&finished.out, "S1 voted for S1, but did not record that in votedFor.");
+}
+
+#[test]
 #[ignore = "slow"]
 fn a_pass_has_its_notes() {
     let refusal = "    def onRequestVote(";

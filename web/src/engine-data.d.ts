@@ -797,7 +797,8 @@ export type Stall =
   | { readonly kind: 'unstable'; readonly leaders: number }
   | { readonly kind: 'rival'; readonly server: number; readonly leader: number }
   | { readonly kind: 'not_replicated'; readonly server: number }
-  | { readonly kind: 'no_snapshot'; readonly server: number };
+  | { readonly kind: 'no_snapshot'; readonly server: number }
+  | { readonly kind: 'no_own_vote'; readonly server: number };
 
 // prettier-ignore
 /** What repeats during a stall. */

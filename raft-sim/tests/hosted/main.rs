@@ -4,6 +4,7 @@
 mod calls;
 mod harm;
 mod lab;
+mod own_vote;
 mod replay;
 mod workshop;
 

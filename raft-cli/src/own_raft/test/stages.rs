@@ -161,6 +161,10 @@ impl Program for Listened<'_> {
         self.program.tear(server, saves);
     }
 
+    fn reports_votes(&self) -> bool {
+        self.program.reports_votes()
+    }
+
     fn lapses(&self) -> &[Lapse] {
         self.program.lapses()
     }

@@ -1,11 +1,12 @@
-//! Facts about a step's replies that its trace events cannot state. They only help to find a cause.
+//! Facts about a step that its trace events cannot state.
 
 use raft_core::{Index, ServerId, Term};
 use raft_sim_trace::internal::Aside;
 use serde_json::{Value, json};
 
+use super::cluster::Saves;
 use super::journal::{Journal, ShownLine};
-use super::program::{Outgoing, Report};
+use super::program::{Outgoing, Report, Role};
 use super::world::HostedWorld;
 
 /// What the whole report of a step says about its replies.
@@ -39,6 +40,22 @@ impl Asides {
 }
 
 impl HostedWorld<'_> {
+    /// Whether a candidate's state shows that it has not voted for itself. Only the early stages ask this, in which the
+    /// vote is a task. A finished Raft may count its own vote elsewhere, and is judged by the consequences.
+    pub(super) fn lacks_own_vote(&self, server: ServerId) -> bool {
+        let seen = &self.host(server).seen;
+        let is_known = self.cluster.saves() == Saves::Memory && self.program.reports_votes();
+        is_known && seen.role == Role::Candidate && seen.vote != Some(server)
+    }
+
+    /// Announces to the page that the next `candidate` event does not include the vote that it implies in a trace.
+    pub(super) fn show_missing_vote(&mut self) {
+        if !self.state.has_ended {
+            let line = json!({"aside": {"own_vote": false}});
+            self.show(|now| ShownLine { trace: Some(line.to_string()), ..ShownLine::at(now, None) });
+        }
+    }
+
     /// Records a fact about the next event.
     pub(super) fn record_aside(&mut self, aside: Aside) {
         if let Journal::Judged(judge) = &mut self.journal {

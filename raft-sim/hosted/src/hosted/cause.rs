@@ -89,6 +89,7 @@ fn kinds_of_stall(stall: Stall, pattern: Option<Pattern>) -> Vec<Consequence> {
         Stall::Behind { .. } => vec![NoReplication, Behind],
         Stall::NotReplicated { .. } => vec![NoReplication],
         Stall::NoCampaign { .. } => vec![NoCampaign, NoLeader],
+        Stall::NoOwnVote { .. } => vec![NoCampaign],
         Stall::NoLeader | Stall::SameTerm { .. } | Stall::Unstable { .. } | Stall::Rival { .. } => vec![NoLeader],
         // No wrong step is known to explain the others, such as `NoSnapshot`.
         _ => Vec::new(),

@@ -24,7 +24,7 @@ const TIMEOUTS_STABLE: u64 = 2;
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Goal {
-    /// Each server starts two elections.
+    /// Each server starts two elections, each in a new term and with its own vote.
     Campaigns,
     /// A server wins an election.
     Leader,
@@ -78,9 +78,12 @@ impl HostedWorld<'_> {
         let (mut members, leader) = (self.members(&watch.among), self.leader_among(&watch.among));
         match watch.goal {
             Goal::Campaigns => members.find_map(|&Observed { id: server, .. }| {
-                let Rounds { count: times, repeats_term, .. } = watch.rounds.get(&server).copied().unwrap_or_default();
+                let Rounds { count: times, repeats_term, lacks_own_vote, .. } =
+                    watch.rounds.get(&server).copied().unwrap_or_default();
                 (times < 2).then_some(if repeats_term {
                     Stall::SameTerm { server }
+                } else if lacks_own_vote {
+                    Stall::NoOwnVote { server }
                 } else {
                     Stall::NoCampaign { server, times }
                 })

@@ -13,6 +13,7 @@ use super::calls::{Call, Leg};
 use super::failure::Symptom;
 use super::journal::ShownLine;
 use super::program::{Command, Ends, Outgoing, Role};
+use super::progress::Election;
 use super::schedule::LOST_CALL_US_MAX;
 use super::world::HostedWorld;
 
@@ -37,6 +38,7 @@ pub(super) enum Arrival {
 impl HostedWorld<'_> {
     pub(super) fn send(&mut self, from: ServerId, own_term: Term, content: Outgoing, asides: &Asides) {
         let start = self.host(from).starts;
+        let lacks_own_vote = content.vote == Some(from) && self.lacks_own_vote(from);
         let state = &mut self.state;
         state.hosts[index_of(from)].sent += 1;
         let refused = &mut state.hosts[index_of(from)].refused;
@@ -58,7 +60,8 @@ impl HostedWorld<'_> {
         if let Some(watch) = &mut state.watch {
             let is_election =
                 state.hosts[index_of(from)].seen.role != Role::Leader && !content.kind.contains("PreVote");
-            watch.sent(state.now, (from, content.to), content.refuses, is_election.then_some(term));
+            let election = is_election.then_some(Election { term, lacks_own_vote });
+            watch.sent(state.now, (from, content.to), content.refuses, election);
         }
         let (parcel, mut numbers) = (Parcel { from, term, leg, content: Arc::new(content) }, Numbers::default());
         state.network.send(state.now, parcel.clone(), &state.stage, &mut state.queue, &mut numbers);

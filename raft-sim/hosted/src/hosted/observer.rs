@@ -12,6 +12,7 @@ use super::program::{LogChange, Report, Role};
 pub(super) struct Observed {
     pub(super) id: ServerId,
     pub(super) term: Term,
+    pub(super) vote: Option<ServerId>,
     pub(super) role: Role,
     pub(super) commit: Index,
     pub(super) applied: Index,
@@ -32,8 +33,8 @@ const fn entry_id((index, term): (Index, Term)) -> EntryId {
 
 impl Observed {
     pub(super) fn new(id: ServerId) -> Self {
-        let (term, role, commit, applied, base, entries, remembered, reports_votes) = Default::default();
-        Self { id, term, role, commit, applied, base, entries, remembered, reports_votes }
+        let (term, vote, role, commit, applied, base, entries, remembered, reports_votes) = Default::default();
+        Self { id, term, vote, role, commit, applied, base, entries, remembered, reports_votes }
     }
 
     pub(super) fn last(&self) -> EntryId {
@@ -73,6 +74,7 @@ impl Observed {
     /// Appends the events of a step, apart from its messages. They are in the order in which they depend on each other.
     pub(super) fn step(&mut self, report: &Report, saves: Saves, events: &mut Vec<TraceEvent>) -> Result {
         let id = self.id;
+        self.vote = report.vote;
         self.follow_role(report, events);
         let base = entry_id(report.snapshot);
         if base != self.base {

@@ -45,6 +45,11 @@ pub trait Program {
     /// Makes a server crash after this many saves of the next step that has more. 0 withdraws that.
     fn tear(&mut self, _server: ServerId, _saves: u32) {}
 
+    /// Whether every report has votedFor. Otherwise a report without a vote proves nothing, because the field is optional.
+    fn reports_votes(&self) -> bool {
+        false
+    }
+
     /// The steps of this run that depart from the paper's rules. They only explain a failure that the checks have found.
     fn lapses(&self) -> &[Lapse] {
         &[]

@@ -58,6 +58,15 @@ pub(super) struct Rounds {
     /// The term of its latest request for votes, and whether it has asked again without a new one.
     term: Term,
     pub(super) repeats_term: bool,
+    /// Whether it has asked for votes without its own.
+    pub(super) lacks_own_vote: bool,
+}
+
+/// The election that a message may belong to.
+#[derive(Clone, Copy)]
+pub(super) struct Election {
+    pub(super) term: Term,
+    pub(super) lacks_own_vote: bool,
 }
 
 impl Watch {
@@ -72,20 +81,22 @@ impl Watch {
         Some(probe.entry.index)
     }
 
-    /// `election` is the message's term, unless it is a Pre-Vote or comes from a leader.
+    /// A Pre-Vote and a leader's message have no `election`.
     pub(super) fn sent(
         &mut self,
         now: Time,
         route: (ServerId, ServerId),
         refuses: Option<Index>,
-        election: Option<Term>,
+        election: Option<Election>,
     ) {
         self.latest.insert(route, now);
         let rounds = self.rounds.entry(route.0).or_default();
         if rounds.latest.replace(now) != Some(now) {
-            let is_new = election.is_none_or(|term| std::mem::replace(&mut rounds.term, term) < term);
-            rounds.count += u64::from(is_new);
+            let is_new = election.is_none_or(|it| std::mem::replace(&mut rounds.term, it.term) < it.term);
+            let lacks_own_vote = election.is_some_and(|it| it.lacks_own_vote);
+            rounds.count += u64::from(is_new && !lacks_own_vote);
             rounds.repeats_term |= !is_new;
+            rounds.lacks_own_vote |= lacks_own_vote;
         }
         if let Some(index) = refuses {
             *self.refusals.entry((route.0, index)).or_default() += 1;

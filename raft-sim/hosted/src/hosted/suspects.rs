@@ -336,7 +336,7 @@ fn typical_event(
             let steps_down = |fact: &TraceEvent| matches!(*fact, TraceEvent::Term(id, _) if id == server);
             (judge.last_event(steps_down), "role")
         }
-        (Stall::SameTerm { server }, _) => (last_of(server), "send"),
+        (Stall::SameTerm { server } | Stall::NoOwnVote { server }, _) => (last_of(server), "send"),
         (Stall::Rival { server, .. } | Stall::NotReplicated { server } | Stall::Behind { server, .. }, _) => {
             (arrival(&|it| it.to == server && it.is_from_leader), "")
         }

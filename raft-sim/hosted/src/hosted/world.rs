@@ -401,7 +401,12 @@ impl<'a> HostedWorld<'a> {
         let mut events = if restarts { vec![host.seen.restart(&report)?] } else { Vec::new() };
         let taken = host.seen.step(&report, self.cluster.saves(), &mut events);
         self.state.has_saved |= report.saved.is_some();
-        events.into_iter().for_each(|event| self.record(server, event));
+        for event in events {
+            if matches!(event, TraceEvent::Candidate(_)) && self.lacks_own_vote(server) {
+                self.show_missing_vote();
+            }
+            self.record(server, event);
+        }
         report.send.into_iter().for_each(|message| self.send(server, report.term, message, asides));
         taken
     }

@@ -52,8 +52,12 @@ impl Recording {
         record.map_or(Ok(()), |record| self.add_given(record, source))
     }
 
-    /// Passes a fact about the next event to the search for causes.
+    /// Takes a fact about the next event: a candidate's missing vote, or a fact for the search for causes.
     fn aside(&mut self, fields: &Fields) -> Result<(), Box<FieldError>> {
+        if let Some(has_voted) = fields.get::<bool>("own_vote")? {
+            self.next_lacks_own_vote = !has_voted;
+            return Ok(());
+        }
         let aside = match fields.get("unrecorded_vote")? {
             Some(candidate) => Aside::UnrecordedVote(ServerId(candidate)),
             None => Aside::Unstored(Index(fields.need("unstored")?)),

@@ -47,6 +47,8 @@ pub(super) struct Server {
     pub(super) configuration: Option<Arc<Configuration>>,
     /// The term of its latest election, and the answers in it.
     campaign: Term,
+    /// Whether it is known not to have voted for itself in this term, although its requests imply that.
+    lacks_own_vote: bool,
     pub(super) granted: Vec<(ServerId, Number)>,
     pub(super) refused: Vec<ServerId>,
     /// A leader's matchIndex and nextIndex by follower, and the nextIndex of followers that are not listed.
@@ -73,6 +75,7 @@ impl Server {
             leader: None,
             configuration: None,
             campaign: Term::ZERO,
+            lacks_own_vote: false,
             granted: Vec::new(),
             refused: Vec::new(),
             progress: Vec::new(),
@@ -104,7 +107,9 @@ impl Server {
 
     fn start_election(&mut self, id: ServerId, number: Number) {
         self.set_role(RoleName::Candidate, number);
-        self.set_vote(id, number);
+        if !self.lacks_own_vote {
+            self.set_vote(id, number);
+        }
         self.campaign = self.term;
     }
 
@@ -178,13 +183,14 @@ impl Cluster {
         match event.kind {
             Kind::Begin(ref state) | Kind::Restart(ref state) => server.clone_from(state),
             Kind::Term { term, previous, .. } if term != previous => {
-                (server.term, server.vote) = (term, None);
+                (server.term, server.vote, server.lacks_own_vote) = (term, None, false);
                 (server.origins.term, server.origins.vote) = (number, number);
                 server.set_role(RoleName::Follower, number);
                 server.granted.clear();
                 server.refused.clear();
             }
-            Kind::Candidate(_) => {
+            Kind::Candidate { lacks_own_vote, .. } => {
+                server.lacks_own_vote = lacks_own_vote;
                 // A log may not show the new term.
                 if setup.is_log && server.campaign == server.term {
                     server.granted.clear();
@@ -264,6 +270,9 @@ impl Cluster {
             return;
         }
         let voter = &mut self.servers[index_of(id)];
+        if candidate == id && voter.lacks_own_vote {
+            return;
+        }
         if term == voter.term {
             // `candidate` events are optional.
             if candidate == id && voter.campaign != term && voter.vote.is_none() {

@@ -42,7 +42,10 @@ pub(super) enum Kind {
         previous: Term,
         was: RoleName,
     },
-    Candidate(Term),
+    Candidate {
+        term: Term,
+        lacks_own_vote: bool,
+    },
     Vote(Term, ServerId),
     /// The term, and the voters with the events that counted their votes.
     Leader(Term, Box<[(ServerId, Number)]>),

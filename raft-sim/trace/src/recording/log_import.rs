@@ -163,7 +163,7 @@ impl Recording {
     /// The earlier lines that explain an election or the end of a leadership, the most direct first.
     pub(super) fn reasons_of(&self, number: Number, event: &Event) -> Vec<Number> {
         let asks = match event.kind {
-            Kind::Candidate(_) | Kind::StepDown(_, RoleName::Leader) => !event.starts_gap(),
+            Kind::Candidate { .. } | Kind::StepDown(_, RoleName::Leader) => !event.starts_gap(),
             Kind::Leader(..) => event.cause == 0,
             _ => false,
         };

@@ -67,7 +67,7 @@ impl Recording {
         let [before, after] = logged.own;
         match event.kind {
             Kind::Term { .. } => fields.known_term("previous", before.term),
-            Kind::Candidate(_) => {
+            Kind::Candidate { .. } => {
                 let change = Fields::default().word("kind", "became_candidate").known_term("term", after.term);
                 fields.known_term("term", after.term).replace("event", change.into())
             }

@@ -138,6 +138,8 @@ pub struct Recording {
     violations: Vec<RecordedViolation>,
     /// Present while a violation that is viewed can still follow.
     departures: Option<WrongSteps>,
+    /// Set by an annotation: the next candidate has not voted for itself.
+    next_lacks_own_vote: bool,
     marks: Vec<Number>,
     commit_count: u64,
     last_commit_mark: Time,

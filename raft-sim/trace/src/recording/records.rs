@@ -165,7 +165,9 @@ impl Recording {
                 let was = if term == previous { RoleName::Follower } else { was };
                 fields.decision("term", follows(was, previous, term)).term(term).number("previous", previous.0)
             }
-            Kind::Candidate(term) => fields.decision("candidate", of_kind("became_candidate").term(term)).term(term),
+            Kind::Candidate { term, .. } => {
+                fields.decision("candidate", of_kind("became_candidate").term(term)).term(term)
+            }
             Kind::Vote(term, candidate) => fields.recorded("vote").term(term).number("for", candidate.0),
             Kind::Leader(term, ref votes) => {
                 let all = (1..=self.latest.servers.len() as u32).map(ServerId);

@@ -49,7 +49,9 @@ impl Recording {
         let (server, number) = (self.latest.get(id)?, self.total + 1);
         Some(match *event {
             TraceEvent::Term(_, term) => Kind::Term { term, previous: server.term, was: server.role },
-            TraceEvent::Candidate(_) => Kind::Candidate(server.term),
+            TraceEvent::Candidate(_) => {
+                Kind::Candidate { term: server.term, lacks_own_vote: std::mem::take(&mut self.next_lacks_own_vote) }
+            }
             TraceEvent::Vote(_, term, candidate) => Kind::Vote(term, candidate),
             TraceEvent::Leader(_, term) => Kind::Leader(term, server.granted.as_slice().into()),
             TraceEvent::StepDown(_) => Kind::StepDown(server.term, server.role),

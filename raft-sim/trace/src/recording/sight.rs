@@ -103,7 +103,7 @@ impl Cluster {
         }
         sight.term_stated = match (&event.kind, logged.statement) {
             (_, Some(Statement::Started(None))) | (Kind::Leader(Term::ZERO, _), _) => 0,
-            (Kind::Candidate(_), Some(Statement::Became(ServerRole::Candidate, None))) => 0,
+            (Kind::Candidate { .. }, Some(Statement::Became(ServerRole::Candidate, None))) => 0,
             (Kind::Term { .. } | Kind::Leader(..) | Kind::Vote(..) | Kind::Restart(_) | Kind::Begin(_), _) => number,
             (_, Some(Statement::Became(_, Some(term)) | Statement::LeaderIs(_, Some(term)))) if term == server.term => {
                 number

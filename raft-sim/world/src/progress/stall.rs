@@ -20,6 +20,7 @@ pub enum Stall {
     Rival { server: ServerId, leader: ServerId },
     NotReplicated { server: ServerId },
     NoSnapshot { server: ServerId },
+    NoOwnVote { server: ServerId },
 }
 
 /// What repeats during a stall.
@@ -46,6 +47,7 @@ impl Stall {
             Self::Behind { server, .. }
             | Self::NoCampaign { server, .. }
             | Self::SameTerm { server }
+            | Self::NoOwnVote { server }
             | Self::Rival { server, .. }
             | Self::NotReplicated { server }
             | Self::NoSnapshot { server } => Some(server),
@@ -64,6 +66,9 @@ impl fmt::Display for Stall {
             Self::NoCampaign { server, times: 0 } => write!(f, "{server} had heard nothing, and never asked for votes"),
             Self::NoCampaign { server, .. } => write!(f, "{server} had heard nothing, and asked for votes only once"),
             Self::SameTerm { server } => write!(f, "{server} had asked for votes without starting a new term"),
+            Self::NoOwnVote { server } => {
+                write!(f, "{server} had asked for votes without voting for itself: its votedFor was not {}", server.0)
+            }
             Self::Unstable { leaders } => write!(f, "{leaders} leaders were elected, and none of them lasted"),
             Self::Rival { server, leader } => write!(f, "{server} still did not follow the leader {leader}"),
             Self::NotReplicated { server } => write!(f, "a new command was not in the log of {server}"),

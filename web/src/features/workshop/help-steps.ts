@@ -81,6 +81,7 @@ const RULES_OF_STALL: Record<Stall['kind'], Candidates> = {
   behind: ['follower_commit'],
   no_campaign: ['start_election'],
   same_term: ['start_election'],
+  no_own_vote: ['start_election'],
   unstable: ['heartbeat'],
   rival: ['follow'],
   not_replicated: ['replicate'],

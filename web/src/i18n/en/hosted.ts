@@ -16,6 +16,8 @@ function stallText(stall: Stall): string {
       return `S${stall.server} hears nothing, but ${stall.times ? 'asks for votes only once' : 'never asks for votes'}.`;
     case 'same_term':
       return `S${stall.server} asks for votes without starting a new term.`;
+    case 'no_own_vote':
+      return `S${stall.server} asks for votes without voting for itself: its votedFor is not ${stall.server}.`;
     case 'unstable':
       return `${stall.leaders} leaders are elected, and none of them lasts.`;
     case 'rival':

@@ -16,6 +16,8 @@ function stallText(stall: Stall): string {
       return `S${stall.server} 收不到任何消息，却${stall.times ? '只请求了一次投票' : '从不请求投票'}。`;
     case 'same_term':
       return `S${stall.server} 请求投票时没有进入新的任期。`;
+    case 'no_own_vote':
+      return `S${stall.server} 请求投票，却没有投票给自己：它的 votedFor 不是 ${stall.server}。`;
     case 'unstable':
       return `先后选出了 ${stall.leaders} 个领导者，没有一个能维持下去。`;
     case 'rival':

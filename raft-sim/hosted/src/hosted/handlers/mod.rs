@@ -216,6 +216,10 @@ impl<G: Guest> Program for Handlers<G> {
         self.servers.get_mut(index_of(id)).into_iter().for_each(|server| server.tears_after = saves as usize);
     }
 
+    fn reports_votes(&self) -> bool {
+        true
+    }
+
     fn lapses(&self) -> &[Lapse] {
         &self.lapses
     }

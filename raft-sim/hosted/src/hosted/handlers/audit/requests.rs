@@ -52,7 +52,8 @@ fn of_candidate(step: &Step<'_>, request: Request<'_>) -> Option<Broken> {
         return Some((Clue::LeaderCampaigned { server, term: before.term }, focus, &[NoLeader]));
     }
     if after.vote != Some(server) {
-        return Some((Clue::VoteNotRecorded { server, candidate: server }, Focus::on("currentTerm"), &[TwoLeaders]));
+        let clue = Clue::VoteNotRecorded { server, candidate: server };
+        return Some((clue, Focus::on("currentTerm"), &[TwoLeaders, NoCampaign]));
     }
     if after.timer_us.is_none() {
         return Some((Clue::CandidateWithoutTimer { server }, Focus::on("send"), &[NoCampaign]));
