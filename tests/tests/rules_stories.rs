@@ -13,6 +13,7 @@ use serde::Deserialize;
 use serde_json::{Value, json};
 
 const PAGE_FILE: &str = "web/src/views/story/stories.json";
+const STEPS_MAX: usize = 11;
 
 /// The page says why these rules have no story, or opens that of a changed Raft.
 const WITHOUT_STORY: [Rule; 3] = [Rule::TermAndVoteInOneWrite, Rule::AckBoundedByLog, Rule::SnapshotEdgeChecked];
@@ -26,6 +27,7 @@ enum Script {
         servers: Option<u32>,
         spares: Option<u32>,
         noop_on_election: Option<bool>,
+        entries_per_append_max: Option<u32>,
         version: Option<u32>,
     },
     /// An ordinary scenario whose last write waits, and the ends of its steps.
@@ -50,10 +52,13 @@ fn scripts() -> Vec<(Rule, Script)> {
 impl Script {
     fn run(&self, rule: Rule, rules_off: &[Rule]) -> NarratedRun {
         match self {
-            Self::Harm { steps, servers, spares, noop_on_election, version } => {
+            Self::Harm { steps, servers, spares, noop_on_election, entries_per_append_max, version } => {
                 let mut config = SearchConfig::for_rule(rule).remove(0);
                 (config.servers, config.spares) = (servers.unwrap_or(3), spares.unwrap_or(0));
                 config.options.noop_on_election = noop_on_election.unwrap_or(true);
+                if let Some(entries) = *entries_per_append_max {
+                    config.options.entries_per_append_max = entries;
+                }
                 config.options.rules_off = rules_off.to_vec();
                 let steps: Vec<&str> = steps.iter().map(String::as_str).collect();
                 let run = NarratedRun::of_script_in_version(config, version.unwrap_or(1), &steps);
@@ -107,9 +112,7 @@ fn each_story_hurts_without_its_rule_and_not_with_it() {
         let (broken, whole) = (replayed(&off), replayed(&on));
         assert_eq!((whole.harm(), whole.violation()), (None, None), "with {rule}");
         assert_eq!(broken.harm(), off.harm.as_ref(), "without {rule}");
-        // Figure 8 has four leaders.
-        let steps_max = if rule == Rule::CommitOnlyOwnTermByCount { 15 } else { 11 };
-        assert!(off.steps.len() <= steps_max, "{rule} takes more than {steps_max} steps");
+        assert!(off.steps.len() <= STEPS_MAX, "{rule} takes more than {STEPS_MAX} steps");
         if matches!(script, Script::Harm { .. }) {
             let kind = off.harm.map(|harm| harm.kind);
             let is_listed = matches!(kind, Some(HarmKind::LostWrite { .. } | HarmKind::StaleRead { .. }));
@@ -252,5 +255,6 @@ fn a_wrong_step_is_named() {
     assert_eq!(error("any crash"), r#"a word of step 2 is "crash"; expected lead, write or read"#);
     assert_eq!(error("any read to S2"), r#"a word of step 2 is "to"; expected the end of the step"#);
     assert_eq!(error("S1 write"), r#"a word of step 2 is ""; expected a command such as x=1"#);
+    assert_eq!(error("S1 read until dawn"), r#"a word of step 2 is "dawn"; expected commit"#);
     assert_eq!(error("S1 read replies late"), r#"a word of step 2 is "late"; expected none or twice"#);
 }

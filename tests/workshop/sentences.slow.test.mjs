@@ -57,6 +57,18 @@ test('the endings of stored stories are true, and are caught if the two runs are
   assertNone(swapped.filter((story) => truth.falseEndings(story).length === 0).map(({ off }) => off.name));
 });
 
+// story-pictures.test.ts compares the drawn pictures of the rules' stories, also of those about a wait.
+test('the two runs of each stored story of harm end with different logs or different answers', () => {
+  const ending = (run) => {
+    const { servers, answered } = truth.wholeOf(run);
+    const acknowledged = answered.filter(({ reads }) => !reads).map(({ text }) => text);
+    return JSON.stringify([servers.map(({ log }) => log), acknowledged, answered.findLast(({ reads }) => reads)?.answer.value]);
+  };
+  const alike = checked.filter((off, at) => at % 2 === 0 && off.harm && ending(off) === ending(checked[at + 1]));
+  const unplayed = truth.ROWS.filter(({ prefersRule }) => prefersRule).map(({ name }) => `${name} (changed)`);
+  assertNone(alike.map(({ name }) => name).filter((name) => !unplayed.includes(name)));
+});
+
 test('the lesser harm in the middle of a story is true', () => {
   for (const rule of ['one_vote_per_term', 'older_snapshot_ignored']) {
     const { run, steps } = truth.STORIES[rule].off;

@@ -124,7 +124,7 @@ test.describe('on a short phone', () => {
 
   test('the stage, the current sentence and the buttons are in view together', async ({ page }) => {
     await openStory(page, 'commit_only_own_term_by_count');
-    for (let step = 2; step < 15; step += 1) {
+    for (let step = 2; step < 11; step += 1) {
       await part(page, 'next').tap();
       await expect(line(page, step)).toHaveAttribute('aria-current', 'step');
       for (const shown of [current(page).locator('.story-sentence'), picture(page, 'off'), part(page, 'next')])

@@ -34,6 +34,7 @@ const notPromised: Condition = (write, run, ms) => !isPromised(write, run, ms);
 
 const wasRead = (write: string, run: Span): boolean => run.answered.some((read) => returns(read, write));
 const notRead: Condition = (write, run, ms) => notPromised(write, run, ms) && !wasRead(write, run);
+const stillRead: Condition = (write, run) => returns(lastRead(write, run), write) && !isDisputed(write, run);
 const readOnce: Condition = (write, run) => wasRead(write, run) && lastRead(write, run)?.answer?.value === null;
 
 const OF_ENDINGS: Record<keyof typeof ENDINGS, Condition> = {
@@ -41,6 +42,7 @@ const OF_ENDINGS: Record<keyof typeof ENDINGS, Condition> = {
   notPromised,
   notRead,
   readOnce,
+  stillRead,
   returned: (write, run, ms) => kept(write, run, ms) && returns(lastRead(write, run), write),
   // A read that its server refuses is not part of a scenario.
   noRead: (_, run, ms) => !run.answered.some(({ text }) => isMissed(text, run, ms)),
@@ -61,6 +63,7 @@ const OF_HEADLINES: Record<keyof typeof HEADLINES, Condition> = {
   lost: (write, run, ms) => isPromised(write, run, ms) && isDisputed(write, run),
   missed: isMissed,
   readOnce,
+  stillRead,
 };
 
 type Texts = Readonly<Record<string, string | ((write: string, ms: number) => string)>>;

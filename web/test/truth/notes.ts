@@ -22,6 +22,8 @@ type CountedCopy = Omit<Note & { kind: 'hint' }, 'kind'>;
 const entryWith = ({ log }: Server, command: string): Entry | undefined => log.find((it) => commandOf(it) === command);
 const holders = (span: Span, command: string): number[] =>
   span.servers.filter((it) => holds(it, command)).map(({ id }) => id);
+const endingInTerm = (span: Span, term: number): number[] =>
+  span.servers.filter(({ log }) => log.at(-1)?.term === term).map(({ id }) => id);
 const commitsX = (span: Span, leader: number): boolean =>
   span.of(leader).flatMap(committed).map(commandOf).includes('x=1');
 const answersRead = (span: Span, id: number): boolean =>
@@ -86,24 +88,21 @@ const NOTES: { readonly [Kind in Note['kind']]: (said: Note & { kind: Kind }, sp
     span.atEnd(1).commit === 1 &&
     span.atEnd(3).lastApplied === 1 &&
     !holds(span.atEnd(3), 'x=1'),
-  figure_a: (_, span) => sameSet(holders(span, 'x=1'), [1, 2]) && entryWith(span.atEnd(1), 'x=1')?.term === 2,
-  figure_b: (_, span) => {
-    const own = entryWith(span.atEnd(5), 'y=2');
-    return (
-      sameSet(holders(span, 'y=2'), [5]) && own?.term === 3 && own.index === entryWith(span.atEnd(1), 'x=1')?.index
-    );
-  },
+  figure_a: (_, span) => sameSet(holders(span, 'x=1'), [1, 2]) && entryWith(span.atEnd(1), 'x=1')?.term === 1,
+  figure_b: (_, span) =>
+    sameSet(endingInTerm(span, 2), [5]) && span.atEnd(5).log.at(-1)?.index === entryWith(span.atEnd(1), 'x=1')?.index,
   figure_c: (_, span) =>
     commitsX(span, 1) &&
-    span.atEnd(1).term === 4 &&
-    entryWith(span.atEnd(1), 'x=1')?.term === 2 &&
-    holders(span, 'x=1').length === 3,
+    span.atEnd(1).term === 3 &&
+    entryWith(span.atEnd(1), 'x=1')?.term === 1 &&
+    holders(span, 'x=1').length === 3 &&
+    endingInTerm(span, 3).length === 2,
   refusals_confirm: (_, span) => {
     const replies = span.of(1).flatMap(({ received }) => received ?? []);
-    return answersRead(span, 1) && replies.length === 2 && replies.every(({ accepts, term }) => !accepts && term === 4);
+    return answersRead(span, 1) && replies.length === 2 && replies.every(({ accepts, term }) => !accepts && term === 3);
   },
   figure_d: (_, span) =>
-    span.of(5).some(wins) && span.atStart(5).log.at(-1)?.term === 3 && entryWith(span.atStart(2), 'x=1')?.term === 2,
+    span.of(5).some(wins) && span.atStart(5).log.at(-1)?.term === 2 && entryWith(span.atStart(3), 'x=1')?.term === 1,
 };
 
 export const isNoteTrue = (note: Note, span: Span): boolean =>

@@ -27,11 +27,11 @@ export const NOTES_OF_RULES: Partial<Record<Rule, Readonly<Record<number, readon
   },
   overwritten_write_marks_nothing: { 6: [{ kind: 'not_durable', leader: 1, index: 3 }] },
   commit_only_own_term_by_count: {
-    2: [{ kind: 'figure_a' }],
-    5: [{ kind: 'figure_b' }],
-    9: [{ kind: 'figure_c' }],
-    10: [{ kind: 'refusals_confirm' }],
-    12: [{ kind: 'figure_d' }],
+    1: [{ kind: 'figure_a' }],
+    2: [{ kind: 'figure_b' }],
+    5: [{ kind: 'figure_c' }],
+    6: [{ kind: 'refusals_confirm' }],
+    8: [{ kind: 'figure_d' }],
   },
   commit_only_what_was_verified: {
     4: [{ kind: 'empty_heartbeat' }],

@@ -48,7 +48,8 @@ function sparedTexts(
   const read = requests.findLast((it) => it.isRead && it.key === write?.key);
   const isReturned = read?.command === command;
   if (write?.answeredIn === undefined) {
-    const kind = isRead && !isReturned ? 'notRead' : 'notPromised';
+    const ofRead = isReturned ? 'stillRead' : 'notRead';
+    const kind = isRead ? ofRead : 'notPromised';
     return { sentence: ENDINGS[kind](command), headline: HEADLINES[kind](command) };
   }
   if (read && read.answeredIn === undefined) return { sentence: ENDINGS.noRead, headline: HEADLINES.noRead(command) };

@@ -121,7 +121,7 @@ impl Chooser {
         }
         let rounds = if self.chance.permille(self.brief) { [1, 1, 2][self.chance.below(3)] } else { Move::ALL_ROUNDS };
         let duplicates = self.chance.permille(self.duplicated);
-        Move { id: run.moves.len() as u32 + 1, server, trigger, receivers, repliers, rounds, duplicates }
+        Move { receivers, repliers, rounds, duplicates, ..Move::unheard(run.moves.len() as u32 + 1, server, trigger) }
     }
 
     /// The leader's voters with one server added or removed, or sometimes two.

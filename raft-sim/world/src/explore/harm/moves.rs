@@ -86,6 +86,8 @@ pub(super) struct Move {
     pub(super) rounds: u8,
     /// Whether each reply arrives twice.
     pub(super) duplicates: bool,
+    /// Whether the exchange ends with the round in which the server's commit index rises.
+    pub(super) ends_at_commit: bool,
 }
 
 impl Move {
@@ -94,8 +96,8 @@ impl Move {
 
     /// A move of which no other server hears.
     pub(super) fn unheard(id: u32, server: ServerId, trigger: Trigger) -> Self {
-        let nobody = Servers::default();
-        Self { id, server, trigger, receivers: nobody, repliers: nobody, rounds: Self::ALL_ROUNDS, duplicates: false }
+        let (receivers, repliers, duplicates, ends_at_commit) = Default::default();
+        Self { id, server, trigger, receivers, repliers, rounds: Self::ALL_ROUNDS, duplicates, ends_at_commit }
     }
 
     /// The same move with other servers.
@@ -208,13 +210,15 @@ impl Run {
 
     /// Delivers the messages from number `first` on between the move's server and its receivers.
     fn exchange(&mut self, next: Move, first: u64) {
-        let Move { server, receivers, repliers, duplicates, .. } = next;
+        let Move { server, receivers, repliers, duplicates, ends_at_commit, .. } = next;
+        let commit_index = |run: &Self| run.server(server).map(Server::commit_index);
+        let committed_before = commit_index(self);
         for _ in 0..next.rounds {
             self.await_saves(Servers::default().with(server));
             let has_sent = self.deliver_all(first, false, |from, to| from == server && receivers.has(to));
             self.await_saves(repliers);
             let has_replied = self.deliver_all(first, duplicates, |from, to| to == server && repliers.has(from));
-            if !has_sent && !has_replied {
+            if (!has_sent && !has_replied) || (ends_at_commit && commit_index(self) > committed_before) {
                 return;
             }
         }

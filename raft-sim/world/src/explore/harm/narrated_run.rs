@@ -45,6 +45,7 @@ impl NarratedRun {
     /// | `S2 receives append from S1 step 1` | a delayed `append`, `append_reply`, `vote_reply` or `snapshot` arrives |
     ///
     /// After that, `to S2,S3` names the servers that hear of the step and reply, for at most `rounds 8` round trips.
+    /// `until commit` ends them once the server commits an entry, which can take another number of them with other rules.
     /// `replies none` delays their replies, and `replies twice` duplicates them. No other message arrives.
     ///
     /// Three steps choose their server by the state, and all running servers hear of them. With `any lead`, the leader

@@ -125,13 +125,14 @@ impl<'a> Words<'a, '_> {
             match option {
                 "to" => next.receivers = self.servers()?,
                 "rounds" => next.rounds = self.number()?,
+                "until" => next.ends_at_commit = self.keyword("commit").map(|()| true)?,
                 "tries" if matches!(next.trigger, Trigger::Elect(_)) => next.trigger = Trigger::Elect(self.number()?),
                 "replies" => match self.word("none or twice")? {
                     "none" => has_replies = false,
                     "twice" => next.duplicates = true,
                     other => return Err(self.error(other, "none or twice")),
                 },
-                other => return Err(self.error(other, "to, rounds, replies, or after elect also tries")),
+                other => return Err(self.error(other, "to, rounds, until, replies, or after elect also tries")),
             }
         }
         Ok(Move { repliers: if has_replies { next.receivers } else { Servers::default() }, ..next })

@@ -9,6 +9,7 @@ import { Scene } from '../../../stage/scene';
 import { toBytes } from '../../../storage/parse-link';
 import { endingTexts } from '../../../views/story/ending';
 import { type Side, STORIES } from '../../../views/story/library';
+import { resultText } from '../../../views/story/picture/client-record';
 import { logRows } from '../../../views/story/picture/log-rows';
 import { contradicted, requestsIn } from '../../../views/story/requests';
 
@@ -105,6 +106,7 @@ test('the last picture of a harm has a wrong read, and its headlines hold for bo
         'told OK, lost': isPromised && isMissed,
         'told OK, missed by a read': isPromised && isMissed,
         'read once, then missing': isRead && isMissed,
+        'read, and kept': isRead && !isMissed,
         'told OK, kept': isPromised && isRead && !isMissed,
         'told OK, and no wrong read': isPromised && !isMissed,
         'never read, so no promise': !isPromised && !isRead,
@@ -119,4 +121,19 @@ test('the last picture of a harm has a wrong read, and its headlines hold for bo
       );
     }
   }
+});
+
+/** What stands out in the last picture: the entries in the logs, the writes with an OK, and the latest answer. */
+function lastPicture(side: Side): string {
+  const { rows } = rowsOf(play(side), side.steps);
+  const logs = rows.map(({ cells }) => cells.map((it) => (typeof it === 'object' ? [it.term, it.command] : it)));
+  const requests = requestsIn(side.steps);
+  const acknowledged = requests.filter(({ isRead, answeredIn }) => !isRead && answeredIn !== undefined);
+  const latest = resultText(requests.at(-1) ?? assert.fail());
+  return JSON.stringify([logs, acknowledged.map(({ command }) => command), latest]);
+}
+
+test('the two sides of each story end with different logs or different answers', () => {
+  const alike = stories.filter(([, { off, on }]) => lastPicture(off) === lastPicture(on)).map(([rule]) => rule);
+  assert.deepEqual(alike, []);
 });

@@ -23,9 +23,10 @@ export const NOTES: NoteTexts = {
   keeps_committed: () => 'S3 does not take x=1: that would replace y=2, which it has committed.',
   follower_read: () =>
     'A follower may answer once it has applied up to the leader’s commit index. S3 asks S1 for it, and has applied index 1, but the wrong entry.',
-  figure_a: () => 'Figure 8 (a): x=1 of term 2 is on S1 and S2.',
-  figure_b: () => 'Figure 8 (b): only S5 has y=2 of term 3, at the same index.',
-  figure_c: () => 'Figure 8 (c): S1 leads term 4, and x=1 of the older term 2 is on 3 of 5 servers.',
-  refusals_confirm: () => 'Both refusals are of term 4. They confirm that S1 still leads, so it answers the read.',
-  figure_d: () => 'Figure 8 (d): S5 can win because its last entry is of term 3, and x=1 only of term 2.',
+  figure_a: () => 'Figure 8 (a): x=1 of term 1 is on S1 and S2.',
+  figure_b: () => 'Figure 8 (b): only S5 has its no-op of term 2, at the same index.',
+  figure_c: () =>
+    'Figure 8 (c): x=1 of the older term 1 is on 3 of 5 servers. S1’s no-op of its own term 3 is on only 2.',
+  refusals_confirm: () => 'Both refusals are of term 3. They confirm that S1 still leads, so it answers the read.',
+  figure_d: () => 'Figure 8 (d): S5 can win because its last entry is of term 2, and x=1 only of term 1.',
 };
