@@ -19,12 +19,15 @@ const RELEASED = readdirSync(join(ROOT, 'tests/releases'), { recursive: true, en
   .filter((file) => /^[^.]+\.lesson\.md$/.test(basename(file)))
   .map((file) => join('tests/releases', file));
 
-/** The steps whose English text speaks of a violation, or whose goal is one. */
+/** The steps whose English text or goal names a violation, and those that go on from such a step's run. */
 function announcingSteps(file: string): number[] {
-  const steps = read(file).split(/^## /m).slice(1);
-  const announces = (step: string): boolean =>
-    /violat|until: Leader Completeness/i.test(step.split(/^closing:/m)[0] ?? '');
-  return steps.flatMap((step, at) => (announces(step) ? at + 1 : []));
+  const [, ...steps] = (read(file).split(/^closing:/m)[0] ?? '').split(/^## /m);
+  const announcing: number[] = [];
+  for (const [at, step] of steps.entries()) {
+    const continues = announcing.includes(at) && !/^(scene|at):/m.test(step);
+    if (continues || /violat|stops the run|until: Leader Completeness/i.test(step)) announcing.push(at + 1);
+  }
+  return announcing;
 }
 
 async function expectNoFault(page: Page, file: string, learner: number): Promise<void> {
