@@ -11,6 +11,8 @@ const STEP_MS = 20;
 const SLOW_FRAME_MS = 50;
 /** During a drag, the eye is on the stage, and the frames need their time for the preview. */
 const DRAG_STEP_MS = 500;
+/** Laying out the events or the logs takes longer than a frame, so they wait for the end of a drag. */
+const DRAG_STEPS = ['captions', 'page'] as const;
 /** The reader's settings that change the picture. */
 const MEDIA = ['(prefers-color-scheme: dark)', '(forced-colors: active)', '(prefers-reduced-motion: reduce)'];
 
@@ -24,6 +26,7 @@ export class RenderLoop {
   private turn = 0;
   /** Whether this frame takes a step. The frames in between draw the open tab's view. */
   private stepped = false;
+  private wasDragging = false;
   private inSight = true;
   declare private theme: Colours;
   /** The theme with the page's own colours. */
@@ -142,13 +145,24 @@ export class RenderLoop {
       this.ui.clock.frame(timestamp);
     }
     // The first time they are drawn once all is there that they wait for.
-    if (this.ui.element.hasUpdated) {
-      if (this.ui.playing ? this.panelsAt === -Infinity : !this.paintOnly) this.drawPanels(timestamp, undefined);
-      else if (this.ui.playing && this.stepped && !this.shell.isOpening)
-        this.drawPanels(timestamp, STEPS[(this.turn += 1) % STEPS.length]);
-    }
+    if (this.ui.element.hasUpdated) this.drawDuePanels(timestamp);
     this.paintOnly = false;
     if (from >= 0) performance.measure('raft-frame', { start: from, end: performance.now() });
+  }
+
+  private drawDuePanels(timestamp: number): void {
+    const isDragging = this.ui.stage?.hands.dragging ?? false;
+    const endsDrag = this.wasDragging && !isDragging;
+    this.wasDragging = isDragging;
+    if (!this.ui.playing) {
+      if (!this.paintOnly) this.drawPanels(timestamp, undefined);
+    } else if (this.panelsAt === -Infinity) {
+      // The frame that ends a drag also lays out the groups and their labels. The other panels follow in steps.
+      this.drawPanels(timestamp, endsDrag || isDragging ? 'page' : undefined);
+    } else if (this.stepped && !this.shell.isOpening) {
+      const steps = isDragging ? DRAG_STEPS : STEPS;
+      this.drawPanels(timestamp, steps[(this.turn += 1) % steps.length]);
+    }
   }
 
   private drawPanels(timestamp: number, step: (typeof STEPS)[number] | undefined): void {
