@@ -224,6 +224,16 @@ test('a finding says whether it loses a write, and the harmful run can be watche
   expect(await headlineColour()).toBe(warningColour);
 });
 
+test('a scenario that is dropped later ends the compilation', async ({ playground, page }) => {
+  // The compiler never arrives.
+  await page.route('**/go/*.gz', () => undefined);
+  await drop(playground, raftFiles());
+  await expect(playground.host.locator('.own-opening progress')).toBeVisible();
+  await drop(playground, { 'seven.json': '{"version": 1, "servers": 7}' });
+  await expect(playground.server(7)).toBeVisible();
+  await expect(playground.host.locator('.own-opening')).toBeHidden();
+});
+
 test('the single file says that it cannot run Go', async ({ playground, page }) => {
   await page.goto(`file://${DIST}/raft-playground.html`);
   await expect(playground.server(1)).toBeVisible();

@@ -72,6 +72,8 @@ export class Workbench {
   private unbuilt: string | undefined;
   private savedFails = false;
   private awaitsCode = false;
+  /** The signal of the activity in which the latest task began. */
+  private activity: AbortSignal | undefined;
   private search: BugSearch | undefined;
   private harm: HarmCheck | undefined;
   /** Identifies the watch on a folder. Dropped code ends it. */
@@ -88,7 +90,8 @@ export class Workbench {
       stop();
       if (ui.place?.isOpen?.() === false) leavePlace(ui);
     };
-    ui.subscribe({ placeLeft: stop });
+    // Dropped files may be more code for this task, so it ends only when they have brought another run.
+    ui.subscribe({ placeLeft: stop, runReplaced: () => this.activity?.aborted && stop() });
     this.panel = new Panel(ui, cancel, () => this.watchFolder());
     this.builder = new Builder(this.panel, () => ui.disposed);
     this.source = new SourceView(ui, (sources) => this.begin((signal) => this.rerun(sources, signal)));
@@ -172,6 +175,7 @@ export class Workbench {
   private begin(work: (signal: AbortSignal) => Promise<unknown>): void {
     this.task.abort();
     this.harm?.stop();
+    this.activity = this.ui.activity.signal;
     const { signal } = (this.task = new AbortController());
     work(signal).catch((error: unknown) => signal.aborted || this.fail(error));
   }
