@@ -54,8 +54,10 @@ test.describe('on a phone', () => {
     const playground = new Playground(page);
     await playground.ready();
     const { host } = playground;
+    await playground.openDetails();
     await host.locator('#tab-faults').tap();
     await expect(host.locator('.faults select').first()).toBeAttached();
+    await host.locator('[data-part="details"]').tap();
     await host.locator('[data-part="rules"]').tap();
     await expect(host.locator('input[name="seed"]')).toBeVisible();
     const sizes = await host

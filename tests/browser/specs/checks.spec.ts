@@ -72,6 +72,7 @@ test.describe('on a phone', () => {
 
   test('how a property stands is not written into its sentence', async ({ playground }) => {
     await playground.elect();
+    await playground.openDetails();
     await playground.host.getByRole('tab', { name: 'Checks' }).click();
     const lines = playground.host.locator('.properties li');
     await expect(lines.first()).toBeVisible();

@@ -18,9 +18,11 @@ function shownParts(playground: Playground): Promise<string[]> {
       logs: '.panel.top',
       tabs: '.tabs',
       view: '#tab-panel',
-      deck: '.deck > *',
+      deck: '.deck button',
     })
-      .filter(([, selector]) => shadowRoot?.querySelector(selector)?.checkVisibility({ opacityProperty: true }))
+      .filter(([, selector]) =>
+        [...(shadowRoot?.querySelectorAll(selector) ?? [])].some((it) => it.checkVisibility({ opacityProperty: true })),
+      )
       .map(([name]) => name),
   );
 }
@@ -79,7 +81,7 @@ async function openLesson(page: Page, steps: readonly string[], entries: number)
 
 test('an entry that the stage has no room for appears in the logs', async ({ page }) => {
   const playground = await openLesson(page, ['', 'point: S1.14'], 40);
-  await expectParts(playground, ['deck']);
+  await expectParts(playground, []);
   await new LessonStrip(playground).button('next').click();
   await expect(playground.logCell(1, 14)).toBeInViewport({ ratio: 1 });
 });
@@ -88,14 +90,14 @@ test('a lesson shows the view that its step names, the logs for an index, and a 
   const steps = ['point: S1.2', 'view: clients', '', 'point: index 2', '', 'view: stage', 'then: See index 1.'];
   const playground = await openLesson(page, steps, 2);
   const strip = new LessonStrip(playground);
-  await expectParts(playground, ['deck']);
+  await expectParts(playground, []);
   await playground.press('Shift+F');
-  await expectParts(playground, EVERYTHING);
+  await expectParts(playground, ['logs', 'tabs', 'view']);
   await expect(playground.host.locator('.side :focus')).toBeVisible();
   for (const parts of [['view'], [], ['logs'], ['logs'], [], ['logs']]) {
     await strip.button('next').click();
     await playground.settled();
-    await expectParts(playground, [...parts, 'deck']);
+    await expectParts(playground, parts);
   }
   await playground.press('Control+k');
   await playground.host.getByRole('combobox', { name: 'Search' }).fill('diagram view');
