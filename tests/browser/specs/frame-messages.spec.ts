@@ -107,6 +107,6 @@ test('a burst of messages far above the rate limit leaves the frame answering', 
   await expect.poll(() => told(page, 'busy'), { timeout: 240_000 }).not.toEqual([]);
   // The second after the burst it does what it is asked again.
   await expect(async () => expect((await Promise.race([ask(page, 'get', 'time'), new Promise<Answer>((done) => setTimeout(() => done({ result: 'late' }), 1_000))])).result).toBe(100)).toPass({ timeout: 60_000 });
-  await page.frameLocator('#raft').locator('.controls [data-action="next-election"]').click();
+  await page.frameLocator('#raft').locator('.controls [data-action="step"]').click();
   expect(Number((await ask(page, 'get', 'time')).result)).toBeGreaterThan(100);
 });

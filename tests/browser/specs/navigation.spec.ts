@@ -210,7 +210,7 @@ test('the half-hour tour names its route, and a question focuses its first answe
   await page.goto('./?lesson=tour');
   await expect(page.locator('.lesson-route')).toHaveText(/^Raft in half an hour · lesson 1 of \d$/);
   await follow(page, PLACES.change.address);
-  await expect(page.locator('[data-guess]').first()).toBeFocused();
+  await expect(page.locator('.change-question h3').first()).toBeFocused();
 });
 
 test('the laboratory is a place, and Back or Close leads to Learn', async ({ page }) => {

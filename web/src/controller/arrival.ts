@@ -6,7 +6,8 @@ import type { UiController } from './ui-controller';
 const STARTS = [
   '.full-page h1',
   '.lesson-now',
-  '[data-guess]',
+  // The focus on an answer would look like a hint.
+  '.change-question h3',
   '.story .guide-next',
   '.guide:not(.scene-guide) h2',
   '.bar-place [aria-current="step"]',

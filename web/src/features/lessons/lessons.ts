@@ -13,6 +13,7 @@ import { spokenLanguage } from '../../i18n/languages';
 import { keepLessons } from '../../storage/offline/register';
 import type { MissedQuestion } from '../../storage/progress/course';
 import { focusPlay } from '../../views/guide/focus';
+import { isPhone } from '../../ui/layout-mode';
 import { adoptHandsOn, takeOver } from '../../views/guide/hands-on';
 import { backToLearn } from '../../views/guide/related';
 import { pointingOf } from '../../views/pointing/pointing';
@@ -239,7 +240,9 @@ export class Lessons implements Guide {
   level(): Level {
     const item = this.items[this.position];
     const logsAreCut = this.ui.everyServer.some(({ elided }) => elided > 0);
-    return (this.shownLevel = stepLevel(item?.lesson.step(item.step), logsAreCut, this.shownLevel));
+    const level = (this.shownLevel = stepLevel(item?.lesson.step(item.step), logsAreCut, this.shownLevel));
+    // On a phone, only a step about the logs has room for the grid. The others keep the logs on the stage.
+    return level === 'logs' && this.view !== 'logs' && isPhone(this.ui.size.width, innerHeight) ? 'stage' : level;
   }
 
   private get route(): string {

@@ -240,11 +240,26 @@ export class StepPlayer {
   }
 
   private turnBack(): void {
-    // Only going back would leave the violation on the timeline.
-    this.clips.discardBranches();
-    this.back();
+    if (!this.returnToLatestAction()) {
+      // Only going back would leave the violation on the timeline.
+      this.clips.discardBranches();
+      this.back();
+    }
     this.turnedBack = true;
     this.listener.changed();
+  }
+
+  /** If only the passing of time has caused the violation, the learner's actions stay. Returns whether they lead on. */
+  private returnToLatestAction(): boolean {
+    const live = this.ui.running();
+    const { lastDone } = live;
+    if (!this.judges || !lastDone) return false;
+    live.goToMark(lastDone);
+    this.judge();
+    const { verdict } = this;
+    if (live.ended || this.ownWay || !verdict) return false;
+    const { time_us, events } = this.clips.now;
+    return this.lesson.advise(this.index, verdict.inputs, time_us, events)?.next[0] !== undefined;
   }
 
   /** A question and a pick are about the step's start, and the time after it would give their answers away. */

@@ -8,6 +8,7 @@ import { link } from './buttons';
 import { lineOf } from './code-marks';
 import { type Finding, isTakenOver, kindOf, markAt } from './finding';
 import { problemHelp } from './help-steps';
+import { misspeltField } from './misspelt-field';
 import { showHarm } from './show-harm';
 import { spanText } from './span-text';
 import { STAGE_COUNT } from '../../storage/code/values';
@@ -20,7 +21,7 @@ import type { Shown, Trial } from './trial';
 const SHORT_CHARACTERS_MAX = 56;
 const DETAIL_CHARACTERS_MAX = 300;
 /** A label needs this share of the timeline. */
-const LABEL_SHARE = 0.14;
+const LABEL_SHARE = 0.3;
 
 export interface Telling {
   readonly trial: Trial;
@@ -54,6 +55,11 @@ function content(telling: Telling): TemplateResult {
     return lines(head, more, 'workshop-bad');
   }
   if (!shown) return lines(words.loading, nothing, 'quiet');
+  const typo = finding && misspeltField(shown.code);
+  if (finding && typo) {
+    const toLine = link('typo-line', words.toLine(typo.line), () => telling.goToLine(typo.line));
+    return lines(words.misspelt(typo.line, typo.found, typo.meant), html`<p>${finding.help.headline} ${toLine}</p>`);
+  }
   if (finding) return failure(telling, shown, finding);
   if (shown.own || isTakenOver(shown)) return lines(words.own, html`<p>${words.ownAdvice}</p>`);
   return success(telling, shown);

@@ -74,6 +74,19 @@ test('a rule that a step disables does not stop it, during the task or after it'
   assert.deepEqual(playOn(), [false, true, 'done', 50_000]);
 });
 
+test('Play after the first of two writes keeps that write', () => {
+  const page = new Page(load('one-order'), 0);
+  const { player, live } = page;
+  page.act({ kind: 'propose', server: 1, value: 'x=1' });
+  live.pass(100_000);
+  assert.ok(live.ended);
+  page.wait();
+  assert.deepEqual([live.ended, player.turnedBack, live.cluster.state().servers[0]?.log.length], [false, true, 1]);
+  page.act({ kind: 'propose', server: 2, value: 'x=2' });
+  page.wait();
+  assert.equal(player.phase, 'done');
+});
+
 test('a step whose subject is a violation ends on it', () => {
   const page = new Page(load('figure-8'), 9);
   page.player.perform({ shown: true });

@@ -72,6 +72,7 @@ export const WORKSHOP = translatable({
       'Drag across the stage to cut the network, or select a server and crash it. An edit replays what you did.',
     later: (time: string) => `${time} later: `,
     toLine: (line: number) => `Go to line ${line}`,
+    misspelt: (line: number, found: string, meant: string) => `Line ${line} sets ${found}. Did you mean ${meant}?`,
     lastRun: 'The stage shows the last code that loaded.',
   },
   moments: { cause: 'cause', step: 'typical step', violation: 'violation', error: 'error', stall: 'no progress' },

@@ -60,6 +60,7 @@ export const WORKSHOP: typeof en.WORKSHOP = {
     ownAdvice: '在画面上拖动可以切断网络，也可以选中服务器让它崩溃。修改代码后会重放你的操作。',
     later: (time) => `${time} 之后：`,
     toLine: (line) => `转到第 ${line} 行`,
+    misspelt: (line, found, meant) => `第 ${line} 行设置的是 ${found}。你是想写 ${meant} 吗？`,
     lastRun: '画面显示的是上一份能加载的代码。',
   },
   moments: { cause: '起因', step: '典型步骤', violation: '违反性质', error: '出错', stall: '没有进展' },
