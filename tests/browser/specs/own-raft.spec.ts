@@ -185,7 +185,7 @@ test('a finding says whether it loses a write, and the harmful run can be watche
   await part(playground, 'find-bug').click();
   const risk = part(playground, 'risk').first();
   await expect(risk).toContainText('Without it, Raft can lose an acknowledged write.', BUILD);
-  await expect(playground.host.locator('.own-moments')).toBeVisible();
+  await expect(playground.host.locator('.own-moments')).toBeAttached();
   await expect(risk).toBeInViewport();
   if (laptop) await page.setViewportSize(laptop);
   await expect(risk.getByRole('link')).toHaveAttribute('href', /\?break=entries_persisted_before_ack$/);

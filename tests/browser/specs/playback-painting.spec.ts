@@ -48,7 +48,7 @@ test('servers look the same playing and paused, after each kind of change', asyn
   }
 });
 
-test('the logs keep following their end when the diagram widens the panel', async ({ playground }) => {
+test('the logs keep following their end when the panel becomes wider', async ({ playground, page }) => {
   await playground.call((element) =>
     element.reset({ seed: 1, servers: 3, initial: { servers: [{ server: 1, log: [[1, 20]] }] } }),
   );
@@ -56,7 +56,7 @@ test('the logs keep following their end when the diagram widens the panel', asyn
     playground.host.locator('.logs-scroll').evaluate(({ scrollLeft }) => scrollLeft);
   await expect.poll(scrolled).toBeGreaterThan(400);
   const before = await scrolled();
-  await playground.host.locator('#tab-diagram').click();
+  await page.setViewportSize({ width: 1600, height: 800 });
   await expect.poll(scrolled).toBeLessThan(before);
   await playground.settled();
   await expect(playground.host.locator('.logs-latest')).toBeHidden();

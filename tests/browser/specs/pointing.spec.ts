@@ -50,7 +50,8 @@ test('each kind of point marks the stage and the diagram, and entries are scroll
   const changed = async (): Promise<boolean[]> => (await pictures()).map((picture, at) => picture !== plain[at]);
   for (const point of points) {
     await next(page).click();
-    await expect.poll(changed, point).toEqual([true, true]);
+    // Beside the grid, the stage has no entries to mark.
+    await expect.poll(changed, point).toEqual([point !== 'S2.2', true]);
     if (point !== 'S2.2') continue;
     await expect(cell(page, 2, 2)).toBeInViewport({ ratio: 1 });
     await expect(cell(page, 2, 2), 'it still looks uncommitted').toHaveCSS('outline-style', 'dashed');
@@ -70,7 +71,10 @@ for (const press of ['click', 'tap'] as const) {
       await playground.server(2)[press]();
       await expect(picked(page)).toHaveText(['S1', 'S2']);
       await picked(page).first()[press]();
-      await page.locator('.logs-row[data-server="3"] .logs-name')[press]();
+      // A laptop has the logs in the grid. A phone has them on the stage, and the picker's buttons for the rest.
+      const hasGrid = press === 'click';
+      const pickerButton = (name: string): Locator => page.locator('.picker').getByRole('button', { name });
+      await (hasGrid ? page.locator('.logs-row[data-server="3"] .logs-name') : pickerButton('S3'))[press]();
       await next(page)[press]();
 
       // The only entry of S3 is centred below it.
@@ -80,8 +84,13 @@ for (const press of ['click', 'tap'] as const) {
       await playground.stage[press]({
         position: { x: server.x + server.width / 2 - stage.x, y: server.y + server.height + 16 - stage.y },
       });
+      if (hasGrid) {
+        await expect(picked(page)).toHaveCount(0);
+        await cell(page, 3, 1)[press]();
+      }
       await expect(picked(page)).toHaveAccessibleName('S3, index 1');
-      await cell(page, 2, 3)[press]();
+      if (!hasGrid) await page.locator('.picker select').selectOption('2');
+      await (hasGrid ? cell(page, 2, 3) : pickerButton('S2, index 3'))[press]();
       await next(page)[press]();
 
       await page.locator('.logs-index[data-index="2"]')[press]();

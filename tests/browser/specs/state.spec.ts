@@ -9,6 +9,7 @@ const tip = (playground: Playground): Locator => panel(playground).locator('.ter
 
 async function opened(playground: Playground, id: number): Promise<void> {
   await playground.press(String(id));
+  await playground.openDetails();
   await playground.host.getByRole('tab', { name: `S${id}`, exact: true }).click();
   await expect(field(playground, 'currentTerm')).toBeVisible();
 }

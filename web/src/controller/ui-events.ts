@@ -21,8 +21,8 @@ export interface UiEvents {
   tabShown: [];
   /** Show the whole side panel. */
   openDetails: [];
-  /** A guide has gone to another step. */
-  stepChanged: [];
+  /** A guide's step or a verdict is new. A panel that a command has opened closes in a guide, and on a phone. */
+  showSentences: [];
   /** Open the menu of the selection. */
   openMenu: [];
   /** Open the fault settings of a link; 0 means any server. */

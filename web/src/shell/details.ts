@@ -31,7 +31,7 @@ export class Details {
     const endRequest = (): void => void (this.isRequested &&= this.context !== 'guide');
     ui.subscribe({
       openDetails: () => this.open(),
-      stepChanged: endRequest,
+      showSentences: () => (this.isRequested &&= this.context !== 'guide' && !this.isPhone),
       closeExplanation: endRequest,
       runReplaced: () => ui.lesson ?? endRequest(),
     });

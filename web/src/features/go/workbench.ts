@@ -409,10 +409,8 @@ export class Workbench {
     const place = shown.moments()[0]?.lines[0]?.places[0];
     if (place) shown.goTo(place);
     else this.ui.emit('focusTab', 'file');
-    // On a phone, the tab is far below the finding, which must be read first.
-    requestAnimationFrame(() =>
-      this.ui.renderRoot.querySelector('.recording-bar')?.scrollIntoView({ block: 'nearest' }),
-    );
+    // On a phone, the panel would cover the finding, which must be read first.
+    this.ui.emit('showSentences');
   }
 
   private searchButtons(compiled: Compiled): TemplateResult {

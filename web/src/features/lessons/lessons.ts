@@ -240,9 +240,11 @@ export class Lessons implements Guide {
   level(): Level {
     const item = this.items[this.position];
     const logsAreCut = this.ui.everyServer.some(({ elided }) => elided > 0);
-    const level = (this.shownLevel = stepLevel(item?.lesson.step(item.step), logsAreCut, this.shownLevel));
-    // On a phone, only a step about the logs has room for the grid. The others keep the logs on the stage.
-    return level === 'logs' && this.view !== 'logs' && isPhone(this.ui.size.width, innerHeight) ? 'stage' : level;
+    const step = item?.lesson.step(item.step);
+    const level = (this.shownLevel = stepLevel(step, logsAreCut, this.shownLevel));
+    // A phone has little room, so its logs stay on the stage unless the step cannot do without the grid.
+    const needsGrid = this.view === 'logs' || step?.pick?.kind === 'index';
+    return level === 'logs' && !needsGrid && isPhone(this.ui.size.width, innerHeight) ? 'stage' : level;
   }
 
   private get route(): string {
@@ -313,7 +315,7 @@ export class Lessons implements Guide {
     ui.renderRoot.querySelector('.propose .asked')?.classList.remove('asked');
     this.current?.savePlace(item?.step ?? 0);
     if (this.view && this.view !== 'logs') ui.emit('showTab', this.view);
-    ui.emit('stepChanged');
+    ui.emit('showSentences');
     if (!item) return this.reachEnd(previous);
     const { lesson, step } = item;
     const about = { lesson: lesson.source.name, step: step + 1 };
