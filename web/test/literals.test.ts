@@ -97,7 +97,7 @@ const EXCEPTIONS: Readonly<Record<string, readonly (readonly [literal: string | 
   'views/editor/theme.ts': [[/^calc\(/, 'a length in a style sheet']],
   'ui/clipboard.ts': [['no clipboard', 'whoever copies says in its own words that it did not work']],
   'site/catalogue/assemble.ts': [[/ has no name; /, 'an error of the build']],
-  'site/catalogue/sources.ts': [[/ has no title; /, 'an error of the build']],
+  'site/catalogue/sources.ts': [[/ has no (title|answer); /, 'an error of the build']],
   'site/essay/markdown.ts': [[/^(line \$|Expected a title)/, 'an error of the build, for the essay’s author']],
   'build/notes/markdown-it.ts': [[/^line /, 'the place of an error in a build']],
   'build/notes/remark.ts': [[/^line /, 'the place of an error in a build']],
