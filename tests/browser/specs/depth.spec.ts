@@ -124,6 +124,16 @@ test.describe('on a phone', () => {
         .map(({ className, textContent }) => textContent.trim() || className);
     });
 
+  test('"Why?" shows its rule in the tour, and opens no sheet over it', async ({ playground }) => {
+    await openTour(playground);
+    await playground.host.locator('[data-part="next-step"]').tap();
+    await playground.host.locator('[data-part="next-step"]').tap();
+    await playground.host.locator('.caption-why').tap();
+    await playground.settled();
+    await expect(playground.host.locator('.caption-why')).toHaveText('Back');
+    await expect(playground.host.locator('.caption')).toBeInViewport();
+  });
+
   test('the bar with Play cuts no control, in the tour or outside it, with or without a selection', async ({
     playground,
     page,

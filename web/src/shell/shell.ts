@@ -232,7 +232,7 @@ export class Shell {
     details.update();
     const calm = (this.calm = this.isCalm);
     // One finger draws where the page has nothing to scroll.
-    const scrolls = ui.lesson || ui.recording?.barEnd || ui.renderRoot.querySelector('.twin');
+    const scrolls = ui.lesson || ui.recording || ui.renderRoot.querySelector('.twin');
     const draws = ui.ownsPage && !(scrolls && isPhone(ui.size.width, innerHeight));
     this.hasCut ||= ui.anyCut;
     const hint = ui.recording?.hint ?? (this.hasCut ? '' : this.coarse.matches && !draws ? WORDS.hintTouch : WORDS.hint);

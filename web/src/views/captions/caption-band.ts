@@ -7,10 +7,10 @@ import { spokenVersion } from '../../i18n/registry';
 import styles from '../../styles/captions.css';
 import narratedStyles from '../../styles/narrated.css';
 import { adopt } from '../../ui/adopt-styles';
+import { isPhone } from '../../ui/layout-mode';
 import { CaptionPicker } from './caption-picker';
 import type { Caption } from './sentences';
 
-const NARROW_PX = 760;
 /** About as many as a laptop shows in one line. */
 const LINE_CHARACTERS = 60;
 
@@ -79,8 +79,8 @@ export class CaptionBand {
     this.askedAt = ui.paused().cluster.eventCount;
     this.showsReason = !this.showsReason;
     if (!this.showsReason) return ui.emit('closeExplanation');
-    // On a phone, the list would open out of sight and make the calm page scroll.
-    const lacksRoom = ui.size.width <= NARROW_PX && ui.renderRoot.querySelector('.calm');
+    // On a phone, the sheet with the list would take the place of this rule.
+    const lacksRoom = ui.ownsPage && isPhone(ui.size.width, innerHeight);
     if (caption?.event?.cause && !lacksRoom && ui.layoutMode === 'full' && !ui.presenting)
       ui.emit('explainEvent', caption.event.number);
     ui.say(caption?.why ?? '');
