@@ -173,6 +173,8 @@ test('a returning visitor finds the page as it was left', async ({ playground, p
   await expect(start, 'a mere reload keeps it').toBeVisible();
   expect(await axeViolations(page)).toEqual([]);
   await start.click();
+  // The front page has the same button, with a state of its own.
+  await playground.host.locator('.scene-guide').waitFor({ state: 'attached' });
   await part(playground, 'details').click();
   await playground.host.getByRole('button', { name: 'S1 is elected leader' }).click();
   await playground.call((element) => element.pause());
