@@ -12,7 +12,7 @@ import type { Membership, ServerItem } from '../stage/scene';
 import type { StageHost } from '../stage/stage';
 import { serverNames, WORDS } from '../i18n/format';
 import { Panicked, type Panic } from '../engine/simulation';
-import { layoutModeFor, type LayoutMode } from '../ui/layout-mode';
+import { isPhone, layoutModeFor, type LayoutMode } from '../ui/layout-mode';
 import type { Feature } from './feature';
 import { Notice } from './notice';
 import { RunController } from './run-controller';
@@ -72,6 +72,10 @@ export class UiController extends RunController implements StageHost {
   /** How much is shown around the stage. */
   get layoutMode(): LayoutMode {
     return layoutModeFor(this.element.getAttribute('controls'), this.size.width, this.size.height);
+  }
+
+  get isPhone(): boolean {
+    return isPhone(this.size.width, innerHeight);
   }
 
   /** The playground's own page, where there is one: a link to this moment leads there. */

@@ -4,7 +4,6 @@ import { html, nothing } from 'lit';
 import { hasRoomForFrame, type Level } from '../controller/guide';
 import type { UiController } from '../controller/ui-controller';
 import { WORDS } from '../i18n/format';
-import { isPhone } from '../ui/layout-mode';
 
 /** The page's `data-depth`, which side.css lays out. */
 export type Depth = Level | 'all';
@@ -51,8 +50,8 @@ export class Details {
   }
 
   private get isPhone(): boolean {
-    const { ownsPage, size, presenting } = this.ui;
-    return ownsPage && isPhone(size.width, innerHeight) && !presenting && !this.hasOwnPanels;
+    const { ownsPage, isPhone, presenting } = this.ui;
+    return ownsPage && isPhone && !presenting && !this.hasOwnPanels;
   }
 
   private get hasOwnPanels(): boolean {

@@ -17,7 +17,6 @@ import { failure } from './error-dialog';
 import { controlBar, jumpButtons, markSection, topBar } from './controls';
 import { selectionBar } from './selection-bar';
 import type { Lazy } from '../ui/lazy';
-import { isPhone } from '../ui/layout-mode';
 import { hasSiteHeader } from '../ui/site';
 import { Dialogs } from './dialogs';
 import { CaptionSection } from '../views/captions/section';
@@ -158,14 +157,19 @@ export class Shell {
     const { ui } = this;
     const { depth } = this.side.details;
     // On a phone, the grid of a step with a task is below the window's edge.
-    const hasGrid = depth === 'all' || (depth === 'logs' && !(ui.lesson?.nextInput && isPhone(ui.size.width, innerHeight)));
-    return hasGrid && ui.ownsPage && !ui.recording && !ui.violation && !ui.presenting && ui.layoutMode === 'full' && !ui.renderRoot.querySelector('.twin');
+    const hasGrid = depth === 'all' || (depth === 'logs' && !(ui.lesson?.nextInput && ui.isPhone));
+    return hasGrid && ui.ownsPage && !ui.recording && !ui.violation && !ui.presenting && ui.layoutMode === 'full' && !this.hasTwin;
+  }
+
+  /** Whether a second stage shows another run for comparison. */
+  private get hasTwin(): boolean {
+    return this.ui.renderRoot.querySelector('.twin') !== null;
   }
 
   /** Whether the free playground is alone on the page, with the layout of calm.css. */
   private get isCalm(): boolean {
-    const { isFree, presenting, fullPage, layoutMode, renderRoot } = this.ui;
-    return isFree && this.side.details.isFolded && !presenting && !fullPage && layoutMode === 'full' && !renderRoot.querySelector('.twin');
+    const { isFree, presenting, fullPage, layoutMode } = this.ui;
+    return isFree && this.side.details.isFolded && !presenting && !fullPage && layoutMode === 'full' && !this.hasTwin;
   }
 
   /** After rendering: focus and scrollers. */
@@ -232,12 +236,12 @@ export class Shell {
     details.update();
     const calm = (this.calm = this.isCalm);
     // One finger draws where the page has nothing to scroll.
-    const scrolls = ui.lesson || ui.recording || ui.renderRoot.querySelector('.twin');
-    const draws = ui.ownsPage && !(scrolls && isPhone(ui.size.width, innerHeight));
+    const scrolls = ui.lesson || ui.recording || this.hasTwin;
+    const draws = ui.ownsPage && !(scrolls && ui.isPhone);
     this.hasCut ||= ui.anyCut;
     const hint = ui.recording?.hint ?? (this.hasCut ? '' : this.coarse.matches && !draws ? WORDS.hintTouch : WORDS.hint);
     // The free playground's stage has no free line, so a notice stands in the caption.
-    const noticeAbove = full && ui.isFree && !details.isSheet && !ui.renderRoot.querySelector('.twin') && this.captions.isShown;
+    const noticeAbove = full && ui.isFree && !details.isSheet && !this.hasTwin && this.captions.isShown;
     const caption = this.captions.render(noticeAbove && !fullPage ? ui.notice : '');
     const guide = (ui.lesson ?? ui.narrator)?.render(caption);
     const line = look === 'none' ? nothing : this.timeline.line();

@@ -13,7 +13,7 @@ import { spokenLanguage } from '../../i18n/languages';
 import { keepLessons } from '../../storage/offline/register';
 import type { MissedQuestion } from '../../storage/progress/course';
 import { focusPlay } from '../../views/guide/focus';
-import { isPhone } from '../../ui/layout-mode';
+import { prefersStill } from '../../ui/motion';
 import { adoptHandsOn, takeOver } from '../../views/guide/hands-on';
 import { backToLearn } from '../../views/guide/related';
 import { pointingOf } from '../../views/pointing/pointing';
@@ -85,7 +85,7 @@ export class Lessons implements Guide {
   private shownLevel: Level = 'stage';
 
   constructor(private readonly ui: UiController) {
-    this.clips = new ClipPlayer(ui, () => matchMedia('(prefers-reduced-motion: reduce)').matches);
+    this.clips = new ClipPlayer(ui, prefersStill);
     adoptHandsOn(ui.renderRoot);
     this.strip = new Strip(ui);
     this.readAnswer = new ReadAnswer(ui);
@@ -244,7 +244,7 @@ export class Lessons implements Guide {
     const level = (this.shownLevel = stepLevel(step, logsAreCut, this.shownLevel));
     // A phone has little room, so its logs stay on the stage unless the step cannot do without the grid.
     const needsGrid = this.view === 'logs' || step?.pick?.kind === 'index';
-    return level === 'logs' && !needsGrid && isPhone(this.ui.size.width, innerHeight) ? 'stage' : level;
+    return level === 'logs' && !needsGrid && this.ui.isPhone ? 'stage' : level;
   }
 
   private get route(): string {

@@ -1,5 +1,6 @@
 /** Finds an assignment to a field of the interface with wrong capitals or underscores. Neither language reports one. */
 
+import { lettersOf } from '../../programs/interpreters/misspelling';
 import type { Code } from '../../programs/interpreters/types';
 import { FIELDS } from '../../views/editor/interface-items';
 
@@ -12,7 +13,6 @@ export interface Misspelling {
 /** An assignment at the start of a line, and so outside a line comment. */
 const ASSIGNMENT = /^\s*(?:this|self)\.(\w+)\s*(?:[-+]?=(?!=)|\+\+)/;
 
-const lettersOf = (name: string): string => name.replaceAll('_', '').toLowerCase();
 const snakeCase = (name: string): string => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`);
 
 export function misspeltField({ language, source }: Code): Misspelling | undefined {

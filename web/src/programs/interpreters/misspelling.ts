@@ -7,7 +7,7 @@ export const SERVER_METHODS = ['send', 'setTimer', 'clearTimer', 'save', 'apply'
 export const SERVER_FIELDS = ['id', 'peers', 'currentTerm', 'votedFor', 'role', 'log', 'commitIndex', 'snapshotIndex'];
 
 /** Neither case nor underscores count as typos, so `reset_timer` finds `resetTimer`. */
-const lettersOf = (name: string): string => name.toLowerCase().replaceAll('_', '');
+export const lettersOf = (name: string): string => name.toLowerCase().replaceAll('_', '');
 
 /** Appends the nearest of the known names to an error's text, if one is near enough. */
 export function withSuggestion(text: string, name: string, known: readonly string[]): string {

@@ -10,7 +10,6 @@ import { WORDS } from '../../i18n/format';
 import { marks } from '../../storage/progress/marks';
 import { focusPlay } from '../../views/guide/focus';
 import { type FrameButton, guideFrame } from '../../views/guide/frame';
-import { isPhone } from '../../ui/layout-mode';
 import { adoptHandsOn, takeOver } from '../../views/guide/hands-on';
 import { backToLearn, relatedLinks } from '../../views/guide/related';
 import {
@@ -142,7 +141,7 @@ export class SceneGuide implements Narrator {
     if (scene.name !== TOUR_SCENE) {
       // A link or a file may be about any panel.
       if (!this.requested) return undefined;
-      return isBasic(scene) || isPhone(ui.size.width, innerHeight) ? 'stage' : 'logs';
+      return isBasic(scene) || ui.isPhone ? 'stage' : 'logs';
     }
     const narrates = step && step !== scene.steps.at(-1);
     return narrates && ui.targets.length === 0 && ui.wallChosen === 0 ? 'watch' : 'stage';

@@ -7,7 +7,6 @@ import { spokenVersion } from '../../i18n/registry';
 import styles from '../../styles/captions.css';
 import narratedStyles from '../../styles/narrated.css';
 import { adopt } from '../../ui/adopt-styles';
-import { isPhone } from '../../ui/layout-mode';
 import { CaptionPicker } from './caption-picker';
 import type { Caption } from './sentences';
 
@@ -80,7 +79,7 @@ export class CaptionBand {
     this.showsReason = !this.showsReason;
     if (!this.showsReason) return ui.emit('closeExplanation');
     // On a phone, the sheet with the list would take the place of this rule.
-    const lacksRoom = ui.ownsPage && isPhone(ui.size.width, innerHeight);
+    const lacksRoom = ui.ownsPage && ui.isPhone;
     if (caption?.event?.cause && !lacksRoom && ui.layoutMode === 'full' && !ui.presenting)
       ui.emit('explainEvent', caption.event.number);
     ui.say(caption?.why ?? '');
