@@ -28,22 +28,34 @@ async function fileOf(folder, address) {
 }
 
 /**
- * Serves a folder on this machine while `work` is done with its address.
+ * Answers with the file at an address, or with 404.
+ * @param {import('node:http').ServerResponse} response
  * @param {string} folder
+ * @param {string} address
+ * @param {{ isPacked?: boolean, edit?: (bytes: Buffer, path: string) => Buffer }} [options]
+ */
+export async function sendFile(response, folder, address, { isPacked = false, edit = (bytes) => bytes } = {}) {
+  try {
+    const path = await fileOf(folder, address);
+    const bytes = edit(await readFile(path), path);
+    response.writeHead(200, {
+      'Content-Type': TYPES[extname(path)] ?? 'application/octet-stream',
+      'Cache-Control': 'max-age=600',
+      ...(isPacked ? { 'Content-Encoding': 'gzip' } : {}),
+    });
+    response.end(isPacked ? await pack(bytes) : bytes);
+  } catch {
+    response.writeHead(404).end();
+  }
+}
+
+/**
+ * Answers requests on this machine while `work` is done with the server's address.
+ * @param {import('node:http').RequestListener} answer
  * @param {(address: string) => Promise<void>} work
  */
-export async function withHost(folder, work) {
-  const server = createServer(async (request, response) => {
-    try {
-      const path = await fileOf(folder, request.url ?? '/');
-      const bytes = await readFile(path);
-      const packs = /\bgzip\b/.test(String(request.headers['accept-encoding']));
-      response.writeHead(200, { 'Content-Type': TYPES[extname(path)] ?? 'application/octet-stream', 'Cache-Control': 'max-age=600', ...(packs ? { 'Content-Encoding': 'gzip' } : {}) });
-      response.end(packs ? await pack(bytes) : bytes);
-    } catch {
-      response.writeHead(404).end();
-    }
-  });
+export async function withListener(answer, work) {
+  const server = createServer(answer);
   await new Promise((/** @type {(value?: unknown) => void} */ done) => server.listen(0, '127.0.0.1', done));
   const address = server.address();
   if (address === null || typeof address === 'string') throw new Error('the host has no port');
@@ -53,4 +65,16 @@ export async function withHost(folder, work) {
     server.closeAllConnections();
     server.close();
   }
+}
+
+/**
+ * Serves a folder on this machine while `work` is done with its address.
+ * @param {string} folder
+ * @param {(address: string) => Promise<void>} work
+ */
+export function withHost(folder, work) {
+  return withListener((request, response) => {
+    const isPacked = /\bgzip\b/.test(String(request.headers['accept-encoding']));
+    void sendFile(response, folder, request.url ?? '/', { isPacked });
+  }, work);
 }
