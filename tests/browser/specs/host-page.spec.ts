@@ -210,4 +210,24 @@ test.describe('under a finger', () => {
     expect(await walls()).toBe(1);
     expect(await page.evaluate(() => scrollY)).toBe(0);
   });
+
+  test('two fingers hold the ends of a wall although coalesced events have no pointer id', async ({ page }) => {
+    await openHostPage(page, `<meta name="viewport" content="width=device-width">${SCRIPT}<raft-playground style="height: 460px"></raft-playground>`);
+    const playground = new Playground(page);
+    await playground.ready();
+    // As in iOS 18.2. The second finger rests, so no event of its own corrects its position.
+    await page.evaluate(() => {
+      PointerEvent.prototype.getCoalescedEvents = function () {
+        return [{ clientX: this.clientX, clientY: this.clientY } as PointerEvent, this];
+      };
+    });
+    const { y } = await playground.centre(playground.stage);
+    const session = await page.context().newCDPSession(page);
+    const fingers = (dy: number) => [{ x: 30, y: y + dy }, { x: 390, y }];
+    await session.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: fingers(0) });
+    await session.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: fingers(20) });
+    await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await playground.settled();
+    expect((await playground.state()).walls).toHaveLength(1);
+  });
 });

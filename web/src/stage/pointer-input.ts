@@ -104,7 +104,7 @@ export class PointerInput {
   ) {
     root.addEventListener('pointerdown', this.down);
     // On a slow device, one event per frame would turn a quick loop into a triangle.
-    root.addEventListener('pointermove', (event) => [...((this.drag && event.getCoalescedEvents?.().slice(0, -1)) || []), event].forEach(this.move));
+    root.addEventListener('pointermove', (event) => [...((this.drag && event.getCoalescedEvents?.().slice(0, -1)) || []), event].forEach((point) => this.move(event, point)));
     root.addEventListener('pointerup', this.up);
     root.addEventListener('pointercancel', () => {
       if (this.drag?.scrolls) stage.host.swiped();
@@ -205,8 +205,9 @@ export class PointerInput {
     this.root.setPointerCapture(event.pointerId);
   };
 
-  private readonly move = (event: PointerEvent): void => {
-    const { x, y } = this.place(event);
+  /** `point` gives only the position: in iOS 18.2, a coalesced event has no `pointerId`. */
+  private readonly move = (event: PointerEvent, point: PointerEvent): void => {
+    const { x, y } = this.place(point);
     const drag = this.drag;
     if (!drag) {
       if (event.pointerType !== 'mouse') return;
