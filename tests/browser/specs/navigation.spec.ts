@@ -111,6 +111,41 @@ test('Back overrides a link whose code is still loading', async ({ page }) => {
   await expectPlace(page, PLACES.play);
 });
 
+for (const refusal of ['throws', 'ignores'] as const) {
+  test(`places open while the browser refuses their addresses (it ${refusal}), which follow later`, async ({
+    page,
+  }) => {
+    await page.goto('./?code');
+    await expectPlace(page, PLACES.code);
+    const refuse = (): Promise<void> =>
+      page.evaluate((how) => {
+        history.pushState = history.replaceState = () => {
+          if (how === 'throws') throw new DOMException('Too many calls', 'SecurityError');
+        };
+      }, refusal);
+    const accept = (): Promise<void> =>
+      page.evaluate(() => ['pushState', 'replaceState'].forEach((name) => Reflect.deleteProperty(history, name)));
+    const playground = new Playground(page);
+    await refuse();
+    for (const name of ['learn', 'code', 'practise'] as const) {
+      await playground.section(name).click();
+      await expectPlace(page, { ...PLACES[name], address: PLACES.code.address });
+    }
+    await accept();
+    await expectPlace(page, PLACES.practise);
+
+    // Back discards an address that still waits.
+    await refuse();
+    await playground.section('learn').click();
+    await expectPlace(page, { ...PLACES.learn, address: PLACES.practise.address });
+    await page.goBack();
+    await expectPlace(page, PLACES.code);
+    await accept();
+    await page.goForward();
+    await expectPlace(page, PLACES.practise);
+  });
+}
+
 for (const [name, address] of [
   ['the learner’s code', '#build=1'],
   ['code from a link', linkWith('// borrowed')],

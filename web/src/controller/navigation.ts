@@ -6,7 +6,7 @@
 import { track } from '../engine/scheduler';
 import { PLACES } from '../i18n/en/places';
 import { SHARE } from '../i18n/en/share';
-import { currentEntry, entryId, prefixTitle, pushAddress, replaceAddress } from '../storage/address';
+import { currentAddress, currentEntry, entryId, prefixTitle, pushAddress, replaceAddress } from '../storage/address';
 import { type EntryState, EntryStates } from '../storage/entry-states';
 import { BadLink } from '../storage/parse-link';
 import { isRunLink, placeIn, withPlace } from './addresses';
@@ -67,7 +67,7 @@ export class Navigation {
   async go(link?: string): Promise<void> {
     const { ui } = this;
     if (link && /^\w/.test(link)) return this.openDocument(hrefOf(ui, link));
-    const address = placeIn(ui, link ?? (ui.ownsPage ? location.href : this.address));
+    const address = placeIn(ui, link ?? (ui.ownsPage ? currentAddress() : this.address));
     const isAnchor = link === undefined && !ui.arriving && !currentEntry().id && /^#[^=]+$/.test(location.hash);
     if (isAnchor && address === this.address) return;
     this.keepState();
@@ -99,7 +99,7 @@ export class Navigation {
 
   /** A copied link to a run is in the browser's address, but is no place of its own. */
   private get shownAddress(): string {
-    return this.ui.ownsPage ? placeIn(this.ui, location.href) : this.address;
+    return this.ui.ownsPage ? placeIn(this.ui, currentAddress()) : this.address;
   }
 
   private pageOf(section: Section): string {
@@ -191,9 +191,9 @@ export class Navigation {
     const { ui } = this;
     this.address = address;
     if (!ui.ownsPage) return;
-    const href = withPlace(ui, location.href, address);
+    const href = withPlace(ui, currentAddress(), address);
     if (pushes) pushAddress(href);
-    else if (href !== location.href) replaceAddress(href);
+    else if (href !== currentAddress()) replaceAddress(href);
     this.entry = entryId();
   }
 

@@ -179,8 +179,7 @@ export class Share {
       }
       const us = live.cluster.timeUs;
       // A place's address has to stay, or a reload would close the place.
-      const inAddressBar = ownsPage && !ui.place;
-      if (inAddressBar) replaceAddress(withPlace(ui, location.href, hash));
+      const inAddressBar = ownsPage && !ui.place && replaceAddress(withPlace(ui, location.href, hash));
       // A guest's moment can be gone on with where the whole playground is.
       const address = inAddressBar ? location : new URL(hash, playgroundAddress(ui));
       void copy(address.href).then(

@@ -1,5 +1,7 @@
 /** The only writer of the browser's address, history and title. Its callers make sure that the page is theirs. */
 
+import { cancel, later, type Timer } from '../engine/scheduler';
+
 /** What a history entry holds besides its address. */
 interface Entry {
   readonly id?: string;
@@ -7,32 +9,72 @@ interface Entry {
   readonly clusterToken?: string;
 }
 
-export const currentEntry = (): Entry => (history.state as Entry | null) ?? {};
+interface Change {
+  readonly href: string;
+  readonly entry: Entry;
+  readonly method: 'pushState' | 'replaceState';
+}
+
+const RETRY_MS = 1_000;
+
+/** Browsers refuse frequent changes, and some frames refuse all. The latest change then waits for its next attempt. */
+let refused: { readonly change: Change; readonly position: string } | undefined;
+let retry: Timer | undefined;
+
+const browserPosition = (): string => JSON.stringify([location.href, history.state]);
+
+function waitingChange(): Change | undefined {
+  // Back and Forward override it: it belongs to the entry that was left.
+  if (refused && refused.position !== browserPosition()) refused = undefined;
+  return refused?.change;
+}
+
+function write(change: Change): boolean {
+  cancel(retry);
+  refused = undefined;
+  try {
+    const before: unknown = history.state;
+    history[change.method](change.entry, '', change.href);
+    // Chromium refuses without an exception. An accepted change makes a new state object.
+    if (history.state !== before) return true;
+  } catch {
+    // Safari and Firefox throw.
+  }
+  refused = { change, position: browserPosition() };
+  retry = later(() => waitingChange() && write(change), RETRY_MS);
+  return false;
+}
+
+/** False while the browser refuses the latest change. A reload would then open an earlier address. */
+export const isAddressWritten = (): boolean => !waitingChange();
+
+/** `location.href`, as it is once the browser has accepted the latest change. */
+export const currentAddress = (): string => waitingChange()?.href ?? location.href;
+
+export const currentEntry = (): Entry => waitingChange()?.entry ?? (history.state as Entry | null) ?? {};
 
 const newId = (): string => Math.random().toString(36).slice(2);
 
-export function pushAddress(address: string): void {
-  history.pushState({ id: newId() } satisfies Entry, '', address);
-}
+/** Returns whether the browser has accepted the address. Otherwise it is written as soon as possible. */
+export const pushAddress = (address: string): boolean =>
+  write({ href: new URL(address, currentAddress()).href, entry: { id: newId() }, method: 'pushState' });
 
-export function replaceAddress(address: string | URL, entry: Entry = {}): void {
-  try {
-    history.replaceState({ ...currentEntry(), ...entry }, '', address);
-  } catch {
-    // Safari and Firefox refuse frequent changes. The next one corrects the address.
-  }
+/** Like `pushAddress`, for the current entry. If that entry is itself waiting, it is still added. */
+export function replaceAddress(address: string | URL, entry: Entry = {}): boolean {
+  const method = waitingChange()?.method ?? 'replaceState';
+  return write({ href: new URL(address, currentAddress()).href, entry: { ...currentEntry(), ...entry }, method });
 }
 
 /** Identifies the current history entry, also after a reload. */
 export function entryId(): string {
   const id = currentEntry().id ?? newId();
-  if (!currentEntry().id) replaceAddress(location.href, { id });
+  if (!currentEntry().id) replaceAddress(currentAddress(), { id });
   return id;
 }
 
 /** Removes a parameter such as `lang`, which would otherwise apply again after a reload. */
 export function dropSetting(name: string): void {
-  const address = new URL(location.href);
+  const address = new URL(currentAddress());
   address.search = address.search
     .slice(1)
     .split('&')
@@ -43,7 +85,7 @@ export function dropSetting(name: string): void {
 
 /** Call it when another run replaces that of a link, which a reload would otherwise bring back. */
 export function leaveAddress(ownsPage: boolean): void {
-  if (ownsPage && /^#[rtn]=/.test(location.hash)) replaceAddress(location.href.replace(/#.*/, ''));
+  if (ownsPage && /^#[rtn]=/.test(new URL(currentAddress()).hash)) replaceAddress(currentAddress().replace(/#.*/, ''));
 }
 
 export function setTitle(title: string): void {

@@ -29,9 +29,8 @@ function isSearchKey(event: KeyboardEvent): boolean {
 
 /** A translation is the same place, so it takes over the history entry. */
 function openTranslation(address: string): void {
-  if (new URL(address).pathname !== location.pathname) return location.replace(address);
-  replaceAddress(address);
-  location.reload();
+  if (new URL(address).pathname === location.pathname && replaceAddress(address)) location.reload();
+  else location.replace(address);
 }
 
 /** The box comes with the page, so that it loses no key and can report a missing index. The index loads on demand. */

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { showPlace } from '../../controller/navigation';
 import { timeText } from '../../i18n/format';
+import { currentAddress } from '../../storage/address';
 import { fileName, saveAs } from '../../storage/download';
 import { LINK_CHARACTERS_MAX } from '../../storage/parse-link';
 import { copyLater, type CopyText } from '../../ui/clipboard';
@@ -100,7 +101,7 @@ export class CodeTab {
     const fragment = await writeRunLink(this.saved());
     if (fragment.length > LINK_CHARACTERS_MAX) return ui.tell(OWN.linkTooLong);
     if (ui.place) showPlace(ui, { ...ui.place, address: fragment }, 'replace');
-    await copy(location.href).then(
+    await copy(currentAddress()).then(
       () => ui.tell(OWN.linkCopied, true),
       () => ui.tell(OWN.linkInAddress, true),
     );

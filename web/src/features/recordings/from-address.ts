@@ -3,6 +3,7 @@
 import { placeIn } from '../../controller/addresses';
 import type { UiController } from '../../controller/ui-controller';
 import { RECORDING } from '../../i18n/en/recording';
+import { currentAddress } from '../../storage/address';
 import { openerOf } from './opener';
 import { TRACE_FILES } from './texts/en';
 
@@ -11,7 +12,7 @@ const listening = new WeakSet<UiController>();
 export function openFromAddress(ui: UiController, parameters: URLSearchParams): void {
   const opener = openerOf(ui);
   const addresses = parameters.getAll('trace').filter(Boolean);
-  const address = placeIn(ui, location.href);
+  const address = placeIn(ui, currentAddress());
   opener.enter(address);
   if (addresses.length > 0) return void opener.fetch(addresses, address);
   opener.progress(TRACE_FILES.opening.waiting);
