@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
+import { DownloadError } from '../src/engine/load-error';
 import { WorkerClient } from '../src/engine/worker';
 
 class FakeWorker {
@@ -79,7 +80,7 @@ test('an exception and a script that does not load are different failures', asyn
   await assert.rejects(first, { kind: 'crashed', message: 'out of memory' });
   const second = client.request('b');
   workers[1]?.throw({});
-  await assert.rejects(second, { kind: 'not_loaded' });
+  await assert.rejects(second, DownloadError);
   assert.deepEqual(terminated(), [true, true]);
 });
 

@@ -3,6 +3,7 @@
 import type { Scenario } from '../engine/types';
 import type { FeatureTexts } from '../i18n/feature-texts';
 import type { Course } from './course';
+import type { Section } from './place';
 import type { RunController } from './run-controller';
 import type { Asking } from './turn';
 import type { UiController } from './ui-controller';
@@ -11,6 +12,8 @@ import type { UiController } from './ui-controller';
 export interface FeatureNames {
   /** The name of its folder. */
   readonly name: string;
+  /** The header marks it while the feature's code is missing. */
+  readonly section?: Section;
   /** Attributes that open it. Each is also a property, a parameter of the frame and a trait of the widget. */
   readonly attributes?: readonly string[];
   /** Attributes that only modify those. */

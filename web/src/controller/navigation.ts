@@ -11,12 +11,12 @@ import { type EntryState, EntryStates } from '../storage/entry-states';
 import { BadLink } from '../storage/parse-link';
 import { isRunLink, placeIn, withPlace } from './addresses';
 import { closeOverlays, focused, focusStart, scroller } from './arrival';
+import { failedPage, failedPlace } from './failed-place';
 import { isPlainPage } from './feature';
 import { keepFreeRun, restoreFreeRun } from './free-run';
 import { closePlace, openAddress } from './open-address';
 import { type FullPage, hrefOf, type Place, type Section } from './place';
 import type { UiController } from './ui-controller';
-import { isUnreachable } from './unreachable';
 
 /** The places that only `Place.reopen` can open, by their addresses. After a reload, their section's page is shown. */
 const LOCAL_PLACES: Readonly<Record<string, { section: Section; notice(): string }>> = {
@@ -154,6 +154,7 @@ export class Navigation {
     try {
       closePlace(ui);
       ui.clearNotice();
+      if (ui.hasBegun) ui.showFailedDownload();
       scroller(ui)?.scrollTo(0, 0);
       if (reopen) await reopen();
       else if (local) {
@@ -171,19 +172,26 @@ export class Navigation {
         await openAddress(ui, origin.address).catch((next: unknown) => ui.showError(next));
         if (signal.aborted) return;
       }
-      if (isUnreachable(error)) ui.tell(PLACES.unreachable);
-      else ui.showError(error, address.startsWith('#') ? SHARE.badLink : undefined);
+      ui.showError(error, address.startsWith('#') ? SHARE.badLink : undefined);
     }
-    if (signal.aborted || ui.place || ui.lesson || ui.recording || !this.isAway) return;
+    if (signal.aborted || ui.place || ui.lesson || ui.recording) return;
+    if (ui.failedDownload && !isPlay) return this.showFailure(trip, ui.failedDownload);
+    if (!this.isAway) return;
     // A first load that fails stays still, so that its message can be read.
     if (!ui.hasBegun && !isPlay) return;
     await restoreFreeRun(ui);
   }
 
+  private showFailure({ address, state }: Trip, error: Error): void {
+    const { ui } = this;
+    ui.showFailedDownload();
+    showPage(ui, failedPage(error), failedPlace(ui, address, state?.kept));
+  }
+
   private record(place: Place, pushes: boolean): void {
     this.write(place.address, pushes);
     this.reopeners.set(this.entry, place.reopen);
-    const isList = this.ui.fullPage && place.address.startsWith('?') && !place.isDialog;
+    const isList = this.ui.fullPage && place.address.startsWith('?') && !place.isDialog && !place.hasFailed;
     if (isList) this.lists.set(place.section, place.address);
   }
 

@@ -1,5 +1,8 @@
 /** Places and the links to them. This much is in the first script; navigation.ts loads with the first change of place. */
 
+import { pushAddress } from '../storage/address';
+import { isFailedDownload } from '../ui/errors';
+import { failedPage, failedPlace } from './failed-place';
 import type { Guide } from './guide';
 import type { UiController } from './ui-controller';
 
@@ -22,6 +25,8 @@ export interface Place {
   readonly reopen?: (() => unknown) | undefined;
   /** It lies over a full page, so no guide's × leads back to it. */
   readonly isDialog?: true;
+  /** It did not load, and shows the reason. */
+  readonly hasFailed?: true;
   /** By default, it is open while the page has a full page, a guide or a recording. */
   isOpen?(): boolean;
 }
@@ -68,8 +73,28 @@ export async function arriveAt(ui: UiController, address?: string): Promise<void
     if (!ui.ownsPage || before === historyMoves) await navigationOf(ui).go(address);
   } catch (error) {
     ui.arriving = false;
-    ui.showError(error);
+    if (isFailedDownload(error) && ui.ownsPage) arriveWithoutNavigation(ui, error, address);
+    else ui.showError(error);
   }
+}
+
+/** Only the free playground can open without navigation.ts. Another place gets its address, so that a reload opens it. */
+function arriveWithoutNavigation(ui: UiController, error: Error, address?: string): void {
+  const href = address === undefined ? location.href : hrefOf(ui, address);
+  if (pageOf(href) !== pageOf(location.href)) return location.assign(href);
+  // The free playground's run is stored for the reload.
+  if (ui.hasBegun && !ui.place) ui.emit('pageHidden');
+  if (href !== location.href) pushAddress(href);
+  if (namesPlace(ui)) {
+    ui.place = failedPlace(ui, location.search + location.hash);
+    ui.activity.enter('fullPage', failedPage(error));
+    ui.pause();
+  } else if (ui.place) {
+    ui.place = undefined;
+    ui.activity.leave('fullPage', ui.fullPage);
+    ui.autoplay();
+  }
+  ui.invalidate();
 }
 
 /** Follows Back or Forward at once: a part that opened meanwhile would write its address into the wrong history entry. */

@@ -3,7 +3,7 @@ import type { Point } from '../engine-data';
 import type { Refusal } from '../engine/refusal';
 import type { Bookmark, Moment } from '../engine/bookmarks';
 import type { Branch, Input, JumpKind, Reason } from '../engine/types';
-import { isExpected, messageOf, errorReport, type ErrorReport } from '../ui/errors';
+import { isExpected, isFailedDownload, messageOf, errorReport, type ErrorReport } from '../ui/errors';
 import { REFUSALS } from '../i18n/en/actions';
 import { LANGUAGES, spokenLanguage } from '../i18n/languages';
 import type { Session } from '../engine/session';
@@ -46,6 +46,8 @@ export class UiController extends RunController implements StageHost {
   failed = '';
   /** The report to copy if a bug prevented the start; otherwise empty. */
   failureReport = '';
+  /** The download that has failed last. It is shown until the user closes it, or leaves the place. */
+  failedDownload: Error | undefined;
   size = { width: Infinity, height: Infinity };
   presenting = false;
   /** Whether presenter mode shows the logs. */
@@ -140,6 +142,7 @@ export class UiController extends RunController implements StageHost {
   /** What stands in an attribute cannot be had. */
   fail(error: unknown): void {
     this.failed = messageOf(error);
+    this.failedDownload = isFailedDownload(error) ? error : undefined;
     this.failureReport = isExpected(error) ? '' : this.describeBug(error).report;
     this.emitDomEvent('error', { message: this.failed, report: this.failureReport || this.failed });
     this.invalidate();
@@ -161,10 +164,17 @@ export class UiController extends RunController implements StageHost {
     return errorReport(error, () => ({ browser: navigator.userAgent, time_ms: this.time, scenario: this.live?.simulation.scenario() }));
   }
 
-  /** Shows an expected error as a notice, worded by `text`, and any other error with a report. */
+  /** Shows a failed download with its cause, another expected error as a notice, worded by `text`, and any other error with a report. */
   showError(error: unknown, text = (message: string): string => message): void {
-    if (isExpected(error)) this.tell(text(messageOf(error)));
+    if (isFailedDownload(error)) this.showFailedDownload(error);
+    else if (isExpected(error)) this.tell(text(messageOf(error)));
     else this.reportBug(error);
+  }
+
+  /** Without an error, it closes the message. */
+  showFailedDownload(error?: Error): void {
+    this.failedDownload = error;
+    this.invalidate();
   }
 
   /** Shows a refusal: its message in English, the text for its kind in other languages. */
@@ -203,7 +213,7 @@ export class UiController extends RunController implements StageHost {
     const isLatest = this.shownNotice.reserve();
     loading
       .then((words) => isLatest() && this.tell(text(words), news))
-      .catch((error: unknown) => this.showError(error, () => (isLatest() ? fallback : '')));
+      .catch((error: unknown) => (isExpected(error) ? this.tell(isLatest() ? fallback : '') : this.reportBug(error)));
   }
 
   get atBeginning(): boolean {

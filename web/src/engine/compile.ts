@@ -1,6 +1,6 @@
 /** Fetches and compiles wasm modules that lie beside the script. */
 
-import { LoadError } from './load-error';
+import { DownloadError, LoadError } from './load-error';
 import { WRONG } from '../i18n/en/argument-errors';
 import { track } from './scheduler';
 
@@ -22,7 +22,7 @@ export const compile = (name: string): Promise<WebAssembly.Module> => track(down
 async function download(name: string): Promise<WebAssembly.Module> {
   const address = beside(name);
   const response = await fetch(address);
-  if (!response.ok) throw new LoadError(WRONG.notLoaded(address.pathname, response.status));
+  if (!response.ok) throw new DownloadError(address.pathname, response.status);
   if (response.headers.get('content-type') === 'application/wasm') return WebAssembly.compileStreaming(response);
   return WebAssembly.compile(await response.arrayBuffer());
 }

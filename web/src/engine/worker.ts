@@ -1,13 +1,14 @@
 /** The page's side of a worker: one request at a time, with progress, cancellation and a watchdog. */
 
 import { beside } from './compile';
+import { DownloadError } from './load-error';
 import { cancel, every, isOverdue, type Timer, track } from './scheduler';
 import { trusted } from './trusted-types';
 
 /** A request ended without a reply. If the worker `crashed`, `message` is the text of its exception. */
 export class WorkerError extends Error {
   constructor(
-    readonly kind: 'not_loaded' | 'crashed' | 'silent' | 'cancelled',
+    readonly kind: 'crashed' | 'silent' | 'cancelled',
     message = '',
   ) {
     super(message);
@@ -29,13 +30,13 @@ export interface RequestOptions<Progress, Reply> {
 /** Starts its worker with the first request, and a new one after `end` or a failure. */
 export class WorkerClient<Request, Reply, Progress = never> {
   private worker: Worker | undefined;
-  private rejectRequest: ((error: WorkerError) => void) | undefined;
+  private rejectRequest: ((error: Error) => void) | undefined;
   private watchdog: Timer | undefined;
 
   /** `address` is the default export of a module `worker:PATH` (bundling/settings.mjs). */
   constructor(private readonly address: string) {}
 
-  /** Cancels the open request, if any. Rejects with a `WorkerError`, or with the browser's error if it allows no worker. */
+  /** Cancels the open request, if any. Rejects with a `WorkerError`, a `DownloadError`, or the browser's error if it allows no worker. */
   request(request: Request, options: RequestOptions<Progress, Reply> = {}): Promise<Reply> {
     const { isProgress, onProgress, silentSecondsMax = Infinity, isBusy = () => true } = options;
     if (this.rejectRequest) this.end();
@@ -58,7 +59,8 @@ export class WorkerClient<Request, Reply, Progress = never> {
       };
       worker.onerror = (event) => {
         event.preventDefault();
-        if (worker === this.worker) this.end(new WorkerError(event.message ? 'crashed' : 'not_loaded', event.message));
+        if (worker !== this.worker) return;
+        this.end(event.message ? new WorkerError('crashed', event.message) : new DownloadError(this.address));
       };
     });
     return options.isLongJob ? reply : track(reply);
@@ -70,7 +72,7 @@ export class WorkerClient<Request, Reply, Progress = never> {
   }
 
   /** Terminates the worker, which is the only way to interrupt it, and rejects the open request. */
-  end(error = new WorkerError('cancelled')): void {
+  end(error: Error = new WorkerError('cancelled')): void {
     this.rejectRequest?.(error);
     this.closeRequest();
     this.worker?.terminate();

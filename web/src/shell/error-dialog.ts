@@ -1,6 +1,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Panic } from '../engine/simulation';
 import type { ErrorReport } from '../ui/errors';
+import { notLoaded } from '../ui/not-loaded';
 import { WORDS } from '../i18n/format';
 
 /** What is shown over everything when wasm has panicked or the page has hit a bug. */
@@ -19,7 +20,16 @@ export function panicSheet(panic: Panic | ErrorReport, close: () => void, copy: 
 }
 
 /** What is shown in place of the stage when loading failed. */
-export function failure(message: string, copyReport?: () => void): TemplateResult {
+export function failure(message: string, copyReport?: () => void, failedDownload?: Error): TemplateResult {
   const copy = copyReport ? html`<button type="button" @click=${copyReport}>${WORDS.panic.copy}</button>` : nothing;
-  return html`<section class="alert failure" role="alert" data-control><h2>${WORDS.failed}</h2><p>${message}</p>${copy}</section>`;
+  return html`<section class="alert failure" role="alert" data-control><h2>${WORDS.failed}</h2>${failedDownload ? notLoaded(failedDownload) : html`<p>${message}</p>`}${copy}</section>`;
+}
+
+/** Lies over a page that works on without the part. */
+export function missingPart(error: Error, close: () => void): TemplateResult {
+  return html`<section class="alert missing-part">
+    <h2>${WORDS.notLoaded.part}</h2>
+    <button type="button" class="plain round" aria-label=${WORDS.notLoaded.close} @click=${close}>×</button>
+    ${notLoaded(error)}
+  </section>`;
 }

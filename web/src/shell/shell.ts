@@ -14,7 +14,7 @@ import type { Colours } from '../ui/theme';
 import type { BranchComparison } from '../views/compare/branch-comparison';
 import type { MessageCard } from '../views/message/card';
 import { WORDS } from '../i18n/format';
-import { failure } from './error-dialog';
+import { failure, missingPart } from './error-dialog';
 import { controlBar, jumpButtons, markSection, topBar } from './controls';
 import { selectionBar } from './selection-bar';
 import type { Lazy } from '../ui/lazy';
@@ -75,7 +75,7 @@ export class Shell {
 
   constructor(private readonly ui: UiController) {
     const changed = (): void => ui.invalidate();
-    const parts = (this.parts = new LazyRegistry(changed, (why) => this.missing(why), (error) => ui.reportBug(error)));
+    const parts = (this.parts = new LazyRegistry(changed, (error, text) => this.missing(error, text), (error) => ui.reportBug(error)));
     this.setup = parts.late(async () => new (await import('./setup')).Setup(ui), () => WORDS.rules.head);
     this.pageMenus = parts.late(async () => new (await import('./page-menus')).PageMenus(ui), () => WORDS.panels.menus);
     this.violation = parts.late(() => import('../views/checks/violation'), () => WORDS.violation.head);
@@ -278,7 +278,7 @@ export class Shell {
         <div class="stage" part="stage">
           ${legend(hint, noticeAbove || fullPage ? '' : ui.notice, ui.news, joint, variables ?? (live && !this.isOpening ? this.parts.unasked(this.signs)?.render(calm) : nothing))} ${live || ui.failed || arriving ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
           ${ui.violation && !ui.recording ? this.parts.unasked(this.violation)?.violationLine(ui, ui.violation) : nothing}
-          ${ui.failed ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined) : nothing}
+          ${ui.failed ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined, ui.failedDownload) : nothing}
         </div>
         ${this.card.part?.render()}
         ${full && !ui.recording && !ui.lesson?.actions?.() ? setupButton(ui.options, ui.serverCount) : nothing}
@@ -286,6 +286,7 @@ export class Shell {
         ${(full && !this.isOpening) || (ui.presenting ? ui.presentsLogs : ui.lesson?.view) ? this.side.render(this.timeline.number, guide ? nothing : this.scenes.library.part?.guide.steps()) : nothing}
         ${full ? controlBar(ui, line, [jumpButtons(ui), ui.recording?.barEnd?.() ?? details.button()]) : ui.presenting ? this.parts.unasked(this.presenter)?.presenterBar(ui, line) : this.parts.unasked(this.bars)?.compactBar(ui, line)}
       </div>
+      ${ui.failedDownload && !ui.failed && !ui.place?.hasFailed ? missingPart(ui.failedDownload, () => ui.showFailedDownload()) : nothing}
       <div class="told"><slot></slot></div>
       <p class="unseen" role="status" aria-live="polite">${ui.said}</p>
       ${lazyPopover('rules', WORDS.rules.head, 500, this.setup.part?.render(), () => this.setup.want())}
@@ -317,10 +318,10 @@ export class Shell {
     void this.paper.want().then(() => requestAnimationFrame(() => window.print()));
   }
 
-  private missing(why: string): void {
+  private missing(error: unknown, text: string): void {
     this.side.leaveUnloadedTab();
     this.ui.sheet = null;
-    this.ui.tell(why);
+    this.ui.showError(error, () => text);
   }
 
   copy(text: () => string | undefined): void {

@@ -1,10 +1,9 @@
 /** The whole page as one file, with a run in it. */
 
-import { LoadError } from '../engine/load-error';
+import { DownloadError, LoadError } from '../engine/load-error';
 import { beside } from '../engine/compile';
 import { fetchWhenBuilt } from '../engine/fetch-when-built';
 import { SHARE } from '../i18n/en/share';
-import { WRONG } from '../i18n/en/argument-errors';
 import { type Link, writeFragment } from './format-link';
 
 /** The attributes that say what the page opens with. */
@@ -16,7 +15,7 @@ export async function singleFilePage(locate: () => URL, onWait: () => void): Pro
   if (raftPlaygroundFile !== undefined) return raftPlaygroundFile;
   const address = locate();
   const response = await fetchWhenBuilt(address, onWait);
-  if (!response.ok) throw new LoadError(WRONG.notLoaded(address.pathname, response.status));
+  if (!response.ok) throw new DownloadError(address.pathname, response.status);
   return response.text();
 }
 

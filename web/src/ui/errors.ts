@@ -1,6 +1,6 @@
 /** Separates expected errors, which get a one-line notice, from bugs, which get a report to copy. */
 
-import { LoadError } from '../engine/load-error';
+import { DownloadError, LoadError } from '../engine/load-error';
 import { type Panic, Panicked } from '../engine/simulation';
 import { Refusal } from '../engine/refusal';
 
@@ -9,9 +9,16 @@ import { Refusal } from '../engine/refusal';
  * Chrome, Firefox, Safari and bundlers. A failure with another message gets a report.
  */
 const LOAD_FAILURE =
-  /^Failed to fetch|^NetworkError|^Load failed|dynamically imported module|module script failed|MIME type|load(ing)? chunk/i;
+  /^Failed to fetch|^NetworkError|^Load failed|dynamically imported module|module script failed|MIME type|load(ing)? chunk|compilation aborted|^network error/i;
 
 export const messageOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+
+export const asError = (error: unknown): Error => (error instanceof Error ? error : new Error(String(error)));
+
+/** True if a file of the site did not arrive. A refusal may quote the browser's message about a file of the user's. */
+export const isFailedDownload = (error: unknown): error is Error =>
+  error instanceof DownloadError ||
+  (error instanceof Error && !(error instanceof Refusal) && LOAD_FAILURE.test(error.message));
 
 /** True for a refusal and for something that could not be loaded. */
 export const isExpected = (error: unknown): boolean =>

@@ -9,7 +9,7 @@ export class LazyRegistry {
 
   constructor(
     private readonly changed: () => void,
-    private readonly missing: (why: string) => void,
+    private readonly missing: (error: unknown, text: string) => void,
     private readonly reportBug: (error: unknown) => void,
   ) {}
 
@@ -17,8 +17,7 @@ export class LazyRegistry {
   late<T>(load: () => Promise<T>, what: () => string): Lazy<T> {
     const part: Lazy<T> = new Lazy(load, this.changed, (why) => {
       this.notThere.add(part);
-      this.missing(loadErrorText(what(), why));
-      this.reportIfBug(why);
+      this.missing(why, loadErrorText(what(), why));
     });
     return part;
   }

@@ -2,8 +2,7 @@
 
 import { beside, compile as compileNow } from '../../engine/compile';
 import { fetchWhenBuilt } from '../../engine/fetch-when-built';
-import { LoadError } from '../../engine/load-error';
-import { WRONG } from '../../i18n/en/argument-errors';
+import { DownloadError } from '../../engine/load-error';
 import { hideNotice, showNotice } from './notice';
 
 export { beside };
@@ -16,7 +15,7 @@ const glues = new Map<string, FreshGlue>();
 export async function compile(name: string): Promise<WebAssembly.Module> {
   if (!name.startsWith('./late/')) return compileNow(name);
   const response = await fetchWhenBuilt(beside(name), showNotice).finally(hideNotice);
-  if (!response.ok) throw new LoadError(WRONG.notLoaded(beside(name).pathname, response.status));
+  if (!response.ok) throw new DownloadError(beside(name).pathname, response.status);
   const module = await WebAssembly.compileStreaming(response);
   const glueAddress = beside(name.replace(/_bg\.wasm$/, '.js')).href;
   glues.set(name, ((await import(glueAddress)) as { freshGlue: FreshGlue }).freshGlue);

@@ -10,6 +10,7 @@ import type { Comparison, Difference, Story as Steps, Variant } from '../../prog
 import { HOSTED } from '../../i18n/en/hosted';
 import type { Painter } from '../../stage/stage';
 import { adopt } from '../../ui/adopt-styles';
+import { isFailedDownload, messageOf } from '../../ui/errors';
 import { recordingPainter } from '../../views/recording/paint';
 import { showRecording } from '../../views/recording/show';
 import { Timers } from '../../views/recording/timers';
@@ -25,7 +26,7 @@ import type { ChangeLink } from './link';
 import { endingOf, linesOf, storyAsText } from './outcome';
 import { copy, linkButton, linkTo } from './share';
 import styles from './styles/changes.css';
-import { CHANGE_STORY } from './texts/en/screens';
+import { CHANGE_STORY, OUTCOMES } from './texts/en/screens';
 
 /** The question or the code that a story is about. */
 export interface Subject extends StoryPlace {
@@ -195,4 +196,10 @@ export async function playStory(ui: UiController, subject: Subject, evidence: St
     client.end();
     throw error;
   }
+}
+
+/** The user's code can throw anything, so no error of a story counts as a bug of the page. */
+export function showStoryError(ui: UiController, error: unknown): void {
+  if (isFailedDownload(error)) ui.showError(error);
+  else ui.tell(OUTCOMES.failed(messageOf(error)));
 }

@@ -9,14 +9,13 @@ import { applyEdits } from '../../programs/whatif/edits';
 import type { Comparison } from '../../programs/whatif/types';
 import { spokenLanguage } from '../../i18n/languages';
 import type { WriteResult } from '../../storage/code/records';
-import { messageOf } from '../../ui/errors';
 import { Editor, type EditorLanguage } from '../../views/editor/editor';
 import { interfaceCompletions } from '../../views/editor/interface-completion';
 import { focusPart } from '../../views/guide/focus';
 import { addressOf, OWN } from '../../views/story/address';
 import { button } from '../../views/story/panel';
 import { Screen } from '../../views/story/screen';
-import { playStory } from './change-story';
+import { playStory, showStoryError } from './change-story';
 import { type Hunk, SIGNS } from './diff';
 import { diffView } from './diff-view';
 import { type Draft, Drafts, type SavedDraft } from './drafts';
@@ -26,7 +25,7 @@ import { hunksOf, subjectOfCode, variantOf } from './own-code';
 import type { Question } from './questions';
 import { Search } from './search';
 import { linkButton, linkTo } from './share';
-import { OUTCOMES, OWN_CHANGE } from './texts/en/screens';
+import { OWN_CHANGE } from './texts/en/screens';
 
 const TYPING_PAUSE_MS = 600;
 const JAVASCRIPT: EditorLanguage = {
@@ -257,7 +256,7 @@ export class EditorScreen extends Screen {
     this.isOpeningStory = true;
     this.search.pause();
     const subject = subjectOfCode(draft, this.hunks, this.hash !== undefined, () => this.show());
-    await playStory(ui, subject, comparison).catch((error: unknown) => ui.tell(OUTCOMES.failed(messageOf(error))));
+    await playStory(ui, subject, comparison).catch((error: unknown) => showStoryError(ui, error));
     this.isOpeningStory = false;
     ui.invalidate();
   }

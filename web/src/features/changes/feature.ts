@@ -2,4 +2,9 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const changes: FeatureNames = { name: 'changes', attributes: ['change'], fragment: '#change=' };
+export const changes: FeatureNames = {
+  name: 'changes',
+  section: 'practise',
+  attributes: ['change'],
+  fragment: '#change=',
+};

@@ -1,7 +1,10 @@
 /** What the search has found in the user's code, beside the editor. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { WORDS } from '../../i18n/format';
 import type { Comparison, Findings } from '../../programs/whatif/types';
+import { isFailedDownload } from '../../ui/errors';
+import { notLoaded } from '../../ui/not-loaded';
 import { button } from '../../views/story/panel';
 import { CARD, STORY } from '../../views/story/texts/en';
 import { endingOf, joined, type Problem, problemAtEnd, problemOf, remarkOf, runsText } from './outcome';
@@ -45,8 +48,16 @@ function verdictView(findings: Findings): TemplateResult {
     ${is_final ? nothing : html`<p class="quiet">${runsText(findings)}</p>`}`;
 }
 
-function statusView({ findings, problem, obstacle }: Search): TemplateResult {
-  if (obstacle) return html`<p role="alert">${OUTCOMES.failed(obstacle)}</p>`;
+export function obstacleView(search: Search, obstacle: Error): TemplateResult {
+  const { message } = obstacle;
+  if (isFailedDownload(obstacle)) return html`<h3>${WORDS.notLoaded.part}</h3>${notLoaded(obstacle)}`;
+  return html`<p role="alert">${OUTCOMES.failed(message)}</p>
+    ${button('change-retry', '', OUTCOMES.retry, () => search.resume())}`;
+}
+
+function statusView(search: Search): TemplateResult {
+  const { findings, problem, obstacle } = search;
+  if (obstacle) return obstacleView(search, obstacle);
   if (problem) {
     const { headline, message } = problemOf(problem);
     return html`<h3>${headline}</h3>${message ? html`<p>${message}</p>` : nothing}`;
@@ -58,8 +69,8 @@ function statusView({ findings, problem, obstacle }: Search): TemplateResult {
 }
 
 function searchButton(search: Search): unknown {
-  if (search.isDone || !(search.findings || search.obstacle)) return nothing;
-  const label = search.isRunning ? OWN_CHANGE.stop : search.obstacle ? OUTCOMES.retry : OWN_CHANGE.resume;
+  if (search.isDone || !search.findings || search.obstacle) return nothing;
+  const label = search.isRunning ? OWN_CHANGE.stop : OWN_CHANGE.resume;
   return button('change-search', 'plain', label, () => (search.isRunning ? search.pause() : search.resume()));
 }
 

@@ -10,7 +10,7 @@ import { WRONG } from '../../i18n/en/argument-errors';
 import { EMBED } from '../../i18n/en/embed';
 import { addTexts, type FeatureTexts } from '../../i18n/feature-texts';
 import { adopt } from '../../ui/adopt-styles';
-import { messageOf } from '../../ui/errors';
+import { isFailedDownload, messageOf } from '../../ui/errors';
 import { keptFields, OWN, readName } from '../../views/story/address';
 import { storyTexts } from '../../views/story/story-texts';
 import { openRuleQuestion } from '../../views/story/rule-question';
@@ -80,6 +80,7 @@ class Screens {
     const { signal } = this.ui.activity;
     await playStory(this.ui, subject, story).catch(async (error: unknown) => {
       if (signal.aborted) return;
+      if (isFailedDownload(error)) throw error;
       await showCode();
       this.ui.tell(en.CHANGE_LINK.badStory(messageOf(error)));
     });

@@ -6,20 +6,20 @@ import type { UiController } from '../../controller/ui-controller';
 import type { Expected } from '../../programs/whatif/cases';
 import type { Comparison, Quorums, Story } from '../../programs/whatif/types';
 import { WORDS } from '../../i18n/format';
-import { messageOf } from '../../ui/errors';
 import { keptFields, STORY_SUFFIX } from '../../views/story/address';
 import type { QuestionTexts } from '../../views/story/listed';
 import { button } from '../../views/story/panel';
 import { type CardParts, QuestionCard } from '../../views/story/question-card';
 import { rowNamed } from '../../views/story/rows';
 import { CARD } from '../../views/story/texts/en';
-import { playStory, type Subject } from './change-story';
+import { playStory, showStoryError, type Subject } from './change-story';
 import { hunksOfEdits } from './diff';
 import { diffView } from './diff-view';
+import { obstacleView } from './findings-view';
 import { runsText } from './outcome';
 import { placeInList, type Question, questionOfQuorums, QUORUM_LEAST, SERVERS, textsOf } from './questions';
 import { Search } from './search';
-import { ASKING, OUTCOMES, QUORUMS } from './texts/en/screens';
+import { ASKING, QUORUMS } from './texts/en/screens';
 
 export class QuestionScreen extends QuestionCard {
   private isOpeningStory = false;
@@ -113,8 +113,7 @@ export class QuestionScreen extends QuestionCard {
   private searching(): TemplateResult {
     const { findings, obstacle } = this.search;
     if (!obstacle) return html`<h3>${ASKING.searching}</h3> <span>${findings && runsText(findings)}</span>`;
-    return html`<p role="alert">${OUTCOMES.failed(obstacle)}</p>
-      ${button('change-retry', '', OUTCOMES.retry, () => this.search.resume())}`;
+    return obstacleView(this.search, obstacle);
   }
 
   protected override listedName(): string {
@@ -158,7 +157,7 @@ export class QuestionScreen extends QuestionCard {
     };
     this.isOpeningStory = true;
     ui.invalidate();
-    await playStory(ui, subject, evidence).catch((error: unknown) => ui.tell(OUTCOMES.failed(messageOf(error))));
+    await playStory(ui, subject, evidence).catch((error: unknown) => showStoryError(ui, error));
     this.isOpeningStory = false;
     ui.invalidate();
   }

@@ -5,15 +5,15 @@ import { CodeError } from '../../programs/interpreters/interpreter';
 import type { CodeProblem } from '../../programs/interpreters/types';
 import { WhatIfClient } from '../../programs/whatif/client';
 import type { Findings, SearchOptions, Variant, Verdict } from '../../programs/whatif/types';
-import { messageOf } from '../../ui/errors';
+import { asError } from '../../ui/errors';
 import { combined } from './combined';
 
 export class Search {
   findings: Findings | undefined;
   /** Why the code does not load or hangs. */
   problem: CodeProblem | undefined;
-  /** Why the search could not run, such as a failed download; otherwise empty. */
-  obstacle = '';
+  /** Why the search could not run, such as a failed download. */
+  obstacle: Error | undefined;
   isRunning = false;
   private readonly client = new WhatIfClient();
   private task: { readonly variant: Variant; readonly options: SearchOptions; readonly until?: Verdict } | undefined;
@@ -44,12 +44,12 @@ export class Search {
       this.ui.invalidate();
     };
     this.isRunning = true;
-    this.obstacle = '';
+    this.obstacle = undefined;
     this.seed += 1;
     this.client.search(task.variant, { ...task.options, seed: this.seed }, take).then(take, (error: unknown) => {
       if (!isCurrent()) return;
       if (error instanceof CodeError) this.problem = error.problem;
-      else this.obstacle = messageOf(error);
+      else this.obstacle = asError(error);
       this.pause();
     });
     this.ui.invalidate();
@@ -71,7 +71,7 @@ export class Search {
   clear(): void {
     this.pause();
     this.task = this.findings = this.problem = undefined;
-    this.obstacle = '';
+    this.obstacle = undefined;
     this.seed = 0;
   }
 

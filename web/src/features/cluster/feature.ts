@@ -2,4 +2,4 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const cluster: FeatureNames = { name: 'cluster', parameters: ['cluster'] };
+export const cluster: FeatureNames = { name: 'cluster', section: 'code', parameters: ['cluster'] };

@@ -2,4 +2,4 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const code: FeatureNames = { name: 'code', parameters: ['code'], plainPages: /^\?code/ };
+export const code: FeatureNames = { name: 'code', section: 'code', parameters: ['code'], plainPages: /^\?code/ };

@@ -2,4 +2,9 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const go: FeatureNames = { name: 'go', fragment: '#go=', recogniser: () => import('./recogniser') };
+export const go: FeatureNames = {
+  name: 'go',
+  section: 'code',
+  fragment: '#go=',
+  recogniser: () => import('./recogniser'),
+};

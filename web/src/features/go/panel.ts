@@ -4,6 +4,7 @@ import { html, nothing, render, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
 import { RECORDING } from '../../i18n/en/recording';
 import { copyText } from '../../ui/clipboard';
+import { notLoaded } from '../../ui/not-loaded';
 import { pickFiles } from '../../ui/pick-files';
 import { canWatch } from './folder-watch';
 import { type Explained, STATE_METHOD } from './problem-text';
@@ -15,7 +16,7 @@ export const button = (part: string, text: string, click: () => void): TemplateR
 /** Keeps a time such as "1 238.4 ms" on one line. */
 const withWholeTimes = (text: string): string => text.replace(/(?<=\d) (?=\d{3}\b|ms\b)/g, '\u00a0');
 
-export function problemCard(ui: UiController, { headline, advice, code }: Explained): TemplateResult {
+export function problemCard(ui: UiController, { headline, advice, code, failedDownload }: Explained): TemplateResult {
   const copy = (): void =>
     void copyText(STATE_METHOD).then(
       () => ui.tell(OWN.copied, true),
@@ -23,7 +24,7 @@ export function problemCard(ui: UiController, { headline, advice, code }: Explai
     );
   return html`<div class="own-problem" role="alert">
     ${headline ? html`<h2>${withWholeTimes(headline)}</h2>` : nothing}
-    <p>${withWholeTimes(advice)}</p>
+    ${failedDownload ? notLoaded(failedDownload) : html`<p>${withWholeTimes(advice)}</p>`}
     ${code ? html`<pre tabindex="0">${code}</pre>` : nothing} ${code === STATE_METHOD ? button('copy-method', OWN.copyMethod, copy) : nothing}
   </div>`;
 }

@@ -20,6 +20,8 @@ export interface Explained {
   readonly advice: string;
   /** Compiler output, or a method to copy. */
   readonly code?: string;
+  /** Its cause is shown instead of the advice. */
+  readonly failedDownload?: Error;
 }
 
 export function doubtText(server: number, doubt: Doubt): string {
@@ -27,7 +29,7 @@ export function doubtText(server: number, doubt: Doubt): string {
   return 'index' in doubt ? OWN.doubts[doubt.kind](server, doubt.index) : OWN.doubts[doubt.kind](doubt.name);
 }
 
-export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelled' }>): Explained {
+export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelled' | 'download' }>): Explained {
   const { problems: words, advice } = OWN;
   switch (problem.kind) {
     case 'no_raft':
@@ -38,8 +40,6 @@ export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelle
       return { headline: words.package(problem.file, problem.name), advice: advice.package };
     case 'compile':
       return { headline: words.compile, advice: advice.compile, code: problem.text };
-    case 'download':
-      return { headline: words.download(problem.name), advice: advice.download };
     case 'memory':
       return { headline: words.memory, advice: advice.memory };
     case 'loop':

@@ -13,7 +13,7 @@ import { FILES } from '../../i18n/en/links';
 import { FILE_BYTES_MAX, readScenario } from '../../storage/file';
 import recordingStyle from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
-import { isExpected, messageOf } from '../../ui/errors';
+import { isExpected, isFailedDownload, messageOf } from '../../ui/errors';
 import { prefersStill } from '../../ui/motion';
 import { BugSearch, kindOf } from './bug-search';
 import { Builder } from './builder';
@@ -183,8 +183,10 @@ export class Workbench {
   private fail(error: unknown): void {
     this.panel.hide();
     if (error instanceof JobError) {
-      if (error.failure.kind !== 'cancelled') this.panel.fail(explain(error.failure));
-    } else if (isExpected(error) || error instanceof DOMException)
+      const { failure } = error;
+      if (failure.kind !== 'cancelled' && failure.kind !== 'download') this.panel.fail(explain(failure));
+    } else if (isFailedDownload(error)) this.panel.fail({ headline: OWN.notOpened, advice: '', failedDownload: error });
+    else if (isExpected(error) || error instanceof DOMException)
       this.panel.fail({ headline: OWN.notOpened, advice: messageOf(error) });
     else this.ui.reportBug(error);
   }

@@ -2,4 +2,9 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const learn: FeatureNames = { name: 'learn', parameters: ['learn'], plainPages: /^\?learn(?!=laboratory)/ };
+export const learn: FeatureNames = {
+  name: 'learn',
+  section: 'learn',
+  parameters: ['learn'],
+  plainPages: /^\?learn(?!=laboratory)/,
+};

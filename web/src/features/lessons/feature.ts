@@ -7,6 +7,7 @@ export const LESSON_NAMES = ['lesson', 'lesson-src', 'question'] as const;
 
 export const lessons: FeatureNames = {
   name: 'lessons',
+  section: 'learn',
   attributes: LESSON_NAMES,
   modifiers: ['steps'],
   parameters: LESSON_NAMES,

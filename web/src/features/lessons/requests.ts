@@ -5,11 +5,10 @@ import { findItem } from '../../catalogue/catalogue';
 import catalogue from '../../catalogue/contents';
 import { openFeature } from '../../controller/open-feature';
 import type { UiController } from '../../controller/ui-controller';
-import { isUnreachable } from '../../controller/unreachable';
 import { Refusal, refuse } from '../../engine/refusal';
 import { EMBED } from '../../i18n/en/embed';
 import { SHARE } from '../../i18n/en/share';
-import { isExpected, messageOf } from '../../ui/errors';
+import { isExpected, isFailedDownload, messageOf } from '../../ui/errors';
 import { lessonModule } from './engine/instance';
 import { LESSON_NAMES } from './feature';
 import { lessonsOf } from './lessons';
@@ -56,7 +55,7 @@ export async function openFromAddress(ui: UiController, parameters: URLSearchPar
     const library = playsScene ? await ui.scenes.want() : undefined;
     if (signal.aborted) return;
     if (playsScene) await library?.play(scene);
-    else if (isUnreachable(error)) throw error;
+    else if (isFailedDownload(error)) throw error;
     else showRefusal(ui, error);
   }
 }
@@ -91,7 +90,7 @@ async function openNamed(
 
 /** Unlike a notice, the dialog stays while the author looks for the line. */
 function showRefusal(ui: UiController, error: unknown): void {
-  if (!isExpected(error)) return ui.reportBug(error);
+  if (isFailedDownload(error) || !isExpected(error)) return ui.showError(error);
   ui.renderRoot.querySelector('.lesson-refusal')?.remove();
   const dialog = Object.assign(document.createElement('dialog'), {
     ariaLabel: TEACHING.errors.head,

@@ -6,7 +6,8 @@ import { openFeature } from '../../controller/open-feature';
 import { hrefOf } from '../../controller/place';
 import type { Turn } from '../../controller/turn';
 import type { UiController } from '../../controller/ui-controller';
-import { isExpected } from '../../ui/errors';
+import { isExpected, isFailedDownload } from '../../ui/errors';
+import { notLoaded } from '../../ui/not-loaded';
 import { pageFrame } from '../../views/page/page';
 import { STORY_SUFFIX } from '../../views/story/address';
 import { CARD } from '../../views/story/texts/en';
@@ -44,14 +45,14 @@ function turnOf(round: Round, step: number): Turn {
 }
 
 /** Offline, or in another build than the one that has chosen it, a question may not open. The round goes on. */
-function showMissing(ui: UiController, turn: Turn): void {
+function showMissing(ui: UiController, turn: Turn, error?: Error): void {
   const render = (): TemplateResult => {
     const { name, position, next } = turn.texts();
     const head = { name: 'round', title: `${name} · ${position}`, lead: ROUND.missing };
     return pageFrame(
       ui,
       head,
-      html`<a class="primary-link" data-part="next" href=${hrefOf(ui, turn.next)}>${next}</a>`,
+      html`${error && notLoaded(error)}<p class="links"><a data-part="next" href=${hrefOf(ui, turn.next)}>${next}</a></p>`,
     );
   };
   showPage(ui, { render }, { address: turn.address, section: 'practise', title: () => ROUND.name });
@@ -61,12 +62,14 @@ async function ask(ui: UiController, { kind, name }: Question, turn: Turn, wants
   const { signal } = ui.activity;
   // A story would give the answer away before the guess.
   const value = wantsStory && kind === 'change' && turn.reply() ? name + STORY_SUFFIX : name;
+  let failedDownload: Error | undefined;
   try {
     await openFeature(ui, { kind: 'button', name: KINDS[kind].feature, value, turn });
   } catch (error) {
     if (!isExpected(error)) throw error;
+    if (isFailedDownload(error)) failedDownload = error;
   }
-  if (!signal.aborted && !ui.place?.address.startsWith(turn.address)) showMissing(ui, turn);
+  if (!signal.aborted && !ui.place?.address.startsWith(turn.address)) showMissing(ui, turn, failedDownload);
 }
 
 /** A round that this browser does not have is chosen now, and starts with its first question. */

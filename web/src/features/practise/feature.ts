@@ -2,4 +2,9 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const practise: FeatureNames = { name: 'practise', parameters: ['practise'], plainPages: /^\?practise=?$/ };
+export const practise: FeatureNames = {
+  name: 'practise',
+  section: 'practise',
+  parameters: ['practise'],
+  plainPages: /^\?practise=?$/,
+};

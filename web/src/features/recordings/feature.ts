@@ -2,4 +2,9 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const recordings: FeatureNames = { name: 'recordings', parameters: ['trace'], takesOtherFiles: true };
+export const recordings: FeatureNames = {
+  name: 'recordings',
+  section: 'code',
+  parameters: ['trace'],
+  takesOtherFiles: true,
+};

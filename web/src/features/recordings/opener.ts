@@ -11,7 +11,8 @@ import { WORDS } from '../../i18n/format';
 import { headOf } from '../../storage/file';
 import style from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
-import { isExpected, messageOf } from '../../ui/errors';
+import { isExpected, isFailedDownload, messageOf } from '../../ui/errors';
+import { notLoaded } from '../../ui/not-loaded';
 import { showRecording } from '../../views/recording/show';
 import { FileView } from './file-view';
 import { LeadershipsView } from './leaderships';
@@ -132,6 +133,7 @@ class Opener {
       const read = this.unpacked.get(files) ?? files;
       const file = source && read.length > 1 ? `${read[source.file]?.name}${WORDS.sign.colon}` : '';
       if (!isExpected(error)) this.ui.reportBug(error);
+      else if (isFailedDownload(error)) this.fail(titleOf(namesOf(files)), notLoaded(error));
       else if (kind === 'unknown_format')
         await this.form(files, { pattern: EXAMPLE_PATTERN }, TRACE_FILES.errors.unknownFormat);
       else if (options.pattern !== undefined || options.format)
@@ -171,7 +173,7 @@ class Opener {
     return this.job.signal;
   }
 
-  fail(name: string, why: string): void {
+  fail(name: string, why: string | TemplateResult): void {
     this.restart();
     this.show(
       html`${failure(name, why)}<div class="recording-row"><span class="quiet grow">${TRACE_FILES.opening.unchanged}</span>${this.cancelButton()}</div>`,
@@ -231,5 +233,5 @@ class Opener {
   }
 }
 
-const failure = (name: string, why: string): TemplateResult =>
-  html`<div role="alert"><h2>${TRACE_FILES.opening.failed(name)}</h2><p>${why}</p></div>`;
+const failure = (name: string, why: string | TemplateResult): TemplateResult =>
+  html`<div role="alert"><h2>${TRACE_FILES.opening.failed(name)}</h2>${typeof why === 'string' ? html`<p>${why}</p>` : why}</div>`;

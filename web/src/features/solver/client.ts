@@ -3,9 +3,7 @@
 import wasmAddress from 'wasm-engine-explore/wasm';
 import workerAddress from 'worker:features/solver/worker';
 import { compile } from '../../engine/compile';
-import { LoadError } from '../../engine/load-error';
-import { WorkerClient, WorkerError } from '../../engine/worker';
-import { SOLVER } from './texts/en';
+import { WorkerClient } from '../../engine/worker';
 import type { Call, Solver } from './worker';
 
 let module: WebAssembly.Module | undefined;
@@ -31,8 +29,6 @@ export class SolverClient {
 
   private async request(method: keyof Solver, args: readonly unknown[]): Promise<unknown> {
     module ??= await compile(wasmAddress);
-    return this.worker.request({ module, method, args }).catch((error: unknown) => {
-      throw error instanceof WorkerError && error.kind === 'not_loaded' ? new LoadError(SOLVER.notLoaded) : error;
-    });
+    return this.worker.request({ module, method, args });
   }
 }

@@ -2,4 +2,4 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const solver: FeatureNames = { name: 'solver', fragment: '#logs=' };
+export const solver: FeatureNames = { name: 'solver', section: 'practise', fragment: '#logs=' };

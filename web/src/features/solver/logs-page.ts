@@ -184,7 +184,8 @@ export class LogsPage extends SolverPage implements Field {
         </div>
         ${notation(kind)}
       </div>
-      <div class="solver-answer">
+      ${this.failedDownload ? html`<div>${this.waiting()}</div>` : nothing}
+      <div class="solver-answer" ?hidden=${!!this.failedDownload}>
         <p class="solver-verdict" role="status" tabindex="-1">
           ${error ? html`<span class="impossible">${error}</span>` : panel ? panel.verdict : SOLVER.loading}
         </p>

@@ -4,16 +4,17 @@ import { html, type TemplateResult } from 'lit';
 import { focused } from '../../controller/arrival';
 import { type FullPage, hrefOf } from '../../controller/place';
 import type { UiController } from '../../controller/ui-controller';
-import { loadErrorText } from '../../engine/load-error';
 import { refuse } from '../../engine/refusal';
 import { LINK_CHARACTERS_MAX } from '../../storage/parse-link';
-import { isExpected } from '../../ui/errors';
+import { isFailedDownload } from '../../ui/errors';
+import { notLoaded } from '../../ui/not-loaded';
 import { pageFrame, type PageHead } from '../../views/page/page';
 import { SolverClient } from './client';
 import { SOLVER } from './texts/en';
 
 export abstract class SolverPage implements FullPage {
   readonly client = new SolverClient();
+  protected failedDownload: Error | undefined;
 
   constructor(readonly ui: UiController) {}
 
@@ -46,10 +47,22 @@ export abstract class SolverPage implements FullPage {
   }
 
   attempt(work: () => Promise<void>): void {
-    work().catch((error: unknown) => {
-      if (!isExpected(error)) this.ui.reportBug(error);
-      else if (this.isOpen) this.ui.tell(loadErrorText(SOLVER.title, error));
-    });
+    const end = (failedDownload?: Error): void => {
+      this.failedDownload = failedDownload;
+      this.redraw();
+    };
+    work().then(
+      () => end(),
+      // Each key tries again. The first failure stays, so that its cause does not flicker.
+      (error: unknown) => (isFailedDownload(error) ? end(this.failedDownload ?? error) : this.ui.showError(error)),
+    );
+  }
+
+  /** It is shown in place of an answer that the solver has not given yet. */
+  protected waiting(): TemplateResult {
+    const { failedDownload } = this;
+    if (!failedDownload) return html`<p class="quiet">${SOLVER.loading}</p>`;
+    return html`<h2>${SOLVER.notLoaded}</h2>${notLoaded(failedDownload)}`;
   }
 
   /** A pressed button can be gone afterwards. The next control then takes the focus. */

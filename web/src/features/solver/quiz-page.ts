@@ -7,14 +7,14 @@ import type { UiController } from '../../controller/ui-controller';
 import { marks } from '../../storage/progress/marks';
 import { keptFields } from '../../views/story/address';
 import { writeLink } from './link';
-import { QuestionPage } from './question-page';
+import { SolverPage } from './page';
 import { Quiz } from './quiz';
 import { QuizCard } from './quiz-card';
 import { helpText, quizView } from './quiz-view';
 import { rowsText } from './rows';
 import { SOLVER } from './texts/en';
 
-export class QuizPage extends QuestionPage {
+export class QuizPage extends SolverPage {
   private quiz: Quiz | undefined;
   /** In a round, it stands in place of the page. */
   private readonly card: QuizCard | undefined;
@@ -55,7 +55,7 @@ export class QuizPage extends QuestionPage {
         link: (page) => this.linkOn(page),
         keep: () => this.work,
       });
-    this.startLoading();
+    this.attempt(() => this.load());
   }
 
   render(): TemplateResult {
@@ -70,7 +70,7 @@ export class QuizPage extends QuestionPage {
     return writeLink({ seed: this.seed });
   }
 
-  protected async load(): Promise<void> {
+  private async load(): Promise<void> {
     const { ask, rows } = await this.client.call('question', this.seed);
     // Another call would start the worker of a closed page again.
     if (!this.isOpen) return;

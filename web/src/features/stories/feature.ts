@@ -2,4 +2,9 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const stories: FeatureNames = { name: 'stories', parameters: ['break'], plainPages: /^\?break=?$/ };
+export const stories: FeatureNames = {
+  name: 'stories',
+  section: 'practise',
+  parameters: ['break'],
+  plainPages: /^\?break=?$/,
+};

@@ -2,4 +2,4 @@
 
 import type { FeatureNames } from '../../controller/feature';
 
-export const workshop: FeatureNames = { name: 'workshop', attributes: ['build'], fragment: '#build=' };
+export const workshop: FeatureNames = { name: 'workshop', section: 'code', attributes: ['build'], fragment: '#build=' };

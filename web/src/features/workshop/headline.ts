@@ -3,6 +3,8 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Mark } from '../../programs/interpreters/types';
 import { PROPERTIES, type Property } from '../../i18n/en/properties';
+import { isFailedDownload } from '../../ui/errors';
+import { notLoaded } from '../../ui/not-loaded';
 import { riskText } from '../../views/recording/risk';
 import { link } from './buttons';
 import { lineOf } from './code-marks';
@@ -45,8 +47,10 @@ function content(telling: Telling): TemplateResult {
   const { shown, problem } = trial;
   const words = WORKSHOP.headline;
   if (trial.obstacle) {
+    const { message } = trial.obstacle;
+    if (isFailedDownload(trial.obstacle)) return lines(words.obstacle, notLoaded(trial.obstacle));
     const again = link('retry', words.retry, () => trial.retry());
-    return lines(words.obstacle, html`<p>${trial.obstacle.slice(0, DETAIL_CHARACTERS_MAX)}</p><p>${again}</p>`);
+    return lines(words.obstacle, html`<p>${message.slice(0, DETAIL_CHARACTERS_MAX)}</p><p>${again}</p>`);
   }
   if (problem) {
     const { headline: head, detail, line } = problemHelp(problem);

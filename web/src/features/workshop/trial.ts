@@ -8,7 +8,7 @@ import { WorkerError } from '../../engine/worker';
 import { WorkshopClient } from '../../programs/interpreters/client';
 import { CodeError } from '../../programs/interpreters/interpreter';
 import type { Code, CodeProblem, PassNote, StageOutline, Test, TestResult } from '../../programs/interpreters/types';
-import { isExpected, messageOf } from '../../ui/errors';
+import { asError, isExpected } from '../../ui/errors';
 import { isTakenOver } from './finding';
 import { Grader, type Row } from './grader';
 import { lengthToLoad, WantedMoment } from './wanted-moment';
@@ -57,7 +57,7 @@ export class Trial {
   shown: Shown | undefined;
   problem: CodeProblem | null = null;
   /** Why the tests could not run, such as a failed download; otherwise empty. */
-  obstacle = '';
+  obstacle: Error | undefined;
   /** The notes on code that has passed. */
   notes: readonly PassNote[] = [];
   /** The stage has a worker of its own, so that it never waits for the grader's long tests. */
@@ -157,7 +157,7 @@ export class Trial {
     this.cancellation.abort();
     this.cancellation = new AbortController();
     this.latest = { code, signal: this.cancellation.signal, typedAtMs };
-    this.obstacle = '';
+    this.obstacle = undefined;
     this.notes = [];
     this.grader.reset(this.outline, this.stage);
     this.ui.clearNotice();
@@ -290,12 +290,12 @@ export class Trial {
   /** Reports an error that is not the fault of the learner's code. */
   private obstruct(error: unknown): void {
     const { ui } = this;
-    if (isExpected(error) || error instanceof WorkerError) this.obstacle = messageOf(error);
+    if (isExpected(error) || error instanceof WorkerError) this.obstacle = asError(error);
     else if (this.target?.fromLink) {
       this.start(this.latest.code, this.stage);
       this.listener.refusedLink();
     } else {
-      this.obstacle = messageOf(error);
+      this.obstacle = asError(error);
       ui.reportBug(error);
     }
     ui.invalidate();

@@ -161,6 +161,17 @@ export const WORDS = spoken('page', {
     close: 'Continue',
   },
   failed: 'The playground could not start',
+  notLoaded: {
+    title: 'Not loaded',
+    place: 'This page did not load',
+    part: 'A part of this page did not load',
+    unreachable: 'The site could not be reached, and this browser has no copy. Check the connection, then reload.',
+    updated: 'The site was updated after you opened this page. Reload to get the new version.',
+    hostError: (status: number) => `The site’s server answered with error ${status}. Wait a moment, then reload.`,
+    unknown: 'A download failed. Reload to try again.',
+    reload: 'Reload',
+    close: 'Close',
+  },
   late: (what: string) => `${what} could not be loaded. Try again.`,
   sheets: { help: 'Keys and gestures', share: 'Share', search: 'Search' },
 });

@@ -5,6 +5,5 @@ import { spoken } from '../registry';
 export const PLACES = spoken('places', {
   sections: { play: 'Play', learn: 'Learn', practise: 'Practise', code: 'Code' },
   noScene: (name: string) => `There is no scene “${name}”. Choose one from the list.`,
-  unreachable: 'This part could not be loaded, and has no offline copy yet. Check the connection, and reload.',
   fileNotKept: 'The page does not store your files. Open them again to continue.',
 });

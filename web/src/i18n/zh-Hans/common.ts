@@ -148,6 +148,17 @@ export const page: Catalogue['page'] = {
     close: '继续',
   },
   failed: 'Playground 无法启动',
+  notLoaded: {
+    title: '未能加载',
+    place: '这个页面未能加载',
+    part: '本页的一部分未能加载',
+    unreachable: '无法连接到本站，浏览器中也没有副本。请检查网络连接，然后重新加载。',
+    updated: '你打开本页之后，网站已经更新。请重新加载以获取新版本。',
+    hostError: (status) => `网站的服务器返回了错误 ${status}。请稍后重新加载。`,
+    unknown: '有一个文件下载失败。请重新加载再试。',
+    reload: '重新加载',
+    close: '关闭',
+  },
   late: (what) => `“${what}”加载失败。请再试一次。`,
   sheets: { help: '按键与手势', share: '分享', search: '搜索' },
 };

@@ -4,7 +4,7 @@ import workerAddress from 'worker:views/violation-search/worker';
 import wasmAddress from 'wasm-engine-explore/wasm';
 import { compile } from '../../engine/compile';
 import { WorkerClient, WorkerError } from '../../engine/worker';
-import { messageOf } from '../../ui/errors';
+import { isFailedDownload, messageOf } from '../../ui/errors';
 import type { Start } from './parallel-search';
 import type { Begin, BeginAll, Report, WorkerRequest } from './worker-messages';
 
@@ -18,7 +18,7 @@ export const workerCount = (): number => Math.max(1, Math.min(WORKERS_MAX, (navi
 /** Starts a worker of either kind. */
 export type StartAny = Start<Begin | BeginAll>;
 
-/** Fetches and compiles the module that searches. `onBug` is called for the first panic or exception that a worker reports. */
+/** Fetches and compiles the module that searches. `onBug` is called for the first panic or exception that a worker reports, and if its script does not load. */
 export async function workersReady(onBug: (error: Error) => void): Promise<StartAny> {
   const module = await compile(wasmAddress);
   let reported = false;
@@ -32,8 +32,9 @@ export async function workersReady(onBug: (error: Error) => void): Promise<Start
     };
     // The request has no reply: the search ends the worker when it has heard enough.
     worker.request({ ...begin, module }, { isProgress: () => true, onProgress, silentSecondsMax: SILENT_SECONDS_MAX, isBusy, isLongJob: true }).catch((error: unknown) => {
+      if (isFailedDownload(error)) onBug(error);
       if (!(error instanceof WorkerError)) heard({ kind: 'refused', message: messageOf(error), refusal: {} });
-      else if (error.kind !== 'cancelled') heard({ kind: 'failed', message: error.kind === 'not_loaded' ? 'error' : error.message });
+      else if (error.kind !== 'cancelled') heard({ kind: 'failed', message: error.message });
     });
     return worker;
   };

@@ -1,6 +1,7 @@
 /** Fetches the toolchain once and keeps it in the browser's cache storage. */
 
 import { fetchWhenBuilt } from '../../../engine/fetch-when-built';
+import { DownloadError } from '../../../engine/load-error';
 import { loadToolchain, type Manifest, type Toolchain } from './compiler';
 import { JobError } from './worker-messages';
 
@@ -11,12 +12,12 @@ const MANIFEST = 'manifest.json';
 const openCache = async (): Promise<Cache | undefined> =>
   (globalThis.caches as CacheStorage | undefined)?.open(CACHE).catch(() => undefined);
 
-/** Returns undefined if the site was built without Go. The cached manifest is used only without a network. */
+/** Returns undefined if the site was built without Go. The cached manifest is used only if the host fails. */
 export async function fetchManifest(folder: string, onWait: () => void): Promise<Manifest | undefined> {
   const cache = await openCache();
-  const response = await fetchWhenBuilt(folder + MANIFEST, onWait, { cache: 'no-cache' }).catch(
-    async (error: unknown) => (await cache?.match(folder + MANIFEST)) ?? Promise.reject(error),
-  );
+  const response = await fetchWhenBuilt(folder + MANIFEST, onWait, { cache: 'no-cache' })
+    .then((answer) => (answer.status < 500 ? answer : Promise.reject(new DownloadError(MANIFEST, answer.status))))
+    .catch(async (error: unknown) => (await cache?.match(folder + MANIFEST)) ?? Promise.reject(error));
   // Some hosts answer every unknown address with a page.
   const manifest = response.ok
     ? ((await response

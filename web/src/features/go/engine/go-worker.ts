@@ -1,6 +1,7 @@
 /** The page's side of a worker. Go on WebAssembly cannot be interrupted, so a worker whose server never waits is ended. */
 
 import workerAddress from 'worker:features/go/engine/worker';
+import { DownloadError } from '../../../engine/load-error';
 import { WorkerClient, WorkerError } from '../../../engine/worker';
 import { JobError, type Jobs, LOOP_SECONDS, type Progress, type Reply, type Site } from './worker-messages';
 
@@ -32,13 +33,13 @@ export class GoWorker {
     };
     const reply = await this.worker.request({ site: this.site, job, args }, options).catch((error: unknown) => {
       if (!(error instanceof WorkerError) || error.kind === 'crashed') throw error;
-      if (error.kind === 'not_loaded') throw new JobError({ kind: 'download', name: String(workerAddress) });
       throw new JobError(error.kind === 'silent' && running ? { kind: 'loop', ...running } : { kind: 'cancelled' });
     });
     if ('result' in reply) return reply.result as Awaited<ReturnType<Jobs[Name]>>;
     // After an error in the sources, the loaded compiler is kept for the next attempt.
     if ('bug' in reply || ['loop', 'memory', 'download'].includes(reply.failure.kind)) this.end();
-    throw 'bug' in reply ? new Error(reply.bug) : new JobError(reply.failure);
+    if ('bug' in reply) throw new Error(reply.bug);
+    throw reply.failure.kind === 'download' ? new DownloadError(reply.failure.name) : new JobError(reply.failure);
   }
 
   /** The next job starts a new worker. */

@@ -139,7 +139,6 @@ export const OWN = translatable({
     several: (folders: string) => `Several folders have a function Make(): ${folders}.`,
     package: (file: string, name: string) => `${file} imports the package “${name}”, which is not available here.`,
     compile: 'Your code does not compile.',
-    download: (name: string) => `${name} could not be downloaded.`,
     memory: 'The browser has run out of memory.',
     loop: (server: number, us: number) => `At ${timeText(us)}, S${server} entered a loop that never waits.`,
     flood: (server: number, max: number) => `S${server} sends too many messages: at most ${max} can be in flight.`,
@@ -168,7 +167,6 @@ export const OWN = translatable({
     package:
       'If the package is yours, drop the folder that contains both. Otherwise run “go mod vendor” and drop the folder with go.mod, or remove the import.',
     compile: 'Correct it and drop it again. If names are undefined, drop the whole folder with go.mod.',
-    download: 'Check the connection, and drop your code again.',
     memory: 'Close other tabs or use a larger device. Also check your code for data that grows without limit.',
     loop: (seconds: number) =>
       `It was stopped after ${seconds} seconds. Every long-running loop must sleep, or wait for a channel or a condition.`,

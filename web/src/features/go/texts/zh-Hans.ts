@@ -131,7 +131,6 @@ export const OWN: typeof en.OWN = {
     several: (folders) => `多个文件夹都有 Make() 函数：${folders}。`,
     package: (file, name) => `${file} 导入了包“${name}”，但这里没有这个包。`,
     compile: '你的代码无法编译。',
-    download: (name) => `无法下载 ${name}。`,
     memory: '浏览器内存不足。',
     loop: (server, us) => `S${server} 在 ${timeText(us)} 进入了从不等待的循环。`,
     flood: (server, max) => `S${server} 发送的消息太多：在途消息最多 ${max} 条。`,
@@ -157,7 +156,6 @@ export const OWN: typeof en.OWN = {
     package:
       '如果这是你自己的包，请拖入同时包含两者的文件夹；否则请运行“go mod vendor”后拖入含有 go.mod 的文件夹，或者去掉这个导入。',
     compile: '请改正后重新拖入。如果有名称未定义，请拖入包含 go.mod 的整个文件夹。',
-    download: '请检查网络连接，然后重新拖入代码。',
     memory: '请关闭其他标签页或换用内存更大的设备，并检查代码中是否有无限增长的数据。',
     loop: (seconds) => `它已在 ${seconds} 秒后被终止。长期运行的循环必须休眠，或等待通道或条件变量。`,
     diverged: '所有服务器必须在每个索引应用同一条命令。',

@@ -49,7 +49,7 @@ export const ROUND = translatable({
   last: (score: string) => `Last round: ${score}`,
   position: (number: number, count: number) => `${number} of ${count}`,
   foreign: 'This browser does not have that round, so a new one starts. To send someone a question, use Share.',
-  missing: 'This question did not load. Check the connection and reload, or go on without it.',
+  missing: 'This question did not load. You can go on without it.',
   finish: 'See the result',
   summary: 'Result of ten questions',
   score: (right: number, count: number) => `${right} of ${count} right`,

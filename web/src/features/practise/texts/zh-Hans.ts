@@ -33,7 +33,7 @@ export const ROUND: typeof en.ROUND = {
   last: (score) => `上一轮：${score}`,
   position: (number, count) => `第 ${number}/${count} 题`,
   foreign: '这个浏览器里没有那一轮，所以开始了新的一轮。要把某道题发给别人，请用“分享”。',
-  missing: '这道题未能加载。请检查网络连接后刷新，或跳过此题。',
+  missing: '这道题未能加载。你可以跳过此题。',
   finish: '查看结果',
   summary: '十道题的结果',
   score: (right, count) => `${count} 题答对 ${right} 题`,

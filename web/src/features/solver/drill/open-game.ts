@@ -56,6 +56,6 @@ export async function openGame(ui: UiController, link: GameLink): Promise<void> 
     // Offline, the story may not load. The game goes on.
     if (!isExpected(error) || signal.aborted) throw error;
     new GamePage(ui, game, link).show();
-    ui.tell(loadErrorText(DRILL.story, error));
+    ui.showError(error, () => loadErrorText(DRILL.story, error));
   }
 }

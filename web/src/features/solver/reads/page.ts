@@ -5,12 +5,12 @@ import { keptState, showPage } from '../../../controller/navigation';
 import type { UiController } from '../../../controller/ui-controller';
 import { marks } from '../../../storage/progress/marks';
 import { writeLink } from '../link';
-import { QuestionPage } from '../question-page';
+import { SolverPage } from '../page';
 import { READS, SOLVER } from '../texts/en';
 import { ReadQuiz } from './read-quiz';
 import { readQuizView } from './view';
 
-export class ReadQuizPage extends QuestionPage {
+export class ReadQuizPage extends SolverPage {
   private quiz: ReadQuiz | undefined;
   /** The work of this history entry. */
   private readonly earlier: string;
@@ -31,7 +31,7 @@ export class ReadQuizPage extends QuestionPage {
       link: (page) => this.linkOn(page),
       keep: () => this.quiz?.work ?? this.earlier,
     });
-    this.startLoading();
+    this.attempt(() => this.load());
   }
 
   render(): TemplateResult {
@@ -42,7 +42,7 @@ export class ReadQuizPage extends QuestionPage {
     return writeLink({ reads: this.seed });
   }
 
-  protected async load(): Promise<void> {
+  private async load(): Promise<void> {
     this.quiz = new ReadQuiz(await this.client.call('read_question', this.seed), this.earlier);
   }
 

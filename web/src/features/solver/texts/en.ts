@@ -11,8 +11,8 @@ export { DRILL } from './drill-en';
 
 export const SOLVER = translatable({
   title: 'Solve an exam question',
+  notLoaded: 'The solver did not load',
   loading: 'Loading the solver …',
-  notLoaded: 'The solver did not load. Check the connection, and try again.',
   takeRun: 'Logs of the current run',
   membersChanged: 'The members of this run have changed. The solver needs a fixed set of voters.',
   impossibleStart: (why: string) =>
@@ -160,7 +160,6 @@ export const SOLVER = translatable({
     mistakes: 'Your answer differs at the marked places.',
     history: 'This history produces them.',
     next: 'Next question',
-    retry: 'Try again',
     explore: 'Explore these logs',
   },
   link: {

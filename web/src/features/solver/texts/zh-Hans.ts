@@ -11,8 +11,8 @@ export { DRILL } from './drill-zh-Hans';
 
 export const SOLVER: typeof en.SOLVER = {
   title: '求解考题',
+  notLoaded: '求解器未能加载',
   loading: '正在加载求解器……',
-  notLoaded: '求解器未能加载。请检查网络连接后重试。',
   takeRun: '当前运行的日志',
   membersChanged: '这次运行发生过成员变更。求解器要求投票成员固定不变。',
   impossibleStart: (why) => `Raft 不可能到达这次运行的初始状态，性质被破坏不能归咎于 Raft。${why}`,
@@ -146,7 +146,6 @@ export const SOLVER: typeof en.SOLVER = {
     mistakes: '标出的位置与正确答案不同。',
     history: '下面的过程会产生这些日志。',
     next: '下一题',
-    retry: '重试',
     explore: '研究这些日志',
   },
   link: {

@@ -1,0 +1,108 @@
+/** A failed download leaves one lasting message, with its cause and "Reload". No service worker has a copy here. */
+import type { Page } from '@playwright/test';
+import { axeViolations } from '../axe';
+import { DIST } from '../dist';
+import { type FaultyHost, withFaultyHost } from '../faulty-host';
+import { CAUSES, failedDownloads, type HostFault, injectHostFault, pressReload, RAW_ERROR } from '../not-loaded';
+import { expect, Playground, test } from '../page';
+import { expectPlace, follow, look, PLACES } from '../places';
+import { applyDeadlines, spareWorkDone } from '../scheduler';
+
+test.use({ expected: [/request failed|HTTP (404|503)|Failed to load resource|404/] });
+
+async function open(page: Page, host: FaultyHost, address = ''): Promise<Playground> {
+  const playground = new Playground(page);
+  await page.goto(host.site + address);
+  await playground.ready();
+  await spareWorkDone(page);
+  return playground;
+}
+
+async function expectCause(page: Page, cause: string): Promise<void> {
+  await expect(failedDownloads(page)).toContainText(cause);
+  await expect(page.getByText(RAW_ERROR)).toHaveCount(0);
+  await expect(page.getByText(/^Loading/).filter({ visible: true })).toHaveCount(0);
+}
+
+/** From the front page, the script that changes places is missing too. */
+const TRIPS: readonly [from: keyof typeof PLACES, to: keyof typeof PLACES, HostFault][] = [
+  ['play', 'practise', 'dropped'],
+  ['learn', 'stage1', 'updated'],
+  ['code', 'lesson', 'unavailable'],
+  ['code', 'tour', 'dropped'],
+];
+
+for (const [from, to, fault] of TRIPS) {
+  test(`with the host ${fault}, a link from ${from} to ${to} shows the cause, and Reload opens it`, ({ page }) =>
+    withFaultyHost(DIST, async (host) => {
+      const playground = await open(page, host, PLACES[from].address);
+      const { address, section } = PLACES[to];
+      injectHostFault(host, fault);
+      await follow(page, address);
+      await expectCause(page, CAUSES[fault]);
+      await expect(playground.stage).toBeHidden();
+      expect(await look(page)).toMatchObject({ address, section: section.toLowerCase() });
+
+      await page.goBack();
+      await expect(page.locator('.failed-place')).toHaveCount(0);
+      await expect(page.locator(PLACES[from].screen)).toBeVisible();
+      await page.goForward();
+      await expectCause(page, CAUSES[fault]);
+
+      host.become('working');
+      await pressReload(page);
+      await expectPlace(page, PLACES[to]);
+    }));
+}
+
+test('a first load without its place shows no cluster, and the message outlasts a notice', async ({ page }) => {
+  await page.clock.install();
+  await page.route('**/open-*.js', (route) => route.abort());
+  await page.goto('./#build=1');
+  await expectCause(page, 'A download failed.');
+  await applyDeadlines(page);
+  await page.clock.fastForward(60_000);
+  await expectCause(page, 'A download failed.');
+  await expect(page.getByText('There is no leader.').filter({ visible: true })).toHaveCount(0);
+  expect(await axeViolations(page)).toEqual([]);
+});
+
+test('the solver without its module shows the cause, and Reload keeps the typed logs', ({ page }) =>
+  withFaultyHost(DIST, async (host) => {
+    await page.route(
+      '**/raft_wasm_explore*',
+      (route) => {
+        host.update();
+        return route.continue();
+      },
+      { times: 1 },
+    );
+    await open(page, host, PLACES.logs.address);
+    await expectCause(page, CAUSES.updated);
+    await page.locator('#solver-text').fill('1 1 7\n1 1\n1');
+    await pressReload(page);
+    await expect(page.locator('#solver-text')).toHaveValue('1 1 7\n1 1\n1');
+    await expect(page.locator('.solver-columns')).toHaveAttribute('aria-busy', 'false');
+  }));
+
+test('a missing part leaves the playground working, with a message until it is closed', ({ page }) =>
+  withFaultyHost(DIST, async (host) => {
+    const playground = await open(page, host);
+    host.become('unavailable');
+    await page.locator('.site-nav [data-action="share"]').click();
+    await expectCause(page, CAUSES.unavailable);
+    await playground.elect();
+    await playground.host.locator('[data-part="propose"]').click();
+    await expectCause(page, CAUSES.unavailable);
+    await page.locator('.missing-part').getByRole('button', { name: 'Close' }).click();
+    await expect(failedDownloads(page)).toHaveCount(0);
+  }));
+
+test('a page without its engine names the missing file, and Reload starts it', async ({ page }) => {
+  await page.route('**/raft_wasm_bg-*', (route) => route.fulfill({ status: 404 }));
+  await page.goto('./');
+  await expectCause(page, '.wasm could not be loaded: HTTP 404');
+  await page.unrouteAll();
+  await pressReload(page);
+  await new Playground(page).ready();
+});
