@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { errorReport, isExpected } from '../src/ui/errors';
+import { errorReport, isExpected, isFailedDownload } from '../src/ui/errors';
 import { attempt } from '../src/views/violation-search/random-worker';
 import { LazyRegistry } from '../src/ui/lazy-registry';
 import { Refusal, refuse } from '../src/engine/refusal';
@@ -25,11 +25,12 @@ test('a search worker reports a TypeError as a failure unless it is a refusal', 
   assert.deepEqual(kinds, ['failed', 'refused']);
 });
 
-test('a lazily loaded part reports its bugs, but not a failed download', async () => {
+test('a part that nobody asked for reports only its bugs, and another passes on each failure', async () => {
   const reported: unknown[] = [];
+  const shown: unknown[] = [];
   const parts = new LazyRegistry(
     () => undefined,
-    () => undefined,
+    (error) => shown.push(error),
     (error) => reported.push(error),
   );
   const bug = new TypeError('x is not a function');
@@ -39,15 +40,11 @@ test('a lazily loaded part reports its bugs, but not a failed download', async (
     'Importing a module script failed.',
   ];
   for (const error of [bug, ...downloads.map((message) => new TypeError(message))]) {
-    await parts
-      .late(
-        () => Promise.reject(error),
-        () => 'Help',
-      )
-      .want();
+    await parts.late(() => Promise.reject(error)).want();
     await parts.quiet(() => Promise.reject(error)).want();
   }
-  assert.deepEqual(reported, [bug, bug]);
+  assert.deepEqual(reported, [bug]);
+  assert.deepEqual(shown.map(isFailedDownload), [false, true, true, true]);
 });
 
 test('a report names the error even if the run cannot be read', () => {

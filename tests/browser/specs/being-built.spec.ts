@@ -36,7 +36,7 @@ test('an outage of an ordinary host is not taken for a build', async ({ page, pl
   await playground.press('o');
   await shareTab(playground.page, 'more');
   await playground.host.locator('[data-part="save-page"]').click();
-  await expect(playground.notice).toContainText('The page could not be saved');
+  await expect(page.locator('.missing-part')).toContainText('raft-playground.html could not be loaded: HTTP 503');
 });
 
 test('saving as one file waits for that file and continues by itself', FRESH, async ({ page, playground }) => {

@@ -154,7 +154,7 @@ export class Navigation {
     try {
       closePlace(ui);
       ui.clearNotice();
-      if (ui.hasBegun) ui.showFailedDownload();
+      if (ui.hasBegun && !ui.failed) ui.showFailedDownload();
       scroller(ui)?.scrollTo(0, 0);
       if (reopen) await reopen();
       else if (local) {

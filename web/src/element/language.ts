@@ -1,4 +1,3 @@
-import { loadErrorText } from '../engine/load-error';
 import type { UiController } from '../controller/ui-controller';
 import type { Shell } from '../shell/shell';
 import { firstOf, speakLanguage, spokenLanguage } from '../i18n/languages';
@@ -33,7 +32,7 @@ export class ElementLanguage {
     ).then((why) => {
       if (this.loading === loading) this.loading = undefined;
       this.onChange();
-      if (why) this.ui.showError(why, () => loadErrorText(firstOf([attribute, ...own, around]).name, why));
+      if (why) this.ui.showError(why);
     });
     this.loading = loading;
   }

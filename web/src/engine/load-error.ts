@@ -1,7 +1,6 @@
 /** A late part or file that cannot be had, for a reason that helps whoever put the page there: that is told in place of a mere "once more". */
 
 import { WRONG } from '../i18n/en/argument-errors';
-import { WORDS } from '../i18n/format';
 
 export class LoadError extends Error {}
 
@@ -11,9 +10,6 @@ export class DownloadError extends LoadError {
     path: string,
     readonly status?: number,
   ) {
-    super(status ? WRONG.notLoaded(path, status) : WORDS.late(path));
+    super(status ? WRONG.notLoaded(path, status) : WRONG.noAnswer(path));
   }
 }
-
-/** What is said of a part that did not come. */
-export const loadErrorText = (what: string, error: unknown): string => (error instanceof LoadError ? error.message : WORDS.late(what));

@@ -1,7 +1,6 @@
 import { nothing, type TemplateResult } from 'lit';
 import type { SheetName, UiController } from '../controller/ui-controller';
 import type { Diagram } from '../views/diagram/diagram';
-import { WORDS } from '../i18n/format';
 import type { Help } from './help';
 import { copyLater } from '../ui/clipboard';
 import type { Lazy } from '../ui/lazy';
@@ -21,8 +20,8 @@ export class Dialogs {
     private readonly search: Lazy<Search>,
     diagram: () => Diagram | undefined,
   ) {
-    this.help = parts.late(async () => new (await import('./help')).Help(ui), () => WORDS.sheets.help);
-    this.share = parts.late(async () => new (await import('./share')).Share(ui, diagram), () => WORDS.sheets.share);
+    this.help = parts.late(async () => new (await import('./help')).Help(ui));
+    this.share = parts.late(async () => new (await import('./share')).Share(ui, diagram));
     const withShare = (use: (share: Share) => unknown): Promise<unknown> => this.share.want().then((share) => share && use(share));
     ui.subscribe({
       runTo: (place) => withShare((share) => share.liveTo(place)),

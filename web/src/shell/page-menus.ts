@@ -4,7 +4,6 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { action, keyText } from '../commands/actions';
 import { navigate, type Section } from '../controller/place';
 import type { UiController } from '../controller/ui-controller';
-import { loadErrorText } from '../engine/load-error';
 import { SPEED } from '../engine/player';
 import { sliderToSpeed, speedToSlider } from './speed-slider';
 import { ACTION_HELP } from '../i18n/en/action-help';
@@ -145,7 +144,7 @@ const closesMenu = {
 /** Changes the language. The standalone page also stores it. */
 async function chooseLanguage(ui: UiController, language: Language): Promise<void> {
   const why = await speakLanguage(language, true);
-  if (why) return ui.showError(why, () => loadErrorText(language.name, why));
+  if (why) return ui.showError(why);
   ui.element.lang = spokenLanguage().tag;
   if (!ui.ownsPage) return;
   storeLanguage(language.tag);

@@ -55,7 +55,7 @@ export class Share {
     this.exports = new Lazy(
       async () => new (await import('../export/exports')).Exports(ui, diagram),
       () => ui.invalidate(),
-      (error) => ui.showError(error, () => SHARE.noExports),
+      (error) => ui.showError(error),
     );
     void this.exports.want();
   }

@@ -4,7 +4,6 @@ import { copyText } from '../ui/clipboard';
 import type { Diagram } from '../views/diagram/diagram';
 import { ahead } from '../engine/prefetch';
 import { Panicked } from '../engine/simulation';
-import { ACTION_NAMES } from '../i18n/en/actions';
 import type { Menus } from '../commands/menus';
 import type { Print } from '../export/print/print';
 import type { Client } from '../stage/client';
@@ -33,6 +32,7 @@ import type { PageMenus } from './page-menus';
 import { FrontPage } from './scenes/front-page';
 import { Scenes } from './scenes/scenes';
 import { SidePanel } from './side-panel';
+import { failedPage } from '../controller/failed-place';
 import type { UiController } from '../controller/ui-controller';
 
 /** The first frame shows the cluster, and the second its first move, which reaches the screen during the third. */
@@ -75,24 +75,24 @@ export class Shell {
 
   constructor(private readonly ui: UiController) {
     const changed = (): void => ui.invalidate();
-    const parts = (this.parts = new LazyRegistry(changed, (error, text) => this.missing(error, text), (error) => ui.reportBug(error)));
-    this.setup = parts.late(async () => new (await import('./setup')).Setup(ui), () => WORDS.rules.head);
-    this.pageMenus = parts.late(async () => new (await import('./page-menus')).PageMenus(ui), () => WORDS.panels.menus);
-    this.violation = parts.late(() => import('../views/checks/violation'), () => WORDS.violation.head);
+    const parts = (this.parts = new LazyRegistry(changed, (error) => this.missing(error), (error) => ui.reportBug(error)));
+    this.setup = parts.late(async () => new (await import('./setup')).Setup(ui));
+    this.pageMenus = parts.late(async () => new (await import('./page-menus')).PageMenus(ui));
+    this.violation = parts.late(() => import('../views/checks/violation'));
     this.client = parts.late(async () => {
       await ahead();
       return ((ui.stage as Stage).client = new (await import('../stage/client')).Client());
-    }, () => WORDS.stage);
-    this.partition = parts.late(async () => ((ui.stage as Stage).partition = new (await import('../views/partition/partition-view')).PartitionView(ui, ui.stage as Stage)), () => WORDS.stage);
-    this.menus = parts.late(async () => new (await import('./menus-and-faults')).Menus(ui), () => WORDS.panels.menus);
-    this.card = parts.late(async () => (await import('../views/message/card')).messageCard(ui), () => WORDS.panels.message);
-    this.variables = parts.late(() => import('../views/server/variables'), () => WORDS.panels.server);
-    this.pair = parts.late(async () => new (await import('../views/compare/branch-comparison')).BranchComparison(ui), () => ACTION_NAMES.pair);
-    this.bars = parts.late(() => import('./compact-controls'), () => WORDS.controls.time);
-    this.signs = parts.late(async () => new (await import('./message-legend')).MessageLegend(ui), () => WORDS.stage);
-    this.presenter = parts.late(() => import('./presenter-bar'), () => ACTION_NAMES.present);
-    this.faultBadges = parts.late(() => import('../stage/paint-fault-badges'), () => WORDS.panels.faults);
-    this.past = parts.late(() => import('../views/timeline/timeline-views'), () => WORDS.panels.past);
+    });
+    this.partition = parts.late(async () => ((ui.stage as Stage).partition = new (await import('../views/partition/partition-view')).PartitionView(ui, ui.stage as Stage)));
+    this.menus = parts.late(async () => new (await import('./menus-and-faults')).Menus(ui));
+    this.card = parts.late(async () => (await import('../views/message/card')).messageCard(ui));
+    this.variables = parts.late(() => import('../views/server/variables'));
+    this.pair = parts.late(async () => new (await import('../views/compare/branch-comparison')).BranchComparison(ui));
+    this.bars = parts.late(() => import('./compact-controls'));
+    this.signs = parts.late(async () => new (await import('./message-legend')).MessageLegend(ui));
+    this.presenter = parts.late(() => import('./presenter-bar'));
+    this.faultBadges = parts.late(() => import('../stage/paint-fault-badges'));
+    this.past = parts.late(() => import('../views/timeline/timeline-views'));
     this.timeline = new TimelineSection(ui, parts, this.past);
     this.captions = new CaptionSection(ui, parts);
     this.side = new SidePanel(ui, parts);
@@ -101,7 +101,7 @@ export class Shell {
     this.scenes = new Scenes(ui);
     this.front = new FrontPage(ui, parts);
     // The search finds settings and languages in Setup and the menus, so they load together.
-    const search = parts.late(async () => new (await Promise.all([import('../commands/palette/search'), this.setup.want(), this.pageMenus.want()]))[0].Search(ui, this.menus), () => WORDS.sheets.search);
+    const search = parts.late(async () => new (await Promise.all([import('../commands/palette/search'), this.setup.want(), this.pageMenus.want()]))[0].Search(ui, this.menus));
     this.sheets = new Dialogs(ui, parts, search, diagram);
     void ahead().then(() => (this.fetchesAhead = true));
     ui.subscribe({
@@ -241,7 +241,7 @@ export class Shell {
     const waiting = ui.place?.section === 'code' && !(ui.recording || ui.fullPage || ui.failed);
     // A failure is shown on the stage.
     const arriving = ui.arriving && !ui.failed;
-    const fullPage = !ui.failed && ui.fullPage;
+    const fullPage = ui.failed ? ui.ownsPage && ui.failedDownload && failedPage(ui.failedDownload) : ui.fullPage;
     const poster = ui.element.getAttribute('poster');
     const { oldVoters = 0, voters = 0 } = ui.stage?.scene ?? {};
     const joint = oldVoters > 0 ? WORDS.twoMajorities(oldVoters, voters) : '';
@@ -278,7 +278,7 @@ export class Shell {
         <div class="stage" part="stage">
           ${legend(hint, noticeAbove || fullPage ? '' : ui.notice, ui.news, joint, variables ?? (live && !this.isOpening ? this.parts.unasked(this.signs)?.render(calm) : nothing))} ${live || ui.failed || arriving ? nothing : poster ? html`<img class="poster" part="poster" alt="" src=${poster} />` : html`<p class="loading">${WORDS.loading}</p>`}
           ${ui.violation && !ui.recording ? this.parts.unasked(this.violation)?.violationLine(ui, ui.violation) : nothing}
-          ${ui.failed ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined, ui.failedDownload) : nothing}
+          ${ui.failed && !fullPage ? failure(ui.failed, ui.failureReport ? () => this.copy(() => ui.failureReport) : undefined, ui.failedDownload) : nothing}
         </div>
         ${this.card.part?.render()}
         ${full && !ui.recording && !ui.lesson?.actions?.() ? setupButton(ui.options, ui.serverCount) : nothing}
@@ -318,10 +318,10 @@ export class Shell {
     void this.paper.want().then(() => requestAnimationFrame(() => window.print()));
   }
 
-  private missing(error: unknown, text: string): void {
+  private missing(error: unknown): void {
     this.side.leaveUnloadedTab();
     this.ui.sheet = null;
-    this.ui.showError(error, () => text);
+    this.ui.showError(error);
   }
 
   copy(text: () => string | undefined): void {

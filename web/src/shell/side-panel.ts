@@ -1,7 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Diagram } from '../views/diagram/diagram';
 import type { ViolationSearchPanel } from '../views/violation-search/panel';
-import { ACTION_NAMES } from '../i18n/en/actions';
 import type { LogGrid } from '../views/logs/grid';
 import type { Session } from '../engine/session';
 import type { StateView } from '../views/server/server-state';
@@ -47,43 +46,16 @@ export class SidePanel {
       () => ui.renderRoot,
       (tab) => this.turn(tab),
     );
-    this.logs = parts.late(
-      async () => new (await import('../views/logs/grid')).LogGrid(ui),
-      () => WORDS.panels.logs,
-    );
-    this.explanation = parts.late(
-      async () => new (await import('../views/timeline/explanation')).Explanation(ui),
-      () => WORDS.panels.explanation,
-    );
-    this.eventLines = parts.late(
-      () => import('../views/events/event-lines'),
-      () => WORDS.panels.events,
-    );
-    this.state = parts.late(
-      () => import('../views/server/panel'),
-      () => WORDS.panels.server,
-    );
+    this.logs = parts.late(async () => new (await import('../views/logs/grid')).LogGrid(ui));
+    this.explanation = parts.late(async () => new (await import('../views/timeline/explanation')).Explanation(ui));
+    this.eventLines = parts.late(() => import('../views/events/event-lines'));
+    this.state = parts.late(() => import('../views/server/panel'));
     this.views = {
-      diagram: parts.late(
-        async () => new (await import('../views/diagram/diagram')).Diagram(ui),
-        () => WORDS.panels.diagram,
-      ),
-      checks: parts.late(
-        async () => new (await import('../views/checks/checks')).Checks(ui),
-        () => WORDS.panels.checks,
-      ),
-      clients: parts.late(
-        async () => new (await import('../views/clients/clients')).Clients(ui),
-        () => WORDS.panels.clients,
-      ),
-      faults: parts.late(
-        async () => new (await import('./menus-and-faults')).Faults(ui),
-        () => WORDS.panels.faults,
-      ),
-      hunt: parts.late(
-        async () => new (await import('../views/violation-search/panel')).ViolationSearchPanel(ui),
-        () => ACTION_NAMES.hunt,
-      ),
+      diagram: parts.late(async () => new (await import('../views/diagram/diagram')).Diagram(ui)),
+      checks: parts.late(async () => new (await import('../views/checks/checks')).Checks(ui)),
+      clients: parts.late(async () => new (await import('../views/clients/clients')).Clients(ui)),
+      faults: parts.late(async () => new (await import('./menus-and-faults')).Faults(ui)),
+      hunt: parts.late(async () => new (await import('../views/violation-search/panel')).ViolationSearchPanel(ui)),
     };
     ui.subscribe({
       explain: (question) => this.withExplanation((it) => it.askAbout(question)),

@@ -1,4 +1,3 @@
-import { loadErrorText } from '../engine/load-error';
 import { isExpected } from './errors';
 import { Lazy } from './lazy';
 
@@ -9,15 +8,15 @@ export class LazyRegistry {
 
   constructor(
     private readonly changed: () => void,
-    private readonly missing: (error: unknown, text: string) => void,
+    private readonly missing: (error: unknown) => void,
     private readonly reportBug: (error: unknown) => void,
   ) {}
 
-  /** A part, and what it is called when it cannot be had. */
-  late<T>(load: () => Promise<T>, what: () => string): Lazy<T> {
+  /** A part whose failure is shown. */
+  late<T>(load: () => Promise<T>): Lazy<T> {
     const part: Lazy<T> = new Lazy(load, this.changed, (why) => {
       this.notThere.add(part);
-      this.missing(why, loadErrorText(what(), why));
+      this.missing(why);
     });
     return part;
   }

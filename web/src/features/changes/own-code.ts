@@ -1,19 +1,20 @@
 /** A user's whole source, from the editor or from a link. */
 
 import type { Variant } from '../../programs/whatif/types';
-import { isExpected } from '../../ui/errors';
+import { findCause } from '../../ui/download-cause';
+import { isFailedDownload } from '../../ui/errors';
 import { addressOf, OWN, STORY_SUFFIX } from '../../views/story/address';
 import type { Subject } from './change-story';
 import { type Hunk, hunksOfSources } from './diff';
 import type { Draft } from './drafts';
 import { OWN_CHANGE } from './texts/en/screens';
 
-/** The reference is a file of its own. Undefined if the host has left it out, or the page is offline. */
+/** The reference is a file of its own. Undefined if the host answers, and so seems to have left it out. */
 export async function loadReference(): Promise<string | undefined> {
   try {
     return (await import('../../programs/whatif/base-raft')).BASE_RAFT;
   } catch (error) {
-    if (isExpected(error)) return undefined;
+    if (isFailedDownload(error) && (await findCause()).kind === 'unknown') return undefined;
     throw error;
   }
 }

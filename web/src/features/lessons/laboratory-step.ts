@@ -2,8 +2,6 @@
 
 import { html, nothing } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
-import { loadErrorText } from '../../engine/load-error';
-import { SCENE_CONTROLS } from '../../i18n/en/scene-controls';
 import { Lazy } from '../../ui/lazy';
 import type { Range } from './engine/types';
 import type { Laboratory } from './laboratory/laboratory';
@@ -29,7 +27,7 @@ export class LaboratoryStep {
     this.laboratory = new Lazy(
       load,
       () => this.show(),
-      (error) => ui.showError(error, () => loadErrorText(SCENE_CONTROLS.laboratory, error)),
+      (error) => ui.showError(error),
     );
   }
 

@@ -26,6 +26,7 @@ export const WRONG = spoken('wrong', {
   loading: 'the cluster is still loading: await element.ready first',
   disposed: 'the element was disposed of',
   noStage: 'the stage is not ready yet',
+  noAnswer: (path: string) => `${path} could not be loaded`,
   notLoaded: (path: string, status: number) => `${path} could not be loaded: HTTP ${status}`,
   oldBrowser: 'This browser is too old: use Chrome 114, Firefox 125, Safari 17 or later.',
   noWebAssembly: 'This browser has WebAssembly switched off: switch it on, or use another browser.',

@@ -77,13 +77,8 @@ export const WORDS = spoken('page', {
     diagram: 'Diagram',
     checks: 'Checks',
     clients: 'Clients',
-    past: 'Timeline',
     faults: 'Faults',
-    message: 'Message',
     hunt: 'Find',
-    menus: 'The menu',
-    captions: 'Captions',
-    explanation: 'The explanation',
   },
   events: {
     none: 'Nothing has happened yet. Press Play, or step to the first event.',
@@ -128,7 +123,6 @@ export const WORDS = spoken('page', {
     slowed: (speed: string) => `speed limited: ${speed}`,
   },
   scenes: {
-    head: 'Scenes',
     learn: 'Learn',
     again: 'Start again',
     leave: 'Leave',
@@ -172,6 +166,5 @@ export const WORDS = spoken('page', {
     reload: 'Reload',
     close: 'Close',
   },
-  late: (what: string) => `${what} could not be loaded. Try again.`,
-  sheets: { help: 'Keys and gestures', share: 'Share', search: 'Search' },
+  sheets: { help: 'Keys and gestures' },
 });

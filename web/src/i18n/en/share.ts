@@ -45,7 +45,6 @@ export const SHARE = spoken('share', {
   pageNotSaved: (why: string) => `The page could not be saved: ${why}.`,
   openFile: 'Open a file …',
   openTells: 'Opens a saved run, a lesson, or the trace or logs of your own Raft. You can also drop it on the page.',
-  noExports: 'The export module could not be loaded. Reload the page to try again.',
   runs: 'Recent runs',
   runsTell: 'Runs that you changed, stored only in this browser.',
   noRuns: 'None yet. A run is stored when you change it and then leave it.',

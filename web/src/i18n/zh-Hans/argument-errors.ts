@@ -26,6 +26,7 @@ export const wrong: Catalogue['wrong'] = {
   loading: '集群仍在加载：请先 await element.ready',
   disposed: '元素已被 dispose()',
   noStage: '舞台尚未就绪',
+  noAnswer: (path) => `无法加载 ${path}`,
   notLoaded: (path, status) => `无法加载 ${path}：HTTP ${status}`,
   oldBrowser: '浏览器版本过旧，请使用 Chrome 114、Firefox 125、Safari 17 或更新的版本。',
   noWebAssembly: '浏览器已关闭 WebAssembly，请开启，或换用其他浏览器。',

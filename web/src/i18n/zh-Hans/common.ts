@@ -66,13 +66,8 @@ export const page: Catalogue['page'] = {
     diagram: '时空图',
     checks: '检查',
     clients: '客户端',
-    past: '时间线',
     faults: '故障',
-    message: '消息',
     hunt: '寻找',
-    captions: '字幕',
-    explanation: '解释',
-    menus: '菜单',
   },
   events: {
     none: '还没有发生任何事。按“播放”，或单步到第一个事件。',
@@ -116,7 +111,6 @@ export const page: Catalogue['page'] = {
     slowed: (speed) => `已尽可能快：${speed}`,
   },
   scenes: {
-    head: '场景',
     learn: '学习',
     again: '重新开始',
     leave: '离开',
@@ -159,6 +153,5 @@ export const page: Catalogue['page'] = {
     reload: '重新加载',
     close: '关闭',
   },
-  late: (what) => `“${what}”加载失败。请再试一次。`,
-  sheets: { help: '按键与手势', share: '分享', search: '搜索' },
+  sheets: { help: '按键与手势' },
 };

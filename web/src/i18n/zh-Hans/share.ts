@@ -43,7 +43,6 @@ export const share: Catalogue['share'] = {
   pageNotSaved: (why) => `无法保存页面：${why}。`,
   openFile: '打开文件……',
   openTells: '打开保存过的运行、课程，或你自己的 Raft 的轨迹或日志。也可以把文件拖到页面上。',
-  noExports: '制作图片的部分加载失败。请重新加载页面再试。',
   runs: '最近的运行',
   runsTell: '你做过操作的运行，只保存在这个浏览器里。',
   noRuns: '还没有。对一次运行做过操作、然后离开它时，它就会保存在这里。',

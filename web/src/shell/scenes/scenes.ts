@@ -1,7 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { navigate } from '../../controller/place';
 import type { UiController } from '../../controller/ui-controller';
-import { loadErrorText } from '../../engine/load-error';
 import { WORDS } from '../../i18n/format';
 import { Lazy } from '../../ui/lazy';
 import type { SceneLibrary } from './scene-library';
@@ -18,7 +17,7 @@ export class Scenes {
       () => ui.invalidate(),
       (error) => {
         this.failed = true;
-        ui.showError(error, () => loadErrorText(WORDS.scenes.head, error));
+        ui.showError(error);
       },
     );
   }

@@ -1,7 +1,6 @@
 import { html, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
 import type { Session } from '../../engine/session';
-import { WORDS } from '../../i18n/format';
 import type { Lazy } from '../../ui/lazy';
 import type { LazyRegistry } from '../../ui/lazy-registry';
 import type { CaptionBand } from './caption-band';
@@ -14,10 +13,7 @@ export class CaptionSection {
     private readonly ui: UiController,
     private readonly parts: LazyRegistry,
   ) {
-    this.band = parts.late(
-      async () => new (await import('./caption-band')).CaptionBand(ui),
-      () => WORDS.panels.captions,
-    );
+    this.band = parts.late(async () => new (await import('./caption-band')).CaptionBand(ui));
   }
 
   /** Embedded elements have no captions unless they ask. Recordings lack the reasons that captions state. */

@@ -44,7 +44,7 @@ export class TimeLine {
     private readonly ui: UiController,
     private readonly parts: LazyRegistry,
   ) {
-    this.branchList = parts.late(async () => new (await import('./branch-list')).BranchList(ui), () => PAST.branches.head);
+    this.branchList = parts.late(async () => new (await import('./branch-list')).BranchList(ui));
   }
 
   /** The part of "Go to" that lists the branches. */

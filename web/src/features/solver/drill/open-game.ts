@@ -5,7 +5,6 @@ import { openFeature } from '../../../controller/open-feature';
 import type { Turn } from '../../../controller/turn';
 import type { UiController } from '../../../controller/ui-controller';
 import type { DrillGame } from '../../../engine-data';
-import { loadErrorText } from '../../../engine/load-error';
 import { GAME_ROUNDS } from '../../../storage/progress/games';
 import { adopt } from '../../../ui/adopt-styles';
 import { isExpected } from '../../../ui/errors';
@@ -56,6 +55,6 @@ export async function openGame(ui: UiController, link: GameLink): Promise<void> 
     // Offline, the story may not load. The game goes on.
     if (!isExpected(error) || signal.aborted) throw error;
     new GamePage(ui, game, link).show();
-    ui.showError(error, () => loadErrorText(DRILL.story, error));
+    ui.showError(error);
   }
 }
