@@ -32,7 +32,7 @@ test('the list of formats names each key that the page stores', () => {
     /(?<!\.test)\.ts$/.test(path),
   );
   const source = files.map((path) => read(`web/src/${path}`)).join('\n');
-  const keys = matches(source, /(?:(?:KEY|PREFIX) = 'raft-playground\.|new Records\(')(\w+)/g);
+  const keys = matches(source, /(?:(?:KEY|PREFIX) = 'raft-playground\.|recordsOf\(')(\w+)/g);
   const listed = matches(read('docs/formats.md'), /`(?:raft-playground)?\.(\w+)/g);
   const missing = keys.filter((key) => !listed.includes(key));
   assert.deepEqual(missing, []);

@@ -38,10 +38,10 @@ export class Device {
   }
 
   save(): string {
-    return writeProgressFile(collectRecords(this));
+    return writeProgressFile(collectRecords(this.storing));
   }
 
   async load(content: BlobPart): Promise<Added> {
-    return addRecords(this, await readProgressFile(new Blob([content])));
+    return addRecords(this.storing, await readProgressFile(new Blob([content])));
   }
 }

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { hasCode, resetProgress } from '../src/storage/progress/reset';
+import { collectRecords } from '../src/storage/progress/transfer';
 import { Device } from './progress-device';
 
 const SOURCE = { language: 'python', source: '# mine' } as const;
@@ -31,18 +32,18 @@ const keysOf = (device: Device): string[] =>
 
 test('a reset keeps the settings, and the code unless that is asked for', () => {
   const device = usedDevice();
-  resetProgress(device, { withCode: false });
+  resetProgress(device.storing, { withCode: false });
   assert.deepEqual(keysOf(device), [...SETTINGS, ...CODE, 'lesson.other'].sort());
-  assert.ok(hasCode(device));
-  resetProgress(device, { withCode: true });
+  assert.ok(hasCode(device.storing));
+  resetProgress(device.storing, { withCode: true });
   assert.deepEqual(keysOf(device), [...SETTINGS, 'lesson.other'].sort());
-  assert.ok(!hasCode(device));
+  assert.ok(!hasCode(device.storing));
 });
 
 test('the file that was saved first brings progress and code back', async () => {
   const device = usedDevice();
   const file = device.save();
-  resetProgress(device, { withCode: true });
+  resetProgress(device.storing, { withCode: true });
   assert.notEqual(device.save(), file);
   await device.load(file);
   assert.deepEqual(JSON.parse(device.save()), JSON.parse(file));
@@ -51,7 +52,7 @@ test('the file that was saved first brings progress and code back', async () => 
 test('another tab that goes on stores only its new steps', () => {
   const other = usedDevice();
   const device = new Device(other.storage);
-  resetProgress(device, { withCode: false });
+  resetProgress(device.storing, { withCode: false });
   other.lessons.answered('terms', 3, 0, true);
   other.marks.opened(SCENE);
   other.course.pass(1, SOURCE);
@@ -66,6 +67,7 @@ test('a reset also discards the progress that the browser has refused to store',
   device.isForbidden = true;
   device.marks.finished(SCENE);
   device.lessons.answered('terms', 2, 1, false);
-  resetProgress(device, { withCode: true });
-  assert.deepEqual([device.marks.items(), device.lessons.keys()], [[], []]);
+  device.course.saveCode(SOURCE);
+  resetProgress(device.storing, { withCode: true });
+  assert.deepEqual(collectRecords(device.storing), {});
 });

@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import type { AnyGlue } from '../src/engine/instance';
 import type { Solver } from '../src/features/solver/worker';
 import { questionNamed } from '../src/features/changes/questions';
-import { Rounds, stepToContinue } from '../src/features/practise/rounds';
+import { Rounds, stepToContinue } from '../src/storage/progress/rounds';
 import { readGameLink } from '../src/features/solver/drill/address';
 import { readLink } from '../src/features/solver/link';
 import { STORIES } from '../src/views/story/library';

@@ -138,7 +138,7 @@ test('a link carries code, stage and moment, and replaces nothing until it is ad
   expect(await workshop.time()).toBe(120);
   await workshop.write(`// changed\n${written(2)}`);
   await workshop.expectVerdict('passed');
-  expect(await workshop.stored()).toEqual(before);
+  expect(await workshop.stored()).toMatchObject(before);
   await workshop.part('workshop-adopt').click();
   await page.reload();
   await expect(workshop.code).toContainText('// changed');

@@ -205,10 +205,11 @@ export class Navigation {
     this.entry = entryId();
   }
 
-  private keepState(): void {
-    const { ui } = this;
-    if (!ui.place || ui.arriving || ui.disposed) return;
-    this.states?.put({ id: this.entry, scrollTop: scroller(ui)?.scrollTop ?? 0, kept: ui.place.keep?.() ?? '' });
+  /** Returns whether a reload will restore the state. */
+  keepState(): boolean {
+    const { ui, states } = this;
+    if (!states || !ui.place || ui.arriving || ui.disposed) return false;
+    return states.put({ id: this.entry, scrollTop: scroller(ui)?.scrollTop ?? 0, kept: ui.place.keep?.() ?? '' });
   }
 
   /** A part that ends by itself, as with "Take over", leaves the free playground. The title also follows the language. */

@@ -1,13 +1,8 @@
 /** A question's place in a round of "Ten questions". The round passes it to the feature that asks the question. */
 
-export interface Reply {
-  /** `skipped`: the answer was shown without a guess. */
-  readonly outcome: 'right' | 'wrong' | 'skipped';
-  /** The user's choice, in a form that only the asking feature reads. */
-  readonly choice: string;
-  /** What was asked, if the question's name does not show that. */
-  readonly topic?: string;
-}
+import type { Reply } from '../storage/progress/rounds';
+
+export type { Reply };
 
 export interface Turn {
   readonly address: string;

@@ -37,14 +37,17 @@ export class EntryStates {
     return this.states.find((state) => state.id === id);
   }
 
-  put(state: EntryState): void {
+  /** Returns whether a reload will find the state. */
+  put(state: EntryState): boolean {
     this.states = [state, ...this.states.filter(({ id }) => id !== state.id)].slice(0, ENTRIES_MAX);
     for (const states of [this.states, [state]]) {
       try {
-        return this.storing().setItem(KEY, JSON.stringify(states));
+        this.storing().setItem(KEY, JSON.stringify(states));
+        return true;
       } catch {
         // A full storage may have room for the latest state, which a reload needs. Back finds the others in memory.
       }
     }
+    return false;
   }
 }

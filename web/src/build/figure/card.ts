@@ -10,6 +10,7 @@ import { TagError } from '../../figure/playback';
 import { mistakeText, textsFor } from '../../figure/words';
 import { saveAs } from '../../storage/download';
 import { blockText, fenced } from '../../storage/figure-block';
+import { keepTypedText, type TypedField, typedText } from '../../storage/typed-texts';
 import { type CopyText, copyLater, copyText } from '../../ui/clipboard';
 import { FIGURE_PARAMETERS } from './parameters';
 import { gifFile, pngFile, svgFile } from './picture-files';
@@ -30,27 +31,55 @@ export class Card {
   private figure = make('raft-figure');
   private readonly editor = document.createElement('textarea');
   private readonly status = make('p', { role: 'status' });
+  private readonly original: string;
+  private readonly restoreButton: HTMLElement;
 
   constructor(
     private readonly name: string,
     /** What the editor's text means, or why it cannot be read. */
     private content: Tag | Error,
     private readonly texts: GalleryTexts,
+    /** The name under which its edit is stored. */
+    private readonly field: TypedField = `figure.${name}`,
   ) {
-    const value = blockOf(this.tag);
+    this.original = blockOf(this.tag);
+    const edit = typedText(field);
+    const value = edit ?? this.original;
     const rows = Math.max(5, value.split('\n').length + 1);
     Object.assign(this.editor, { value, rows, spellcheck: false, ariaLabel: texts.editor });
-    this.editor.addEventListener('input', () => void this.attempt(async () => this.read(await loadEngine())));
+    this.editor.addEventListener('input', () => this.edited());
+    this.restoreButton = this.button(texts.restore, () => this.restore());
+    this.restoreButton.hidden = !edit;
     const buttons = [
       this.button(texts.copyBlock, () => this.copy(fenced(isTag(this.text) ? blockOf(this.tag) : this.text))),
       this.button(texts.copyTag, () => this.copy(isTag(this.text) ? this.text : writeTag(this.tag))),
       this.button(texts.copyFrame, () => this.copy(this.frameHtml())),
       this.button(texts.markdown, () => copyLater((copy) => this.attempt(() => this.copyMarkdown(copy)))),
       ...(['svg', 'png', 'gif'] as const).map((kind) => this.button(kind.toUpperCase(), () => this.save(kind))),
+      this.restoreButton,
     ];
     const tools = [make('summary', {}, texts.use), this.editor, make('div', {}, ...buttons), this.status];
-    this.element = make('article', { id: name }, this.figure, make('details', {}, ...tools));
+    this.element = make('article', { id: name }, this.figure, make('details', edit ? { open: '' } : {}, ...tools));
     this.show();
+    if (edit) this.showText();
+  }
+
+  private edited(): void {
+    const isOriginal = this.editor.value === this.original;
+    keepTypedText(this.field, isOriginal ? '' : this.editor.value);
+    this.restoreButton.hidden = isOriginal;
+    this.showText();
+  }
+
+  private restore(): void {
+    this.editor.value = this.original;
+    // The pressed button disappears.
+    this.editor.focus();
+    this.edited();
+  }
+
+  private showText(): void {
+    void this.attempt(async () => this.read(await loadEngine()));
   }
 
   /** A pasted block may have its fences. They become empty lines, so that the other lines keep their numbers. */

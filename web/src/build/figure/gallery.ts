@@ -30,7 +30,7 @@ const chapters = LECTURE.map(({ title, figures }) => {
 const runAddress = LINK_FRAGMENT.test(location.hash) ? location.href : undefined;
 if (runAddress) {
   const attributes = figureOfRun(location.hash, Number(parameters.get('servers')) || 5);
-  const { element } = new Card('run', { attributes, caption: '' }, texts);
+  const { element } = new Card('run', { attributes, caption: '' }, texts, `figure.run${location.hash}`);
   element.querySelector('details')?.setAttribute('open', '');
   chapters.unshift(make('section', {}, make('h2', {}, texts.yourRun), element));
 }

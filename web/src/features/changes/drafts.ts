@@ -1,6 +1,14 @@
 /** The user's changes, saved in the browser (docs/formats.md). Each is a record of its own, so none replaces another. */
 
-import { type Parse, Records, type Storing, uniqueName, type WriteResult } from '../../storage/code/records';
+import {
+  browserStorage,
+  type Parse,
+  type Records,
+  recordsOf,
+  type Storing,
+  uniqueName,
+  type WriteResult,
+} from '../../storage/code/records';
 import { WorkshopStore } from '../../storage/code/store';
 import { isObject, parseDraft, STAGE_COUNT } from '../../storage/code/values';
 
@@ -25,8 +33,8 @@ export class Drafts {
   private readonly records: Records;
   private readonly course: WorkshopStore;
 
-  constructor(storing: Storing = () => localStorage) {
-    this.records = new Records('change', storing);
+  constructor(storing: Storing = browserStorage) {
+    this.records = recordsOf('change', storing);
     this.course = new WorkshopStore(storing);
   }
 
@@ -47,19 +55,35 @@ export class Drafts {
     return [{ id, source, base }, this.records.write(id, { source, base, time_ms: Date.now() }, parseDraft)];
   }
 
+  /** The result of the latest attempt to store a draft. Undefined before its first edit. */
+  saving({ id }: Draft): WriteResult | undefined {
+    return id === undefined ? undefined : (this.records.refusal(id) ?? 'saved');
+  }
+
   /** Whether the browser holds this very text. */
   isSaved({ id, source }: Draft): boolean {
     const stored = id === undefined ? undefined : this.records.stored(id, parseDraft);
     return stored?.kind === 'valid' && stored.value.source === source;
   }
 
-  /** A draft that a history entry has kept. If that text was saved, later edits of the draft replace it. */
-  restored(kept: unknown, wasSaved: boolean): Draft | undefined {
+  /**
+   * A draft that a history entry has kept. If that text was saved or is still held, later edits of the draft replace it.
+   * A story has no `wasSaved`, because it needs its very text.
+   */
+  restored(kept: unknown, wasSaved: unknown): Draft | undefined {
     if (!isObject(kept)) return undefined;
     const id = typeof kept['id'] === 'string' ? kept['id'] : undefined;
-    const latest = id && wasSaved ? this.records.read(id, parseDraft) : undefined;
+    const wasRefused = id !== undefined && wasSaved === false;
+    const hasRecord = id !== undefined && (wasSaved === true || (wasRefused && this.records.refusal(id)));
+    const latest = hasRecord ? this.records.read(id, parseDraft) : undefined;
     const draft = latest ?? parseDraft({ ...kept, time_ms: 0 });
-    return draft && { id, source: draft.source, base: draft.base };
+    if (!draft) return undefined;
+    const { source, base } = draft;
+    if (latest || !wasRefused) return { id, source, base };
+    // After a reload, only the entry has this text. As a record, it is guarded and goes into a saved file.
+    return (
+      this.all().find((own) => own.source === source && own.base === base) ?? this.save({ source, base }, source)[0]
+    );
   }
 
   remove({ id }: SavedDraft): void {

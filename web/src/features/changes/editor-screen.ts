@@ -8,7 +8,6 @@ import { SOURCE_LENGTH_MAX } from '../../programs/interpreters/types';
 import { applyEdits } from '../../programs/whatif/edits';
 import type { Comparison } from '../../programs/whatif/types';
 import { spokenLanguage } from '../../i18n/languages';
-import type { WriteResult } from '../../storage/code/records';
 import { Editor, type EditorLanguage } from '../../views/editor/editor';
 import { interfaceCompletions } from '../../views/editor/interface-completion';
 import { focusPart } from '../../views/guide/focus';
@@ -47,7 +46,6 @@ export class EditorScreen extends Screen {
   private others: readonly (readonly [SavedDraft, line: string])[] = [];
   private ownRaft: string | undefined;
   private warns = false;
-  private saving: WriteResult | undefined;
   /** Code from a link keeps that link in the address until it is edited. */
   private hash: string | undefined;
   private typing: Timer | undefined;
@@ -150,7 +148,6 @@ export class EditorScreen extends Screen {
   private load(draft: Draft | undefined, hash?: string): void {
     this.draft = draft;
     this.hash = hash;
-    this.saving = undefined;
     this.announced = '';
     this.editor.load(draft?.source ?? '', JAVASCRIPT);
     this.listOthers();
@@ -165,7 +162,7 @@ export class EditorScreen extends Screen {
   private edited(source: string): void {
     if (!this.draft) return;
     const { id } = this.draft;
-    [this.draft, this.saving] = this.drafts.save(this.draft, source);
+    [this.draft] = this.drafts.save(this.draft, source);
     if (id !== this.draft.id) this.listOthers();
     if (this.hash) {
       this.hash = undefined;
@@ -220,7 +217,8 @@ export class EditorScreen extends Screen {
 
   /** The link, the other starts, and the saved changes. */
   private keeping(draft: Draft): TemplateResult {
-    const { ui, reference, saving, others } = this;
+    const { ui, reference, others } = this;
+    const saving = this.drafts.saving(draft);
     const startsAgain = reference !== undefined && draft.source !== reference;
     const again = draft.base ? OWN_CHANGE.fromReference : OWN_CHANGE.again;
     return html`<div class="change-keeping">

@@ -67,7 +67,7 @@ class Screens {
   private async openOwn(wantsStory: boolean): Promise<void> {
     const { signal } = this.ui.activity;
     const { draft: kept, isSaved, isFromLink, story } = keptFields(this.ui);
-    const draft = new Drafts().restored(kept, isSaved === true);
+    const draft = new Drafts().restored(kept, isSaved);
     if (!wantsStory || !draft || !story) return this.openEditor(draft);
     const hunks = hunksOf(draft, await loadReference());
     if (signal.aborted) return;

@@ -11,6 +11,7 @@ import { refuse } from '../../engine/refusal';
 import { WRONG } from '../../i18n/en/argument-errors';
 import { FILES } from '../../i18n/en/links';
 import { FILE_BYTES_MAX, readScenario } from '../../storage/file';
+import { askBeforeLeaving } from '../../storage/leave-guard';
 import recordingStyle from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
 import { isExpected, isFailedDownload, messageOf } from '../../ui/errors';
@@ -95,6 +96,8 @@ export class Workbench {
     this.panel = new Panel(ui, cancel, () => this.watchFolder());
     this.builder = new Builder(this.panel, () => ui.disposed);
     this.source = new SourceView(ui, (sources) => this.begin((signal) => this.rerun(sources, signal)));
+    // Only the tab and one of its history entries have the edits.
+    ui.subscribe({ disposed: askBeforeLeaving(() => this.editedCode() !== '') });
   }
 
   /** The bare address returns to the latest code. After a reload, the history entry brings edited code back. */

@@ -1,7 +1,7 @@
 /** The addresses of "Ten questions": `?practise=ten.SEED.3` is a round's third question, and `ten.SEED.end` its summary. */
 
 import { PRACTISE_ADDRESS } from '../../views/story/address';
-import type { Round } from './rounds';
+import type { Round } from '../../storage/progress/rounds';
 
 /** It starts a new round. */
 export const NEW_ROUND_ADDRESS = `${PRACTISE_ADDRESS}=ten`;

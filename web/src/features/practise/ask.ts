@@ -14,7 +14,7 @@ import { CARD } from '../../views/story/texts/en';
 import { addressOfStep, type RoundPlace } from './address';
 import { chooseQuestions } from './choose';
 import { FIRST_NEW_SEED, KINDS, poolsOf } from './kinds';
-import { type Question, type Round, rounds } from './rounds';
+import { type Question, type Round, rounds } from '../../storage/progress/rounds';
 import { showSummary } from './summary';
 import { ROUND } from './texts/en';
 

@@ -2,8 +2,7 @@
 
 import { type Chance, chance as chanceOf } from '../../engine/chance';
 import type { State } from '../../storage/progress/progress';
-
-export const ROUND_LENGTH = 10;
+import { ROUND_LENGTH } from '../../storage/progress/rounds';
 
 export interface Candidate<Question> {
   readonly question: Question;

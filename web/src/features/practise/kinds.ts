@@ -7,8 +7,8 @@ import type { UiController } from '../../controller/ui-controller';
 import type { QuizAsk } from '../../engine-data';
 import { progress } from '../../storage/progress/progress';
 import { playableChanges } from '../../views/story/listed';
-import { type Candidate, type Pool, ROUND_LENGTH } from './choose';
-import { NAMES, type Question, QUESTION_KINDS } from './rounds';
+import type { Candidate, Pool } from './choose';
+import { NAMES, type Question, QUESTION_KINDS, ROUND_LENGTH } from '../../storage/progress/rounds';
 import { ROUND } from './texts/en';
 
 interface QuestionKind {

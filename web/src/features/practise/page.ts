@@ -15,7 +15,7 @@ import { addressOf, LIST_ADDRESS, OWN } from '../../views/story/address';
 import { playableChanges, scoreOf } from '../../views/story/listed';
 import { addressOfStep, NEW_ROUND_ADDRESS } from './address';
 import { poolsOf } from './kinds';
-import { rounds, stepToContinue } from './rounds';
+import { rounds, stepToContinue } from '../../storage/progress/rounds';
 import { scoreOfRound } from './summary';
 import { PRACTISE, ROUND } from './texts/en';
 

@@ -8,7 +8,7 @@ import { itemLinks } from '../../views/guide/related';
 import { mark, pageFrame } from '../../views/page/page';
 import { addressOfStep, NEW_ROUND_ADDRESS } from './address';
 import { KINDS } from './kinds';
-import type { Question, Round } from './rounds';
+import type { Question, Round } from '../../storage/progress/rounds';
 import { ROUND } from './texts/en';
 
 const MARKS = { right: 'done', wrong: 'wrong', skipped: 'new' } as const;

@@ -9,6 +9,7 @@ import { Refusal, refuse } from '../../engine/refusal';
 import { RECORDING } from '../../i18n/en/recording';
 import { WORDS } from '../../i18n/format';
 import { headOf } from '../../storage/file';
+import { keepTypedText, typedText } from '../../storage/typed-texts';
 import style from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
 import { isExpected, isFailedDownload, messageOf } from '../../ui/errors';
@@ -23,6 +24,8 @@ import { TRACE_FILES } from './texts/en';
 import { unpack } from './unpack';
 
 const EXAMPLE_PATTERN = String.raw`^(?<time>\S+) \[(?<server>\w+)\] (?<text>.*)`;
+const latestPattern = (): string => typedText('pattern') ?? EXAMPLE_PATTERN;
+const keepPattern = ({ target }: Event): void => keepTypedText('pattern', (target as HTMLInputElement).value);
 const DROPPED = '?opened=trace';
 const openers = new WeakMap<UiController, Opener>();
 
@@ -135,7 +138,7 @@ class Opener {
       if (!isExpected(error)) this.ui.reportBug(error);
       else if (isFailedDownload(error)) this.fail(titleOf(namesOf(files)), notLoaded(error));
       else if (kind === 'unknown_format')
-        await this.form(files, { pattern: EXAMPLE_PATTERN }, TRACE_FILES.errors.unknownFormat);
+        await this.form(files, { pattern: latestPattern() }, TRACE_FILES.errors.unknownFormat);
       else if (options.pattern !== undefined || options.format)
         await this.form(files, options, file + messageOf(error));
       else this.fail(titleOf(namesOf(files)), file + messageOf(error));
@@ -208,7 +211,7 @@ class Opener {
       <pre>${sample.join('\n')}</pre>
       <form class="recording-row" @submit=${submit}>
         <select name="format" aria-label=${words.format}>${choices.map(([value, text]) => html`<option value=${value ?? ''} ?selected=${value === chosen}>${text}</option>`)}</select>
-        <input class="for-pattern" name="pattern" type="text" spellcheck="false" autocomplete="off" aria-label=${words.pattern} value=${options.pattern ?? EXAMPLE_PATTERN} />
+        <input class="for-pattern" name="pattern" type="text" spellcheck="false" autocomplete="off" aria-label=${words.pattern} value=${options.pattern ?? latestPattern()} @input=${keepPattern} />
         <button type="submit">${words.open}</button>${this.cancelButton()}
         <p class="for-pattern quiet">${words.patternHelp}</p>
       </form>`);

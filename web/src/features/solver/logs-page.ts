@@ -1,13 +1,15 @@
 /** The page "Solve an exam question": the text beside its picture, with an answer that follows each keystroke. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { showPage, showPlace } from '../../controller/navigation';
+import { navigationOf, showPage, showPlace } from '../../controller/navigation';
 import type { Place } from '../../controller/place';
 import type { UiController } from '../../controller/ui-controller';
 import type { SolvedText } from '../../engine-data';
 import { cancel, soon, type Timer } from '../../engine/scheduler';
+import { askBeforeLeaving } from '../../storage/leave-guard';
 import { LINK_CHARACTERS_MAX } from '../../storage/parse-link';
 import { NEW_GAME_ADDRESS } from '../../storage/progress/games';
+import { keepTypedText, typedText } from '../../storage/typed-texts';
 import { focusPart } from '../../views/guide/focus';
 import { button, type Future } from './answer-view';
 import { HistoryPanel } from './history/panel';
@@ -65,6 +67,7 @@ export class LogsPage extends SolverPage implements Field {
   private answered: string | undefined;
   private isSolving = false;
   private addressTimer: Timer | undefined;
+  private endGuard: (() => void) | undefined;
 
   constructor(
     ui: UiController,
@@ -85,6 +88,7 @@ export class LogsPage extends SolverPage implements Field {
 
   override close(): void {
     cancel(this.addressTimer);
+    this.endGuard?.();
     super.close();
   }
 
@@ -115,8 +119,16 @@ export class LogsPage extends SolverPage implements Field {
     };
   }
 
+  /** Whether a reload would show an older text. The address follows late, and the browser may refuse to change it. */
+  private isAheadOfReload(): boolean {
+    const { ui } = this;
+    return !ui.disposed && !navigationOf(ui).keepState() && location.hash !== this.place.address;
+  }
+
   setText(text: string): void {
     this.text = text;
+    keepTypedText('solver', text);
+    if (this.ui.ownsPage) this.endGuard ??= askBeforeLeaving(() => this.isAheadOfReload());
     this.logs.showPresent();
     this.actions.typed(text);
     this.ui.clearNotice();
@@ -173,6 +185,7 @@ export class LogsPage extends SolverPage implements Field {
     const panel = this.solved && this.panel(this.solved);
     const type = ({ target }: Event): void => this.setText((target as HTMLTextAreaElement).value);
     const open = (example: string): void => this.replaceWith(example);
+    const typed = typedText('solver') ?? text;
     return html`${kindCards(kind, this.drafts, open)}
     <div class="solver-columns" data-kind=${kind} aria-busy=${!this.isAnswered}>
       <div class="solver-input">
@@ -181,6 +194,7 @@ export class LogsPage extends SolverPage implements Field {
         <div class="solver-buttons">
           ${exampleButtons(kind, open)}
           ${kind === 'logs' ? button('take-run', SOLVER.takeRun, () => this.ui.attempt(() => this.takeRun())) : nothing}
+          ${typed !== text ? button('last-typed', SOLVER.lastTyped, () => open(typed)) : nothing}
         </div>
         ${notation(kind)}
       </div>

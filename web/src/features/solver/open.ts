@@ -7,6 +7,7 @@ import type { UiController } from '../../controller/ui-controller';
 import type { PlayedRows } from '../../engine-data';
 import type { Scenario } from '../../engine/types';
 import type { FeatureTexts } from '../../i18n/feature-texts';
+import { typedText } from '../../storage/typed-texts';
 import termStyles from '../../styles/terms.css';
 import { adopt } from '../../ui/adopt-styles';
 import { focusPart } from '../../views/guide/focus';
@@ -45,7 +46,7 @@ async function findRun(text: string, future: Future | undefined): Promise<Played
 /** Leads between the typed logs of one element and their playback. */
 class Solver implements LogsActions, PlaybackActions {
   /** A link without logs goes on with these. */
-  private lastText = FIGURE_7;
+  private lastText = typedText('solver') ?? FIGURE_7;
   private readonly playback: Playback;
   /** Whether the user has pressed Play. A link, Back and a reload lead to the same address. */
   private isPlayWanted = false;

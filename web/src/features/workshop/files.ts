@@ -99,6 +99,7 @@ export class Files {
     const when = new Date(time_ms).toLocaleString(spokenLanguage().tag, { dateStyle: 'medium', timeStyle: 'short' });
     const remove = (): void => {
       this.work.store.removeVersion(version);
+      this.work.readStore();
       this.readVersions();
     };
     return html`<div class="workshop-version">

@@ -11,7 +11,7 @@ import type { Operation } from '../../engine/recording/capabilities';
 import { refuse } from '../../engine/refusal';
 import { adopt } from '../../ui/adopt-styles';
 import { hasSiteHeader } from '../../ui/site';
-import { isSaved, type WorkshopStore } from '../../storage/code/store';
+import type { WorkshopStore } from '../../storage/code/store';
 import { isExpected } from '../../ui/errors';
 import { Editor } from '../../views/editor/editor';
 import { relatedLinks } from '../../views/guide/related';
@@ -42,7 +42,7 @@ import { Work } from './work';
 /** These need no run. */
 const ALWAYS: readonly string[] = ['search', 'help', 'clear', 'open-trace', 'share'];
 
-/** A store holds the code that the browser has refused to save, so it outlasts its screen. */
+/** A store tells this element's saved code from another tab's, so it outlasts its screen. */
 const stores = new WeakMap<UiController, WorkshopStore>();
 
 export class Screen implements ShownRecording {
@@ -165,9 +165,6 @@ export class Screen implements ShownRecording {
     this.closing.abort();
     this.layout.dispose();
     this.editor.destroy();
-    const { store, code } = this.work;
-    const isAtRisk = (): boolean => !this.ui.disposed && store.hasUnsaved(code.language);
-    if (isAtRisk()) addEventListener('beforeunload', (event) => isAtRisk() && event.preventDefault());
   }
 
   /** The run on the stage, while it only follows its test. */
@@ -255,13 +252,12 @@ export class Screen implements ShownRecording {
       void this.files.upload(file);
     };
     ui.renderRoot.addEventListener('drop', drop, { signal });
-    addEventListener('beforeunload', (event) => work.isEdited && !isSaved(work.saving) && event.preventDefault(), {
-      signal,
-    });
-    signal.onabort = work.store.watch(() => {
+    // Another tab has saved code, or made room.
+    const followStorage = (): void => {
       work.readStore();
       ui.invalidate();
-    });
+    };
+    addEventListener('storage', followStorage, { signal });
   }
 
   private readonly openStage = (stage: number): void => {

@@ -1,4 +1,4 @@
-/** The code in the editor and the current stage, with their saving. Code from a link is saved only if the reader adopts it. */
+/** The code in the editor and the current stage, with their saving. Code from a link replaces the reader's only if they adopt it. */
 
 import type { Code, Language } from '../../programs/interpreters/types';
 import type { WorkshopLink } from './storage/link';
@@ -15,7 +15,6 @@ export class Work {
   saving: SaveResult;
   passed: readonly number[] = [];
   changedElsewhere = false;
-  isEdited = false;
   hasOlderPass = false;
 
   constructor(readonly store = new WorkshopStore()) {
@@ -53,8 +52,7 @@ export class Work {
   edit(source: string): void {
     const before = this.code;
     this.code = { language: before.language, source };
-    this.isEdited = true;
-    if (this.borrowed) return;
+    if (this.borrowed) return this.store.keepLinkEdit(before, source, this.stage);
     this.note(this.store.saveCode(this.code));
     // The new text comes first, in case the storage has room for only one.
     if (isSaved(this.saving) && before.source !== skeleton(before.language)) this.store.keepWork(before, source);
@@ -85,13 +83,14 @@ export class Work {
   /** Reads what another tab may have changed. */
   readStore(): void {
     const { language } = this.code;
+    if (!isSaved(this.saving) && this.store.storeHeld()) this.saving = this.savingOf(language);
     this.passed = this.borrowed ? [] : this.store.passed(language);
     this.hasOlderPass = !this.borrowed && this.store.hasOlderPass(language);
     this.changedElsewhere = !this.borrowed && this.store.changedElsewhere(language);
   }
 
   private savingOf(language: Language): SaveResult {
-    return this.store.obstacle(language) ?? (this.store.hasUnsaved(language) ? 'full' : 'saved');
+    return this.store.obstacle(language) ?? this.store.refusal(language) ?? 'saved';
   }
 
   private note(result: SaveResult): void {

@@ -31,7 +31,19 @@ export const PROGRESS = spoken('progress', {
   },
   about:
     'Your progress and code are stored only in this browser. A file takes them to another device. Loading adds to what is there, and removes nothing.',
-  unsaved: 'This browser has not stored your progress. Save it to a file before you leave the page.',
+  unsaved: (parts: string) => `This browser has not stored ${parts}. Save to a file before you leave the page.`,
+  forbidden: 'This browser does not let the page store your progress. Save it to a file before you leave the page.',
+  parts: {
+    javascript: 'your JavaScript code',
+    python: 'your Python code',
+    versions: 'versions of your code',
+    drafts: 'your changes to Raft',
+    texts: 'other typed text',
+    stages: 'your stages',
+    lessons: 'your work in lessons',
+    rounds: 'your rounds of ten questions',
+    marks: 'your latest visits or answers',
+  },
   save: 'Save to a file',
   load: 'Load a file',
   reset: {
@@ -39,7 +51,8 @@ export const PROGRESS = spoken('progress', {
     title: 'Reset your progress?',
     deletes:
       'This deletes from this browser: what you have opened and finished, your work in lessons, all your answers, and the record of passed stages. Your settings and saved runs stay.',
-    withCode: 'Also delete my code: my own Raft with all its versions, and my changes to Raft',
+    withCode:
+      'Also delete my code: my own Raft with all its versions, my changes to Raft, and other text that I have typed',
     saveFirst:
       'Only a saved file can bring it back. A lesson or editor that is open in another tab stores your next step there again.',
     confirm: 'Delete my progress',
@@ -57,6 +70,8 @@ export const PROGRESS = spoken('progress', {
     code: (count: number) => `Programs for the editor: ${count}.`,
     versions: (count: number) => `Versions of your code: ${count}.`,
     drafts: (count: number) => `Your own changes to Raft: ${count}.`,
+    texts: (count: number) => `Other typed texts: ${count}.`,
+    rounds: (count: number) => `Rounds of ten questions: ${count}.`,
   },
   otherCode:
     'The file has different code. Yours stays in the editor, and the file’s is under “Versions” in the editor’s menu.',

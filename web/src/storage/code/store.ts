@@ -1,18 +1,27 @@
 /** The learner's code, its versions and the passed stages, saved in the browser (docs/formats.md). */
 
 import type { Code, Language } from '../../programs/interpreters/types';
-import { type Parse, Records, type Storing, uniqueName, type WriteResult } from './records';
-import { isLanguage, isStage, isWhole } from './values';
+import {
+  browserStorage,
+  type Parse,
+  type Records,
+  recordsOf,
+  storeHeld,
+  type Storing,
+  uniqueName,
+  type WriteResult,
+} from './records';
+import { isLanguage, isStage, isWhole, parseSource } from './values';
 
 /**
  * `SAVING.results` has a sentence for each. With `other_tab` and `damaged`, the code is saved, and the text that it
- * replaced is now a version. With `full`, `forbidden` and `newer`, it exists only until the page is closed.
+ * replaced is now a version. With `full`, `forbidden` and `newer`, it is only in the tab's memory.
  */
 export type SaveResult = WriteResult | 'other_tab' | 'damaged';
 
 export const isSaved = (result: SaveResult): boolean => ['saved', 'other_tab', 'damaged'].includes(result);
 
-const REASONS = ['passed', 'replaced', 'other_tab', 'damaged', 'work', 'file'] as const;
+const REASONS = ['passed', 'replaced', 'other_tab', 'damaged', 'work', 'file', 'link'] as const;
 /** The number of versions of unfinished work. The oldest is replaced. */
 const WORK_VERSIONS = 5;
 const WORK_INTERVAL_MS = 600_000;
@@ -31,15 +40,13 @@ export interface Version extends Code {
   readonly time_ms: number;
 }
 
-/** The version of a stage, and one of unfinished work, may still be replaced. */
-export const isLasting = ({ reason }: Pick<Version, 'reason'>): boolean => reason !== 'passed' && reason !== 'work';
+/** The version of a stage, one of unfinished work, and an edit of a link's code may still be replaced. */
+export const isLasting = ({ reason }: Pick<Version, 'reason'>): boolean => !['passed', 'work', 'link'].includes(reason);
 
 export interface Place {
   readonly language: Language;
   readonly stage: number;
 }
-
-export const parseSource: Parse<string> = ({ source }) => (typeof source === 'string' ? source : undefined);
 
 export const parsePlace: Parse<Place> = ({ language, stage }) =>
   isLanguage(language) && isStage(stage) ? { language, stage } : undefined;
@@ -73,8 +80,8 @@ export class WorkshopStore {
   /** The time of this tab's first edit, or of its latest version of unfinished work. */
   private workKeptMs: number | undefined;
 
-  constructor(storing: Storing = () => localStorage) {
-    this.records = new Records('build', storing);
+  constructor(private readonly storing: Storing = browserStorage) {
+    this.records = recordsOf('build', storing);
   }
 
   /** Why code will not be saved, if that is known before the first edit. */
@@ -87,7 +94,7 @@ export class WorkshopStore {
   openCode(language: Language): Code | null {
     const source = this.records.read(`code.${language}`, parseSource);
     if (source === undefined) return null;
-    if (!this.records.isHeld(`code.${language}`)) this.known.set(language, source);
+    if (!this.refusal(language)) this.known.set(language, source);
     return { language, source };
   }
 
@@ -97,12 +104,12 @@ export class WorkshopStore {
     const foreign = this.foreignText(language);
     const rescued = foreign?.source === source ? undefined : foreign;
     const kept = rescued ? this.addVersion({ language, source: rescued.source }, rescued.reason) : 'saved';
-    if (kept !== 'saved') {
-      this.records.hold(name, { source });
-      return kept;
+    const result = kept === 'saved' ? this.records.write(name, { source }, parseSource) : kept;
+    if (result !== 'saved') {
+      const retry = (): SaveResult => this.saveCode({ language, source });
+      this.records.hold(name, { fields: { source }, refusal: result, retry });
+      return result;
     }
-    const result = this.records.write(name, { source }, parseSource);
-    if (result !== 'saved') return result;
     this.known.set(language, source);
     return rescued?.reason ?? result;
   }
@@ -121,23 +128,26 @@ export class WorkshopStore {
     this.records.write(id, fields, parseVersion);
   }
 
+  /** Call it for each edit of a link's code. All edits share one version, and the learner's own code stays. */
+  keepLinkEdit(before: Code, source: string, stage: number): void {
+    const { language } = before;
+    const earlier = this.versions(language).find((old) => old.reason === 'link' && old.source === before.source);
+    this.writeVersion(earlier?.id ?? `version.${language}.link-${uniqueName()}`, { language, source }, 'link', stage);
+  }
+
   /** Whether another tab has saved code that this tab has not opened. */
   changedElsewhere(language: Language): boolean {
     return this.foreignText(language)?.reason === 'other_tab';
   }
 
-  /** Whether this tab has code that the browser refused to save. */
-  hasUnsaved(language: Language): boolean {
-    return this.records.isHeld(`code.${language}`);
+  /** Why the browser has refused this tab's code. Undefined if it has not. */
+  refusal(language: Language): WriteResult | undefined {
+    return this.records.refusal(`code.${language}`);
   }
 
-  /** Calls `listener` when another tab has saved something. Returns the function that ends this. */
-  watch(listener: () => void): () => void {
-    const onStorage = ({ key }: StorageEvent): void => {
-      if (key === null || key.startsWith(this.records.keyPrefix)) listener();
-    };
-    addEventListener('storage', onStorage);
-    return () => removeEventListener('storage', onStorage);
+  /** Tries again to store what was refused. Returns whether all of the course is stored now. */
+  storeHeld(): boolean {
+    return !storeHeld(this.storing).some((key) => key.startsWith('build.'));
   }
 
   /** The current language and stage. */

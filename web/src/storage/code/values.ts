@@ -20,6 +20,9 @@ export const stageAfter = (stage: number): number | undefined => (isStage(stage 
 
 export const isLanguage = (value: unknown): value is Language => value === 'javascript' || value === 'python';
 
+export const parseSource = ({ source }: Fields): string | undefined =>
+  typeof source === 'string' ? source : undefined;
+
 /** A saved change to Raft. */
 export const parseDraft = ({
   source,

@@ -1,9 +1,7 @@
-/** The learner's progress, one storage item per lesson. Where storage is refused or full, it lasts as long as the page. */
+/** The learner's progress, one storage item per lesson. */
 
-import { failureOf, namesUnder, type Parse, type Storing, type WriteResult } from '../code/records';
+import { browserStorage, type Parse, type Records, recordsOf, type Storing } from '../code/records';
 import { isObject, isWhole } from '../code/values';
-
-const LESSON_STORAGE_PREFIX = 'raft-playground.lesson.';
 
 /** A finished step. Only the engine reads its other fields. */
 export interface Work {
@@ -52,46 +50,19 @@ export const parseLesson: Parse<LessonProgress> = (fields) => {
 };
 
 export class LessonStore {
-  private readonly unsaved = new Map<string, LessonProgress>();
+  private readonly records: Records;
 
-  constructor(private readonly storage: Storing) {}
+  constructor(storing: Storing) {
+    this.records = recordsOf('lesson', storing);
+  }
 
   /** Reads storage each time, because another tab may have written it. */
   get(key: string): LessonProgress {
-    try {
-      const stored: unknown =
-        this.unsaved.get(key) ?? JSON.parse(this.storage().getItem(LESSON_STORAGE_PREFIX + key) ?? 'null');
-      return (isObject(stored) && parseLesson(stored)) || NO_PROGRESS;
-    } catch {
-      return NO_PROGRESS;
-    }
+    return this.records.read(key, parseLesson) ?? NO_PROGRESS;
   }
 
-  update(key: string, change: Partial<LessonProgress>): WriteResult {
-    const next = { ...this.get(key), ...change };
-    try {
-      this.storage().setItem(LESSON_STORAGE_PREFIX + key, JSON.stringify(next));
-      this.unsaved.delete(key);
-      return 'saved';
-    } catch (error) {
-      this.unsaved.set(key, next);
-      return failureOf(error);
-    }
-  }
-
-  /** The keys that have valid progress. */
-  keys(): string[] {
-    const keys = new Set([...namesUnder(this.storage, LESSON_STORAGE_PREFIX), ...this.unsaved.keys()]);
-    return [...keys].filter((key) => this.get(key) !== NO_PROGRESS);
-  }
-
-  get holdsAny(): boolean {
-    return this.unsaved.size > 0;
-  }
-
-  /** Discards the copy in memory. */
-  release(key: string): void {
-    this.unsaved.delete(key);
+  update(key: string, change: Partial<LessonProgress>): void {
+    this.records.write(key, { ...this.get(key), ...change }, parseLesson);
   }
 
   /** Only the first answer to a question counts. */
@@ -116,4 +87,4 @@ export class LessonStore {
   }
 }
 
-export const lessonStore = new LessonStore(() => localStorage);
+export const lessonStore = new LessonStore(browserStorage);

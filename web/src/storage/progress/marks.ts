@@ -1,6 +1,6 @@
 /** Records what the learner opens, finishes and answers. Each item has its own record, so tabs keep each other's work. */
 
-import { type Parse, Records, type Storing } from '../code/records';
+import { browserStorage, type Parse, type Records, recordsOf, type Storing } from '../code/records';
 import { isWhole } from '../code/values';
 
 /** The kinds of the catalogue, `quiz` and `reads` for the two quizzes, and `server` for a round of "Be the server". */
@@ -28,13 +28,13 @@ export const parseMark: Parse<Mark> = (fields) =>
 const latestMs = (mark: Mark): number => Math.max(...MARK_FIELDS.map((field) => mark[field] ?? 0));
 
 export class Marks {
-  readonly records: Records;
+  private readonly records: Records;
 
   constructor(
     storing: Storing,
     private readonly nowMs: () => number = () => Date.now(),
   ) {
-    this.records = new Records('progress', storing);
+    this.records = recordsOf('progress', storing);
   }
 
   get({ kind, name }: Item): Mark {
@@ -76,4 +76,4 @@ export class Marks {
   }
 }
 
-export const marks = /* @__PURE__ */ new Marks(() => localStorage);
+export const marks = /* @__PURE__ */ new Marks(browserStorage);

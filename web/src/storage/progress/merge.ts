@@ -2,8 +2,8 @@
 
 import type { Code } from '../../programs/interpreters/types';
 import { type Parse, uniqueName } from '../code/records';
-import { isLasting, parseFlag, parsePassed, parsePlace, parseSource, parseVersion, type Version } from '../code/store';
-import { type Fields, LANGUAGES, parseDraft } from '../code/values';
+import { isLasting, parseFlag, parsePassed, parsePlace, parseVersion, type Version } from '../code/store';
+import { type Fields, LANGUAGES, parseDraft, parseSource } from '../code/values';
 import { isFormerId } from './former-ids';
 import { type LessonProgress, parseLesson } from './lessons';
 import { MARK_FIELDS, parseMark } from './marks';
@@ -11,7 +11,10 @@ import type { ProgressRecords } from './record-kinds';
 
 export interface Added {
   /** Numbers of items that are new or have advanced. `visits` are items that were opened or read. */
-  readonly counts: Record<'lessons' | 'answers' | 'visits' | 'stages' | 'code' | 'versions' | 'drafts', number>;
+  readonly counts: Record<
+    'lessons' | 'answers' | 'visits' | 'stages' | 'code' | 'versions' | 'drafts' | 'texts' | 'rounds',
+    number
+  >;
   /** Both devices have code in one language. That of the file is now a version. */
   hasOtherCode: boolean;
   /** Lessons whose steps differ between the devices, so that their progress cannot be combined. */
@@ -31,6 +34,8 @@ export function mergeRecords(
   merge.versions();
   merge.code();
   merge.drafts();
+  merge.missing('text.', 'texts');
+  merge.missing('round.', 'rounds');
   return { changed: merge.changed, added: merge.added };
 }
 
@@ -75,7 +80,7 @@ function mergeLesson(mine: LessonProgress, theirs: LessonProgress): LessonProgre
 class Merge {
   readonly changed: Record<string, Fields> = {};
   readonly added: Added = {
-    counts: { lessons: 0, answers: 0, visits: 0, stages: 0, code: 0, versions: 0, drafts: 0 },
+    counts: { lessons: 0, answers: 0, visits: 0, stages: 0, code: 0, versions: 0, drafts: 0, texts: 0, rounds: 0 },
     hasOtherCode: false,
     skippedLessons: [],
   };
@@ -155,6 +160,12 @@ class Merge {
       );
       if (!isKnown) this.put(key in this.mine ? `change.draft.${uniqueName()}` : key, draft, 'drafts');
     }
+  }
+
+  /** Of these records, this browser's own stay whole. */
+  missing(prefix: string, countedAs: keyof Added['counts']): void {
+    for (const [key, fields] of Object.entries(this.theirs))
+      if (key.startsWith(prefix) && !(key in this.mine)) this.put(key, fields, countedAs);
   }
 
   private keepAsVersion(version: Omit<Version, 'id' | 'reason'>): void {

@@ -1,8 +1,8 @@
 /** The state of any item, from the marks and from the records that lessons and stages keep (docs/formats.md). */
 
-import { Records, type Storing } from '../code/records';
-import { parsePassed, parsePlace, parseSource } from '../code/store';
-import { LANGUAGES } from '../code/values';
+import { browserStorage, type Records, recordsOf, type Storing } from '../code/records';
+import { parsePassed, parsePlace } from '../code/store';
+import { LANGUAGES, parseSource } from '../code/values';
 import { type LessonStore, lessonStore } from './lessons';
 import { type Item, type Kind, type Marks, marks } from './marks';
 
@@ -22,7 +22,7 @@ export class Progress {
     private readonly marks: Marks,
     private readonly lessons: LessonStore,
   ) {
-    this.course = new Records('build', storing);
+    this.course = recordsOf('build', storing);
   }
 
   /** Reads storage each time, because another tab may have written it. */
@@ -83,4 +83,4 @@ export class Progress {
   }
 }
 
-export const progress = /* @__PURE__ */ new Progress(() => localStorage, marks, lessonStore);
+export const progress = /* @__PURE__ */ new Progress(browserStorage, marks, lessonStore);

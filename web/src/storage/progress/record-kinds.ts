@@ -1,10 +1,11 @@
 /** The records that a progress file carries, by their storage keys without `raft-playground.` (docs/formats.md). */
 
 import type { Parse } from '../code/records';
-import { parseFlag, parsePassed, parsePlace, parseSource, parseVersion } from '../code/store';
-import { type Fields, parseDraft } from '../code/values';
+import { parseFlag, parsePassed, parsePlace, parseVersion } from '../code/store';
+import { type Fields, parseDraft, parseSource } from '../code/values';
 import { parseLesson } from './lessons';
 import { KINDS, MARK_FIELDS, parseMark } from './marks';
+import { parseRound } from './rounds';
 
 /** Valid records by key. */
 export type ProgressRecords = Readonly<Record<string, Fields>>;
@@ -29,6 +30,8 @@ const RECORD_KINDS: readonly RecordKind[] = [
     fields: ['language', 'source', 'stage', 'reason', 'time_ms'],
   },
   { key: /^change\.draft\./, parse: parseDraft, fields: ['source', 'time_ms'] },
+  { key: /^text\.(?!damaged\.)/, parse: parseSource, fields: ['source'] },
+  { key: /^round\.\d+$/, parse: parseRound, fields: ['seed', 'questions', 'time_ms'] },
 ];
 
 export const kindOfRecord = (key: string): RecordKind | undefined => RECORD_KINDS.find((kind) => kind.key.test(key));

@@ -1,23 +1,21 @@
-/** Deletes the learner's progress from the browser, and on request their code. Settings and saved runs stay. */
+/** Deletes the learner's progress from the browser and the tab, and on request their code. Settings and saved runs stay. */
 
-import { namesUnder, type Storing } from '../code/records';
-import type { Stores } from './transfer';
+import { type Owner, OWNERS, recordsOf, type Storing } from '../code/records';
 
-const PREFIX = 'raft-playground.';
-/** Keys without the prefix (docs/formats.md). `damaged.` is the copy of a record that could not be read. */
+/** Keys without `raft-playground.` (docs/formats.md). `damaged.` is the copy of a record that could not be read. */
 const PROGRESS_KEY = /^(progress|lesson|round)\.|^build\.(damaged\.)?(place|passed)/;
-const CODE_KEY = /^(build|change)\.(damaged\.)?(code|version|draft)\./;
+const CODE_KEY = /^text\.|^(build|change)\.(damaged\.)?(code|version|draft)\./;
 
-const keysLike = (storing: Storing, pattern: RegExp): string[] =>
-  namesUnder(storing, PREFIX).filter((key) => pattern.test(key));
+const namesLike = (storing: Storing, owner: Owner, pattern: RegExp): string[] =>
+  recordsOf(owner, storing)
+    .names('')
+    .filter((name) => pattern.test(`${owner}.${name}`));
 
-export const hasCode = ({ storing }: Stores): boolean => keysLike(storing, CODE_KEY).length > 0;
+export const hasCode = (storing: Storing): boolean =>
+  OWNERS.some((owner) => namesLike(storing, owner, CODE_KEY).length > 0);
 
 /** Other tabs need no message: they read a record from the storage before each change to it. */
-export function resetProgress({ storing, marks, lessons }: Stores, { withCode }: { readonly withCode: boolean }): void {
-  const keys = [...keysLike(storing, PROGRESS_KEY), ...(withCode ? keysLike(storing, CODE_KEY) : [])];
-  for (const key of keys) storing().removeItem(PREFIX + key);
-  // This tab also holds what the browser has refused to store.
-  for (const name of marks.records.names('')) marks.records.release(name);
-  for (const key of lessons.keys()) lessons.release(key);
+export function resetProgress(storing: Storing, { withCode }: { readonly withCode: boolean }): void {
+  for (const pattern of withCode ? [CODE_KEY, PROGRESS_KEY] : [PROGRESS_KEY])
+    for (const owner of OWNERS) recordsOf(owner, storing).remove(...namesLike(storing, owner, pattern));
 }

@@ -2,27 +2,16 @@
 
 import { refuse } from '../../engine/refusal';
 import { PROGRESS } from '../../i18n/en/progress';
-import { Records, type Storing, type WriteResult } from '../code/records';
+import { type Owner, OWNERS, Records, recordsOf, type Storing } from '../code/records';
 import type { Fields } from '../code/values';
-import { LessonStore } from './lessons';
-import type { Marks } from './marks';
 import { type Added, mergeRecords } from './merge';
 import { kindOfRecord, type ProgressRecords } from './record-kinds';
 
-const OWNERS = ['progress', 'build', 'change'] as const;
-
-/** The stores of one tab. They also hold the progress that the browser has refused to save. */
-export interface Stores {
-  readonly storing: Storing;
-  readonly marks: Marks;
-  readonly lessons: LessonStore;
-}
-
-/** Leaves out settings, and damaged and newer records. */
-export function collectRecords({ storing, marks, lessons }: Stores): ProgressRecords {
+/** Includes what only the tab holds. Leaves out settings, and damaged and newer records. */
+export function collectRecords(storing: Storing): ProgressRecords {
   const collected: Record<string, Fields> = {};
   for (const owner of OWNERS) {
-    const records = owner === 'progress' ? marks.records : new Records(owner, storing);
+    const records = recordsOf(owner, storing);
     for (const name of records.names('')) {
       const key = `${owner}.${name}`;
       const fields = records.read(name, (stored) => stored);
@@ -31,35 +20,28 @@ export function collectRecords({ storing, marks, lessons }: Stores): ProgressRec
       collected[key] = Object.fromEntries(Object.entries(fields).filter(([field]) => field !== `raft_${owner}`));
     }
   }
-  for (const key of lessons.keys()) collected[`lesson.${key}`] = { ...lessons.get(key) };
   return collected;
 }
 
 /** Throws a refusal if a record cannot be written. Storage is then as it was. */
-export function addRecords(stores: Stores, theirs: ProgressRecords): Added {
-  const { changed, added } = mergeRecords(collectRecords(stores), theirs);
-  const transaction = new Transaction(stores.storing);
+export function addRecords(storing: Storing, theirs: ProgressRecords): Added {
+  const { changed, added } = mergeRecords(collectRecords(storing), theirs);
+  const transaction = new Transaction(storing);
   for (const [key, fields] of Object.entries(changed)) {
-    const result = writeRecord(() => transaction, key, fields);
+    // The tab's own records would hold a refused write, and so keep a part of the file.
+    const records = new Records(ownerIn(key), () => transaction);
+    const result = records.write(nameIn(key), fields, (stored) => kindOfRecord(key)?.parse(stored));
     if (result === 'saved') continue;
     transaction.rollBack();
     throw refuse(Error, PROGRESS.notStored[result]);
   }
   // These records include what the tab held in memory, which would now hide them.
-  for (const key of Object.keys(changed)) {
-    if (key.startsWith('progress.')) stores.marks.records.release(nameIn(key));
-    if (key.startsWith('lesson.')) stores.lessons.release(nameIn(key));
-  }
+  for (const key of Object.keys(changed)) recordsOf(ownerIn(key), storing).release(nameIn(key));
   return added;
 }
 
+const ownerIn = (key: string): Owner => key.slice(0, key.indexOf('.')) as Owner;
 const nameIn = (key: string): string => key.slice(key.indexOf('.') + 1);
-
-function writeRecord(storing: Storing, key: string, fields: Fields): WriteResult {
-  const owner = OWNERS.find((it) => key.startsWith(`${it}.`));
-  if (!owner) return new LessonStore(storing).update(nameIn(key), fields);
-  return new Records(owner, storing).write(nameIn(key), fields, (stored) => kindOfRecord(key)?.parse(stored));
-}
 
 /** A storage whose changes can be taken back. */
 class Transaction implements ReturnType<Storing> {

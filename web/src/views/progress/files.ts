@@ -4,14 +4,11 @@ import { Refusal } from '../../engine/refusal';
 import { PROGRESS } from '../../i18n/en/progress';
 import { RECORDING } from '../../i18n/en/recording';
 import { WORDS } from '../../i18n/format';
+import { browserStorage } from '../../storage/code/records';
 import { saveAs } from '../../storage/download';
 import { readProgressFile, writeProgressFile } from '../../storage/progress/file';
-import { lessonStore } from '../../storage/progress/lessons';
-import { marks } from '../../storage/progress/marks';
 import type { Added } from '../../storage/progress/merge';
-import { addRecords, collectRecords, type Stores } from '../../storage/progress/transfer';
-
-export const STORES: Stores = { storing: () => localStorage, marks, lessons: lessonStore };
+import { addRecords, collectRecords } from '../../storage/progress/transfer';
 
 export interface LoadReport {
   readonly isLoaded: boolean;
@@ -19,7 +16,10 @@ export interface LoadReport {
 }
 
 export function saveProgress(): void {
-  saveAs(new Blob([writeProgressFile(collectRecords(STORES))], { type: 'application/json' }), 'raft-progress.json');
+  saveAs(
+    new Blob([writeProgressFile(collectRecords(browserStorage))], { type: 'application/json' }),
+    'raft-progress.json',
+  );
 }
 
 /** Each file is loaded or refused by itself. */
@@ -32,7 +32,7 @@ export async function loadProgress(files: readonly File[]): Promise<LoadReport> 
 async function loadFile(file: File): Promise<LoadReport> {
   const name = file.name || RECORDING.pasted;
   try {
-    const added = addRecords(STORES, await readProgressFile(file));
+    const added = addRecords(browserStorage, await readProgressFile(file));
     return { isLoaded: true, text: [PROGRESS.loaded(name), ...describe(added)].join(WORDS.sign.gap) };
   } catch (error) {
     if (error instanceof DOMException)

@@ -2,8 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { PROGRESS } from '../../i18n/en/progress';
+import { browserStorage } from '../../storage/code/records';
 import { hasCode, resetProgress } from '../../storage/progress/reset';
-import { saveProgress, STORES } from './files';
+import { saveProgress } from './files';
 
 /** `closed` gets the report of the reset, which is empty if the learner has cancelled. */
 export function resetQuestion(closed: (report: string) => void): TemplateResult {
@@ -12,13 +13,13 @@ export function resetQuestion(closed: (report: string) => void): TemplateResult 
     // A double click on "Reset" may end on this button, which takes its place.
     if (clicks > 1) return;
     const withCode = (target as Element).closest('.progress-reset')?.querySelector('input')?.checked ?? false;
-    resetProgress(STORES, { withCode });
+    resetProgress(browserStorage, { withCode });
     closed(withCode ? texts.doneWithCode : texts.done);
   };
   return html`<div class="progress-reset" role="group" aria-labelledby="progress-reset" aria-describedby="progress-deleted">
     <h3 id="progress-reset">${texts.title}</h3>
     <p id="progress-deleted">${texts.deletes}</p>
-    ${hasCode(STORES) ? html`<label><input type="checkbox" /> ${texts.withCode}</label>` : nothing}
+    ${hasCode(browserStorage) ? html`<label><input type="checkbox" /> ${texts.withCode}</label>` : nothing}
     <p class="quiet">${texts.saveFirst}</p>
     <div class="progress-buttons">
       <button type="button" class="primary-link" data-part="save-progress" @click=${saveProgress}>${PROGRESS.save}</button>

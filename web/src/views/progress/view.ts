@@ -5,8 +5,7 @@ import type { Item } from '../../catalogue/catalogue';
 import { hasFeature } from '../../controller/feature';
 import type { UiController } from '../../controller/ui-controller';
 import { PROGRESS } from '../../i18n/en/progress';
-import { lessonStore } from '../../storage/progress/lessons';
-import { marks } from '../../storage/progress/marks';
+import { browserStorage } from '../../storage/code/records';
 import { progress, type Score } from '../../storage/progress/progress';
 import { adopt } from '../../ui/adopt-styles';
 import { pickFiles } from '../../ui/pick-files';
@@ -14,6 +13,7 @@ import { loadProgress, type LoadReport, saveProgress } from './files';
 import { mistakeList } from './mistakes';
 import { resetQuestion } from './reset-question';
 import styles from './styles/progress.css';
+import { unstoredWarning } from './unstored';
 
 const COUNTED_KINDS = ['section', 'lesson', 'answer', 'scene', 'stage'] as const;
 
@@ -40,11 +40,11 @@ export function progressView(ui: UiController, items: readonly Item[]): Template
 }
 
 function fileButtons(ui: UiController): TemplateResult {
-  const isUnsaved = !marks.records.isAllowed || marks.records.holdsAny || lessonStore.holdsAny;
+  const warning = unstoredWarning(browserStorage);
   const load = (files: File[]): void =>
     void openProgressFiles(ui, files).catch((error: unknown) => ui.showError(error));
   return html`<div class="progress-file">
-    <p class=${isUnsaved ? 'progress-wrong' : 'quiet'}>${isUnsaved ? PROGRESS.unsaved : PROGRESS.about}</p>
+    <p class=${warning ? 'progress-wrong' : 'quiet'}>${warning ?? PROGRESS.about}</p>
     <button type="button" class="secondary-link" data-part="save-progress" @click=${saveProgress}>${PROGRESS.save}</button>
     <button type="button" class="secondary-link" data-part="load-progress" @click=${() => pickFiles(load)}>${PROGRESS.load}</button>
     <button type="button" class="secondary-link" data-part="reset-progress" @click=${() => showQuestion(ui, true)}>${PROGRESS.reset.ask}</button>

@@ -3,6 +3,7 @@ import { HUNT } from '../../i18n/en/violation-search';
 import { RULES } from '../../i18n/en/rules';
 import { type Rule, RULE_GROUPS } from '../../engine/rules';
 import { sectionText } from '../../i18n/section-text';
+import { keepTypedText, typedText } from '../../storage/typed-texts';
 import { field } from '../../ui/number-field';
 import { EXAMPLE, type Sought } from './goals';
 import type { FeatureSet, Shares } from './worker-messages';
@@ -76,6 +77,7 @@ function sought(wish: FormState, wrong: string, changed: () => void): TemplateRe
         aria-describedby="hunt-sought"
         @change=${(event: Event) => {
           seek(wish, (event.target as HTMLSelectElement).value as Sought);
+          if (wish.sought === 'own') wish.goal = typedText('goal') ?? wish.goal;
           changed();
         }}
       >
@@ -102,6 +104,7 @@ function sought(wish: FormState, wrong: string, changed: () => void): TemplateRe
               @input=${(event: Event) => {
                 wish.goal = (event.target as HTMLTextAreaElement).value;
                 wish.sought = 'own';
+                keepTypedText('goal', wish.goal);
                 changed();
               }}
             ></textarea>

@@ -9,7 +9,7 @@ import type { State } from '../../../storage/progress/progress';
 import { readRoundPlace } from '../address';
 import { chooseQuestions, type Pool } from '../choose';
 import { FIRST_NEW_SEED, poolsOf, QUIZ_LESSONS } from '../kinds';
-import { type Question, Rounds, stepToContinue } from '../rounds';
+import { type Question, Rounds, stepToContinue } from '../../../storage/progress/rounds';
 
 const SEEDS = Array.from({ length: 200 }, (_, seed) => seed);
 

@@ -13,6 +13,7 @@ export const SOLVER = translatable({
   title: 'Solve an exam question',
   notLoaded: 'The solver did not load',
   loading: 'Loading the solver …',
+  lastTyped: 'Your last text',
   takeRun: 'Logs of the current run',
   membersChanged: 'The members of this run have changed. The solver needs a fixed set of voters.',
   impossibleStart: (why: string) =>

@@ -13,6 +13,7 @@ export const SOLVER: typeof en.SOLVER = {
   title: '求解考题',
   notLoaded: '求解器未能加载',
   loading: '正在加载求解器……',
+  lastTyped: '上次输入的文本',
   takeRun: '当前运行的日志',
   membersChanged: '这次运行发生过成员变更。求解器要求投票成员固定不变。',
   impossibleStart: (why) => `Raft 不可能到达这次运行的初始状态，性质被破坏不能归咎于 Raft。${why}`,

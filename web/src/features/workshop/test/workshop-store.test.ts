@@ -86,9 +86,9 @@ test('with full storage the code stays in memory, and is saved once there is roo
   store.saveCode(js('old'));
   browser.refuses = () => true;
   assert.deepEqual([store.saveCode(js('new')), store.pass(1, js('new'))], ['full', 'full']);
-  assert.deepEqual([store.openCode('javascript')?.source, store.hasUnsaved('javascript')], ['new', true]);
+  assert.deepEqual([store.openCode('javascript')?.source, store.refusal('javascript')], ['new', 'full']);
   browser.refuses = () => false;
-  assert.deepEqual([store.saveCode(js('newer')), store.hasUnsaved('javascript')], ['saved', false]);
+  assert.deepEqual([store.saveCode(js('newer')), store.refusal('javascript')], ['saved', undefined]);
 });
 
 test('in a sandboxed frame everything works in memory', () => {

@@ -18,6 +18,7 @@ export const SAVING = translatable({
     replaced: (stage: number) => `Replaced in stage ${stage}`,
     other_tab: (stage: number) => `From another tab, in stage ${stage}`,
     file: (stage: number) => `From a progress file, in stage ${stage}`,
+    link: (stage: number) => `Edited code from a link, in stage ${stage}`,
     damaged: (stage: number) => `Damaged data, found in stage ${stage}`,
   },
   notOpened: (name: string, why: string) => `${name} cannot be opened: ${why}.`,

@@ -117,7 +117,7 @@ export const WORKSHOP = translatable({
     dismiss: 'OK',
   },
   link: {
-    borrowed: 'This code is from a link. Your own code is unchanged, and edits here are not saved.',
+    borrowed: 'This code is from a link. Your own code is unchanged, and your edits here become a version.',
     adopt: 'Make it my code',
     back: 'Back to my code',
     about: 'The link holds the code in the editor, the stage and the test. Nothing is uploaded.',

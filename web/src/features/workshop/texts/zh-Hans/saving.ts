@@ -18,6 +18,7 @@ export const SAVING: typeof en.SAVING = {
     replaced: (stage) => `在第 ${stage} 关被替换`,
     other_tab: (stage) => `来自另一个标签页，第 ${stage} 关`,
     file: (stage) => `来自进度文件，第 ${stage} 关`,
+    link: (stage) => `修改过的链接代码，第 ${stage} 关`,
     damaged: (stage) => `在第 ${stage} 关发现的损坏数据`,
   },
   notOpened: (name, why) => `无法打开 ${name}：${why}。`,

@@ -105,7 +105,7 @@ export const WORKSHOP: typeof en.WORKSHOP = {
     dismiss: '知道了',
   },
   link: {
-    borrowed: '这份代码来自链接。你自己的代码没有改变，这里的修改不会保存。',
+    borrowed: '这份代码来自链接。你自己的代码没有改变，这里的修改会另存为一个版本。',
     adopt: '用作我的代码',
     back: '回到我的代码',
     about: '链接包含编辑器中的代码、阶段和测试，不会上传任何内容。',

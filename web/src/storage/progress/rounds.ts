@@ -1,11 +1,19 @@
 /** The latest rounds of "Ten questions" (docs/formats.md). Each answer changes the progress, so a seed alone cannot restore one. */
 
-import type { Reply } from '../../controller/turn';
-import { type Parse, Records, type Storing } from '../../storage/code/records';
-import { isObject, isWhole } from '../../storage/code/values';
-import { ROUND_LENGTH } from './choose';
+import { browserStorage, type Parse, type Records, recordsOf, type Storing } from '../code/records';
+import { isObject, isWhole } from '../code/values';
 
+export const ROUND_LENGTH = 10;
 export const QUESTION_KINDS = ['change', 'quiz'] as const;
+
+export interface Reply {
+  /** `skipped`: the answer was shown without a guess. */
+  readonly outcome: 'right' | 'wrong' | 'skipped';
+  /** The user's choice, in a form that only the asking feature reads. */
+  readonly choice: string;
+  /** What was asked, if the question's name does not show that. */
+  readonly topic?: string;
+}
 
 export interface Question {
   readonly kind: (typeof QUESTION_KINDS)[number];
@@ -39,7 +47,7 @@ function isQuestion(value: unknown): value is Question {
   return isNamed && (reply === undefined || isReply(reply));
 }
 
-const parseRound: Parse<Round> = ({ seed, questions, time_ms }) => {
+export const parseRound: Parse<Round> = ({ seed, questions, time_ms }) => {
   const hasQuestions =
     Array.isArray(questions) && isWhole(questions.length, 1, ROUND_LENGTH) && questions.every(isQuestion);
   return hasQuestions && isWhole(seed) && isWhole(time_ms) ? { seed, questions, time_ms } : undefined;
@@ -52,7 +60,7 @@ export class Rounds {
   private readonly records: Records;
 
   constructor(storing: Storing) {
-    this.records = new Records('round', storing);
+    this.records = recordsOf('round', storing);
   }
 
   get(seed: number): Round | undefined {
@@ -83,4 +91,4 @@ export class Rounds {
   }
 }
 
-export const rounds = new Rounds(() => localStorage);
+export const rounds = /* @__PURE__ */ new Rounds(browserStorage);
