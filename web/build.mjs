@@ -19,6 +19,7 @@ import { buildRender } from './bundling/figure-render.mjs';
 import { buildHeader, slottedHeader } from './site/header.mjs';
 import { buildManual } from './site/manual/pages.mjs';
 import { serviceWorker } from './bundling/offline.mjs';
+import { laterParts } from './bundling/offline-parts.mjs';
 import { oneFile } from './bundling/one-file.mjs';
 import { classicScripts } from './bundling/classic-chunks.mjs';
 import { buildRunner } from './bundling/runner.mjs';
@@ -45,11 +46,14 @@ if (!needed.every((name) => existsSync(join(pkg, `${name}.js`)))) {
   process.exit(1);
 }
 
-/** A page of the site, in which one piece of text is replaced. */
-async function writePage(name, from, to) {
-  const page = await readFile(join(web, name), 'utf8');
-  if (!page.includes(from)) throw new Error(`${name} lacks ${from}`);
-  await writeFile(join(out, name), page.replace(from, to).replace('{{header}}', slottedHeader('./')));
+/** A page of the site, in which some pieces of text are replaced. */
+async function writePage(name, replacements) {
+  let page = await readFile(join(web, name), 'utf8');
+  for (const [from, to] of Object.entries(replacements)) {
+    if (!page.includes(from)) throw new Error(`${name} lacks ${from}`);
+    page = page.replace(from, to);
+  }
+  await writeFile(join(out, name), page.replace('{{header}}', slottedHeader('./')));
 }
 
 /** The builds that contain their engine: the classic script, the widget and the single file. */
@@ -92,7 +96,7 @@ if (onlyEssay) {
 }
 // go-toolchain.mjs writes the folder go/, possibly at the same time.
 for (const name of await readdir(out)) if (name !== 'go') await rm(join(out, name), { recursive: true });
-const { page, frame, onDemand, wasm } = await buildSite(pkg, out, { starter });
+const { entry, page, frame, outputs, wasm } = await buildSite(pkg, out, { starter });
 await buildHeader(out);
 await writeSearchIndexes(out);
 await buildFigure(pkg, out);
@@ -112,8 +116,12 @@ await writeFile(join(out, 'scenes.json'), JSON.stringify(await scenes()));
 // The page asks at once for all that it opens with.
 const links = page.map((name) => `<link rel="modulepreload" href="${name}">`);
 links.push(`<link rel="preload" href="${wasm}" as="fetch" type="application/wasm" crossorigin>`);
-await writePage('index.html', '  </head>', links.map((link) => `    ${link}\n`).join('') + '  </head>');
+await writePage('index.html', {
+  '  </head>': links.map((link) => `    ${link}\n`).join('') + '  </head>',
+  // After an update, a browser may still hold the earlier raft-playground.js. A hashed name belongs to this build.
+  'src="raft-playground.js"': `src="${entry}"`,
+});
 // In a frame nobody may ever come near, and pay for the engine; and its script knows whether the frame may fetch modules at all.
-await writePage('embed.html', 'src="embed.js"', `src="embed.js" data-ahead="${frame.join(' ')}"`);
+await writePage('embed.html', { 'src="embed.js"': `src="embed.js" data-ahead="${frame.join(' ')}"` });
 // Last, as it knows all that is there.
-if (!starter) await writeFile(join(out, 'service-worker.js'), await serviceWorker(out, onDemand));
+if (!starter) await writeFile(join(out, 'service-worker.js'), await serviceWorker(out, laterParts(outputs)));

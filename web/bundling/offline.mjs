@@ -5,31 +5,27 @@ import { join } from 'node:path';
 import { buildText } from './in-memory.mjs';
 import { shared, web } from './settings.mjs';
 
-/** What is large and few ask for: a first visit would fetch it for nothing. The modules are kept once somebody has asked for them. */
-const FOR_FEW = /_(trace|explore)_bg-|^raft-(playground|figure)\.(.+\.)?(html|iife\.js|widget\.js|render\.js)$/;
-/** Cached together when the first lesson is opened. */
-const FOR_LESSONS = /_lesson_bg-|^shipped-/;
+/** The builds that contain their engine, and the figure's frame, which runs one of them. No page of the site needs them to open. */
+const SEPARATE = /^raft-(playground|figure)\.(.+\.)?(html|iife\.js|widget\.js|render\.js|frame\.js|pages\.css)$|^figure\.html$/;
 
-/** The files of `onDemand` are cached when the page first asks for them. */
-export async function serviceWorker(out, onDemand) {
-  const names = (await readdir(out)).filter((name) => /\.(html|css|js|json|wasm)$/.test(name) && name !== 'service-worker.js').sort();
-  const version = createHash('sha256');
-  const kept = [];
-  for (const name of names) {
-    const bytes = await readFile(join(out, name));
-    version.update(`${name} ${createHash('sha256').update(bytes).digest('hex')}\n`);
-    if (!FOR_FEW.test(name) && !FOR_LESSONS.test(name) && !onDemand.includes(name)) kept.push(name);
-  }
-  return buildText({
+/** @param {object} build What site-files.ts declares. */
+const workerScript = (build) =>
+  buildText({
     ...shared,
     inject: [],
     entryPoints: [join(web, 'src/storage/offline/worker.ts')],
     format: 'iife',
-    define: {
-      FILES: JSON.stringify(kept),
-      LESSON_FILES: JSON.stringify(names.filter((name) => FOR_LESSONS.test(name))),
-      UNCACHED_PAGES: JSON.stringify(names.filter((name) => name.endsWith('.html') && !kept.includes(name))),
-      VERSION: JSON.stringify(version.digest('hex').slice(0, 16)),
-    },
+    define: { SITE_BUILD: JSON.stringify(build) },
   });
+
+/** @param {string} out @param {Record<string, import('../src/storage/offline/site-files').Part>} parts The first visit caches every other file of the pages. */
+export async function serviceWorker(out, parts) {
+  const names = (await readdir(out)).filter((name) => /\.(html|css|js|json|wasm)$/.test(name) && name !== 'service-worker.js').sort();
+  const separate = names.filter((name) => SEPARATE.test(name));
+  const later = new Set([...separate, ...Object.values(parts).flatMap(({ files }) => files)]);
+  const build = { firstVisit: names.filter((name) => !later.has(name)), parts, separate };
+  // A worker whose installation fails deletes its cache, so two different workers must not share one.
+  const version = createHash('sha256').update(await workerScript(build));
+  for (const name of names) version.update(await readFile(join(out, name)));
+  return workerScript({ ...build, version: version.digest('hex').slice(0, 16) });
 }

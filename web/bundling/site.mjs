@@ -37,10 +37,6 @@ const withoutLateModules = {
   },
 };
 
-/** The sources that only an editor, "Build your own Raft", a changed Raft, a real cluster or the solver needs. Every language stays available offline. */
-const ON_DEMAND =
-  /features\/(workshop|cluster|solver|changes)\/(?!feature\.ts|texts\/[\w-]*zh-Hans)|programs\/(interpreters|whatif)\/|views\/editor\/|@(codemirror|lezer|jitl|micropython)\//;
-
 /** The names of some scripts, and of those that they need before they can run. */
 function withNeeded(outputs, paths) {
   const found = new Set(paths);
@@ -92,17 +88,17 @@ export async function buildSite(pkg, out, { starter }) {
   });
   const named = (pattern) => Object.keys(outputs).find((path) => pattern.test(basename(path)));
   const script = named(/^raft-playground\.js$/);
-  const page = withNeeded(outputs, [script]);
+  // That script only exports the element from this chunk.
+  const entry = Object.keys(outputs).find((path) => outputs[script].entryPoint in outputs[path].inputs);
+  const page = withNeeded(outputs, [entry]);
   for (const name of page) await hintEagerCompilation(join(out, name));
   // Most frames have little room, and what they show there comes late.
   const frame = withNeeded(outputs, [script, named(/^compact-controls-.*\.js$/)]);
-  const onDemand = Object.keys(outputs).filter((path) =>
-    Object.keys(outputs[path].inputs).some((input) => ON_DEMAND.test(input)),
-  );
   return {
+    entry: basename(entry),
     page,
     frame,
-    onDemand: onDemand.map((path) => basename(path)),
+    outputs,
     wasm: basename(named(/^raft_wasm_bg-.*\.wasm$/)),
   };
 }

@@ -1,76 +1,54 @@
-/** The built service worker in several folders of one origin, with a stand-in for the origin's cache storage. */
+/** The built service worker with stand-ins for its host and for the origin's cache storage. */
 import assert from 'node:assert/strict';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, test } from 'node:test';
 import { pathToFileURL } from 'node:url';
-import { runInNewContext } from 'node:vm';
+import { ORIGIN, Origin, type ServiceWorker } from './worker-origin';
 
-const ORIGIN = 'https://user.example';
 /** The workers of earlier versions name their caches with it, and delete all but two caches that have it. */
 const SHARED_PREFIX = 'raft-playground ';
 
-/** The URLs in each cache, by its name. */
-const stored = new Map<string, Set<string>>();
-beforeEach(() => stored.clear());
-
-const caches = {
-  keys: async () => [...stored.keys()],
-  delete: async (name: string) => stored.delete(name),
-  async open(name: string) {
-    const urls = stored.get(name) ?? new Set();
-    stored.set(name, urls);
-    return {
-      addAll: async (requests: Request[]) => requests.forEach(({ url }) => urls.add(url)),
-      keys: async () => [...urls].map((url) => new Request(url)),
-      delete: async ({ url }: Request) => urls.delete(url),
-      match: async (url: URL | string) => (urls.has(String(url)) ? new Response('cached') : undefined),
-    };
-  },
-};
+let origin: Origin;
+beforeEach(() => void (origin = new Origin()));
 
 const chunk = (build: number): string => `chunk-0000000${build}.js`;
 const files = (build: number): string[] => ['index.html', chunk(build)];
+const lessonFiles = (build: number): string[] => [`open-0000000${build}.js`, `worker-0000000${build}.js`];
 
 async function workerScript(build: number): Promise<string> {
   const { serviceWorker } = await import(pathToFileURL('bundling/offline.mjs').href);
   const site = mkdtempSync(join(tmpdir(), 'raft-playground-offline-'));
+  const lessons = { starts: lessonFiles(build).slice(0, 1), files: lessonFiles(build) };
   try {
-    for (const name of files(build)) writeFileSync(join(site, name), '');
-    return await serviceWorker(site, []);
+    for (const name of [...files(build), ...lessons.files, 'page.js', 'page.css', 'scenes.json', 'offline.html'])
+      writeFileSync(join(site, name), '');
+    return await serviceWorker(site, { lessons });
   } finally {
     rmSync(site, { recursive: true });
   }
 }
 
-/** Installs and activates a build's worker. Returns a function that opens the folder's page without a network. */
-async function install(folder: string, build: number): Promise<() => Promise<string>> {
-  const listeners = new Map<string, (event: object) => void>();
-  runInNewContext(await workerScript(build), {
-    ...{ caches, URL, Request, Response },
-    registration: { scope: ORIGIN + folder },
-    fetch: () => Promise.reject(new TypeError('offline')),
-    addEventListener: (type: string, listener: (event: object) => void) => listeners.set(type, listener),
-    clients: { claim: async () => undefined },
-    skipWaiting: async () => undefined,
-  });
-  for (const type of ['install', 'activate']) await new Promise((waitUntil) => listeners.get(type)?.({ waitUntil }));
-  return async () => {
-    const request = new Request(ORIGIN + folder);
-    const response = await new Promise<Response>((respondWith) => listeners.get('fetch')?.({ request, respondWith }));
-    return response.text();
-  };
+/** Puts a build on the host, and installs its worker. */
+async function install(folder: string, build: number): Promise<ServiceWorker> {
+  origin.host = `build ${build}`;
+  return origin.install(folder, await workerScript(build));
+}
+
+function readOffline(worker: ServiceWorker, name = ''): Promise<string> {
+  origin.host = 'dropped';
+  return worker.read(name);
 }
 
 /** Adds files to the cache that an earlier version's worker has for a build. */
 function addToSharedCache(build: number, folder: string, names = files(build)): void {
   const name = SHARED_PREFIX + build;
-  stored.set(name, new Set([...(stored.get(name) ?? []), ...names.map((file) => ORIGIN + folder + file)]));
+  for (const file of names) origin.store(name, ORIGIN + folder + file);
 }
 
 function cachedBuilds(folder: string): number[] {
-  const isCached = (url: string): boolean => [...stored.values()].some((urls) => urls.has(url));
+  const isCached = (url: string): boolean => [...origin.stored.values()].some((urls) => urls.has(url));
   return [1, 2, 3, 4].filter((build) => isCached(ORIGIN + folder + chunk(build)));
 }
 
@@ -82,11 +60,11 @@ for (const [updated, other] of [
   test(`updates in ${updated} keep its last two builds, and ${other} opens offline`, async () => {
     await install(updated, 1);
     await install(updated, 2);
-    const openOther = await install(other, 1);
+    const otherWorker = await install(other, 1);
     await install(updated, 3);
     assert.deepEqual(cachedBuilds(updated), [2, 3]);
     await install(updated, 4);
-    assert.equal(await openOther(), 'cached');
+    assert.equal(await readOffline(otherWorker), 'build 1');
     assert.deepEqual([cachedBuilds(updated), cachedBuilds(other)], [[3, 4], [1]]);
   });
 
@@ -98,7 +76,7 @@ for (const [updated, other] of [
     assert.deepEqual([cachedBuilds(updated), cachedBuilds(other)], [[2, 3], [1]]);
     await install(updated, 4);
     assert.deepEqual([cachedBuilds(updated), cachedBuilds(other)], [[3, 4], [1]]);
-    assert.equal(stored.has(SHARED_PREFIX + 2), false);
+    assert.equal(origin.stored.has(SHARED_PREFIX + 2), false);
   });
 }
 
@@ -106,17 +84,116 @@ test('an earlier version’s cache is deleted with the files that it took from a
   addToSharedCache(1, '/a/');
   addToSharedCache(1, '/a/v1/', [chunk(1)]);
   for (const build of [2, 3]) await install('/a/', build);
-  assert.equal(stored.has(SHARED_PREFIX + 1), false);
+  assert.equal(origin.stored.has(SHARED_PREFIX + 1), false);
 });
 
 test('an earlier version’s worker in another folder cannot delete the cache', async () => {
-  const open = await install('/a/', 1);
-  for (const name of stored.keys()) if (name.startsWith(SHARED_PREFIX)) stored.delete(name);
-  assert.equal(await open(), 'cached');
+  const worker = await install('/a/', 1);
+  for (const name of origin.stored.keys()) if (name.startsWith(SHARED_PREFIX)) origin.stored.delete(name);
+  assert.equal(await readOffline(worker), 'build 1');
 });
 
 test('the caches of other programs are left alone', async () => {
-  stored.set('notes', new Set([`${ORIGIN}/a/index.html`]));
+  origin.store('notes', `${ORIGIN}/a/index.html`);
   for (const build of [1, 2, 3]) await install('/a/', build);
-  assert.equal(stored.get('notes')?.size, 1);
+  assert.equal(origin.stored.get('notes')?.size, 1);
+});
+
+const CHAPTER = 'manual/docs/page.html';
+const addresses = (...names: string[]): string[] => names.map((name) => `${ORIGIN}/a/${name}`);
+const LESSON_OPENED = addresses('open-00000001.js');
+
+/** Requests the files in turn, as one page does. */
+async function load(worker: ServiceWorker, page: string, names: string[]): Promise<string[]> {
+  const texts: string[] = [];
+  for (const name of names) texts.push(await worker.read(name, page));
+  return texts;
+}
+
+for (const operation of ['open', 'match', 'put'] as const) {
+  test(`a cache that cannot ${operation} fails no request`, async () => {
+    const worker = await install('/a/', 1);
+    origin.failing = [operation];
+    await worker.post(LESSON_OPENED);
+    for (const name of ['', 'page.js', chunk(1), ...lessonFiles(1), CHAPTER])
+      assert.equal(await worker.read(name), 'build 1', name);
+  });
+}
+
+for (const host of ['dropped', 'silent', 503] as const) {
+  test(`a host that is ${host} is replaced by the copies, also if it recovers while the page loads`, async () => {
+    const worker = await install('/a/', 1);
+    origin.host = host;
+    assert.deepEqual(await load(worker, 'first', ['', 'page.css', chunk(1)]), ['build 1', 'build 1', 'build 1']);
+    assert.equal(origin.unanswered, host === 'silent' ? 1 : 0);
+    origin.host = 'build 2';
+    assert.equal(await worker.read('page.js', 'first'), 'build 1');
+    assert.deepEqual(await load(worker, 'second', ['', 'page.js']), ['build 2', 'build 2']);
+  });
+}
+
+test('a page of a later build gets cached data, but no cached script', async () => {
+  const worker = await install('/a/', 1);
+  await worker.read('', 'same');
+  origin.host = 'build 2';
+  await worker.read('', 'later');
+  origin.host = 'dropped';
+  assert.deepEqual(await load(worker, 'later', ['scenes.json', 'page.js']), ['build 1', 'failed']);
+  assert.equal(await worker.read('page.js', 'same'), 'build 1');
+});
+
+test('a report from a later build leaves the cached page as it is', async () => {
+  const worker = await install('/a/', 1);
+  origin.host = 'build 2';
+  await worker.post(addresses('', 'page.js'));
+  assert.deepEqual([await readOffline(worker), await readOffline(worker, 'page.js')], ['build 1', 'build 1']);
+});
+
+test('without a copy the host’s status is passed on, and HEAD is left to the host', async () => {
+  const worker = await install('/a/', 1);
+  for (const status of [404, 503] as const) {
+    origin.host = status;
+    await worker.post([...LESSON_OPENED, ...addresses(CHAPTER)]);
+    for (const name of [...lessonFiles(1), CHAPTER]) assert.equal((await worker.ask(name))?.status, status, name);
+  }
+  for (const name of ['', chunk(1)]) assert.equal(worker.ask(name, 'page', 'HEAD'), undefined);
+});
+
+test('Go’s manifest comes from the Go feature’s cache if the host fails', async () => {
+  const worker = await install('/a/', 1);
+  origin.store('raft-playground-go', `${ORIGIN}/a/go/manifest.json`);
+  origin.host = 503;
+  assert.equal((await worker.ask('go/manifest.json'))?.status, 200);
+});
+
+test('updates keep a used part and a chapter in their new version, and add no unused part', async () => {
+  await install('/a/', 1);
+  const second = await install('/a/', 2);
+  assert.equal(await readOffline(second, 'worker-00000002.js'), 'failed');
+  origin.host = 'build 2';
+  await second.post(addresses('open-00000002.js', CHAPTER));
+  await install('/a/', 3);
+  const fourth = await install('/a/', 4);
+  for (const name of [...lessonFiles(4), CHAPTER]) assert.equal(await readOffline(fourth, name), 'build 4', name);
+});
+
+test('an update that cannot be cached leaves the earlier cache whole, and none of its own', async () => {
+  const worker = await install('/a/', 1);
+  origin.failing = ['put'];
+  await assert.rejects(install('/a/', 2));
+  assert.equal(origin.stored.size, 1);
+  assert.equal(await readOffline(worker), 'build 1');
+});
+
+test('the lessons and chapters that the worker of 3b037032 has cached stay offline, and its tabs go on', async () => {
+  origin.host = 'build 3b037032';
+  const script = readFileSync('../tests/releases/3b037032/service-worker.js', 'utf8');
+  const released = await origin.install('/a/', script);
+  const messages = ['lessons', addresses(CHAPTER)];
+  for (const message of messages) await released.post(message);
+  const worker = await install('/a/', 1);
+  for (const name of ['', ...lessonFiles(1), CHAPTER]) assert.equal(await readOffline(worker, name), 'build 1', name);
+  for (const message of messages) await worker.post(message);
+  const [lessons = ''] = /shipped-en-\w+\.js/.exec(script) ?? [];
+  assert.deepEqual([await worker.read(lessons), await worker.read(CHAPTER)], ['build 3b037032', 'build 1']);
 });

@@ -50,19 +50,3 @@ test('an element in somebody else’s page leaves nothing behind', async ({ page
   await spareWorkDone(page);
   expect(await page.evaluate(async () => [(await navigator.serviceWorker.getRegistrations()).length, (await caches.keys()).length])).toEqual([0, 0]);
 });
-
-test('lessons are cached once one is opened, even during the first visit', async ({ page, playground }) => {
-  const cached = (): Promise<number> =>
-    page.evaluate(async () => {
-      await navigator.serviceWorker.ready;
-      const [name = ''] = await caches.keys();
-      return (await (await caches.open(name)).keys()).filter(({ url }) => /shipped-|_lesson_bg/.test(url)).length;
-    });
-  expect(await cached()).toBe(0);
-  await playground.call((element) => (element.lesson = 'figure-8'));
-  // Two languages, the WebAssembly and its loader.
-  await expect.poll(cached).toBe(4);
-  await goOffline(page);
-  await page.goto('./?lesson=partition&lang=zh-Hans');
-  await expect(page.locator('.lesson-title')).toContainText(/\p{Script=Han}/u);
-});

@@ -88,7 +88,7 @@ test('the stored theme is there before the element is, and an embedded element i
   const menu = await playground.openMenu('menu');
   await menu.getByRole('button', { name: 'Dark theme' }).click();
   await expect(playground.host).toHaveCSS('background-color', dark);
-  await page.route('**/raft-playground.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
+  await page.route('**/chunk-*.js', (route) => route.fulfill({ contentType: 'text/javascript', body: '' }));
   await page.reload();
   await expect(page.locator('body')).toHaveCSS('background-color', dark);
   await page.unrouteAll();

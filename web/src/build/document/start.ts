@@ -2,7 +2,7 @@
 
 import { openSearch } from '../../search/document-search';
 import { replaceAddress } from '../../storage/address';
-import { keepDocument } from '../../storage/offline/keep-document';
+import { keepForLater } from '../../storage/offline/register';
 import { siteRoot } from '../../ui/site-documents';
 import { startHeader } from '../header/start';
 import { inLanguage, passLanguageOn } from './language';
@@ -54,5 +54,6 @@ export function startDocument({ language, link = addressOnScreen, translation = 
     event.preventDefault();
     search(language);
   });
-  keepDocument();
+  // The service worker's downloads wait until the document has loaded.
+  addEventListener('load', () => void keepForLater());
 }

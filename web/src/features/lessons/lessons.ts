@@ -10,7 +10,6 @@ import { SPEED } from '../../engine/player';
 import { cancel, later, type Timer } from '../../engine/scheduler';
 import type { Input, Instance, Scenario } from '../../engine/types';
 import { spokenLanguage } from '../../i18n/languages';
-import { keepLessons } from '../../storage/offline/register';
 import type { MissedQuestion } from '../../storage/progress/course';
 import { focusPlay } from '../../views/guide/focus';
 import { prefersStill } from '../../ui/motion';
@@ -276,7 +275,6 @@ export class Lessons implements Guide {
     const language = spokenLanguage().tag;
     this.openEngine = await loadEngine();
     const items = await load();
-    if (ui.ownsPage) void keepLessons();
     const [first] = items;
     if (request !== this.requests || signal.aborted || !first) return;
     // Lessons are timed for the usual speed.

@@ -3,22 +3,16 @@
  * whoever has a network gets what the host has now, so that nothing here is ever an old page in the way of a new one.
  */
 
-import { cacheManualFiles, manualFileName } from './manual-files';
+import { answerFixed, answerFresh, type FileRequest } from './answers';
+import { fillCache, keepReported } from './filling';
 import { explainIfUnreachable } from './not-cached';
-
-/** Put here by bundling/offline.mjs: the files of the set, and the hash of all that is in them. */
-declare const FILES: readonly string[];
-declare const VERSION: string;
-/** Cached only when the page asks for it. */
-declare const LESSON_FILES: readonly string[];
-/** The site's pages that are never cached. */
-declare const UNCACHED_PAGES: readonly string[];
+import { CACHE, isFixed, nameOf, PREFIX } from './site-files';
 
 /** Of a service worker's own scope, what is used here: the page's types know another one. */
 interface Scope {
   readonly registration: { readonly scope: string };
   addEventListener(type: 'install' | 'activate', listener: (event: { waitUntil(done: Promise<unknown>): void }) => void): void;
-  addEventListener(type: 'fetch', listener: (event: { readonly request: Request; respondWith(answer: Promise<Response>): void }) => void): void;
+  addEventListener(type: 'fetch', listener: (event: FileRequest & { respondWith(answer: Promise<Response>): void }) => void): void;
   addEventListener(type: 'message', listener: (event: { readonly data: unknown; waitUntil(done: Promise<unknown>): void }) => void): void;
   readonly clients: { claim(): Promise<void> };
   skipWaiting(): Promise<void>;
@@ -27,21 +21,10 @@ const scope = globalThis as unknown as Scope;
 
 /** Earlier releases use this prefix for all copies of the site on an origin, and their workers delete caches by it. */
 const SHARED_PREFIX = 'raft-playground ';
-/** Cache storage belongs to the origin. A URL has no space, so no copy's prefix is the start of another's. */
-const PREFIX = `raft-playground@${scope.registration.scope} `;
-const CACHE = PREFIX + VERSION;
 /** A page that is open may still ask for late parts of the set before. */
 const SETS_KEPT = 2;
-const known = new Set(FILES);
-
-/** Files that carry the hash of what is in them never change. */
-const isFixed = (name: string): boolean => /-[A-Z0-9]{8}\.(?:js|wasm)$/.test(name);
-
-async function fill(): Promise<void> {
-  const cache = await caches.open(CACHE);
-  await cache.addAll(FILES.map((name) => new Request(new URL(name, scope.registration.scope), { cache: 'no-cache' })));
-  await scope.skipWaiting();
-}
+/** Reports that arrive during the installation wait for it. */
+let filled = Promise.resolve();
 
 /** A file in a folder below belongs to another copy. */
 const isOwnFile = ({ url }: Request): boolean => new URL('.', url).href === scope.registration.scope;
@@ -67,45 +50,17 @@ async function clear(): Promise<void> {
   await Promise.all(sets.slice(0, sets.length - (SETS_KEPT - 1)).map(removeOwnFiles));
 }
 
-/** From the network; what is kept where there is none. */
-async function fresh(request: Request, name: string): Promise<Response> {
-  try {
-    return await fetch(request);
-  } catch (error) {
-    const kept = await (await caches.open(CACHE)).match(new URL(name, scope.registration.scope));
-    // Some hosts redirect index.html to its folder. Browsers refuse a redirected response for a navigation, but accept its copy.
-    if (kept) return kept.redirected ? new Response(kept.body, kept) : kept;
-    throw error;
-  }
-}
-
-/** As it is kept, of whichever set; what many never ask for is kept once somebody has. */
-async function fixed(request: Request): Promise<Response> {
-  const kept = await caches.match(request.url);
-  if (kept) return kept;
-  const response = await fetch(request);
-  if (response.ok) await (await caches.open(CACHE)).put(request.url, response.clone());
-  return response;
-}
-
-const keepFixed = (names: readonly string[]): Promise<unknown> => Promise.allSettled(names.map((name) => fixed(new Request(new URL(name, scope.registration.scope)))));
-
-scope.addEventListener('install', (event) => event.waitUntil(fill()));
+scope.addEventListener('install', (event) => event.waitUntil((filled = fillCache()).then(() => scope.skipWaiting())));
 // The page of the first visit is claimed, so that its lazy parts still open if the network ends before a reload.
 scope.addEventListener('activate', (event) => event.waitUntil(clear().then(() => scope.clients.claim())));
 scope.addEventListener('message', (event) => {
-  if (event.data === 'lessons') event.waitUntil(keepFixed(LESSON_FILES));
-  else if (Array.isArray(event.data)) event.waitUntil(cacheManualFiles(CACHE, event.data, scope.registration.scope));
+  const { data } = event;
+  // A tab of an earlier release also posts a word.
+  if (Array.isArray(data)) event.waitUntil(filled.then(() => keepReported(data)).catch(() => undefined));
 });
 scope.addEventListener('fetch', (event) => {
   const { request } = event;
-  if (request.method !== 'GET' || !request.url.startsWith(scope.registration.scope)) return;
-  const name = request.url.slice(scope.registration.scope.length).replace(/[?#].*$/, '') || 'index.html';
-  const manualFile = manualFileName(request.url, scope.registration.scope);
-  if (manualFile || UNCACHED_PAGES.includes(name))
-    event.respondWith(explainIfUnreachable(request, fresh(request, manualFile ?? name), scope.registration.scope));
-  else if (isFixed(name)) event.respondWith(fixed(request));
-  else if (known.has(name)) event.respondWith(fresh(request, name));
-  // Such hosts also redirect embed.html to embed.
-  else if (known.has(name + '.html')) event.respondWith(fresh(request, name + '.html'));
+  // The page tells an updated site from a lost connection by a HEAD request, so only the host may answer that.
+  const name = request.method === 'GET' && nameOf(request.url);
+  if (name) event.respondWith(isFixed(name) ? answerFixed(request, name) : explainIfUnreachable(request, answerFresh(event, name)));
 });
