@@ -53,6 +53,12 @@ async function busyRun(page: Page): Promise<Playground> {
     element.advance(33.333);
     element.step(2);
   });
+  // A run's first trap without a panic message only repeats the call.
+  const time = await playground.time();
+  await armTrap(page, 'playground_advance');
+  await playground.advance(5);
+  expect(await playground.time()).toBeCloseTo(time + 5);
+  await expect(playground.panicSheet).toHaveCount(0);
   return playground;
 }
 
@@ -107,7 +113,7 @@ test('a trap that comes again while the run is lived again is survived by a fres
     // The next instance cannot advance either.
     const { trap } = window as unknown as { trap: { name: string; count: number } };
     let name = 'playground_advance';
-    Object.defineProperty(trap, 'name', { get: () => (trap.count < 2 ? name : ''), set: () => (name = 'playground_advance') });
+    Object.defineProperty(trap, 'name', { get: () => (trap.count < 3 ? name : ''), set: () => (name = 'playground_advance') });
   });
   await expect(playground.advance(10)).rejects.toThrow(/simulated trap/);
   await expect(playground.panicSheet).toContainText(/starts again/);

@@ -57,6 +57,8 @@ export class Simulation extends Run {
   private settledUs = 0;
   private settles = 0;
   private eventsAfter = 0;
+  /** Whether this run has had its one recovery without a report. */
+  private hasRepeated = false;
 
   private constructor(
     private readonly open: () => Instance,
@@ -89,20 +91,24 @@ export class Simulation extends Run {
     this.framePointer = undefined;
     this.playground = next;
     this.started = scenario;
+    this.hasRepeated = false;
     this.forget();
   }
 
   /** Lets time pass; processes at most `maxEvents` events. Returns FLAG bits. */
   advance(us: number, maxEvents: number): number {
     this.framePointer = undefined;
-    const flags = this.call('advance', us, maxEvents);
+    // One guarded call: after a trap between the two, the rebuilt run would lack this advance.
+    const [flags, now] = this.guarded(['advance', us, maxEvents], () => [this.playground.advance(us, maxEvents), this.playground.time_us()] as const);
     if ((flags & FLAG.reached) !== 0) {
-      const now = this.playground.time_us();
       this.settles = now === this.settledUs ? this.settles + 1 : 1;
       this.settledUs = now;
       this.eventsAfter = 0;
     } else if ((flags & FLAG.violation) === 0) {
       this.eventsAfter += maxEvents;
+    } else if ((flags & FLAG.any) !== 0) {
+      // A violation has stopped it after an unknown number of events, so only the same call leads here again.
+      this.moved((playground) => playground.advance(us, maxEvents) > 0, now, false);
     }
     return flags;
   }
@@ -114,11 +120,7 @@ export class Simulation extends Run {
   /** Lets every branch continue after a violation, and judges its harm. */
   playOn(): void {
     this.playsOn = true;
-    const [us, events] = [this.timeUs, this.eventsOfNow];
     this.move(['play_on'], (playground) => {
-      // No position is kept for the advance that a violation has stopped, so a rebuilt run repeats it here.
-      playground.advance(us - playground.time_us(), playground.time_us() < us ? Number.MAX_SAFE_INTEGER : 0);
-      playground.seek(us, events);
       playground.play_on();
       return true;
     });
@@ -258,13 +260,22 @@ export class Simulation extends Run {
     return this.guarded([method, ...args], () => Reflect.apply(this.playground[method], this.playground, args));
   }
 
-  /** Refusals pass through. Anything else that wasm throws is a panic: the run is lived again, and the caller told. */
+  /**
+   * Refusals pass through. Anything else that wasm throws is a panic: the run is lived again, and the caller told.
+   * A trap without a panic message may be the browser's fault (docs/install.md), so a run's first one only repeats the call.
+   * The rebuilt run has nothing of the failed call, because a call is recorded after it has returned.
+   */
   private guarded<T>(call: Call, run: () => T): T {
     try {
       return run();
     } catch (error) {
       if (error instanceof Refusal) throw error;
-      throw new Panicked(this.recover(call, error));
+      const mayRepeat = !this.hasRepeated && error instanceof WebAssembly.RuntimeError && this.instance.said.length === 0;
+      const panic = this.recover(call, error);
+      if (!mayRepeat || !panic.rebuilt) throw new Panicked(panic);
+      this.hasRepeated = true;
+      console.warn(error);
+      return this.guarded(call, run);
     }
   }
 
@@ -294,17 +305,20 @@ export class Simulation extends Run {
 
   private move(call: Call, move: Move, seeks = false): boolean {
     this.framePointer = undefined;
-    const moved = this.guarded(call, () => move(this.playground));
-    if (!moved) return false;
+    const [hasMoved, now] = this.guarded(call, () => [move(this.playground), this.playground.time_us()] as const);
+    if (hasMoved) this.moved(move, now, seeks);
+    return hasMoved;
+  }
+
+  private moved(move: Move, nowUs: number, seeks: boolean): void {
     const last = this.done[this.done.length - 1];
     // Of many moments that are only passed by, as when a time line is dragged, the last one counts.
     const passed = seeks && this.settles === 0 && this.eventsAfter === 0 && last && 'seeks' in last && last.seeks;
     if (passed) this.done.pop();
     this.done.push({ at: passed ? last.at : this.position(), move, seeks });
-    this.settledUs = this.playground.time_us();
+    this.settledUs = nowUs;
     this.settles = 0;
     this.eventsAfter = 0;
-    return true;
   }
 
   private position(): Position {

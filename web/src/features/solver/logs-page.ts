@@ -6,6 +6,7 @@ import type { Place } from '../../controller/place';
 import type { UiController } from '../../controller/ui-controller';
 import type { SolvedText } from '../../engine-data';
 import { cancel, soon, type Timer } from '../../engine/scheduler';
+import { isAddressWritten } from '../../storage/address';
 import { askBeforeLeaving } from '../../storage/leave-guard';
 import { LINK_CHARACTERS_MAX } from '../../storage/parse-link';
 import { NEW_GAME_ADDRESS } from '../../storage/progress/games';
@@ -122,7 +123,9 @@ export class LogsPage extends SolverPage implements Field {
   /** Whether a reload would show an older text. The address follows late, and the browser may refuse to change it. */
   private isAheadOfReload(): boolean {
     const { ui } = this;
-    return !ui.disposed && !navigationOf(ui).keepState() && location.hash !== this.place.address;
+    if (ui.disposed) return false;
+    const isInEntry = navigationOf(ui).keepState() && isAddressWritten();
+    return !isInEntry && location.hash !== this.place.address;
   }
 
   setText(text: string): void {
