@@ -149,7 +149,11 @@ test('after a trap without a panic, a run with branches and violations equals an
   const seeds = Number(process.env['RAFT_TRAP_SEEDS'] ?? 24);
   for (let seed = 0; seed < seeds; seed += 1) {
     const [scenario, unused] = [{ ...UNSAFE, seed }, [broken, spare]];
-    const expected = walk(Simulation.start(() => sound, scenario), seed, () => undefined);
+    const expected = walk(
+      Simulation.start(() => sound, scenario),
+      seed,
+      () => undefined,
+    );
     const run = Simulation.start(() => unused.shift() ?? assert.fail('a third instance'), scenario);
     const method = TRAPPED[seed % TRAPPED.length] ?? '';
     const found = walk(run, seed, () => injectTrap(t, broken, method));

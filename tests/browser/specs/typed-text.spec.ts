@@ -153,3 +153,25 @@ test('an edit of a link’s code is kept as a version', FRESH, async ({ page }) 
   await page.getByRole('button', { name: /^Edited code from a link/ }).click();
   await expect(workshop.code).toContainText('任期');
 });
+
+test('a search’s own goal and a log’s pattern return after a reload', FRESH, async ({ playground, page }) => {
+  const [goal, pattern] = [page.locator('#hunt-goal'), page.locator('input.for-pattern')];
+  const openFields = async (): Promise<void> => {
+    await playground.press('B');
+    await page.locator('[name="sought"]').selectOption('own');
+    await page.evaluate(() => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData('text/plain', 'alpha says hello\ngamma says bye\n');
+      (document.querySelector('raft-playground')?.shadowRoot?.activeElement as HTMLElement | null)?.blur();
+      document.dispatchEvent(new ClipboardEvent('paste', { clipboardData }));
+    });
+  };
+  await openFields();
+  await pattern.fill('(?<server>.*) says');
+  await goal.fill('leaders > 2');
+  expect(await asksOnReload(page)).toBe(false);
+  await playground.ready();
+  await openFields();
+  await expect(goal).toHaveValue('leaders > 2');
+  await expect(pattern).toHaveValue('(?<server>.*) says');
+});
