@@ -5,6 +5,7 @@ import type { Locator, Page } from '@playwright/test';
 import { DIST } from '../dist';
 import { replaceCode } from '../editor';
 import { clearHttpCache, type FaultyHost, removeCacheQuota, withFaultyHost } from '../faulty-host';
+import { CAUSES, failedDownloads } from '../not-loaded';
 import { expect, Playground, test } from '../page';
 import { follow } from '../places';
 import { spareWorkDone } from '../scheduler';
@@ -283,7 +284,7 @@ test.describe('without a service worker', () => {
 });
 
 test.describe('with failing requests', () => {
-  test.use({ expected: [/503|ERR_FAILED|Failed to fetch/] });
+  test.use({ expected: [/503|ERR_FAILED|ERR_EMPTY_RESPONSE|Failed to fetch/] });
 
   test('a chapter that is not cached says so, and leads to what is', ({ page }) =>
     withFaultyHost(DIST, async (host) => {
@@ -296,6 +297,6 @@ test.describe('with failing requests', () => {
       await expect(page).toHaveURL(`${host.site}manual/docs/notes.html`);
       await page.getByRole('link', { name: 'essay', exact: true }).click();
       await page.getByRole('link', { name: 'A split vote', exact: true }).click();
-      await expect(page.getByText('has no offline copy').first()).toBeVisible();
+      await expect(failedDownloads(page)).toContainText(CAUSES.dropped);
     }));
 });
