@@ -159,6 +159,17 @@ test('without a copy the host’s status is passed on, and HEAD is left to the h
   for (const name of ['', chunk(1)]) assert.equal(worker.ask(name, 'page', 'HEAD'), undefined);
 });
 
+test('no copy hides a running or failed build of `cargo xtask play`', async () => {
+  const worker = await install('/a/', 1);
+  const headers = readFileSync('../xtask/src/play/answers.rs', 'utf8').match(/(?<=_HEADER: &str = ")[\w-]+/g) ?? [];
+  assert.equal(headers.length, 2);
+  origin.host = 503;
+  for (const header of headers) {
+    origin.errorHeaders = { [header]: '1' };
+    assert.equal(await worker.read(''), 'error 503', header);
+  }
+});
+
 test('Go’s manifest comes from the Go feature’s cache if the host fails', async () => {
   const worker = await install('/a/', 1);
   origin.store('raft-playground-go', `${ORIGIN}/a/go/manifest.json`);

@@ -22,6 +22,8 @@ export interface ServiceWorker {
 
 export class Origin {
   host: Host = 'dropped';
+  /** The headers of the host's error answers. */
+  errorHeaders: Record<string, string> = {};
   /** The operations of the cache storage that fail. */
   failing: readonly ('open' | 'match' | 'put')[] = [];
   /** The number of requests that a silent host has got. */
@@ -73,7 +75,7 @@ export class Origin {
   private async fetch(key: Key, init?: RequestInit): Promise<Response> {
     const { host } = this;
     if (host === 'dropped') throw new TypeError('Failed to fetch');
-    if (typeof host === 'number') return new Response(`error ${host}`, { status: host });
+    if (typeof host === 'number') return new Response(`error ${host}`, { status: host, headers: this.errorHeaders });
     if (host !== 'silent') return responseOf({ text: host, url: urlOf(key) });
     this.unanswered += 1;
     return new Promise((_, reject) => init?.signal?.addEventListener('abort', reject));

@@ -11,6 +11,8 @@ use std::sync::{Arc, OnceLock};
 
 /// Makes web/src/engine/fetch-when-built.ts ask again.
 pub(super) const BUILDING_HEADER: &str = "Raft-Playground-Building";
+/// Keeps the service worker from hiding a failed build behind its cached copy (web/src/storage/offline/answers.ts).
+const FAILED_HEADER: &str = "Raft-Playground-Build-Failed";
 
 /// The page that a new checkout serves during the first build of its preview. It is built once.
 pub(super) struct Starter {
@@ -133,7 +135,11 @@ fn being_built() -> Response {
 fn failed(error: &Error) -> Response {
     let text = format!("The build failed. Mend the cause and reload this page.\n\n{error}\n");
     progress::say(&error.to_string());
-    Response { body: text.into_bytes(), ..Response::plain(StatusCode::INTERNAL_SERVER_ERROR) }
+    Response {
+        header: Some((FAILED_HEADER, "1".to_owned())),
+        body: text.into_bytes(),
+        ..Response::plain(StatusCode::INTERNAL_SERVER_ERROR)
+    }
 }
 
 fn escaped(text: &str) -> String {

@@ -6,6 +6,8 @@ import { copyOf } from './site-files';
 /** How long the host may take for a file of which there is a copy. */
 const PATIENCE_MS = 4_000;
 const FIRST_SERVER_ERROR = 500;
+/** Set by xtask/src/play/answers.rs. A developer must see a running or failed build, and not the copy of an earlier one. */
+const BUILD_HEADERS = ['raft-playground-building', 'raft-playground-build-failed'];
 
 export interface FileRequest {
   readonly request: Request;
@@ -29,13 +31,16 @@ function forOnePage(response: Response): Response {
   return answer;
 }
 
+const isOutage = ({ status, headers }: Response): boolean =>
+  status >= FIRST_SERVER_ERROR && !BUILD_HEADERS.some((name) => headers.has(name));
+
 /** The host's answer with its whole text. Undefined if the host is unreachable, faulty or slow. */
 async function askHost(request: Request): Promise<{ response: Response; text: string } | undefined> {
   const waiting = new AbortController();
   const timer = later(() => waiting.abort(), PATIENCE_MS);
   try {
     const response = await fetch(request, { cache: 'no-cache', signal: waiting.signal });
-    return response.status < FIRST_SERVER_ERROR ? { response, text: await response.clone().text() } : undefined;
+    return isOutage(response) ? undefined : { response, text: await response.clone().text() };
   } catch {
     return undefined;
   } finally {
