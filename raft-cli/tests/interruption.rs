@@ -49,6 +49,40 @@ fn an_interrupted_soak_has_totals_and_no_verdict() {
 }
 
 #[test]
+#[cfg(target_os = "linux")]
+fn a_signal_during_a_trace_leaves_only_the_old_file() {
+    use std::fs;
+    use std::os::unix::process::ExitStatusExt;
+
+    use rustix::process::{Pid, Signal, kill_process};
+
+    use crate::support::cluster::wait_for;
+
+    let folder = Folder::new("signal-during-trace");
+    folder.run(0, "run --until 200ms --trace t.jsonl");
+    let (old, path) = (folder.read("t.jsonl"), folder.0.canonicalize().unwrap());
+    let names = || fs::read_dir(&path).unwrap().map(|entry| entry.unwrap().file_name()).collect::<Vec<_>>();
+    let before = names();
+    // SIGHUP has the same effect, but tests that run under `nohup` ignore it.
+    for signal in [Signal::TERM, Signal::KILL] {
+        let arguments = ["run", "--until", "1000h", "--trace", "t.jsonl"];
+        let mut command = Command::new(PROGRAM).args(arguments).current_dir(&path).spawn().unwrap();
+        let is_new_content = |open: fs::DirEntry| {
+            fs::read_link(open.path()).is_ok_and(|file| file.starts_with(&path) && !file.ends_with("t.jsonl"))
+                && fs::metadata(open.path()).is_ok_and(|file| file.is_file() && file.len() > 0)
+        };
+        let descriptors = format!("/proc/{}/fd", command.id());
+        wait_for("a part of the trace", || {
+            fs::read_dir(&descriptors).ok()?.flatten().any(is_new_content).then_some(())
+        });
+        kill_process(Pid::from_child(&command), signal).unwrap();
+        assert_eq!(command.wait().unwrap().signal(), Some(signal.as_raw()));
+        assert_eq!(names(), before);
+        assert_eq!(folder.read("t.jsonl"), old);
+    }
+}
+
+#[test]
 #[ignore = "slow"]
 fn a_second_interruption_ends_a_step_that_hangs() {
     let hanging = "test --stage 1 --step-timeout 3600000 -- sleep 3600";

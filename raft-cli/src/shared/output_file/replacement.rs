@@ -1,18 +1,21 @@
 //! Collects new content in a temporary file, so that a failure leaves the old file whole.
+//!
+//! That file has no name until it is complete, so the system removes it however the command ends. A signal handler
+//! would miss SIGKILL, and would undo `nohup`.
 
-use std::fs::{self, File, Metadata};
+use std::fs::{self, File};
 use std::io::{self, BufWriter, ErrorKind, Seek};
 use std::path::{Path, PathBuf};
 
-use tempfile::NamedTempFile;
+use tempfile::TempPath;
 
 use super::paths;
 
 pub(super) struct Replacement {
     target: PathBuf,
     method: Method,
-    /// Created by the first write, so that a search that is killed leaves nothing behind.
-    temporary: Option<BufWriter<NamedTempFile>>,
+    /// Created by the first write, so that no folder is created for an output that is skipped.
+    content: Option<BufWriter<File>>,
 }
 
 #[derive(Clone, Copy)]
@@ -27,7 +30,7 @@ impl Replacement {
     /// Checks that the file can be written, and changes nothing.
     pub(super) fn prepare(path: &Path, creates_folders: bool) -> io::Result<Self> {
         if paths::is_descriptor(path) && path.is_file() {
-            return Ok(Self { target: path.into(), method: Method::Copy, temporary: None });
+            return Ok(Self { target: path.into(), method: Method::Copy, content: None });
         }
         // A symbolic link stays, and its target is replaced.
         let target = paths::resolve(path)?;
@@ -36,63 +39,93 @@ impl Replacement {
             return Err(io::Error::other("its folder does not exist; create it, or choose another path"));
         }
         let existing_folder = folder.ancestors().find(|folder| folder.exists()).unwrap_or(folder);
-        let method = match temporary_in(existing_folder) {
+        let method = match tempfile::tempfile_in(existing_folder) {
             Ok(_) => Method::Rename,
             Err(error) if forbids_rename(&error) && target.is_file() => Method::Copy,
             Err(error) => return Err(error),
         };
-        Ok(Self { target, method, temporary: None })
+        Ok(Self { target, method, content: None })
     }
 
-    pub(super) fn writer(&mut self) -> io::Result<&mut BufWriter<NamedTempFile>> {
+    pub(super) fn writer(&mut self) -> io::Result<&mut BufWriter<File>> {
         let writer = self.take_writer()?;
-        Ok(self.temporary.insert(writer))
+        Ok(self.content.insert(writer))
     }
 
     pub(super) fn commit(mut self) -> io::Result<()> {
-        let temporary = self.take_writer()?.into_inner()?;
-        if matches!(self.method, Method::Copy) {
-            return copy(temporary, &self.target);
+        let mut content = self.take_writer()?.into_inner()?;
+        if matches!(self.method, Method::Rename) {
+            match self.give_name(&mut content)?.persist(&self.target) {
+                Err(failed) if forbids_rename(&failed.error) => {}
+                result => return result.map_err(|failed| failed.error),
+            }
         }
-        // Otherwise a power failure could leave an empty file in place of the old one. Some shares cannot sync.
-        if self.target.exists()
-            && let Err(error) = temporary.as_file().sync_all()
-            && matches!(error.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded)
+        copy(&mut content, &mut File::create(&self.target)?)
+    }
+
+    fn take_writer(&mut self) -> io::Result<BufWriter<File>> {
+        self.content.take().map_or_else(|| self.create_unnamed().map(BufWriter::new), Ok)
+    }
+
+    fn create_unnamed(&self) -> io::Result<File> {
+        if matches!(self.method, Method::Copy) {
+            return tempfile::tempfile();
+        }
+        fs::create_dir_all(folder_of(&self.target))?;
+        tempfile::tempfile_in(folder_of(&self.target))
+    }
+
+    /// Puts the content into a hidden file beside the target, because only a file with a name can be renamed.
+    fn give_name(&self, content: &mut File) -> io::Result<TempPath> {
+        let (mut hidden, folder) = (tempfile::Builder::new(), folder_of(&self.target));
+        hidden.prefix(".raft-sim-");
+        #[cfg(target_os = "linux")]
         {
-            return Err(error);
+            self.inherit_access(content);
+            self.sync(content)?;
+            if let Ok(linked) = hidden.make_in(folder, |path| link(content, path)) {
+                return Ok(linked.into_temp_path());
+            }
         }
-        match temporary.persist(&self.target) {
-            Ok(_) => Ok(()),
-            Err(failed) if forbids_rename(&failed.error) => copy(failed.file, &self.target),
-            Err(failed) => Err(failed.error),
+        // It has the permissions of any new file. The library's default would make it private.
+        let mut named = hidden.make_in(folder, |path| File::create_new(path))?;
+        self.inherit_access(named.as_file());
+        copy(content, named.as_file_mut())?;
+        self.sync(named.as_file())?;
+        Ok(named.into_temp_path())
+    }
+
+    /// Otherwise a power failure could leave an empty file in place of the old one. Some shares cannot sync.
+    fn sync(&self, file: &File) -> io::Result<()> {
+        match self.target.exists().then(|| file.sync_all()) {
+            Some(Err(error)) if matches!(error.kind(), ErrorKind::StorageFull | ErrorKind::QuotaExceeded) => Err(error),
+            _ => Ok(()),
         }
     }
 
-    fn take_writer(&mut self) -> io::Result<BufWriter<NamedTempFile>> {
-        self.temporary.take().map_or_else(|| self.create_temporary().map(BufWriter::new), Ok)
+    /// Failures are ignored: only root can give a file away, and some file systems have no permissions.
+    fn inherit_access(&self, file: &File) {
+        let Ok(old) = fs::metadata(&self.target) else { return };
+        #[cfg(unix)]
+        {
+            use std::os::unix::fs::{MetadataExt, fchown};
+            drop(fchown(file, None, Some(old.gid())));
+            drop(fchown(file, Some(old.uid()), None));
+        }
+        drop(file.set_permissions(old.permissions()));
     }
+}
 
-    fn create_temporary(&self) -> io::Result<NamedTempFile> {
-        if matches!(self.method, Method::Copy) {
-            return NamedTempFile::new();
-        }
-        let folder = folder_of(&self.target);
-        fs::create_dir_all(folder)?;
-        let temporary = temporary_in(folder)?;
-        if let Ok(old) = fs::metadata(&self.target) {
-            inherit_access(temporary.as_file(), &old);
-        }
-        Ok(temporary)
-    }
+/// Names an unnamed file without a copy. Not every file system can.
+#[cfg(target_os = "linux")]
+fn link(file: &File, path: &Path) -> io::Result<()> {
+    use rustix::fs::{AtFlags, CWD, linkat};
+    use std::os::fd::AsRawFd;
+    Ok(linkat(CWD, format!("/proc/self/fd/{}", file.as_raw_fd()), CWD, path, AtFlags::SYMLINK_FOLLOW)?)
 }
 
 fn folder_of(file: &Path) -> &Path {
     file.parent().unwrap_or(file)
-}
-
-/// It has the permissions of any new file. The library's default would make it private.
-fn temporary_in(folder: &Path) -> io::Result<NamedTempFile> {
-    tempfile::Builder::new().prefix(".raft-sim-").make_in(folder, |path| File::create_new(path))
 }
 
 /// The errors of a read-only folder, and of a single file that is mounted into a container.
@@ -100,18 +133,7 @@ fn forbids_rename(error: &io::Error) -> bool {
     matches!(error.kind(), ErrorKind::PermissionDenied | ErrorKind::ReadOnlyFilesystem | ErrorKind::ResourceBusy)
 }
 
-/// Failures are ignored: only root can give a file away, and some file systems have no permissions.
-fn inherit_access(file: &File, old: &Metadata) {
-    #[cfg(unix)]
-    {
-        use std::os::unix::fs::{MetadataExt, fchown};
-        drop(fchown(file, None, Some(old.gid())));
-        drop(fchown(file, Some(old.uid()), None));
-    }
-    drop(file.set_permissions(old.permissions()));
-}
-
-fn copy(mut temporary: NamedTempFile, target: &Path) -> io::Result<()> {
-    temporary.rewind()?;
-    io::copy(&mut temporary, &mut File::create(target)?).map(drop)
+fn copy(content: &mut File, to: &mut File) -> io::Result<()> {
+    content.rewind()?;
+    io::copy(content, to).map(drop)
 }
