@@ -113,6 +113,15 @@ fn results_of_two_scenario_versions_are_kept_apart() {
 }
 
 #[test]
+fn a_soak_without_a_version_keeps_its_runs_and_names_the_version_of_raft_node() {
+    let soak = |flags: &[&str]| raft_sim(&[&["soak", "--seeds", "0..1", "--duration", "2s"], flags].concat());
+    let (plain, first) = (soak(&[]), soak(&["--scenario-version", "1"]));
+    assert_eq!(out(&plain), out(&first));
+    assert!(err(&plain).contains("raft-node uses, add --scenario-version 3"), "{}", err(&plain));
+    assert!(!err(&first).contains("raft-node"));
+}
+
+#[test]
 fn rules_are_switched_off_one_after_another_until_a_run_shows_it() {
     // No server of a simulated cluster acknowledges in advance, so that search is given up.
     let words = ["rules", "one_vote_per_term", "ack_bounded_by_log", "--searches", "2", "--runs-max", "3"];
@@ -142,7 +151,7 @@ fn rules_are_switched_off_one_after_another_until_a_run_shows_it() {
 
 #[test]
 fn shards_together_are_the_whole_and_a_soak_that_was_stopped_goes_on() {
-    let soak = ["soak", "--seeds", "0..12", "--duration", "10s", "--faults", "swarm"];
+    let soak = ["soak", "--seeds", "0..12", "--duration", "10s", "--faults", "swarm", "--scenario-version", "1"];
     let whole = raft_sim(&soak);
     let paths: Vec<PathBuf> = (0..3).map(|at| file(&format!("shard-{at}.jsonl"))).collect();
     for (at, path) in paths.iter().enumerate() {

@@ -19,7 +19,7 @@ use crate::search::results::{self, Coverage, Experiment};
 use crate::search::shards::{self, Shard};
 use crate::shared::error::Error;
 use crate::shared::interrupt::until_interrupted;
-use crate::shared::output::{escape, stderr};
+use crate::shared::output::{escape, note, stderr};
 use crate::shared::output_file::{Kind, OutputFile};
 use crate::shared::parallel::in_parallel;
 use crate::shared::progress::Progress;
@@ -49,20 +49,31 @@ pub(crate) struct Soak {
     #[arg(long, value_name = "RULE,...", value_delimiter = ',', value_parser = rule)]
     rules_off: Vec<Rule>,
     /// Version of the scenarios. With 3, servers replicate as those of raft-node do. From 2, repeated data fails a run.
-    #[arg(long, value_name = "N", default_value = "1")]
+    /// Default: 1, so that a seed keeps its run.
+    #[arg(long, value_name = "N")]
     #[arg(value_parser = clap::value_parser!(u32).range(1..=i64::from(raft_sim::Scenario::VERSION_MAX)))]
-    scenario_version: u32,
+    scenario_version: Option<u32>,
     /// Append the results to this file, and skip the seeds that it already contains.
     #[arg(long)]
     out: Option<PathBuf>,
 }
+
+impl Soak {
+    fn version(&self) -> u32 {
+        self.scenario_version.unwrap_or(1)
+    }
+}
+
+/// The default cannot follow raft-node: released shards with the same arguments must stay one experiment.
+const DEFAULT_VERSION_NOTE: &str =
+    "These runs have scenario version 1. To test the replication that raft-node uses, add --scenario-version 3.";
 
 const HELP: &str = "\
 Prints one line of JSON per run, with its verdict. With --out, an interrupted soak resumes where it stopped. \
 A file of other settings or of another version is refused. If no run fails but one is undecided, the exit code is 2.";
 
 fn help() -> String {
-    let examples = shards::examples("soak", "--seeds 0..1000000 --faults swarm", "merge --seeds 0..1000000");
+    let examples = shards::examples("soak", "--seeds 0..1000000 --scenario-version 3", "merge --seeds 0..1000000");
     format!("{HELP}\n\n{examples}")
 }
 
@@ -89,12 +100,14 @@ const REPEATED_MAX: usize = 8;
 const RESUME_REMEDY: &str = "Use the same settings and version, or another file for --out";
 
 pub(crate) fn soak(args: &Soak) -> Result<Verdict, Error> {
-    let experiment =
-        with_faults(Experiment::new(&args.rules_off), args.faults.name(), args.duration, args.scenario_version);
+    let experiment = with_faults(Experiment::new(&args.rules_off), args.faults.name(), args.duration, args.version());
     let path = args.out.as_deref().unwrap_or(Path::new("-"));
     let (mut sum, stored) = resume(path, args, &experiment)?;
     let mut file = OutputFile::open(path, Kind::Results, &[])?;
 
+    if args.scenario_version.is_none() {
+        note!("{DEFAULT_VERSION_NOTE}");
+    }
     let (count, seeds) = stored.remaining(&args.seeds, args.shard);
     let progress = Progress::start(count, "runs");
     let work = |seed| run_seed(args, seed);
@@ -116,7 +129,7 @@ pub(crate) fn soak(args: &Soak) -> Result<Verdict, Error> {
 
 fn run_seed(args: &Soak, seed: u64) -> Outcome {
     let mut planned = args.faults.run(seed, args.duration, &args.rules_off);
-    planned.scenario.version = args.scenario_version;
+    planned.scenario.version = args.version();
     live(args.faults, &planned)
 }
 
