@@ -55,6 +55,16 @@ fn invalid_rows_and_missing_files_are_errors() {
 }
 
 #[test]
+fn a_history_with_keys_in_two_cases_gets_readings_and_no_verdict() {
+    let done = raft_sim("solve -", "A: put(X,1) 0..1 / B: get(x)=1 2..3");
+    assert_eq!(done.code, Some(2));
+    assert_contains(
+        &done.out,
+        "Reading 1: Upper and lower case mean the same.\n  A: put(x,1) 0..1\n  B: get(x)=1 2..3",
+    );
+}
+
+#[test]
 fn an_ambiguous_text_gets_readings_and_no_verdict() {
     let done = raft_sim("solve -", "Who can win?\n1 1 2, 1 1, 1");
     assert_eq!(done.code, Some(2));

@@ -1248,7 +1248,9 @@ export type HistoryProblem =
   | { readonly kind: 'unanswered_read' }
   | { readonly kind: 'start_twice' }
   | { readonly kind: 'start_unknown' }
-  | { readonly kind: 'unclear_key' };
+  | { readonly kind: 'unclear_key' }
+  | { readonly kind: 'letter_case' }
+  | { readonly kind: 'unset_word' };
 
 // prettier-ignore
 /** A question about three writes and three reads of three clients. */
@@ -1673,13 +1675,18 @@ export type TextMeaning =
   | { readonly kind: 'digits' }
   | { readonly kind: 'numbers' }
   | { readonly kind: 'leads_last_term' }
-  | { readonly kind: 'no_leader' };
+  | { readonly kind: 'no_leader' }
+  | { readonly kind: 'case_ignored' }
+  | { readonly kind: 'case_matters' }
+  | { readonly kind: 'word_is_unset' }
+  | { readonly kind: 'word_is_value' };
 
 // prettier-ignore
 /** Why a text gets no verdict. */
 export type TextDoubt =
   | { readonly kind: 'rows'; readonly error: RowsError }
-  | { readonly kind: 'prose'; readonly lines: readonly ProseLine[] };
+  | { readonly kind: 'prose'; readonly lines: readonly ProseLine[] }
+  | { readonly kind: 'history'; readonly error: HistoryError };
 
 // prettier-ignore
 /** A line, or a part of one, that is in none of the notations. */

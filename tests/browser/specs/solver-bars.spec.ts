@@ -83,6 +83,15 @@ test('bars without their columns get a verdict only when confirmed', async ({ pa
   await expect(verdict(page)).toHaveText('Not linearizable.');
 });
 
+test('keys in two letter cases get readings, and the chosen one its verdict', async ({ page }) => {
+  await page.goto(`./#logs=${encodeURIComponent('A: put(X,1) 0..1 / B: get(x)=1 2..3')}`);
+  const readings = page.locator('.solver-readings > li');
+  await expect(readings).toContainText(['Upper and lower case mean the same.', 'different keys']);
+  await expect(page.getByText('“X” is also written in another letter case.')).toBeVisible();
+  await readings.first().locator('[data-part="reading"]').click();
+  await expect(page.getByText(/^\s*Linearizable\./).first()).toBeVisible();
+});
+
 test('two readings are pictures without a verdict, and Back returns to the pasted text', async ({ page }) => {
   await page.goto(linkTo('1 1 2, 1 1, 1'));
   await expect(verdict(page)).toContainText('Which do you mean?');

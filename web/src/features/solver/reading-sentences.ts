@@ -1,6 +1,7 @@
 /** The sentences for a text that gets no verdict: its error, or its doubt and readings. */
 
 import type { ProseLine, RowsError, TextDoubt, TextMeaning, TextReading } from '../../engine-data';
+import { historyErrorText } from './history/sentences';
 import { sentences } from './sentences';
 import { SOLVER } from './texts/en';
 
@@ -15,6 +16,7 @@ export function errorText({ line, found, problem }: RowsError): string {
 export function doubtText(doubt: TextDoubt): string {
   const words = SOLVER.doubt;
   if (doubt.kind === 'prose') return words.prose;
+  if (doubt.kind === 'history') return historyErrorText(doubt.error);
   const { line, found, problem } = doubt.error;
   if (problem.kind === 'leader_without_term') return errorText(doubt.error);
   if (problem.kind === 'header_start') return words.header_start(found);

@@ -57,6 +57,10 @@ pub enum HistoryProblem {
     StartUnknown,
     /// An operation's key cannot be told from its value, or is missing.
     UnclearKey,
+    /// A key or a value differs from another only in letter case.
+    LetterCase,
+    /// A read returns a word that nobody wrote, and that may stand for an unset key.
+    UnsetWord,
 }
 
 impl HistoryProblem {
@@ -96,6 +100,10 @@ impl fmt::Display for HistoryError {
                 write!(f, "a read returns 0, which nobody wrote; add `start {found}=0`, or `start {found}=_` for unset")
             }
             P::UnclearKey => write!(f, "the key of `{found}` is unclear; write it as in `W(x)1`, `A(x)1` or `R(x)1`"),
+            P::LetterCase => write!(f, "`{found}` is also written in another letter case; use one spelling, or quotes"),
+            P::UnsetWord => {
+                write!(f, "a read returns `{found}`, which nobody wrote; write `_` for unset, or use quotes")
+            }
         }
     }
 }

@@ -26,4 +26,5 @@ pub use error::{HistoryError, HistoryProblem};
 pub use history::{HistoryNotation, OPERATIONS_MAX, TypedHistory, TypedOperation, UNKNOWN_READS_MAX};
 pub use outcomes::OUTCOMES_MAX;
 pub use question::{HistoryAsk, HistoryChoice, HistoryQuestion};
+pub(super) use text::readings;
 pub use text::{is_history, move_operation};

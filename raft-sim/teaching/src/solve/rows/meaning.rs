@@ -69,6 +69,14 @@ pub enum Meaning {
     LeadsLastTerm,
     /// The leader's role is left out.
     NoLeader,
+    /// Keys and values of a history that differ only in letter case are the same.
+    CaseIgnored,
+    /// They are different.
+    CaseMatters,
+    /// A read of a word such as `undefined` has found its key unset.
+    WordIsUnset,
+    /// That word is a value.
+    WordIsValue,
 }
 
 impl fmt::Display for Meaning {
@@ -98,6 +106,10 @@ impl fmt::Display for Meaning {
             Self::Numbers => "Each number is one term.",
             Self::LeadsLastTerm => "The leader is in the term of its last entry.",
             Self::NoLeader => "Only the leader's log counts, not its role.",
+            Self::CaseIgnored => "Upper and lower case mean the same.",
+            Self::CaseMatters => "Upper and lower case make different keys and values.",
+            Self::WordIsUnset => "The word that nobody wrote means that the key is unset.",
+            Self::WordIsValue => "The word that nobody wrote is a value like any other.",
         })
     }
 }

@@ -1,7 +1,7 @@
 //! The three kinds of question, each solved as it is written.
 
 use super::{Doubt, SolvedText};
-use crate::solve::clients::{is_history, solve_history};
+use crate::solve::clients::{self, is_history, solve_history};
 use crate::solve::rows::readings;
 use crate::solve::server::{StepsProblem, has_steps, solve_steps};
 use crate::solve::{Meaning, Reading, RowsError, logs_after_each_term, parse_rows, solve};
@@ -32,7 +32,10 @@ impl Kind {
             },
             Self::History => match solve_history(text) {
                 Ok(answer) => SolvedText::History { answer: answer.into() },
-                Err(error) => SolvedText::InvalidHistory { error },
+                Err(error) => match clients::readings(text) {
+                    readings if readings.is_empty() => SolvedText::InvalidHistory { error },
+                    readings => SolvedText::Unclear { doubt: Doubt::History { error }, readings },
+                },
             },
             Self::Logs => match parse_rows(text) {
                 Ok(rows) => {

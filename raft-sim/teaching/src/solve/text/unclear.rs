@@ -5,6 +5,7 @@ use std::fmt;
 use serde::Serialize;
 
 use crate::solve::RowsError;
+use crate::solve::clients::HistoryError;
 
 /// Why a text gets no verdict.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
@@ -16,6 +17,8 @@ pub enum Doubt {
     Rows { error: RowsError },
     /// These words were not understood.
     Prose { lines: Vec<ProseLine> },
+    /// The history is ambiguous at the place of this error.
+    History { error: HistoryError },
 }
 
 /// A line, or a part of one, that is in none of the notations.
@@ -31,6 +34,7 @@ impl fmt::Display for Doubt {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Rows { error } => error.fmt(f),
+            Self::History { error } => error.fmt(f),
             Self::Prose { lines } => {
                 f.write_str("found words that the solver does not read, and that may change the answer:")?;
                 lines.iter().try_for_each(|ProseLine { line, text }| write!(f, "\n  line {line}: {text}"))

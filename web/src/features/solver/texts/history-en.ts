@@ -63,5 +63,7 @@ export const HISTORY = translatable({
     start_unknown: (key: string) =>
       `A read returns 0, which nobody wrote. Add the line “start ${key}=0”, or “start ${key}=_” for unset.`,
     unclear_key: (found: string) => `The key of “${found}” is unclear. Write it as in W(x)1, A(x)1 or R(x)1.`,
+    letter_case: (found: string) => `“${found}” is also written in another letter case.`,
+    unset_word: (found: string) => `A read returns “${found}”, which nobody wrote.`,
   },
 });

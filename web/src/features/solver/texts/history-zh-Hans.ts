@@ -58,5 +58,7 @@ export const HISTORY: typeof en.HISTORY = {
     start_twice: (key) => `${key} 有两个初始值，请删除一个。`,
     start_unknown: (key) => `有读取返回了 0，但无人写入 0。请加一行“start ${key}=0”；没有初始值则写“start ${key}=_”。`,
     unclear_key: (found) => `无法确定“${found}”的键。请写成 W(x)1、A(x)1 或 R(x)1。`,
+    letter_case: (found) => `“${found}”还有另一种大小写写法。`,
+    unset_word: (found) => `有读取返回了“${found}”，但无人写入它。`,
   },
 };

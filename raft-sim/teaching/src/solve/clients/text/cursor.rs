@@ -49,6 +49,10 @@ pub(super) fn is_among(word: &str, words: &str) -> bool {
     words.split(' ').any(|known| known.eq_ignore_ascii_case(word))
 }
 
+pub(super) fn is_quoted(atom: &str) -> bool {
+    atom.starts_with(QUOTES)
+}
+
 impl<'a> Cursor<'a> {
     pub(super) fn rest(&self) -> &'a str {
         &self.text[self.at..]

@@ -5,6 +5,7 @@ mod edit;
 mod label;
 mod lines;
 mod placed;
+mod spelling;
 mod subject;
 mod table;
 mod times;
@@ -17,6 +18,7 @@ pub use edit::move_operation;
 use label::{Label, is_no_key};
 use lines::{Lane, Lines};
 use placed::{LONG_DASHES, Placed};
+pub(in crate::solve) use spelling::readings;
 
 const BYTES_MAX: usize = 8_192;
 /// The key of operations that name none.
@@ -26,6 +28,15 @@ const ONLY_KEY: &str = "x";
 pub(super) struct Parsed<'a> {
     pub(super) history: TypedHistory,
     lanes: Vec<Lane<'a>>,
+    /// The initial values, also those that say "unset".
+    start: Vec<(String, Option<String>)>,
+}
+
+impl<'a> Parsed<'a> {
+    /// In the order of the history's operations.
+    fn placed(&self) -> impl Iterator<Item = &Placed<'a>> {
+        self.lanes.iter().flat_map(|lane| &lane.operations)
+    }
 }
 
 /// Whether a text is meant as a history, valid or not.
@@ -36,6 +47,12 @@ pub fn is_history(text: &str) -> bool {
 }
 
 pub(super) fn parse(text: &str) -> Result<Parsed<'_>, HistoryError> {
+    let parsed = parse_literally(text)?;
+    // Lost columns already prevent a verdict, and a reading would turn them into times.
+    spelling::doubt(&parsed).filter(|_| !parsed.history.columns_lost).map_or(Ok(parsed), Err)
+}
+
+fn parse_literally(text: &str) -> Result<Parsed<'_>, HistoryError> {
     if text.len() > BYTES_MAX {
         return Err(Problem::TooLong { at_most: BYTES_MAX }.at(1, &text.len().to_string()));
     }
@@ -56,8 +73,8 @@ pub(super) fn parse(text: &str) -> Result<Parsed<'_>, HistoryError> {
     }
     check_overlaps(&placed, &clients)?;
     check_initial_values(&history.operations, &placed, &start)?;
-    history.start.extend(start.into_iter().filter_map(|(key, value)| Some((key, value?))));
-    Ok(Parsed { history, lanes })
+    history.start.extend(start.iter().cloned().filter_map(|(key, value)| Some((key, value?))));
+    Ok(Parsed { history, lanes, start })
 }
 
 fn is_unknown(label: &Label<'_>) -> bool {
