@@ -199,6 +199,23 @@ test('the sentence has candidates, cuts, commits and possible winners', () => {
   assert.match(still({ scenario: 'figure-8', view: 'logs' }).sentence, /Log of S5: [^.]*could still win/);
 });
 
+test('a short log beside a long one is neither called nor drawn empty', () => {
+  const tag = { view: 'logs', logs: `${'1 '.repeat(30)}/ ${'1 '.repeat(8)}/ 1 1 1 1 1 / 1 / -` };
+  const logs = still(tag).sentence.split(/Log of S\d: /);
+  assert.match(logs[1] ?? '', /^…(, 1){24}, ends at entry 30/);
+  assert.match(logs[2] ?? '', /^…, 1, 1, ends at entry 8/);
+  assert.match(logs[3] ?? '', /^…, 1, ends at entry 5/);
+  assert.match(logs[4] ?? '', /^1\b/);
+  assert.match(logs[5] ?? '', /^empty/);
+  const ends = textsOf(tag).flatMap((text) => /^ends at entry (\d+)/.exec(text)?.[1] ?? []);
+  assert.deepEqual(ends, ['5', '1']);
+});
+
+test('a server could still win although the entry that it lacks precedes the columns', () => {
+  const { sentence } = still({ view: 'logs', logs: `1 2 ${'4 '.repeat(28)}/ 1 2 / 1 2 / 1 / 1 3` });
+  assert.match(sentence, /Log of S5: [^.]*could still win/);
+});
+
 test('an empty first panel is drawn only if it has a name, and a narrow one keeps its facts', () => {
   assertSays({ step: 'all', do: 'start: all follow; elect S1' }, ['(a) all follow']);
   const logs = { step: 'all', view: 'logs', do: 'elect S1; start; write x=1; write x=2; heartbeat' };

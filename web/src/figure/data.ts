@@ -383,7 +383,7 @@ export type Server = {
   readonly snapshot_term: number;
   /** The values in its snapshot, such as `x=3`, for `logs`. */
   readonly snapshot_state: readonly string[];
-  /** Its latest entries. */
+  /** Its latest entries. It always has the last one, unless the snapshot covers that. */
   readonly log: readonly Cell[];
   /**
    * Whether it lacks an entry that a majority has, and could be elected nevertheless (P Fig. 8).

@@ -250,10 +250,14 @@ function detailsOf(state: FigureState, picture: Picture, texts: Texts): string[]
       return picture.servers.map((server) => {
         const { id, log, snapshot } = server;
         const entries = log.map((cell) => cellText(outline, cell, outline.shows_terms));
+        // Of a log, the picture has only the last entry and those beside the end of the longest.
+        const croppedEnd = (log[0]?.index ?? 0) > snapshot + 1 && log.at(-1);
+        if (croppedEnd) entries.unshift('…');
         if (snapshot > 0) entries.unshift(`[${snapshotForms(outline, server, texts)[0]}]`);
         const committed = !outline.hidden.logs && log.findLast((cell) => cell.committed);
         return clauses(
           sentence.log(nameOf(outline, id), entries.join(sentence.list)),
+          croppedEnd && !outline.hidden.logs && sentence.ends(croppedEnd.index),
           committed && sentence.committed(committed.index),
           outline.shows_voters && texts.voters + sentence.colon + membersText(outline, server.voters),
           server.could_overwrite && texts.couldWin(false)[0],

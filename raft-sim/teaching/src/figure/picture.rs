@@ -16,7 +16,7 @@ use super::run::Run;
 use super::tag::View;
 use super::voters::{is_quorum_for, may_campaign, voters_text};
 
-/// The most columns of the logs. Earlier entries are left out.
+/// The most columns of the logs. Earlier entries are left out, except for a log's last one.
 const COLUMNS_MAX: u64 = 24;
 /// The most elections in a picture.
 const ELECTIONS_MAX: usize = 6;
@@ -99,7 +99,7 @@ pub struct ServerPicture {
     pub snapshot_term: Term,
     /// The values in its snapshot, such as `x=3`, for `logs`.
     pub snapshot_state: Vec<String>,
-    /// Its latest entries.
+    /// Its latest entries. It always has the last one, unless the snapshot covers that.
     pub log: Vec<Cell>,
     /// Whether it lacks an entry that a majority has, and could be elected nevertheless (P Fig. 8).
     /// Each server counts by its own voters.
@@ -148,7 +148,7 @@ impl Picture {
         let prevailing = prevailing_log(world);
         let server = |node: &Node| {
             let (mut log, mut is_replaced) = (Vec::new(), false);
-            for (index, term, payload) in log_of(node).iter_from(first) {
+            for (index, term, payload) in log_of(node).iter_from(first.min(log_of(node).last_index())) {
                 let text = text_of(payload);
                 let committed = past.commits.has(index, term, &text);
                 // The entries after a conflict are deleted with it.
@@ -308,8 +308,7 @@ pub(super) fn could_overwrite(world: &World, node: &Node) -> bool {
     }
     let end = |log: &Log| (log.last().term, log.last_index());
     let lacks_an_entry_of = |other: &Node| {
-        let entries =
-            log_of(other).iter_from(Index(longest_log(world).saturating_sub(COLUMNS_MAX)).max(own.first_index()));
+        let entries = log_of(other).iter_from(own.first_index());
         let mut lacking = entries.filter(|&(index, term, _)| own.term_at(index) != Some(term));
         lacking.any(|(index, term, _)| is_quorum_for(world, other, &|peer| log_of(peer).term_at(index) == Some(term)))
     };

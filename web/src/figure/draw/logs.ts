@@ -135,18 +135,30 @@ function cutForms({ texts, state, picture }: Pane, { id, role, cut_off }: Server
     : [];
 }
 
-function statusOf(pane: Pane, server: Server, cuts: readonly string[], mayWrap: boolean): Saying {
+/** A log that ends before the first column would look empty. */
+function endForms({ texts, state }: Pane, server: Server, first: number): readonly string[] {
+  const end = lastIndex(server);
+  return end > 0 && end < first && !state.outline.hidden.logs ? [texts.sentence.ends(end)] : [];
+}
+
+function statusOf(
+  pane: Pane,
+  server: Server,
+  end: readonly string[],
+  cuts: readonly string[],
+  mayWrap: boolean,
+): Saying {
   const { texts, state, picture } = pane;
   const { outline } = state;
   const { id, role, term, next_index } = server;
   const say = (forms: readonly string[]): Saying => ({
-    forms: joinedForms([forms, ...factsOf(outline, picture, server, texts), role ? cuts : []], texts, mayWrap),
+    forms: joinedForms([end, forms, ...factsOf(outline, picture, server, texts), role ? cuts : []], texts, mayWrap),
     tone: server.could_overwrite ? 'bad' : 'soft',
   });
   if (server.could_overwrite) return say([...texts.couldWin(!role), ...(role ? [] : texts.crashed)]);
   if (!role) return say(downForms(outline, id, texts));
   if (role === 'leader') return say(outline.hidden.leader ? [] : texts.leads(term).slice(Number(outline.hidden.terms)));
-  if (next_index) return { forms: progressForms(server), tone: 'soft' };
+  if (next_index) return { forms: joinedForms([end, progressForms(server)], texts, false), tone: 'soft' };
   return say(role === 'follower' ? [] : candidateForms(outline, server, texts));
 }
 
@@ -220,7 +232,7 @@ export function drawLogs(pane: Pane): void {
     }
     if (server.next_index && server.next_index >= first)
       sheet.frame({ x: xOf(server.next_index), y, width: widthOf(server.next_index), height });
-    const status = statusOf(pane, server, cutForms(pane, server, walls), mayWrap);
+    const status = statusOf(pane, server, endForms(pane, server, first), cutForms(pane, server, walls), mayWrap);
     const end = xOf(Math.max(first, lastPlace(server) + 1)) + 3;
     if (status.forms[0] && !sheet.label(status, [[end, middle, 0]], box, SMALL_SIZE)) sheet.omissions += 1;
   }

@@ -155,6 +155,7 @@ export const EN = {
     noLeader: 'No leader',
     crashed: (servers: string) => `${servers} ${plural(servers, 'is', 'are')} crashed`,
     log: (server: string, entries: string) => `Log of ${server}: ${entries || 'empty'}`,
+    ends: (index: number) => `ends at entry ${index}`,
     committed: (index: number) => `committed up to entry ${index}`,
     messages: (count: number) => `Messages: ${count}`,
     list: ', ',

@@ -143,6 +143,7 @@ export const ZH: Texts = {
     noLeader: '没有领导者',
     crashed: (servers) => `${servers} 已崩溃`,
     log: (server, entries) => `${server} 的日志：${entries || '空'}`,
+    ends: (index) => `止于条目 ${index}`,
     committed: (index) => `已提交到条目 ${index}`,
     messages: (count) => `${count} 条消息`,
     list: '、',
