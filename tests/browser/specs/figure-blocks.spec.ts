@@ -1,4 +1,6 @@
 /** The classic script turns `raft` blocks into figures, without a plugin. */
+import MarkdownIt from 'markdown-it';
+import { captionsIn, fenceCases } from '../fences';
 import { expect, FRESH, openHostPage, test } from '../page';
 
 const SCRIPT = '<script src="raft-figure.iife.js"></script>';
@@ -35,6 +37,14 @@ test('the HTML of each site generator becomes one figure, and other code stays',
     await expect(section.locator('> :visible')).toHaveCount(1);
   }
   await expect(page.locator('code:visible')).toHaveText(['inline', 'elect S1']);
+});
+
+test('the script follows the rule for fences', FRESH, async ({ page }) => {
+  const { notes, captions } = fenceCases('html');
+  await openHostPage(page, SCRIPT + MarkdownIt().render(notes));
+  await expect(page.locator('raft-figure').first()).toBeAttached();
+  const hidden = await page.locator('pre:not(:visible):has(+ raft-figure)').allTextContents();
+  expect(captionsIn(hidden.join())).toEqual(captions);
 });
 
 test('a figure follows a block that is added, edited, copied and removed', FRESH, async ({ page }) => {

@@ -5,6 +5,7 @@ import { resolve } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { command, raftSim } from '../cli';
 import { DIST } from '../dist';
+import { captionsIn, fenceCases } from '../fences';
 import { expect, FRESH, test } from '../page';
 import { randomNotes } from '../random-notes';
 
@@ -58,6 +59,20 @@ test('random notes have the same figures for another reader, and gain only pictu
       expect(await read()).toEqual({ ...before, withoutPicture: 0 });
       expect(embed()).not.toContain(': embedded');
     });
+  }
+});
+
+test('the command follows the rule for fences, in Markdown and in its HTML', FRESH, async () => {
+  const info = test.info();
+  for (const name of ['index.html', 'raft-playground.js']) await writeFile(info.outputPath(name), '');
+  await writeFile(info.outputPath('raft-figure-runner.mjs'), RECORDER);
+  for (const format of ['md', 'mdx', 'html']) {
+    const { notes, captions } = fenceCases(format);
+    const [file, asked] = [info.outputPath(`as-${format}.${format}`), info.outputPath('asked')];
+    await writeFile(file, format === 'html' ? MarkdownIt().render(notes) : notes);
+    await writeFile(asked, '');
+    raftSim('figure', file, '--page', info.outputDir);
+    expect(captionsIn(await readFile(asked, 'utf8')), format).toEqual(captions);
   }
 });
 

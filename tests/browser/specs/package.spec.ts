@@ -9,6 +9,7 @@ import { pathToFileURL } from 'node:url';
 import { compile } from '@mdx-js/mdx';
 import type { Page } from '@playwright/test';
 import { build, createServer } from 'vite';
+import { captionsIn, fenceCases } from '../fences';
 import { serveFolders } from '../folder';
 import { expect, Playground, type RaftPlayground, test as onPage } from '../page';
 
@@ -298,6 +299,16 @@ test('blocks become figures with MDX, on the server and after hydration', async 
 });
 
 for (const [tool, output] of Object.entries({ 'markdown-it': 'notes.html', mdx: 'notes.js' })) {
+  test(`${tool} follows the rule for fences`, async ({ project }) => {
+    const root = await notesFor(project, tool);
+    const { notes, captions } = fenceCases(tool);
+    await writeFile(join(root, 'notes.md'), notes);
+    await buildNotes(root);
+    // A fence that stays code still has the word `caption`.
+    const built = (await readFile(join(root, output), 'utf8')).replaceAll('caption: case', '');
+    expect(captionsIn(built)).toEqual(captions);
+  });
+
   test(`blocks in a list read their file with ${tool}, or fail the build with file and line`, async ({ project }) => {
     const root = await notesFor(project, tool);
     const lines = ['```rafter', 'other code', '```', '- item', '  ```raft', '  controls: steps', '  src: run.json', '  autoplay: true', '  ```'];

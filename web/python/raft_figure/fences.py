@@ -14,10 +14,18 @@ from markdown.extensions.fenced_code import FencedBlockPreprocessor
 from markdown.postprocessors import Postprocessor
 from markdown.preprocessors import Preprocessor
 
+from .block_info import is_block_info, words_of
+
 _MARKER = re.compile(r'<div data-raft-block="([0-9a-f]*)"></div>')
-_OPENING_FENCE = re.compile(r"(```|~~~).*\braft\b")
+_OPENING_FENCE = re.compile(r"(```|~~~).*\braft\b", re.IGNORECASE)
+_FENCE = re.compile(
+    r"^(?P<start>[> \t]*(?:`{3,}(?!.*`)|~{3,}(?!~)))(?P<info>.*)(?P<rest>\n(?:.*\n)*?(?P=start)[ \t]*$)",
+    re.MULTILINE,
+)
+_RESPELLED_INFO = re.compile(r"\{\.raft \.raft-info-([0-9a-f]*)[^}\n]*\}")
 
 # Python-Markdown runs higher priorities first.
+_AFTER_SNIPPETS = 31.5
 _BEFORE_FENCED_CODE = 26
 _AFTER_RAW_HTML = 5
 
@@ -39,8 +47,23 @@ class RaftFences(Extension):
         self._draw = draw
 
     def extendMarkdown(self, md: Markdown) -> None:
+        md.preprocessors.register(_RespellInfo(md), "raft-info", _AFTER_SNIPPETS)
         md.preprocessors.register(_MarkPlainFences(md), "raft", _BEFORE_FENCED_CODE)
         md.postprocessors.register(_DrawMarkers(self._draw), "raft", _AFTER_RAW_HTML)
+
+
+class _RespellInfo(Preprocessor):
+    """Gives each block an info string that both fence parsers take. It holds the original, for an indented example."""
+
+    def run(self, lines: list[str]) -> list[str]:
+        return _FENCE.sub(self._respell, "\n".join(lines)).split("\n")
+
+    def _respell(self, fence: re.Match[str]) -> str:
+        info = fence["info"]
+        if info == "raft" or not is_block_info(info):
+            return fence[0]
+        ids = " ".join(word for word in words_of(info) if word.startswith(("#", "id=")))
+        return f"{fence['start']}{{.raft .raft-info-{info.encode().hex()} {ids}}}{fence['rest']}"
 
 
 class _MarkPlainFences(Preprocessor):
@@ -67,6 +90,7 @@ class _DrawMarkers(Postprocessor):
         self._draw = draw
 
     def run(self, text: str) -> str:
+        text = _RESPELLED_INFO.sub(lambda info: html.escape(bytes.fromhex(info[1]).decode()), text)
         return _MARKER.sub(lambda marker: self._draw(bytes.fromhex(marker[1]).decode()), text)
 
 

@@ -11,6 +11,7 @@ from mkdocs.structure.files import File, Files
 from mkdocs.structure.pages import Page
 from mkdocs.utils import normalize_url
 
+from .block_info import is_block_info
 from .engine import SCRIPT
 from .errors import FigureError
 from .fences import CUSTOM_FENCE, RaftFences, fence_line
@@ -21,7 +22,7 @@ _STILL = re.compile(r"<svg\b.*</svg>", re.DOTALL)
 _STILL_MARKER = re.compile(r"<!--raft-still (\d+)-->")
 _CODE_BLOCK = re.compile(r"<pre\b.*?</pre>", re.DOTALL)
 # What Python-Markdown makes of a fence that it does not recognise: inline code, or plain text.
-_UNREAD_FENCE = re.compile(r"(?:<code>|<p>(?:`{3,}|~{3,}) *)raft(?: +\w+=.*)? *(?:<br />)?\n")
+_UNREAD_FENCE = re.compile(r"(?:<code>|<p>(?:`{3,}|~{3,}))( *[\w.]*(?: +\w+=.*| *\{.*\})?) *(?:<br />)?\n")
 
 _log = get_plugin_logger("raft")
 
@@ -63,10 +64,10 @@ class RaftPlugin(BasePlugin[RaftConfig]):  # type: ignore[no-untyped-call]
 
     def on_page_content(self, html: str, /, *, page: Page, config: MkDocsConfig, files: Files) -> None:
         self._page = None
-        if _UNREAD_FENCE.search(_CODE_BLOCK.sub("", html)):
+        if any(map(is_block_info, _UNREAD_FENCE.findall(_CODE_BLOCK.sub("", html)))):
             _log.warning(
                 f"{_path_of(page)}: Markdown did not recognise a raft block. Check its closing fence. A block in a "
-                "list, quotation or admonition, or with a title, needs pymdownx.superfences in markdown_extensions."
+                "list, quotation or admonition needs pymdownx.superfences in markdown_extensions."
             )
 
     @event_priority(100)  # before a minifier removes comments

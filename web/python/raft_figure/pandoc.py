@@ -7,6 +7,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
+from .block_info import is_block_info
 from .errors import FigureError
 from .figure import Figure, render
 from .markup import data_url, inline_script
@@ -14,9 +15,6 @@ from .pandoc_files import BlockFinder, current_conversion
 from .saving import save
 
 Node = dict[str, Any]
-
-# Quarto keeps the braces of a fence that is written like its {mermaid}.
-_CLASSES = {"raft", "{raft}"}
 
 _WITH_SCRIPTS = {"html", "html4", "html5", "revealjs", "slidy", "slideous", "s5", "dzslides"}
 # Other formats get files: a .tex silently loses a picture with a data URL, and so does Markdown on GitHub.
@@ -64,8 +62,9 @@ class _Converter:
 
     def convert(self, value: Any) -> Any:
         match value:
-            case {"t": "CodeBlock", "c": [[identifier, classes, pairs], text]} if _CLASSES.intersection(classes):
-                others = [name for name in classes if name not in _CLASSES]
+            # Pandoc has split the info string into classes. Quarto keeps the braces of one like its {mermaid}.
+            case {"t": "CodeBlock", "c": [[identifier, classes, pairs], text]} if any(map(is_block_info, classes)):
+                others = [name for name in classes if not is_block_info(name)]
                 return self._convert_block(text, [identifier, others, pairs])
             case {"t": "RawBlock" | "RawInline", "c": ["html", markup]} if markup.startswith("<raft-figure"):
                 if self._format not in _WITH_SCRIPTS:

@@ -79,7 +79,7 @@ class BlockFinder:
     def _read(self, file: Path) -> None:
         self._lines[file] = lines = _bare_lines(read_file(file))
         for index in range(1, len(lines)):
-            if "raft" in lines[index - 1] and _has_fence(lines[index - 1]):
+            if "raft" in lines[index - 1].lower() and _has_fence(lines[index - 1]):
                 self._starts[lines[index]].append((file, index))
 
     def _is_at(self, wanted: list[str], file: Path, index: int) -> bool:

@@ -7,6 +7,7 @@ V8 does not survive a fork, so only the directive draws: with `-j`, each reader 
 import hashlib
 from importlib.metadata import version
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from docutils import nodes
 from docutils.parsers.rst import directives
@@ -17,10 +18,14 @@ from sphinx.util import logging
 from sphinx.util.docutils import SphinxDirective
 from sphinx.writers.html5 import HTML5Translator
 
+from .block_info import is_block_info
 from .engine import SCRIPT
 from .errors import FigureError
 from .figure import Figure, render
 from .markup import html_without_caption
+
+if TYPE_CHECKING:
+    from markdown_it.tree import SyntaxTreeNode
 
 # The text width of Sphinx's LaTeX on A4.
 _COLUMN_PX = 600
@@ -93,8 +98,21 @@ def _runs_scripts(app: Sphinx) -> bool:
 
 
 def _add_myst_fence(_app: Sphinx, config: Config) -> None:
-    if "myst_fence_as_directive" in config:
-        config.myst_fence_as_directive = {*config.myst_fence_as_directive, "raft"}
+    """MyST's setting compares only the exact first word, so its renderer is given each block as `raft`."""
+    if "myst_fence_as_directive" not in config:
+        return
+    from myst_parser.mdit_to_docutils.sphinx_ import SphinxRenderer
+
+    config.myst_fence_as_directive = {*config.myst_fence_as_directive, "raft"}
+    render_other = SphinxRenderer.render_fence
+
+    def render_fence(self: SphinxRenderer, token: "SyntaxTreeNode") -> None:
+        # Without the setting, another project is being built in this process.
+        if token.token and is_block_info(token.info) and "raft" in self.md_config.fence_as_directive:
+            token.token.info = "raft"
+        render_other(self, token)
+
+    SphinxRenderer.render_fence = render_fence  # type: ignore[method-assign, assignment]
 
 
 def _publish_script(app: Sphinx) -> None:

@@ -1,5 +1,7 @@
-"""Inputs and checks that the tests of Sphinx, Pandoc and IPython share."""
+"""Inputs and checks that the tests of MkDocs, Sphinx, Pandoc and IPython share."""
 
+import json
+import re
 import subprocess
 from html.parser import HTMLParser
 from pathlib import Path
@@ -15,6 +17,26 @@ PNG_SIGNATURE = b"\x89PNG"
 
 def fenced(*lines: str) -> str:
     return "\n".join(["```raft", *lines, "```", "", ""])
+
+
+def fence_cases(reader: str) -> tuple[str, list[str]]:
+    """Notes with each case of tests/fences.json at the top, in a list and in a quotation, and the blocks' captions."""
+    parts, captions = [], []
+    for at, case in enumerate(json.loads((REPOSITORY / "tests" / "fences.json").read_text("utf-8"))):
+        if reader in case.get("lostBy", []):
+            continue
+        for place, indent in {"Top": "", "- List": "    ", "Quotation": "> "}.items():
+            caption = f"case-{at}-{len(indent)}"
+            lines = [f"```{case['info']}", "servers: 1", f"caption: {caption}", "```"]
+            parts.append(f"{place}\n\n" + "".join(f"{indent}{line}\n" for line in lines))
+            if case["block"]:
+                captions.append(caption)
+    return "\n".join(parts), captions
+
+
+def drawn_cases(html: str) -> list[str]:
+    """A fence that stays code still has the word `caption`."""
+    return re.findall(r"(?<!caption: )case-\d+-\d", Page(html).text)
 
 
 def write(name: str, text: str) -> None:

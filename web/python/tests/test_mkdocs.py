@@ -7,6 +7,7 @@ from pathlib import Path
 from textwrap import indent
 
 import pytest
+from documents import drawn_cases, fence_cases
 from mkdocs.commands.build import build as build_site
 from mkdocs.config import load_config
 from mkdocs.exceptions import Abort
@@ -88,6 +89,23 @@ def test_blocks_are_drawn_and_examples_of_blocks_stay_code(extensions: str, capl
     assert "did not recognise" not in caplog.text
 
 
+@pytest.mark.parametrize("extensions", ["", SUPERFENCES])
+def test_the_rule_for_fences(extensions: str) -> None:
+    notes, captions = fence_cases("mkdocs")
+    # Only SuperFences reads a fence in a list or a quotation.
+    assert drawn_cases(build(notes, extensions)) == [name for name in captions if extensions or name.endswith("-0")]
+
+
+@pytest.mark.parametrize("extensions", ["", SUPERFENCES])
+def test_another_spelling_stays_in_examples_and_has_its_line(extensions: str, caplog: pytest.LogCaptureFixture) -> None:
+    block = WRONG.replace("raft", "Raft {#a}")
+    page = build(f"````text\n{block}````\n\nIndented:\n\n{indent(block, '    ')}", extensions)
+    assert page.count("```Raft {#a}") == 2
+    with pytest.raises(Abort):
+        build(block, extensions)
+    assert f"{PAGE}:5: " in caplog.text
+
+
 def test_the_sites_own_custom_fences_stay() -> None:
     extensions = "pymdownx.superfences: {custom_fences: [{name: mermaid, class: mermaid}]}"
     page = build(f"```mermaid\na\n```\n\n{GOOD}", extensions)
@@ -104,7 +122,7 @@ def test_a_nested_block_needs_superfences(start: str, prefix: str, caplog: pytes
     with pytest.raises(Abort):
         build(nested(WRONG), SUPERFENCES)
     assert f"{PAGE}:7: " in caplog.text
-    for block in (GOOD, GOOD.replace("\n\n", "\n")):
+    for block in (GOOD, GOOD.replace("\n\n", "\n"), GOOD.replace("raft", "{.Raft}")):
         caplog.clear()
         build(nested(block), "admonition")
         assert "needs pymdownx.superfences" in caplog.text

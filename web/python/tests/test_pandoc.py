@@ -5,7 +5,21 @@ import zipfile
 from pathlib import Path
 
 import pytest
-from documents import CAPTIONS, EXAMPLES, MARKUP, NOTES, PNG_SIGNATURE, SCENARIO, Page, fenced, read, run, write
+from documents import (
+    CAPTIONS,
+    EXAMPLES,
+    MARKUP,
+    NOTES,
+    PNG_SIGNATURE,
+    SCENARIO,
+    Page,
+    drawn_cases,
+    fence_cases,
+    fenced,
+    read,
+    run,
+    write,
+)
 
 from raft_figure import SCRIPT
 from raft_figure.pandoc_files import BlockFinder
@@ -62,6 +76,11 @@ def test_metadata_and_identifiers_apply_and_src_is_beside_the_notes() -> None:
     assert "任期" in page.text
 
 
+def test_the_rule_for_fences() -> None:
+    notes, captions = fence_cases("pandoc")
+    assert drawn_cases(run(f"{PANDOC} --wrap=none", stdin=notes).stdout) == captions
+
+
 def test_a_document_without_blocks_is_unchanged() -> None:
     text = "Größe `raft`{.raft}\n\n````markdown\n" + fenced("explode") + "````\n"
     assert run(PANDOC, stdin=text).stdout == run("pandoc", stdin=text).stdout
@@ -69,7 +88,7 @@ def test_a_document_without_blocks_is_unchanged() -> None:
 
 def test_every_mistake_has_its_file_and_line_and_the_output_stays() -> None:
     write("a.md", fenced("elect S1") + fenced("elect S1", "", "explode"))
-    write("b.md", "\ufeff- Item\r\n\r\n  > ~~~ raft\r\n  > view:\tx\r\n  > ~~~\r\n")
+    write("b.md", "\ufeff- Item\r\n\r\n  > ~~~ Raft\r\n  > view:\tx\r\n  > ~~~\r\n")
     write("out.md", read("a.md"))
     errors = run(f"{PANDOC} -o out.md a.md b.md", fails=True).stderr
     assert re.findall(r"^\S+:\d+", errors, re.MULTILINE) == ["a.md:8", "b.md:4"]

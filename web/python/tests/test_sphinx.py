@@ -4,7 +4,21 @@ import shutil
 from pathlib import Path
 
 import pytest
-from documents import CAPTIONS, EXAMPLES, MARKUP, NOTES, PNG_SIGNATURE, SCENARIO, Page, fenced, read, run, write
+from documents import (
+    CAPTIONS,
+    EXAMPLES,
+    MARKUP,
+    NOTES,
+    PNG_SIGNATURE,
+    SCENARIO,
+    Page,
+    drawn_cases,
+    fence_cases,
+    fenced,
+    read,
+    run,
+    write,
+)
 
 from raft_figure import SCRIPT
 
@@ -51,6 +65,13 @@ def test_html_has_running_figures_after_a_parallel_build() -> None:
     index = read("out/searchindex.js").lower()
     assert "catch" in index
     assert "s2" not in index
+
+
+def test_the_rule_for_fences() -> None:
+    notes, captions = fence_cases("sphinx")
+    write("source/notes.md", notes)
+    build()
+    assert drawn_cases(read("out/notes.html")) == captions
 
 
 def test_other_builders_take_the_same_parsed_documents() -> None:

@@ -2,6 +2,7 @@
 
 import markdownIt, { type StateBlock, type Token } from 'markdown-it';
 import { type Tag, readTag } from '../../src/build/figure/tag-text';
+import { isBlockInfo } from '../../src/build/notes/block-info.mjs';
 
 const COMMENT = /<!--[^]*?-->/g;
 const RULE_NUMBER = /^\D*(\d+)\W*$/;
@@ -68,7 +69,7 @@ function plainText(inline: Token | undefined): string {
 
 const anchorOf = (title: string): string => (title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).join('-');
 
-const isBlock = ({ type, info }: Token): boolean => type === 'fence' && info.trim() === 'raft';
+const isBlock = ({ type, info }: Token): boolean => type === 'fence' && isBlockInfo(info);
 
 function problemAt(token: Token, problem: string, linesBelow = 0): Error {
   return new Error(`line ${(token.map?.[0] ?? 0) + 1 + linesBelow}: ${problem}`);

@@ -4,6 +4,7 @@ import { classHighlighter, highlightCode } from '@lezer/highlight';
 import { parser as javascript } from '@lezer/javascript';
 import { parser as python } from '@lezer/python';
 import markdownIt from 'markdown-it';
+import { isBlockInfo } from '../../src/build/notes/block-info.mjs';
 
 /** @typedef {import('markdown-it').Token} Token */
 /** @typedef {typeof import('../../src/raft-figure.render').render} Render */
@@ -60,7 +61,7 @@ function liveBlock(block, render) {
  */
 export function blocksOf({ info, content }) {
   if (info === 'markdown') return markdown.parse(content, {}).flatMap(blocksOf);
-  return info === 'raft' ? [content] : [];
+  return isBlockInfo(info) ? [content] : [];
 }
 
 /** @param {string} type @param {(token: Token, render: Render | undefined) => string} write */

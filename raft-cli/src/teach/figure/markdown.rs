@@ -22,15 +22,22 @@ enum Code {
 impl Code {
     fn of(kind: &CodeBlockKind<'_>) -> Self {
         let CodeBlockKind::Fenced(info) = kind else { return Self::Other };
-        let mut words = info.split([' ', '\t', '{', '}']).filter(|word| !word.is_empty());
         if HTML_FENCES.contains(&info.trim()) {
             Self::Html
-        } else if words.next().is_some_and(|first| matches!(first, "raft" | ".raft")) || words.any(|it| it == ".raft") {
+        } else if is_block_info(info) {
             Self::Raft
         } else {
             Self::Other
         }
     }
+}
+
+/// Whether a fence with this info string is a `raft` block (docs/formats.md#raft-block).
+pub(super) fn is_block_info(info: &str) -> bool {
+    let words = info.split(|sign: char| sign.is_whitespace() || "{}".contains(sign)).filter(|word| !word.is_empty());
+    words
+        .enumerate()
+        .any(|(at, word)| word.eq_ignore_ascii_case(".raft") || (at == 0 && word.eq_ignore_ascii_case("raft")))
 }
 
 #[derive(Default)]

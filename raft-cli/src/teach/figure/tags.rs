@@ -174,7 +174,12 @@ impl Finder<'_> {
     fn form_of(&self, name: &str, attributes: &Attributes, tag: Range<usize>) -> Result<Option<Form>, Mistake> {
         if name != FIGURE {
             let mut classes = attributes.get("class").into_iter().flat_map(|list| list.split_ascii_whitespace());
-            let is_block = classes.any(|class| matches!((name, class), ("pre", "raft") | (_, "language-raft")));
+            let is_block = classes.any(|class| {
+                class
+                    .strip_prefix("language-")
+                    .or((name == "pre").then_some(class))
+                    .is_some_and(markdown::is_block_info)
+            });
             return Ok((is_block && self.awaited.is_none()).then(|| Form::Block(String::new())));
         }
         self.require_closed()?;

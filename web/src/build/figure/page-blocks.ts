@@ -6,13 +6,14 @@ import { make } from '../../figure/dom';
 import { SOURCE_BLOCK, type SourceBlock } from '../../figure/element';
 import { loadEngine } from '../../figure/loading';
 import { TagError } from '../../figure/playback';
+import { isBlockInfo } from '../notes/block-info.mjs';
 import { lineText } from './texts/line';
 
 /** Most tools write `language-raft`. Pandoc and Reveal.js write the bare name, and Sphinx `highlight-raft`. */
-const MARKED = '.language-raft, .highlight-raft, pre.raft, pre > code.raft';
+const CLASS_PREFIX = /^(language|highlight)-/;
 const PRE = 'pre, marp-pre';
 /** A box around the code, with its background and its buttons. */
-const WRAPPER = 'div:is(.language-raft, .highlight-raft, .highlight, .sourceCode)';
+const WRAPPER = 'div:is([class~="language-raft" i], [class~="highlight-raft" i], .highlight, .sourceCode)';
 /** Line numbers of Pygments, Chroma and Rouge. */
 const NOT_CODE = '.linenos, .ln, .lineno, button';
 /** React discards the HTML of a Docusaurus page that has changed before this attribute is true. */
@@ -27,10 +28,20 @@ function textOf(node: Node): string {
   return node.localName === 'br' ? '\n' : [...node.childNodes].map(textOf).join('');
 }
 
+/** The elements with a class that a tool has made of a block's info string. */
+function markedElements(): Element[] {
+  const isMarked = (element: Element): boolean =>
+    [...element.classList].some(
+      (name) =>
+        isBlockInfo(name.replace(CLASS_PREFIX, '')) && (CLASS_PREFIX.test(name) || element.matches('pre, pre > code')),
+    );
+  return [...document.querySelectorAll('[class*="raft" i]')].filter(isMarked);
+}
+
 /** The page's blocks with their texts. */
 function findBlocks(): Map<HTMLElement, string> {
   const blocks = new Map<HTMLElement, string>();
-  for (const marked of document.querySelectorAll(MARKED)) {
+  for (const marked of markedElements()) {
     // An earlier `pre` is a column of line numbers.
     const pre = marked.closest<HTMLElement>(PRE) ?? [...marked.querySelectorAll<HTMLElement>(PRE)].at(-1);
     if (!pre || pre.isContentEditable) continue;
@@ -89,7 +100,7 @@ export function watchBlocks(): void {
     isDue = false;
     if (root.getAttribute(HYDRATED) === 'false') return;
     // Without an engine, the blocks stay readable as code.
-    if (shown.size > 0 || document.querySelector(MARKED)) loadEngine().then(update).catch(console.error);
+    if (shown.size > 0 || markedElements().length > 0) loadEngine().then(update).catch(console.error);
   };
   const observer = new MutationObserver(() => {
     if (!isDue) setTimeout(look);

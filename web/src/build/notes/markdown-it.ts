@@ -2,6 +2,7 @@
 
 import type { MarkdownIt, Token } from 'markdown-it';
 import type { PluginOptions } from '../../raft-figure.render';
+import { isBlockInfo } from './block-info.mjs';
 import { renderInFile, textOf } from './render-in-file';
 
 /** markdown-it knows no files. These are the names under which VitePress passes them in `env`. */
@@ -35,7 +36,8 @@ export default function raft(md: MarkdownIt, options: PluginOptions = {}): void 
   const otherFence = md.renderer.rules['fence'];
   md.renderer.rules['fence'] = (tokens, at, settings, env, renderer) => {
     const fence = tokens[at];
-    if (!fence || !/^\s*raft(\s|$)/i.test(fence.info)) return otherFence?.(tokens, at, settings, env, renderer) ?? '';
+    if (!fence || !isBlockInfo(md.utils.unescapeAll(fence.info)))
+      return otherFence?.(tokens, at, settings, env, renderer) ?? '';
     const { path, realPath: notes = path, includes = [] } = (env ?? {}) as Files;
     const result = renderInFile(fence.content, notes, options);
     if ('mistake' in result) throw new Error(`${placeOf(fence, result.line, notes, includes)}: ${result.mistake}`);

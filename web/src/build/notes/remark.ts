@@ -1,6 +1,7 @@
 /** The plugin `raft-playground/remark`, also for MDX. */
 
 import type { PluginOptions, Rendered } from '../../raft-figure.render';
+import { isBlockInfo } from './block-info.mjs';
 import { renderInFile } from './render-in-file';
 
 interface Point {
@@ -12,6 +13,7 @@ interface Point {
 interface MarkdownNode {
   readonly type: string;
   readonly lang?: string | null;
+  readonly meta?: string | null;
   readonly value?: string;
   readonly position?: { readonly start: Point } | undefined;
   readonly data?: object;
@@ -51,7 +53,7 @@ function figureOf({ value = '', position }: MarkdownNode, file: NotesFile, optio
 export default function raft(options?: PluginOptions | null): (tree: MarkdownNode, file: NotesFile) => void {
   return function replaceBlocks({ children = [] }, file) {
     for (const [at, node] of children.entries()) {
-      if (node.type === 'code' && node.lang?.toLowerCase() === 'raft')
+      if (node.type === 'code' && isBlockInfo([node.lang, node.meta].join(' ')))
         children[at] = figureOf(node, file, options ?? {});
       else replaceBlocks(node, file);
     }
