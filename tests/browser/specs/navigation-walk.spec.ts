@@ -1,6 +1,7 @@
 /** A random walk through the site, compared after each move with a model of the browser's history. */
 import type { Page } from '@playwright/test';
 import { expect, Playground, test } from '../page';
+import { type Pick, picker } from '../picker';
 import { expectPlace, follow, type Place, PLACES } from '../places';
 
 const WALKS = Number(process.env['RAFT_TEST_WALKS'] ?? 1);
@@ -25,14 +26,6 @@ class History {
   visit(place: Place): void {
     if (place !== this.current) this.entries.splice(++this.position, Infinity, place);
   }
-}
-
-type Pick = <T>(choices: readonly T[]) => T;
-
-/** The generator of Park and Miller. */
-function picker(seed: number): Pick {
-  let state = seed * 7_919;
-  return <T>(choices: readonly T[]) => choices[(state = (state * 48_271) % 0x7fff_ffff) % choices.length] as T;
 }
 
 /** Each move acts on the page and on the model. */
