@@ -84,6 +84,20 @@ test('an exception and a script that does not load are different failures', asyn
   assert.deepEqual(terminated(), [true, true]);
 });
 
+test('a worker that is still loading starts again under a new service worker, and a running one does not', async (t) => {
+  const { client, workers, terminated } = setUp(t);
+  const serviceWorker = new EventTarget();
+  Object.defineProperty(globalThis, 'navigator', { value: { serviceWorker }, configurable: true });
+  const request = client.request('a', { isProgress });
+  client.post('more');
+  serviceWorker.dispatchEvent(new Event('controllerchange'));
+  workers[0]?.throw({});
+  workers[1]?.send(1);
+  serviceWorker.dispatchEvent(new Event('controllerchange'));
+  workers[1]?.send('done');
+  assert.deepEqual([await request, workers[1]?.received, terminated()], ['done', ['a', 'more'], [true, false]]);
+});
+
 test('a browser that allows no worker rejects the request with its own error', async () => {
   Reflect.deleteProperty(globalThis, 'Worker');
   await assert.rejects(new WorkerClient('worker.js').request('a'), ReferenceError);

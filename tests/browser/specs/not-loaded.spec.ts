@@ -98,6 +98,19 @@ test('a missing part leaves the playground working, with a message until it is c
     await expect(failedDownloads(page)).toHaveCount(0);
   }));
 
+test('in a frame of course notes, Reload brings the updated site although the browser has the old script', ({ page }) =>
+  withFaultyHost(DIST, async (host) => {
+    const playground = await open(page, host, 'embed.html?controls=full');
+    const learn = playground.host.locator('[data-part="scenes"]');
+    host.update();
+    await learn.click();
+    await expectCause(page, CAUSES.updated);
+    await pressReload(page);
+    await playground.ready();
+    await learn.click();
+    await expect(page.locator(PLACES.learn.screen)).toBeVisible();
+  }));
+
 test('a page without its engine names the missing file, and Reload starts it', async ({ page }) => {
   await page.route('**/raft_wasm_bg-*', (route) => route.fulfill({ status: 404 }));
   await page.goto('./');

@@ -27,11 +27,22 @@ export interface RequestOptions<Progress, Reply> {
   readonly isLongJob?: boolean;
 }
 
+/** Calls `listener` when an updated site's service worker takes over, until the signal is aborted. */
+function onServiceWorkerChange(listener: () => void, signal: AbortSignal): void {
+  try {
+    navigator.serviceWorker.addEventListener('controllerchange', listener, { signal });
+  } catch {
+    // There is no service worker without HTTPS, or in a sandboxed frame.
+  }
+}
+
 /** Starts its worker with the first request, and a new one after `end` or a failure. */
 export class WorkerClient<Request, Reply, Progress = never> {
   private worker: Worker | undefined;
   private rejectRequest: ((error: Error) => void) | undefined;
   private watchdog: Timer | undefined;
+  /** Set until a new worker's first message: what it was sent, and the end of the wait for that message. */
+  private startup: { readonly sent: Request[]; readonly done: AbortController } | undefined;
 
   /** `address` is the default export of a module `worker:PATH` (bundling/settings.mjs). */
   constructor(private readonly address: string) {}
@@ -41,9 +52,8 @@ export class WorkerClient<Request, Reply, Progress = never> {
     const { isProgress, onProgress, silentSecondsMax = Infinity, isBusy = () => true } = options;
     if (this.rejectRequest) this.end();
     const reply = new Promise<Reply>((resolve, reject) => {
-      // eslint-disable-next-line no-restricted-syntax -- the one place that starts workers
-      const worker = (this.worker ??= new Worker(trusted(beside(this.address)), { type: 'module' }));
-      worker.postMessage(request);
+      const worker = this.worker ?? this.start();
+      this.post(request);
       this.rejectRequest = reject;
       let silentSeconds = 0;
       // Counting ticks ignores the time in which the page or the computer was suspended.
@@ -53,14 +63,10 @@ export class WorkerClient<Request, Reply, Progress = never> {
       }, 1000);
       worker.onmessage = ({ data }: MessageEvent<Progress | Reply>) => {
         silentSeconds = 0;
+        this.endStartup();
         if (isProgress?.(data)) return onProgress?.(data as Progress);
         this.closeRequest();
         resolve(data as Reply);
-      };
-      worker.onerror = (event) => {
-        event.preventDefault();
-        if (worker !== this.worker) return;
-        this.end(event.message ? new WorkerError('crashed', event.message) : new DownloadError(this.address));
       };
     });
     return options.isLongJob ? reply : track(reply);
@@ -69,12 +75,47 @@ export class WorkerClient<Request, Reply, Progress = never> {
   /** Sends a further message that belongs to the open request. */
   post(message: Request): void {
     this.worker?.postMessage(message);
+    this.startup?.sent.push(message);
   }
 
   /** Terminates the worker, which is the only way to interrupt it, and rejects the open request. */
   end(error: Error = new WorkerError('cancelled')): void {
     this.rejectRequest?.(error);
     this.closeRequest();
+    this.terminate();
+  }
+
+  private start(): Worker {
+    // eslint-disable-next-line no-restricted-syntax -- the one place that starts workers
+    const worker = (this.worker = new Worker(trusted(beside(this.address)), { type: 'module' }));
+    worker.onerror = (event) => {
+      event.preventDefault();
+      if (worker !== this.worker) return;
+      const kind = 'crashed';
+      // Only an exception has a message.
+      this.end(event.message ? new WorkerError(kind, event.message) : new DownloadError(this.address));
+    };
+    this.startup = { sent: [], done: new AbortController() };
+    onServiceWorkerChange(() => this.restart(), this.startup.done.signal);
+    return worker;
+  }
+
+  /** In Chromium, a worker that is still loading keeps the replaced service worker. Its imports then fail or never end. */
+  private restart(): void {
+    const sent = this.startup?.sent ?? [];
+    const onmessage = this.worker?.onmessage ?? null;
+    this.terminate();
+    this.start().onmessage = onmessage;
+    for (const message of sent) this.post(message);
+  }
+
+  private endStartup(): void {
+    this.startup?.done.abort();
+    this.startup = undefined;
+  }
+
+  private terminate(): void {
+    this.endStartup();
     this.worker?.terminate();
     this.worker = undefined;
   }
