@@ -41,6 +41,17 @@ function blockStoragesByCookie(): void {
   }
 }
 
+/**
+ * Lets an updated site's service worker take over while the page is quiet. With Playwright attached to the old worker,
+ * a request at that very moment can hang for good.
+ */
+async function finishUpdate(): Promise<void> {
+  const registration = await navigator.serviceWorker.getRegistration();
+  if (!registration?.active) return;
+  await registration.update().catch(() => undefined);
+  while (registration.installing ?? registration.waiting) await new Promise(requestAnimationFrame);
+}
+
 export function fillStorage(storage: 'localStorage' | 'sessionStorage'): void {
   for (let size = 1 << 22, key = window[storage].length; size >= 1; key += 1) {
     try {
@@ -58,6 +69,9 @@ export class Learner {
   private notes: Note[] = [];
   private storage: 'working' | 'full' | 'blocked' = 'working';
   private outage: 'dropped' | 'unavailable' | undefined;
+  private wasUpdated = false;
+  /** A browser looks for a new service worker with each new document. */
+  private isUpdateDue = false;
   private returnQuota: (() => Promise<void>) | undefined;
   /** The faults that the open document has met. */
   private readonly met = new Set<HostFault | 'storage'>();
@@ -80,7 +94,8 @@ export class Learner {
 
   async breakHost(fault: HostFault): Promise<void> {
     injectHostFault(this.host, fault);
-    if (fault !== 'updated') this.outage = fault;
+    if (fault === 'updated') this.wasUpdated = true;
+    else this.outage = fault;
     this.met.add(fault);
     // The browser's own copies last ten minutes. They can hide an outage, and outlast an update.
     if (this.pick([true, false])) await clearHttpCache(this.page);
@@ -171,6 +186,7 @@ export class Learner {
       if (agrees) this.notes = this.notes.filter(({ isAtRisk }) => !isAtRisk);
     }
     if (!result) return false;
+    this.isUpdateDue = this.wasUpdated;
     this.met.clear();
     if (this.outage) this.met.add(this.outage);
     if (this.storage !== 'working') this.met.add('storage');
@@ -190,6 +206,8 @@ export class Learner {
     await expect(screen.first(), this.message('the place, or why it did not load')).toBeVisible();
     await expect(page.locator('.page.arriving')).toHaveCount(0);
     await settled(page);
+    if (this.isUpdateDue) await page.evaluate(finishUpdate);
+    this.isUpdateDue = false;
     if ((await page.locator('.failed-place').count()) === 0) await this.expectNotes();
     await expect(page.getByText(RAW_ERROR), this.message('no raw error')).toHaveCount(0);
     await expect(page.locator('dialog.panic'), this.message('no report of a bug')).toHaveCount(0);
