@@ -31,6 +31,8 @@ interface Note {
 
 /** An init script. A cookie switches it, because a cookie outlasts a reload. */
 function blockStoragesByCookie(): void {
+  // The browser's own error page has no storage.
+  if (!location.protocol.startsWith('http')) return;
   for (const name of ['localStorage', 'sessionStorage'] as const) {
     const storage = window[name];
     const get = (): Storage => {
