@@ -4,9 +4,9 @@
 export function reportFiles(registration: ServiceWorkerRegistration): void {
   const loaded = new Set(performance.getEntriesByType('navigation').map(({ name }) => name));
   const report = (urls: Iterable<string>): void => {
-    // The page of a first visit may be closed before its worker is active.
-    for (const worker of [registration.installing, registration.waiting, registration.active])
-      worker?.postMessage([...urls]);
+    // The page of a first visit may be closed before its worker is active. A message to an earlier worker would wake it
+    // while Chromium replaces it, and the new one would then keep waiting.
+    (registration.installing ?? registration.waiting ?? registration.active)?.postMessage([...urls]);
   };
   report(loaded);
   new PerformanceObserver((files) => {
