@@ -6,6 +6,7 @@ import { Drafts } from '../src/features/changes/drafts';
 import { recordsOf, storeHeld } from '../src/storage/code/records';
 import { WorkshopStore } from '../src/storage/code/store';
 import { parseSource } from '../src/storage/code/values';
+import { mergeRecords } from '../src/storage/progress/merge';
 import { Rounds } from '../src/storage/progress/rounds';
 import { unstoredWarning } from '../src/views/progress/unstored';
 import { Device } from './progress-device';
@@ -49,7 +50,7 @@ for (const [name, obstruct] of Object.entries(OBSTACLES)) {
     work(device);
     await fresh.load(device.save());
     assertHasWork(fresh);
-    const parts = /JavaScript.*Python.*versions.*changes.*typed text.*stages.*lessons.*rounds.*answers/;
+    const parts = /JavaScript.*Python.*versions.*changes.*solver.*course.*lessons.*rounds.*answered/;
     assert.match(unstoredWarning(device.storing) ?? '', parts);
     obstruct(device, false);
     assert.equal(unstoredWarning(device.storing), undefined);
@@ -61,7 +62,7 @@ test('the warning names only what is refused', () => {
   const device = new Device();
   device.storage.refuses = (key) => key.endsWith('python');
   work(device);
-  assert.match(unstoredWarning(device.storing) ?? '', /not stored your Python code\. /);
+  assert.match(unstoredWarning(device.storing) ?? '', /not stored: your Python code\. /);
 });
 
 test('a later attempt loses nothing that another tab has written meanwhile', () => {
@@ -102,4 +103,10 @@ test('a loaded file does not replace held code or text', async () => {
   await device.load(from.save());
   assert.equal(device.course.openCode('javascript')?.source, 'held');
   assert.equal(recordsOf('text', device.storing).read('solver', parseSource), 'held');
+});
+
+test('a file’s text that differs from the browser’s own is reported', () => {
+  const differs = (source: string) =>
+    mergeRecords({ 'text.solver': { source: 'mine' } }, { 'text.solver': { source } }).added.hasOtherText;
+  assert.deepEqual([differs('mine'), differs('theirs')], [false, true]);
 });

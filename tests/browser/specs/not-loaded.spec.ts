@@ -2,6 +2,7 @@
 import type { Page } from '@playwright/test';
 import { axeViolations } from '../axe';
 import { DIST } from '../dist';
+import { fillStorage } from '../fault-walk';
 import { type FaultyHost, withFaultyHost } from '../faulty-host';
 import { CAUSES, failedDownloads, type HostFault, injectHostFault, pressReload, RAW_ERROR } from '../not-loaded';
 import { expect, Playground, test } from '../page';
@@ -109,6 +110,26 @@ test('in a frame of course notes, Reload brings the updated site although the br
     await playground.ready();
     await learn.click();
     await expect(page.locator(PLACES.learn.screen)).toBeVisible();
+  }));
+
+test('with a silent host, the first link shows that it waits, and Play returns to the cluster', ({ page }) =>
+  withFaultyHost(DIST, async (host) => {
+    const playground = await open(page, host);
+    host.become('silent');
+    await playground.section('learn').click();
+    await expect(page.getByText('Loading …')).toBeVisible();
+    await playground.section('play').click();
+    await expect(playground.stage).toBeVisible();
+  }));
+
+test('the message warns if a reload would lose typed text', ({ page }) =>
+  withFaultyHost(DIST, async (host) => {
+    const playground = await open(page, host, '#logs=');
+    await page.evaluate(fillStorage, 'localStorage' as const);
+    await page.locator('#solver-text').fill('1 1 7');
+    host.update();
+    await playground.section('learn').click();
+    await expectCause(page, 'Copy it from its editor before you reload.');
   }));
 
 test('a page without its engine names the missing file, and Reload starts it', async ({ page }) => {

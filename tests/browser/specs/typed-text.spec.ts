@@ -2,22 +2,12 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { replaceCode } from '../editor';
+import { fillStorage } from '../fault-walk';
 import { expect, FRESH, test } from '../page';
 import { linkWith, Workshop } from '../workshop';
 
 const CODE = '// 任期 é\nclass Raft extends Server {}\n';
 const LOGS = 'S1: 1 1 2\nS2: 1 1\nS3: 1';
-
-const fillStorage = (page: Page): Promise<void> =>
-  page.evaluate(() => {
-    for (let size = 1 << 22, key = 0; size >= 1; key += 1) {
-      try {
-        localStorage.setItem(`filler ${key}`, 'x'.repeat(size));
-      } catch {
-        size >>= 1;
-      }
-    }
-  });
 
 async function block(page: Page, ...storages: string[]): Promise<void> {
   await page.addInitScript((names) => {
@@ -57,7 +47,7 @@ async function saveFile(page: Page): Promise<[string, Record<string, { source?: 
 
 test('with a full storage, the file has the code, which is stored once there is room', FRESH, async ({ page }) => {
   const workshop = await Workshop.open(page);
-  await fillStorage(page);
+  await page.evaluate(fillStorage, 'localStorage' as const);
   await workshop.write(CODE.repeat(50));
   const [warning, records] = await saveFile(page);
   expect(records['build.code.javascript']?.source).toBe(CODE.repeat(50));
@@ -67,7 +57,9 @@ test('with a full storage, the file has the code, which is stored once there is 
   await expect(workshop.banner).toContainText('storage is full');
   const other = await page.context().newPage();
   await other.goto('figure.html');
-  await other.evaluate(() => localStorage.removeItem('filler 0'));
+  await other.evaluate(() =>
+    Object.keys(localStorage).forEach((key) => key.startsWith('filler') && localStorage.removeItem(key)),
+  );
   await other.close();
   await expect(workshop.banner).toHaveCount(0);
   expect(await asksOnReload(page)).toBe(false);
@@ -76,7 +68,7 @@ test('with a full storage, the file has the code, which is stored once there is 
 
 test('with a full storage, the file has the change, also after a reload', FRESH, async ({ page }) => {
   await page.goto('./?break=own');
-  await fillStorage(page);
+  await page.evaluate(fillStorage, 'localStorage' as const);
   await writeChange(page, CODE);
   for (const reloads of [false, true]) {
     if (reloads) {
@@ -114,7 +106,7 @@ test('an edit in the gallery stays until the original is restored, or the page a
   await expect(card.locator('raft-figure')).not.toContainText('Mine');
   await page.reload();
   await expect(editor).toHaveValue(original);
-  await fillStorage(page);
+  await page.evaluate(fillStorage, 'localStorage' as const);
   await card.getByText('Edit or copy').click();
   await editor.fill('servers: 4');
   expect(await asksOnReload(page)).toBe(true);
@@ -174,4 +166,29 @@ test('a search’s own goal and a log’s pattern return after a reload', FRESH,
   await openFields();
   await expect(goal).toHaveValue('leaders > 2');
   await expect(pattern).toHaveValue('(?<server>.*) says');
+});
+
+test(
+  'a second tab of the gallery shows the first one’s edit, so that it cannot discard it',
+  FRESH,
+  async ({ page }) => {
+    const other = await page.context().newPage();
+    for (const tab of [other, page]) await tab.goto('figures.html');
+    await page.locator('#votes').getByText('Edit or copy').click();
+    await page.locator('#votes textarea').fill('servers: 5');
+    await expect(other.locator('#votes textarea')).toHaveValue('servers: 5');
+  },
+);
+
+test('a click that changes an example of the solver leaves the typed text', FRESH, async ({ page }) => {
+  await page.goto('./#logs=');
+  const field = page.locator('#solver-text');
+  await field.fill(LOGS);
+  await page.getByRole('button', { name: 'Figure 7' }).click();
+  await expect(page.locator('.solver-columns')).toHaveAttribute('aria-busy', 'false');
+  const example = await field.inputValue();
+  await page.locator('.solver-answer').getByRole('button').filter({ hasText: '+' }).first().click();
+  await expect(field).not.toHaveValue(example);
+  await page.locator('[data-part="last-typed"]').click();
+  await expect(field).toHaveValue(LOGS);
 });

@@ -99,7 +99,7 @@ function whys({ id, up, role, term, votedFor }: ServerItem, { ui }: Moment): Ite
   return [
     ask('role', words.role[role], up ? null : MENU.server.down(`S${id}`)),
     ask('term', words.term(term)),
-    ask('vote', words.vote(id, votedFor), votedFor > 0 ? null : words.noVote),
+    votedFor > 0 ? ask('vote', words.vote(id, votedFor)) : ask('vote', words.anyVote, words.noVote),
   ];
 }
 

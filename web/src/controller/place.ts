@@ -68,8 +68,14 @@ let historyMoves = 0;
 /** Like `navigate`, and resolves when the place or an error is shown. The default is the present address. */
 export async function arriveAt(ui: UiController, address?: string): Promise<void> {
   const before = historyMoves;
+  // The host may be slow or silent. The free playground needs nothing from it.
+  ui.awaitsNavigation = !ui.navigation && Boolean(address);
+  ui.invalidate();
   try {
-    const { navigationOf } = await import('./navigation');
+    const { navigationOf } = await import('./navigation').finally(() => {
+      ui.awaitsNavigation = false;
+      ui.invalidate();
+    });
     if (!ui.ownsPage || before === historyMoves) await navigationOf(ui).go(address);
   } catch (error) {
     ui.arriving = false;

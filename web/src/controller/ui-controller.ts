@@ -48,6 +48,8 @@ export class UiController extends RunController implements StageHost {
   failureReport = '';
   /** The download that has failed last. It is shown until the user closes it, or leaves the place. */
   failedDownload: Error | undefined;
+  /** Whether a link was followed before the script that changes places has loaded. */
+  awaitsNavigation = false;
   size = { width: Infinity, height: Infinity };
   presenting = false;
   /** Whether presenter mode shows the logs. */

@@ -240,7 +240,7 @@ export class Shell {
     // Until the user's code, trace or cluster runs, the stage holds an unrelated simulation.
     const waiting = ui.place?.section === 'code' && !(ui.recording || ui.fullPage || ui.failed);
     // A failure is shown on the stage.
-    const arriving = ui.arriving && !ui.failed;
+    const arriving = (ui.arriving || ui.awaitsNavigation) && !ui.failed;
     const fullPage = ui.failed ? ui.ownsPage && ui.failedDownload && failedPage(ui.failedDownload) : ui.fullPage;
     const poster = ui.element.getAttribute('poster');
     const { oldVoters = 0, voters = 0 } = ui.stage?.scene ?? {};

@@ -1,11 +1,12 @@
 /** What every part of the page shows after a failed download: the cause, and "Reload". */
 
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import { until } from 'lit/directives/until.js';
 import { DownloadError } from '../engine/load-error';
 import { track } from '../engine/scheduler';
 import { WORDS } from '../i18n/format';
 import { type Cause, findCause } from './download-cause';
+import { hasTextAtRisk } from './leave-guard';
 
 /** The host is asked once for each failure. */
 const causes = new WeakMap<Error, Cause | Promise<Cause>>();
@@ -34,6 +35,7 @@ export function notLoaded(error: Error): TemplateResult {
   const text = (found: Cause): string => explain(found, error);
   return html`<div class="not-loaded">
     <p role="alert">${cause instanceof Promise ? until(cause.then(text)) : text(cause)}</p>
+    ${hasTextAtRisk() ? html`<p><b>${WORDS.notLoaded.unstored}</b></p>` : nothing}
     <button type="button" class="primary" data-part="reload" @click=${() => location.reload()}>${WORDS.notLoaded.reload}</button>
   </div>`;
 }

@@ -33,6 +33,8 @@ export class Card {
   private readonly status = make('p', { role: 'status' });
   private readonly original: string;
   private readonly restoreButton: HTMLElement;
+  /** What a reload would show. */
+  private storedText: string;
 
   constructor(
     private readonly name: string,
@@ -44,10 +46,11 @@ export class Card {
   ) {
     this.original = blockOf(this.tag);
     const edit = typedText(field);
-    const value = edit ?? this.original;
+    const value = (this.storedText = edit ?? this.original);
     const rows = Math.max(5, value.split('\n').length + 1);
     Object.assign(this.editor, { value, rows, spellcheck: false, ariaLabel: texts.editor });
     this.editor.addEventListener('input', () => this.edited());
+    addEventListener('storage', () => this.followOtherTab());
     this.restoreButton = this.button(texts.restore, () => this.restore());
     this.restoreButton.hidden = !edit;
     const buttons = [
@@ -67,7 +70,17 @@ export class Card {
   private edited(): void {
     const isOriginal = this.editor.value === this.original;
     keepTypedText(this.field, isOriginal ? '' : this.editor.value);
+    this.storedText = typedText(this.field) ?? this.original;
     this.restoreButton.hidden = isOriginal;
+    this.showText();
+  }
+
+  /** Otherwise the next key here would discard the other tab's edit. */
+  private followOtherTab(): void {
+    const text = typedText(this.field) ?? this.original;
+    if (text === this.storedText) return;
+    this.editor.value = this.storedText = text;
+    this.restoreButton.hidden = text === this.original;
     this.showText();
   }
 

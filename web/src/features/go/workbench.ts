@@ -11,7 +11,7 @@ import { refuse } from '../../engine/refusal';
 import { WRONG } from '../../i18n/en/argument-errors';
 import { FILES } from '../../i18n/en/links';
 import { FILE_BYTES_MAX, readScenario } from '../../storage/file';
-import { askBeforeLeaving } from '../../storage/leave-guard';
+import { askBeforeLeaving } from '../../ui/leave-guard';
 import recordingStyle from '../../styles/recording.css';
 import { adopt } from '../../ui/adopt-styles';
 import { isExpected, isFailedDownload, messageOf } from '../../ui/errors';

@@ -7,7 +7,7 @@ import type { UiController } from '../../controller/ui-controller';
 import type { SolvedText } from '../../engine-data';
 import { cancel, soon, type Timer } from '../../engine/scheduler';
 import { isAddressWritten } from '../../storage/address';
-import { askBeforeLeaving } from '../../storage/leave-guard';
+import { askBeforeLeaving } from '../../ui/leave-guard';
 import { LINK_CHARACTERS_MAX } from '../../storage/parse-link';
 import { NEW_GAME_ADDRESS } from '../../storage/progress/games';
 import { keepTypedText, typedText } from '../../storage/typed-texts';
@@ -128,9 +128,10 @@ export class LogsPage extends SolverPage implements Field {
     return !isInEntry && location.hash !== this.place.address;
   }
 
-  setText(text: string): void {
+  /** A click that changes an example leaves the user's last text alone. The address has the changed example. */
+  setText(text: string, isTyped = false): void {
+    if (isTyped || this.text === typedText('solver')) keepTypedText('solver', text);
     this.text = text;
-    keepTypedText('solver', text);
     if (this.ui.ownsPage) this.endGuard ??= askBeforeLeaving(() => this.isAheadOfReload());
     this.logs.showPresent();
     this.actions.typed(text);
@@ -186,7 +187,7 @@ export class LogsPage extends SolverPage implements Field {
     const { text, kind } = this;
     const error = this.answered?.trim() === '' ? FRAME.prompt : errorOf(this.result);
     const panel = this.solved && this.panel(this.solved);
-    const type = ({ target }: Event): void => this.setText((target as HTMLTextAreaElement).value);
+    const type = ({ target }: Event): void => this.setText((target as HTMLTextAreaElement).value, true);
     const open = (example: string): void => this.replaceWith(example);
     const typed = typedText('solver') ?? text;
     return html`${kindCards(kind, this.drafts, open)}

@@ -163,6 +163,7 @@ export const WORDS = spoken('page', {
     updated: 'The site was updated after you opened this page. Reload to get the new version.',
     hostError: (status: number) => `The site’s server answered with error ${status}. Wait a moment, then reload.`,
     unknown: 'A download failed. Reload to try again.',
+    unstored: 'The browser has not stored text that you have typed. Copy it from its editor before you reload.',
     reload: 'Reload',
     close: 'Close',
   },

@@ -42,6 +42,7 @@ export const EVENT_LIST = spoken('eventList', {
     term: (term: number) => `Why is it in term ${term}?`,
     vote: (server: number, to: number) =>
       server === to ? 'Why did it vote for itself?' : `Why did it vote for S${to}?`,
+    anyVote: 'Why did it vote?',
     noVote: 'It has not voted in this term.',
     entry: (server: number) => `Why does S${server} hold it?`,
   },

@@ -31,18 +31,18 @@ export const PROGRESS = spoken('progress', {
   },
   about:
     'Your progress and code are stored only in this browser. A file takes them to another device. Loading adds to what is there, and removes nothing.',
-  unsaved: (parts: string) => `This browser has not stored ${parts}. Save to a file before you leave the page.`,
+  unsaved: (parts: string) => `This browser has not stored: ${parts}. Save to a file before you leave the page.`,
   forbidden: 'This browser does not let the page store your progress. Save it to a file before you leave the page.',
   parts: {
     javascript: 'your JavaScript code',
     python: 'your Python code',
     versions: 'versions of your code',
     drafts: 'your changes to Raft',
-    texts: 'other typed text',
-    stages: 'your stages',
+    texts: 'your text in the solver, the gallery or a search',
+    stages: 'your place in the course',
     lessons: 'your work in lessons',
     rounds: 'your rounds of ten questions',
-    marks: 'your latest visits or answers',
+    marks: 'what you have opened or answered last',
   },
   save: 'Save to a file',
   load: 'Load a file',
@@ -73,6 +73,8 @@ export const PROGRESS = spoken('progress', {
     texts: (count: number) => `Other typed texts: ${count}.`,
     rounds: (count: number) => `Rounds of ten questions: ${count}.`,
   },
+  otherText:
+    'The file has another text for the solver, the gallery or a search. Yours stays, and the file’s was not loaded.',
   otherCode:
     'The file has different code. Yours stays in the editor, and the file’s is under “Versions” in the editor’s menu.',
   skipped: (names: string) => `Left out, because the file has progress in another version of the lesson: ${names}.`,

@@ -150,6 +150,7 @@ export const page: Catalogue['page'] = {
     updated: '你打开本页之后，网站已经更新。请重新加载以获取新版本。',
     hostError: (status) => `网站的服务器返回了错误 ${status}。请稍后重新加载。`,
     unknown: '有一个文件下载失败。请重新加载再试。',
+    unstored: '浏览器未能存储你输入的文本。重新加载之前，请先从编辑器中复制它。',
     reload: '重新加载',
     close: '关闭',
   },

@@ -41,6 +41,7 @@ export const eventList: Catalogue['eventList'] = {
     },
     term: (term) => `它为什么在任期 ${term}？`,
     vote: (server, to) => (server === to ? '它为什么投票给自己？' : `它为什么投票给 S${to}？`),
+    anyVote: '它为什么投票？',
     noVote: '它在自己的任期没有投票给任何服务器。',
     entry: (server) => `S${server} 为什么持有它？`,
   },

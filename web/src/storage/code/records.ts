@@ -3,7 +3,7 @@
  * tries again later, and makes the browser ask before typed text is lost.
  */
 
-import { askBeforeLeaving } from '../leave-guard';
+import { askBeforeLeaving } from '../../ui/leave-guard';
 import { type Fields, isObject, isWhole } from './values';
 
 const VERSION = 1;

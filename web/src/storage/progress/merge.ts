@@ -17,6 +17,8 @@ export interface Added {
   >;
   /** Both devices have code in one language. That of the file is now a version. */
   hasOtherCode: boolean;
+  /** Both devices have a text for one field. That of the file is left out. */
+  hasOtherText: boolean;
   /** Lessons whose steps differ between the devices, so that their progress cannot be combined. */
   readonly skippedLessons: string[];
 }
@@ -82,6 +84,7 @@ class Merge {
   readonly added: Added = {
     counts: { lessons: 0, answers: 0, visits: 0, stages: 0, code: 0, versions: 0, drafts: 0, texts: 0, rounds: 0 },
     hasOtherCode: false,
+    hasOtherText: false,
     skippedLessons: [],
   };
 
@@ -164,8 +167,12 @@ class Merge {
 
   /** Of these records, this browser's own stay whole. */
   missing(prefix: string, countedAs: keyof Added['counts']): void {
-    for (const [key, fields] of Object.entries(this.theirs))
-      if (key.startsWith(prefix) && !(key in this.mine)) this.put(key, fields, countedAs);
+    for (const [key, fields] of Object.entries(this.theirs)) {
+      if (!key.startsWith(prefix)) continue;
+      const own = this.mine[key];
+      if (!own) this.put(key, fields, countedAs);
+      else if (parseSource(own) !== parseSource(fields)) this.added.hasOtherText = true;
+    }
   }
 
   private keepAsVersion(version: Omit<Version, 'id' | 'reason'>): void {

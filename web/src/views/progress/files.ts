@@ -42,10 +42,11 @@ async function loadFile(file: File): Promise<LoadReport> {
   }
 }
 
-function describe({ counts, hasOtherCode, skippedLessons }: Added): string[] {
+function describe({ counts, hasOtherCode, hasOtherText, skippedLessons }: Added): string[] {
   const kinds = (Object.keys(counts) as (keyof typeof counts)[]).filter((kind) => counts[kind] > 0);
   const sentences = kinds.length > 0 ? kinds.map((kind) => PROGRESS.added[kind](counts[kind])) : [PROGRESS.nothingNew];
   if (hasOtherCode) sentences.push(PROGRESS.otherCode);
+  if (hasOtherText) sentences.push(PROGRESS.otherText);
   if (skippedLessons.length > 0) sentences.push(PROGRESS.skipped(skippedLessons.join(', ')));
   return sentences;
 }

@@ -21,6 +21,6 @@ const PARTS: readonly (readonly [keyof typeof PROGRESS.parts, RegExp])[] = [
 export function unstoredWarning(storing: Storing): string | undefined {
   const keys = storeHeld(storing);
   const names = PARTS.filter(([, start]) => keys.some((key) => start.test(key))).map(([part]) => PROGRESS.parts[part]);
-  if (names.length > 0) return PROGRESS.unsaved(WORDS.list(names));
+  if (names.length > 0) return PROGRESS.unsaved(names.join(WORDS.sign.semicolon));
   return recordsOf('progress', storing).isAllowed ? undefined : PROGRESS.forbidden;
 }

@@ -108,8 +108,8 @@ impl fmt::Display for Meaning {
             Self::NoLeader => "Only the leader's log counts, not its role.",
             Self::CaseIgnored => "Upper and lower case mean the same.",
             Self::CaseMatters => "Upper and lower case make different keys and values.",
-            Self::WordIsUnset => "The word that nobody wrote means that the key is unset.",
-            Self::WordIsValue => "The word that nobody wrote is a value like any other.",
+            Self::WordIsUnset => "The result that nobody wrote means that the key is unset.",
+            Self::WordIsValue => "The result that nobody wrote is a value like any other.",
         })
     }
 }

@@ -200,8 +200,8 @@ export const SOLVER = translatable({
     no_leader: 'Only the leader’s log counts, not its role.',
     case_ignored: 'Upper and lower case mean the same.',
     case_matters: 'Upper and lower case make different keys and values.',
-    word_is_unset: 'The word that nobody wrote means that the key is unset.',
-    word_is_value: 'The word that nobody wrote is a value like any other.',
+    word_is_unset: 'The result that nobody wrote means that the key is unset.',
+    word_is_value: 'The result that nobody wrote is a value like any other.',
   },
   errors: {
     ambiguous: (found: string) => `“${found}” is ambiguous. Write one row of terms per server, such as S1: 1 1 2.`,

@@ -184,8 +184,8 @@ export const SOLVER: typeof en.SOLVER = {
     no_leader: '只看领导者的日志，不考虑它的角色。',
     case_ignored: '不区分大小写。',
     case_matters: '大小写不同的键和值各不相同。',
-    word_is_unset: '无人写入的那个词表示键没有值。',
-    word_is_value: '无人写入的那个词是一个普通的值。',
+    word_is_unset: '无人写入的那个结果表示键没有值。',
+    word_is_value: '无人写入的那个结果是一个普通的值。',
   },
   errors: {
     ambiguous: (found) => `“${found}”有歧义。请为每台服务器写一行任期，例如 S1: 1 1 2。`,

@@ -2,8 +2,11 @@
 
 const risks = new Set<() => boolean>();
 
+/** Whether leaving would lose typed text. */
+export const hasTextAtRisk = (): boolean => [...risks].some((isAtRisk) => isAtRisk());
+
 function ask(event: BeforeUnloadEvent): void {
-  if ([...risks].some((isAtRisk) => isAtRisk())) event.preventDefault();
+  if (hasTextAtRisk()) event.preventDefault();
 }
 
 /** Makes the browser ask whenever `isAtRisk` returns true. Returns the function that ends this. */
