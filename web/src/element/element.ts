@@ -143,6 +143,7 @@ export class RaftPlaygroundElement extends PublicApi {
       if (this.ui.live && value) this.ui.attempt(() => (this.speed = Number(value)));
     } else if (['controls', 'captions', 'poster', 'autoplay'].includes(name)) this.ui.invalidate();
     else if (this.ui.hasBegun) {
+      if (this.ui.failed) this.ui.failedDownload = undefined;
       this.ui.failed = '';
       this.loadedSettings?.applyBounds();
       void this.playbackAttributes().then((settings) => settings.changed(name), (error: unknown) => this.ui.fail(error));
