@@ -46,7 +46,8 @@ export function byMouse(playground: Playground): Hands {
       await playground.dragByMouse(from, to);
     },
     async removeWall(wall) {
-      await click(playground.wall(wall));
+      // A blocked message can lie on the wall's middle, and would get the click.
+      await click(playground.wallEnd(wall, 'a'));
       await click(playground.removeButton(wall));
     },
     async quicken() {
@@ -123,7 +124,7 @@ export function byTouch(playground: Playground): Hands {
       await playground.dragByTouch(from, to);
     },
     async removeWall(wall) {
-      await tap(playground.wall(wall));
+      await tap(playground.wallEnd(wall, 'a'));
       await tap(playground.removeButton(wall));
     },
     async quicken() {
