@@ -1,4 +1,4 @@
-/** A host like GitHub Pages that a test can break and update while it runs, and a browser without room for a cache. */
+/** A host like GitHub Pages that a test can break and update while it runs, and a browser without space for a cache. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Page } from '@playwright/test';
 import { sendFile, withListener } from './host.mjs';

@@ -83,7 +83,7 @@ test('a later attempt loses nothing that another tab has written meanwhile', () 
   assert.equal(lessons.get('terms').step, 5);
 });
 
-test('the room of a deleted version goes to the held code', () => {
+test('the space of a deleted version goes to the held code', () => {
   const { course, storage } = new Device();
   course.keep(js('old'));
   storage.refuses = () => storage.length > 0;

@@ -45,7 +45,7 @@ async function saveFile(page: Page): Promise<[string, Record<string, { source?: 
   return [await page.locator('.progress-file p').innerText(), records];
 }
 
-test('with a full storage, the file has the code, which is stored once there is room', FRESH, async ({ page }) => {
+test('with a full storage, the file has the code, which is stored once there is space', FRESH, async ({ page }) => {
   const workshop = await Workshop.open(page);
   await page.evaluate(fillStorage, 'localStorage' as const);
   await workshop.write(CODE.repeat(50));

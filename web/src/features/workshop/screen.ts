@@ -252,7 +252,7 @@ export class Screen implements ShownRecording {
       void this.files.upload(file);
     };
     ui.renderRoot.addEventListener('drop', drop, { signal });
-    // Another tab has saved code, or made room.
+    // Another tab has saved code, or freed space.
     const followStorage = (): void => {
       work.readStore();
       ui.invalidate();

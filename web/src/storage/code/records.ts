@@ -122,7 +122,7 @@ export class Records {
     this.held.delete(name);
   }
 
-  /** The room that this frees goes to the tab's held records. */
+  /** The space that this frees goes to the tab's held records. */
   remove(...names: string[]): void {
     for (const name of names) {
       this.held.delete(name);
@@ -177,7 +177,7 @@ export function recordsOf(owner: Owner, storing: Storing): Records {
 /** Tries again to store all that the tab holds. Returns the keys that are still refused. */
 export function storeHeld(storing: Storing): string[] {
   const all = (): [string, Held][] => OWNERS.flatMap((owner) => recordsOf(owner, storing).heldByKey);
-  // Typed text comes first, in case the storage has room for only a part.
+  // Typed text comes first, in case the storage has space for only a part.
   const rank = ([key]: [string, Held]): number => (TYPED_KEY.test(key) ? 0 : 1);
   for (const [, held] of all().sort((a, b) => rank(a) - rank(b))) held.retry();
   return all().map(([key]) => key);
@@ -186,7 +186,7 @@ export function storeHeld(storing: Storing): string[] {
 const storeAgain = (): string[] => storeHeld(browserStorage);
 const wouldLoseText = (): boolean => storeAgain().some((key) => TYPED_KEY.test(key));
 
-/** Another tab may make room, and a hidden tab may be closed without a question. Repeated calls add nothing. */
+/** Another tab may free space, and a hidden tab may be closed without a question. Repeated calls add nothing. */
 function watchHeld(): void {
   for (const type of ['storage', 'visibilitychange']) addEventListener(type, storeAgain);
   askBeforeLeaving(wouldLoseText);

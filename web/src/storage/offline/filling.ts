@@ -26,7 +26,7 @@ async function keepPart(cache: Cache, part: string, files: readonly string[]): P
   await Promise.all(files.map((name) => keepFile(cache, name)));
 }
 
-/** A part's first file stands for the whole part. That includes its workers' files, which a page cannot list. */
+/** A part's first file selects the whole part. That includes its workers' files, which a page cannot list. */
 async function keepLoaded(cache: Cache, url: string): Promise<void> {
   const name = nameOf(url);
   // A page of a later build must not replace single files of the first visit.
