@@ -224,6 +224,37 @@ test('a finding says whether it loses a write, and the harmful run can be watche
   expect(await headlineColour()).toBe(warningColour);
 });
 
+test('other code replaces edits only after a question, unless it contains them', async ({ playground, page }) => {
+  const files = raftFiles();
+  const edited = `// my edit\n${files['raft.go']}`;
+  const code = playground.host.getByRole('textbox', { name: 'raft.go' });
+  const panel = playground.host.locator('.own-opening');
+  await start(playground, files);
+  await playground.host.locator('#tab-file').click();
+  await replaceCode(code, edited);
+
+  await drop(playground, files);
+  await expect(panel).toContainText('would replace the edits that you made here in raft.go');
+  await panel.locator('[data-part="cancel"]').click();
+  await expect(part(playground, 'own-rerun')).toBeVisible();
+
+  await page.evaluate(() => Object.assign(window, { showDirectoryPicker: () => navigator.storage.getDirectory() }));
+  await write(playground, files);
+  await part(playground, 'own-view-run').click();
+  await part(playground, 'own-open').click();
+  await part(playground, 'watch-folder').click();
+  expect(readFileSync(await download(playground, 'own-download-edits'), 'utf8')).toBe(edited);
+  await part(playground, 'own-replace').click();
+  await expect(panel).toBeHidden(BUILD);
+  await playground.host.locator('#tab-file').click();
+  await expect(code).toBeVisible();
+  await expect(part(playground, 'own-rerun')).toBeHidden();
+
+  const again = `// another edit\n${files['raft.go']}`;
+  await replaceCode(code, again);
+  await start(playground, { ...files, 'raft.go': again.replaceAll('\n', '\r\n') });
+});
+
 test('a scenario that is dropped later ends the compilation', async ({ playground, page }) => {
   // The compiler never arrives.
   await page.route('**/go/*.gz', () => undefined);

@@ -28,7 +28,7 @@ async function goFilesIn(folder: Folder, path: string, files: Map<string, File>)
  */
 export async function watchFolder(
   read: (files: File[]) => Promise<Sources>,
-  changed: (sources: Sources, isFirst: boolean) => void,
+  changed: (sources: Sources, isFirst: boolean) => Promise<void>,
   isWanted: () => boolean,
 ): Promise<void> {
   const folder = await picker.showDirectoryPicker?.().catch(() => undefined);
@@ -41,7 +41,7 @@ export async function watchFolder(
         .join();
       if (version === known) continue;
       const sources = await read(files.map(([path, file]) => new File([file], path)));
-      if (isWanted()) changed(sources, known === undefined);
+      if (isWanted()) await changed(sources, known === undefined);
       known = version;
     } catch (error) {
       // An editor may replace a file while it is being read.

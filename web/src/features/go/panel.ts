@@ -36,6 +36,7 @@ function pickButtons(ui: UiController, watch: () => void): TemplateResult {
 
 export class Panel {
   private readonly root = document.createElement('div');
+  private decline: (() => void) | undefined;
 
   constructor(
     private readonly ui: UiController,
@@ -51,6 +52,17 @@ export class Panel {
     this.show(html`<p role="status">${text}</p>`, pickButtons(this.ui, this.watch));
   }
 
+  /** Asks whether edited files may be replaced. Any other use of the panel counts as "no". */
+  askToReplace(files: readonly string[], download: () => void): Promise<boolean> {
+    return new Promise((resolve) => {
+      this.show(
+        html`<p role="alert">${OWN.source.wouldBeLost(files.join(', '))}</p>`,
+        html`${button('own-download-edits', OWN.source.downloadEdits, download)}${button('own-replace', OWN.source.replace, () => resolve(true))}`,
+      );
+      this.decline = () => resolve(false);
+    });
+  }
+
   progress(text: string, share?: number): void {
     this.show(
       nothing,
@@ -63,10 +75,12 @@ export class Panel {
   }
 
   hide(): void {
+    this.decline?.();
     this.root.remove();
   }
 
   private show(content: unknown, controls: TemplateResult): void {
+    this.decline?.();
     render(
       html`<section class="recording-opening own-opening">${content}<div class="recording-row">${controls}${button('cancel', RECORDING.opening.cancel, this.cancel)}</div></section>`,
       this.root,

@@ -12,9 +12,14 @@ import type { Sources } from './engine/sources';
 import { button } from './panel';
 import { OWN } from './texts/en';
 
+export const baseName = (path: string): string => path.replace(/.*\//, '');
+const withUnixLines = (text: string): string => text.replaceAll('\r\n', '\n');
+
 export class SourceView {
   /** The edited texts by dropped path. They stay until other code is dropped. */
   readonly edits = new Map<string, string>();
+  /** The latest downloaded text of each path. */
+  private readonly downloads = new Map<string, string>();
   private file = 'raft.go';
   /** The dropped path of the editor's text. */
   private path = '';
@@ -32,6 +37,18 @@ export class SourceView {
     [this.file, this.chosen, this.scrolls] = [place.file, place, true];
     this.ui.emit('focusTab', 'file');
     this.ui.invalidate();
+  }
+
+  /** The paths of the edits that are neither downloaded nor part of `replacement`. */
+  editsLostTo(replacement: Sources): string[] {
+    const kept = new Set([...Object.values(replacement), ...this.downloads.values()].map(withUnixLines));
+    return [...this.edits].filter(([, text]) => !kept.has(withUnixLines(text))).map(([path]) => path);
+  }
+
+  download(path: string): void {
+    const text = this.edits.get(path) ?? '';
+    saveAs(new Blob([text]), baseName(path));
+    this.downloads.set(path, text);
   }
 
   /** Destroys the editor. The edits stay. */
@@ -63,7 +80,7 @@ export class SourceView {
     return html`<div class="recording-row">
         <select aria-label=${OWN.source.file} @change=${choose}>${files.map((name) => html`<option .selected=${name === file}>${name}</option>`)}</select>
         ${this.edits.size > 0 ? button('own-rerun', OWN.source.rerun, () => this.rerun({ ...compiled.sources, ...Object.fromEntries(this.edits) })) : nothing}
-        ${this.edits.has(path) ? button('own-download', OWN.source.download, () => saveAs(new Blob([text]), file.replace(/.*\//, ''))) : nothing}
+        ${this.edits.has(path) ? button('own-download', OWN.source.download, () => this.download(path)) : nothing}
       </div>
       ${this.edits.size > 0 ? html`<p class="quiet">${OWN.source.edited}</p>` : nothing}
       <div class="own-source">${guard([editor, file, text, lines.join(), chosen], update)}</div>`;

@@ -37,7 +37,7 @@ import { button, Panel } from './panel';
 import { explain } from './problem-text';
 import { readRunLink, runLink } from './run-link';
 import { showRun } from './show-run';
-import { SourceView } from './source-view';
+import { baseName, SourceView } from './source-view';
 import style from './styles/own-raft.css';
 import { passedText, searchStatus, type Shown } from './summary';
 import { OWN } from './texts/en';
@@ -127,10 +127,12 @@ export class Workbench {
         sources.length === 0 ? files[0] : files.find((file) => /^[^/]*go-run[^/]*\.json$/.test(pathOf(file)));
       const data = typeof what === 'string' ? await readRunLink(what) : runFile && (await readScenario(runFile));
       const saved = data === undefined ? undefined : checkSavedRun((await hostedInstance()).glue, data);
+      const code = await readSources(sources);
+      if (sources.length > 0 && !(await this.mayReplaceEdits(code))) return;
       if (saved) [this.saved, this.awaitsCode] = [saved, true];
       if (sources.length > 0) {
         this.watch = undefined;
-        return this.load(await readSources(sources), signal);
+        return this.load(code, signal);
       }
       return saved && this.compiled
         ? this.start(this.compiled, signal)
@@ -169,9 +171,15 @@ export class Workbench {
   /** Builds the sources without the latest edits, which may not compile. */
   private async restore(kept: string, hash: string, signal: AbortSignal): Promise<void> {
     const { sources, edits } = JSON.parse(kept) as EditedCode;
-    this.compiled = await this.builder.compile(sources, signal);
     for (const [path, text] of edits) this.source.edits.set(path, text);
+    this.compiled = await this.builder.compile(sources, signal);
     if (!signal.aborted) this.openAddress(hash);
+  }
+
+  private async mayReplaceEdits(replacement: Sources): Promise<boolean> {
+    const paths = this.source.editsLostTo(replacement);
+    if (paths.length === 0) return true;
+    return this.panel.askToReplace(paths.map(baseName), () => paths.forEach((path) => this.source.download(path)));
   }
 
   /** Runs one task at a time, and shows its failure. */
@@ -196,7 +204,11 @@ export class Workbench {
 
   private watchFolder(): void {
     const watch = (this.watch = Symbol());
-    const changed = (sources: Sources, isFirst: boolean): void => {
+    const changed = async (sources: Sources, isFirst: boolean): Promise<void> => {
+      if (isFirst && !(await this.mayReplaceEdits(sources))) {
+        if (this.watch === watch) this.watch = undefined;
+        return;
+      }
       if (isFirst) this.source.edits.clear();
       // Edits in the tab "Code" must not be lost to a change on the disk.
       const edited = { ...sources, ...Object.fromEntries(this.source.edits) };

@@ -41,6 +41,10 @@ export const OWN = translatable({
     rerun: 'Run again',
     download: 'Download file',
     edited: 'Your edits exist only in this tab. Download the file to keep them.',
+    wouldBeLost: (files: string) =>
+      `The new code would replace the edits that you made here in ${files}. Download them first if you want to keep them.`,
+    downloadEdits: 'Download my edits',
+    replace: 'Load the new code',
   },
   lines: {
     cause: 'Likely cause',

@@ -40,6 +40,9 @@ export const OWN: typeof en.OWN = {
     rerun: '再次运行',
     download: '下载文件',
     edited: '你的修改只存在于这个标签页中。要保留，请下载文件。',
+    wouldBeLost: (files) => `新代码会替换你在这里对 ${files} 的修改。要保留这些修改，请先下载。`,
+    downloadEdits: '下载我的修改',
+    replace: '载入新代码',
   },
   lines: {
     cause: '可能的原因',
