@@ -134,6 +134,27 @@ test(
   },
 );
 
+test('the solver keeps the last keys over a slow reload', FRESH, async ({ page }) => {
+  await page.goto('./#logs=');
+  const field = page.locator('#solver-text');
+  await field.click();
+  // The page's timers go on while the host is silent. This one is due after that of the address.
+  const hasWaited = page.waitForEvent('console', (message) => message.text() === 'waited');
+  await page.route(
+    (url) => url.pathname === '/',
+    (route) => hasWaited.then(() => route.continue()),
+  );
+  const hasLoaded = page.waitForEvent('load');
+  await field.evaluate((it: HTMLTextAreaElement, text) => {
+    it.value = text;
+    it.dispatchEvent(new Event('input'));
+    location.reload();
+    setTimeout(() => console.log('waited'), 1_000);
+  }, LOGS);
+  await hasLoaded;
+  await expect(field).toHaveValue(LOGS);
+});
+
 test('an edit of a link’s code is kept as a version', FRESH, async ({ page }) => {
   const workshop = await Workshop.open(page, `./${linkWith('// from a link')}`);
   await workshop.write('// first edit');

@@ -89,6 +89,7 @@ export class LogsPage extends SolverPage implements Field {
 
   override close(): void {
     cancel(this.addressTimer);
+    if (this.endGuard) removeEventListener('beforeunload', this.holdAddress);
     this.endGuard?.();
     super.close();
   }
@@ -122,17 +123,27 @@ export class LogsPage extends SolverPage implements Field {
 
   /** Whether a reload would show an older text. The address follows late, and the browser may refuse to change it. */
   private isAheadOfReload(): boolean {
-    const { ui } = this;
-    if (ui.disposed) return false;
-    const isInEntry = navigationOf(ui).keepState() && isAddressWritten();
-    return !isInEntry && location.hash !== this.place.address;
+    return !this.ui.disposed && !this.keepInEntry() && location.hash !== this.place.address;
   }
+
+  /** Returns whether a reload will find the text in the history entry. */
+  private keepInEntry(): boolean {
+    return navigationOf(this.ui).keepState() && isAddressWritten();
+  }
+
+  /** If the address changes during a reload, Chromium loads the old address without the entry's state. */
+  private readonly holdAddress = (): void => {
+    if (this.keepInEntry()) cancel(this.addressTimer);
+  };
 
   /** A click that changes an example leaves the user's last text alone. The address has the changed example. */
   setText(text: string, isTyped = false): void {
     if (isTyped || this.text === typedText('solver')) keepTypedText('solver', text);
     this.text = text;
-    if (this.ui.ownsPage) this.endGuard ??= askBeforeLeaving(() => this.isAheadOfReload());
+    if (this.ui.ownsPage) {
+      this.endGuard ??= askBeforeLeaving(() => this.isAheadOfReload());
+      addEventListener('beforeunload', this.holdAddress);
+    }
     this.logs.showPresent();
     this.actions.typed(text);
     this.ui.clearNotice();
