@@ -6,6 +6,8 @@ import { refuse } from '../engine/refusal';
 
 export const FILE_BYTES_MAX = 5_000_000;
 
+export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+
 /** The files start with an ASCII character, so a zero byte shows UTF-16 without a byte-order mark. */
 export function encodingOf([first, second]: Uint8Array): string {
   return (first === 0xff && second === 0xfe) || second === 0 ? 'utf-16le' : (first === 0xfe && second === 0xff) || first === 0 ? 'utf-16be' : 'utf-8';

@@ -65,8 +65,10 @@ const SERVICE_FAILURES: readonly string[] = [
 const CALLERS_MAX = 5;
 const VOTES_MAX = 3;
 
+export const withUnixLines = (text: string): string => text.replaceAll('\r\n', '\n');
+
 export const textOfFile = ({ sources, paths }: Code, file: string): string =>
-  (sources[paths[file] ?? ''] ?? '').replaceAll('\r\n', '\n');
+  withUnixLines(sources[paths[file] ?? ''] ?? '');
 
 /** The likely cause and the first failure of a run, each with its lines. */
 export function codeMoments(run: StreamedRun, code: Code): CodeMoment[] {

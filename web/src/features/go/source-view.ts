@@ -4,16 +4,14 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { UiController } from '../../controller/ui-controller';
 import { saveAs } from '../../storage/download';
+import { baseName } from '../../storage/file';
 import { Editor } from '../../views/editor/editor';
-import { type Place, textOfFile } from './code-lines';
+import { type Place, textOfFile, withUnixLines } from './code-lines';
 import type { Compiled } from './compiled';
 import { GO } from './editor-language';
 import type { Sources } from './engine/sources';
 import { button } from './panel';
 import { OWN } from './texts/en';
-
-export const baseName = (path: string): string => path.replace(/.*\//, '');
-const withUnixLines = (text: string): string => text.replaceAll('\r\n', '\n');
 
 export class SourceView {
   /** The edited texts by dropped path. They stay until other code is dropped. */

@@ -3,7 +3,7 @@
 import { Refusal, refuse } from '../../../engine/refusal';
 import { EMBED } from '../../../i18n/en/embed';
 import { LANGUAGES } from '../../../i18n/languages';
-import { decode } from '../../../storage/file';
+import { baseName, decode } from '../../../storage/file';
 import { lessonInstance } from '../engine/instance';
 import type { LessonGlue } from '../engine/types';
 import { TEACHING } from '../texts/en/teaching';
@@ -17,7 +17,6 @@ const FILE_KIB_MAX = 256;
 /** Returns a file of the lesson's folder, or undefined if it is missing. */
 type Folder = (name: string) => Promise<ReadableStream<Uint8Array> | undefined>;
 
-const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const stemOf = (file: string): string => file.replace(/(\.lesson.*|\.\w+)$/i, '');
 const translationName = (file: string, tag: string): string => `${stemOf(file)}.${tag}.lesson.md`;
 
