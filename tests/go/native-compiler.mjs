@@ -6,6 +6,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { runInThisContext } from 'node:vm';
+import { goTexts } from '../../web/bundling/go-texts.mjs';
 import { compileWith, page } from './own-raft.mjs';
 import { ROOT } from './support.mjs';
 
@@ -60,7 +61,7 @@ function loadToolchain() {
   const archives = new Map(listed.map((line) => line.split('\t')));
   // The tools read the archives from Go's cache, so the page needs only their names.
   const packages = new Map([...archives.keys()].map((name) => [name, new Uint8Array()]));
-  for (const name of ['persister.go', 'annotate.go']) packages.set(name, readFileSync(join(GUEST, 'tester1', name)));
+  for (const [name, path] of goTexts()) packages.set(name, readFileSync(path));
   // The page finds the lines of the user's code by their paths below /src.
   const compile = nativeTool([join(tools, 'compile'), '-trimpath', `${onDisk('/src')}=>/src`], archives);
   const link = nativeTool([join(tools, 'link')], archives);

@@ -7,6 +7,7 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, readdirSync, renameSy
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
+import { goTexts } from './go-texts.mjs';
 
 /** A dropped file can import these and their dependencies. */
 const STANDARD_PACKAGES = `bufio bytes cmp compress/gzip compress/zlib container/heap container/list container/ring context crypto/md5
@@ -86,7 +87,7 @@ function compiler(scratch) {
 /** The length of an index (32 bits, little-endian), the index as JSON `[[name, size], ...]`, and the files. */
 function packages() {
   const list = go('list', '-trimpath', '-export', '-deps', '-f', '{{if .Export}}{{.ImportPath}}\t{{.Export}}{{end}}', './...', ...STANDARD_PACKAGES);
-  const paths = [...list.split('\n').sort().map((line) => line.split('\t')), ...['persister.go', 'annotate.go'].map((name) => [name, join(guest, 'tester1', name)])];
+  const paths = [...list.split('\n').sort().map((line) => line.split('\t')), ...goTexts()];
   const files = paths.map(([, path]) => readFileSync(path));
   const index = Buffer.from(JSON.stringify(paths.map(([name], i) => [name, files[i].length])));
   const length = Buffer.alloc(4);

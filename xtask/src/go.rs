@@ -63,7 +63,7 @@ impl Go {
 
     pub(crate) fn stamp(&self, workspace: &Workspace, build: Build) -> Stamp {
         let name = format!("{}-{build:?}", self.version);
-        let inputs = [SCRIPT, "web/go", "raft-cli/src/own_raft/lab/added/raftstate"];
+        let inputs = [SCRIPT, "web/bundling/go-texts.mjs", "web/go", "raft-cli/src/own_raft/lab/added/raftstate"];
         Stamp::in_workspace(workspace, &name, &inputs, build.folder(workspace).join("go").join(MANIFEST))
     }
 

@@ -9,8 +9,9 @@ use crate::{engine, npm, sizes};
 use std::path::{Path, PathBuf};
 
 /// What the bundler reads, apart from the engine and the source files that the manual links to.
-const SOURCES: [&str; 18] = [
+const SOURCES: [&str; 19] = [
     "web/src",
+    "web/go/courses",
     "web/bundling",
     "web/site",
     "web/build.mjs",

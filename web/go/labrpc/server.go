@@ -6,17 +6,29 @@ import (
 	"runtime"
 	_ "syscall/js" // It sets eventHandler.
 	"time"
-	"unsafe"
+	_ "unsafe" // For go:linkname.
 )
 
-type labRaft interface {
+// Setting is what a server starts with. Servers count from 0.
+type Setting struct {
+	Me    int
+	Peers []*ClientEnd
+	// The content of the disk.
+	State, Snapshot []byte
+}
+
+// Starter is a course's way to start a server. The state is read from the fields of raft, and its methods handle the calls.
+type Starter func(Setting) (server Adapter, raft any)
+
+// Adapter is the interface of MIT's lab, to which other courses are mapped.
+type Adapter interface {
 	Start(command any) (index, term int, isLeader bool)
 	GetState() (term int, isLeader bool)
 }
 
 var (
 	raft   reflect.Value
-	server labRaft
+	server Adapter
 	// started is closed when Make has returned.
 	started = make(chan struct{})
 	// observing is true while a call of GetState has not returned.
@@ -42,10 +54,10 @@ func init() {
 	log.SetOutput(output{})
 }
 
-// Run executes the host's commands. makeRaft is the lab's Make, whose types depend on the year.
-func Run(makeRaft any) {
+// Run executes the host's commands.
+func Run(starter Starter) {
 	handleCallback := eventHandler
-	work := func() { execute(makeRaft) }
+	work := func() { execute(starter) }
 	eventHandler = func() bool {
 		reason := hostReason()
 		if reason == reasonCallback {
@@ -60,11 +72,11 @@ func Run(makeRaft any) {
 	select {}
 }
 
-func execute(makeRaft any) {
+func execute(starter Starter) {
 	switch kind, n, data := readCommand(); kind {
 	case commandStart:
 		takesSnapshots, printingYields = n[4] == 1, n[5] == 1
-		start(reflect.ValueOf(makeRaft), n[0], n[1], data[:n[2]], data[n[2]:n[3]])
+		start(starter, n[0], n[1], data[:n[2]], data[n[2]:n[3]])
 		readState = stateReader(data[n[3]:])
 		close(started)
 	case commandRequest:
@@ -92,35 +104,14 @@ func execute(makeRaft any) {
 	}
 }
 
-func start(makeRaft reflect.Value, me, count int, raftState, snapshot []byte) {
-	t := makeRaft.Type()
-	if t.NumIn() < 4 || t.NumOut() < 1 {
-		panic("Make is a " + t.String() + "; expected Make(peers, me, persister, applyCh)")
-	}
+func start(starter Starter, me, count int, raftState, snapshot []byte) {
 	peers := make([]*ClientEnd, count)
 	for i := range peers {
 		peers[i] = &ClientEnd{i}
 	}
-	applyCh := reflect.MakeChan(reflect.ChanOf(reflect.BothDir, t.In(3).Elem()), 0)
-	go apply(applyCh)
-	args := []reflect.Value{reflect.ValueOf(peers), reflect.ValueOf(me), newPersister(t.In(2), raftState, snapshot), applyCh}
-	for len(args) < t.NumIn()-bit(t.IsVariadic()) {
-		args = append(args, reflect.Zero(t.In(len(args))))
-	}
-	server = makeRaft.Call(args)[0].Interface().(labRaft)
-	raft = reflect.ValueOf(server)
+	adapter, own := starter(Setting{me, peers, raftState, snapshot})
+	server, raft = adapter, reflect.ValueOf(own)
 	reportStart(raftState, snapshot)
-}
-
-// newPersister fills the two fields that the lab's Persister has had in all years. An empty part stays nil.
-func newPersister(t reflect.Type, raftState, snapshot []byte) reflect.Value {
-	persister := reflect.New(t.Elem())
-	for i, data := range [][]byte{raftState, snapshot} {
-		if field := persister.Elem().FieldByName([]string{"raftstate", "snapshot"}[i]); len(data) > 0 {
-			*(*[]byte)(unsafe.Pointer(field.UnsafeAddr())) = data[:len(data):len(data)]
-		}
-	}
-	return persister
 }
 
 // observe runs while all other goroutines wait, so it reads the state without the server's lock.

@@ -150,3 +150,8 @@ func apply(applyCh reflect.Value) {
 		}
 	}
 }
+
+// Applied reports a command that the server of another course has passed to its service.
+func Applied(index int, command any) {
+	report(reportApply, []byte(commandText(reflect.ValueOf(command))), index)
+}

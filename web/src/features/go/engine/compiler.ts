@@ -39,7 +39,7 @@ export interface Toolchain {
   readonly packages: Map<string, Uint8Array<ArrayBuffer>>;
 }
 
-const MAIN = `package main\nimport ("6.5840/labrpc"; raft "${RAFT_PACKAGE}")\nfunc main() { labrpc.Run(raft.Make) }\n`;
+const MAIN = `package main\nimport raft "${RAFT_PACKAGE}"\nfunc main() { raft.PlaygroundMain() }\n`;
 
 /** `read` returns the unpacked content of a file that the manifest names. */
 export async function loadToolchain(
@@ -84,7 +84,7 @@ async function runTool(module: WebAssembly.Module, files: MemoryFiles, argv: rea
   if (tool.exitCode !== 0) throw new BuildError({ kind: 'compile', text: output.replaceAll('/src/', '').trim() });
 }
 
-export interface Built extends Pick<BuildPlan, 'paths' | 'standIns'> {
+export interface Built extends Pick<BuildPlan, 'course' | 'paths' | 'standIns'> {
   readonly wasm: Uint8Array<ArrayBuffer>;
   /** Identifies the sources and the toolchain. */
   readonly code: string;
@@ -106,9 +106,10 @@ export async function build(toolchain: Toolchain, sources: Sources): Promise<Bui
     try {
       const prepared = plan.packages.map((one) => withHelpers(one, marksSites ? sites : undefined));
       const wasm = await compileAndLink(toolchain, { ...plan, packages: prepared });
-      const { paths, standIns, language } = plan;
+      const { course, paths, standIns, language } = plan;
       return {
         wasm,
+        course,
         code: hashOf([plan.packages, language, manifest.packages]),
         sites,
         paths,

@@ -1,5 +1,7 @@
 /** Selects the user's Raft among the dropped files, and resolves its imports. */
 
+import type { Course } from '../../../../go/courses/course';
+import { COURSES } from '../../../../go/courses/known';
 import { declarationsOf, importsOf, masked, packageOf, withoutComments } from './go-text';
 import { reportingSaves } from './instrument';
 import { standInFor } from './stand-in';
@@ -30,6 +32,7 @@ export interface Package {
 export type StandIns = readonly { readonly name: string; readonly file: string }[];
 
 export interface BuildPlan {
+  readonly course: Course;
   /** Dependencies come first. */
   readonly packages: readonly Package[];
   /** The minor version in go.mod. It decides whether the iterations of a loop share their variables. */
@@ -42,8 +45,8 @@ export interface BuildPlan {
 export interface Available {
   /** Whether a compiled package has this path. */
   has(path: string): boolean;
-  /** The text of a file in web/go/tester1. */
-  text(name: 'persister.go' | 'annotate.go'): string;
+  /** The text of a Go file in web/go/courses. */
+  text(path: string): string;
 }
 
 export const RAFT_PACKAGE = 'user/raft';
@@ -59,6 +62,8 @@ const REPLACED = Object.entries({
   zap: /^go\.uber\.org\/zap$/,
   'zap/zapcore': /^go\.uber\.org\/zap\/zapcore$/,
 });
+
+const PERSISTER = 'mit/tester1/persister.go';
 
 const folderOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
@@ -78,7 +83,7 @@ function isLeftOut(name: string, text: string): boolean {
   return (
     /^(config|test|server|proxy)\.go$/.test(name) &&
     /"testing"|\/tester1"|\bItester\b/.test(text) &&
-    !/^func Make\(/m.test(text)
+    !COURSES.some(({ entry }) => entry.test(text))
   );
 }
 
@@ -106,8 +111,16 @@ function borrowed(names: readonly string[], donors: readonly string[]): Record<s
   return Object.fromEntries(files);
 }
 
-/** `undefinedNames` are those that an earlier attempt to compile has missed. */
-export function planBuild(sources: Sources, available: Available, undefinedNames: readonly string[] = []): BuildPlan {
+interface Selection {
+  readonly course: Course;
+  readonly raft: [folder: string, files: Record<string, string>];
+  /** The files that may be compiled, by folder and name. */
+  readonly folders: ReadonlyMap<string, Sources>;
+  readonly leftOut: readonly [path: string, text: string][];
+}
+
+/** Finds the one folder with the Raft of a known course, or throws a `BuildError`. */
+export function selectRaft(sources: Sources): Selection {
   const folders = new Map<string, Record<string, string>>();
   const leftOut: [path: string, text: string][] = [];
   for (const path of Object.keys(sources).sort()) {
@@ -115,16 +128,32 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
     if (isLeftOut(nameOf(path), text)) leftOut.push([path, text]);
     else folders.set(folderOf(path), { ...folders.get(folderOf(path)), [nameOf(path)]: text });
   }
-  const withMake = [...folders].filter(([, files]) => Object.values(files).some((text) => /^func Make\(/m.test(text)));
-  const candidates = withMake.length > 1 ? withMake.filter(([folder]) => /^raft1?$/.test(nameOf(folder))) : withMake;
-  const [raft] = candidates;
-  if (!raft || candidates.length > 1)
-    throw new BuildError(
-      withMake.length > 0 ? { kind: 'several', folders: withMake.map(([folder]) => folder) } : { kind: 'no_raft' },
-    );
+  const found = [...folders].flatMap((raft) => {
+    const course = COURSES.find(({ entry }) => Object.values(raft[1]).some((text) => entry.test(text)));
+    return course ? [{ course, raft }] : [];
+  });
+  if (found.length === 0) throw new BuildError({ kind: 'no_raft' });
+  const [first, second] = found.length > 1 ? found.filter(({ raft }) => /^raft1?$/.test(nameOf(raft[0]))) : found;
+  if (!first || second) throw new BuildError({ kind: 'several', folders: found.map(({ raft }) => raft[0]) });
+  return { ...first, folders, leftOut };
+}
+
+function addAdapter(files: Record<string, string>, adapter: string): void {
+  const packageClause = Object.values(files).map(packageOf).find(Boolean);
+  files['playground_adapter.go'] = adapter.replace(/^package \w+/m, packageClause ?? '$&');
+}
+
+/** `undefinedNames` are those that an earlier attempt to compile has missed. */
+export function planBuild(sources: Sources, available: Available, undefinedNames: readonly string[] = []): BuildPlan {
+  const { course, raft, folders, leftOut } = selectRaft(sources);
+  const replacements = [
+    ...Object.entries(course.standIns).map(([name, paths]) => [`courses/${course.folder}/${name}`, paths] as const),
+    ...REPLACED,
+  ];
   const tester = leftOut.filter(([path]) => folderOf(path) === raft[0] && path.endsWith('.go')).map(([, text]) => text);
   Object.assign(raft[1], borrowed(undefinedNames, tester));
-  addPersister(raft[1], available.text('persister.go'));
+  addPersister(raft[1], available.text(PERSISTER));
+  addAdapter(raft[1], available.text(`${course.folder}/adapter.go`));
 
   const packages: Package[] = [];
   const paths: Record<string, string> = {};
@@ -139,24 +168,24 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
     return undefined;
   };
   const resolve = (name: string, alias: string, file: string): string => {
-    if ((available.has(name) && !name.startsWith('6.5840/')) || name === 'unsafe') return name;
-    const [replaced] = REPLACED.find(([, pattern]) => pattern.test(name)) ?? [];
+    if ((available.has(name) && !/^6\.5840\/(?!courses\/)/.test(name)) || name === 'unsafe') return name;
+    const [replaced] = replacements.find(([, pattern]) => pattern.test(name)) ?? [];
     if (replaced) return `6.5840/${replaced}`;
     const folder = findFolder(name);
     if (nameOf(name) === 'tester1') {
       const own = folders.get(folder ?? '?')?.['persister.go'];
-      const persister = own ? { 'persister.go': own } : { 'playground_persister.go': available.text('persister.go') };
-      return add(folder ?? 'tester1', { ...persister, 'playground_annotate.go': available.text('annotate.go') });
+      const persister = own ? { 'persister.go': own } : { 'playground_persister.go': available.text(PERSISTER) };
+      return add(folder ?? 'tester1', { ...persister, 'playground_annotate.go': available.text('mit/tester1/annotate.go') });
     }
     if (folder !== undefined) return add(folder, folders.get(folder) ?? {});
-    if (nameOf(name) === 'raftapi') return '6.5840/raftapi';
+    if (nameOf(name) === 'raftapi') return '6.5840/courses/mit/raftapi';
     // A package such as net/http/pprof is imported only for its side effects.
     if (alias === '_') return 'errors';
     return added.get(name) ?? addStandIn(name, file);
   };
   const addStandIn = (name: string, file: string): string => {
     const users = [...folders]
-      .filter(([folder]) => !REPLACED.some(([, pattern]) => pattern.test(folder)))
+      .filter(([folder]) => !replacements.some(([, pattern]) => pattern.test(folder)))
       .map(([, files]) => Object.values(files))
       .filter((texts) => texts.some((text) => text.includes(`"${name}"`)));
     const text = standInFor(name, users.flat());
@@ -186,7 +215,7 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
     (path) => nameOf(path) === 'go.mod' && `${raft[0]}/`.startsWith(path.slice(0, -'go.mod'.length)),
   );
   const language = /^go 1\.(\d+)/m.exec(sources[modules.sort((a, b) => b.length - a.length)[0] ?? ''] ?? '')?.[1];
-  return { packages, paths, standIns, language: language === undefined ? undefined : Number(language) };
+  return { course, packages, paths, standIns, language: language === undefined ? undefined : Number(language) };
 }
 
 /** A call of a decoder other than labgob, or an access to single bytes of a snapshot. */

@@ -1,0 +1,25 @@
+/** What the page must know of a course. docs/internals/own-raft.md says how to add one. */
+
+/** The course's own names, for the page's sentences. */
+export interface CourseNames {
+  /** The function that makes a server. */
+  readonly make: string;
+  /** The method that takes a command. */
+  readonly start: string;
+  /** The number of a server in the code, and its value for S1. */
+  readonly id: string;
+  readonly firstId: number;
+}
+
+export interface Course {
+  /** Its folder beside this file. The `adapter.go` in it is compiled as a part of the student's package. */
+  readonly folder: string;
+  readonly title: string;
+  /** Matches one file of the package with the Raft, and none of another course. */
+  readonly entry: RegExp;
+  /** The packages in its folder, each with the import paths that it replaces. */
+  readonly standIns: Readonly<Record<string, RegExp>>;
+  /** Whether it asks for saved state and for snapshots. */
+  readonly hasDisk: boolean;
+  readonly names: CourseNames;
+}

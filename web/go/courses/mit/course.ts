@@ -1,0 +1,13 @@
+/** MIT 6.5840, formerly 6.824, and the courses that use its skeleton. */
+
+import type { Course } from '../course';
+
+export const mit: Course = {
+  folder: 'mit',
+  title: 'MIT 6.5840 (6.824)',
+  entry: /^func Make\(/m,
+  // Students change raftapi and the Persister, so sources.ts takes those of this folder only if none were dropped.
+  standIns: {},
+  hasDisk: true,
+  names: { make: 'Make', start: 'Start', id: 'me', firstId: 0 },
+};
