@@ -63,7 +63,7 @@ export const GUIDE_VIEWS = {
       element.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
     }, files);
     await page.getByRole('button', { name: 'Find a bug' }).click({ timeout: GO_MS_MAX });
-    await page.locator('.recording-bar .own-line').first().waitFor({ timeout: GO_MS_MAX });
+    await page.locator('[data-part="own-line"]').first().waitFor({ timeout: GO_MS_MAX });
   },
   handout: async (page) => {
     await page.goto('?lesson=figure-8');

@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { BUGS, editedRaftFiles, replaced } from './fixture.mjs';
 import { compileNatively } from './native-compiler.mjs';
-import { compile, firstFailed, firstFinding, hostOf, kindOf, openRun, page } from './own-raft.mjs';
+import { compile, firstFailed, firstFinding, hostOf, kindOf, openRun, page, searched } from './own-raft.mjs';
 
 const build = (...edits) => compileNatively(editedRaftFiles(edits));
 /** Tests of imports need the site's own set of packages. */
@@ -89,10 +89,10 @@ test('code that needs a print to yield elects a leader', async () => {
   assert.deepEqual([trial.elects, trial.commits, trial.yields], [true, true, true]);
 });
 
-test('without a leader, the trial run says where the goroutines wait', async () => {
-  const { trial, sources } = await build(...sendsTwice(''));
-  const line = sources['raft.go'].split('\n').indexOf('\t\tselect {}') + 1;
-  assert.ok(!trial.elects && trial.waits.includes(`raft.go:${line}`), String(trial.waits));
+test('a deadlock before the first leader is marked where the holder of the lock waits', async () => {
+  const compiled = await build(...sendsTwice(''));
+  const { mark, text } = await firstMark(compiled, searched(compiled, 0));
+  assert.deepEqual([mark, text], [['failure', 'waiting', 'announce', 'countVote', 'startElection'], 'select {}']);
 });
 
 test('a changed vote is marked also if no marked line sets the term', async () => {
@@ -168,7 +168,7 @@ test('the cause of a stall is the refusal that repeats, also after an unrelated 
   const faultsEndUs = failure.schedule.time_us - failure.symptom.waited_us;
   assert.deepEqual([run.livedUs, run.problem.symptom], [faultsEndUs + 2e6, failure.symptom], 'the waiting is cut');
   assert.equal(run.schedule.time_us, failure.schedule.time_us, 'a saved run has all of it');
-  assert.match(page.explain(page.problemOf(run.problem)).advice, /went on for \d+\.\d s after/);
+  assert.match(page.explain(page.problemOf(run.problem), compiled.course.names).advice, /went on for \d+\.\d s on a network/);
   run.apply({ kind: 'heal' });
   assert.equal(run.problem, undefined, 'an action may end the stall');
   run.dispose();

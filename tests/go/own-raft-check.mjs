@@ -1,9 +1,10 @@
 // The long checks of docs/internals/own-raft.md, on one core.
-//   node tests/go/own-raft-check.mjs [--only costs|bugs|variants|correct] [--schedules 1000] [--first-seed 1]
+//   node tests/go/own-raft-check.mjs [--only costs|bugs|variants|stages|correct] [--schedules 1000] [--first-seed 1]
 //   node tests/go/own-raft-check.mjs --trace RUN.go-run.json    prints the trace of a saved run of the correct fixture
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
+import { FIXTURES, checkStage } from './courses.mjs';
 import { BUGS, raftFiles } from './fixture.mjs';
 import { compile, firstFinding, glue, hostOf, kindOf, openRun, page, readManifest, seeds } from './own-raft.mjs';
 import { VARIANTS } from './variants.mjs';
@@ -56,6 +57,15 @@ const checks = {
       const count = variant.finding ? FINDING_SCHEDULES : Math.min(schedules, VARIANT_SCHEDULES_MAX);
       const [failure, time] = await timed(() => checkVariant(variant, seeds(firstSeed + count - 1, firstSeed)));
       console.log(`${variant.name}: ${failure ? `seed ${failure.schedule.seed}` : `${count} schedules hold`}, ${time}`);
+    }
+  },
+
+  async stages() {
+    for (const { course, STAGES } of FIXTURES) {
+      for (const stage of STAGES) {
+        const [, time] = await timed(() => checkStage(stage, schedules));
+        console.log(`${course}, ${stage.name}: ${schedules} schedules hold, ${time}`);
+      }
     }
   },
 

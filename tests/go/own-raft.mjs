@@ -14,7 +14,7 @@ import { DIST, PKG } from './support.mjs';
 // By default, Node spends longer on optimizing Go's compiler than on running it.
 setFlagsFromString('--wasm-tiering-budget=100000000');
 
-const MODULES = ['compiler', 'go-program', 'go-run', 'protocol', 'saved-run', 'sources', 'trial', 'trial-result', '../../../programs/hosted/host', '../problem-text', '../code-lines', '../run-link', '../../../i18n/harm-search-text'];
+const MODULES = ['cases', 'shown-lines', 'compiler', 'go-program', 'go-run', 'protocol', 'saved-run', 'sources', 'trial', 'trial-result', '../../../programs/hosted/host', '../problem-text', '../code-lines', '../run-link', '../../../i18n/harm-search-text'];
 
 async function bundle() {
   const folder = mkdtempSync(join(tmpdir(), 'raft-playground-go-'));
@@ -73,6 +73,8 @@ export function firstFailed(compiled, cases) {
 
 export const seeds = (last, first = 1) => Array.from({ length: last - first + 1 }, (_, i) => first + i);
 export const firstFinding = (compiled, last, first) => firstFailed(compiled, seeds(last, first))?.failure ?? null;
+/** The first failure of the page's search, which begins without faults. */
+export const searched = (compiled, schedules) => firstFailed(compiled, page.casesFrom(compiled.settings, page.CALM_SEED, schedules))?.failure ?? null;
 export const replayerOf = (compiled) => hostOf(compiled).replayer(page.clusterOf(compiled.build.abilities.saves));
 export const linesOf = (compiled, schedule, time_us) => replayerOf(compiled)({ ...schedule, time_us }, 0);
 
@@ -89,7 +91,7 @@ export function migrate(compiled, saved, seedsMax = Infinity) {
 /** The page's run at the end of a schedule, with its world in this thread. */
 export async function openRun(compiled, schedule, waitingUsMax) {
   const cluster = page.clusterOf(compiled.settings.checks_disks);
-  const lines = hostOf(compiled, { marks: true }).replayer(cluster);
+  const lines = page.shownLines(glue, compiled.build, cluster);
   const run = page.newGoRun({ glue, memory }, { build: compiled.build, cluster }, schedule, {
     lines: async (wanted, known) => lines(wanted, known),
     grown: (atPosition) => atPosition && run.pass(0),

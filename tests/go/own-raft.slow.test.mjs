@@ -94,15 +94,16 @@ test('a leader that never backs up is found as a stall, which the page shows wit
   const run = await openRun(compiled, failure.schedule);
   run.dispose();
   assert.deepEqual(run.problem.symptom, failure.symptom);
-  assert.match(page.explain(page.problemOf(run.problem)).advice, /S\d has refused \d+ requests with prevLogIndex \d+/);
+  assert.match(page.explain(page.problemOf(run.problem), compiled.course.names).advice, /S\d has refused \d+ requests with prevLogIndex \d+/);
 });
 
 test('a panic and a deadlock are reported with their lines', () => {
-  const explained = (command) => page.explain(linesOf(correct, scheduleOf([1500, propose(command)]), 5e6).map(page.problemOf).find(Boolean));
-  assert.match(explained('panic').code, new RegExp(`^${placeOf('"panic"')}: panic: runtime error: index out of range`));
-  const { headline, advice } = explained('deadlock');
-  assert.match(headline, /^S\d has not answered since 1\s500.0 ms; its lock is held/);
-  assert.ok(advice.includes(placeOf('"deadlock"')), advice);
+  const problem = (command) => linesOf(correct, scheduleOf([1500, propose(command)]), 5e6).map(page.problemOf).find(Boolean);
+  const [panic, deadlock] = ['panic', 'deadlock'].map(problem);
+  const { names } = correct.course;
+  assert.match(page.explain(panic, names).code, new RegExp(`^${placeOf('"panic"')}: panic: runtime error: index out of range`));
+  assert.match(page.explain(deadlock, names).headline, /^S\d is blocked: it has not answered since 1\s500.0 ms/);
+  assert.equal(deadlock.waits.find(({ places }) => places[0] === placeOf('"deadlock"'))?.reason, 'lock');
 });
 
 test('a vote that is saved but never restored is found, shortened and repeated', async () => {

@@ -76,7 +76,8 @@ impl Faults {
         // The lab's timeouts are long compared with its delays, so less time has as many messages.
         let lab_us = (timeout_us / 2).max(USUAL_TIMEOUT_MS * 1_000);
         let timeout_us = if cluster.profile == Profile::Lab { lab_us } else { timeout_us };
-        let proposes = goal.needs_commands();
+        // A lab's Start that accepts no command may still panic, or keep the lock.
+        let proposes = goal.needs_commands() || cluster.profile == Profile::Lab;
         let mut faults = Self { seed, link, timeout_us, draws: 0, proposals: 0, crashes: false, proposes, compacts };
         faults.crashes = faults.chance(60) && cluster.checks_disks;
         faults

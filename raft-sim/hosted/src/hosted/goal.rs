@@ -4,8 +4,9 @@ use raft_core::Index;
 use raft_sim_world::format::value::FieldError;
 use raft_sim_world::internal::invalid_field;
 use raft_sim_world::progress::Stall;
-use serde::Serialize;
+use serde::{Deserialize, Serialize};
 
+use super::cluster::Profile;
 use super::observer::Observed;
 use super::program::Role;
 use super::progress::{Rounds, Watch};
@@ -20,7 +21,7 @@ const TIMEOUTS_ALONE: u64 = 5;
 const TIMEOUTS_STABLE: u64 = 2;
 
 /// The progress that is required. A Raft that is not finished owes less.
-#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize)]
+#[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[non_exhaustive]
 pub enum Goal {
@@ -37,15 +38,18 @@ pub enum Goal {
     Applied,
     /// Each server has a snapshot.
     Snapshot,
+    /// Every server applies a new command, as stated by reports that are [`unread`](super::Report::unread).
+    AppliedUnread,
 }
 
-const GOALS: [(&str, Goal); 6] = [
+const GOALS: [(&str, Goal); 7] = [
     ("campaigns", Goal::Campaigns),
     ("leader", Goal::Leader),
     ("stable_leader", Goal::StableLeader),
     ("logs", Goal::Logs),
     ("applied", Goal::Applied),
     ("snapshot", Goal::Snapshot),
+    ("applied_unread", Goal::AppliedUnread),
 ];
 
 impl Goal {
@@ -60,7 +64,7 @@ impl Goal {
     }
 
     pub(super) const fn needs_commands(self) -> bool {
-        matches!(self, Self::Logs | Self::Applied)
+        matches!(self, Self::Logs | Self::Applied | Self::AppliedUnread)
     }
 
     /// The time allowed, in election timeouts, if the longest log has this many entries.
@@ -104,6 +108,11 @@ impl HostedWorld<'_> {
                 }
                 _ => Some(Stall::NoCommit),
             },
+            Goal::AppliedUnread => match watch.applied_probe {
+                Some(index) => self.behind_unread(index, watch),
+                None if watch.leaders == 0 && leader.is_none() => Some(Stall::NoLeader),
+                None => Some(Stall::NoCommit),
+            },
             Goal::Snapshot => {
                 let first = members.find(|seen| seen.snapshot_index() == Index::ZERO)?;
                 Some(Stall::NoSnapshot { server: first.id })
@@ -129,12 +138,23 @@ impl HostedWorld<'_> {
         Some(Stall::Behind { server, applied, committed })
     }
 
+    /// The same without logs. What one server has applied is committed.
+    fn behind_unread(&self, index: Index, watch: &Watch) -> Option<Stall> {
+        let committed = self.members(&watch.among).map(|seen| seen.applied_unread).max()?;
+        let first = self.members(&watch.among).find(|seen| seen.applied_unread < index)?;
+        Some(Stall::Behind { server: first.id, applied: first.applied_unread, committed })
+    }
+
     fn unstable(&self, watch: &Watch) -> Option<Stall> {
         let has_lasted = |(_, since)| self.state.now.since(since) >= TIMEOUTS_STABLE * watch.timeout_us;
         let Some(leader) = self.leader_among(&watch.among).filter(|_| watch.reign.is_some_and(has_lasted)) else {
             return Some(if watch.leaders > 1 { Stall::Unstable { leaders: watch.leaders } } else { Stall::NoLeader });
         };
-        let follows = |seen: &Observed| seen.role == Role::Follower && seen.term <= leader.term;
+        let follows = |seen: &Observed| match self.cluster.profile {
+            // The lab's GetState does not tell a candidate from a follower. Its tests require equal terms.
+            Profile::Lab => seen.role != Role::Leader && seen.term == leader.term,
+            Profile::General | Profile::Workshop => seen.role == Role::Follower && seen.term <= leader.term,
+        };
         let rival = self.members(&watch.among).find(|seen| seen.id != leader.id && !follows(seen))?;
         Some(Stall::Rival { server: rival.id, leader: leader.id })
     }

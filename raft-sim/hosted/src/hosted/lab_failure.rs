@@ -1,6 +1,7 @@
 //! The failures that the host of a Go lab reports. The host takes their names from the type that is generated from here.
 
-use raft_sim_trace::trace::Damage;
+use raft_core::Rule;
+use raft_sim_trace::trace::{Damage, Risk};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -10,6 +11,7 @@ use serde_json::Value;
 pub(super) enum LabFailure {
     Panic,
     Stuck,
+    VoteReset,
     LostSnapshot,
     WrongSnapshot,
     ResumedElsewhere,
@@ -30,18 +32,26 @@ impl LabFailure {
     /// Whether the host names the line of the user's code that caused it.
     pub(super) const fn has_own_line(self) -> bool {
         match self {
-            Self::Panic | Self::Stuck | Self::LostSnapshot | Self::WrongSnapshot | Self::ResumedElsewhere => true,
+            Self::Panic
+            | Self::Stuck
+            | Self::VoteReset
+            | Self::LostSnapshot
+            | Self::WrongSnapshot
+            | Self::ResumedElsewhere => true,
             Self::Diverged | Self::Skipped | Self::Doubt | Self::Loop | Self::Flood | Self::Memory | Self::Limit => {
                 false
             }
         }
     }
 
-    pub(super) const fn damage(self) -> Option<Damage> {
+    pub(super) fn risk(self) -> Option<Risk> {
         match self {
+            Self::VoteReset => Some(Risk::without(Rule::VotePersisted)),
             // The snapshot was that server's only copy of the entries that it had acknowledged.
-            Self::LostSnapshot => Some(Damage::LostWrite),
-            Self::WrongSnapshot | Self::ResumedElsewhere | Self::Diverged | Self::Skipped => Some(Damage::WrongState),
+            Self::LostSnapshot => Some(Risk::of_unknown_rule(Damage::LostWrite)),
+            Self::WrongSnapshot | Self::ResumedElsewhere | Self::Diverged | Self::Skipped => {
+                Some(Risk::of_unknown_rule(Damage::WrongState))
+            }
             Self::Panic | Self::Stuck | Self::Doubt | Self::Loop | Self::Flood | Self::Memory | Self::Limit => None,
         }
     }

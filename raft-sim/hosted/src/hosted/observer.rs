@@ -16,6 +16,8 @@ pub(super) struct Observed {
     pub(super) role: Role,
     pub(super) commit: Index,
     pub(super) applied: Index,
+    /// The latest index that it has applied while its state was unknown. The trace lacks these.
+    pub(super) applied_unread: Index,
     base: EntryId,
     /// The entries after `base`.
     entries: Vec<Entry>,
@@ -34,7 +36,8 @@ const fn entry_id((index, term): (Index, Term)) -> EntryId {
 impl Observed {
     pub(super) fn new(id: ServerId) -> Self {
         let (term, vote, role, commit, applied, base, entries, remembered, reports_votes) = Default::default();
-        Self { id, term, vote, role, commit, applied, base, entries, remembered, reports_votes }
+        let applied_unread = Index::ZERO;
+        Self { id, term, vote, role, commit, applied, applied_unread, base, entries, remembered, reports_votes }
     }
 
     pub(super) fn last(&self) -> EntryId {

@@ -135,6 +135,7 @@ pub struct Report {
     #[serde(default)]
     pub earlier: Vec<Report>,
     /// Set if the state is unknown, such as while the server starts. Only `timer_us`, `output` and `trouble` then count.
+    /// Its `apply` counts only as progress.
     #[serde(default)]
     pub unread: bool,
     /// The text that the server has printed. Only the page shows it.

@@ -5,20 +5,22 @@ use std::collections::BTreeMap;
 use raft_core::{EntryId, Index, ServerId, Term, Time};
 use raft_sim_trace::trace::TraceEvent;
 use raft_sim_world::Input;
-use raft_sim_world::internal::{MILLION, REPEATS_MIN};
+use raft_sim_world::internal::{MILLION, REPEATS_MIN, index_of};
 use raft_sim_world::progress::{Pattern, Stall};
 use serde_json::{Value, json};
 
-use super::cluster::Cluster;
+use super::cluster::{Cluster, Profile};
 use super::failure::Symptom;
 use super::faults::calm_link;
 use super::goal::Goal;
 use super::observer::Observed;
-use super::program::{Ends, Role};
+use super::program::{Ends, Report, Role};
 use super::world::{HostedWorld, Phase, input_line};
 
 /// This many equal refusals explain a run that has reached a limit.
 const EXCESS_REFUSALS_MIN: u64 = 100;
+/// The beginning of each command that the watch proposes.
+const PROBE: &str = "y=";
 
 /// The check of progress, from the end of the faults until it has a result.
 #[derive(Clone, Debug, Default)]
@@ -31,6 +33,8 @@ pub(super) struct Watch {
     /// The servers that must reach the goal; all if it is empty.
     pub(super) among: Vec<ServerId>,
     pub(super) probes: Vec<Probe>,
+    /// Without logs, the first index at which a server has applied one of them.
+    pub(super) applied_probe: Option<Index>,
     /// The term of the present leader, and the time at which it was first seen.
     pub(super) reign: Option<(Term, Time)>,
     pub(super) rounds: BTreeMap<ServerId, Rounds>,
@@ -152,13 +156,29 @@ impl HostedWorld<'_> {
                 self.act_openly(&Input::Restart { server });
             }
         }
-        let entries = self.running().map(|seen| seen.last().index.0).max().unwrap_or(0);
+        let entries = if goal == Goal::AppliedUnread {
+            self.state.actions.iter().filter(|timed| timed.input.kind() == "propose").count() as u64
+        } else {
+            self.running().map(|seen| seen.last().index.0).max().unwrap_or(0)
+        };
         let allowed_us = timeout_us.saturating_mul(goal.timeouts(entries));
         // A server may wait for a call that was lost before the faults ended.
         let allowed_us = allowed_us.saturating_add(self.lost_call_us_max - self.lost_call_us_max % timeout_us);
         let now = self.state.now;
         let watch = Watch { looks_at: now, began: now, timeout_us, allowed_us, goal, among, ..Watch::default() };
         self.state.watch = Some(watch);
+    }
+
+    /// Notes what a server with an unknown state has applied.
+    pub(super) fn take_unread_commands(&mut self, server: ServerId, report: &Report) {
+        let unread = report.earlier.iter().chain([report]).filter(|state| state.unread);
+        for (index, command) in unread.flat_map(|state| &state.apply) {
+            self.state.hosts[index_of(server)].seen.applied_unread = *index;
+            let is_probe = command.as_ref().is_some_and(|command| command.starts_with(PROBE));
+            if let Some(watch) = self.state.watch.as_mut().filter(|_| is_probe) {
+                watch.applied_probe.get_or_insert(*index);
+            }
+        }
     }
 
     /// The running servers that must reach the goal.
@@ -203,7 +223,7 @@ impl HostedWorld<'_> {
         // A leader may append a command later than it gets it, or drop it.
         let is_dropped = |probe: &Probe| last < probe.entry.index && now.since(probe.at) >= timeout_us;
         if probes.last().is_none_or(|probe| probe.entry.term < term || is_dropped(probe)) {
-            self.act_openly(&Input::Propose { value: format!("y={term}"), server: Some(id) });
+            self.act_openly(&Input::Propose { value: format!("{PROBE}{term}"), server: Some(id) });
             let index = self.host(id).seen.last().index.max(last.plus(1));
             if let Some(watch) = &mut self.state.watch {
                 watch.probes.push(Probe { entry: EntryId { index, term }, at: now, is_committed: false });
@@ -232,8 +252,10 @@ impl HostedWorld<'_> {
         let late = watch.half_time();
         let terms = watch.terms.map_or(0, |(lowest, highest)| highest.0 + 1 - lowest.0).saturating_sub(leaders);
         let is_about = |refuser| stall.server().is_none_or(|server| server == refuser);
+        // Until it has a log, a server may never set the success of its replies.
+        let has_log = self.cluster.profile != Profile::Lab || watch.goal.needs_commands();
         let most_refused =
-            refusals.iter().filter(|((server, _), _)| is_about(*server)).max_by_key(|&(_, &count)| count);
+            refusals.iter().filter(|((server, _), _)| has_log && is_about(*server)).max_by_key(|&(_, &count)| count);
 
         if matches!(watch.goal, Goal::Campaigns | Goal::Snapshot) || matches!(stall, Stall::Unstable { .. }) {
             return None;

@@ -22,8 +22,12 @@ impl Symptom {
 
     /// A Go lab shows these at their own lines. An earlier wrong step may be another bug, so its rule would mislead.
     fn is_own_fault(&self) -> bool {
-        let Self::Error { detail, .. } = self else { return false };
-        LabFailure::of(detail).is_some_and(LabFailure::has_own_line)
+        self.lab_failure().is_some_and(LabFailure::has_own_line)
+    }
+
+    pub(super) fn lab_failure(&self) -> Option<LabFailure> {
+        let Self::Error { detail, .. } = self else { return None };
+        LabFailure::of(detail)
     }
 
     fn own_risk(&self) -> Option<Risk> {
@@ -34,7 +38,7 @@ impl Symptom {
             Self::Error { detail, .. } => match detail["kind"].as_str()? {
                 "restore_back" => Some(Risk::without(Rule::OlderSnapshotIgnored)),
                 "apply" | "restore_data" => Some(Risk::of_unknown_rule(Damage::WrongState)),
-                _ => LabFailure::of(detail)?.damage().map(Risk::of_unknown_rule),
+                _ => LabFailure::of(detail)?.risk(),
             },
         }
     }

@@ -14,6 +14,7 @@ use super::failure::{Failure, Symptom};
 use super::faults::{Faults, calm_link, empty_schedule};
 use super::goal::Goal;
 use super::journal::{Journal, Judge};
+use super::lab_failure::LabFailure;
 use super::program::{Program, ProgramError};
 use super::schedule::{Action, Schedule, TimedAction};
 use super::suspects::suspects;
@@ -56,7 +57,7 @@ pub struct Search {
     /// Whether each run must make progress after its faults.
     pub checks_progress: bool,
     /// The progress that is required.
-    #[serde(skip)]
+    #[serde(default, skip_serializing_if = "Goal::is_default")]
     pub goal: Goal,
     /// Whether servers are asked to take snapshots.
     #[serde(skip, default = "yes")]
@@ -212,7 +213,9 @@ impl Search {
 
     /// Makes later runs pass over this kind of failure. Returns false if that is not possible.
     pub fn pass_over(&mut self, failure: &Failure) -> bool {
-        if self.cluster.checks_disks && failure.cause.is_some_and(|cause| cause.kind.is_about_saving()) {
+        let is_about_saving = failure.cause.is_some_and(|cause| cause.kind.is_about_saving())
+            || matches!(failure.symptom.lab_failure(), Some(LabFailure::VoteReset));
+        if self.cluster.checks_disks && is_about_saving {
             // A missing save would also show as the violation of every other property.
             self.cluster.checks_disks = false;
         } else if let Some(property) = failure.symptom.property() {

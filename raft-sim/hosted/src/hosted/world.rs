@@ -11,7 +11,7 @@ use serde_json::json;
 
 use super::asides::Asides;
 use super::calls::Calls;
-use super::cluster::{Cluster, SERVERS_MAX};
+use super::cluster::{Cluster, Profile, SERVERS_MAX};
 use super::failure::Symptom;
 use super::journal::{Journal, ShownLine};
 use super::messages::{Arrival, MESSAGES_MAX, Parcel};
@@ -27,6 +27,7 @@ const TIMER_US_MIN: u64 = 100;
 const TIME_OUT_STEPS_MAX: u32 = 10_000;
 /// The length of a shown run.
 const SHOWN_US_MAX: u64 = 600_000_000;
+const UNSEEN_STEPS_MAX: u64 = 500_000;
 const OUTPUT_LINES_PER_STEP_MAX: usize = 200;
 const OUTPUT_LINE_CHARS_MAX: usize = 500;
 
@@ -135,7 +136,7 @@ impl<'a> HostedWorld<'a> {
             state.now = state.now.max(next.unwrap_or(until));
             if next.is_none() {
                 break;
-            } else if self.is_at_limit() {
+            } else if self.is_at_limit() && !self.awaits_stall_unseen() {
                 let text = format!("the run has more than {} events", self.cluster.profile.events_max());
                 self.report(Symptom::Error { server: ServerId(1), text, detail: self.excess("limit") }, Ends::Run);
             } else if next == queued {
@@ -155,6 +156,7 @@ impl<'a> HostedWorld<'a> {
         if self.state.has_ended {
             return Ok(());
         }
+        self.end_unseen_watch();
         let action = action.into();
         self.state.actions.push(TimedAction { at_us: self.state.now.0, input: action.clone() });
         // The end of the faults is shown as its first effect.
@@ -224,6 +226,9 @@ impl<'a> HostedWorld<'a> {
     }
 
     pub(super) fn show(&mut self, line: impl FnOnce(Time) -> ShownLine) {
+        if self.awaits_stall_unseen() {
+            return;
+        }
         if let Journal::Shown(lines) = &mut self.journal {
             lines.push(line(self.state.now));
             self.state.written += 1;
@@ -256,6 +261,7 @@ impl<'a> HostedWorld<'a> {
         if self.state.has_ended {
             return;
         }
+        self.end_unseen_watch();
         let ends = ends == Ends::Run || !self.is_shown();
         match &mut self.journal {
             Journal::Judged(judge) => judge.symptom = Some(symptom),
@@ -269,6 +275,20 @@ impl<'a> HostedWorld<'a> {
 
     fn is_at_limit(&self) -> bool {
         self.state.written > self.cluster.profile.events_max() || self.is_shown() && self.state.now.0 > SHOWN_US_MAX
+    }
+
+    /// A shown run has more lines than a search has events. To reach a stall that a search has found, it goes on
+    /// without lines until the watch ends.
+    fn awaits_stall_unseen(&self) -> bool {
+        let is_watched = self.cluster.profile == Profile::Lab && self.is_shown() && self.state.watch.is_some();
+        is_watched && self.is_at_limit() && self.state.steps < UNSEEN_STEPS_MAX
+    }
+
+    /// An action and a symptom need their lines.
+    fn end_unseen_watch(&mut self) {
+        if self.awaits_stall_unseen() {
+            self.state.watch = None;
+        }
     }
 
     pub(super) fn result(&self) -> Result<(), ProgramError> {
@@ -382,6 +402,7 @@ impl<'a> HostedWorld<'a> {
         if std::mem::replace(&mut self.state.hosts[index_of(server)].timer, timer) != timer {
             self.schedule_timer(server);
         }
+        self.take_unread_commands(server, &report);
         let asides = Asides::of(&report, &mut self.state.reports_votes);
         let mut states = std::mem::take(&mut report.earlier).into_iter().chain([report]).filter(|it| !it.unread);
         if let Err(text) = states.try_for_each(|report| self.take_state(server, report, &asides)) {

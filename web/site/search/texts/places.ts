@@ -121,7 +121,7 @@ export const PLACES: Readonly<Record<string, Place>> = {
     en: [
       'Code',
       'Write a Raft, run your raft.go, or check a trace or server logs.',
-      'Bring your own Raft, raft.go, run my raft.go, 6.824, 6.5840, MIT lab, Go lab, debug, debug my raft, test my implementation, my code',
+      'Bring your own Raft, raft.go, run my raft.go, 6.824, 6.5840, MIT lab, TinyKV, CMU, 15-440, 14-736, Go lab, debug, debug my raft, test my implementation, my code',
     ],
     'zh-Hans': [
       '编程',

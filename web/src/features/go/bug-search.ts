@@ -3,6 +3,7 @@
 import { deadlinesApply, later } from '../../engine/scheduler';
 import type { Coverage, Failure, Outcome, Schedule, SearchSettings } from '../../programs/hosted/types';
 import type { Compiled } from './compiled';
+import { CALM_SEED } from './engine/cases';
 import { GoWorker } from './engine/go-worker';
 import type { Build } from './engine/protocol';
 import { JobError } from './engine/worker-messages';
@@ -21,7 +22,12 @@ export function kindOf({ symptom }: Failure): string {
 export class BugSearch {
   /** In the order of the cases. Those after the first failure may be missing. */
   readonly outcomes: (Outcome | undefined)[] = [];
+  /** In a random search, these count only the random schedules. */
   tried = 0;
+  readonly total: number;
+  readonly isRandom: boolean;
+  /** The runs that were too long for the page. */
+  cutShort = 0;
   shortening = false;
   private readonly workers: GoWorker[];
   private readonly startedMs = performance.now();
@@ -35,6 +41,9 @@ export class BugSearch {
     readonly cases: readonly (number | Schedule)[],
     private readonly changed: () => void,
   ) {
+    const seeds = cases.filter((one) => typeof one === 'number').length;
+    this.isRandom = seeds > 0;
+    this.total = seeds || cases.length;
     const length = Math.min(WORKERS_MAX, cases.length, navigator.hardwareConcurrency || 1);
     this.workers = Array.from({ length }, () => new GoWorker(compiled.site));
   }
@@ -58,11 +67,11 @@ export class BugSearch {
   /** An estimate; undefined until each worker has warmed up. */
   get minutesLeft(): number | undefined {
     if (this.tried < 3 * this.workers.length) return undefined;
-    return Math.ceil((((performance.now() - this.startedMs) / this.tried) * (this.cases.length - this.tried)) / 60_000);
+    return Math.ceil((((performance.now() - this.startedMs) / this.tried) * (this.total - this.tried)) / 60_000);
   }
 
   /** Resolves with the best failure so far when the search ends or is stopped. */
-  async run(shortens: boolean): Promise<Failure | undefined> {
+  async run(): Promise<Failure | undefined> {
     let next = 0;
     let shortest: Failure | undefined;
     const work = async (worker: GoWorker): Promise<void> => {
@@ -71,6 +80,7 @@ export class BugSearch {
     try {
       await Promise.all(this.workers.map(work));
       const failure = this.failed?.failure;
+      const shortens = this.isRandom && failure?.schedule.seed !== CALM_SEED;
       this.shortening = shortens && !!failure && !['loop', 'doubt'].includes(kindOf(failure)) && !this.stopped;
       if (failure && this.shortening) {
         this.changed();
@@ -101,9 +111,10 @@ export class BugSearch {
       .run('judge', [engine, build, this.settings, this.cases[index] ?? 0])
       .catch(loopOutcome);
     // A run that is too long for the page says nothing about the code.
-    this.outcomes[index] =
-      outcome.failure && kindOf(outcome.failure) === 'limit' ? { ...outcome, failure: null } : outcome;
-    this.tried += 1;
+    const isCutShort = outcome.failure && kindOf(outcome.failure) === 'limit';
+    this.outcomes[index] = isCutShort ? { ...outcome, failure: null } : outcome;
+    if (isCutShort) this.cutShort += 1;
+    if (!this.isRandom || typeof this.cases[index] === 'number') this.tried += 1;
     this.changed();
   }
 }

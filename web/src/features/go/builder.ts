@@ -4,8 +4,9 @@ import { beside } from '../../engine/compile';
 import { cancel, later, type Timer } from '../../engine/scheduler';
 import { hostedModule } from '../../programs/hosted/instance';
 import type { Compiled } from './compiled';
+import { CALM_SEED } from './engine/cases';
 import { GoWorker } from './engine/go-worker';
-import type { Sources } from './engine/sources';
+import { selectRaft, type Sources } from './engine/sources';
 import { findManifest } from './find-manifest';
 import type { Panel } from './panel';
 import { OWN } from './texts/en';
@@ -24,6 +25,8 @@ export class Builder {
 
   async compile(sources: Sources, signal: AbortSignal): Promise<Compiled> {
     const { panel } = this;
+    // Other code is refused before the compiler is downloaded.
+    selectRaft(sources);
     panel.progress(OWN.compiling);
     const folder = beside('go/').href;
     const onWait = (): void => {
@@ -59,7 +62,7 @@ export class Builder {
         trial,
         settings: trial.settings,
         doubted: [],
-        nextSeed: 1,
+        nextSeed: CALM_SEED,
       };
     } finally {
       signal.onabort = null;

@@ -1,11 +1,13 @@
 /** Finds the lines of the user's code that were involved in a moment of a run. It never claims that a line is wrong. */
 
 import type { StreamedRun } from '../../programs/hosted/streamed-run';
-import type { Cause, Source } from '../../engine/recording/types';
+import type { Cause, RecordedViolation, Source } from '../../engine/recording/types';
 import type { Compiled } from './compiled';
 import { functionAt, declarationsOf, lineAt } from './engine/go-text';
-import type { Field, Mark } from './engine/marks';
-import type { LossySave, ServiceTrouble } from './engine/protocol';
+import { exitsUnderLock, isUnderLock } from './engine/held-locks';
+import { type Field, type Mark, waitMarks } from './engine/marks';
+import { type Problem, problemOf, type ServiceTrouble } from './engine/protocol';
+import type { Wait } from './engine/waits';
 
 export interface Place {
   readonly file: string;
@@ -17,6 +19,8 @@ export interface Place {
 export interface CodeLine {
   readonly role: Mark['role'];
   readonly places: readonly Place[];
+  /** Set for the role `waiting`. */
+  readonly wait?: Wait;
 }
 
 export interface CodeMoment {
@@ -70,59 +74,76 @@ export const withUnixLines = (text: string): string => text.replaceAll('\r\n', '
 export const textOfFile = ({ sources, paths }: Code, file: string): string =>
   withUnixLines(sources[paths[file] ?? ''] ?? '');
 
+type MarkedMoment = Omit<CodeMoment, 'lines'> & { readonly marks: readonly Mark[] };
+
 /** The likely cause and the first failure of a run, each with its lines. */
 export function codeMoments(run: StreamedRun, code: Code): CodeMoment[] {
   const [violation] = run.violations();
-  const { us = 0, symptom } = run.problem ?? {};
-  const cause = violation?.cause;
-  const moments: CodeMoment[] = [];
-  const add = (kind: CodeMoment['kind'], server: number, at: number, marks: readonly Mark[]): void => {
+  const problem = run.problem && problemOf(run.problem);
+  const moments = violation ? violationMoments(run, violation, code) : problem ? problemMoments(run, problem) : [];
+  return moments.flatMap(({ marks, ...moment }) => {
     const lines = marks.map((mark) => lineOf(mark, code)).filter(({ places }) => places.length > 0);
-    if (lines.length > 0) moments.push({ kind, server, us: at, lines });
-  };
-  if (cause) {
-    // If a vote is never restored, the server's first step shows where Make resets it.
-    const isReset = 'part' in cause && cause.part === 'vote' && !code.trial.abilities.restoresVote;
-    const first = isReset ? (([...run.notes(cause.server)].at(-1)?.note ?? []) as Mark[]) : [];
-    add('cause', cause.server, cause.time_us, [
-      ...causeMarks(run, cause),
-      ...first.filter(({ role }) => role === 'cleared'),
-    ]);
+    return lines.length > 0 ? [{ ...moment, lines: holderFirst(lines, code) }] : [];
+  });
+}
+
+function violationMoments(run: StreamedRun, violation: RecordedViolation, code: Code): MarkedMoment[] {
+  const { cause, source, id, time_ms } = violation;
+  const [server, us] = [run.serverAt(source), Math.round(time_ms * 1000)];
+  const step = stepMarks(run, server, us, source);
+  // After its first violation, a step may have done more.
+  const failure = {
+    kind: 'failure',
+    server,
+    us,
+    marks: id === 'state_machine_safety' ? roleFirst(step, 'applied') : step,
+  } as const;
+  if (!cause) return [failure];
+  // If no vote ever survives a restart, the content of the save is at fault, and not the step that votes.
+  const isNeverRestored = 'part' in cause && cause.part === 'vote' && !code.trial.abilities.restoresVote;
+  const marks = isNeverRestored ? roleFirst(causeMarks(run, cause), 'saved') : causeMarks(run, cause);
+  const first = { kind: 'cause', server: cause.server, us: cause.time_us, marks } as const;
+  return server === first.server && us === first.us ? [first] : [first, failure];
+}
+
+function problemMoments(run: StreamedRun, problem: Problem): MarkedMoment[] {
+  const { server, us } = problem;
+  const failure = (marks: readonly Mark[]): MarkedMoment[] => [{ kind: 'failure', server, us, marks }];
+  if (problem.kind === 'stall') {
+    const { cause, pattern } = problem;
+    if (cause) return [{ kind: 'cause', server: cause.server, us: Math.min(us, cause.us), marks: cause.marks }];
+    const sides = pattern?.kind === 'refusals' ? sidesOfRefusal(run, pattern) : [];
+    return sides.map((side, i) => ({ kind: i === 0 ? 'cause' : 'failure', us, ...side }));
   }
-  if (violation) {
-    const [server, at] = [run.serverAt(violation.source), Math.round(violation.time_ms * 1000)];
-    const marks = stepMarks(run, server, at, violation.source);
-    // After its first violation, a step may have done more.
-    const telling = marks.filter(({ role }) => role === 'applied' && violation.id === 'state_machine_safety');
-    if (server !== cause?.server || at !== cause.time_us)
-      add('failure', server, at, [...new Set([...telling, ...marks])]);
-  } else if (symptom?.kind === 'stall' && symptom.pattern?.kind === 'refusals') {
-    const [cause, failure] = sidesOfRefusal(run, symptom.pattern);
-    add('cause', cause.server, cause.us ?? us, cause.marks);
-    add('failure', failure.server, us, failure.marks);
-  } else if (symptom?.kind === 'error') {
-    const {
-      kind,
-      places = [],
-      save,
-    } = (symptom.detail ?? {}) as { kind?: string; places?: string[]; save?: LossySave };
-    if (save) add('cause', save.server, save.us, [{ role: 'erased', places: save.places }]);
-    const stacks = kind === 'panic' ? [places] : places.map((place) => [place]);
-    const marks = stacks.map((stack): Mark => ({ role: 'stopped', places: stack }));
-    // The step that reveals a lost snapshot has no part in the loss.
-    if (!save)
-      add(
-        'failure',
-        symptom.server,
-        us,
-        places.length > 0 ? marks : errorMarks(stepMarks(run, symptom.server, us), kind),
-      );
-  }
-  return moments;
+  if (problem.kind === 'stuck') return failure(waitMarks(problem.waits));
+  if (problem.kind === 'vote_reset')
+    return [{ kind: 'cause', server, us: 0, marks: [{ role: 'cleared', places: problem.places }] }];
+  if (problem.kind === 'panic' && problem.places.length > 0)
+    return failure([{ role: 'stopped', places: problem.places }]);
+  const save = 'save' in problem && problem.save;
+  // The step that reveals a lost snapshot has no part in the loss.
+  if (save)
+    return [{ kind: 'cause', server: save.server, us: save.us, marks: [{ role: 'erased', places: save.places }] }];
+  return failure(errorMarks(stepMarks(run, server, us), problem.kind));
+}
+
+/** Most goroutines of a deadlock only wait for the lock. The fault is with the one that has it, or that has left without releasing it. */
+function holderFirst(lines: readonly CodeLine[], code: Code): readonly CodeLine[] {
+  if (!lines.some(({ wait }) => wait?.reason === 'lock')) return lines;
+  // Only one goroutine can have the lock, and Wait of a condition releases it.
+  const holds = ({ wait, places }: CodeLine): boolean =>
+    wait?.count === 1 &&
+    wait.reason !== 'condition' &&
+    places.some(({ file, line }) => isUnderLock(textOfFile(code, file), line));
+  if (lines.some(holds)) return [...new Set([...lines.filter(holds), ...lines])];
+  const exits = Object.keys(code.paths).flatMap((file) =>
+    exitsUnderLock(textOfFile(code, file)).map((line) => `${file}:${line}`),
+  );
+  return [...exits.map((place) => lineOf({ role: 'keptLock', places: [place] }, code)), ...lines];
 }
 
 /** Terms, votes and roles have no part in a wrong state of the service, although a restart sets them all. */
-function errorMarks(step: Mark[], kind = ''): Mark[] {
+function errorMarks(step: Mark[], kind: string): Mark[] {
   if (!SERVICE_FAILURES.includes(kind)) return step;
   return [...withRole(step, 'snapshot'), ...withRole(step, 'log', 'applied'), ...origins(step)];
 }
@@ -152,6 +173,7 @@ function sidesOfRefusal(run: StreamedRun, { server, index }: { server: number; i
 
 const withRole = (marks: readonly Mark[], ...roles: readonly Role[]): Mark[] =>
   marks.filter(({ role }) => roles.includes(role));
+const roleFirst = (marks: readonly Mark[], role: Role): Mark[] => [...new Set([...withRole(marks, role), ...marks])];
 const origins = (marks: readonly Mark[]): Mark[] => withRole(marks, 'handler', 'replied');
 
 /** The lines of the step that the engine has chosen. Only a cause that is about an earlier write leads further back. */
@@ -213,13 +235,16 @@ function latest(run: StreamedRun, server: number, roles: readonly Role[], source
 
 function lineOf(mark: Mark, code: Code): CodeLine {
   if ('name' in mark) {
-    const places = Object.keys(code.paths).flatMap((file) => {
+    const methods = Object.keys(code.paths).flatMap((file) => {
       const text = textOfFile(code, file);
-      const method = declarationsOf(text).find(
-        ({ names, receiver }) => receiver?.[1] === 'Raft' && names[0] === mark.name,
-      );
-      return method ? [{ file, line: lineAt(text, method.start), function: mark.name }] : [];
+      const named = declarationsOf(text).filter(({ names, receiver }) => receiver && names[0] === mark.name);
+      return named.map(({ receiver, start }) => ({
+        type: receiver?.[1],
+        place: { file, line: lineAt(text, start), function: mark.name },
+      }));
     });
+    const method = methods.find(({ type = '' }) => /^Raft(Peer)?$/.test(type)) ?? methods[0];
+    const places = method ? [method.place] : [];
     return { role: mark.role, places };
   }
   const places = mark.places.map((place) => {
@@ -229,11 +254,15 @@ function lineOf(mark: Mark, code: Code): CodeLine {
   });
   // A setter only does what its caller has decided. A panic or a deadlock is at its own line.
   const first =
-    mark.role === 'stopped'
+    mark.role === 'stopped' || mark.role === 'waiting'
       ? 0
       : Math.max(
           0,
           places.findIndex(({ isAccessor }) => !isAccessor),
         );
-  return { role: mark.role, places: places.slice(first, first + CALLERS_MAX).map(({ place }) => place) };
+  return {
+    role: mark.role,
+    places: places.slice(first, first + CALLERS_MAX).map(({ place }) => place),
+    ...(mark.role === 'waiting' && { wait: mark }),
+  };
 }

@@ -7,12 +7,12 @@ import { currentAddress } from '../../storage/address';
 import { fileName, saveAs } from '../../storage/download';
 import { LINK_CHARACTERS_MAX } from '../../storage/parse-link';
 import { copyLater, type CopyText } from '../../ui/clipboard';
-import type { CodeMoment } from './code-lines';
+import type { CodeLine, CodeMoment } from './code-lines';
 import type { SavedRun } from './engine/saved-run';
 import { button } from './panel';
 import { writeRunLink } from './run-link';
 import type { SourceView } from './source-view';
-import { lineText, serverText, type Shown } from './summary';
+import type { Shown } from './summary';
 import { OWN } from './texts/en';
 
 const LINES_MAX = 100;
@@ -24,6 +24,17 @@ export interface TabParts {
   note(): string;
   /** The buttons that start another run. */
   controls(): TemplateResult;
+}
+
+/** Such as "votedFor was cleared by raft.go:756, in becomeLeader". Each place leads to its line. */
+function lineText({ role, places, wait }: CodeLine, goTo: Shown['goTo']): TemplateResult {
+  const words = OWN.lines;
+  const what = role === 'waiting' ? wait && words.waiting(wait.count, words.waits[wait.reason]) : words.roles[role];
+  const links = places.map(
+    (place, i) =>
+      html`${i > 0 ? words.calledFrom : what}<button type="button" class="to-line" @click=${() => goTo(place)}>${place.file}:${place.line}</button>${words.within(place.function)}`,
+  );
+  return html`${links}`;
 }
 
 export class CodeTab {
@@ -54,11 +65,16 @@ export class CodeTab {
     </div>`;
   }
 
+  private serverText(server: number): string {
+    const { id, firstId } = this.shown.compiled.binary.course.names;
+    return OWN.lines.server(server, `${id} = ${server - 1 + firstId}`);
+  }
+
   private source(): TemplateResult {
     const { ui, compiled, goTo } = this.shown;
     const moments = this.shown.moments();
     const moment = ({ kind, server, us, lines }: CodeMoment): TemplateResult =>
-      html`<p><b>${OWN.lines[kind]}</b> ${serverText(server)}<button type="button" class="to-line" @click=${() => ui.goToTime(us)}>${timeText(us)}</button></p>
+      html`<p><b>${OWN.lines[kind]}</b> ${this.serverText(server)}<button type="button" class="to-line" @click=${() => ui.goToTime(us)}>${timeText(us)}</button></p>
         ${lines.map((line) => html`<p class="own-line">${lineText(line, goTo)}</p>`)}`;
     const marked = moments.flatMap(({ lines }) => lines.flatMap(({ places }) => places));
     return html`${moments.length > 0 ? html`<div class="own-moments" tabindex="0">${moments.map(moment)}<p class="quiet">${OWN.lines.caution}</p></div>` : nothing}
@@ -76,7 +92,7 @@ export class CodeTab {
     };
     return html`<input type="text" aria-label=${OWN.filter} placeholder=${OWN.filter} .value=${this.filter} @input=${setFilter} />
       <ul>
-        ${lines.map(({ us, server = 1, output }) => html`<li><button type="button" class="to-line" @click=${() => ui.goToTime(us)}>${timeText(us)}</button><code><b>${serverText(server)}</b> ${output}</code></li>`)}
+        ${lines.map(({ us, server = 1, output }) => html`<li><button type="button" class="to-line" @click=${() => ui.goToTime(us)}>${timeText(us)}</button><code><b>${this.serverText(server)}</b> ${output}</code></li>`)}
       </ul>
       <p class="quiet">${lines.length > 0 ? OWN.output(LINES_MAX) : OWN.noOutput}</p>`;
   }

@@ -28,7 +28,7 @@ export interface Compiled {
   /** The latest finding's seed, with the settings that pass over its kind of failure. */
   onward?: { readonly settings: SearchSettings; readonly seed: number } | undefined;
   /** The latest search, if it found nothing. */
-  passed?: { readonly schedules: number; readonly coverage: Coverage } | undefined;
+  passed?: { readonly schedules: number; readonly cutShort: number; readonly coverage: Coverage } | undefined;
   /** Whether the schedule that failed with the previous code fails with this code too. */
   stillFails?: boolean;
 }

@@ -6,6 +6,7 @@ import { RECORDING } from '../../i18n/en/recording';
 import { copyText } from '../../ui/clipboard';
 import { notLoaded } from '../../ui/not-loaded';
 import { pickFiles } from '../../ui/pick-files';
+import { siteRoot } from '../../ui/site-documents';
 import { canWatch } from './folder-watch';
 import { type Explained, STATE_METHOD } from './problem-text';
 import { OWN } from './texts/en';
@@ -16,7 +17,10 @@ export const button = (part: string, text: string, click: () => void): TemplateR
 /** Keeps a time such as "1 238.4 ms" on one line. */
 const withWholeTimes = (text: string): string => text.replace(/(?<=\d) (?=\d{3}\b|ms\b)/g, '\u00a0');
 
-export function problemCard(ui: UiController, { headline, advice, code, failedDownload }: Explained): TemplateResult {
+export function problemCard(
+  ui: UiController,
+  { headline, advice, code, failedDownload, hasOtherWays }: Explained,
+): TemplateResult {
   const copy = (): void =>
     void copyText(STATE_METHOD).then(
       () => ui.tell(OWN.copied, true),
@@ -25,6 +29,7 @@ export function problemCard(ui: UiController, { headline, advice, code, failedDo
   return html`<div class="own-problem" role="alert">
     ${headline ? html`<h2>${withWholeTimes(headline)}</h2>` : nothing}
     ${failedDownload ? notLoaded(failedDownload) : html`<p>${withWholeTimes(advice)}</p>`}
+    ${hasOtherWays && siteRoot() ? html`<p><a href="${siteRoot()}manual/docs/any-language.html" hreflang="en" target="_blank" rel="noopener">${OWN.otherWays}</a></p>` : nothing}
     ${code ? html`<pre tabindex="0">${code}</pre>` : nothing} ${code === STATE_METHOD ? button('copy-method', OWN.copyMethod, copy) : nothing}
   </div>`;
 }

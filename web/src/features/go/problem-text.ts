@@ -1,5 +1,7 @@
 /** Failures of the build and of the running servers, in words. */
 
+import type { CourseNames } from '../../../go/courses/course';
+import { COURSES } from '../../../go/courses/known';
 import { HOSTED } from '../../i18n/en/hosted';
 import { WORDS } from '../../i18n/format';
 import { secondsText } from '../../i18n/numbers';
@@ -20,20 +22,25 @@ export interface Explained {
   readonly advice: string;
   /** Compiler output, or a method to copy. */
   readonly code?: string;
+  /** Whether the manual has other ways to test this code. */
+  readonly hasOtherWays?: boolean;
   /** Its cause is shown instead of the advice. */
   readonly failedDownload?: Error;
 }
 
-export function doubtText(server: number, doubt: Doubt): string {
+export const knownCourses = (): string => WORDS.list([...new Set(COURSES.map(({ title }) => title))]);
+
+export function doubtText(server: number, doubt: Doubt, { start }: CourseNames): string {
+  if (doubt.kind === 'start') return OWN.doubts.start(server, doubt.index, start);
   if (doubt.kind === 'format') return OWN.refusals.ownFormat;
   return 'index' in doubt ? OWN.doubts[doubt.kind](server, doubt.index) : OWN.doubts[doubt.kind](doubt.name);
 }
 
-export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelled' | 'download' }>): Explained {
+export function explainJob(problem: Exclude<JobFailure, { kind: 'cancelled' | 'download' }>): Explained {
   const { problems: words, advice } = OWN;
   switch (problem.kind) {
     case 'no_raft':
-      return { headline: words.no_raft, advice: advice.folder };
+      return { headline: words.no_raft, advice: advice.courses(knownCourses()), hasOtherWays: true };
     case 'several':
       return { headline: words.several(WORDS.list([...problem.folders])), advice: advice.folder };
     case 'package':
@@ -44,6 +51,33 @@ export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelle
       return { headline: words.memory, advice: advice.memory };
     case 'loop':
       return { headline: words.loop(problem.server, problem.us), advice: advice.loop(LOOP_SECONDS) };
+  }
+}
+
+function explainStall(
+  { stall, pattern, cause, waited_us }: Problem & { kind: 'stall' },
+  { start }: CourseNames,
+): Explained {
+  const { stalls } = OWN;
+  const waited = stalls.waited(secondsText(waited_us / 1_000));
+  // A server that does not answer is the failure itself, whatever the others make of it.
+  if (cause?.fact?.kind === 'unanswered')
+    return { headline: stalls.fact(cause.server, cause.fact), advice: OWN.advice.stuck };
+  const repeats = cause?.fact ? stalls.fact(cause.server, cause.fact) : pattern && HOSTED.stall.pattern(pattern);
+  return {
+    headline: stall.kind === 'no_commit' ? stalls.notApplied(start) : HOSTED.stall.what(stall),
+    advice: [waited, repeats].filter(Boolean).join(WORDS.sign.gap),
+  };
+}
+
+export function explain(problem: Problem, names: CourseNames): Explained {
+  const { problems: words, advice } = OWN;
+  switch (problem.kind) {
+    case 'memory':
+    case 'loop':
+      return explainJob({ ...problem, kind: problem.kind });
+    case 'vote_reset':
+      return { headline: words.vote_reset(names.make), advice: advice.vote_reset };
     case 'flood':
       return { headline: words.flood(problem.server, RUN_LIMITS.messages), advice: advice.flood };
     case 'limit':
@@ -57,7 +91,7 @@ export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelle
     case 'stuck':
       return {
         headline: words.stuck(problem.server, problem.sinceUs),
-        advice: problem.places.length > 0 ? advice.stuck(WORDS.list([...problem.places])) : '',
+        advice: advice.stuck,
       };
     case 'diverged':
       return { headline: words.diverged(problem.server, problem.other, problem.index), advice: advice.diverged };
@@ -70,15 +104,10 @@ export function explain(problem: Problem | Exclude<JobFailure, { kind: 'cancelle
         headline: words[problem.kind](problem.server, problem.index, problem.held),
         advice: problem.isUnread ? advice.unreadSnapshot : advice[problem.kind],
       };
-    case 'stall': {
-      const repeats = problem.pattern ? WORDS.sign.gap + HOSTED.stall.pattern(problem.pattern) : '';
-      return {
-        headline: HOSTED.stall.what(problem.stall),
-        advice: advice.stall(secondsText(problem.waited_us / 1_000)) + repeats,
-      };
-    }
+    case 'stall':
+      return explainStall(problem, names);
     case 'doubt': {
-      const reason = doubtText(problem.server, problem.doubt);
+      const reason = doubtText(problem.server, problem.doubt, names);
       if (problem.doubt.kind === 'format') return { headline: words.doubt, advice: reason };
       return problem.guessed
         ? { headline: words.doubt, advice: reason + WORDS.sign.gap + advice.method, code: STATE_METHOD }

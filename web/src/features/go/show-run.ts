@@ -16,6 +16,7 @@ import { clusterOf } from './engine/protocol';
 import type { SavedRun } from './engine/saved-run';
 import { buildOf, settingsWithout } from './engine/trial-result';
 import { JobError } from './engine/worker-messages';
+import type { Further } from './finding';
 import { type Shown, summary } from './summary';
 import { OWN } from './texts/en';
 
@@ -24,12 +25,10 @@ const SPEED = 0.2;
 const STALL_TIMEOUTS = 8;
 
 /** What the workbench adds to a run. */
-export interface Surroundings extends Omit<TabParts, 'envelope'> {
-  /** The buttons and the progress of searches. */
-  searchButtons(): TemplateResult;
+export interface Surroundings extends Omit<TabParts, 'envelope'>, Further {
+  /** The button and the progress of searches. */
+  searchButton(): TemplateResult;
   searchStatus(): TemplateResult | undefined;
-  /** The search for the harm of the run's violation. */
-  harm(): unknown;
   failed(error: unknown): void;
   disposed(): void;
 }
@@ -105,8 +104,8 @@ export async function showRun(
     name,
     label: () => OWN.label,
     tab,
-    summary: (verdicts) => html`${summary(shown, verdicts, surroundings.harm())}${surroundings.searchStatus()}`,
-    extra: surroundings.searchButtons,
+    summary: (verdicts) => html`${summary(shown, verdicts, surroundings)}${surroundings.searchStatus()}`,
+    extra: surroundings.searchButton,
   });
   ui.speed = SPEED;
   return shown;

@@ -3,18 +3,16 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { UiController } from '../../controller/ui-controller';
 import type { StreamedRun } from '../../programs/hosted/streamed-run';
-import { HOSTED } from '../../i18n/en/hosted';
 import { WORDS } from '../../i18n/format';
-import { riskLine } from '../../views/recording/risk';
 import type { Verdicts } from '../../views/recording/verdicts';
 import type { BugSearch } from './bug-search';
-import type { CodeLine, CodeMoment, Place } from './code-lines';
+import type { CodeMoment, Place } from './code-lines';
 import type { Compiled } from './compiled';
-import { problemOf } from './engine/protocol';
 import type { SavedRun } from './engine/saved-run';
 import { doubtsFormat } from './engine/trial-result';
+import { finding, type Further } from './finding';
 import { problemCard } from './panel';
-import { doubtText, explain, STATE_METHOD } from './problem-text';
+import { doubtText, STATE_METHOD } from './problem-text';
 import { OWN } from './texts/en';
 
 export interface Shown {
@@ -28,43 +26,18 @@ export interface Shown {
   goTo(place: Place): void;
 }
 
-export function summary(shown: Shown, verdicts: Verdicts, harm: unknown): TemplateResult {
+export function summary(shown: Shown, verdicts: Verdicts, further: Further): TemplateResult {
   const { ui, run, compiled } = shown;
-  const problem = run.problem && problemOf(run.problem);
-  const isViolated = verdicts.violations.length > 0;
-  if (!isViolated && !problem) return html`${noFailure(compiled)}${gaps(ui, compiled)}`;
-  // A state that makes no sense is an expected result of a violation.
-  const card =
-    problem &&
-    (isViolated && problem.kind === 'doubt'
-      ? html`<p>${HOSTED.refusals.ended}</p>`
-      : problemCard(ui, explain(problem)));
-  const [moment] = shown.moments();
-  const { saves, restoresVote } = compiled.trial.abilities;
-  const lostVote = saves && !restoresVote ? html`<p>${OWN.notes.lostVote}</p>` : nothing;
-  const line =
-    moment?.lines[0] &&
-    html`<p class="own-line">${serverText(moment.server)}${WORDS.sign.colon}${lineText(moment.lines[0], shown.goTo)}</p>`;
-  // The harm was searched from the first branch.
-  const finding = html`<div class="own-finding">${verdicts.summary()}${run.branch === 0 ? harm : nothing}</div>`;
-  return html`${isViolated ? finding : nothing}${card}${isViolated ? nothing : riskLine(ui, run.problem?.risk)}${line}${lostVote}`;
-}
-
-export const serverText = (server: number): string => OWN.lines.server(server, server - 1);
-
-/** Such as "votedFor was cleared by raft.go:756, in becomeLeader". Each place leads to its line. */
-export function lineText({ role, places }: CodeLine, goTo: (place: Place) => void): TemplateResult {
-  const link = (place: Place, i: number): TemplateResult =>
-    html`${i > 0 ? OWN.lines.calledFrom : OWN.lines.roles[role]}<button type="button" class="to-line" @click=${() => goTo(place)}>${place.file}:${place.line}</button>${OWN.lines.within(place.function)}`;
-  return html`${places.map(link)}`;
+  const hasFailed = verdicts.violations.length > 0 || run.problem !== undefined;
+  return hasFailed ? finding(shown, verdicts, further) : html`${noFailure(compiled)}${gaps(ui, compiled)}`;
 }
 
 export function searchStatus(search: BugSearch): TemplateResult {
   const words = OWN.search;
-  const { tried, cases, shortening, minutesLeft } = search;
-  const trying = typeof cases[0] === 'number' ? words.tried(tried, cases.length) : words.seeds(tried, cases.length);
+  const { tried, total, isRandom, shortening, minutesLeft } = search;
+  const trying = isRandom ? words.tried(tried, total) : words.seeds(tried, total);
   const text = shortening ? words.shortening : trying + (minutesLeft ? ` · ${words.left(minutesLeft)}` : '');
-  return html`<p class="own-search recording-row">${text}<progress class="grow" aria-label=${words.start} value=${shortening ? nothing : tried / cases.length}></progress></p>`;
+  return html`<p class="own-search recording-row">${text}<progress class="grow" aria-label=${words.start} value=${shortening ? nothing : tried / total}></progress></p>`;
 }
 
 /** Only a search in which commands were committed earns a green verdict. */
@@ -79,40 +52,49 @@ function noFailure(compiled: Compiled): TemplateResult {
   }
   const { elections, committed, restarts, snapshots } = passed.coverage;
   const counts = committed > 0 ? words.coverage(elections, committed, restarts, snapshots) : words.elections(elections);
-  const isGood = committed > 0 && compiled.doubted.length === 0 && settings === trial.settings;
-  return show(passedText(compiled, passed), counts + WORDS.sign.gap + words.noProof, isGood ? 'good' : '');
+  const isGood = committed > 0 && passed.cutShort === 0 && compiled.doubted.length === 0 && settings === trial.settings;
+  const sentences = [counts, ...(passed.cutShort > 0 ? [words.cutShort(passed.cutShort)] : []), words.noProof];
+  return show(passedText(compiled, passed), sentences.join(WORDS.sign.gap), isGood ? 'good' : '');
 }
 
-export function passedText(
+function passedText(
   { settings, trial, doubted }: Compiled,
   { schedules, coverage }: NonNullable<Compiled['passed']>,
 ): string {
   const words = OWN.verdict;
+  if (settings !== trial.settings) return words.noOtherKind(schedules);
+  if (!trial.accepts) return words.passedElections(schedules);
   if (!trial.layout || doubted.includes('state')) return words.passedOutside(schedules);
-  if (coverage.committed === 0) return words.nothingCommitted(schedules);
-  return settings === trial.settings ? words.passed(schedules) : words.noOtherKind(schedules);
+  return coverage.committed === 0 ? words.nothingCommitted(schedules) : words.passed(schedules);
 }
 
-/** What is not tested, and why. */
-function gaps(ui: UiController, { trial, standIns, doubted, doubt = trial.doubt }: Compiled): TemplateResult {
+/** The parts of Raft that are not tested, and why. */
+function untested({ binary: { course }, trial, doubted, doubt = trial.doubt }: Compiled): string[] {
+  const { notes, refusals } = OWN;
+  const { elects, accepts, commits, abilities, layout, snapshotGap } = trial;
+  if (!elects) return [notes.noLeader];
+  if (!accepts) return [notes.onlyElections(course.names.start)];
+  const texts = commits ? [] : [notes.noCommit];
+  if (!layout || doubted.includes('state')) return [...texts, notes.fromOutside];
+  if (layout !== 'method' && (!layout.vote || doubted.includes('vote'))) texts.push(notes.noVote);
+  if (!course.hasDisk) return [...texts, refusals.noDisk];
+  if (!abilities.saves) texts.push(notes.noSaves);
+  // The sentence of a doubt about the format says that snapshots are not tested.
+  const testsSnapshots = abilities.snapshots && !doubted.includes('snapshots');
+  return testsSnapshots || doubtsFormat(doubt) ? texts : [...texts, refusals[snapshotGap ?? 'snapshot']];
+}
+
+function gaps(ui: UiController, compiled: Compiled): TemplateResult {
   const { notes } = OWN;
-  const { elects, commits, abilities, layout, waits, snapshotGap } = trial;
-  // The sentence of this doubt says that snapshots are not tested, and no method removes it.
-  const isFormat = doubtsFormat(doubt);
-  const isUnread = !layout || doubted.includes('state');
+  const { binary, trial, standIns, doubted, doubt = trial.doubt } = compiled;
   const texts = [
-    ...(commits ? [] : [elects ? notes.noCommit : notes.noLeader]),
-    ...(waits.length > 0 ? [notes.waits(WORDS.list([...waits]))] : []),
-    ...(isUnread ? [notes.fromOutside] : []),
-    ...(!isUnread && typeof layout === 'object' && (!layout.vote || doubted.includes('vote')) ? [notes.noVote] : []),
-    ...(isUnread || abilities.saves ? [] : [notes.noSaves]),
-    ...(isUnread || isFormat || (abilities.snapshots && !doubted.includes('snapshots'))
-      ? []
-      : [OWN.refusals[snapshotGap ?? 'snapshot']]),
+    ...untested(compiled),
     ...standIns.map(({ name }) => notes.standIn(name)),
-    ...(doubt?.kind === 'doubt' ? [doubtText(doubt.server, doubt.doubt)] : []),
+    ...(doubt?.kind === 'doubt' ? [doubtText(doubt.server, doubt.doubt, binary.course.names)] : []),
   ];
-  const offersMethod = commits && layout !== 'method' && (isUnread || (doubt !== undefined && !isFormat));
+  const isUnread = !trial.layout || doubted.includes('state');
+  // No method removes a doubt about the format of snapshots.
+  const offersMethod = trial.commits && trial.layout !== 'method' && (isUnread || (doubt && !doubtsFormat(doubt)));
   const method = problemCard(ui, { headline: '', advice: OWN.advice.method, code: STATE_METHOD });
   return html`${texts.length > 0 ? html`<p class="own-gaps">${texts.join(WORDS.sign.gap)}</p>` : nothing}
   ${offersMethod ? html`<details class="own-method"><summary>${notes.testMore}</summary>${method}</details>` : nothing}`;

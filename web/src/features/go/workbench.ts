@@ -19,6 +19,7 @@ import { prefersStill } from '../../ui/motion';
 import { BugSearch, kindOf } from './bug-search';
 import { Builder } from './builder';
 import type { Compiled } from './compiled';
+import { CALM_SEED, casesFrom } from './engine/cases';
 import { DEFAULT_LINK, problemOf } from './engine/protocol';
 import {
   checkSavedRun,
@@ -28,18 +29,18 @@ import {
   scheduleOf,
   withoutDrift,
 } from './engine/saved-run';
-import type { Sources } from './engine/sources';
+import { BuildError, type Sources } from './engine/sources';
 import { buildOf, doubtsFormat, type Part, partInDoubt, settingsWithout } from './engine/trial-result';
 import { JobError } from './engine/worker-messages';
 import { watchFolder } from './folder-watch';
 import { HarmCheck, type HarmfulRun } from './harm-check';
 import { button, Panel } from './panel';
-import { explain } from './problem-text';
+import { explainJob, knownCourses } from './problem-text';
 import { readRunLink, runLink } from './run-link';
 import { showRun } from './show-run';
 import { SourceView } from './source-view';
 import style from './styles/own-raft.css';
-import { passedText, searchStatus, type Shown } from './summary';
+import { searchStatus, type Shown } from './summary';
 import { OWN } from './texts/en';
 
 /** Playback of a finding starts this long before its failure. */
@@ -136,7 +137,7 @@ export class Workbench {
       }
       return saved && this.compiled
         ? this.start(this.compiled, signal)
-        : this.panel.ask(saved ? OWN.askForRun : OWN.ask);
+        : this.panel.ask(saved ? OWN.askForRun : OWN.ask(knownCourses()));
     });
   }
 
@@ -193,9 +194,9 @@ export class Workbench {
 
   private fail(error: unknown): void {
     this.panel.hide();
-    if (error instanceof JobError) {
+    if (error instanceof JobError || error instanceof BuildError) {
       const { failure } = error;
-      if (failure.kind !== 'cancelled' && failure.kind !== 'download') this.panel.fail(explain(failure));
+      if (failure.kind !== 'cancelled' && failure.kind !== 'download') this.panel.fail(explainJob(failure));
     } else if (isFailedDownload(error)) this.panel.fail({ headline: OWN.notOpened, advice: '', failedDownload: error });
     else if (isExpected(error) || error instanceof DOMException)
       this.panel.fail({ headline: OWN.notOpened, advice: messageOf(error) });
@@ -339,7 +340,8 @@ export class Workbench {
       source: this.source,
       note,
       controls: () => this.runButtons(compiled, schedule.seed),
-      searchButtons: () => this.searchButtons(compiled),
+      searchButton: () => this.searchButton(compiled),
+      onwardButton: () => this.onwardButton(compiled),
       searchStatus: () => this.search && searchStatus(this.search),
       harm: () => harm?.render(),
       failed: (error: unknown) => this.fail(error),
@@ -376,7 +378,7 @@ export class Workbench {
     ));
     signal.onabort = () => search.stop();
     ui.invalidate();
-    const failure = await search.run(typeof cases[0] === 'number').finally(() => {
+    const failure = await search.run().finally(() => {
       if (this.search === search) this.search = undefined;
       ui.invalidate();
     });
@@ -389,8 +391,16 @@ export class Workbench {
     const { settings, nextSeed, code, trial, doubted } = compiled;
     ui.pause();
     this.panel.hide();
-    const seeds = Array.from({ length: SCHEDULES_PER_SEARCH }, (_, i) => nextSeed + i);
-    const [{ tried, coverage, failed }, failure] = await this.runSearch(compiled, seeds, signal, doubted, settings);
+    const cases = casesFrom(settingsWithout(settings, doubted), nextSeed, SCHEDULES_PER_SEARCH);
+    const passesOverSaves = trial.settings.checks_disks && !settings.checks_disks;
+    const leaves_out: readonly Part[] = passesOverSaves ? [...doubted, 'saves'] : doubted;
+    const [{ tried, cutShort, coverage, failed }, failure] = await this.runSearch(
+      compiled,
+      cases,
+      signal,
+      leaves_out,
+      settings,
+    );
     const build = buildOf(compiled.binary, trial, doubted);
     const doubt = failure && problemOf({ us: failure.schedule.time_us, symptom: failure.symptom });
     if (failure && kindOf(failure) === 'doubt' && (typeof build.layout === 'object' || doubtsFormat(doubt))) {
@@ -399,20 +409,20 @@ export class Workbench {
       Object.assign(compiled, { doubt, doubted: [...doubted, part], nextSeed: failure.schedule.seed });
       return this.findBug(compiled, signal);
     }
-    compiled.nextSeed = failure ? failure.schedule.seed + 1 : nextSeed + tried;
-    compiled.passed = failure || tried === 0 ? undefined : { schedules: tried, coverage };
-    if (!failure) return compiled.passed && ui.tell(passedText(compiled, compiled.passed), true);
+    compiled.nextSeed = failure
+      ? failure.schedule.seed + 1
+      : nextSeed + tried + Number(nextSeed === CALM_SEED && tried > 0);
+    compiled.passed = failure || tried === 0 ? undefined : { schedules: tried, cutShort, coverage };
+    if (!failure) return;
 
     const { seed, inputs, time_us } = failure.schedule;
     compiled.onward = failed?.onward ? { settings: failed.onward, seed } : undefined;
-    const leaves_out: Part[] = [
-      ...doubted,
-      ...(trial.settings.checks_disks && !settings.checks_disks ? ['saves' as const] : []),
-    ];
     [this.saved, this.savedFails] = [{ raft_go_run: 2, code, leaves_out, ...failure.schedule }, true];
     const before = failed?.failure?.schedule.inputs.length ?? 0;
     const note = (): string =>
-      inputs.length > 0 ? OWN.notes.found(seed, before, inputs.length) : OWN.notes.foundPlain(seed);
+      inputs.some(({ input }) => input.kind !== 'end_faults')
+        ? OWN.notes.found(seed, before, inputs.length)
+        : OWN.notes.foundPlain(seed);
     this.harmCheckOf(compiled, this.saved, settings);
     const shown = await this.replay(compiled, this.saved, signal, note);
     // The search may have passed over an earlier violation.
@@ -430,15 +440,20 @@ export class Workbench {
     this.ui.emit('showSentences');
   }
 
-  private searchButtons(compiled: Compiled): TemplateResult {
-    const [{ search }, { onward }] = [this, compiled];
-    const find = (): void => (search ? search.stop() : this.begin((signal) => this.findBug(compiled, signal)));
+  private searchButton(compiled: Compiled): TemplateResult {
+    const { search } = this;
+    if (search) return button('find-bug', OWN.search.stop, () => search.stop());
+    return button('find-bug', OWN.search.start, () => this.begin((signal) => this.findBug(compiled, signal)));
+  }
+
+  private onwardButton(compiled: Compiled): TemplateResult | undefined {
+    const { onward } = compiled;
+    if (!onward || this.search) return undefined;
     // The finding's own schedule runs again, because it may hide another one.
-    const findOther = (): void => {
-      Object.assign(compiled, { settings: onward?.settings, nextSeed: onward?.seed, onward: undefined });
-      find();
-    };
-    return html`${onward && !search ? button('find-other', OWN.search.onward, findOther) : nothing}${button('find-bug', search ? OWN.search.stop : OWN.search.start, find)}`;
+    return button('find-other', OWN.search.onward, () => {
+      Object.assign(compiled, { settings: onward.settings, nextSeed: onward.seed, onward: undefined });
+      this.begin((signal) => this.findBug(compiled, signal));
+    });
   }
 
   private runButtons(compiled: Compiled, seed: number): TemplateResult {

@@ -154,6 +154,8 @@ export type SearchSettings = {
   readonly ignored: readonly Property[];
   /** Whether each run must make progress after its faults. */
   readonly checks_progress: boolean;
+  /** The progress that is required. */
+  readonly goal?: 'campaigns' | 'leader' | 'stable_leader' | 'logs' | 'applied' | 'snapshot' | 'applied_unread';
   /** A multiplier of the time with faults. */
   readonly stretch: number;
 } & (Cluster);
@@ -187,7 +189,7 @@ export type TimedAction = {
  * schedule is a schedule.
  */
 export type Action =
-  | { readonly kind: 'end_faults'; readonly timeout_us: number; readonly leaves_minority_down: boolean; readonly goal?: 'campaigns' | 'leader' | 'stable_leader' | 'logs' | 'applied' | 'snapshot'; readonly among?: readonly number[] }
+  | { readonly kind: 'end_faults'; readonly timeout_us: number; readonly leaves_minority_down: boolean; readonly goal?: 'campaigns' | 'leader' | 'stable_leader' | 'logs' | 'applied' | 'snapshot' | 'applied_unread'; readonly among?: readonly number[] }
   | { readonly kind: 'fire_timer'; readonly server: number; readonly name: string; readonly random: number }
   | { readonly kind: 'tear'; readonly server: number; readonly saves: number }
   | (Input);
@@ -223,6 +225,7 @@ export type Symptom =
 export type LabFailure =
   | 'panic'
   | 'stuck'
+  | 'vote_reset'
   | 'lost_snapshot'
   | 'wrong_snapshot'
   | 'resumed_elsewhere'

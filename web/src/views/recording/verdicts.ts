@@ -107,11 +107,8 @@ export class Verdicts {
   summary(headline?: TemplateResult): TemplateResult {
     const { ui } = this;
     const words = RECORDING.verdict;
-    const { violations, verdicts, info } = this.results;
-    const all =
-      ui.layoutMode === 'full' && !ui.presenting
-        ? html`<button type="button" data-part="evidence" @click=${() => ui.emit('focusTab', 'checks')}>${words.all}</button>`
-        : nothing;
+    const { verdicts, info } = this.results;
+    const all = this.evidenceButton();
     const current = this.current();
     const failures = failureList(ui, this.run, info.failures, 1);
     const limits = [
@@ -127,24 +124,53 @@ export class Verdicts {
         <div class="recording-verdict" role="status">${headline ?? html`<h2 class=${isGood ? 'good' : ''}>${title}</h2>`}<p class="quiet">${notes.join(WORDS.sign.gap)}</p></div>${all}
       </div>`;
     }
-    const at = violations.indexOf(current);
-    const next = violations[at + 1] ?? violations[0] ?? current;
-    const here = ui.violation !== null;
-    const facts = [
-      this.where(current.time_ms * 1_000, current.source),
-      ...(violations.length > 1 ? [words.position(at + 1, violations.length)] : []),
-    ];
     return html`<div class="recording-verdict" role="alert">
-        <h2 class="bad">${words.violated(propertyName(current.property))} <span class="quiet">${facts.join(' · ')}</span></h2>
-        <p class="recording-sentence">${recordedText(current)}</p>
-        ${this.harmLine()} ${this.causeLine(current.cause)} ${riskLine(ui, current.risk)}
+        ${this.statement(current)} ${this.harmLine()} ${this.causeLine(current.cause)} ${riskLine(ui, current.risk)}
         ${current.doubt ? html`<p class="quiet">${words.doubt(gapText(current.doubt))}</p>` : nothing}
       </div>
-      <div class="recording-row">
-        ${all} ${causeButton(ui, current.cause)}
-        ${here && next === current ? nothing : html`<button type="button" data-part="next-violation" @click=${() => this.goTo(here ? next : current)}>${!here ? words.go : at + 1 < violations.length ? words.next : words.first}</button>`}
-      </div>
-      ${failures}`;
+      ${this.buttons(current)} ${failures}`;
+  }
+
+  /** The summary of a violation in two parts, for a view that folds the second away. */
+  brief(): { statement: TemplateResult; more: TemplateResult } | undefined {
+    const current = this.current();
+    if (!current) return undefined;
+    const { cause, risk, time_ms } = current;
+    // A cause in the step of the violation only says it again.
+    const earlier = cause && cause.time_us < Math.round(time_ms * 1_000) ? cause : undefined;
+    return {
+      statement: html`<div class="recording-verdict" role="alert">${this.statement(current)}${this.causeLine(earlier)}</div>`,
+      more: html`${this.harmLine()}${earlier ? nothing : this.causeLine(cause)}${riskLine(this.ui, risk)}${this.buttons(current)}`,
+    };
+  }
+
+  private statement(current: RecordedViolation): TemplateResult {
+    const words = RECORDING.verdict;
+    const { violations } = this.results;
+    const facts = [
+      this.where(current.time_ms * 1_000, current.source),
+      ...(violations.length > 1 ? [words.position(violations.indexOf(current) + 1, violations.length)] : []),
+    ];
+    return html`<h2 class="bad">${words.violated(propertyName(current.property))} <span class="quiet">${facts.join(' · ')}</span></h2>
+      <p class="recording-sentence">${recordedText(current)}</p>`;
+  }
+
+  private evidenceButton(): TemplateResult | undefined {
+    const { ui } = this;
+    if (ui.layoutMode !== 'full' || ui.presenting) return undefined;
+    return html`<button type="button" data-part="evidence" @click=${() => ui.emit('focusTab', 'checks')}>${RECORDING.verdict.all}</button>`;
+  }
+
+  private buttons(current: RecordedViolation): TemplateResult {
+    const words = RECORDING.verdict;
+    const { violations } = this.results;
+    const at = violations.indexOf(current);
+    const next = violations[at + 1] ?? violations[0] ?? current;
+    const here = this.ui.violation !== null;
+    return html`<div class="recording-row">
+      ${this.evidenceButton()} ${causeButton(this.ui, current.cause)}
+      ${here && next === current ? nothing : html`<button type="button" data-part="next-violation" @click=${() => this.goTo(here ? next : current)}>${!here ? words.go : at + 1 < violations.length ? words.next : words.first}</button>`}
+    </div>`;
   }
 
   list(about = RECORDING.verdict.about): TemplateResult {

@@ -11,7 +11,7 @@ export const CODE_PAGE = translatable({
     go: {
       title: 'A raft.go',
       about:
-        'From the lab of MIT 6.5840 or 6.824. Five of your servers run in this page. Crash and partition them, and search for bugs.',
+        'From MIT 6.5840 (6.824), TinyKV, CMU 15-440 or CMU 14-736, also unfinished. Five of your servers run in this page. Crash and partition them, and search for bugs.',
     },
     program: {
       title: 'A program in any language',

@@ -7,7 +7,8 @@ export const CODE_PAGE: typeof en.CODE_PAGE = {
     nothing: { title: '从零开始', about: '就在本页，用 JavaScript 或 Python 自己实现 Raft。每一关都有测试。' },
     go: {
       title: '一份 raft.go',
-      about: '适用于 MIT 6.5840 或 6.824 的实验。本页用你的代码运行五台服务器，可以制造崩溃和分区，还能自动寻找缺陷。',
+      about:
+        '适用于 MIT 6.5840（6.824）、TinyKV、CMU 15-440 和 CMU 14-736 的实验，未完成的代码也可以。本页用你的代码运行五台服务器，可以制造崩溃和分区，还能自动寻找缺陷。',
     },
     program: { title: '任意语言的程序', about: '接上适配器后，这条命令会在本机运行程序并注入故障：' },
     trace: { title: '一份轨迹', about: '让你的 Raft 为每个事件写一行 JSON。本页会指出第一个破坏安全性质的事件。' },

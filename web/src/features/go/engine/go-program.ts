@@ -2,12 +2,13 @@
 
 import type { Command, Program, Report, TimedAction } from '../../../programs/hosted/types';
 import type { ProcessImage } from './go-process';
-import { GoServer, NO_DATA, placesIn, type Step } from './go-server';
+import { GoServer, NO_DATA, type Step } from './go-server';
 import { encodeLayout } from './layout';
 import { marksOf, startMarks } from './marks';
 import { newObserved, newShared, Observation, type Observed, type Shared } from './observer';
 import { type Build, CALLERS, COMMAND, type GoReport, type GoTrouble, REPORT, SERVERS, textOf } from './protocol';
 import { failsToDecode, judgeService, newService, OTHER_FORMAT, type Service } from './service';
+import { placesIn } from './waits';
 
 /** A server is reported after GetState has been blocked for this long. */
 const STUCK_US = 3_000_000;
@@ -34,6 +35,8 @@ export interface Machine {
 interface State {
   readonly shared: Shared;
   readonly machines: Machine[];
+  /** Whether a message has named a vote. */
+  hasVoted?: boolean;
 }
 
 export interface Image {
@@ -193,7 +196,7 @@ export class GoProgram implements Program {
     if (doubt) return troubled('run', { kind: 'doubt', doubt, guessed: build.layout !== 'method' });
     if (all.length > MESSAGES_MAX && all.filter(({ kind }) => kind === REPORT.send).length > MESSAGES_MAX)
       return troubled('run', { kind: 'flood' });
-    const detail = trouble ?? this.serviceTrouble(id, all, worldUs);
+    const detail = trouble ?? this.serviceTrouble(id, all, worldUs) ?? this.voteTrouble(report);
     if (detail?.kind === 'doubt') return troubled('run', detail);
     if (detail) report.trouble = { ends: 'nothing', text: detail.kind, detail };
     const isNotable = changed.length > 0 || command.do === 'start' || observed.role !== role || unstored;
@@ -205,7 +208,16 @@ export class GoProgram implements Program {
       // A search marks no lines, but chooses its cause by this mark.
       first.note = [{ role: 'unstored', index: unstored }];
     }
+    if (!build.layout) addUnreadCommands(report, all);
     return report;
+  }
+
+  /** If a restart clears the vote, the run's first vote is already a promise that cannot be kept. */
+  private voteTrouble(report: Report): GoTrouble | undefined {
+    const { voteReset } = this.build.abilities;
+    if (!voteReset || this.state.hasVoted) return undefined;
+    this.state.hasVoted = [...(report.earlier ?? []), report].some(({ send }) => send?.some(({ vote }) => vote));
+    return this.state.hasVoted ? { kind: 'vote_reset', ...voteReset } : undefined;
   }
 
   private serviceTrouble(server: number, reports: readonly GoReport[], us: number): GoTrouble | undefined {
@@ -219,7 +231,7 @@ export class GoProgram implements Program {
   private watchLock(server: GoServer, machine: Machine, { answered }: Step, report: Report, worldUs: number): void {
     const blockedUs = (machine.blockedUs = answered ? undefined : (machine.blockedUs ?? 0));
     if (blockedUs !== undefined && blockedUs >= STUCK_US) {
-      const detail: GoTrouble = { kind: 'stuck', sinceUs: worldUs - blockedUs, places: server.waitingPlaces() };
+      const detail: GoTrouble = { kind: 'stuck', sinceUs: worldUs - blockedUs, waits: server.waits() };
       report.trouble = { ends: 'nothing', text: detail.kind, detail };
       machine.blockedUs = -Infinity;
     }
@@ -227,6 +239,14 @@ export class GoProgram implements Program {
     machine.timerUs = Math.min(server.process.timerUs, stuckAtUs);
     if (machine.timerUs < Infinity) report.timer_us = machine.timerUs;
   }
+}
+
+/** Without a log, the world takes applied commands only as progress. */
+function addUnreadCommands(report: Report, reports: readonly GoReport[]): void {
+  const apply = reports
+    .filter(({ kind, numbers: [index = 0] }) => kind === REPORT.apply && index > 0)
+    .map((applied): [number, string] => [applied.numbers[0] ?? 0, textOf(applied)]);
+  if (apply.length > 0) (report.earlier ??= []).push({ ...UNREAD, apply });
 }
 
 /** Whether a reply arrives at another line than the previous one. The last such step shows the reply that repeats in a stall. */
@@ -252,4 +272,4 @@ const troubled = (ends: 'server' | 'run', detail: GoTrouble): Report => ({
 const failed = ({ failure = '', output }: Step): Report =>
   failure.includes('out of memory')
     ? troubled('run', { kind: 'memory' })
-    : troubled('server', { kind: 'panic', text: failure, places: placesIn([output], 3) });
+    : troubled('server', { kind: 'panic', text: failure, places: placesIn(output) });

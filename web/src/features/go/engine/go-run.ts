@@ -8,12 +8,13 @@ import { OWN } from '../texts/en';
 import type { Build } from './protocol';
 import { scheduleOf } from './saved-run';
 
-function capabilitiesOf({ abilities: { saves, snapshots }, layout }: Build): Capabilities {
+function capabilitiesOf({ abilities: { saves, snapshots }, layout, course }: Build): Capabilities {
   const words = OWN.refusals;
+  const unless = (reason: string): string => (!course.hasDisk ? words.noDisk : layout ? reason : words.unread);
   return {
     inputs: true,
-    restarts: saves || (layout ? words.restart : words.unread),
-    snapshots: snapshots || (layout ? words.snapshot : words.unread),
+    restarts: saves || unless(words.restart),
+    snapshots: snapshots || unless(words.snapshot),
     requests: words.notInLab,
     hardware: words.notModelled,
     scenario: HOSTED.refusals.simulation,

@@ -3,12 +3,12 @@
 import { GoProcess } from './go-process';
 import { logFiles } from './memory-files';
 import { COMMAND, REASON, REPORT, type GoReport, textOf } from './protocol';
+import { type Wait, waitsIn } from './waits';
 
 export const NO_DATA: Uint8Array = new Uint8Array();
 const OUTPUT_CHARACTERS_MAX = 200_000;
 /** More reports in one step come from a loop that never waits. */
 const REPORTS_MAX = 100_000;
-const PLACES_MAX = 6;
 
 /** Everything that a server did until all its goroutines waited. */
 export interface Step {
@@ -18,13 +18,6 @@ export interface Step {
   answered: boolean;
   /** Why the program has ended. */
   failure?: string;
-}
-
-/** The innermost lines of the user's code in each goroutine of a stack dump. */
-export function placesIn(goroutines: readonly string[], depth = 1): string[] {
-  const placesOf = (stack: string): string[] =>
-    stack.match(/(?<=^\t\/src\/)(?!.*playground_).+\.go:\d+/gm)?.slice(0, depth) ?? [];
-  return [...new Set(goroutines.flatMap(placesOf))].slice(0, PLACES_MAX);
 }
 
 export class GoServer {
@@ -93,11 +86,9 @@ export class GoServer {
     return step.reports.splice(0);
   }
 
-  /** The lines of the user's code at which goroutines wait, other than for a condition. */
-  waitingPlaces(): string[] {
-    const reports = this.ask(COMMAND.stacks);
-    const goroutines = reports.flatMap((report) => (report.kind === REPORT.stacks ? textOf(report).split('\n\n') : []));
-    return placesIn(goroutines.filter((stack) => !/labrpc\.observe|\[sync\.Cond\.Wait/.test(stack)));
+  waits(): Wait[] {
+    const dump = this.ask(COMMAND.stacks).find(({ kind }) => kind === REPORT.stacks);
+    return dump ? waitsIn(textOf(dump)) : [];
   }
 
   private run(action: () => void): Step {

@@ -1,7 +1,8 @@
 /** The lines of the user's code that ran in a step: its handler, and what changed the state, saved or sent. */
 
 import { namesOf } from './layout';
-import { type Build, CALLERS, type GoReport, REPORT, type Site, textOf } from './protocol';
+import { type Build, CALLERS, type GoReport, REPORT, type Site, textOf, type VoteReset } from './protocol';
+import type { Wait } from './waits';
 
 export type Field = 'term' | 'vote' | 'log' | 'commit' | 'snapshot' | 'applied';
 
@@ -11,6 +12,9 @@ export type Mark =
       readonly role: Field | 'cleared' | 'assigned' | 'saved' | 'erased' | 'sent' | 'replied' | 'stopped';
       readonly places: readonly string[];
     }
+  /** These did not run in a step: a line that a stall needs, and one that leaves its function under a lock. */
+  | { readonly role: 'unreached' | 'keptLock'; readonly places: readonly string[] }
+  | ({ readonly role: 'waiting' } & Wait)
   /** The line that gave a part of the saved state its value at a start. */
   | { readonly role: 'restored'; readonly part: Field; readonly places: readonly string[] }
   | { readonly role: 'handler'; readonly name: string }
@@ -26,9 +30,10 @@ const USUAL_NAMES: Readonly<Record<Field, RegExp>> = {
   snapshot: /includ\w*index|snapshot\w*index/i,
 };
 
+const READS_DISK = /^readPersist/;
 const ROLE_NAME = /^(cur\w*|server|peer|node|my)?_?(state|role|status|identity)$|^is_?leader$/i;
 
-function assigns({ fields }: Site, field: Field, { layout }: Build): boolean {
+export function assigns({ fields }: Site, field: Field, { layout }: Build): boolean {
   if (typeof layout !== 'object' || field === 'applied') return fields.some((name) => USUAL_NAMES[field].test(name));
   const has = (key = ''): boolean => fields.includes(namesOf(key).at(-1) ?? '');
   const { table } = layout.commands;
@@ -51,7 +56,7 @@ function chainTo(fits: (site: Site) => boolean, sites: readonly Site[]): string[
 }
 
 /** The marked lines that ran, newest first. */
-const sitesOf = (build: Build, reports: readonly GoReport[]): Site[] =>
+export const sitesOf = (build: Build, reports: readonly GoReport[]): Site[] =>
   reports
     .filter(({ kind }) => kind === REPORT.sites)
     .flatMap(({ data }) => [...new Uint16Array(data.buffer)].flatMap((site) => build.sites[site] ?? []))
@@ -67,6 +72,23 @@ export function startMarks(build: Build, reports: readonly GoReport[], votesForI
     return { role: 'restored', part, places: chainTo(fits, beforeElection) };
   });
 }
+
+/** Compares a start that has lost its vote with one from an empty disk. */
+export function findVoteReset(
+  build: Build,
+  fresh: readonly GoReport[],
+  restart: readonly GoReport[],
+): VoteReset | undefined {
+  const [usual, sites] = [new Set(sitesOf(build, fresh)), sitesOf(build, restart)];
+  const last = sites.find((site) => assigns(site, 'vote', build));
+  // A line that runs only with a saved state restores the vote, and does not clear it.
+  if (!last || !usual.has(last) || READS_DISK.test(last.method)) return undefined;
+  const reads = (site: Site): boolean => !usual.has(site) || site.calls.some((name) => READS_DISK.test(name));
+  const followsReading = sites.slice(sites.indexOf(last) + 1).some(reads);
+  return followsReading ? { places: chainTo((site) => site === last, sites) } : undefined;
+}
+
+export const waitMarks = (waits: readonly Wait[]): Mark[] => waits.map((wait) => ({ role: 'waiting', ...wait }));
 
 /** `changed` are the fields that have new values after the step. `hasVote` is false if there is no vote then. */
 export function marksOf(

@@ -4,6 +4,8 @@ import type { Course } from '../../../../go/courses/course';
 import type { LinkSetting } from '../../../engine/fault-settings';
 import type { Cluster, LabFailure, Line, StallFacts, Symptom } from '../../../programs/hosted/types';
 import type { Layout } from './layout';
+import type { StallCause } from './stall/record';
+import type { Wait } from './waits';
 
 export const SERVERS = 5;
 export const SERVER_IDS: readonly number[] = Array.from({ length: SERVERS }, (_, i) => i + 1);
@@ -88,6 +90,14 @@ export interface Abilities {
   readonly saves: boolean;
   readonly restoresVote: boolean;
   readonly snapshots: boolean;
+  /** With it, the vote counts as restored, because this line is the finding. */
+  readonly voteReset?: VoteReset | undefined;
+}
+
+/** The line that clears the vote at a start, after the saved state was read. */
+export interface VoteReset {
+  /** With its callers. */
+  readonly places: readonly string[];
 }
 
 /** An assignment, call or loop in the user's code. */
@@ -161,17 +171,25 @@ type Rated<Trouble extends { readonly kind: LabFailure }> = Trouble;
 export type GoTrouble = Rated<
   | ServiceTrouble
   | { readonly kind: 'panic'; readonly text: string; readonly places: readonly string[] }
-  | { readonly kind: 'stuck'; readonly sinceUs: number; readonly places: readonly string[] }
+  | { readonly kind: 'stuck'; readonly sinceUs: number; readonly waits: readonly Wait[] }
+  | ({ readonly kind: 'vote_reset' } & VoteReset)
   | { readonly kind: 'doubt'; readonly doubt: Doubt; readonly guessed: boolean }
   | { readonly kind: 'diverged' | 'skipped'; readonly index: number; readonly other: number }
   | { readonly kind: 'loop' | 'flood' | 'memory' | 'limit' }
 >;
 
-export type Problem = { readonly us: number; readonly server: number } & (GoTrouble | StallFacts);
+type GoStall = StallFacts & { readonly cause: StallCause | undefined };
+
+export type Problem = { readonly us: number; readonly server: number } & (GoTrouble | GoStall);
 
 /** Undefined for a violation. A state that no Raft can have was probably misread. */
-export function problemOf({ us, symptom }: Pick<Line, 'us'> & { symptom?: Symptom | undefined }): Problem | undefined {
-  if (symptom?.kind !== 'error') return symptom?.kind === 'stall' ? { us, server: 0, ...symptom } : undefined;
+export function problemOf({
+  us,
+  symptom,
+  note,
+}: Pick<Line, 'us' | 'note'> & { symptom?: Symptom | undefined }): Problem | undefined {
+  if (symptom?.kind === 'stall') return { us, server: 0, ...symptom, cause: note as StallCause | undefined };
+  if (symptom?.kind !== 'error') return undefined;
   const misread: GoTrouble = { kind: 'doubt', doubt: { kind: 'field', name: 'log' }, guessed: true };
   return { us, server: symptom.server, ...((symptom.detail as GoTrouble | undefined) ?? misread) };
 }

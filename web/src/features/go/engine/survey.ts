@@ -12,15 +12,14 @@ const REST_US = 250_000;
 const SNAPSHOT = 'snapshot ';
 /** Votes are sampled this often at most. Code that never elects would otherwise be sampled for seconds. */
 const VOTES_MAX = 30;
-const WAITS_MAX = 8;
 
 export interface Surveyed {
   readonly layout: Layout | undefined;
   readonly elects: boolean;
+  /** Whether Start has returned an index for a command. The lab's skeleton returns -1. */
+  readonly accepts: boolean;
   readonly commits: boolean;
   readonly saves: boolean;
-  /** If no leader was elected, the lines at which goroutines wait. */
-  readonly waits: readonly string[];
   /** `own` is a method of the labs until 2020, whose meaning the student has chosen. */
   readonly snapshotMethod: 'lab' | 'own' | undefined;
 }
@@ -42,10 +41,6 @@ class SurveyRun extends TrialRun {
   rest(us = REST_US): void {
     this.pass(us);
     for (const id of SERVER_IDS) this.sample(id);
-  }
-
-  waitingPlaces(): string[] {
-    return [...new Set([...this.servers.values()].flatMap((server) => server.waitingPlaces()))].slice(0, WAITS_MAX);
   }
 
   /** The world cannot ask for a snapshot, because it knows no log. */
@@ -127,7 +122,7 @@ export function runSurvey(glue: HostedGlue, binary: Binary, entering?: Entering)
     layout: isDescribed ? 'method' : findLayout(run),
     elects,
     commits,
-    waits: elects ? [] : run.waitingPlaces(),
+    accepts: commits || [...run.started.values()].some(({ index }) => index > 0),
     saves: run.state.machines.some(({ stateBytes }) => stateBytes > 0),
     snapshotMethod: hasLabMethod ? 'lab' : hasMethod ? 'own' : undefined,
   };

@@ -6,11 +6,11 @@ import type { Abilities, Binary, Build, Problem } from './protocol';
 
 export interface TrialResult {
   readonly elects: boolean;
+  /** Whether a leader takes commands. If not, only elections are tested. */
+  readonly accepts: boolean;
   readonly commits: boolean;
   /** Whether the code gets further if other goroutines run during a print. */
   readonly yields: boolean;
-  /** If no leader was elected, the lines at which goroutines wait. */
-  readonly waits: readonly string[];
   /** Why snapshots are not tested, if more is known than that the log did not shorten. */
   readonly snapshotGap?: 'lostIndex' | 'ownFormat' | 'hiddenNoops' | undefined;
   readonly layout: Layout | undefined;
@@ -45,14 +45,19 @@ export function buildOf(
     ...binary,
     yields,
     layout: read,
-    abilities: { ...abilities, snapshots: abilities.snapshots && !leavesOut.includes('snapshots') },
+    abilities: {
+      ...abilities,
+      snapshots: abilities.snapshots && !leavesOut.includes('snapshots'),
+      ...(leavesOut.includes('saves') && { voteReset: undefined }),
+    },
   };
 }
 
 export function settingsWithout(settings: SearchSettings, leavesOut: readonly Part[]): SearchSettings {
   const readsState = !leavesOut.includes('state');
   const checks_disks = settings.checks_disks && readsState && !leavesOut.includes('saves');
-  return { ...settings, checks_disks, checks_progress: settings.checks_progress && readsState };
+  const { goal = 'applied' } = settings;
+  return { ...settings, checks_disks, goal: goal === 'applied' && !readsState ? 'applied_unread' : goal };
 }
 
 /** What to leave out after a contradiction in the reading. */

@@ -6,7 +6,7 @@ import type { Input } from '../../../engine/types';
 import { type Entering, GoProgram } from './go-program';
 import type { GoServer, Step } from './go-server';
 import type { Observed } from './observer';
-import { type Build, clusterOf, DEFAULT_LINK, type Problem, problemOf, REPORT } from './protocol';
+import { type Build, clusterOf, DEFAULT_LINK, type GoReport, type Problem, problemOf, REPORT } from './protocol';
 
 const POLL_US = 50_000;
 /** The lab allows five seconds for an election. */
@@ -17,6 +17,8 @@ const LINK = { ...DEFAULT_LINK, delay_us_min: 1_000, delay_us_max: 2_000 };
 export class TrialRun extends GoProgram {
   /** Whether the user's code has passed the service's snapshot to labgob. */
   decodesSnapshots = false;
+  /** The reports of each start so far. */
+  readonly starts: (readonly GoReport[])[] = [];
   private readonly linesOf: ReturnType<Host['replayer']>;
   private readonly inputs: TimedAction[] = [];
   private readonly lines: Line[] = [];
@@ -85,6 +87,7 @@ export class TrialRun extends GoProgram {
   protected override execute(id: number, server: GoServer, command: Command): Step {
     const step = super.execute(id, server, command);
     this.decodesSnapshots ||= step.reports.some(({ kind }) => kind === REPORT.decoded);
+    if (command.do === 'start') this.starts.push(step.reports);
     return step;
   }
 }

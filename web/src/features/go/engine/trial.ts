@@ -3,10 +3,11 @@
 import { Host } from '../../../programs/hosted/host';
 import type { HostedGlue, SearchSettings } from '../../../programs/hosted/types';
 import { type Entering, GoProgram } from './go-program';
-import { type Binary, clusterOf, SERVER_IDS } from './protocol';
+import { findVoteReset } from './marks';
+import { type Abilities, type Binary, clusterOf, SERVER_IDS } from './protocol';
 import { trySnapshots } from './snapshot-trial';
 import { runSurvey, type Surveyed } from './survey';
-import { doubtsFormat, doubtsVote, NO_ABILITIES, type TrialResult, withoutVote } from './trial-result';
+import { doubtsFormat, doubtsVote, NO_ABILITIES, settingsWithout, type TrialResult, withoutVote } from './trial-result';
 import { TrialRun } from './trial-run';
 
 /** With this timeout, progress may take as long as the lab allows. Code that repeats its requests seems to have a shorter one. */
@@ -25,17 +26,23 @@ export function runTrial(glue: HostedGlue, compiled: Binary, entering?: Entering
     if (!other.doubt) validated = other;
   }
   const { layout, abilities } = validated;
-  const { elects, commits, waits } = surveyed;
+  const { elects, accepts, commits } = surveyed;
   const measured = new Host(glue, new GoProgram({ ...binary, layout, abilities }, { entering })).measure(
     clusterOf(abilities.saves),
   );
-  // Code that commits nothing yet would fail every schedule in the same way.
-  const settings = {
+  const settings: SearchSettings = {
     ...measured,
     timeout_us: Math.max(TIMEOUT_US_MIN, measured.timeout_us),
-    checks_progress: commits && layout !== undefined,
+    goal: accepts ? 'applied' : 'stable_leader',
   };
-  return { ...validated, elects, commits, yields, waits, settings };
+  return {
+    ...validated,
+    elects,
+    accepts,
+    commits,
+    yields,
+    settings: layout ? settings : settingsWithout(settings, ['state']),
+  };
 }
 
 /** Prints yield only for code that gets further with that, because it changes the order of goroutines in saved runs. */
@@ -74,21 +81,12 @@ function validate(
     run.waitFor(() => run.server(first).term > term);
   }
 
-  // A leader has saved its latest entry after its own vote, so that vote is on its disk unless votes are never restored.
-  const [leader = 1] = run.leaders;
-  const { term, vote } = run.server(leader);
-  run.restart(leader);
-  const restoresVote = !(
-    commits &&
-    vote === leader &&
-    run.server(leader).term === term &&
-    run.server(leader).vote === 0
-  );
+  const disk = { saves, ...restartLeader(run, commits) };
   const { doubt } = run;
   if (doubtsFormat(doubt))
-    return { layout, abilities: { saves, restoresVote, snapshots: false }, doubt: undefined, snapshotGap: 'ownFormat' };
+    return { layout, abilities: { ...disk, snapshots: false }, doubt: undefined, snapshotGap: 'ownFormat' };
   if (doubt) return { layout: undefined, abilities: NO_ABILITIES, doubt };
-  const withoutSnapshots = { layout, abilities: { saves, restoresVote, snapshots: false }, doubt };
+  const withoutSnapshots = { layout, abilities: { ...disk, snapshots: false }, doubt };
   if (layout !== 'method' && layout.hidesNoops && snapshotMethod)
     return { ...withoutSnapshots, snapshotGap: 'hiddenNoops' };
   if (!shortens) return withoutSnapshots;
@@ -99,7 +97,17 @@ function validate(
     return (host.judge(plainSettings(checksDisks), run.schedule).failure?.schedule.time_us ?? 0) >= beganUs;
   };
   const gap = trySnapshots(run, { lagging: first, hasOwnMethod: snapshotMethod === 'own', hasFailed });
-  return { layout, abilities: { saves, restoresVote, snapshots: !gap }, doubt: undefined, ...gap };
+  return { layout, abilities: { ...disk, snapshots: !gap }, doubt: undefined, ...gap };
+}
+
+/** A leader has saved its latest entry after its own vote, so that vote is on its disk unless votes are never restored. */
+function restartLeader(run: TrialRun, commits: boolean): Pick<Abilities, 'restoresVote' | 'voteReset'> {
+  const [leader = 1] = run.leaders;
+  const { term, vote } = run.server(leader);
+  run.restart(leader);
+  const losesVote = commits && vote === leader && run.server(leader).term === term && run.server(leader).vote === 0;
+  const voteReset = losesVote && findVoteReset(run.build, run.starts[0] ?? [], run.starts.at(-1) ?? []);
+  return voteReset ? { restoresVote: true, voteReset } : { restoresVote: !losesVote };
 }
 
 const plainSettings = (saves: boolean): SearchSettings => ({

@@ -7,6 +7,7 @@ import { type AnyGlue, instanceOf } from '../../../engine/instance';
 import { build, type Toolchain } from './compiler';
 import { fetchToolchain } from './download';
 import { type Entering, GoProgram } from './go-program';
+import { type ShownLines, shownLines } from './shown-lines';
 import { BuildError } from './sources';
 import { runTrial } from './trial';
 import { JobError, type Jobs, type Progress, type Reply, type Request, SEARCH_PROGRESS_US } from './worker-messages';
@@ -19,7 +20,7 @@ const report = (progress: Progress): void => scope.postMessage({ progress });
 const everyStep: Entering = (server, us) => report({ running: { server, us } });
 
 let toolchain: Toolchain | undefined;
-let replayer: ReturnType<Host['replayer']> | undefined;
+let replayer: ShownLines | undefined;
 let glue: HostedGlue | undefined;
 
 const glueOf = (engine: WebAssembly.Module): HostedGlue =>
@@ -45,7 +46,7 @@ const jobs: Jobs = {
   },
   trial: (engine, binary) => runTrial(glueOf(engine), binary, everyStep),
   lines(engine, built, cluster, schedule, known) {
-    replayer ??= new Host(glueOf(engine), new GoProgram(built, { entering: everyStep, marks: true })).replayer(cluster);
+    replayer ??= shownLines(glueOf(engine), built, cluster, everyStep);
     return replayer(schedule, known);
   },
   judge(engine, built, settings, what) {

@@ -2,11 +2,35 @@
 
 import { timeText } from '../../../i18n/format';
 import { translatable } from '../../../i18n/feature-texts';
+import type { StallFact } from '../engine/stall/record';
+
+function stallFact(server: number, fact: StallFact): string {
+  switch (fact.kind) {
+    case 'unanswered':
+      return `S${server} is blocked: it answers no more requests.`;
+    case 'hasty':
+      return `S${server} started an election only ${timeText(fact.gapUs)} after its previous one. A candidate must reset its election timer.`;
+    case 'silent':
+      return `The leader S${server} sent nothing to S${fact.other} for ${timeText(fact.gapUs)}, and S${fact.other} started an election. Heartbeats must repeat, and each must reset the election timer.`;
+    case 'unheeded':
+      return `S${server} started an election only ${timeText(fact.gapUs)} after a heartbeat of S${fact.other}. Each heartbeat must reset the election timer.`;
+    case 'restless':
+      return `S${server} led term ${fact.term}, and started the next election itself. A leader must ignore its election timer.`;
+    case 'resigns':
+      return `S${server} stopped leading in term ${fact.term}, without moving to a higher term.`;
+    case 'uncounted':
+      return `S${server} had ${fact.votes} votes in term ${fact.term}, with its own, but did not become leader.`;
+    case 'ungranted':
+      return 'No reply grants a vote.';
+  }
+}
 
 export const OWN = translatable({
   label: 'Your Raft',
   tab: 'Code',
-  ask: 'Drop the folder with your raft.go onto the page (MIT 6.5840 or 6.824 lab). It is compiled and run in this browser; nothing is uploaded.',
+  ask: (courses: string) =>
+    `Drop the folder with your raft.go onto the page. It is compiled and run in this browser; nothing is uploaded. The known courses are ${courses}.`,
+  otherWays: 'Test a Raft in any language',
   askForRun: 'This run needs the code that it was made with. Drop the folder with that raft.go onto the page.',
   pickFolder: 'Choose a folder',
   pickFiles: 'Choose files',
@@ -49,7 +73,9 @@ export const OWN = translatable({
   lines: {
     cause: 'Likely cause',
     failure: 'Failure',
-    server: (server: number, me: number) => `S${server} (me = ${me})`,
+    server: (server: number, id: string) => `S${server} (${id})`,
+    open: (place: string, name: string) => `Go to ${place}, in ${name}`,
+    more: 'More',
     roles: {
       term: 'currentTerm was changed by',
       vote: 'votedFor was set by',
@@ -67,10 +93,24 @@ export const OWN = translatable({
       handler: 'The request was handled at',
       unstored: 'Success was answered for entries that the log lacks, at',
       stopped: 'The code stopped at',
+      unreached: 'The code no longer reaches',
+      keptLock: 'No Unlock comes before',
+    },
+    waiting: (count: number, reason: string) =>
+      `${count === 1 ? 'A goroutine waits' : `${count} goroutines wait`} ${reason} at`,
+    waits: {
+      reply: 'for a reply',
+      send: 'to send on a channel',
+      lock: 'for a lock',
+      group: 'for a WaitGroup',
+      receive: 'to receive from a channel',
+      select: 'in a select',
+      condition: 'for a condition',
+      sleep: 'in Sleep',
     },
     within: (name: string) => `in ${name}`,
     calledFrom: ', called from',
-    caution: 'These lines ran at that moment. The bug may be elsewhere, such as in a line that is missing.',
+    caution: 'The bug may be elsewhere, such as in a line that is missing.',
   },
   search: {
     start: 'Find a bug',
@@ -94,6 +134,8 @@ export const OWN = translatable({
     nothingCommitted: (count: number) => `Only elections were tested: nothing was committed in ${count} schedules`,
     coverage: (elections: number, committed: number, restarts: number, snapshots: number) =>
       `Elections: ${elections}. Committed entries: ${committed}. Restarts: ${restarts}. Snapshots: ${snapshots}.`,
+    passedElections: (count: number) => `No bug found in the elections of ${count} random schedules`,
+    cutShort: (count: number) => `Runs with too many messages, which were not judged to their end: ${count}.`,
     passedOutside: (count: number) => `Nothing failed from outside in ${count} random schedules`,
     elections: (count: number) => `Elections: ${count}.`,
     noProof: 'This does not prove the code correct.',
@@ -109,17 +151,17 @@ export const OWN = translatable({
       `This run was saved by an earlier version, whose random delays differ. If it showed a failure, that was not reproduced in ${seeds} tries with other seeds and times. Search for a bug again.`,
     otherCode: 'This schedule was made with other code or another compiler, so the run may differ.',
     noLeader: 'In a trial run without faults, your servers elected no leader within five seconds.',
-    waits: (places: string) => `Their goroutines were waiting at ${places}.`,
+    onlyElections: (start: string) =>
+      `${start}() accepts no command yet, so only elections and heartbeats are tested. Logs, commits, restarts and snapshots are not.`,
     noCommit: 'In a trial run without faults, a command was not applied on all servers within five seconds.',
     harm: 'This run continues the finding with more faults, up to its harm. “Replay schedule” shows the finding again.',
     standIn: (name: string) =>
       `The package “${name}” is not available here, so it was replaced by one that does nothing.`,
     rerun: 'This is the same schedule with your changed code.',
     fromOutside:
-      'The page cannot read your log, so it checks only elections and the order of applied commands. Restarts, snapshots and progress are not tested.',
+      'The page cannot read your log, so it checks only elections and the applied commands. Restarts and snapshots are not tested.',
     noVote: 'No field behaves like votedFor, so single votes are not checked.',
-    lostVote:
-      'In a trial run, a vote did not survive a restart. Either it is not saved, or it is reset after it has been read.',
+    lostVote: 'In a trial run, a vote did not survive a restart. Save it with the term, and restore it.',
     testMore: 'Let the page read your state',
     noSaves: 'Your code saves no state yet, so restarts and durability are not tested.',
   },
@@ -130,17 +172,24 @@ export const OWN = translatable({
     inTab: 'For your own servers, use “Find a bug” or the buttons in the tab “Code”.',
     unread: 'This is not tested, because the page cannot read your servers’ state.',
     restart: 'Your code saves no state yet, so a server cannot restart.',
-    snapshot: 'Snapshots are not tested: the page could not see Snapshot() shorten your log correctly.',
+    noDisk: 'This course has no saved state and no snapshots, so servers do not restart.',
+    snapshot: 'Snapshots are not tested: the page could not see a snapshot shorten your log correctly.',
     lostIndex:
-      'Snapshots are not tested: in a trial run, a server restarted without its snapshot’s index. Save that index with the log, and restore it in Make().',
+      'Snapshots are not tested: in a trial run, a server restarted without its snapshot’s index. Save that index with the log, and restore it at the start.',
     ownFormat:
       'Snapshots are not tested: your Raft seems to read or write their bytes in a format of its own. Pass the bytes on unchanged, and save their index and term with the log.',
     hiddenNoops:
       'Snapshots are not tested: your log has entries that Start() does not count, so the page cannot tell which entries a snapshot covers.',
   },
+  stalls: {
+    waited: (seconds: string) => `This went on for ${seconds} s on a network without faults.`,
+    notApplied: (start: string) => `A command given to the leader’s ${start}() is never applied.`,
+    fact: stallFact,
+  },
   problems: {
-    no_raft: 'None of these files has the lab’s function Make().',
-    several: (folders: string) => `Several folders have a function Make(): ${folders}.`,
+    vote_reset: (make: string) => `${make} clears the saved vote.`,
+    no_raft: 'These files have no Raft of a course that the page knows.',
+    several: (folders: string) => `Several folders have a Raft: ${folders}.`,
     package: (file: string, name: string) => `${file} imports the package “${name}”, which is not available here.`,
     compile: 'Your code does not compile.',
     memory: 'The browser has run out of memory.',
@@ -149,7 +198,7 @@ export const OWN = translatable({
     limit: (lines: number, seconds: number) =>
       `Limit reached: a run has at most ${lines} events and printed lines, and ${seconds} seconds.`,
     panic: (server: number, us: number) => `S${server} stopped with an error at ${timeText(us)}.`,
-    stuck: (server: number, us: number) => `S${server} has not answered since ${timeText(us)}; its lock is held.`,
+    stuck: (server: number, us: number) => `S${server} is blocked: it has not answered since ${timeText(us)}.`,
     diverged: (server: number, other: number, index: number) =>
       `S${server} and S${other} applied different commands at index ${index}.`,
     skipped: (server: number, index: number, before: number) =>
@@ -167,6 +216,9 @@ export const OWN = translatable({
     doubt: 'The page cannot read your servers’ state reliably, so it gives no verdict.',
   },
   advice: {
+    courses: (courses: string) =>
+      `It knows ${courses}. The command “raft-sim test” tests any other Raft, through a small adapter that you write.`,
+    vote_reset: 'After a restart, a server can vote twice in one term. Set the vote before the saved state is read.',
     folder: 'Drop the one folder that contains your raft.go.',
     package:
       'If the package is yours, drop the folder that contains both. Otherwise run “go mod vendor” and drop the folder with go.mod, or remove the import.',
@@ -183,19 +235,18 @@ export const OWN = translatable({
       'It has restarted, and its Persister had the right bytes. Read them in Make(), with ReadSnapshot().',
     resumed_elsewhere:
       'A service restarts with only its saved snapshot. Start lastApplied at that snapshot’s index, or at 0 without one.',
-    skipped: 'Each index must be sent on applyCh once, and in order.',
-    stall: (seconds: string) => `This went on for ${seconds} s after all faults had ended, with a majority connected.`,
+    skipped: 'Each index must be applied once, and in order.',
     flood: 'Look for a loop that sends without waiting.',
     panic: 'It counts as crashed. Its output is in the tab “Code”.',
-    stuck: (places: string) => `Its goroutines are waiting at ${places}.`,
+    stuck: 'This may be a deadlock. The tab “Code” shows where each of its goroutines waits.',
     method:
       'Add this method with your own field names, and drop the code again. It must list the entries after the snapshot, without taking the lock.',
     ownMethod: 'Check your method PlaygroundState(). If it is right, this is a bug in your Raft.',
   },
   doubts: {
     field: (name: string) => `The value read as ${name} does not match the server’s behaviour.`,
-    start: (server: number, index: number) =>
-      `Start() on S${server} returned index ${index}, but its log does not seem to end there.`,
+    start: (server: number, index: number, start: string) =>
+      `${start}() on S${server} returned index ${index}, but its log does not seem to end there.`,
     apply: (server: number, index: number) =>
       `S${server} applied a command at index ${index} that its log does not seem to have there.`,
     committing: (server: number, index: number) =>

@@ -1,12 +1,35 @@
 /** 编译和运行用户的 Go 代码。 */
 
 import { timeText } from '../../../i18n/format';
+import type { StallFact } from '../engine/stall/record';
 import type * as en from './en';
+
+function stallFact(server: number, fact: StallFact): string {
+  switch (fact.kind) {
+    case 'unanswered':
+      return `S${server} 已阻塞：它不再回复请求。`;
+    case 'hasty':
+      return `S${server} 在上一次选举之后仅 ${timeText(fact.gapUs)} 就再次发起选举。候选人必须重置选举定时器。`;
+    case 'silent':
+      return `领导者 S${server} 有 ${timeText(fact.gapUs)} 没有向 S${fact.other} 发送消息，S${fact.other} 发起了选举。心跳必须重复发送，且每次都要重置选举定时器。`;
+    case 'unheeded':
+      return `S${server} 在收到 S${fact.other} 的心跳之后仅 ${timeText(fact.gapUs)} 就发起了选举。每次心跳都必须重置选举定时器。`;
+    case 'restless':
+      return `S${server} 是任期 ${fact.term} 的领导者，却自己发起了下一次选举。领导者必须忽略选举定时器。`;
+    case 'resigns':
+      return `S${server} 没有进入更高的任期，却在任期 ${fact.term} 中不再担任领导者。`;
+    case 'uncounted':
+      return `S${server} 在任期 ${fact.term} 得到 ${fact.votes} 票（含自己的一票），却没有成为领导者。`;
+    case 'ungranted':
+      return '没有任何回复同意投票。';
+  }
+}
 
 export const OWN: typeof en.OWN = {
   label: '你的 Raft',
   tab: '代码',
-  ask: '把含有 raft.go 的文件夹拖到页面上（MIT 6.5840 或 6.824 实验）。代码在本浏览器中编译和运行，不会上传。',
+  ask: (courses) => `把含有 raft.go 的文件夹拖到页面上。代码在本浏览器中编译和运行，不会上传。支持的课程：${courses}。`,
+  otherWays: '测试任何语言的 Raft',
   askForRun: '这次运行需要当时所用的代码。请把含有该 raft.go 的文件夹拖到页面上。',
   pickFolder: '选择文件夹',
   pickFiles: '选择文件',
@@ -47,7 +70,9 @@ export const OWN: typeof en.OWN = {
   lines: {
     cause: '可能的原因',
     failure: '出错',
-    server: (server, me) => `S${server}（me = ${me}）`,
+    server: (server, id) => `S${server}（${id}）`,
+    open: (place, name) => `转到 ${place}（函数 ${name}）`,
+    more: '更多',
     roles: {
       term: 'currentTerm 修改于',
       vote: 'votedFor 设置于',
@@ -65,10 +90,23 @@ export const OWN: typeof en.OWN = {
       handler: '请求处理于',
       unstored: '对日志中没有的条目回复了成功，位于',
       stopped: '代码停止于',
+      unreached: '代码不再执行到',
+      keptLock: '此处之前没有解锁：',
+    },
+    waiting: (count, reason) => `${count} 个协程正在${reason}，位于`,
+    waits: {
+      reply: '等待回复',
+      send: '等待向通道发送',
+      lock: '等待锁',
+      group: '等待 WaitGroup',
+      receive: '等待从通道接收',
+      select: '等待多个通道之一',
+      condition: '等待条件变量',
+      sleep: '休眠',
     },
     within: (name) => `（函数 ${name}）`,
     calledFrom: '，调用自',
-    caution: '这些行在那个时刻运行过。缺陷可能在别处，比如少写了一行。',
+    caution: '缺陷可能在别处，比如少写了一行。',
   },
   search: {
     start: '查找缺陷',
@@ -91,6 +129,8 @@ export const OWN: typeof en.OWN = {
     nothingCommitted: (count) => `只测试了选举：${count} 个操作序列中没有任何提交`,
     coverage: (elections, committed, restarts, snapshots) =>
       `选举 ${elections} 次，提交条目 ${committed} 个，重启 ${restarts} 次，快照 ${snapshots} 次。`,
+    passedElections: (count) => `在 ${count} 个随机操作序列的选举中未发现缺陷`,
+    cutShort: (count) => `有 ${count} 次运行消息太多，没有检查到最后。`,
     passedOutside: (count) => `从外部看，${count} 个随机操作序列中没有出错`,
     elections: (count) => `选举 ${count} 次。`,
     noProof: '这不能证明代码正确。',
@@ -104,14 +144,14 @@ export const OWN: typeof en.OWN = {
       `这次运行由较早的版本保存，那时的随机延迟不同。如果它原本显示了失败，那么换用其他种子和时间尝试 ${seeds} 次后仍未能重现。请重新查找缺陷。`,
     otherCode: '这个操作序列来自不同的代码或编译器，运行结果可能不同。',
     noLeader: '在没有故障的试运行中，你的服务器五秒内没有选出领导者。',
-    waits: (places) => `它们的 goroutine 当时在 ${places} 等待。`,
+    onlyElections: (start) => `${start}() 还不接受命令，因此只测试选举和心跳，不测试日志、提交、重启和快照。`,
     noCommit: '在没有故障的试运行中，一条命令五秒内没有在所有服务器上应用。',
     harm: '这次运行在发现的问题之后继续注入故障，直到造成危害。按“重放操作序列”可回到原来的问题。',
     standIn: (name) => `这里没有包“${name}”，已用一个什么都不做的包代替。`,
     rerun: '这是用你修改后的代码运行的同一个操作序列。',
-    fromOutside: '页面无法读取你的日志，因此只检查选举和命令的应用顺序，不测试重启、快照和进展。',
+    fromOutside: '页面无法读取你的日志，因此只检查选举和已应用的命令，不测试重启和快照。',
     noVote: '没有哪个字段的行为像 votedFor，因此不检查单张选票。',
-    lostVote: '在试运行中，选票在重启后丢失了：要么没有保存它，要么读出之后又被重置。',
+    lostVote: '在试运行中，选票在重启后丢失了。请把它与任期一起保存，并在重启时恢复。',
     testMore: '让页面读取你的状态',
     noSaves: '你的代码还没有保存状态，因此不测试重启和持久性。',
   },
@@ -122,16 +162,22 @@ export const OWN: typeof en.OWN = {
     inTab: '对于你自己的服务器，请使用“查找缺陷”或“代码”标签页中的按钮。',
     unread: '页面无法读取你的服务器的状态，因此不测试这一项。',
     restart: '你的代码还没有保存状态，因此服务器无法重启。',
-    snapshot: '不测试快照：页面无法确认 Snapshot() 正确地缩短了日志。',
-    lostIndex:
-      '不测试快照：在试运行中，一台服务器重启后丢失了快照的索引。请把该索引与日志一起保存，并在 Make() 中恢复。',
+    noDisk: '这门课程不保存状态，也没有快照，因此服务器不会重启。',
+    snapshot: '不测试快照：页面无法确认快照正确地缩短了日志。',
+    lostIndex: '不测试快照：在试运行中，一台服务器重启后丢失了快照的索引。请把该索引与日志一起保存，并在启动时恢复。',
     ownFormat:
       '不测试快照：你的 Raft 似乎按自定义格式读写快照的字节。请原样传递这些字节，并把快照的索引和任期与日志一起保存。',
     hiddenNoops: '不测试快照：你的日志中有 Start() 不计入的条目，因此页面无法判断快照覆盖了哪些条目。',
   },
+  stalls: {
+    waited: (seconds) => `在没有故障的网络中，这种情况持续了 ${seconds} 秒。`,
+    notApplied: (start) => `交给领导者 ${start}() 的命令始终没有被应用。`,
+    fact: stallFact,
+  },
   problems: {
-    no_raft: '这些文件中都没有实验的 Make() 函数。',
-    several: (folders) => `多个文件夹都有 Make() 函数：${folders}。`,
+    vote_reset: (make) => `${make} 清除了已保存的选票。`,
+    no_raft: '这些文件中没有本页面所支持课程的 Raft。',
+    several: (folders) => `多个文件夹都有 Raft：${folders}。`,
     package: (file, name) => `${file} 导入了包“${name}”，但这里没有这个包。`,
     compile: '你的代码无法编译。',
     memory: '浏览器内存不足。',
@@ -139,7 +185,7 @@ export const OWN: typeof en.OWN = {
     flood: (server, max) => `S${server} 发送的消息太多：在途消息最多 ${max} 条。`,
     limit: (lines, seconds) => `已达上限：一次运行最多 ${lines} 条事件和输出，最长 ${seconds} 秒。`,
     panic: (server, us) => `S${server} 在 ${timeText(us)} 因错误而停止。`,
-    stuck: (server, us) => `S${server} 从 ${timeText(us)} 起没有响应，它的锁一直被占用。`,
+    stuck: (server, us) => `S${server} 已阻塞：从 ${timeText(us)} 起没有响应。`,
     diverged: (server, other, index) => `S${server} 和 S${other} 在索引 ${index} 应用了不同的命令。`,
     skipped: (server, index, before) => `S${server} 在索引 ${before} 之后直接应用了索引 ${index}。`,
     lost_snapshot: (server, index, held) =>
@@ -155,6 +201,8 @@ export const OWN: typeof en.OWN = {
     doubt: '页面无法可靠地读取你的服务器的状态，因此不下结论。',
   },
   advice: {
+    courses: (courses) => `支持的课程：${courses}。其他 Raft 可以写一个小适配器，用命令“raft-sim test”测试。`,
+    vote_reset: '重启后，服务器可能在同一任期投两次票。请在读取保存的状态之前初始化选票。',
     folder: '请只拖入含有 raft.go 的那个文件夹。',
     package:
       '如果这是你自己的包，请拖入同时包含两者的文件夹；否则请运行“go mod vendor”后拖入含有 go.mod 的文件夹，或者去掉这个导入。',
@@ -166,17 +214,16 @@ export const OWN: typeof en.OWN = {
     wrong_snapshot: '快照的字节和索引必须一起更新：请检查 Snapshot()、InstallSnapshot、每次写盘和 Make()。',
     unreadSnapshot: '它刚刚重启，而 Persister 中存有正确的快照。请在 Make() 中用 ReadSnapshot() 读取。',
     resumed_elsewhere: '上层服务重启后只有已落盘的快照。请把 lastApplied 初始化为该快照的索引；没有快照时为 0。',
-    skipped: '每个索引都必须按顺序向 applyCh 发送，且只发送一次。',
-    stall: (seconds) => `所有故障结束后，多数派彼此连通，这种情况仍持续了 ${seconds} 秒。`,
+    skipped: '每个索引都必须按顺序应用，且只应用一次。',
     flood: '请检查是否有不等待就不断发送的循环。',
     panic: '它被视为已崩溃。它的输出在“代码”标签页中。',
-    stuck: (places) => `它的协程正在这些位置等待：${places}。`,
+    stuck: '这可能是死锁。“代码”标签页列出了它的每个协程在哪里等待。',
     method: '请添加下面的方法，换成你自己的字段名，再重新拖入代码。它应列出快照之后的条目，并且不要加锁。',
     ownMethod: '请检查你的 PlaygroundState() 方法。如果它没有问题，这就是你的 Raft 的缺陷。',
   },
   doubts: {
     field: (name) => `当作 ${name} 读到的值与服务器的行为不符。`,
-    start: (server, index) => `S${server} 的 Start() 返回索引 ${index}，但它的日志似乎并不在那里结束。`,
+    start: (server, index, start) => `S${server} 的 ${start}() 返回索引 ${index}，但它的日志似乎并不在那里结束。`,
     apply: (server, index) => `S${server} 应用了索引 ${index} 的命令，但它的日志在那里似乎没有这条命令。`,
     committing: (server, index) => `S${server} 等待快照时 commitIndex 是 ${index}，这可能还不是最终的值。`,
     log_end: (server, index) => `S${server} 请求投票时称最后的索引是 ${index}，但它的日志似乎并不在那里结束。`,

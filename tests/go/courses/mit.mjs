@@ -1,0 +1,111 @@
+// The Raft in lab/ at each stage of MIT's lab, and with the bugs of a first week. ../bugs.json has those of finished code.
+import { editedRaftFiles } from '../fixture.mjs';
+
+const NO_SNAPSHOTS = ['if index > rf.lastIncludedIndex && index <= rf.lastIndex() {', 'if false {'];
+const NO_SAVES = ['\trf.persister.Save(buffer.Bytes(), rf.snapshot)\n', ''];
+/** The skeleton's Start claims to lead, and returns no index. */
+const NO_COMMANDS = ['\tif rf.state != Leader {\n\t\treturn -1, rf.currentTerm, false', '\tif true {\n\t\treturn -1, -1, true'];
+const GET_STATE_WITHOUT_LOCK = ['bool) {\n\trf.mu.Lock()\n\tdefer rf.mu.Unlock()\n\treturn rf.currentTerm', 'bool) {\n\treturn rf.currentTerm'];
+const NEVER_COMMITS = ['if match >= index {', 'if match > index {'];
+const heartbeat = (code) => ['rf.state == Leader {\n\t\t\trf.broadcast()\n', `rf.state == Leader {\n${code}`];
+
+const withLog = (...edits) => editedRaftFiles([NO_SNAPSHOTS, NO_SAVES, ...edits]);
+const withElections = (...edits) => withLog(NO_COMMANDS, ...edits);
+
+/** The page cannot find a log in a variable of the package. */
+function withUnreadLog(...edits) {
+  const files = withLog(['func Make(', 'var hidden = []LogEntry{{}}\n\nfunc Make('], ...edits);
+  return { ...files, 'raft.go': files['raft.go'].replaceAll('rf.log', 'hidden') };
+}
+
+const NONE = { saves: false, restoresVote: false, snapshots: false };
+
+export const STAGES = [
+  { name: 'elections', files: withElections(['\treply.Success = true\n', '']), commits: false, abilities: NONE },
+  { name: 'a log that cannot be read', files: withUnreadLog(), commits: true, abilities: NONE },
+  { name: 'a log', files: withLog(), commits: true, abilities: { ...NONE, restoresVote: true } },
+  { name: 'saves', files: editedRaftFiles([NO_SNAPSHOTS]), commits: true, abilities: { saves: true, restoresVote: true, snapshots: false } },
+  { name: 'snapshots', files: editedRaftFiles([]), commits: true, abilities: { saves: true, restoresVote: true, snapshots: true } },
+];
+
+/** Each is found without faults, unless it has a `seed`. `line` is the text of the first marked line. */
+export const PLANTED = [
+  {
+    name: 'a leader that takes its lock twice',
+    files: withElections(GET_STATE_WITHOUT_LOCK, heartbeat('\t\t\trf.mu.Lock() // again\n')),
+    finding: 'stall',
+    says: /^S\d is blocked/,
+    line: 'rf.mu.Lock() // again',
+  },
+  {
+    name: 'a return without Unlock',
+    files: withElections(
+      ['\tdefer rf.mu.Unlock()\n\trf.observeTerm(reply.Term)\n\tif rf.state != Candidate', '\trf.observeTerm(reply.Term)\n\tif rf.state != Candidate'],
+      ['!reply.VoteGranted {\n\t\treturn\n\t}\n', '!reply.VoteGranted {\n\t\treturn // early\n\t}\n\tdefer rf.mu.Unlock()\n'],
+    ),
+    finding: 'stuck',
+    line: 'return // early',
+  },
+  {
+    name: 'no heartbeats',
+    files: withElections(heartbeat('')),
+    finding: 'stall',
+    says: /none of them lasts.* The leader S\d sent nothing to S\d for/,
+    marks: 'replicate',
+  },
+  {
+    name: 'heartbeats that reset no timer, in code that still commits',
+    files: withLog(['\trf.state = Follower\n\trf.resetElectionTimer()\n', '\trf.state = Follower\n']),
+    finding: 'stall',
+    says: /after a heartbeat of S\d/,
+    marks: 'AppendEntries',
+  },
+  {
+    name: 'a leader that campaigns',
+    files: withElections(heartbeat('\t\t\trf.startElection()\n'), ['= 100 * time', '= 250 * time']),
+    finding: 'stall',
+    says: /started the next election itself/,
+    marks: 'startElection',
+  },
+  {
+    name: 'a candidate that never resets its timer',
+    files: withLog(['Candidate\n\trf.persist()\n\trf.resetElectionTimer()\n', 'Candidate\n']),
+    finding: 'stall',
+    seed: 1,
+    says: /only 2\d\.\d ms after its previous one/,
+    marks: 'startElection',
+  },
+  {
+    name: 'votes that are not counted',
+    files: withElections(['e.granted++; e.granted', 'e.granted']),
+    finding: 'stall',
+    says: /No leader is elected.* S\d had 3 votes in term 1/,
+    marks: 'startElection',
+  },
+  {
+    name: 'a leader that never commits',
+    files: editedRaftFiles([NEVER_COMMITS]),
+    finding: 'stall',
+    says: /Start\(\) is never applied.* A majority has entry 1/,
+    line: 'rf.commitUpTo(index)',
+  },
+  {
+    name: 'followers that never commit, with a log that cannot be read',
+    files: withUnreadLog(['rf.commitIndex, entries}', '0, entries}']),
+    finding: 'stall',
+    says: /S\d does not catch up: it has applied 0 of/,
+  },
+  {
+    name: 'a vote that Make resets',
+    files: editedRaftFiles([['\tgo rf.ticker', '\trf.votedFor = -1\n\tgo rf.ticker']]),
+    finding: 'vote_reset',
+    says: /^Make clears the saved vote/,
+    line: 'rf.votedFor = -1',
+  },
+  {
+    name: 'a vote that Make sets in time, but that is never saved',
+    files: editedRaftFiles([['\trf.readPersist(', '\trf.votedFor = -1\n\trf.readPersist('], ['savedState{rf.currentTerm, rf.votedFor,', 'savedState{rf.currentTerm, -1,']]),
+    finding: 'durable_before_sent',
+    line: 'rf.persister.Save(buffer.Bytes(), rf.snapshot)',
+  },
+];

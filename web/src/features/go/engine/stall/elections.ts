@@ -1,0 +1,104 @@
+/** Why no leader is elected, or why none lasts. */
+
+import { type Mark, marksOf } from '../marks';
+import { SERVER_IDS, SERVERS } from '../protocol';
+import type { StallCause, StallFact, StallRecord, Turn } from './record';
+
+/** A step explains a stall only if it repeats. */
+const REPEATS_MIN = 3;
+/** No timer that was reset ends within this share of the longest timeout. */
+const HASTY_SHARE = 1 / 5;
+
+const campaigns = ({ before, after, sent }: Turn): boolean =>
+  after.term > before.term && sent.some(({ kind }) => kind === 'RequestVote');
+const wins = ({ before, after }: Turn): boolean => after.role === 'leader' && before.role !== 'leader';
+
+/** The first cause, if there are enough of its kind. */
+const repeated = (causes: readonly StallCause[], atLeast = 0): StallCause | undefined =>
+  causes.length >= Math.max(REPEATS_MIN, atLeast) ? causes[0] : undefined;
+
+function causeAt({ build }: StallRecord, turn: Turn, fact: StallFact, roles: readonly Mark['role'][]): StallCause {
+  const all = marksOf(build, turn.reports, turn.after.term === turn.before.term ? [] : ['term'], true);
+  const marks = roles.flatMap((role) => all.filter((mark) => mark.role === role));
+  return { server: turn.server, us: turn.us, fact, marks };
+}
+
+export function electionCause(record: StallRecord): StallCause | undefined {
+  return hastyCandidate(record) ?? lostLeadership(record) ?? lostElection(record);
+}
+
+/** Most of a server's elections follow its previous one at once. */
+function hastyCandidate(record: StallRecord): StallCause | undefined {
+  const causes = SERVER_IDS.map((server) => {
+    const elections = record.turns.filter((turn) => turn.server === server && campaigns(turn));
+    const hasty = elections.flatMap((turn, i) => {
+      const gapUs = turn.us - (elections[i - 1]?.us ?? -Infinity);
+      const isHasty = gapUs < HASTY_SHARE * record.timeoutUs && turn.before.role !== 'leader';
+      return isHasty ? [causeAt(record, turn, { kind: 'hasty', gapUs }, ['term', 'sent'])] : [];
+    });
+    return repeated(hasty, elections.length / 2);
+  });
+  return causes.find(Boolean);
+}
+
+function lostLeadership(record: StallRecord): StallCause | undefined {
+  const ends = record.turns.flatMap((turn, position) => (wins(turn) && endOfLeadership(record, position)) || []);
+  const ofKind = (kind: StallFact['kind']): StallCause[] => ends.filter(({ fact }) => fact?.kind === kind);
+  // A timer that ignores the leader also ends at times that look like the leader's silence, so silence comes last.
+  const kinds = ['unheeded', 'restless', 'resigns', 'silent'] as const;
+  return kinds.map((kind) => repeated(ofKind(kind), ends.length / kinds.length)).find(Boolean);
+}
+
+/** The first step against the leader that was elected at this position. */
+function endOfLeadership(record: StallRecord, position: number): StallCause | undefined {
+  const won = record.turns[position] as Turn;
+  const { server: leader } = won;
+  const { term } = won.after;
+  const [lastSent, lastHeard] = [new Map<number, Turn>(), new Map<number, Turn>()];
+  for (let i = position, turn; (turn = record.turns[i]); i += 1) {
+    if (turn.server === leader) {
+      if (campaigns(turn)) return causeAt(record, turn, { kind: 'restless', term }, ['term', 'sent']);
+      if (turn.after.term !== term) return undefined;
+      if (turn.after.role !== 'leader')
+        return causeAt(record, turn, { kind: 'resigns', term }, ['assigned', 'handler', 'replied']);
+      for (const { to } of turn.sent) lastSent.set(to, turn);
+    } else if (campaigns(turn)) {
+      return followerTimeout(record, turn, lastSent.get(turn.server) ?? won, lastHeard.get(turn.server));
+    } else if (turn.received?.from === leader && turn.received.kind === 'AppendEntries') {
+      lastHeard.set(turn.server, turn);
+    }
+  }
+  return undefined;
+}
+
+/** `sent` is the leader's last step with a message to this follower, and `heard` the follower's with a heartbeat. */
+function followerTimeout(record: StallRecord, election: Turn, sent: Turn, heard?: Turn): StallCause | undefined {
+  const gapUs = election.us - sent.us;
+  if (gapUs >= HASTY_SHARE * record.timeoutUs)
+    return causeAt(record, sent, { kind: 'silent', other: election.server, gapUs }, ['sent', 'assigned']);
+  if (!heard || heard.us < sent.us) return undefined;
+  const fact = { kind: 'unheeded', other: sent.server, gapUs: election.us - heard.us } as const;
+  const cause = causeAt(record, heard, fact, ['handler']);
+  return { ...cause, marks: [...cause.marks, ...causeAt(record, election, fact, ['term']).marks] };
+}
+
+/** Nobody wins: a majority's votes are not counted, or no vote is granted. */
+function lostElection(record: StallRecord): StallCause | undefined {
+  const { turns } = record;
+  if (turns.some(({ after }) => after.role === 'leader')) return undefined;
+  const voters = new Map<string, Set<number>>();
+  const uncounted = turns.flatMap((turn) => {
+    const { server, received, after } = turn;
+    if (received?.kind !== 'RequestVoteReply' || !received.accepts || received.term !== after.term) return [];
+    const election = `${server} ${after.term}`;
+    const votes = (voters.get(election) ?? new Set([server])).add(received.from);
+    voters.set(election, votes);
+    const fact = { kind: 'uncounted', term: after.term, votes: votes.size } as const;
+    return votes.size > SERVERS / 2 ? [causeAt(record, turn, fact, ['replied', 'handler'])] : [];
+  });
+  if (voters.size > 0) return repeated(uncounted);
+  const answers = turns.filter(({ sent }) => sent.some(({ kind }) => kind === 'RequestVoteReply'));
+  if (answers.some(({ sent }) => sent.some(({ kind, accepts }) => kind === 'RequestVoteReply' && accepts !== false)))
+    return undefined;
+  return repeated(answers.map((turn) => causeAt(record, turn, { kind: 'ungranted' }, ['handler'])));
+}

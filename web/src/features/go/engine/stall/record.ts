@@ -1,0 +1,84 @@
+/** Repeats a run that has stalled, and records what each server did after the faults. */
+
+import type { Command, Outgoing, Report } from '../../../../programs/hosted/types';
+import { type Entering, GoProgram } from '../go-program';
+import type { Step } from '../go-server';
+import type { Mark } from '../marks';
+import type { Build, GoReport } from '../protocol';
+import type { Wait } from '../waits';
+
+type Standing = Pick<Report, 'term' | 'role'>;
+
+export interface Turn {
+  readonly server: number;
+  readonly us: number;
+  readonly before: Standing;
+  readonly after: Standing;
+  readonly received: (Outgoing & { readonly from: number }) | undefined;
+  readonly sent: readonly Outgoing[];
+  readonly reports: readonly GoReport[];
+}
+
+export interface StallRecord {
+  readonly build: Build;
+  /** The longest election timeout. */
+  readonly timeoutUs: number;
+  readonly turns: readonly Turn[];
+  /** At the end of the run. */
+  waitsOf(server: number): Wait[];
+}
+
+/** What a server did instead of going on. Each is a fact of the run. */
+export type StallFact =
+  | { readonly kind: 'hasty'; readonly gapUs: number }
+  | { readonly kind: 'silent' | 'unheeded'; readonly other: number; readonly gapUs: number }
+  | { readonly kind: 'uncounted'; readonly term: number; readonly votes: number }
+  | { readonly kind: 'restless' | 'resigns'; readonly term: number }
+  | { readonly kind: 'unanswered' | 'ungranted' };
+
+export interface StallCause {
+  readonly server: number;
+  readonly us: number;
+  /** Missing if the stall's own sentence says it all. */
+  readonly fact?: StallFact;
+  readonly marks: readonly Mark[];
+}
+
+export class StallRecorder extends GoProgram implements StallRecord {
+  readonly turns: Turn[] = [];
+  /** By sender, receiver and content. */
+  private readonly messages = new Map<string, Outgoing>();
+
+  constructor(
+    build: Build,
+    readonly timeoutUs: number,
+    private readonly fromUs: number,
+    entering?: Entering,
+  ) {
+    super(build, { entering });
+  }
+
+  /** It never goes back, so it needs no images. */
+  override save(): undefined {}
+
+  waitsOf(server: number): Wait[] {
+    return this.servers.get(server)?.waits() ?? [];
+  }
+
+  protected override observe(server: number, step: Step, command: Command, us: number): Report {
+    const { term, role } = this.machine(server).observed;
+    const report = super.observe(server, step, command, us);
+    if (us < this.fromUs || report.unread) return report;
+    const sent = [...(report.earlier ?? []), report].flatMap(({ send = [] }) => send);
+    for (const message of sent) this.messages.set(`${server} ${message.to} ${message.data}`, message);
+    const received = this.messageOf(server, command);
+    this.turns.push({ server, us, before: { term, role }, after: report, received, sent, reports: step.reports });
+    return report;
+  }
+
+  private messageOf(server: number, command: Command): Turn['received'] {
+    if (command.do !== 'receive') return undefined;
+    const message = this.messages.get(`${command.from} ${server} ${command.data}`);
+    return message && { ...message, from: command.from };
+  }
+}

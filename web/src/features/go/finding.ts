@@ -1,0 +1,50 @@
+/** A failure above the stage. It is stated once, and leads to its line. All else is folded away. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { HOSTED } from '../../i18n/en/hosted';
+import { riskLine } from '../../views/recording/risk';
+import type { Verdicts } from '../../views/recording/verdicts';
+import { problemOf } from './engine/protocol';
+import { button, problemCard } from './panel';
+import { explain } from './problem-text';
+import type { Shown } from './summary';
+import { OWN } from './texts/en';
+
+/** The searches that go on from a finding. */
+export interface Further {
+  /** The search for the harm of the run's violation. */
+  harm(): unknown;
+  onwardButton(): TemplateResult | undefined;
+}
+
+export function finding(shown: Shown, verdicts: Verdicts, further: Further): TemplateResult {
+  const { ui, run, compiled } = shown;
+  const violation = verdicts.brief();
+  const { saves, restoresVote } = compiled.trial.abilities;
+  const onward = further.onwardButton();
+  // The harm was searched from the first branch.
+  const harm = run.branch === 0 ? further.harm() : nothing;
+  const risk = run.problem?.risk;
+  const about = violation ? html`${violation.more}${harm}` : risk && riskLine(ui, risk);
+  const more = html`<details class="own-more">
+    <summary data-part="own-more">${OWN.lines.more}</summary>
+    <div>${about}${onward}</div>
+  </details>`;
+  return html`<div class="own-finding">
+    ${violation?.statement}${problemText(shown, violation !== undefined)}
+    ${violation && saves && !restoresVote ? html`<p>${OWN.notes.lostVote}</p>` : nothing}
+    <div class="recording-row">${lineButton(shown)}${about || onward ? more : nothing}</div>
+  </div>`;
+}
+
+function problemText({ ui, run, compiled }: Shown, followsViolation: boolean): TemplateResult | undefined {
+  const problem = run.problem && problemOf(run.problem);
+  // A state that makes no sense is an expected result of a violation.
+  if (followsViolation && problem?.kind === 'doubt') return html`<p>${HOSTED.refusals.ended}</p>`;
+  return problem && problemCard(ui, explain(problem, compiled.binary.course.names));
+}
+
+function lineButton({ moments, goTo }: Shown): TemplateResult | undefined {
+  const place = moments()[0]?.lines[0]?.places[0];
+  return place && button('own-line', OWN.lines.open(`${place.file}:${place.line}`, place.function), () => goTo(place));
+}
