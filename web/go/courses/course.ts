@@ -15,11 +15,15 @@ export interface Course {
   /** Its folder beside this file. The `adapter.go` in it is compiled as a part of the student's package. */
   readonly folder: string;
   readonly title: string;
-  /** Matches one file of the package with the Raft, and none of another course. */
+  /** Matches one file of the package with the Raft, without its comments, and none of another course or project. */
   readonly entry: RegExp;
+  /** Must match a file of that package too, if another project could have the same entry. */
+  readonly mentions?: RegExp;
   /** The packages in its folder, each with the import paths that it replaces. */
   readonly standIns: Readonly<Record<string, RegExp>>;
   /** Whether it asks for saved state and for snapshots. */
   readonly hasDisk: boolean;
   readonly names: CourseNames;
+  /** Go declarations that the adapter needs. `code` is the student's package, without comments and literals. */
+  readonly declarations?: (code: string) => string;
 }

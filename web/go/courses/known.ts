@@ -1,6 +1,8 @@
 /** The courses whose Raft the page can run. */
 
+import { cmu440, cmu440WithMake } from './cmu440/course';
+import { cmu736, cmu736WithControl } from './cmu736/course';
 import type { Course } from './course';
 import { mit } from './mit/course';
 
-export const COURSES: readonly Course[] = [mit];
+export const COURSES: readonly Course[] = [mit, cmu440, cmu440WithMake, cmu736, cmu736WithControl];

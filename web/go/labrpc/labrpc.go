@@ -39,14 +39,14 @@ func (e *ClientEnd) Call(name string, args any, reply any) bool {
 		return false
 	}
 	report(reportPlaces, callers, callersOfReply)
-	if err := readMessage(data, m.reply, reflect.ValueOf(reply)); err != nil {
+	if err := readMessage(takeLongTexts(data), m.reply, reflect.ValueOf(reply)); err != nil {
 		log.Fatalf("ClientEnd.Call(): decode reply: %v", err)
 	}
 	return true
 }
 
 func serve(from, call int, data []byte) {
-	d := decoder{data}
+	d := decoder{takeLongTexts(data)}
 	m := methodNamed(d.text())
 	// The handler gets its own copy, which it may change.
 	request, args, reply := m.readArgs(d.rest), m.readArgs(d.rest), reflect.New(m.reply)
@@ -101,11 +101,17 @@ func methodNamed(name string) *method {
 	if !handler.IsValid() || handler.Type().NumIn() != 2 || handler.Type().In(1).Kind() != reflect.Pointer {
 		panic("labrpc: " + name + " is not an exported method with the parameters (args, *reply)")
 	}
+	m := newMethod(short, handler)
+	methods.set(name, m)
+	return m
+}
+
+// newMethod finds the kind and the fields of a handler's messages by their names.
+func newMethod(short string, handler reflect.Value) *method {
 	m := &method{name: []byte(short), handler: handler, args: raftstate.Pointee(handler.Type().In(0)), reply: handler.Type().In(1).Elem()}
 	labgob.CheckFields(m.args)
 	labgob.CheckFields(m.reply)
 	args, reply := raftstate.FieldsOf(m.args), raftstate.FieldsOf(m.reply)
-	isBool := func(t reflect.Type) bool { return t.Kind() == reflect.Bool }
 	m.term = args.Find(raftstate.IsNumber, "term", "currentterm", "candidateterm", "leaderterm")
 	m.index = args.Find(raftstate.IsNumber, "prevlogindex", "lastlogindex")
 	m.entries = args.Find(raftstate.IsSlice, "entries", "logentries", "logs", "log")
@@ -126,9 +132,10 @@ func methodNamed(name string) *method {
 	case has("append") || has("heartbeat"):
 		m.kind = appendEntries
 	}
-	methods.set(name, m)
 	return m
 }
+
+func isBool(t reflect.Type) bool { return t.Kind() == reflect.Bool }
 
 // send passes a message to the host: the reply if that is valid, otherwise the request.
 func (m *method) send(to, call int, data []byte, request, reply reflect.Value) {
@@ -136,7 +143,7 @@ func (m *method) send(to, call int, data []byte, request, reply reflect.Value) {
 	if kind == requestVote && m.pre.Number(request, 0) == 1 {
 		kind = preVote
 	}
-	report(reportSend, data, to, call, kind, bit(reply.IsValid()),
+	report(reportSend, withLongTexts(data), to, call, kind, bit(reply.IsValid()),
 		m.term.Number(request, unknown), m.index.Number(request, unknown), m.entries.Number(request, 0),
 		m.replyTerm.Number(reply, unknown), m.accepted.Number(reply, unknown), bit(m.hasMoreFields))
 }

@@ -18,14 +18,6 @@ var (
 	reported  = raftstate.State{Term: unknown}
 )
 
-// commandText is empty for anything but a string, because the host proposes only strings.
-func commandText(v reflect.Value) string {
-	if v = raftstate.Dereference(v); v.Kind() == reflect.String {
-		return v.String()
-	}
-	return ""
-}
-
 func describedState() (s raftstate.State) {
 	var log []raftstate.Entry
 	s.Term, s.Vote, s.Commit, s.Base = server.(described).PlaygroundState(func(term int, command any) {

@@ -54,10 +54,10 @@ func (s *survey) walk(v reflect.Value, indexes, names string, depth int, inRow b
 	}
 	switch v = raftstate.Dereference(v); {
 	case !v.IsValid():
+	case inRow && strings.HasPrefix(commandText(v), surveyCommand):
+		s.put(indexes, names, strconv.Quote(commandText(v))+",")
 	case raftstate.IsNumber(v.Type()):
 		s.put(indexes, names, strconv.Itoa(raftstate.Number(v, 0))+",")
-	case v.Kind() == reflect.String && inRow && strings.HasPrefix(v.String(), surveyCommand):
-		s.put(indexes, names, strconv.Quote(v.String())+",")
 	case v.Kind() == reflect.Struct && depth < surveyDepthMax && isUsers(v.Type()):
 		for i := range v.NumField() {
 			s.walk(v.Field(i), indexes+"."+strconv.Itoa(i), names+"."+v.Type().Field(i).Name, depth+1, inRow)

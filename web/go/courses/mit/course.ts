@@ -5,7 +5,7 @@ import type { Course } from '../course';
 export const mit: Course = {
   folder: 'mit',
   title: 'MIT 6.5840 (6.824)',
-  entry: /^func Make\(/m,
+  entry: /^func Make\([^)]*[pP]ersister/m,
   // Students change raftapi and the Persister, so sources.ts takes those of this folder only if none were dropped.
   standIns: {},
   hasDisk: true,

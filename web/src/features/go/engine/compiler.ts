@@ -84,7 +84,7 @@ async function runTool(module: WebAssembly.Module, files: MemoryFiles, argv: rea
   if (tool.exitCode !== 0) throw new BuildError({ kind: 'compile', text: output.replaceAll('/src/', '').trim() });
 }
 
-export interface Built extends Pick<BuildPlan, 'course' | 'paths' | 'standIns'> {
+export interface Built extends Pick<BuildPlan, 'course' | 'paths' | 'standIns' | 'sharedVariables'> {
   readonly wasm: Uint8Array<ArrayBuffer>;
   /** Identifies the sources and the toolchain. */
   readonly code: string;
@@ -106,7 +106,7 @@ export async function build(toolchain: Toolchain, sources: Sources): Promise<Bui
     try {
       const prepared = plan.packages.map((one) => withHelpers(one, marksSites ? sites : undefined));
       const wasm = await compileAndLink(toolchain, { ...plan, packages: prepared });
-      const { course, paths, standIns, language } = plan;
+      const { course, paths, standIns, sharedVariables, language } = plan;
       return {
         wasm,
         course,
@@ -114,6 +114,7 @@ export async function build(toolchain: Toolchain, sources: Sources): Promise<Bui
         sites,
         paths,
         standIns,
+        sharedVariables,
         hasOwnDecoder: hasOwnDecoder(plan),
       };
     } catch (error) {

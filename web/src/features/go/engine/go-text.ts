@@ -42,10 +42,20 @@ export function declarationsOf(text: string): Declaration[] {
       const end = heads[i + 1]?.index ?? code.length;
       if (keyword === 'func')
         return { keyword, names: [declared], start, end, ...(parentheses && { receiver: [name, type] as const }) };
-      const members = declared && !parentheses ? [declared] : code.slice(start, end).match(/(?<=^\t)\w+/gm);
+      const members = declared && !parentheses ? [declared] : code.slice(start, end).match(/(?<=^\t|^ {2,4})\w+/gm);
       return { keyword, names: members ?? [], start, end };
     },
   );
+}
+
+/** The package variables to which a function adds an element, by `append` or at an index. */
+export function variablesFilledBy(name: string, text: string): string[] {
+  const declarations = declarationsOf(text);
+  const filler = declarations.find(({ names, receiver }) => !receiver && names[0] === name);
+  const body = filler ? masked(text).slice(filler.start, filler.end) : '';
+  const filled: string[] = body.match(/(?<=^[ \t]*)\w+(?=\[.*\] *=(?!=)| *= *append\()/gm) ?? [];
+  const variables = declarations.flatMap(({ keyword, names }) => (keyword === 'var' ? names : []));
+  return variables.filter((variable) => filled.includes(variable));
 }
 
 export const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;

@@ -96,7 +96,8 @@ export function findLayout(survey: Survey): FieldLayout | undefined {
     samples.some(({ fields }) => numberIn(fields, key) !== undefined),
   );
   const resting = samples.filter(({ vote }) => vote === undefined);
-  const [term, vote, commands] = [findTerm(numbers, samples), findVote(numbers, samples), findCommands(resting)];
+  const [term, commands] = [findTerm(numbers, samples), findCommands(resting)];
+  const vote = findVote(numbers, samples, commands && findCutOffLeader(resting, commands));
   const [terms, commit] = [commands && findTerms(survey, resting, commands), findCommit(numbers, resting)];
   if (!term || !commands || !terms || !commit) return undefined;
 
@@ -137,7 +138,11 @@ function findTerm(numbers: readonly string[], samples: readonly Sample[]): Count
   return key === undefined ? undefined : { key, offset: 0 };
 }
 
-function findVote(numbers: readonly string[], samples: readonly Sample[]): Counter | undefined {
+/** Only the leader that the survey cuts off has several entries more than it has applied. */
+const findCutOffLeader = (resting: readonly Sample[], { table }: Column): Sample | undefined =>
+  resting.find((sample) => rowsIn(sample, table).length > sample.applied + 5);
+
+function findVote(numbers: readonly string[], samples: readonly Sample[], leader?: Sample): Counter | undefined {
   const voting = samples.filter(({ vote }) => vote !== undefined);
   const counters = [0, -1].flatMap((offset) => numbers.map((key) => ({ key, offset })));
   return best(counters, ({ key, offset }) => {
@@ -149,8 +154,10 @@ function findVote(numbers: readonly string[], samples: readonly Sample[]): Count
         fits,
       ),
     );
+    // If no message states a vote, a leader's own vote shows whether servers count from 1.
+    const countsFromOne = voting.length === 0 && leader && leader.fields[key] === leader.me + 1;
     // Code that forgets to set its vote must still be read.
-    const isUsual = offset === 0 && named(key, /^voted?(for|to)$/) === 1;
+    const isUsual = offset === (countsFromOne ? -1 : 0) && named(key, /^voted?(for|to)$/) === 1;
     return share < SHARE_MIN && !isUsual ? 0 : share + named(key, /vote/) / 2;
   });
 }

@@ -2,7 +2,7 @@
 
 import type { Course } from '../../../../go/courses/course';
 import { COURSES } from '../../../../go/courses/known';
-import { declarationsOf, importsOf, masked, packageOf, withoutComments } from './go-text';
+import { declarationsOf, importsOf, masked, packageOf, variablesFilledBy, withoutComments } from './go-text';
 import { reportingSaves } from './instrument';
 import { standInFor } from './stand-in';
 
@@ -40,6 +40,8 @@ export interface BuildPlan {
   /** The dropped path of each of the user's files, by the name that places have. */
   readonly paths: Readonly<Record<string, string>>;
   readonly standIns: StandIns;
+  /** Package variables that each new server adds to. A test in one process shares them; here each server has its own. */
+  readonly sharedVariables: readonly string[];
 }
 
 export interface Available {
@@ -67,6 +69,9 @@ const PERSISTER = 'mit/tester1/persister.go';
 
 const folderOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+const isEntryOf = ({ entry }: Course, text: string): boolean => entry.test(withoutComments(text));
+const isRaftOf = (course: Course, texts: readonly string[]): boolean =>
+  texts.some((text) => isEntryOf(course, text)) && texts.some((text) => course.mentions?.test(text) ?? true);
 /** The page fills and reads the two fields that the lab's Persister has had in all years. */
 const isLabPersister = (text: string): boolean =>
   /^type Persister struct \{(?=[^}]*\braftstate\b)(?=[^}]*\bsnapshot\b)/m.test(text);
@@ -83,7 +88,7 @@ function isLeftOut(name: string, text: string): boolean {
   return (
     /^(config|test|server|proxy)\.go$/.test(name) &&
     /"testing"|\/tester1"|\bItester\b/.test(text) &&
-    !COURSES.some(({ entry }) => entry.test(text))
+    !COURSES.some((course) => isEntryOf(course, text))
   );
 }
 
@@ -129,7 +134,7 @@ export function selectRaft(sources: Sources): Selection {
     else folders.set(folderOf(path), { ...folders.get(folderOf(path)), [nameOf(path)]: text });
   }
   const found = [...folders].flatMap((raft) => {
-    const course = COURSES.find(({ entry }) => Object.values(raft[1]).some((text) => entry.test(text)));
+    const course = COURSES.find((one) => isRaftOf(one, Object.values(raft[1])));
     return course ? [{ course, raft }] : [];
   });
   if (found.length === 0) throw new BuildError({ kind: 'no_raft' });
@@ -153,7 +158,8 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
   const tester = leftOut.filter(([path]) => folderOf(path) === raft[0] && path.endsWith('.go')).map(([, text]) => text);
   Object.assign(raft[1], borrowed(undefinedNames, tester));
   addPersister(raft[1], available.text(PERSISTER));
-  addAdapter(raft[1], available.text(`${course.folder}/adapter.go`));
+  const code = Object.values(raft[1]).map(masked).join('\n');
+  addAdapter(raft[1], available.text(`${course.folder}/adapter.go`) + (course.declarations?.(code) ?? ''));
 
   const packages: Package[] = [];
   const paths: Record<string, string> = {};
@@ -175,7 +181,10 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
     if (nameOf(name) === 'tester1') {
       const own = folders.get(folder ?? '?')?.['persister.go'];
       const persister = own ? { 'persister.go': own } : { 'playground_persister.go': available.text(PERSISTER) };
-      return add(folder ?? 'tester1', { ...persister, 'playground_annotate.go': available.text('mit/tester1/annotate.go') });
+      return add(folder ?? 'tester1', {
+        ...persister,
+        'playground_annotate.go': available.text('mit/tester1/annotate.go'),
+      });
     }
     if (folder !== undefined) return add(folder, folders.get(folder) ?? {});
     if (nameOf(name) === 'raftapi') return '6.5840/courses/mit/raftapi';
@@ -215,7 +224,14 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
     (path) => nameOf(path) === 'go.mod' && `${raft[0]}/`.startsWith(path.slice(0, -'go.mod'.length)),
   );
   const language = /^go 1\.(\d+)/m.exec(sources[modules.sort((a, b) => b.length - a.length)[0] ?? ''] ?? '')?.[1];
-  return { course, packages, paths, standIns, language: language === undefined ? undefined : Number(language) };
+  return {
+    course,
+    packages,
+    paths,
+    standIns,
+    sharedVariables: variablesFilledBy(course.names.make, code),
+    language: language === undefined ? undefined : Number(language),
+  };
 }
 
 /** A call of a decoder other than labgob, or an access to single bytes of a snapshot. */
