@@ -47,7 +47,8 @@ export const compile = async (sources) => compileWith(await (siteToolchain ??= l
 
 export async function compileWith(toolchain, sources) {
   const { wasm, ...built } = await page.build(toolchain, sources);
-  return tried({ ...built, sources, module: await WebAssembly.compile(wasm) });
+  // On the page, the result goes from one worker to another.
+  return tried({ ...structuredClone(built), sources, module: await WebAssembly.compile(wasm) });
 }
 
 export function tried(binary) {

@@ -11,7 +11,18 @@ export interface CourseNames {
   readonly firstId: number;
 }
 
-export interface Course {
+/** What a run needs. It is passed between workers, so it is plain data. */
+export interface CourseRules {
+  /** Whether it asks for saved state and for snapshots. */
+  readonly hasDisk: boolean;
+  /** The time in which a call to a server that is cut off fails, unless that is as in MIT's lab. */
+  readonly lostCallUsMax?: number | undefined;
+  readonly names: CourseNames;
+}
+
+export const rulesOf = ({ hasDisk, lostCallUsMax, names }: Course): CourseRules => ({ hasDisk, lostCallUsMax, names });
+
+export interface Course extends CourseRules {
   /** Its folder beside this file. The `adapter.go` in it is compiled as a part of the student's package. */
   readonly folder: string;
   readonly title: string;
@@ -21,9 +32,8 @@ export interface Course {
   readonly mentions?: RegExp;
   /** The packages in its folder, each with the import paths that it replaces. */
   readonly standIns: Readonly<Record<string, RegExp>>;
-  /** Whether it asks for saved state and for snapshots. */
-  readonly hasDisk: boolean;
-  readonly names: CourseNames;
+  /** Whether the code makes its own connections. It may then rely on a variable that all servers of a test share. */
+  readonly findsPeers?: boolean;
   /** Go declarations that the adapter needs. `code` is the student's package, without comments and literals. */
   readonly declarations?: (code: string) => string;
 }

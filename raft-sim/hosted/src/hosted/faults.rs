@@ -8,7 +8,7 @@ use raft_sim_world::{Fate, Input, TimedInput};
 
 use super::cluster::{Cluster, Profile};
 use super::program::ProgramError;
-use super::schedule::{LinkSetting, Schedule};
+use super::schedule::{LOST_CALL_US_MAX, LinkSetting, Schedule};
 use super::search::Search;
 use super::snapshot_faults::SnapshotFaults;
 use super::world::{HostedWorld, Phase};
@@ -39,7 +39,8 @@ pub(super) fn calm_link(profile: Profile, timeout_us: u64) -> LinkSetting {
 }
 
 /// A seed's schedule before its inputs are chosen.
-pub(super) fn empty_schedule(seed: u64, profile: Profile, timeout_us: u64) -> Schedule {
+pub(super) fn empty_schedule(seed: u64, search: &Search) -> Schedule {
+    let (profile, timeout_us) = (search.cluster.profile, search.timeout_us);
     let is_lab = profile == Profile::Lab;
     let (delays_ms, loss_ppm, duplicate_ppm) = match seed % 3 {
         0 => ([1, 10, 60], 50_000, 0),
@@ -49,7 +50,7 @@ pub(super) fn empty_schedule(seed: u64, profile: Profile, timeout_us: u64) -> Sc
     let mut schedule =
         Schedule::new(seed, LinkSetting { loss_ppm, duplicate_ppm, ..link(profile, timeout_us, delays_ms) });
     if is_lab && seed % 4 == 3 {
-        schedule.lost_call_us_max = LAB_LOST_CALL_US_MAX;
+        schedule.lost_call_us_max = search.lost_call_us_max.unwrap_or(LAB_LOST_CALL_US_MAX);
     }
     schedule
 }
@@ -122,7 +123,7 @@ impl Faults {
         }
         // Progress must not wait for slow calls to a server that stays down.
         let is_complete = world.running().count() == world.state.hosts.len();
-        if world.lost_call_us_max == LAB_LOST_CALL_US_MAX && is_complete && world.cluster.servers > 2 {
+        if world.lost_call_us_max != LOST_CALL_US_MAX && is_complete && world.cluster.servers > 2 {
             world.apply(Input::Crash { server: self.any(world), written: 0 })?;
         }
         Ok(())

@@ -62,6 +62,9 @@ pub struct Search {
     /// Whether servers are asked to take snapshots.
     #[serde(skip, default = "yes")]
     pub compacts: bool,
+    /// For another lab than MIT's, the time in which a call to a server that is cut off fails.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub lost_call_us_max: Option<u64>,
     /// A multiplier of the time with faults.
     pub stretch: u64,
     /// Whether runs that pass are searched for departures from Raft's rules too.
@@ -124,8 +127,18 @@ impl Search {
     }
 
     pub(super) fn new(cluster: Cluster, timeout_us: u64) -> Self {
-        let (ignored, goal, explains_passes) = Default::default();
-        Self { cluster, timeout_us, ignored, checks_progress: true, goal, compacts: true, stretch: 1, explains_passes }
+        let (ignored, goal, lost_call_us_max, explains_passes) = Default::default();
+        Self {
+            cluster,
+            timeout_us,
+            ignored,
+            checks_progress: true,
+            goal,
+            compacts: true,
+            lost_call_us_max,
+            stretch: 1,
+            explains_passes,
+        }
     }
 
     /// Returns the election timeout of isolated servers, and whether one of them has saved.
@@ -141,7 +154,7 @@ impl Search {
     /// A seed's schedule without its inputs, which are chosen while it runs.
     #[must_use]
     pub fn empty_schedule(&self, seed: u64) -> Schedule {
-        empty_schedule(seed, self.cluster.profile, self.timeout_us)
+        empty_schedule(seed, self)
     }
 
     /// Runs the random schedule of a seed.

@@ -27,6 +27,9 @@ export const cmu736: Course = {
   mentions: /\bGetCommittedCmd\b/,
   standIns: { remote: /(^|\/)remote$/ },
   hasDisk: false,
+  // The test closes a peer's port, so a call to it is refused at once.
+  lostCallUsMax: 5_000,
+  findsPeers: true,
   names: { make: 'NewRaftPeer', start: 'NewCommand', id: 'id', firstId: 0 },
   declarations: declareNames,
 };

@@ -45,6 +45,8 @@ export function explainJob(problem: Exclude<JobFailure, { kind: 'cancelled' | 'd
       return { headline: words.several(WORDS.list([...problem.folders])), advice: advice.folder };
     case 'package':
       return { headline: words.package(problem.file, problem.name), advice: advice.package };
+    case 'shared':
+      return { headline: words.shared(problem.name), advice: advice.shared };
     case 'compile':
       return { headline: words.compile, advice: advice.compile, code: problem.text };
     case 'memory':

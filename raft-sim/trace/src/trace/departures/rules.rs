@@ -301,7 +301,9 @@ impl Rules {
             return None;
         }
         if let Some((_, sent)) = server.received.filter(|&(when, sent)| when == at && sent.term < term) {
-            return Some(Kind::OlderTermAccepted { term, sender_term: sent.term });
+            // A message has no entry of a later term. Other work may run in its step, after waiting for a lock.
+            let is_from_message = entries.iter().all(|entry| entry.term <= sent.term);
+            return is_from_message.then_some(Kind::OlderTermAccepted { term, sender_term: sent.term });
         }
         let leader = self.leader_logs.get(&term)?;
         let previous = Index(from.0.saturating_sub(1));

@@ -1,5 +1,6 @@
 /** Builds the user's code with Go's own compiler and linker, which run as WebAssembly. */
 
+import { type CourseRules, rulesOf } from '../../../../go/courses/course';
 import { GoProcess } from './go-process';
 import { packageOf } from './go-text';
 import { helpersFor, instrumented } from './instrument';
@@ -84,7 +85,8 @@ async function runTool(module: WebAssembly.Module, files: MemoryFiles, argv: rea
   if (tool.exitCode !== 0) throw new BuildError({ kind: 'compile', text: output.replaceAll('/src/', '').trim() });
 }
 
-export interface Built extends Pick<BuildPlan, 'course' | 'paths' | 'standIns' | 'sharedVariables'> {
+export interface Built extends Pick<BuildPlan, 'paths' | 'standIns'> {
+  readonly course: CourseRules;
   readonly wasm: Uint8Array<ArrayBuffer>;
   /** Identifies the sources and the toolchain. */
   readonly code: string;
@@ -106,15 +108,14 @@ export async function build(toolchain: Toolchain, sources: Sources): Promise<Bui
     try {
       const prepared = plan.packages.map((one) => withHelpers(one, marksSites ? sites : undefined));
       const wasm = await compileAndLink(toolchain, { ...plan, packages: prepared });
-      const { course, paths, standIns, sharedVariables, language } = plan;
+      const { course, paths, standIns, language } = plan;
       return {
         wasm,
-        course,
+        course: rulesOf(course),
         code: hashOf([plan.packages, language, manifest.packages]),
         sites,
         paths,
         standIns,
-        sharedVariables,
         hasOwnDecoder: hasOwnDecoder(plan),
       };
     } catch (error) {

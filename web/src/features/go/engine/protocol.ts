@@ -1,6 +1,6 @@
 /** The interface of a Go server (web/go/labrpc/host.go), and what can go wrong with one. */
 
-import type { Course } from '../../../../go/courses/course';
+import type { CourseRules } from '../../../../go/courses/course';
 import type { LinkSetting } from '../../../engine/fault-settings';
 import type { Cluster, LabFailure, Line, StallFacts, Symptom } from '../../../programs/hosted/types';
 import type { Layout } from './layout';
@@ -114,7 +114,7 @@ export interface Site {
 
 /** The compiled code. */
 export interface Binary {
-  readonly course: Course;
+  readonly course: CourseRules;
   readonly module: WebAssembly.Module;
   readonly sites: readonly Site[];
   /** Whether other goroutines run during a print. */

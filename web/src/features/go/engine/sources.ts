@@ -13,6 +13,7 @@ export type BuildFailure =
   | { readonly kind: 'no_raft' }
   | { readonly kind: 'several'; readonly folders: readonly string[] }
   | { readonly kind: 'package'; readonly name: string; readonly file: string }
+  | { readonly kind: 'shared'; readonly name: string }
   | { readonly kind: 'compile'; readonly text: string };
 
 export class BuildError extends Error {
@@ -40,8 +41,6 @@ export interface BuildPlan {
   /** The dropped path of each of the user's files, by the name that places have. */
   readonly paths: Readonly<Record<string, string>>;
   readonly standIns: StandIns;
-  /** Package variables that each new server adds to. A test in one process shares them; here each server has its own. */
-  readonly sharedVariables: readonly string[];
 }
 
 export interface Available {
@@ -159,6 +158,8 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
   Object.assign(raft[1], borrowed(undefinedNames, tester));
   addPersister(raft[1], available.text(PERSISTER));
   const code = Object.values(raft[1]).map(masked).join('\n');
+  const [shared] = course.findsPeers ? variablesFilledBy(course.names.make, code) : [];
+  if (shared) throw new BuildError({ kind: 'shared', name: shared });
   addAdapter(raft[1], available.text(`${course.folder}/adapter.go`) + (course.declarations?.(code) ?? ''));
 
   const packages: Package[] = [];
@@ -224,14 +225,7 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
     (path) => nameOf(path) === 'go.mod' && `${raft[0]}/`.startsWith(path.slice(0, -'go.mod'.length)),
   );
   const language = /^go 1\.(\d+)/m.exec(sources[modules.sort((a, b) => b.length - a.length)[0] ?? ''] ?? '')?.[1];
-  return {
-    course,
-    packages,
-    paths,
-    standIns,
-    sharedVariables: variablesFilledBy(course.names.make, code),
-    language: language === undefined ? undefined : Number(language),
-  };
+  return { course, packages, paths, standIns, language: language === undefined ? undefined : Number(language) };
 }
 
 /** A call of a decoder other than labgob, or an access to single bytes of a snapshot. */

@@ -30,10 +30,12 @@ export function runTrial(glue: HostedGlue, compiled: Binary, entering?: Entering
   const measured = new Host(glue, new GoProgram({ ...binary, layout, abilities }, { entering })).measure(
     clusterOf(abilities.saves),
   );
+  const { lostCallUsMax } = binary.course;
   const settings: SearchSettings = {
     ...measured,
     timeout_us: Math.max(TIMEOUT_US_MIN, measured.timeout_us),
     goal: accepts ? 'applied' : 'stable_leader',
+    ...(lostCallUsMax && { lost_call_us_max: lostCallUsMax }),
   };
   return {
     ...validated,
