@@ -41,7 +41,7 @@ function nativeTool([program, ...flags], archives) {
   const archiveAt = (path) => archives.get(path.slice('/pkg/'.length)) ?? onDisk(path);
   return async (files, [, ...words]) => {
     const [output, imports] = ['-o', '-importcfg'].map((flag) => words[words.indexOf(flag) + 1]);
-    write(imports, new TextDecoder().decode(files.get(imports)).replace(/\/pkg\/.*/g, archiveAt));
+    write(imports, new TextDecoder().decode(files.get(imports)).replace(/(?<==)\/pkg\/.*/g, archiveAt));
     for (const source of words.filter((word) => word.startsWith('/src/'))) write(source, files.get(source));
 
     const wordsOnDisk = words.map((word) => (word.startsWith('/') ? onDisk(word) : word));

@@ -17,10 +17,12 @@ export interface CourseRules {
   readonly hasDisk: boolean;
   /** The time in which a call to a server that is cut off fails, unless that is as in MIT's lab. */
   readonly lostCallUsMax?: number | undefined;
+  /** Whether its adapter is a `labrpc.Driver`, which reads the state and makes the snapshots itself. */
+  readonly isDriven?: boolean | undefined;
   readonly names: CourseNames;
 }
 
-export const rulesOf = ({ hasDisk, lostCallUsMax, names }: Course): CourseRules => ({ hasDisk, lostCallUsMax, names });
+export const rulesOf = ({ hasDisk, isDriven, lostCallUsMax, names }: Course): CourseRules => ({ hasDisk, isDriven, lostCallUsMax, names });
 
 export interface Course extends CourseRules {
   /** Its folder beside this file. The `adapter.go` in it is compiled as a part of the student's package. */
@@ -32,6 +34,10 @@ export interface Course extends CourseRules {
   readonly mentions?: RegExp;
   /** The packages in its folder, each with the import paths that it replaces. */
   readonly standIns: Readonly<Record<string, RegExp>>;
+  /** Those of them that students change. A dropped copy is used instead. */
+  readonly editable?: readonly string[];
+  /** The minor version in the course's go.mod, if all years have the same. */
+  readonly language?: number;
   /** Whether the code makes its own connections. It may then rely on a variable that all servers of a test share. */
   readonly findsPeers?: boolean;
   /** Go declarations that the adapter needs. `code` is the student's package, without comments and literals. */

@@ -15,6 +15,7 @@ const (
 	commandObserve
 	commandStacks
 	commandSurvey
+	commandMessage
 )
 
 // Why the host resumes the program.
@@ -42,6 +43,7 @@ const (
 	reportStored
 	reportOffered
 	reportDecoded
+	reportPost
 )
 
 //go:wasmimport playground reason

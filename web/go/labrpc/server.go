@@ -86,12 +86,18 @@ func execute(starter Starter) {
 			replies.remove(n[0])
 			waiting <- data
 		}
+	case commandMessage:
+		driver.Receive(data)
 	case commandPropose:
 		if index, term, isLeader := server.Start(string(data)); isLeader && index >= 0 {
 			report(reportProposed, data, index, term)
 		}
 	case commandCompact:
-		takeSnapshot(n[0])
+		if driver != nil {
+			driver.Compact(n[0])
+		} else {
+			takeSnapshot(n[0])
+		}
 	case commandObserve:
 		observe()
 	case commandStacks:
@@ -111,7 +117,10 @@ func start(starter Starter, me, count int, raftState, snapshot []byte) {
 	}
 	adapter, own := starter(Setting{me, peers, raftState, snapshot})
 	server, raft = adapter, reflect.ValueOf(own)
-	reportStart(raftState, snapshot)
+	// A driver restores its service itself.
+	if driver == nil {
+		reportStart(raftState, snapshot)
+	}
 }
 
 // observe runs while all other goroutines wait, so it reads the state without the server's lock.

@@ -26,6 +26,9 @@ var takesSnapshots bool
 
 // hasLabSnapshot allows any results, because the lab's tester ignores them.
 func hasLabSnapshot() bool {
+	if driver != nil {
+		return driver.HasSnapshots()
+	}
 	if !raft.IsValid() {
 		return false
 	}

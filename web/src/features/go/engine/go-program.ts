@@ -150,6 +150,8 @@ export class GoProgram implements Program {
       case 'timer':
         return server.fireTimer();
       case 'receive':
+        if ((command.request ?? command.call) === undefined)
+          return server.execute(COMMAND.message, [], bytesOf(command.data));
         return command.request === undefined
           ? server.execute(COMMAND.reply, [command.call ?? 0], bytesOf(command.data))
           : server.execute(COMMAND.request, [command.from - 1, command.request], bytesOf(command.data));

@@ -23,6 +23,8 @@ const CALL = /(?<![\w.])(\w+)(?:\.\w+)*\.(?!R?(?:Unlock|Lock)\b)(\w+)\(/g;
 /** A statement that makes its calls at once, and before which another can stand. */
 const CALLING = /^(if|switch|return)\b|^(?!(for|case|var|go|defer|func)\b)[\w.[\], ]+(\(|:?=)/;
 const MESSAGE = /^(args?|reply|req|request|resp|response|msg)\b/i;
+/** Messages and entries have these fields, and so may a Raft. */
+const SHARED_FIELD = /^(\w+)(?:\[[^\]]*\])?\.(?:Term|Commit|Entries)\b/;
 
 /** The file that a package needs for the inserted calls. */
 export const helpersFor = (packageClause: string): string => `${packageClause}
@@ -71,11 +73,17 @@ export function instrumented(name: string, text: string, sites: Site[]): string 
         const start = line.indexOf(statement);
         if (loop) insert(loop.length, 'playgroundTurn', []);
         else if (fields.length + calls.length > 0)
-          insert(start, 'playgroundAt', MESSAGE.test(statement) ? [] : fields, calls);
+          insert(start, 'playgroundAt', fillsMessage(statement, receiver) ? [] : fields, calls);
       }
       previous = statement || previous;
     });
   return lines.join('\n');
+}
+
+/** Whether an assignment is to a message or an entry, and so explains no change of the state. */
+function fillsMessage(statement: string, receiver: string): boolean {
+  const [, owner = receiver] = SHARED_FIELD.exec(statement) ?? [];
+  return MESSAGE.test(statement) || (receiver !== '' && owner !== receiver);
 }
 
 function calledMethods(statement: string, receiver: string): string[] {

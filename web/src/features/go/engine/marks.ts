@@ -23,11 +23,11 @@ export type Mark =
 
 const USUAL_NAMES: Readonly<Record<Field, RegExp>> = {
   term: /^(cur\w*)?term$/i,
-  vote: /^voted?_?for$/i,
+  vote: /^(vote|voted?_?for)$/i,
   log: /^(logs?|entries)$/i,
   commit: /commit/i,
   applied: /^<-$/,
-  snapshot: /includ\w*index|snapshot\w*index/i,
+  snapshot: /includ\w*index|snapshot\w*index|^pendingSnapshot$/i,
 };
 
 const READS_DISK = /^readPersist/;

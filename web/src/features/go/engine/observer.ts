@@ -158,6 +158,7 @@ export class Observation {
     reports.forEach((report, position) => {
       const [index = 0, isRefused] = report.numbers;
       if (report.kind === REPORT.send && position >= this.taken) this.send(report);
+      else if (report.kind === REPORT.post) this.post(report);
       else if (report.kind === REPORT.apply) this.apply(index, textOf(report));
       else if (report.kind === REPORT.restore && isRefused) server.refused = index;
       else if (report.kind === REPORT.restore && index === UNKNOWN) this.restoreUnknown();
@@ -339,8 +340,14 @@ export class Observation {
     // During a compaction, the log and its offset may not have matched yet. In doubt, the whole log counts as saved.
     const isPrefix =
       server.base === this.before.base && (lastIndex === server.base || server.log[lastIndex - 1]?.[0] === lastTerm);
-    let saved = { term: Math.max(0, term), vote: voteOf(vote), length: isPrefix ? lastIndex : server.log.length };
-    if (isLast && (saved.term !== server.term || saved.vote !== server.vote || saved.length !== server.log.length)) {
+    const isExact = lastTerm === UNKNOWN;
+    let saved = {
+      term: Math.max(0, term),
+      vote: voteOf(vote),
+      length: isExact || isPrefix ? lastIndex : server.log.length,
+    };
+    const differs = saved.term !== server.term || saved.vote !== server.vote || saved.length !== server.log.length;
+    if (isLast && differs && !isExact) {
       // The state in memory has changed since. But some code saves the new values first, and assigns them afterwards.
       const disk = readingOf(this.context.readDisk(), []);
       if (disk?.term === server.term && disk.vote === server.vote)
@@ -475,6 +482,28 @@ export class Observation {
     if (accepted !== UNKNOWN) send.accepts = accepted === 1;
     if (isReply) send.replies_to = call;
     else Object.assign(send, { call, entries });
+    (this.done.send ??= []).push(send);
+  }
+
+  /** A one-way message. Its receiver cannot tell which request a vote answers, so the vote counts in the term that it states. */
+  private post({ numbers, data }: GoReport): void {
+    const { server } = this;
+    const [peer = 0, kindNumber = 0, stated = 0, entries = 0, reply, accepted, index = 0] = numbers;
+    const [kind, isReply] = [MESSAGE_KINDS[kindNumber], reply === 1];
+    const term = this.termOf(kind, stated, isReply);
+    const send: Outgoing = { to: peer + 1, kind: `${kind}${isReply ? 'Reply' : ''}`, term, data: base64Of(data) };
+    if (!isReply) {
+      send.entries = entries;
+      if (server.vote === server.id && stated === server.term) this.claimOwnVote(kind, send);
+    } else if (!accepted) {
+      send.accepts = false;
+      if (index > 0) send.refuses = index;
+    } else if (kind !== 'Heartbeat') {
+      send.accepts = true;
+      if (kind === 'RequestVote' && term === stated && term > 0) send.vote = send.to;
+      else if (index > server.log.length) this.unstored = index;
+      else if (index > 0) send.match = index;
+    }
     (this.done.send ??= []).push(send);
   }
 

@@ -25,6 +25,8 @@ export const COMMAND = {
   observe: 5,
   stacks: 6,
   survey: 7,
+  /** ; one-way message */
+  message: 8,
 } as const;
 
 /** Why the program is resumed. */
@@ -45,7 +47,7 @@ export const REPORT = {
   state: 4,
   /** term, whether it leads: the result of GetState. The host adds whether it came late. */
   role: 5,
-  /** size of the state and, once Make has returned, term, vote, last index and last term; state and snapshot */
+  /** size of the state and, once Make has returned, term, vote, last index and last term (`UNKNOWN` if the numbers describe the disk itself); state and snapshot */
   save: 6,
   /** receiver, call, kind, whether it is a reply, the request's term, index and entry count, the reply's term and verdict, whether the request has more fields than a RequestVote; message */
   send: 7,
@@ -67,9 +69,18 @@ export const REPORT = {
   offered: 15,
   /** whether labgob could decode what the user's code has asked of the service's snapshot */
   decoded: 16,
+  /** receiver, kind, term, entry count, whether it is a reply, its verdict and the index of that; one-way message */
+  post: 17,
 } as const;
 
-export const MESSAGE_KINDS = ['Call', 'RequestVote', 'PreVote', 'AppendEntries', 'InstallSnapshot'] as const;
+export const MESSAGE_KINDS = [
+  'Call',
+  'RequestVote',
+  'PreVote',
+  'AppendEntries',
+  'InstallSnapshot',
+  'Heartbeat',
+] as const;
 /** The value of a field that a message does not have. */
 export const UNKNOWN = -(2 ** 31);
 

@@ -43,7 +43,7 @@ function firstGap(run: TrialRun, { lagging, hasOwnMethod, hasFailed }: Situation
 
   const works = catchesUp && worksAfterRestarts(run, lagging);
   // No format explains a failure of code that only passes the bytes on, or a disk without them. The search reports those.
-  const mayDecode = run.decodesSnapshots || run.build.hasOwnDecoder;
+  const mayDecode = !run.build.course.isDriven && (run.decodesSnapshots || run.build.hasOwnDecoder);
   if (!mayDecode || run.problems[0]?.kind === 'lost_snapshot') return undefined;
   return works && !hasFailed(false) ? undefined : OWN_FORMAT;
 }

@@ -177,8 +177,9 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
   const resolve = (name: string, alias: string, file: string): string => {
     if ((available.has(name) && !/^6\.5840\/(?!courses\/)/.test(name)) || name === 'unsafe') return name;
     const [replaced] = replacements.find(([, pattern]) => pattern.test(name)) ?? [];
-    if (replaced) return `6.5840/${replaced}`;
     const folder = findFolder(name);
+    const isEdited = folder !== undefined && course.editable?.includes(nameOf(name));
+    if (replaced && !isEdited) return `6.5840/${replaced}`;
     if (nameOf(name) === 'tester1') {
       const own = folders.get(folder ?? '?')?.['persister.go'];
       const persister = own ? { 'persister.go': own } : { 'playground_persister.go': available.text(PERSISTER) };
@@ -225,7 +226,7 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
     (path) => nameOf(path) === 'go.mod' && `${raft[0]}/`.startsWith(path.slice(0, -'go.mod'.length)),
   );
   const language = /^go 1\.(\d+)/m.exec(sources[modules.sort((a, b) => b.length - a.length)[0] ?? ''] ?? '')?.[1];
-  return { course, packages, paths, standIns, language: language === undefined ? undefined : Number(language) };
+  return { course, packages, paths, standIns, language: language === undefined ? course.language : Number(language) };
 }
 
 /** A call of a decoder other than labgob, or an access to single bytes of a snapshot. */

@@ -157,6 +157,15 @@ test('another field of the struct around the entries is no change of the log', (
   assert.deepEqual(marksOf(build, [report], ['log'], false), [{ role: 'log', places: ['raft.go:2'] }]);
 });
 
+test('the term of a message or an entry is no part of the state', () => {
+  const sites: Site[] = [];
+  instrumented('raft.go', 'func (r *Raft) run() {\nr.Term++\nm.Term = r.Term\nadded[0].Term = r.Term\n}', sites);
+  assert.deepEqual(
+    sites.map(({ fields }) => fields),
+    [['Term'], [], []],
+  );
+});
+
 test('only the methods of the Persister that assign its content report a save', () => {
   const method = (type: string, body: string): string => `func (p *${type}) F() {\n\t${body}\n}\n`;
   const reports = (text: string): boolean => reportingSaves(text).includes('playgroundSaved(p.raftstate, p.snapshot)');

@@ -149,3 +149,16 @@ test('an entry that is known to follow the new term stays there', () => {
       `follower 3, writes b@${term} at 2, saves 2`,
     ]);
 });
+
+test('a one-way reply acknowledges entries, unless it answers a heartbeat', () => {
+  const build = { layout: 'method', abilities: { saves: false, restoresVote: true, snapshots: false } } as const;
+  const context = { shared: newShared(), build, compacted: false, readDisk: () => [] };
+  const replies = (['AppendEntries', 'Heartbeat'] as const).map((kind) =>
+    report('post', [1, MESSAGE_KINDS.indexOf(kind), 2, 0, 1, 1, 1]),
+  );
+  const step = [...replies, state({ kept: 0 }), entry(1, 'a')];
+  assert.deepEqual(new Observation(newObserved(1), step, context).report.send, [
+    { to: 2, kind: 'AppendEntriesReply', term: 2, data: '', accepts: true, match: 1 },
+    { to: 2, kind: 'HeartbeatReply', term: 2, data: '' },
+  ]);
+});

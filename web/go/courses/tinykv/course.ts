@@ -1,0 +1,21 @@
+/** Project 2 of PingCAP's TinyKV: the folder raft, without the raftstore above it. */
+
+import type { Course } from '../course';
+
+export const tinykv: Course = {
+  folder: 'tinykv',
+  title: 'TinyKV',
+  // etcd/raft has this function too, but other message types.
+  entry: /\/eraftpb"[^]*^func NewRawNode\(/m,
+  standIns: {
+    eraftpb: /\/eraftpb$/,
+    log: /(^|\/)tinykv[^/]*\/log$/i,
+    errors: /^github\.com\/(pingcap|pkg|juju)\/errors$/,
+    sortkeys: /^github\.com\/gogo\/protobuf\/sortkeys$/,
+  },
+  editable: ['log'],
+  language: 13,
+  hasDisk: true,
+  isDriven: true,
+  names: { make: 'newRaft', start: 'Propose', id: 'id', firstId: 1 },
+};

@@ -1,0 +1,52 @@
+// Package log replaces TinyKV's logger. As there, Debug prints nothing unless the code lowers the level.
+package log
+
+import (
+	"fmt"
+	"log"
+	"slices"
+)
+
+type LogLevel int
+
+const (
+	LOG_LEVEL_NONE LogLevel = iota
+	LOG_LEVEL_FATAL
+	LOG_LEVEL_ERROR
+	LOG_LEVEL_WARN
+	LOG_LEVEL_INFO
+	LOG_LEVEL_DEBUG
+	LOG_LEVEL_ALL = LOG_LEVEL_DEBUG
+)
+
+var (
+	level = LOG_LEVEL_INFO
+	names = []string{"none", "fatal", "error", "warning", "info", "debug"}
+)
+
+func GetLogLevel() LogLevel        { return level }
+func SetLevel(to LogLevel)         { level = to }
+func SetLevelByString(name string) { level = LogLevel(slices.Index(names, name)) }
+
+func write(at LogLevel, format string, v ...any) {
+	if at <= level {
+		log.Printf("[%s] %s", names[at], fmt.Sprintf(format, v...))
+	}
+}
+
+func Debug(v ...any)                   { Debugf("%s", fmt.Sprint(v...)) }
+func Debugf(format string, v ...any)   { write(LOG_LEVEL_DEBUG, format, v...) }
+func Info(v ...any)                    { Infof("%s", fmt.Sprint(v...)) }
+func Infof(format string, v ...any)    { write(LOG_LEVEL_INFO, format, v...) }
+func Warn(v ...any)                    { Warnf("%s", fmt.Sprint(v...)) }
+func Warnf(format string, v ...any)    { write(LOG_LEVEL_WARN, format, v...) }
+func Warning(v ...any)                 { Warningf("%s", fmt.Sprint(v...)) }
+func Warningf(format string, v ...any) { write(LOG_LEVEL_WARN, format, v...) }
+func Error(v ...any)                   { Errorf("%s", fmt.Sprint(v...)) }
+func Errorf(format string, v ...any)   { write(LOG_LEVEL_ERROR, format, v...) }
+
+// Fatal panics, so that the page can show its line.
+func Fatal(v ...any)                 { panic(fmt.Sprint(v...)) }
+func Fatalf(format string, v ...any) { panic(fmt.Sprintf(format, v...)) }
+func Panic(v ...any)                 { panic(fmt.Sprint(v...)) }
+func Panicf(format string, v ...any) { panic(fmt.Sprintf(format, v...)) }
