@@ -47,6 +47,12 @@ export const PLANTED = [
     line: 'return // early',
   },
   {
+    name: 'log.Fatal, in code that imports a constant of another lab',
+    files: withElections(['\t"log"\n', '\t"log"\n\tkvtest "6.824/kvtest1"\n'], heartbeat('\t\t\tlog.Fatal(kvtest.ElectionTimeout)\n')),
+    finding: 'panic',
+    line: 'log.Fatal(kvtest.ElectionTimeout)',
+  },
+  {
     name: 'no heartbeats',
     files: withElections(heartbeat('')),
     finding: 'stall',

@@ -22,7 +22,12 @@ export interface CourseRules {
   readonly names: CourseNames;
 }
 
-export const rulesOf = ({ hasDisk, isDriven, lostCallUsMax, names }: Course): CourseRules => ({ hasDisk, isDriven, lostCallUsMax, names });
+export const rulesOf = ({ hasDisk, isDriven, lostCallUsMax, names }: Course): CourseRules => ({
+  hasDisk,
+  isDriven,
+  lostCallUsMax,
+  names,
+});
 
 export interface Course extends CourseRules {
   /** Its folder beside this file. The `adapter.go` in it is compiled as a part of the student's package. */

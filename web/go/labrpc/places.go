@@ -25,6 +25,7 @@ const (
 	callersOfRequest
 	callersOfReply
 	handlerName
+	callersOfExit
 )
 
 var (
@@ -61,6 +62,9 @@ func Turn(site int) {
 		time.Sleep(pollingPause)
 	}
 }
+
+// Exit notes that a call such as log.Fatal follows, which prints no stack.
+func Exit() { reportCallers(callersOfExit) }
 
 func reportAssignments() {
 	if len(sites) > 0 {

@@ -89,6 +89,7 @@ func execute(starter Starter) {
 	case commandMessage:
 		driver.Receive(data)
 	case commandPropose:
+		<-started
 		if index, term, isLeader := server.Start(string(data)); isLeader && index >= 0 {
 			report(reportProposed, data, index, term)
 		}

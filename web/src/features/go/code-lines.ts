@@ -100,7 +100,7 @@ function violationMoments(run: StreamedRun, violation: RecordedViolation, code: 
   } as const;
   if (!cause) return [failure];
   // If no vote ever survives a restart, the content of the save is at fault, and not the step that votes.
-  const isNeverRestored = 'part' in cause && cause.part === 'vote' && !code.trial.abilities.restoresVote;
+  const isNeverRestored = cause.kind === 'not_saved' && cause.part === 'vote' && !code.trial.abilities.restoresVote;
   const marks = isNeverRestored ? roleFirst(causeMarks(run, cause), 'saved') : causeMarks(run, cause);
   const first = { kind: 'cause', server: cause.server, us: cause.time_us, marks } as const;
   return server === first.server && us === first.us ? [first] : [first, failure];

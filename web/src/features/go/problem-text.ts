@@ -110,7 +110,7 @@ export function explain(problem: Problem, names: CourseNames): Explained {
       return explainStall(problem, names);
     case 'doubt': {
       const reason = doubtText(problem.server, problem.doubt, names);
-      if (problem.doubt.kind === 'format') return { headline: words.doubt, advice: reason };
+      if (problem.doubt.kind === 'format' || problem.isDriven) return { headline: words.doubt, advice: reason };
       return problem.guessed
         ? { headline: words.doubt, advice: reason + WORDS.sign.gap + advice.method, code: STATE_METHOD }
         : { headline: reason, advice: advice.ownMethod };

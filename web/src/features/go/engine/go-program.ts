@@ -195,7 +195,13 @@ export class GoProgram implements Program {
     const context = { shared, build, compacted: command.do === 'compact', readDisk: () => this.readDisk(id) };
     const { role, phase } = observed;
     const { report, doubt, trouble, changed, unstored } = new Observation(observed, all, context);
-    if (doubt) return troubled('run', { kind: 'doubt', doubt, guessed: build.layout !== 'method' });
+    if (doubt)
+      return troubled('run', {
+        kind: 'doubt',
+        doubt,
+        guessed: build.layout !== 'method',
+        isDriven: build.course.isDriven,
+      });
     if (all.length > MESSAGES_MAX && all.filter(({ kind }) => kind === REPORT.send).length > MESSAGES_MAX)
       return troubled('run', { kind: 'flood' });
     const detail = trouble ?? this.serviceTrouble(id, all, worldUs) ?? this.voteTrouble(report);
@@ -271,7 +277,12 @@ const troubled = (ends: 'server' | 'run', detail: GoTrouble): Report => ({
 });
 
 /** Nothing of a failed step reaches the disk or the network. */
-const failed = ({ failure = '', output }: Step): Report =>
-  failure.includes('out of memory')
-    ? troubled('run', { kind: 'memory' })
-    : troubled('server', { kind: 'panic', text: failure, places: placesIn(output) });
+function failed({ failure = '', output, reports }: Step): Report {
+  if (failure.includes('out of memory')) return troubled('run', { kind: 'memory' });
+  if (!failure.startsWith('os.Exit'))
+    return troubled('server', { kind: 'panic', text: failure, places: placesIn(output) });
+  // log.Fatal prints its reason just before it exits.
+  const text = [output.trim().split('\n').at(-1), failure].filter(Boolean).join('\n');
+  const exit = reports.find(({ kind, numbers }) => kind === REPORT.places && numbers[0] === CALLERS.exit);
+  return troubled('server', { kind: 'panic', text, places: exit ? textOf(exit).split('\n').filter(Boolean) : [] });
+}

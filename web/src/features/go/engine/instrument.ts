@@ -22,6 +22,8 @@ const USUAL_RECEIVER = 'rf';
 const CALL = /(?<![\w.])(\w+)(?:\.\w+)*\.(?!R?(?:Unlock|Lock)\b)(\w+)\(/g;
 /** A statement that makes its calls at once, and before which another can stand. */
 const CALLING = /^(if|switch|return)\b|^(?!(for|case|var|go|defer|func)\b)[\w.[\], ]+(\(|:?=)/;
+const CLEARS = /[=,]\s*(-1|nil|\w*(none|null|nobody|invalid|not?_?vot)\w*)\b/i;
+const EXITS = /^(os\.Exit|[\w.]+\.Fatal(f|ln)?)\(/;
 const MESSAGE = /^(args?|reply|req|request|resp|response|msg)\b/i;
 /** Messages and entries have these fields, and so may a Raft. */
 const SHARED_FIELD = /^(\w+)(?:\[[^\]]*\])?\.(?:Term|Commit|Entries)\b/;
@@ -31,6 +33,7 @@ export const helpersFor = (packageClause: string): string => `${packageClause}
 import playgroundHost "6.5840/labrpc"
 func playgroundAt(site int) { playgroundHost.At(site) }
 func playgroundTurn(site int) { playgroundHost.Turn(site) }
+func playgroundExit(int) { playgroundHost.Exit() }
 func playgroundSaved(state, snapshot []byte) { playgroundHost.Saved(state, snapshot) }
 `;
 
@@ -49,7 +52,7 @@ export function reportingSaves(text: string): string {
 }
 
 /**
- * Marks assignments to fields, sends on applyCh, calls of a method's receiver and its fields, and loops that may poll.
+ * Marks assignments to fields, sends on applyCh, calls of a method's receiver and its fields, exits, and loops that may poll.
  * Appends them to `sites`, whose positions are their numbers.
  */
 export function instrumented(name: string, text: string, sites: Site[]): string {
@@ -60,7 +63,8 @@ export function instrumented(name: string, text: string, sites: Site[]): string 
     .forEach((line, i) => {
       const statement = line.trim();
       const insert = (at: number, call: string, fields: string[], calls: string[] = []): void => {
-        const site = sites.push({ place: `${name}:${i + 1}`, fields, method, calls }) - 1;
+        const site =
+          sites.push({ place: `${name}:${i + 1}`, fields, method, calls, clears: CLEARS.test(statement) }) - 1;
         lines[i] = `${lines[i]?.slice(0, at)}${call}(${site}); ${lines[i]?.slice(at)}`;
       };
       if (/^(func|type|var|const)\b/.test(line)) {
@@ -72,6 +76,7 @@ export function instrumented(name: string, text: string, sites: Site[]): string 
         const calls = calledMethods(statement, receiver || USUAL_RECEIVER);
         const start = line.indexOf(statement);
         if (loop) insert(loop.length, 'playgroundTurn', []);
+        else if (EXITS.test(statement)) insert(start, 'playgroundExit', []);
         else if (fields.length + calls.length > 0)
           insert(start, 'playgroundAt', fillsMessage(statement, receiver) ? [] : fields, calls);
       }

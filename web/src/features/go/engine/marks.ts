@@ -82,7 +82,7 @@ export function findVoteReset(
   const [usual, sites] = [new Set(sitesOf(build, fresh)), sitesOf(build, restart)];
   const last = sites.find((site) => assigns(site, 'vote', build));
   // A line that runs only with a saved state restores the vote, and does not clear it.
-  if (!last || !usual.has(last) || READS_DISK.test(last.method)) return undefined;
+  if (!last?.clears || !usual.has(last) || READS_DISK.test(last.method)) return undefined;
   const reads = (site: Site): boolean => !usual.has(site) || site.calls.some((name) => READS_DISK.test(name));
   const followsReading = sites.slice(sites.indexOf(last) + 1).some(reads);
   return followsReading ? { places: chainTo((site) => site === last, sites) } : undefined;
@@ -101,7 +101,8 @@ export function marksOf(
   const sites = sitesOf(build, reports);
   const marks = changed.flatMap((field): Mark[] => {
     const places = chainTo((site) => assigns(site, field, build), sites);
-    const role = field === 'vote' && !hasVote && build.layout ? 'cleared' : field;
+    const isEmpty = build.layout ? !hasVote : sites.find((site) => assigns(site, field, build))?.clears;
+    const role = field === 'vote' && isEmpty ? 'cleared' : field;
     // Without a layout, only a marked line shows that the vote has changed.
     return places.length > 0 || build.layout || field === 'term' ? [{ role, places }] : [];
   });
@@ -109,6 +110,7 @@ export function marksOf(
   if (places.length > 0) marks.push({ role: 'assigned', places });
   for (const report of reports.filter(({ kind }) => kind === REPORT.places)) {
     const [[what], text] = [report.numbers, textOf(report)];
+    if (what === CALLERS.exit) continue;
     const role = what === CALLERS.save ? 'saved' : what === CALLERS.request ? 'sent' : 'replied';
     marks.push(
       what === CALLERS.handler ? { role: 'handler', name: text } : { role, places: text.split('\n').filter(Boolean) },

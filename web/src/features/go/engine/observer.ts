@@ -361,7 +361,7 @@ export class Observation {
     });
     this.done.saved = {
       term: saved.term,
-      vote: (restoresVote && saved.vote) || undefined,
+      vote: ((restoresVote || isExact) && saved.vote) || undefined,
       last: idAt(server.log, server.savedLog.length),
     };
   }

@@ -32,7 +32,7 @@ export const COMMAND = {
 /** Why the program is resumed. */
 export const REASON = { callback: 0, command: 1, timer: 2 } as const;
 /** What the lines of a `places` report led to. A handler is given by its name. */
-export const CALLERS = { save: 0, request: 1, reply: 2, handler: 3 } as const;
+export const CALLERS = { save: 0, request: 1, reply: 2, handler: 3, exit: 4 } as const;
 
 export const REPORT = {
   /** ; text */
@@ -117,6 +117,8 @@ export interface Site {
   readonly place: string;
   /** The names of the fields on its left side. */
   readonly fields: readonly string[];
+  /** Whether it assigns a usual value for "no vote". */
+  readonly clears?: boolean;
   /** The method that contains it; empty in a plain function. */
   readonly method: string;
   /** The methods that it calls. */
@@ -184,7 +186,12 @@ export type GoTrouble = Rated<
   | { readonly kind: 'panic'; readonly text: string; readonly places: readonly string[] }
   | { readonly kind: 'stuck'; readonly sinceUs: number; readonly waits: readonly Wait[] }
   | ({ readonly kind: 'vote_reset' } & VoteReset)
-  | { readonly kind: 'doubt'; readonly doubt: Doubt; readonly guessed: boolean }
+  | {
+      readonly kind: 'doubt';
+      readonly doubt: Doubt;
+      readonly guessed: boolean;
+      readonly isDriven?: boolean | undefined;
+    }
   | { readonly kind: 'diverged' | 'skipped'; readonly index: number; readonly other: number }
   | { readonly kind: 'loop' | 'flood' | 'memory' | 'limit' }
 >;

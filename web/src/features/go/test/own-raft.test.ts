@@ -24,7 +24,12 @@ test('the lab’s tests, tester and Persister are left out, and a user’s confi
     'tool.go': '//go:build ignore\n',
   };
   const [only] = plan({ 'raft.go': raft(), 'config.go': 'package raft', ...tester }).packages;
-  assert.deepEqual(Object.keys(only?.files ?? {}), ['config.go', 'raft.go', 'playground_persister.go', 'playground_adapter.go']);
+  assert.deepEqual(Object.keys(only?.files ?? {}), [
+    'config.go',
+    'raft.go',
+    'playground_persister.go',
+    'playground_adapter.go',
+  ]);
   assert.deepEqual(only?.imports, { sync: 'sync', '../labrpc': '6.5840/labrpc' });
 });
 

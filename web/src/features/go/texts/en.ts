@@ -223,7 +223,8 @@ export const OWN = translatable({
     folder: 'Drop the one folder that contains your raft.go.',
     package:
       'If the package is yours, drop the folder that contains both. Otherwise run “go mod vendor” and drop the folder with go.mod, or remove the import.',
-    shared: 'Here each server is a program of its own, so they cannot share it. Move it into your struct, and drop the code again.',
+    shared:
+      'Here each server is a program of its own, so they cannot share it. Move it into your struct, and drop the code again.',
     compile: 'Correct it and drop it again. If names are undefined, drop the whole folder with go.mod.',
     memory: 'Close other tabs or use a larger device. Also check your code for data that grows without limit.',
     loop: (seconds: number) =>

@@ -11,7 +11,9 @@ const UNANSWERED_TIMEOUTS = 5;
 const UNREACHED_MAX = 3;
 
 export function stallCause(record: StallRecord, symptom: StallFacts, endUs: number): StallCause | undefined {
-  return blockedServer(record, endUs) ?? electionCause(record) ?? idleServer(record, symptom, endUs);
+  const cause = blockedServer(record, endUs) ?? electionCause(record) ?? idleServer(record, symptom, endUs);
+  // If no line of its step is marked, its goroutines still show the server's loops.
+  return cause?.marks.length === 0 ? { ...cause, marks: waitMarks(record.waitsOf(cause.server)) } : cause;
 }
 
 /** Of the servers that no longer answer, the one that stopped first. */

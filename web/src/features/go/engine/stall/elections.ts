@@ -8,6 +8,7 @@ import type { StallCause, StallFact, StallRecord, Turn } from './record';
 const REPEATS_MIN = 3;
 /** No timer that was reset ends within this share of the longest timeout. */
 const HASTY_SHARE = 1 / 5;
+const HEARTBEATS = ['AppendEntries', 'Heartbeat'];
 
 const campaigns = ({ before, after, sent }: Turn): boolean =>
   after.term > before.term && sent.some(({ kind }) => kind === 'RequestVote');
@@ -64,7 +65,7 @@ function endOfLeadership(record: StallRecord, position: number): StallCause | un
       for (const { to } of turn.sent) lastSent.set(to, turn);
     } else if (campaigns(turn)) {
       return followerTimeout(record, turn, lastSent.get(turn.server) ?? won, lastHeard.get(turn.server));
-    } else if (turn.received?.from === leader && turn.received.kind === 'AppendEntries') {
+    } else if (turn.received?.from === leader && HEARTBEATS.includes(turn.received.kind)) {
       lastHeard.set(turn.server, turn);
     }
   }
