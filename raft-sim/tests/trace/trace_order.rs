@@ -216,6 +216,19 @@ fn two_leaders_are_not_explained_by_a_vote_of_another_term() {
 }
 
 #[test]
+fn an_old_message_is_not_blamed_for_an_entry_of_a_later_term() {
+    let events = r#"1 term "term":1
+        1 send "to":2,"term":1,"message":1
+        2 term "term":2
+        3 term "term":2
+        3 leader "term":2
+        3 append "from":1,"entries":[[2,"a"]]
+        2 receive "message":1
+        2 append "from":1,"entries":[[2,"b"]]"#;
+    assert_eq!(first_cause(r#""send""#, events), None);
+}
+
+#[test]
 fn an_entry_without_copies_is_explained_by_its_own_deletion() {
     // S2 deletes entries 1 and 2, and S3 then deletes entry 1. Only entry 2 never comes back.
     let events = r#"1 term "term":1

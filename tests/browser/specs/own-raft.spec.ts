@@ -144,7 +144,7 @@ test('"Find a bug" names the property and its line, its link shows it again, and
   await expect.poll(async () => (await playground.state()).violation?.property, BUILD).toBe('Leader Completeness');
   const { violation } = await playground.state();
   await expect(host.locator('.own-finding button:visible')).toHaveText([/^Go to raft.go:\d+, in RequestVote$/]);
-  await expect(host.locator('.own-line').first()).toContainText(/votedFor was set by\s*raft.go:\d+\s*in RequestVote/);
+  await expect(host.locator('.own-line').first()).toContainText(/The vote was set by\s*raft.go:\d+\s*in RequestVote/);
   const code = host.getByRole('textbox', { name: 'raft.go' });
   const marked = code.locator('.cm-chosen');
   await expect(marked).toBeInViewport();

@@ -89,6 +89,13 @@ export const PLANTED = [
     marks: 'startElection',
   },
   {
+    name: 'a vote that waits for a channel',
+    files: withElections(['\t\tlog.Printf("peer %d votes', '\t\trf.mu.Unlock()\n\t\tmake(chan bool) <- true\n\t\tlog.Printf("peer %d votes'], ['&& upToDate {', '&& upToDate && args.Term%2 == 0 {']),
+    finding: 'stall',
+    says: /handlers never return/,
+    line: 'make(chan bool) <- true',
+  },
+  {
     name: 'a leader that never commits',
     files: editedRaftFiles([NEVER_COMMITS]),
     finding: 'stall',

@@ -40,6 +40,7 @@ func (e *ClientEnd) Call(name string, args any, reply any) bool {
 	}
 	report(reportPlaces, callers, callersOfReply)
 	if err := readMessage(takeLongTexts(data), m.reply, reflect.ValueOf(reply)); err != nil {
+		Exit()
 		log.Fatalf("ClientEnd.Call(): decode reply: %v", err)
 	}
 	return true

@@ -3,7 +3,7 @@
 import type { StreamedRun } from '../../programs/hosted/streamed-run';
 import type { Cause, RecordedViolation, Source } from '../../engine/recording/types';
 import type { Compiled } from './compiled';
-import { functionAt, declarationsOf, lineAt } from './engine/go-text';
+import { assignsParameter, functionAt, declarationsOf, lineAt } from './engine/go-text';
 import { exitsUnderLock, isUnderLock } from './engine/held-locks';
 import { type Field, type Mark, waitMarks } from './engine/marks';
 import { type Problem, problemOf, type ServiceTrouble } from './engine/protocol';
@@ -37,7 +37,7 @@ type Code = Pick<Compiled, 'sources' | 'paths' | 'trial'>;
 const TELLING: Readonly<Partial<Record<Cause['kind'], readonly Role[]>>> = {
   vote_for_older_log: ['vote'],
   old_vote_counted: ['assigned'],
-  too_few_votes: ['assigned'],
+  too_few_votes: ['assigned', 'term'],
   higher_term_ignored: ['assigned'],
   older_term_accepted: ['log'],
   older_term_adopted: ['term'],
@@ -132,7 +132,7 @@ function holderFirst(lines: readonly CodeLine[], code: Code): readonly CodeLine[
   if (!lines.some(({ wait }) => wait?.reason === 'lock')) return lines;
   // Only one goroutine can have the lock, and Wait of a condition releases it.
   const holds = ({ wait, places }: CodeLine): boolean =>
-    wait?.count === 1 &&
+    wait?.isAlone === true &&
     wait.reason !== 'condition' &&
     places.some(({ file, line }) => isUnderLock(textOfFile(code, file), line));
   if (lines.some(holds)) return [...new Set([...lines.filter(holds), ...lines])];
@@ -250,7 +250,8 @@ function lineOf(mark: Mark, code: Code): CodeLine {
   const places = mark.places.map((place) => {
     const [file, line] = [place.slice(0, place.lastIndexOf(':')), Number(place.slice(place.lastIndexOf(':') + 1))];
     const { name = '', isAccessor = false } = functionAt(textOfFile(code, file), line) ?? {};
-    return { place: { file, line, function: name }, isAccessor };
+    const passesOn = mark.role === 'cleared' && assignsParameter(textOfFile(code, file), line);
+    return { place: { file, line, function: name }, isAccessor: isAccessor || passesOn };
   });
   // A setter only does what its caller has decided. A panic or a deadlock is at its own line.
   const first =

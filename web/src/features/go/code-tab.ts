@@ -29,7 +29,7 @@ export interface TabParts {
 /** Such as "votedFor was cleared by raft.go:756, in becomeLeader". Each place leads to its line. */
 function lineText({ role, places, wait }: CodeLine, goTo: Shown['goTo']): TemplateResult {
   const words = OWN.lines;
-  const what = role === 'waiting' ? wait && words.waiting(wait.count, words.waits[wait.reason]) : words.roles[role];
+  const what = role === 'waiting' ? wait && words.waiting(wait.isAlone, words.waits[wait.reason]) : words.roles[role];
   const links = places.map(
     (place, i) =>
       html`${i > 0 ? words.calledFrom : what}<button type="button" class="to-line" @click=${() => goTo(place)}>${place.file}:${place.line}</button>${words.within(place.function)}`,

@@ -1,7 +1,7 @@
 /** The runs of a search: first those without faults, then the random schedules. */
 
 import type { Schedule, SearchSettings } from '../../../programs/hosted/types';
-import { DEFAULT_LINK } from './protocol';
+import { CALM_LINK } from './protocol';
 
 /** The seed of the runs without faults. Random schedules have the later ones. */
 export const CALM_SEED = 0;
@@ -11,7 +11,7 @@ function calmSchedules({ timeout_us, goal = 'applied', checks_progress }: Search
   const goals = checks_progress ? [...new Set(['stable_leader', goal] as const)] : [];
   return goals.map((one) => ({
     seed: CALM_SEED,
-    link: DEFAULT_LINK,
+    link: CALM_LINK,
     inputs: [{ at_us: 0, input: { kind: 'end_faults', timeout_us, leaves_minority_down: false, goal: one } }],
     time_us: 0,
   }));

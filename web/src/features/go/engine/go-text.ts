@@ -84,3 +84,11 @@ export function functionAt(
     }
   );
 }
+
+/** Whether a line only copies a parameter of its function into a field. */
+export function assignsParameter(text: string, line: number): boolean {
+  const lines = masked(text).split('\n');
+  const [, value] = /^\s*[\w.]+ = (\w+)\s*$/.exec(lines[line - 1] ?? '') ?? [];
+  const head = lines[(functionAt(text, line)?.line ?? 0) - 1] ?? '';
+  return value !== undefined && new RegExp(`[(,] *${value}[ ,]`).test(head);
+}

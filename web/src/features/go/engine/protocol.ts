@@ -154,6 +154,9 @@ export const DEFAULT_LINK: LinkSetting = {
   in_order: false,
 };
 
+/** The lab's reliable network has no delay. */
+export const CALM_LINK: LinkSetting = { ...DEFAULT_LINK, delay_us_min: 1_000, delay_us_max: 2_000 };
+
 /** A reason to distrust the state that was read. */
 export type Doubt =
   | { readonly kind: 'field'; readonly name: string }

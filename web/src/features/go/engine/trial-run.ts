@@ -6,13 +6,11 @@ import type { Input } from '../../../engine/types';
 import { type Entering, GoProgram } from './go-program';
 import type { GoServer, Step } from './go-server';
 import type { Observed } from './observer';
-import { type Build, clusterOf, DEFAULT_LINK, type GoReport, type Problem, problemOf, REPORT } from './protocol';
+import { type Build, CALM_LINK, clusterOf, type GoReport, type Problem, problemOf, REPORT } from './protocol';
 
 const POLL_US = 50_000;
 /** The lab allows five seconds for an election. */
 const WAIT_US_MAX = 5_000_000;
-/** The lab's reliable network has no delay. */
-const LINK = { ...DEFAULT_LINK, delay_us_min: 1_000, delay_us_max: 2_000 };
 
 export class TrialRun extends GoProgram {
   /** Whether the user's code has passed the service's snapshot to labgob. */
@@ -54,7 +52,7 @@ export class TrialRun extends GoProgram {
   }
 
   get schedule(): Schedule {
-    return { seed: 1, link: LINK, inputs: this.inputs, time_us: this.nowUs };
+    return { seed: 1, link: CALM_LINK, inputs: this.inputs, time_us: this.nowUs };
   }
 
   apply(input: Input): void {

@@ -2,12 +2,12 @@
 
 /** In the order in which they say most about a server that does not go on. */
 const REASONS = {
-  reply: /labrpc\.\(\*ClientEnd\)\./,
   send: /\[chan send/,
   lock: /^sync\.\(\*(RW)?Mutex\)\.R?Lock/m,
   group: /^sync\.\(\*WaitGroup\)\.Wait/m,
-  receive: /\[chan receive/,
+  receive: /\[chan receive(?![^]*labrpc\.\(\*ClientEnd\))/,
   select: /\[select/,
+  reply: /labrpc\.\(\*ClientEnd\)/,
   condition: /\[sync\.Cond\.Wait/,
   sleep: /\[sleep/,
 } as const;
@@ -19,7 +19,9 @@ export interface Wait {
   readonly reason: WaitReason;
   /** `file:line`, innermost first. */
   readonly places: readonly string[];
-  readonly count: number;
+  /** They are not counted, because a long dump is cut off. */
+  readonly isAlone: boolean;
+  readonly isHandler: boolean;
 }
 
 /** The lines of the user's code in a stack, innermost first. The line that started the goroutine is no caller. */
@@ -37,7 +39,7 @@ export function waitsIn(dump: string): Wait[] {
     // The page's own call of GetState is no part of the user's program.
     if (!reason || places.length === 0 || stack.includes('labrpc.observe')) continue;
     const key = places.join();
-    waits.set(key, { reason, places, count: (waits.get(key)?.count ?? 0) + 1 });
+    waits.set(key, { reason, places, isAlone: !waits.has(key), isHandler: stack.includes('labrpc.serve(') });
   }
   return reasons.flatMap((reason) => [...waits.values()].filter((wait) => wait.reason === reason));
 }

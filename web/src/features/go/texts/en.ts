@@ -8,6 +8,8 @@ function stallFact(server: number, fact: StallFact): string {
   switch (fact.kind) {
     case 'unanswered':
       return `S${server} is blocked: it answers no more requests.`;
+    case 'unfinished':
+      return `S${server} leaves some requests without a reply, because their handlers never return.`;
     case 'hasty':
       return `S${server} started an election only ${timeText(fact.gapUs)} after its previous one. A candidate must reset its election timer.`;
     case 'silent':
@@ -77,11 +79,11 @@ export const OWN = translatable({
     open: (place: string, name: string) => `Go to ${place}, in ${name}`,
     more: 'More',
     roles: {
-      term: 'currentTerm was changed by',
-      vote: 'votedFor was set by',
-      cleared: 'votedFor was cleared by',
+      term: 'The term was changed by',
+      vote: 'The vote was set by',
+      cleared: 'The vote was cleared by',
       log: 'The log was changed by',
-      commit: 'commitIndex was changed by',
+      commit: 'The commit index was changed by',
       snapshot: 'The snapshot’s index was changed by',
       applied: 'The command was applied by',
       assigned: 'The role was changed by',
@@ -90,14 +92,14 @@ export const OWN = translatable({
       erased: 'The state was saved without its snapshot at',
       sent: 'The request was sent by',
       replied: 'The reply arrived at',
-      handler: 'The request was handled at',
+      handler: 'The message was handled at',
       unstored: 'Success was answered for entries that the log lacks, at',
       stopped: 'The code stopped at',
       unreached: 'The code no longer reaches',
       keptLock: 'No Unlock comes before',
     },
-    waiting: (count: number, reason: string) =>
-      `${count === 1 ? 'A goroutine waits' : `${count} goroutines wait`} ${reason} at`,
+    waiting: (isAlone: boolean, reason: string) =>
+      `${isAlone ? 'A goroutine waits' : 'Several goroutines wait'} ${reason} at`,
     waits: {
       reply: 'for a reply',
       send: 'to send on a channel',

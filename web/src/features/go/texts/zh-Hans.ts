@@ -8,6 +8,8 @@ function stallFact(server: number, fact: StallFact): string {
   switch (fact.kind) {
     case 'unanswered':
       return `S${server} 已阻塞：它不再回复请求。`;
+    case 'unfinished':
+      return `S${server} 没有回复部分请求，因为处理函数一直没有返回。`;
     case 'hasty':
       return `S${server} 在上一次选举之后仅 ${timeText(fact.gapUs)} 就再次发起选举。候选人必须重置选举定时器。`;
     case 'silent':
@@ -74,11 +76,11 @@ export const OWN: typeof en.OWN = {
     open: (place, name) => `转到 ${place}（函数 ${name}）`,
     more: '更多',
     roles: {
-      term: 'currentTerm 修改于',
-      vote: 'votedFor 设置于',
-      cleared: 'votedFor 清除于',
+      term: '任期修改于',
+      vote: '选票设置于',
+      cleared: '选票清除于',
       log: '日志修改于',
-      commit: 'commitIndex 修改于',
+      commit: '提交索引修改于',
       snapshot: '快照的索引修改于',
       applied: '命令应用于',
       assigned: '角色修改于',
@@ -87,13 +89,13 @@ export const OWN: typeof en.OWN = {
       erased: '未带上对应快照的写盘位于',
       sent: '请求发送于',
       replied: '回复到达于',
-      handler: '请求处理于',
+      handler: '消息处理于',
       unstored: '对日志中没有的条目回复了成功，位于',
       stopped: '代码停止于',
       unreached: '代码不再执行到',
       keptLock: '此处之前没有解锁：',
     },
-    waiting: (count, reason) => `${count} 个协程正在${reason}，位于`,
+    waiting: (isAlone, reason) => `${isAlone ? '一' : '多'}个协程正在${reason}，位于`,
     waits: {
       reply: '等待回复',
       send: '等待向通道发送',

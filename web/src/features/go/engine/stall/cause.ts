@@ -11,7 +11,11 @@ const UNANSWERED_TIMEOUTS = 5;
 const UNREACHED_MAX = 3;
 
 export function stallCause(record: StallRecord, symptom: StallFacts, endUs: number): StallCause | undefined {
-  const cause = blockedServer(record, endUs) ?? electionCause(record) ?? idleServer(record, symptom, endUs);
+  const cause =
+    blockedServer(record, endUs) ??
+    (symptom.stall.kind === 'no_leader' ? blockedHandler(record, endUs) : undefined) ??
+    electionCause(record) ??
+    idleServer(record, symptom, endUs);
   // If no line of its step is marked, its goroutines still show the server's loops.
   return cause?.marks.length === 0 ? { ...cause, marks: waitMarks(record.waitsOf(cause.server)) } : cause;
 }
@@ -21,13 +25,26 @@ function blockedServer(record: StallRecord, endUs: number): StallCause | undefin
   const causes = SERVER_IDS.flatMap((server): StallCause[] => {
     const own = record.turns.filter((turn) => turn.server === server);
     const lastReply = own.findLastIndex(({ sent }) => sent.some(({ replies_to }) => replies_to !== undefined));
-    const open = own.slice(lastReply + 1).filter(({ received }) => received?.call !== undefined);
+    const open = own.slice(lastReply + 1).filter(({ received }) => received?.request !== undefined);
     const [first, second] = open;
     if (!first || !second || endUs - second.us < UNANSWERED_TIMEOUTS * record.timeoutUs) return [];
     const marks = waitMarks(record.waitsOf(server));
     return [{ server, us: first.us, fact: { kind: 'unanswered' }, marks }];
   });
   return causes.sort((a, b) => a.us - b.us)[0];
+}
+
+/** A server that answers some calls, while the handlers of several others never return. */
+function blockedHandler(record: StallRecord, endUs: number): StallCause | undefined {
+  const answered = new Set(record.turns.flatMap(({ sent }) => sent.map(({ replies_to }) => replies_to)));
+  const isOpen = ({ received, us }: Turn): boolean =>
+    received?.request !== undefined &&
+    !answered.has(received.request) &&
+    endUs - us > UNANSWERED_TIMEOUTS * record.timeoutUs;
+  const first = record.turns.find(isOpen);
+  if (!first) return undefined;
+  const marks = waitMarks(record.waitsOf(first.server).filter(({ isHandler, isAlone }) => isHandler && !isAlone));
+  return marks.length > 0 ? { server: first.server, us: first.us, fact: { kind: 'unfinished' }, marks } : undefined;
 }
 
 /** The server that owes the next step, with the line that would take it, or else with its goroutines. */
@@ -46,7 +63,7 @@ function idleServer(record: StallRecord, { stall, pattern }: StallFacts, us: num
     case 'not_applied':
       return missing(pattern.server, 'applied') ?? waiting(pattern.server);
     case 'copies_not_counted':
-      return missing(pattern.leader, 'commit');
+      return missing(pattern.leader, 'commit') ?? waiting(pattern.leader);
     case undefined:
       return stall.kind === 'behind' ? missing(stall.server, 'commit') : undefined;
     default:

@@ -14,7 +14,7 @@ export interface Turn {
   readonly us: number;
   readonly before: Standing;
   readonly after: Standing;
-  readonly received: (Outgoing & { readonly from: number }) | undefined;
+  readonly received: (Outgoing & { readonly from: number; readonly request: number | undefined }) | undefined;
   readonly sent: readonly Outgoing[];
   readonly reports: readonly GoReport[];
 }
@@ -34,7 +34,7 @@ export type StallFact =
   | { readonly kind: 'silent' | 'unheeded'; readonly other: number; readonly gapUs: number }
   | { readonly kind: 'uncounted'; readonly term: number; readonly votes: number }
   | { readonly kind: 'restless' | 'resigns'; readonly term: number }
-  | { readonly kind: 'unanswered' | 'ungranted' };
+  | { readonly kind: 'unanswered' | 'unfinished' | 'ungranted' };
 
 export interface StallCause {
   readonly server: number;
@@ -79,6 +79,6 @@ export class StallRecorder extends GoProgram implements StallRecord {
   private messageOf(server: number, command: Command): Turn['received'] {
     if (command.do !== 'receive') return undefined;
     const message = this.messages.get(`${command.from} ${server} ${command.data}`);
-    return message && { ...message, from: command.from };
+    return message && { ...message, from: command.from, request: command.request };
   }
 }
