@@ -16,6 +16,12 @@ const stub = (signature, result = '') => [`${signature} {\n`, `${signature} {\n\
 const APPLIES_AGAIN = ['\tr.RaftLog.applied = c.Applied\n', ''];
 const VOTES_BY_MESSAGE = ['{r.config.ID: true}', '{}\n\tr.requestVote(r.config.ID)'];
 
+const BORROWS_NAMES = [
+  ['\tpb "', '\t"github.com/pingcap-incubator/tinykv/kv/raftstore/util"\n\tpb "'],
+  ['errors.New("unavailable")', 'pb.ErrIntOverflowEraftpb'],
+  ['return 1, nil', 'return util.RaftInvalidIndex + 1, nil'],
+];
+
 const PART_2AC = edited(COMPLETE, 'raft.go', stub('handleSnapshot(m pb.Message)'), stub('sendSnapshot(to uint64)'), APPLIES_AGAIN);
 const PART_2AB = edited(PART_2AC, 'rawnode.go', stub('HasReady() bool', 'false'));
 const WITHOUT_RAW_NODE = edited(PART_2AB, 'rawnode.go', stub('(*RawNode, error)', 'nil, nil'));
@@ -25,7 +31,7 @@ const COMPACTS_EARLY = edited(COMPLETE, 'log.go', ['first, _ := l.storage.FirstI
 const abilities = (saves, snapshots) => ({ saves, restoresVote: true, snapshots });
 
 export const STAGES = [
-  { name: '2AA', files: PART_2AA, commits: false, abilities: abilities(false, false) },
+  { name: '2AA', files: edited(PART_2AA, 'storage.go', ...BORROWS_NAMES), commits: false, abilities: abilities(false, false) },
   { name: '2AB', files: PART_2AB, commits: true, abilities: abilities(false, false) },
   { name: '2AC', files: PART_2AC, commits: true, abilities: abilities(true, false) },
   { name: '2C, with no applied entries in memory', files: COMPACTS_EARLY, commits: true, abilities: abilities(true, true) },

@@ -44,9 +44,11 @@ export function explainJob(problem: Exclude<JobFailure, { kind: 'cancelled' | 'd
     case 'several':
       return { headline: words.several(WORDS.list([...problem.folders])), advice: advice.folder };
     case 'package':
-      return { headline: words.package(problem.file, problem.name), advice: advice.package };
+      return { headline: words.package(problem.file, problem.name, problem.through), advice: advice.package };
     case 'shared':
       return { headline: words.shared(problem.name), advice: advice.shared };
+    case 'interface':
+      return { headline: words.interface, advice: advice.interface, code: problem.text };
     case 'compile':
       return { headline: words.compile, advice: advice.compile, code: problem.text };
     case 'memory':

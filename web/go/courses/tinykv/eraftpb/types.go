@@ -1,6 +1,14 @@
 // Package eraftpb replaces the types that TinyKV generates from eraftpb.proto. They are encoded as JSON.
 package eraftpb
 
+import "errors"
+
+// Editors offer these to a student who looks for an error to return.
+var (
+	ErrInvalidLengthEraftpb = errors.New("proto: invalid length")
+	ErrIntOverflowEraftpb   = errors.New("proto: integer overflow")
+)
+
 type (
 	EntryType      int32
 	ConfChangeType int32

@@ -8,6 +8,7 @@ import { MemoryFiles } from './memory-files';
 import { prepareModule } from './prepare-module';
 import type { Site } from './protocol';
 import {
+  ADAPTER_FILE,
   type Available,
   BuildError,
   type BuildPlan,
@@ -125,7 +126,7 @@ export async function build(toolchain: Toolchain, sources: Sources): Promise<Bui
       plan = next;
       if (JSON.stringify(next) !== JSON.stringify(before)) continue;
       // The inserted calls may be at fault, and they move the columns of errors.
-      if (!marksSites) throw missingPackage(plan, error.failure.text) ?? error;
+      if (!marksSites) throw missingPackage(plan, error.failure.text) ?? changedInterface(error.failure.text) ?? error;
       marksSites = false;
     }
   }
@@ -135,6 +136,15 @@ export async function build(toolchain: Toolchain, sources: Sources): Promise<Bui
 function missingPackage({ standIns }: BuildPlan, errors: string): BuildError | undefined {
   const missing = standIns.find(({ name }) => isAboutStandIn(errors, name));
   return missing && new BuildError({ kind: 'package', ...missing });
+}
+
+/** If all errors are in the adapter, the user's code compiles, but it has left the course's interface. */
+export function changedInterface(errors: string): BuildError | undefined {
+  // An indented line continues the error above it.
+  const each = errors.split(/\n(?!\s)/);
+  if (!each.every((error) => error.split(':')[0]?.endsWith(ADAPTER_FILE))) return undefined;
+  const texts = each.map((error) => error.replace(/^[^:]*(:\d+)+: /, ''));
+  return new BuildError({ kind: 'interface', text: texts.join('\n') });
 }
 
 function withHelpers({ path, files, imports }: Package, sites: Site[] | undefined): Package {

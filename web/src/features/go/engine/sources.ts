@@ -9,11 +9,19 @@ import { standInFor } from './stand-in';
 /** Texts by path. */
 export type Sources = Readonly<Record<string, string>>;
 
+export interface Import {
+  readonly name: string;
+  readonly file: string;
+  /** The package that `file` imports, if it needs `name` only through that one. */
+  readonly through?: string;
+}
+
 export type BuildFailure =
   | { readonly kind: 'no_raft' }
   | { readonly kind: 'several'; readonly folders: readonly string[] }
-  | { readonly kind: 'package'; readonly name: string; readonly file: string }
+  | ({ readonly kind: 'package' } & Import)
   | { readonly kind: 'shared'; readonly name: string }
+  | { readonly kind: 'interface'; readonly text: string }
   | { readonly kind: 'compile'; readonly text: string };
 
 export class BuildError extends Error {
@@ -30,7 +38,7 @@ export interface Package {
 }
 
 /** The imports that are not available and were replaced by stand-in.ts, each with the first file that has it. */
-export type StandIns = readonly { readonly name: string; readonly file: string }[];
+export type StandIns = readonly Import[];
 
 export interface BuildPlan {
   readonly course: Course;
@@ -51,6 +59,7 @@ export interface Available {
 }
 
 export const RAFT_PACKAGE = 'user/raft';
+export const ADAPTER_FILE = 'playground_adapter.go';
 /** The packages in web/go, with the import paths that they replace. */
 const REPLACED = Object.entries({
   labrpc: /(^|\/)labrpc$/,
@@ -144,7 +153,7 @@ export function selectRaft(sources: Sources): Selection {
 
 function addAdapter(files: Record<string, string>, adapter: string): void {
   const packageClause = Object.values(files).map(packageOf).find(Boolean);
-  files['playground_adapter.go'] = adapter.replace(/^package \w+/m, packageClause ?? '$&');
+  files[ADAPTER_FILE] = adapter.replace(/^package \w+/m, packageClause ?? '$&');
 }
 
 /** `undefinedNames` are those that an earlier attempt to compile has missed. */
@@ -165,7 +174,7 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
   const packages: Package[] = [];
   const paths: Record<string, string> = {};
   const added = new Map<string, string>();
-  const standIns: StandIns[number][] = [];
+  const standIns: Import[] = [];
   // The module's name is unknown without go.mod, so the folder with the longest matching end is taken.
   const findFolder = (name: string): string | undefined => {
     for (const parts = name.split('/'); parts.length > 0; parts.shift()) {
@@ -174,7 +183,8 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
     }
     return undefined;
   };
-  const resolve = (name: string, alias: string, file: string): string => {
+  // `origin` is the import in the Raft's own folder that has led here, which the user can change.
+  const resolve = (name: string, alias: string, origin: Import): string => {
     if ((available.has(name) && !/^6\.5840\/(?!courses\/)/.test(name)) || name === 'unsafe') return name;
     const [replaced] = replacements.find(([, pattern]) => pattern.test(name)) ?? [];
     const folder = findFolder(name);
@@ -188,23 +198,24 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
         'playground_annotate.go': available.text('mit/tester1/annotate.go'),
       });
     }
-    if (folder !== undefined) return add(folder, folders.get(folder) ?? {});
+    if (folder !== undefined) return add(folder, folders.get(folder) ?? {}, origin);
     if (nameOf(name) === 'raftapi') return '6.5840/courses/mit/raftapi';
     // A package such as net/http/pprof is imported only for its side effects.
     if (alias === '_') return 'errors';
-    return added.get(name) ?? addStandIn(name, file);
+    return added.get(name) ?? addStandIn(name, origin);
   };
-  const addStandIn = (name: string, file: string): string => {
+  const addStandIn = (name: string, origin: Import): string => {
     const users = [...folders]
       .filter(([folder]) => !replacements.some(([, pattern]) => pattern.test(folder)))
       .map(([, files]) => Object.values(files))
       .filter((texts) => texts.some((text) => text.includes(`"${name}"`)));
     const text = standInFor(name, users.flat());
-    if (text === undefined) throw new BuildError({ kind: 'package', name, file });
-    standIns.push({ name, file });
+    const missing = name === origin.name ? origin : { name, file: origin.file, through: origin.name };
+    if (text === undefined) throw new BuildError({ kind: 'package', ...missing });
+    standIns.push(missing);
     return add(name, { 'playground_stand_in.go': text });
   };
-  const add = (folder: string, texts: Sources): string => {
+  const add = (folder: string, texts: Sources, origin?: Import): string => {
     const known = added.get(folder);
     if (known) return known;
     const path = folder === raft[0] ? RAFT_PACKAGE : `user/${added.size}/${nameOf(folder)}`;
@@ -215,7 +226,9 @@ export function planBuild(sources: Sources, available: Available, undefinedNames
       return [shown, reportingSaves(text)] as const;
     });
     const imports = files.flatMap(([file, text]) =>
-      importsOf(text).map(({ path: name, name: alias }) => [name, resolve(name, alias, file)] as const),
+      importsOf(text).map(
+        ({ path: name, name: alias }) => [name, resolve(name, alias, origin ?? { name, file })] as const,
+      ),
     );
     packages.push({ path, files: Object.fromEntries(files), imports: Object.fromEntries(imports) });
     return path;

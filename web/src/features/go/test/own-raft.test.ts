@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Outcome } from '../../../programs/hosted/types';
+import { changedInterface } from '../engine/compiler';
 import type { FieldLayout } from '../engine/layout';
 import { newObserved, newShared, Observation } from '../engine/observer';
 import { DEFAULT_LINK, type GoReport, REPORT, UNKNOWN } from '../engine/protocol';
@@ -63,6 +64,52 @@ test('a missing package, a missing Make and two Rafts are named', () => {
   assert.throws(() => plan({ 'a/raft.go': raft(), 'b/raft.go': raft() }), {
     failure: { kind: 'several', folders: ['a', 'b'] },
   });
+});
+
+test('a package that another one needs is named with the Raft’s own import', () => {
+  const sources = {
+    'raft/raft.go': raft('"m/util"'),
+    'util/a.go': 'package util\nimport "m/wire"\n',
+    'wire/a.go': 'package wire\nimport "github.com/x/queue"\nvar q = queue.New()',
+  };
+  assert.throws(() => plan(sources), {
+    failure: { kind: 'package', name: 'github.com/x/queue', file: 'raft.go', through: 'm/util' },
+  });
+});
+
+test('errors that are all in the adapter mean a changed interface', () => {
+  const errors = 'playground_adapter.go:2:8: wrong type\n\thave int\nplayground_adapter.go:4:1: unknown field';
+  assert.deepEqual(changedInterface(errors)?.failure, {
+    kind: 'interface',
+    text: 'wrong type\n\thave int\nunknown field',
+  });
+  assert.equal(changedInterface(`${errors}\nraft.go:1:1: undefined: x`), undefined);
+});
+
+const TINYKV = {
+  'raft/rawnode.go': 'package raft\nimport (\n"tinykv/eraftpb"\n"tinykv/log"\n)\nfunc NewRawNode() {}\n',
+};
+
+test('a dropped copy of an editable package wins over its stand-in', () => {
+  const logOf = (sources: Sources): string | undefined => plan(sources).packages.at(-1)?.imports['tinykv/log'];
+  assert.equal(logOf(TINYKV), '6.5840/courses/tinykv/log');
+  assert.equal(logOf({ ...TINYKV, 'log/log.go': 'package log' }), 'user/1/log');
+});
+
+test('without go.mod, the language version is that of the course', () => {
+  assert.equal(plan(TINYKV).language, 13);
+  assert.equal(plan({ ...TINYKV, 'go.mod': 'go 1.22' }).language, 22);
+});
+
+test('peers of 14-736 that find each other in a package variable are refused', () => {
+  const code = `package raft
+var peers []*Peer
+func NewRaftPeer(port, id, num int) {
+	peers = append(peers, &Peer{})
+}
+func (p *Peer) GetCommittedCmd() {}
+`;
+  assert.throws(() => plan({ 'raft.go': code }), { failure: { kind: 'shared', name: 'peers' } });
 });
 
 test('the code hash ignores the folder’s name and line endings', () => {

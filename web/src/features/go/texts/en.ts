@@ -192,8 +192,12 @@ export const OWN = translatable({
     vote_reset: (make: string) => `${make} clears the saved vote.`,
     no_raft: 'These files have no Raft of a course that the page knows.',
     several: (folders: string) => `Several folders have a Raft: ${folders}.`,
-    package: (file: string, name: string) => `${file} imports the package “${name}”, which is not available here.`,
+    package: (file: string, name: string, through: string | undefined) =>
+      through
+        ? `${file} imports “${through}”. That needs the package “${name}”, which is not available here.`
+        : `${file} imports the package “${name}”, which is not available here.`,
     shared: (name: string) => `Each of your servers adds to the package variable “${name}”.`,
+    interface: 'Your code has changed a name or a type that the course’s tests use.',
     compile: 'Your code does not compile.',
     memory: 'The browser has run out of memory.',
     loop: (server: number, us: number) => `At ${timeText(us)}, S${server} entered a loop that never waits.`,
@@ -227,6 +231,7 @@ export const OWN = translatable({
       'If the package is yours, drop the folder that contains both. Otherwise run “go mod vendor” and drop the folder with go.mod, or remove the import.',
     shared:
       'Here each server is a program of its own, so they cannot share it. Move it into your struct, and drop the code again.',
+    interface: 'Declare it as the starter code does, and drop the whole folder again.',
     compile: 'Correct it and drop it again. If names are undefined, drop the whole folder with go.mod.',
     memory: 'Close other tabs or use a larger device. Also check your code for data that grows without limit.',
     loop: (seconds: number) =>

@@ -180,8 +180,12 @@ export const OWN: typeof en.OWN = {
     vote_reset: (make) => `${make} 清除了已保存的选票。`,
     no_raft: '这些文件中没有本页面所支持课程的 Raft。',
     several: (folders) => `多个文件夹都有 Raft：${folders}。`,
-    package: (file, name) => `${file} 导入了包“${name}”，但这里没有这个包。`,
+    package: (file, name, through) =>
+      through
+        ? `${file} 导入了“${through}”，它需要包“${name}”，但这里没有这个包。`
+        : `${file} 导入了包“${name}”，但这里没有这个包。`,
     shared: (name) => `你的每台服务器都向包级变量“${name}”添加内容。`,
+    interface: '你的代码改动了课程测试所用的名称或类型。',
     compile: '你的代码无法编译。',
     memory: '浏览器内存不足。',
     loop: (server, us) => `S${server} 在 ${timeText(us)} 进入了从不等待的循环。`,
@@ -210,6 +214,7 @@ export const OWN: typeof en.OWN = {
     package:
       '如果这是你自己的包，请拖入同时包含两者的文件夹；否则请运行“go mod vendor”后拖入含有 go.mod 的文件夹，或者去掉这个导入。',
     shared: '这里的每台服务器都是独立的程序，无法共享它。请把它移入你的结构体，再重新拖入代码。',
+    interface: '请按初始代码的方式声明它，再重新拖入整个文件夹。',
     compile: '请改正后重新拖入。如果有名称未定义，请拖入包含 go.mod 的整个文件夹。',
     memory: '请关闭其他标签页或换用内存更大的设备，并检查代码中是否有无限增长的数据。',
     loop: (seconds) => `它已在 ${seconds} 秒后被终止。长期运行的循环必须休眠，或等待通道或条件变量。`,
