@@ -225,7 +225,8 @@ fn an_old_message_is_not_blamed_for_an_entry_of_a_later_term() {
         3 append "from":1,"entries":[[2,"a"]]
         2 receive "message":1
         2 append "from":1,"entries":[[2,"b"]]"#;
-    assert_eq!(first_cause(r#""send""#, events), None);
+    let in_one_step = handwritten(r#""send""#, events).replace(r#""time_us":7"#, r#""time_us":6"#);
+    assert_eq!(load(&[in_one_step]).likely_causes()[0].map(|cause| cause.kind), None);
 }
 
 #[test]

@@ -53,8 +53,8 @@ export const PLANTED = [
     line: 'log.Fatal(kvtest.ElectionTimeout)',
   },
   {
-    name: 'no heartbeats',
-    files: withElections(heartbeat('')),
+    name: 'no heartbeats, with long timeouts and a first election at once',
+    files: withElections(heartbeat(''), ['= 300 * time', '= 900 * time'], ['\trf.resetElectionTimer()\n\trf.readPersist', '\trf.deadline = time.Now().Add(time.Millisecond)\n\trf.readPersist']),
     finding: 'stall',
     says: /none of them lasts.* The leader S\d sent nothing to S\d for/,
     marks: 'replicate',

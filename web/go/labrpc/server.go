@@ -102,7 +102,7 @@ func execute(starter Starter) {
 	case commandObserve:
 		observe()
 	case commandStacks:
-		stacks := make([]byte, 1<<17)
+		stacks := make([]byte, 1<<20)
 		report(reportStacks, stacks[:runtime.Stack(stacks, true)])
 	case commandSurvey:
 		if readState != nil {

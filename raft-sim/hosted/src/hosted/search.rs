@@ -289,7 +289,9 @@ pub(super) fn await_progress(world: &mut HostedWorld<'_>) -> Result<(), ProgramE
 fn longest_silence_us(world: &mut HostedWorld<'_>) -> Result<u64, ProgramError> {
     let (mut acted, mut longest_us, mut read) = (vec![Time::ZERO; world.state.hosts.len()], 0, 0);
     let end_us = |longest_us| if longest_us == 0 { WATCH_US } else { WATCH_US.min(SILENCES * longest_us) };
-    let awaits_first = |now: Time, acted: &[Time]| now.0 < FIRST_ACT_US_MAX && acted.contains(&Time::ZERO);
+    // In a lab, the first timer is often left at 0. Only the silence after that election is a timeout.
+    let start = Time(if world.cluster.profile == Profile::Lab { TIMEOUT_US_DEFAULT } else { 0 });
+    let awaits_first = |now: Time, acted: &[Time]| now.0 < FIRST_ACT_US_MAX && acted.iter().any(|&at| at <= start);
     while !world.state.has_ended && (world.state.now.0 < end_us(longest_us) || awaits_first(world.state.now, &acted)) {
         world.run_until(world.state.now.plus(TIMEOUT_US_MIN))?;
         for event in &events_of(world)[read..] {

@@ -479,19 +479,21 @@ export class Observation {
       send.match = server.base;
     }
     if (kind === 'AppendEntries' && accepted === 0 && requestTerm === server.term && index >= 0) send.refuses = index;
+    if (isReply && requestTerm === server.term) this.answered(kind);
     if (accepted !== UNKNOWN) send.accepts = accepted === 1;
     if (isReply) send.replies_to = call;
     else Object.assign(send, { call, entries });
     (this.done.send ??= []).push(send);
   }
 
-  /** A one-way message. Its receiver cannot tell which request a vote answers, so the vote counts in the term that it states. */
+  /** A one-way message. A grant that states an older term is no vote in that term, whatever its receiver makes of it. */
   private post({ numbers, data }: GoReport): void {
     const { server } = this;
     const [peer = 0, kindNumber = 0, stated = 0, entries = 0, reply, accepted, index = 0] = numbers;
     const [kind, isReply] = [MESSAGE_KINDS[kindNumber], reply === 1];
     const term = this.termOf(kind, stated, isReply);
     const send: Outgoing = { to: peer + 1, kind: `${kind}${isReply ? 'Reply' : ''}`, term, data: base64Of(data) };
+    if (isReply && accepted && stated === server.term) this.answered(kind);
     if (!isReply) {
       send.entries = entries;
       if (server.vote === server.id && stated === server.term) this.claimOwnVote(kind, send);
@@ -500,11 +502,18 @@ export class Observation {
       if (index > 0) send.refuses = index;
     } else if (kind !== 'Heartbeat') {
       send.accepts = true;
-      if (kind === 'RequestVote' && term === stated && term > 0) send.vote = send.to;
+      if (kind === 'RequestVote' && stated === server.term && term > 0) send.vote = send.to;
       else if (index > server.log.length) this.unstored = index;
       else if (index > 0) send.match = index;
     }
     (this.done.send ??= []).push(send);
+  }
+
+  /** GetState does not tell a candidate from a follower. One that answers its term's leader, or has lost its own vote, is shown as a follower. */
+  private answered(kind: string | undefined): void {
+    const { server } = this;
+    const follows = kind === 'AppendEntries' || kind === 'Heartbeat' || ![0, server.id].includes(server.vote);
+    if (follows && server.role === 'candidate') server.role = 'follower';
   }
 
   /** A snapshot may be installed and saved after its reply. Only a step without any save leaves no doubt. */

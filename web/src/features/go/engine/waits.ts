@@ -39,7 +39,9 @@ export function waitsIn(dump: string): Wait[] {
     // The page's own call of GetState is no part of the user's program.
     if (!reason || places.length === 0 || stack.includes('labrpc.observe')) continue;
     const key = places.join();
-    waits.set(key, { reason, places, isAlone: !waits.has(key), isHandler: stack.includes('labrpc.serve(') });
+    const first = waits.get(key);
+    const isHandler = stack.includes('labrpc.serve(');
+    waits.set(key, first ? { ...first, isAlone: false } : { reason, places, isAlone: true, isHandler });
   }
   return reasons.flatMap((reason) => [...waits.values()].filter((wait) => wait.reason === reason));
 }

@@ -162,3 +162,14 @@ test('a one-way reply acknowledges entries, unless it answers a heartbeat', () =
     { to: 2, kind: 'HeartbeatReply', term: 2, data: '' },
   ]);
 });
+
+test('a candidate is a follower once it answers the leader of its own term', () => {
+  const build = { layout: undefined, abilities: { saves: false, restoresVote: false, snapshots: false } };
+  const roleAfter = (leaderTerm: number): string => {
+    const candidate = { ...newObserved(1), phase: 'up', term: 2, role: 'candidate' } as const;
+    const reply = report('send', [1, 7, MESSAGE_KINDS.indexOf('AppendEntries'), 1, leaderTerm, 0, 0, 2, 0]);
+    const context = { shared: newShared(), build, compacted: false, readDisk: () => [] };
+    return new Observation(candidate, [reply], context).report.role;
+  };
+  assert.deepEqual([1, 2].map(roleAfter), ['candidate', 'follower']);
+});
