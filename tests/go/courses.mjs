@@ -19,12 +19,13 @@ export async function checkStage({ files, commits, abilities }, schedules) {
   assert.equal(failure?.symptom, undefined, `seed ${failure?.schedule.seed}: ${JSON.stringify(failure?.symptom)}`);
 }
 
-export async function checkPlanted({ files, finding, seed = page.CALM_SEED, says, line, marks }) {
+export async function checkPlanted({ files, finding, seed = page.CALM_SEED, says, cause, line, marks }) {
   const compiled = await compileNatively(files);
   const failure = firstFailed(compiled, page.casesFrom(compiled.settings, seed, seed === page.CALM_SEED ? 0 : SEEDS_MAX))?.failure;
   assert.equal(kindOf(failure), finding);
   const run = await openRun(compiled, failure.schedule, 5e6);
   run.dispose();
+  if (cause) assert.equal(run.violations()[0].cause?.kind, cause);
   if (says) {
     const { headline, advice } = page.explain(page.problemOf(run.problem), compiled.course.names);
     assert.match(`${headline} ${advice}`, says);

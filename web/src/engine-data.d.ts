@@ -552,7 +552,8 @@ export type DepartureKind =
   | { readonly kind: 'snapshot_went_back'; readonly from: number; readonly to: number }
   | { readonly kind: 'kept_conflict'; readonly index: number }
   | { readonly kind: 'false_acknowledgement'; readonly index: number }
-  | { readonly kind: 'vote_not_recorded'; readonly candidate: number };
+  | { readonly kind: 'vote_not_recorded'; readonly candidate: number }
+  | { readonly kind: 'leadership_kept'; readonly term: number };
 
 // prettier-ignore
 /** An error that prevents a verdict. */

@@ -15,6 +15,7 @@ const DEPARTURES: readonly Departure[] = [
   { kind: 'vote_not_recorded', candidate: 3 },
   { kind: 'old_vote_counted', term: 11 },
   { kind: 'too_few_votes', term: 11, votes: 3 },
+  { kind: 'leadership_kept', term: 11 },
   { kind: 'higher_term_ignored', term: 11, seen: 12 },
   { kind: 'older_term_accepted', term: 12, sender_term: 11 },
   { kind: 'older_term_adopted', term: 12, sender_term: 11 },

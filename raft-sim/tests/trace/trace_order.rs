@@ -230,6 +230,22 @@ fn an_old_message_is_not_blamed_for_an_entry_of_a_later_term() {
 }
 
 #[test]
+fn entries_of_an_ignored_term_are_not_compared_with_the_older_leader() {
+    let events = r#"1 term "term":1
+        1 leader "term":1
+        1 append "from":1,"entries":[[1,"a"]]
+        2 term "term":1
+        2 append "from":1,"entries":[[1,"a"]]
+        3 term "term":2
+        3 send "to":2,"term":2,"message":1,"kind":"AppendEntries"
+        2 receive "message":1
+        2 append "from":1,"entries":[[2,"b"]]"#;
+    let in_one_step = handwritten(r#""send""#, events).replace(r#""time_us":8"#, r#""time_us":7"#);
+    let cause = load(&[in_one_step]).likely_causes()[0].map(|cause| cause.kind);
+    assert!(matches!(cause, Some(DepartureKind::HigherTermIgnored { .. })), "{cause:?}");
+}
+
+#[test]
 fn an_entry_without_copies_is_explained_by_its_own_deletion() {
     // S2 deletes entries 1 and 2, and S3 then deletes entry 1. Only entry 2 never comes back.
     let events = r#"1 term "term":1

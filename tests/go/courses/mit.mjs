@@ -82,6 +82,21 @@ export const PLANTED = [
     marks: 'startElection',
   },
   {
+    name: 'a leader that takes a higher term and stays',
+    files: withElections([', rf.state = term, -1, Follower', ' = term, -1']),
+    finding: 'election_safety',
+    seed: 1,
+    cause: 'leadership_kept',
+    line: 'rf.currentTerm, rf.votedFor = term, -1',
+  },
+  {
+    name: 'a follower that was not asked for its vote, and ignores the term of a heartbeat',
+    files: withElections(['\trf.observeTerm(term)\n', ''], ['rf.me {\n\t\t\tgo func', 'rf.me && peer != (rf.me+1)%5 {\n\t\t\tgo func']),
+    finding: 'stall',
+    says: /gets heartbeats of term 1, but stays in term 0/,
+    marks: 'AppendEntries',
+  },
+  {
     name: 'votes that are not counted',
     files: withElections(['e.granted++; e.granted', 'e.granted']),
     finding: 'stall',

@@ -17,9 +17,9 @@ const APPLIES_AGAIN = ['\tr.RaftLog.applied = c.Applied\n', ''];
 const VOTES_BY_MESSAGE = ['{r.config.ID: true}', '{}\n\tr.requestVote(r.config.ID)'];
 
 const BORROWS_NAMES = [
-  ['\tpb "', '\t"github.com/pingcap-incubator/tinykv/kv/raftstore/util"\n\tpb "'],
+  ['\tpb "', '\t"github.com/pingcap-incubator/tinykv/kv/raftstore/util"\n\t"github.com/pingcap-incubator/tinykv/kv/raftstore/meta"\n\tpb "'],
   ['errors.New("unavailable")', 'pb.ErrIntOverflowEraftpb'],
-  ['return 1, nil', 'return util.RaftInvalidIndex + 1, nil'],
+  ['return 1, nil', 'return util.RaftInvalidIndex + meta.RaftInitLogIndex - 4, nil'],
 ];
 
 const PART_2AC = edited(COMPLETE, 'raft.go', stub('handleSnapshot(m pb.Message)'), stub('sendSnapshot(to uint64)'), APPLIES_AGAIN);

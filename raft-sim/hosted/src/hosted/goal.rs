@@ -19,6 +19,8 @@ const TIMEOUTS_PER_ENTRY: u64 = 2;
 const TIMEOUTS_ALONE: u64 = 5;
 /// A leader is stable once it has lasted this many timeouts.
 const TIMEOUTS_STABLE: u64 = 2;
+/// The first test of MIT's lab expects no new term for this long.
+const LAB_STABLE_US_MIN: u64 = 2_000_000;
 
 /// The progress that is required. A Raft that is not finished owes less.
 #[derive(Clone, Copy, PartialEq, Eq, Debug, Default, Serialize, Deserialize)]
@@ -146,7 +148,8 @@ impl HostedWorld<'_> {
     }
 
     fn unstable(&self, watch: &Watch) -> Option<Stall> {
-        let has_lasted = |(_, since)| self.state.now.since(since) >= TIMEOUTS_STABLE * watch.timeout_us;
+        let us_min = if self.cluster.profile == Profile::Lab { LAB_STABLE_US_MIN } else { 0 };
+        let has_lasted = |(_, since)| self.state.now.since(since) >= us_min.max(TIMEOUTS_STABLE * watch.timeout_us);
         let Some(leader) = self.leader_among(&watch.among).filter(|_| watch.reign.is_some_and(has_lasted)) else {
             return Some(if watch.leaders > 1 { Stall::Unstable { leaders: watch.leaders } } else { Stall::NoLeader });
         };

@@ -246,7 +246,7 @@ const fn subject_of(kind: DepartureKind) -> &'static str {
         },
         Kind::VoteChanged { .. } | Kind::VoteForOlderLog { .. } => "votedFor",
         Kind::VoteNotRecorded { .. } => CONDITION,
-        Kind::OldVoteCounted { .. } | Kind::TooFewVotes { .. } => "role",
+        Kind::OldVoteCounted { .. } | Kind::TooFewVotes { .. } | Kind::LeadershipKept { .. } => "role",
         Kind::DiskLost | Kind::OlderTermAdopted { .. } => "currentTerm",
         Kind::OlderTermAccepted { .. }
         | Kind::TruncatedWithoutConflict { .. }

@@ -124,7 +124,7 @@ impl DepartureKind {
             Self::VoteForOlderLog { .. } => Rule::VoteOnlyForUpToDateLog,
             Self::OldVoteCounted { .. } => Rule::VotesOfThisTermOnly,
             Self::TooFewVotes { .. } | Self::TooFewCopies { .. } => Rule::QuorumIsMoreThanHalf,
-            Self::HigherTermIgnored { .. } => Rule::HigherTermDeposes,
+            Self::HigherTermIgnored { .. } | Self::LeadershipKept { .. } => Rule::HigherTermDeposes,
             Self::OlderTermAccepted { .. } | Self::OlderTermAdopted { .. } => Rule::OldTermAppendRefused,
             Self::TruncatedWithoutConflict { .. } => Rule::TruncateOnlyOnConflict,
             Self::AppendedWithoutMatch { .. } => Rule::PreviousEntryChecked,

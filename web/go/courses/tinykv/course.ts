@@ -10,6 +10,7 @@ export const tinykv: Course = {
   standIns: {
     eraftpb: /\/eraftpb$/,
     log: /(^|\/)tinykv[^/]*\/log$/i,
+    meta: /\/kv\/raftstore\/meta$/,
     util: /\/kv\/raftstore\/util$/,
     errors: /^github\.com\/(pingcap|pkg|juju)\/errors$/,
     sortkeys: /^github\.com\/gogo\/protobuf\/sortkeys$/,

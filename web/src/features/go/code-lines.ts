@@ -37,7 +37,8 @@ type Code = Pick<Compiled, 'sources' | 'paths' | 'trial'>;
 const TELLING: Readonly<Partial<Record<Cause['kind'], readonly Role[]>>> = {
   vote_for_older_log: ['vote'],
   old_vote_counted: ['assigned'],
-  too_few_votes: ['assigned', 'term'],
+  too_few_votes: ['assigned'],
+  leadership_kept: ['term'],
   higher_term_ignored: ['assigned'],
   older_term_accepted: ['log'],
   older_term_adopted: ['term'],

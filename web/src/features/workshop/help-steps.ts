@@ -47,6 +47,7 @@ const RULE_OF_CAUSE: Record<DepartureKind['kind'], LineName> = {
   vote_for_older_log: 'up-to-date',
   old_vote_counted: 'old-reply',
   too_few_votes: 'majority',
+  leadership_kept: 'higher-term',
   higher_term_ignored: 'higher-term',
   older_term_accepted: 'old-leader',
   older_term_adopted: 'old-leader',

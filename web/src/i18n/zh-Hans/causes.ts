@@ -13,7 +13,7 @@ function predicate(it: Departure): string {
     case 'disk_lost':
       return '重启后丢失了已保存的任期：它的磁盘数据丢失或被回滚了';
     case 'vote_changed':
-      return `已在任期 ${it.term} 投票给 S${it.voted_for}，却在同一任期内清除或更改了这一票`;
+      return `已在任期 ${it.term} 投票给 S${it.voted_for}，却在同一任期内忘记或更改了这一票`;
     case 'vote_not_recorded':
       return `投票给了 S${it.candidate}，却没有记入 votedFor`;
     case 'vote_for_older_log':
@@ -26,6 +26,8 @@ function predicate(it: Departure): string {
       return `计入了先前任期的选票，成为任期 ${it.term} 的领导者`;
     case 'too_few_votes':
       return `连同自己只有 ${it.votes} 票，不到多数派，却成为任期 ${it.term} 的领导者`;
+    case 'leadership_kept':
+      return `进入了任期 ${it.term}，却仍然担任领导者`;
     case 'higher_term_ignored':
       return `收到了任期 ${it.seen} 的消息，却没有转为跟随者，仍留在任期 ${it.term}`;
     case 'older_term_accepted':

@@ -106,7 +106,10 @@ export interface Report {
   apply?: ([number, string | null])[];
   /** States that came first within the same step, if their order matters, such as a message before a save. */
   earlier?: Report[];
-  /** Set if the state is unknown, such as while the server starts. Only `timer_us`, `output` and `trouble` then count. */
+  /**
+   * Set if the state is unknown, such as while the server starts. Only `timer_us`, `output` and `trouble` then count.
+   * Its `apply` counts only as progress.
+   */
   unread?: boolean;
   /** The text that the server has printed. Only the page shows it. */
   output?: string;
@@ -156,6 +159,8 @@ export type SearchSettings = {
   readonly checks_progress: boolean;
   /** The progress that is required. */
   readonly goal?: 'campaigns' | 'leader' | 'stable_leader' | 'logs' | 'applied' | 'snapshot' | 'applied_unread';
+  /** For another lab than MIT's, the time in which a call to a server that is cut off fails. */
+  readonly lost_call_us_max?: number;
   /** A multiplier of the time with faults. */
   readonly stretch: number;
 } & (Cluster);

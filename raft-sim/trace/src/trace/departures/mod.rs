@@ -72,6 +72,7 @@ pub enum DepartureKind {
     KeptConflict { index: Index },
     FalseAcknowledgement { index: Index },
     VoteNotRecorded { candidate: ServerId },
+    LeadershipKept { term: Term },
 }
 
 /// The departure in `events` that can explain a violation, and is closest to its server, term and index.
@@ -150,7 +151,7 @@ impl fmt::Display for DepartureKind {
                 write!(f, "restarted without a term that it had saved: its disk was lost or rolled back.")
             }
             Self::VoteChanged { term, voted_for } => {
-                write!(f, "had voted for {voted_for} in term {term}, and cleared or changed that vote within the term.")
+                write!(f, "had voted for {voted_for} in term {term}, and forgot or changed that vote within the term.")
             }
             Self::VoteForOlderLog { candidate, candidate_last, .. } if candidate_last.index == Index::ZERO => {
                 write!(f, "voted for {candidate}, whose log is empty, although its own log has entries.")
@@ -165,6 +166,9 @@ impl fmt::Display for DepartureKind {
             }
             Self::OldVoteCounted { term } => {
                 write!(f, "became leader of term {term} by counting a vote of an earlier term.")
+            }
+            Self::LeadershipKept { term } => {
+                write!(f, "moved to term {term}, and stayed leader instead of stepping down.")
             }
             Self::TooFewVotes { term, votes } => {
                 write!(f, "became leader of term {term} without a majority: the votes of only {votes}, with its own.")

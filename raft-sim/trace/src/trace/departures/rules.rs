@@ -38,6 +38,8 @@ struct Disk {
 struct InTerm {
     campaigns: bool,
     leads: bool,
+    /// The time at which it entered this term, if it was a leader until then.
+    led_until: Option<Time>,
     vote: Option<ServerId>,
     voters: BTreeSet<ServerId>,
     got_old_vote: bool,
@@ -188,13 +190,13 @@ impl Rules {
             }
             TraceEvent::Term(_, term) if term != server.term => {
                 let before = std::mem::replace(&mut server.term, term);
-                server.in_term = InTerm::default();
+                server.in_term = InTerm { led_until: server.in_term.leads.then_some(at), ..InTerm::default() };
                 server.received.filter(|&(when, sent)| when == at && sent.term == term && term < before)?;
                 return Some(Kind::OlderTermAdopted { term: before, sender_term: term });
             }
             TraceEvent::Candidate(_) => server.in_term.campaigns = true,
             TraceEvent::StepDown(_) => (server.in_term.leads, server.in_term.campaigns) = (false, false),
-            TraceEvent::Leader(..) => return self.leader(id),
+            TraceEvent::Leader(..) => return self.leader(id, at),
             TraceEvent::Append(_, from, ref entries) => return self.append(id, at, from, entries),
             TraceEvent::Snapshot(_, last) => return server.snapshot(at, last),
             TraceEvent::Commit(_, index) => return self.commit(id, index),
@@ -243,12 +245,18 @@ impl Rules {
         !self.knows_majority || count > self.servers.len() / 2
     }
 
-    fn leader(&mut self, id: ServerId) -> Option<Kind> {
+    fn leader(&mut self, id: ServerId, at: Time) -> Option<Kind> {
         let Server { term, ref mut in_term, ref log, .. } = self.servers[index_of(id)];
         in_term.leads = true;
         let (votes, got_old_vote) = (in_term.voters.len() + 1, in_term.got_old_vote);
         remember(&mut self.leader_logs, term, log.clone());
-        let kind = if got_old_vote { Kind::OldVoteCounted { term } } else { Kind::TooFewVotes { term, votes } };
+        let kind = if in_term.led_until == Some(at) && !in_term.campaigns {
+            Kind::LeadershipKept { term }
+        } else if got_old_vote {
+            Kind::OldVoteCounted { term }
+        } else {
+            Kind::TooFewVotes { term, votes }
+        };
         (self.sees_votes_arrive && !self.is_majority(votes)).then_some(kind)
     }
 
@@ -304,6 +312,10 @@ impl Rules {
             // A message has no entry of a later term. Other work may run in its step, after waiting for a lock.
             let is_from_message = entries.iter().all(|entry| entry.term <= sent.term);
             return is_from_message.then_some(Kind::OlderTermAccepted { term, sender_term: sent.term });
+        }
+        if let Some((_, sent)) = server.received.filter(|&(when, sent)| when == at && sent.term > term) {
+            // The entries are not those of this term's leader, so its log says nothing about them.
+            return sent.term_binds.then_some(Kind::HigherTermIgnored { term, seen: sent.term });
         }
         let leader = self.leader_logs.get(&term)?;
         let previous = Index(from.0.saturating_sub(1));

@@ -152,7 +152,7 @@ impl DepartureKind {
             },
             Self::DiskLost | Self::OlderTermAdopted { .. } => &[TwoLeaders, WrongTerm, WrongLog],
             Self::VoteChanged { .. } | Self::VoteNotRecorded { .. } => &[TwoLeaders, UnsavedPromise],
-            Self::OldVoteCounted { .. } | Self::TooFewVotes { .. } => &[TwoLeaders],
+            Self::OldVoteCounted { .. } | Self::TooFewVotes { .. } | Self::LeadershipKept { .. } => &[TwoLeaders],
             Self::HigherTermIgnored { .. } => &[WrongLog, NoLeader, NoReplication],
             Self::VoteForOlderLog { .. } => &[WrongLog],
             Self::OldAcknowledgementCounted { .. } | Self::TooFewCopies { .. } | Self::OldTermCommitted { .. } => {

@@ -16,6 +16,8 @@ function stallFact(server: number, fact: StallFact): string {
       return `The leader S${server} sent nothing to S${fact.other} for ${timeText(fact.gapUs)}, and S${fact.other} started an election. Heartbeats must repeat, and each must reset the election timer.`;
     case 'unheeded':
       return `S${server} started an election only ${timeText(fact.gapUs)} after a heartbeat of S${fact.other}. Each heartbeat must reset the election timer.`;
+    case 'stays':
+      return `S${server} gets heartbeats of term ${fact.seen}, but stays in term ${fact.term}.`;
     case 'restless':
       return `S${server} led term ${fact.term}, and started the next election itself. A leader must ignore its election timer.`;
     case 'resigns':

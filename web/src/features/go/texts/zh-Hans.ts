@@ -16,6 +16,8 @@ function stallFact(server: number, fact: StallFact): string {
       return `领导者 S${server} 有 ${timeText(fact.gapUs)} 没有向 S${fact.other} 发送消息，S${fact.other} 发起了选举。心跳必须重复发送，且每次都要重置选举定时器。`;
     case 'unheeded':
       return `S${server} 在收到 S${fact.other} 的心跳之后仅 ${timeText(fact.gapUs)} 就发起了选举。每次心跳都必须重置选举定时器。`;
+    case 'stays':
+      return `S${server} 收到了任期 ${fact.seen} 的心跳，却仍停留在任期 ${fact.term}。`;
     case 'restless':
       return `S${server} 是任期 ${fact.term} 的领导者，却自己发起了下一次选举。领导者必须忽略选举定时器。`;
     case 'resigns':

@@ -3,7 +3,7 @@
 import type { StallFacts } from '../../../../programs/hosted/types';
 import { assigns, type Field, sitesOf, waitMarks } from '../marks';
 import { REPORT, SERVER_IDS, type Site } from '../protocol';
-import { electionCause } from './elections';
+import { electionCause, ignoredTerm } from './elections';
 import type { StallCause, StallRecord, Turn } from './record';
 
 /** A server counts as blocked if it has answered none of its calls for this many election timeouts. */
@@ -14,6 +14,7 @@ export function stallCause(record: StallRecord, symptom: StallFacts, endUs: numb
   const cause =
     blockedServer(record, endUs) ??
     (symptom.stall.kind === 'no_leader' ? blockedHandler(record, endUs) : undefined) ??
+    (symptom.stall.kind === 'rival' ? ignoredTerm(record, symptom.stall.server) : undefined) ??
     electionCause(record) ??
     idleServer(record, symptom, endUs);
   // If no line of its step is marked, its goroutines still show the server's loops.

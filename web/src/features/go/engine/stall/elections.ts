@@ -28,6 +28,17 @@ export function electionCause(record: StallRecord): StallCause | undefined {
   return hastyCandidate(record) ?? lostLeadership(record) ?? lostElection(record);
 }
 
+/** A server that does not follow the leader, because it never takes the term of a heartbeat. */
+export function ignoredTerm(record: StallRecord, server: number): StallCause | undefined {
+  const causes = record.turns.flatMap((turn) => {
+    const { kind = '', term: seen = 0 } = turn.received ?? {};
+    const { term } = turn.after;
+    const stays = turn.server === server && HEARTBEATS.includes(kind) && seen > term;
+    return stays ? [causeAt(record, turn, { kind: 'stays', term, seen }, ['handler'])] : [];
+  });
+  return repeated(causes);
+}
+
 /** Most of a server's elections follow its previous one at once. */
 function hastyCandidate(record: StallRecord): StallCause | undefined {
   const causes = SERVER_IDS.map((server) => {

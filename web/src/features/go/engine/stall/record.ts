@@ -33,6 +33,7 @@ export type StallFact =
   | { readonly kind: 'hasty'; readonly gapUs: number }
   | { readonly kind: 'silent' | 'unheeded'; readonly other: number; readonly gapUs: number }
   | { readonly kind: 'uncounted'; readonly term: number; readonly votes: number }
+  | { readonly kind: 'stays'; readonly term: number; readonly seen: number }
   | { readonly kind: 'restless' | 'resigns'; readonly term: number }
   | { readonly kind: 'unanswered' | 'unfinished' | 'ungranted' };
 

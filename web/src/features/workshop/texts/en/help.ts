@@ -26,6 +26,7 @@ const instead: InsteadTexts = {
     `${server} would ignore this vote, because its request is not of term ${term}. It would remain a candidate.`,
   too_few_votes: (server, { term, votes }) =>
     `${server} would remain a candidate of term ${term}: it needs 3 different voters, and has ${votes}.`,
+  leadership_kept: (server, { term }) => `${server} would become a follower in term ${term}.`,
   higher_term_ignored: (server, { term, seen }) =>
     `${server} would first move from term ${term} to term ${seen}, clear its vote and become a follower.`,
   older_term_accepted: (server, { term, sender_term }) =>

@@ -19,6 +19,7 @@ export const HINTS: typeof en.HINTS = {
     old_vote_counted: (server, { term }) => `${server} 会忽略这张选票，继续当候选人：对应的请求不属于任期 ${term}。`,
     too_few_votes: (server, { term, votes }) =>
       `${server} 会继续当任期 ${term} 的候选人：需要 3 个不同的投票者，目前只有 ${votes} 个。`,
+    leadership_kept: (server, { term }) => `${server} 会在任期 ${term} 成为跟随者。`,
     higher_term_ignored: (server, { term, seen }) =>
       `${server} 会先从任期 ${term} 进入任期 ${seen}，清除投票，并转为跟随者。`,
     older_term_accepted: (server, { term, sender_term }) =>
