@@ -89,10 +89,10 @@ test('code that needs a print to yield elects a leader', async () => {
   assert.deepEqual([trial.elects, trial.commits, trial.yields], [true, true, true]);
 });
 
-test('a deadlock before the first leader is marked where the holder of the lock waits', async () => {
+test('a deadlock before the first leader is marked at the call under the lock', async () => {
   const compiled = await build(...sendsTwice(''));
   const { mark, text } = await firstMark(compiled, searched(compiled, 0));
-  assert.deepEqual([mark, text], [['failure', 'waiting', 'announce', 'countVote', 'startElection'], 'select {}']);
+  assert.deepEqual([mark, text], [['cause', 'underLock', 'countVote'], 'rf.announce()']);
 });
 
 test('a changed vote is marked also if no marked line sets the term', async () => {

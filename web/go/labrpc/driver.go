@@ -1,6 +1,9 @@
 package labrpc
 
-import "reflect"
+import (
+	"reflect"
+	"strings"
+)
 
 // Driver runs a Raft that has no goroutines, calls or disk of its own. Its messages go one way.
 type Driver interface {
@@ -45,8 +48,10 @@ func Post(l Label, message []byte) {
 	report(reportPost, message, l.To, l.Kind, l.Term, l.Entries, bit(l.IsReply), bit(l.Accepts), l.Index)
 }
 
-// Handling names the method of the user's Raft that handles this step's message.
-func Handling(method string) { report(reportPlaces, []byte(method), handlerName) }
+// Handling names the methods that may handle this step's message. The host takes the first that ran, or else the last.
+func Handling(methods ...string) {
+	report(reportPlaces, []byte(strings.Join(methods, " ")), handlerName)
+}
 
 // Unmarked runs code of the user that only copies the state, so its assignments explain no change.
 func Unmarked(run func()) {

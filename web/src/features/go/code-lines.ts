@@ -89,7 +89,7 @@ export function codeMoments(run: StreamedRun, code: Code): CodeMoment[] {
 }
 
 function violationMoments(run: StreamedRun, violation: RecordedViolation, code: Code): MarkedMoment[] {
-  const { cause, source, id, time_ms } = violation;
+  const { cause, source, time_ms } = violation;
   const [server, us] = [run.serverAt(source), Math.round(time_ms * 1000)];
   const step = stepMarks(run, server, us, source);
   // After its first violation, a step may have done more.
@@ -97,7 +97,7 @@ function violationMoments(run: StreamedRun, violation: RecordedViolation, code: 
     kind: 'failure',
     server,
     us,
-    marks: id === 'state_machine_safety' ? roleFirst(step, 'applied') : step,
+    marks: roleFirst(step, failingRole(violation)),
   } as const;
   if (!cause) return [failure];
   // If no vote ever survives a restart, the content of the save is at fault, and not the step that votes.
@@ -105,6 +105,11 @@ function violationMoments(run: StreamedRun, violation: RecordedViolation, code: 
   const marks = isNeverRestored ? roleFirst(causeMarks(run, cause), 'saved') : causeMarks(run, cause);
   const first = { kind: 'cause', server: cause.server, us: cause.time_us, marks } as const;
   return server === first.server && us === first.us ? [first] : [first, failure];
+}
+
+function failingRole({ id, indexes }: RecordedViolation): Role | undefined {
+  if (id === 'terms_never_fall') return indexes.length > 0 ? 'log' : 'term';
+  return id === 'state_machine_safety' ? 'applied' : undefined;
 }
 
 function problemMoments(run: StreamedRun, problem: Problem): MarkedMoment[] {
@@ -116,7 +121,8 @@ function problemMoments(run: StreamedRun, problem: Problem): MarkedMoment[] {
     const sides = pattern?.kind === 'refusals' ? sidesOfRefusal(run, pattern) : [];
     return sides.map((side, i) => ({ kind: i === 0 ? 'cause' : 'failure', us, ...side }));
   }
-  if (problem.kind === 'stuck') return failure(waitMarks(problem.waits));
+  if (problem.kind === 'stuck')
+    return [{ kind: 'cause', server, us: problem.sinceUs, marks: waitMarks(problem.waits) }];
   if (problem.kind === 'vote_reset')
     return [{ kind: 'cause', server, us: 0, marks: [{ role: 'cleared', places: problem.places }] }];
   if (problem.kind === 'panic' && problem.places.length > 0)
@@ -132,11 +138,11 @@ function problemMoments(run: StreamedRun, problem: Problem): MarkedMoment[] {
 function holderFirst(lines: readonly CodeLine[], code: Code): readonly CodeLine[] {
   if (!lines.some(({ wait }) => wait?.reason === 'lock')) return lines;
   // Only one goroutine can have the lock, and Wait of a condition releases it.
-  const holds = ({ wait, places }: CodeLine): boolean =>
-    wait?.isAlone === true &&
-    wait.reason !== 'condition' &&
-    places.some(({ file, line }) => isUnderLock(textOfFile(code, file), line));
-  if (lines.some(holds)) return [...new Set([...lines.filter(holds), ...lines])];
+  const mayHold = lines.filter(({ wait }) => wait?.isAlone && wait.reason !== 'condition');
+  for (const holder of mayHold) {
+    const place = holder.places.find(({ file, line }) => isUnderLock(textOfFile(code, file), line));
+    if (place) return [{ role: 'underLock', places: [place] }, ...new Set([holder, ...lines])];
+  }
   const exits = Object.keys(code.paths).flatMap((file) =>
     exitsUnderLock(textOfFile(code, file)).map((line) => `${file}:${line}`),
   );
@@ -174,7 +180,9 @@ function sidesOfRefusal(run: StreamedRun, { server, index }: { server: number; i
 
 const withRole = (marks: readonly Mark[], ...roles: readonly Role[]): Mark[] =>
   marks.filter(({ role }) => roles.includes(role));
-const roleFirst = (marks: readonly Mark[], role: Role): Mark[] => [...new Set([...withRole(marks, role), ...marks])];
+const roleFirst = (marks: readonly Mark[], role: Role | undefined): Mark[] => [
+  ...new Set([...marks.filter((mark) => mark.role === role), ...marks]),
+];
 const origins = (marks: readonly Mark[]): Mark[] => withRole(marks, 'handler', 'replied');
 
 /** The lines of the step that the engine has chosen. Only a cause that is about an earlier write leads further back. */

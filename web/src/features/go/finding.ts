@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { HOSTED } from '../../i18n/en/hosted';
-import { riskLine } from '../../views/recording/risk';
+import { riskText } from '../../views/recording/risk';
 import type { Verdicts } from '../../views/recording/verdicts';
 import { problemOf } from './engine/protocol';
 import { button, problemCard } from './panel';
@@ -25,7 +25,7 @@ export function finding(shown: Shown, verdicts: Verdicts, further: Further): Tem
   // The harm was searched from the first branch.
   const harm = run.branch === 0 ? further.harm() : nothing;
   const risk = run.problem?.risk;
-  const about = violation ? html`${violation.more}${harm}` : risk && riskLine(ui, risk);
+  const about = violation ? html`${violation.more}${harm}` : risk && html`<p>${riskText(ui, risk)}</p>`;
   const more = html`<details class="own-more">
     <summary data-part="own-more">${OWN.lines.more}</summary>
     <div>${about}${onward}</div>

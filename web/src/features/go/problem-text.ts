@@ -81,7 +81,7 @@ export function explain(problem: Problem, names: CourseNames): Explained {
     case 'loop':
       return explainJob({ ...problem, kind: problem.kind });
     case 'vote_reset':
-      return { headline: words.vote_reset(names.make), advice: advice.vote_reset };
+      return { headline: words.vote_reset(names.make), advice: advice.vote_reset(problem.server) };
     case 'flood':
       return { headline: words.flood(problem.server, RUN_LIMITS.messages), advice: advice.flood };
     case 'limit':

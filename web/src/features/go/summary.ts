@@ -29,7 +29,11 @@ export interface Shown {
 export function summary(shown: Shown, verdicts: Verdicts, further: Further): TemplateResult {
   const { ui, run, compiled } = shown;
   const hasFailed = verdicts.violations.length > 0 || run.problem !== undefined;
-  return hasFailed ? finding(shown, verdicts, further) : html`${noFailure(compiled)}${gaps(ui, compiled)}`;
+  if (!hasFailed) return html`${noFailure(compiled)}${gaps(ui, compiled)}`;
+  // The finding stays on the stage after a search that has found nothing more, and after an edit that has not helped.
+  const { passed, stillFails } = compiled;
+  const since = passed ? passedText(compiled, passed) : stillFails && OWN.verdict.stillFails;
+  return html`${finding(shown, verdicts, further)}${since ? html`<p class="quiet" role="status">${since}</p>` : nothing}`;
 }
 
 export function searchStatus(search: BugSearch): TemplateResult {

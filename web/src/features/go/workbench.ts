@@ -416,6 +416,7 @@ export class Workbench {
     if (!failure) return;
 
     const { seed, inputs, time_us } = failure.schedule;
+    delete compiled.stillFails;
     compiled.onward = failed?.onward ? { settings: failed.onward, seed } : undefined;
     [this.saved, this.savedFails] = [{ raft_go_run: 2, code, leaves_out, ...failure.schedule }, true];
     const before = failed?.failure?.schedule.inputs.length ?? 0;

@@ -19,7 +19,7 @@ export const RECORDING = spoken('recording', {
     leader: 'The recording has no later election.',
     commit: 'The recording has no later commit.',
     clients: 'This trace has no client requests.',
-    logs: 'The logs are unknown: this file does not record their entries.',
+    logs: 'The logs are unknown: their entries were not recorded.',
   },
   risk: {
     rule: (statement: string) => `Rule: ${statement}`,

@@ -19,7 +19,7 @@ export const recording: Catalogue['recording'] = {
     leader: '记录中此后没有选举。',
     commit: '记录中此后没有提交。',
     clients: '这份轨迹中没有客户端请求。',
-    logs: '日志未知：这个文件没有记录日志条目。',
+    logs: '日志未知：没有记录日志条目。',
   },
   risk: {
     rule: (statement) => `规则：${statement}`,

@@ -79,7 +79,7 @@ func (p *peer) step(request pb.Message, input func()) {
 func (p *peer) Receive(data []byte) {
 	var message pb.Message
 	decode(data, &message)
-	labrpc.Handling(handlerOf(message.MsgType))
+	labrpc.Handling(handlerOf(message.MsgType), "Step")
 	p.step(message, func() {
 		if p.mode == withReady {
 			// The raftstore only logs an error.

@@ -12,8 +12,8 @@ export type Mark =
       readonly role: Field | 'cleared' | 'assigned' | 'saved' | 'erased' | 'sent' | 'replied' | 'stopped';
       readonly places: readonly string[];
     }
-  /** These did not run in a step: a line that a stall needs, and one that leaves its function under a lock. */
-  | { readonly role: 'unreached' | 'keptLock'; readonly places: readonly string[] }
+  /** These belong to no step: a line that a stall needs, and those that wait or leave under a lock. */
+  | { readonly role: 'unreached' | 'underLock' | 'keptLock'; readonly places: readonly string[] }
   | ({ readonly role: 'waiting' } & Wait)
   /** The line that gave a part of the saved state its value at a start. */
   | { readonly role: 'restored'; readonly part: Field; readonly places: readonly string[] }
@@ -90,6 +90,13 @@ export function findVoteReset(
 
 export const waitMarks = (waits: readonly Wait[]): Mark[] => waits.map((wait) => ({ role: 'waiting', ...wait }));
 
+/** Of several names, the first method that ran, or else the last. */
+function handlerAmong(list: string, sites: readonly Site[]): string {
+  const names = list.split(' ');
+  const ran = (name: string): boolean => sites.some(({ method, calls }) => method === name || calls.includes(name));
+  return names.find(ran) ?? names.at(-1) ?? '';
+}
+
 /** `changed` are the fields that have new values after the step. `hasVote` is false if there is no vote then. */
 export function marksOf(
   build: Build,
@@ -113,9 +120,12 @@ export function marksOf(
     if (what === CALLERS.exit) continue;
     const role = what === CALLERS.save ? 'saved' : what === CALLERS.request ? 'sent' : 'replied';
     marks.push(
-      what === CALLERS.handler ? { role: 'handler', name: text } : { role, places: text.split('\n').filter(Boolean) },
+      what === CALLERS.handler
+        ? { role: 'handler', name: handlerAmong(text, sites) }
+        : { role, places: text.split('\n').filter(Boolean) },
     );
-    if (what === CALLERS.handler && unstored) marks.push({ role: 'unstored', name: text, index: unstored });
+    if (what === CALLERS.handler && unstored)
+      marks.push({ role: 'unstored', name: handlerAmong(text, sites), index: unstored });
   }
   // The last save holds what is on the disk.
   return marks.filter((mark, i) => marks.findLastIndex(({ role }) => role === mark.role) === i);

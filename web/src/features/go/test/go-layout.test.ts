@@ -6,7 +6,7 @@ import { functionAt } from '../engine/go-text';
 import { instrumented, reportingSaves } from '../engine/instrument';
 import { encodeLayout, findLayout, type Sample, type Survey } from '../engine/layout';
 import { marksOf } from '../engine/marks';
-import { type Build, REPORT, type Site } from '../engine/protocol';
+import { type Build, CALLERS, REPORT, type Site } from '../engine/protocol';
 
 interface Truth {
   readonly term: number;
@@ -155,6 +155,22 @@ test('another field of the struct around the entries is no change of the log', (
   const report = { kind: REPORT.sites, numbers: [], data: new Uint8Array(Uint16Array.from([0, 1]).buffer) };
   const build = { sites, layout: { commands: { table: '5.0 log.entries' } } } as unknown as Build;
   assert.deepEqual(marksOf(build, [report], ['log'], false), [{ role: 'log', places: ['raft.go:2'] }]);
+});
+
+test('a handler that never ran is not marked', () => {
+  const sites: Site[] = [];
+  instrumented('raft.go', 'func (r *Raft) Step() {\nr.handleHeartbeat()\n}', sites);
+  const names = {
+    kind: REPORT.places,
+    numbers: [CALLERS.handler],
+    data: new TextEncoder().encode('handleHeartbeat Step'),
+  };
+  const call = { kind: REPORT.sites, numbers: [], data: new Uint8Array(2) };
+  const marks = [[names], [names, call]].flatMap((step) => marksOf({ sites } as unknown as Build, step, [], false));
+  assert.deepEqual(
+    marks,
+    ['Step', 'handleHeartbeat'].map((name) => ({ role: 'handler', name })),
+  );
 });
 
 test('the term of a message or an entry is no part of the state', () => {

@@ -97,7 +97,8 @@ export const OWN = translatable({
       handler: 'The message was handled at',
       unstored: 'Success was answered for entries that the log lacks, at',
       stopped: 'The code stopped at',
-      unreached: 'The code no longer reaches',
+      unreached: 'The code does not reach',
+      underLock: 'A lock is still held at',
       keptLock: 'No Unlock comes before',
     },
     waiting: (isAlone: boolean, reason: string) =>
@@ -114,7 +115,7 @@ export const OWN = translatable({
     },
     within: (name: string) => `in ${name}`,
     calledFrom: ', called from',
-    caution: 'The bug may be elsewhere, such as in a line that is missing.',
+    caution: 'The bug may be elsewhere, such as in a line that is missing. You can edit the code below.',
   },
   search: {
     start: 'Find a bug',
@@ -128,7 +129,7 @@ export const OWN = translatable({
   },
   verdict: {
     untested: 'Not tested yet',
-    untestedAdvice: 'Nothing has failed in this run so far. Press “Find a bug” to test your code with random faults.',
+    untestedAdvice: 'Press “Find a bug” to test your code with random faults.',
     fixed: 'The run that failed now passes',
     fixedAdvice: 'A change can also alter the timing, so press “Find a bug” again.',
     stillFails: 'The run that failed still fails',
@@ -186,7 +187,8 @@ export const OWN = translatable({
       'Snapshots are not tested: your log has entries that Start() does not count, so the page cannot tell which entries a snapshot covers.',
   },
   stalls: {
-    waited: (seconds: string) => `This went on for ${seconds} s on a network without faults.`,
+    waited: (seconds: string) =>
+      `This went on for ${seconds} s on a network without faults; the timeline shows the beginning.`,
     notApplied: (start: string) => `A command given to the leader’s ${start}() is never applied.`,
     fact: stallFact,
   },
@@ -227,14 +229,16 @@ export const OWN = translatable({
   advice: {
     courses: (courses: string) =>
       `It knows ${courses}. The command “raft-sim test” tests any other Raft, through a small adapter that you write.`,
-    vote_reset: 'After a restart, a server can vote twice in one term. Set the vote before the saved state is read.',
+    vote_reset: (server: number) =>
+      `If S${server} restarted now, it could vote again in the same term. Do not set the vote after you have read the saved state.`,
     folder: 'Drop the one folder that contains your raft.go.',
     package:
       'If the package is yours, drop the folder that contains both. Otherwise run “go mod vendor” and drop the folder with go.mod, or remove the import.',
     shared:
       'Here each server is a program of its own, so they cannot share it. Move it into your struct, and drop the code again.',
     interface: 'Declare it as the starter code does, and drop the whole folder again.',
-    compile: 'Correct it and drop it again. If names are undefined, drop the whole folder with go.mod.',
+    compile:
+      'Correct it and drop it again. If names are undefined, drop the whole folder with go.mod. Your additions to the course’s packages for messages and calls are not available here.',
     memory: 'Close other tabs or use a larger device. Also check your code for data that grows without limit.',
     loop: (seconds: number) =>
       `It was stopped after ${seconds} seconds. Every long-running loop must sleep, or wait for a channel or a condition.`,

@@ -94,7 +94,8 @@ export const OWN: typeof en.OWN = {
       handler: '消息处理于',
       unstored: '对日志中没有的条目回复了成功，位于',
       stopped: '代码停止于',
-      unreached: '代码不再执行到',
+      unreached: '代码没有执行到',
+      underLock: '此处仍持有锁：',
       keptLock: '此处之前没有解锁：',
     },
     waiting: (isAlone, reason) => `${isAlone ? '一' : '多'}个协程正在${reason}，位于`,
@@ -110,7 +111,7 @@ export const OWN: typeof en.OWN = {
     },
     within: (name) => `（函数 ${name}）`,
     calledFrom: '，调用自',
-    caution: '缺陷可能在别处，比如少写了一行。',
+    caution: '缺陷可能在别处，比如少写了一行。你可以直接修改下面的代码。',
   },
   search: {
     start: '查找缺陷',
@@ -123,7 +124,7 @@ export const OWN: typeof en.OWN = {
   },
   verdict: {
     untested: '尚未测试',
-    untestedAdvice: '这次运行到目前没有出错。请按“查找缺陷”，用随机故障测试你的代码。',
+    untestedAdvice: '请按“查找缺陷”，用随机故障测试你的代码。',
     fixed: '先前失败的运行现在通过了',
     fixedAdvice: '修改也可能改变时序，所以请再按一次“查找缺陷”。',
     stillFails: '先前失败的运行仍然失败',
@@ -174,7 +175,7 @@ export const OWN: typeof en.OWN = {
     hiddenNoops: '不测试快照：你的日志中有 Start() 不计入的条目，因此页面无法判断快照覆盖了哪些条目。',
   },
   stalls: {
-    waited: (seconds) => `在没有故障的网络中，这种情况持续了 ${seconds} 秒。`,
+    waited: (seconds) => `在没有故障的网络中，这种情况持续了 ${seconds} 秒；时间线只显示开头一段。`,
     notApplied: (start) => `交给领导者 ${start}() 的命令始终没有被应用。`,
     fact: stallFact,
   },
@@ -211,13 +212,15 @@ export const OWN: typeof en.OWN = {
   },
   advice: {
     courses: (courses) => `支持的课程：${courses}。其他 Raft 可以写一个小适配器，用命令“raft-sim test”测试。`,
-    vote_reset: '重启后，服务器可能在同一任期投两次票。请在读取保存的状态之前初始化选票。',
+    vote_reset: (server) =>
+      `如果 S${server} 现在重启，它可能在同一任期再投一次票。读取保存的状态之后，不要再设置选票。`,
     folder: '请只拖入含有 raft.go 的那个文件夹。',
     package:
       '如果这是你自己的包，请拖入同时包含两者的文件夹；否则请运行“go mod vendor”后拖入含有 go.mod 的文件夹，或者去掉这个导入。',
     shared: '这里的每台服务器都是独立的程序，无法共享它。请把它移入你的结构体，再重新拖入代码。',
     interface: '请按初始代码的方式声明它，再重新拖入整个文件夹。',
-    compile: '请改正后重新拖入。如果有名称未定义，请拖入包含 go.mod 的整个文件夹。',
+    compile:
+      '请改正后重新拖入。如果有名称未定义，请拖入包含 go.mod 的整个文件夹。你在课程的消息包和调用包中添加的内容在这里不可用。',
     memory: '请关闭其他标签页或换用内存更大的设备，并检查代码中是否有无限增长的数据。',
     loop: (seconds) => `它已在 ${seconds} 秒后被终止。长期运行的循环必须休眠，或等待通道或条件变量。`,
     diverged: '所有服务器必须在每个索引应用同一条命令。',
