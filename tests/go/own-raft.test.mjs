@@ -35,3 +35,9 @@ test('a damaged file is refused with its field', () => {
   assert.throws(withInput({ kind: 'heal' }, 4), /at_us is 4; expected 5000 to 9000/);
   assert.throws(() => page.checkSavedRun(glue, { ...saved, raft_go_run: 3 }), /raft_go_run is 3/);
 });
+
+test('a schedule of code with an unread log asks edited code for commands in its own way', () => {
+  const saved = page.casesFrom({ goal: 'applied_unread', checks_progress: true }, page.CALM_SEED, 0);
+  const goals = saved.map((schedule) => page.withOwnGoal(schedule, {}).inputs[0].input.goal);
+  assert.deepEqual(goals, ['stable_leader', 'applied']);
+});

@@ -3,7 +3,7 @@
 import { deadlinesApply, later } from '../../engine/scheduler';
 import type { Coverage, Failure, Outcome, Schedule, SearchSettings } from '../../programs/hosted/types';
 import type { Compiled } from './compiled';
-import { CALM_SEED } from './engine/cases';
+import { CALM_SEED, withOwnGoal } from './engine/cases';
 import { GoWorker } from './engine/go-worker';
 import type { Build } from './engine/protocol';
 import { JobError } from './engine/worker-messages';
@@ -107,14 +107,14 @@ export class BugSearch {
 
   private async judge(worker: GoWorker, index: number): Promise<void> {
     const [{ engine }, { build }] = [this.compiled, this];
-    const outcome = await worker
-      .run('judge', [engine, build, this.settings, this.cases[index] ?? 0])
-      .catch(loopOutcome);
+    const given = this.cases[index] ?? 0;
+    const what = typeof given === 'number' ? given : withOwnGoal(given, this.settings);
+    const outcome = await worker.run('judge', [engine, build, this.settings, what]).catch(loopOutcome);
     // A run that is too long for the page says nothing about the code.
     const isCutShort = outcome.failure && kindOf(outcome.failure) === 'limit';
     this.outcomes[index] = isCutShort ? { ...outcome, failure: null } : outcome;
     if (isCutShort) this.cutShort += 1;
-    if (!this.isRandom || typeof this.cases[index] === 'number') this.tried += 1;
+    if (!this.isRandom || typeof given === 'number') this.tried += 1;
     this.changed();
   }
 }

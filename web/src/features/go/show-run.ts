@@ -10,6 +10,7 @@ import type { Verdicts } from '../../views/recording/verdicts';
 import { type CodeMoment, codeMoments } from './code-lines';
 import { CodeTab, type TabParts } from './code-tab';
 import type { Compiled } from './compiled';
+import { withOwnGoal } from './engine/cases';
 import { newGoRun } from './engine/go-run';
 import { GoWorker } from './engine/go-worker';
 import { clusterOf } from './engine/protocol';
@@ -60,14 +61,12 @@ export async function showRun(
 ): Promise<Shown> {
   const { site, engine, binary, trial, name, code } = compiled;
   const { leaves_out = [] } = schedule;
-  const [build, cluster] = [
-    buildOf(binary, trial, leaves_out),
-    clusterOf(settingsWithout(trial.settings, leaves_out).checks_disks),
-  ];
+  const settings = settingsWithout(trial.settings, leaves_out);
+  const [build, cluster] = [buildOf(binary, trial, leaves_out), clusterOf(settings.checks_disks)];
   const instance = await hostedInstance();
   signal.throwIfAborted();
   const worker = new GoWorker(site);
-  const run = newGoRun(instance, { build, cluster }, schedule, {
+  const run = newGoRun(instance, { build, cluster }, withOwnGoal(schedule, settings), {
     lines: (wanted, known) => worker.run('lines', [engine, build, cluster, wanted, known]).catch(endOfWorker),
     grown: (atPosition) => {
       if (atPosition) ui.running().pass(0);

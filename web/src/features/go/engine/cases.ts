@@ -17,6 +17,15 @@ function calmSchedules({ timeout_us, goal = 'applied', checks_progress }: Search
   }));
 }
 
+/** After an edit, the log may be read or no longer read. A saved goal for commands must then be checked in the other way. */
+export function withOwnGoal(schedule: Schedule, { goal = 'applied' }: SearchSettings): Schedule {
+  const inputs = schedule.inputs.map(({ at_us, input }) => {
+    const differs = input.kind === 'end_faults' && ![goal, 'stable_leader'].includes(input.goal ?? 'applied');
+    return { at_us, input: differs ? { ...input, goal } : input };
+  });
+  return { ...schedule, inputs };
+}
+
 /** `count` seeds of random schedules. A search from `CALM_SEED` has its runs before them. */
 export function casesFrom(settings: SearchSettings, firstSeed: number, count: number): (Schedule | number)[] {
   if (firstSeed === CALM_SEED) return [...calmSchedules(settings), ...casesFrom(settings, firstSeed + 1, count)];
