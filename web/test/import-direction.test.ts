@@ -56,6 +56,8 @@ const VIEWS = [
 const RELATIVE_IMPORT = /\b(?:from|import)\s*\(?\s*['"`](\.[^'"`]*)/g;
 
 function rank(path: string): number {
+  // The description of a Go course stands beside its Go packages, below every layer.
+  if (path.startsWith('../go/courses/')) return Infinity;
   const [layer = '', view = ''] = path.split('/').map((name) => name.split('.')[0]);
   assert.ok(
     LAYERS.includes(layer) && (layer !== 'views' || VIEWS.includes(view)),
