@@ -14,7 +14,7 @@ async function holdBack(page: Page, url: string): Promise<() => Promise<void>> {
 function dropGoFile(playground: Playground): Promise<void> {
   return playground.call((element) => {
     const dataTransfer = new DataTransfer();
-    dataTransfer.items.add(new File(['package raft\n'], 'raft.go'));
+    dataTransfer.items.add(new File(['package raft\nfunc Make(persister *Persister) {}\n'], 'raft.go'));
     element.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
   });
 }
