@@ -118,10 +118,21 @@ fn assert_no_harm(epochs: u64) {
 #[test]
 #[ignore = "slow"]
 fn no_disabled_rule_makes_the_search_panic_or_loop() {
+    search_without_each_rule(2);
+}
+
+#[test]
+#[ignore = "a long search"]
+fn manual_every_harm_without_a_rule_can_be_shortened() {
+    search_without_each_rule(usize::MAX);
+}
+
+fn search_without_each_rule(shortened_runs_max: usize) {
     for &rule in Rule::ALL {
         println!("without {rule}");
         let search = SearchRequest { rules_off: vec![rule], ..SearchRequest::default() }.search().unwrap();
-        let found = search.harm_epoch(0).unwrap().found;
+        let mut found = search.harm_epoch(0).unwrap().found;
+        found.truncate(shortened_runs_max);
         assert_eq!(HarmStory::shortest(&found).unwrap().is_some(), !found.is_empty());
     }
 }

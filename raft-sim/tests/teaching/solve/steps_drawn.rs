@@ -224,6 +224,13 @@ fn compare(seeds: u64, may_write: bool) {
 #[test]
 #[ignore = "slow"]
 fn a_figure_by_hand_has_the_replies_and_logs_of_the_solver_and_of_figure_2() {
+    compare(200, false);
+    compare(200, true);
+}
+
+#[test]
+#[ignore = "a long search"]
+fn manual_many_figures_by_hand_agree_with_the_solver_and_figure_2() {
     compare(1_000, false);
     compare(1_000, true);
 }
