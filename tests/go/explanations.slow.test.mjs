@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { BUGS, editedRaftFiles, replaced } from './fixture.mjs';
 import { compileNatively } from './native-compiler.mjs';
 import { compile, firstFailed, firstFinding, hostOf, kindOf, openRun, page, searched } from './own-raft.mjs';
+import { ONLY_LONG } from './support.mjs';
 
 const build = (...edits) => compileNatively(editedRaftFiles(edits));
 /** Tests of imports need the site's own set of packages. */
@@ -128,7 +129,7 @@ test('random schedules find a missing save of an installed snapshot, which is ma
   assert.deepEqual(mark, ['cause', 'log', 'compact', 'InstallSnapshot']);
 });
 
-test('random schedules find a false answer of success below a snapshot, which is the cause', async () => {
+test('random schedules find a false answer of success below a snapshot, which is the cause', ONLY_LONG, async () => {
   const answer = '\tif previous < rf.lastIncludedIndex {\n\t\treply.Success = true\n\t\treturn\n\t}\n';
   const compiled = await build([CONSISTENCY_CHECK, answer + CONSISTENCY_CHECK]);
   const { mark } = await firstMark(compiled, firstFinding(compiled, 200, 81));
@@ -154,7 +155,7 @@ test('a run of version 1 that no seed reproduces fails with other times', async 
   assert.equal(kindOf(firstFailed(compiled, varied)?.failure), 'committed_is_durable');
 });
 
-test('the cause of a stall is the refusal that repeats, also after an unrelated departure', async () => {
+test('the cause of a stall is the refusal that repeats, also after an unrelated departure', ONLY_LONG, async () => {
   const compiled = await build(
     ['rf.nextIndex[peer] = reply.ConflictIndex\n\t\trf.replicate(peer)', ''],
     ['\trf.state = Follower\n\trf.reset', '\trf.state = Follower\n\trf.votedFor = (rf.me + 1) % len(rf.peers)\n\trf.persist()\n\trf.reset'],

@@ -11,6 +11,8 @@ export const PKG = resolve(process.env.RAFT_TEST_PKG || join(ROOT, 'web/pkg'));
 export const DIST = resolve(process.env.RAFT_TEST_DIST || join(ROOT, 'dist'));
 /** Whether searches have their full size, and samples are replaced by all cases. */
 export const LONG = process.env.RAFT_TEST_LONG === '1';
+/** The options of a test whose one run takes too long for CI. */
+export const ONLY_LONG = { skip: !LONG && 'needs RAFT_TEST_LONG=1' };
 
 /** Writes files into a folder that is removed after the test. */
 export function folderWith(t, files) {

@@ -1,9 +1,10 @@
 // The causes of runs that end in a stall or at the limit of events.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { ONLY_LONG } from '../go/support.mjs';
 import { failureOf, PACED_REFUSALS } from './planted.mjs';
 
-test('the limit of events names the refusal that repeats', () => {
+test('the limit of events names the refusal that repeats', ONLY_LONG, () => {
   const { failure, marks } = failureOf(7, [/this\.nextIndex\[from\] = Math.*/, '']);
   assert.deepEqual([failure.symptom.kind, failure.symptom.detail.pattern.kind], ['error', 'refusals']);
   assert.deepEqual(marks.map(({ step }) => step?.handler), ['onAppendEntriesReply', undefined]);
