@@ -224,7 +224,7 @@ export class GoProgram implements Program {
   private voteTrouble(report: Report): GoTrouble | undefined {
     const { voteReset } = this.build.abilities;
     if (!voteReset || this.state.hasVoted) return undefined;
-    this.state.hasVoted = [...(report.earlier ?? []), report].some(({ send }) => send?.some(({ vote }) => vote));
+    this.state.hasVoted = statesOf(report).some(({ send }) => send?.some(({ vote }) => vote));
     return this.state.hasVoted ? { kind: 'vote_reset', ...voteReset } : undefined;
   }
 
@@ -249,6 +249,9 @@ export class GoProgram implements Program {
   }
 }
 
+/** The states of one step, in their order. */
+export const statesOf = (report: Report): Report[] => [...(report.earlier ?? []), report];
+
 /** Without a log, the world takes applied commands only as progress. */
 function addUnreadCommands(report: Report, reports: readonly GoReport[]): void {
   const apply = reports
@@ -267,7 +270,7 @@ function getsOtherReply(machine: Machine, reports: readonly GoReport[]): boolean
 
 /** Whether a step saves, applies, or sends a message that a verdict may refer to. */
 const acts = (report: Report): boolean =>
-  [...(report.earlier ?? []), report].some(
+  statesOf(report).some(
     ({ saved, apply, send }) => saved ?? apply ?? send?.some(({ vote, match, refuses }) => vote ?? match ?? refuses),
   );
 

@@ -1,7 +1,7 @@
 /** Repeats a run that has stalled, and records what each server did after the faults. */
 
 import type { Command, Outgoing, Report } from '../../../../programs/hosted/types';
-import { type Entering, GoProgram } from '../go-program';
+import { type Entering, GoProgram, statesOf } from '../go-program';
 import type { Step } from '../go-server';
 import type { Mark } from '../marks';
 import type { Build, GoReport } from '../protocol';
@@ -70,7 +70,7 @@ export class StallRecorder extends GoProgram implements StallRecord {
     const { term, role } = this.machine(server).observed;
     const report = super.observe(server, step, command, us);
     if (us < this.fromUs || report.unread) return report;
-    const sent = [...(report.earlier ?? []), report].flatMap(({ send = [] }) => send);
+    const sent = statesOf(report).flatMap(({ send = [] }) => send);
     for (const message of sent) this.messages.set(`${server} ${message.to} ${message.data}`, message);
     const received = this.messageOf(server, command);
     this.turns.push({ server, us, before: { term, role }, after: report, received, sent, reports: step.reports });
