@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { Report } from '../../../programs/hosted/types';
+import { statesOf } from '../engine/go-program';
 import type { FieldLayout } from '../engine/layout';
 import { newObserved, newShared, Observation } from '../engine/observer';
 import { type GoReport, MESSAGE_KINDS, REPORT, UNKNOWN } from '../engine/protocol';
@@ -44,7 +45,7 @@ function observe(earlier: GoReport[][], step: GoReport[], { fields = {}, compact
   const server = newObserved(1);
   for (const reports of earlier) assert.equal(new Observation(server, reports, context).doubt, undefined);
   const { doubt, report: last } = new Observation(server, step, { ...context, compacted });
-  return doubt?.kind ?? [...(last.earlier ?? []), last].map(describe);
+  return doubt?.kind ?? statesOf(last).map(describe);
 }
 
 test('a leader’s entry precedes the new term of the same step', () => {
@@ -126,7 +127,7 @@ test('the reply to InstallSnapshot promises the snapshot only in a step that ins
     const [server, context] = [newObserved(1), { shared, build, compacted: false, readDisk: () => [] }];
     new Observation(server, [state({ kept: 0 })], context);
     const { report: last } = new Observation(server, step, context);
-    return [...(last.earlier ?? []), last].flatMap(({ send = [] }) => send)[0]?.match;
+    return statesOf(last).flatMap(({ send = [] }) => send)[0]?.match;
   };
   const installed = report('state', [2, SELF, 1, 1, 0]);
   assert.equal(promised(reply, installed), 1);
