@@ -425,7 +425,7 @@ fn each_headline_and_heading_marks_a_saved_report() {
         (etcd("1 a1 starts 2"), "No leader"),
         (etcd("1 b2 follows a1 2"), "inferred:"),
         (after_election("5 b2 raft: the leader has a new hat"), "Not recognised"),
-        (hashicorp(&format!("{A_LEADS}; 900 a raft: failed to commit logs")), "Other errors"),
+        (hashicorp(&format!("{A_LEADS}; 900 a raft: failed to commit logs")), "Warnings and errors"),
     ];
     let mut faults = Vec::new();
     for (log, words) in cases {

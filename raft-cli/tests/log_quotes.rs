@@ -101,7 +101,9 @@ fn errors_and_lines_about_leaders_that_were_not_understood_are_quoted_once() {
     };
     assert_eq!([quotes("not_recognised"), quotes("other_errors")], [json!([[3, 2], [5, 1], [7, 1]]), json!([[9, 1]])]);
     let text = folder.run("input").out;
-    assert_contains(&text, "Not recognised (4 lines)\n  2026-08-11 07:05:00.000 S1 logs an error (the first of 2 such");
+    assert_contains(&text, "  2 errors of S1: 2026-08-11 07:05:00.000 to 2026-08-11 07:05:01.000\n");
+    assert_contains(&text, "Not recognised (1 line)");
+    assert_eq!(text.matches("is flooded").count(), 1);
     assert_contains(&text, "input:5: raft: the leader abdicates");
 }
 
@@ -111,10 +113,63 @@ fn the_quotes_are_limited_and_the_rest_is_counted() {
     let errors: String = (1..=80).map(|length| error("05:00.000", &"x".repeat(length))).collect();
     folder.write("n1.log", hashicorp_election("00:03", "a:1", 2) + &hashicorp("04:00.000", "a leader yawns") + &errors);
     let text = folder.run("n1.log").out;
-    for expected in ["a leader yawns", "n1.log:83:", "and 75 other lines; --why shows more"] {
+    for expected in ["a leader yawns", "n1.log:83:", "and 69 other lines; --why shows more"] {
         assert_contains(&text, expected);
     }
-    assert_contains(&folder.run("n1.log --why").out, "and 31 other lines\n");
+    assert_eq!(folder.run("n1.log --why").out.matches("1 error of S1").count(), 80);
+}
+
+fn warning(time: &str, message: &str) -> String {
+    hashicorp(time, message).replace("INFO", "WARN")
+}
+
+#[test]
+fn frequent_warnings_stand_before_the_table_and_a_rare_one_below_it() {
+    let folder = Folder::new("warnings");
+    let mismatch = |time, term: u32| warning(time, &format!("previous log term mis-match: ours={term}"));
+    let noise: String = (1..=20).map(|length| error("06:00.000", &"x".repeat(length)).repeat(2)).collect();
+    let rare = warning("05:09.000", "clearing log suffix: from=889 to=900");
+    let log = hashicorp_election("00:03", "a:1", 2) + &mismatch("05:01.000", 3).repeat(2) + &rare + &noise;
+    folder.write("a.log", &log);
+    folder.write("copy.log", &log);
+    folder.write("b.log", hashicorp_election("01:03", "b:1", 3) + &mismatch("05:00.000", 14));
+    let text = folder.run("a.log copy.log b.log").out;
+    let (above, below) = text.split_once("  without a leader\n").unwrap();
+    assert_contains(above, "(44 lines, the most frequent first)\n  3 lines of S1, S2: ");
+    assert_contains(above, "07:05:00.000 to 2026-08-11 07:05:01.000\n");
+    assert_contains(above, "b.log:3: raft: previous log term");
+    assert_contains(below, "clearing log suffix: from=889 to=900");
+    let first = &folder.check("a.log b.log")["warnings"]["quotes"][0];
+    assert_eq!(json!([first["servers"], first["last_time"]]), json!([[1, 2], "2026-08-11 07:05:01.000"]));
+}
+
+#[test]
+fn warnings_are_one_group_only_if_they_differ_in_numbers_and_ids() {
+    let folder = Folder::new("wordings");
+    for (system, line) in [
+        ("etcd", r#"{"level":"warn","ts":"2026-12-26T17:00:00Z","msg":"pump","to":"NAME #","error":"h#:1: WHY"}"#),
+        ("etcd-text", "2026-12-26 17:00:00.000000 W | pump: a b c d e f g h i j k /keys/NAME took #µs (WHY)"),
+        ("consul", r#"2026-12-26T17:00:00.000Z [WARN]  pump: peer="{Voter NAME h:#}" error="dial h:#: WHY""#),
+        ("nomad", r#"{"@level":"warn","@message":"pump # WHY","@timestamp":"2026-12-26T17:00:00Z"}"#),
+        ("nats", "[1] 2026/12/26 17:00:00.000000 [WRN] pump can't fill 'APP > NAME': 'WHY #'"),
+        ("kraft-4", "[2026-12-26 17:00:00,000] WARN pump NAME-# quotes [ERROR] state=WHY (kafka.Pump)"),
+    ] {
+        let lines = [("1", "ann", "refused"), ("22", "bob", "refused"), ("1", "ann", "denied")]
+            .map(|(number, name, why)| line.replace('#', number).replace("NAME", name).replace("WHY", why) + "\n");
+        let result = folder.check_text(fixture(system, "n1.log") + &lines.concat());
+        let quotes = result["warnings"]["quotes"].as_array().unwrap().iter();
+        let added = quotes.filter(|quote| quote["text"].as_str().unwrap().contains("pump"));
+        let found: Value = added.map(|quote| json!([quote["count"], quote["is_error"]])).collect();
+        assert_eq!(found, json!([[2, false], [1, false]]), "{system}");
+    }
+}
+
+#[test]
+fn a_long_quote_loses_its_middle_unless_it_is_asked_for() {
+    let (folder, message) = (Folder::new("long-quote"), format!("pump: {}: connection refused", "é".repeat(3_000)));
+    folder.write("n1.log", hashicorp_election("00:03", "a:1", 2) + &error("05:00.000", &message));
+    assert_contains(&folder.run("n1.log").out, &format!("é ... {}: connection refused\n", "é".repeat(55)));
+    assert_contains(&folder.run("n1.log --why").out, &message);
 }
 
 #[test]

@@ -710,6 +710,10 @@ export type LeadershipTable = {
   readonly unordered: readonly number[];
   /** The only server with lines, if they show an outage. If it was cut off, the others may have had a leader. */
   readonly only_witness: number | null;
+  /** All warnings and errors: at most 1,000 wordings, the most frequent first. */
+  readonly warnings: UnusedLines;
+  /** The lines of `not_recognised` that are not in `warnings`. */
+  readonly about_leaders: UnusedLines;
   /** The errors and the lines about leaders that were not understood. */
   readonly not_recognised: UnusedLines;
   /** The errors that were understood, and that no row quotes. */
@@ -746,27 +750,32 @@ export type LeadershipRow = {
 };
 
 // prettier-ignore
-/** Lines that the table does not use. */
+/** Lines that are quoted beside the table. */
 export type UnusedLines = {
   /** The number of lines, also of those that no quote stands for. */
   readonly count: number;
-  /** At most 50. Errors and other lines take turns, each with the latest first, so any start of the list is a fair choice. */
+  /** Except in `warnings`: at most 50, and errors and other lines take turns, each with the latest first. */
   readonly quotes: readonly QuotedLine[];
 };
 
 // prettier-ignore
-/** The first of the lines that have one wording. */
+/** The lines that have one wording. Those without an event have their own quote. */
 export type QuotedLine = {
+  /** The line of the example, which is usually the first. */
   readonly source: Source;
-  /** Its event, if it has one. */
+  /** The event of the first line, if it has one. */
   readonly place: Place | null;
-  /** Its writer, if that is known. */
+  /** The event of the last line. */
+  readonly last: Place | null;
+  /** The writer of the first line, if that is known. */
   readonly server: number | null;
-  /** Whether it has the level of an error. */
+  /** All writers, in order. */
+  readonly servers: readonly number[];
+  /** Whether they have the level of an error. */
   readonly is_error: boolean;
   /** The number of such lines, of all servers. */
   readonly count: number;
-  /** Its first 2,000 characters. */
+  /** The whole example. */
   readonly text: string;
 };
 

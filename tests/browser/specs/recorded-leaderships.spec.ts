@@ -38,8 +38,8 @@ function outputOfCheck(logs: readonly string[]): string {
 }
 
 function tableOfCommand(logs: readonly string[]): Table {
-  const [summary = '', table = ''] = outputOfCheck(logs).split('\n\n');
-  const [head = '', ...lines] = table.includes('  without a leader\n') ? table.split('\n') : [];
+  const [summary = '', ...parts] = outputOfCheck(logs).split('\n\n');
+  const [head = '', ...lines] = parts.find((part) => part.includes('  without a leader\n'))?.split('\n') ?? [];
   const starts = [0, ...['term', 'leader', 'cause', 'without'].map((title) => head.indexOf(title))];
   const cells = (line: string): string[] => starts.map((start, at) => line.slice(start, starts[at + 1]));
   const isRow = (line: string): boolean => / {2}/.test(line);

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use raft_core::ServerId;
 use raft_sim::trace::{
-    ChangeCause, Ending, LeadershipTable, Outage, Place, Reason, ReasonKind, Relation, RoundedDuration, RowKind,
+    ChangeCause, Ending, LeadershipTable, Outage, Place, Quote, Reason, ReasonKind, Relation, RoundedDuration, RowKind,
     Source, TableRow, Totals, Trace, UnusedLines,
 };
 use serde_json::{Map, Value};
@@ -15,9 +15,13 @@ use crate::shared::output::{counted, escape};
 
 /// The number of changes that are explained without `--why`.
 const EXPLAINED_MAX: usize = 10;
-/// The same for the quotes under each heading of unused lines.
+/// The same for the quotes under each heading below the table.
 const QUOTED_MAX: usize = 6;
-const TEXT_CHARS_MAX: usize = 150;
+/// The number of warnings above the table.
+const FREQUENT_MAX: usize = 5;
+/// A shortened quote keeps this many characters at each end.
+const END_CHARS: usize = 75;
+const GAP: &str = " ... ";
 
 pub(crate) struct Table<'a> {
     trace: &'a Trace,
@@ -28,28 +32,19 @@ pub(crate) struct Table<'a> {
     has_times: bool,
     unordered: Vec<ServerId>,
     only_witness: Option<ServerId>,
-    /// With their headings.
-    unused: [(&'static str, UnusedLines); 2],
+    warnings: UnusedLines,
+    about_leaders: UnusedLines,
 }
 
 impl<'a> Table<'a> {
     pub(crate) fn new(trace: &'a Trace, files: &'a [PathBuf]) -> Self {
         let LeadershipTable {
-            rows,
-            totals,
-            ending,
-            has_times,
-            unordered,
-            only_witness,
-            not_recognised,
-            other_errors,
-            ..
+            rows, totals, ending, has_times, unordered, only_witness, warnings, about_leaders, ..
         } = trace.leadership_table();
-        let unused = [("Not recognised", not_recognised), ("Other errors", other_errors)];
-        Self { trace, files, rows, totals, ending, has_times, unordered, only_witness, unused }
+        Self { trace, files, rows, totals, ending, has_times, unordered, only_witness, warnings, about_leaders }
     }
 
-    /// Writes the headline, the table and the reasons: those of all changes, or only those of the longest outages.
+    /// Writes the headline, the warnings, the table and the reasons: those of all changes, or only those of the longest outages.
     pub(crate) fn write(&self, all_reasons: bool, out: &mut impl Write) -> io::Result<()> {
         writeln!(out, "{}", self.headline())?;
         for &server in &self.unordered {
@@ -63,32 +58,55 @@ impl<'a> Table<'a> {
                     "This is only the view of {server}. If it was cut off, other servers may have had a leader."
                 )?;
             }
+        }
+        let (frequent, rare) = self.warnings.quotes.split_at(self.warnings.quotes.len().min(FREQUENT_MAX));
+        if !frequent.is_empty() {
+            writeln!(out, "\nWarnings and errors ({}, the most frequent first)", counted(self.warnings.count, "line"))?;
+            frequent.iter().try_for_each(|group| self.write_group(group, all_reasons, out))?;
+        }
+        if !self.rows.is_empty() {
             writeln!(out)?;
             self.write_rows(out)?;
             self.write_reasons(all_reasons, out)?;
         }
-        for (heading, lines) in self.unused.iter().filter(|(_, lines)| lines.count > 0) {
-            writeln!(out, "\n{heading} ({})", counted(lines.count, "line"))?;
-            self.write_unused(lines, all_reasons, out)?;
-        }
+        // A single line can decide, so the rarest ones are shown too.
+        let mut rare = rare.to_vec();
+        rare.sort_by_key(|group| (group.count, !group.is_error, Reverse(group.place.map(|place| place.position))));
+        self.write_list(
+            "Rarer warnings and errors",
+            self.warnings.count - lines_of(frequent),
+            &rare,
+            all_reasons,
+            out,
+        )?;
+        self.write_list("Not recognised", self.about_leaders.count, &self.about_leaders.quotes, all_reasons, out)?;
         writeln!(out)
     }
 
-    fn write_unused(&self, lines: &UnusedLines, all: bool, out: &mut impl Write) -> io::Result<()> {
-        let mut shown: Vec<_> = lines.quotes.iter().take(if all { usize::MAX } else { QUOTED_MAX }).collect();
-        shown.sort_by_key(|line| (line.place.map_or(usize::MAX, |place| place.position), line.source));
-        for line in &shown {
-            let time = line.place.map(|place| self.time(place) + " ").unwrap_or_default();
-            let writer = line.server.map_or_else(|| "a server".to_owned(), |server| server.to_string());
-            let what = if line.is_error { "logs an error" } else { "writes" };
-            writeln!(out, "  {time}{writer} {what}{}", repeats(line.count))?;
-            writeln!(out, "      {}", quote(self.files, line.source, &line.text))?;
+    fn write_list(&self, title: &str, count: u64, groups: &[Quote], all: bool, out: &mut impl Write) -> io::Result<()> {
+        if count > 0 {
+            writeln!(out, "\n{title} ({})", counted(count, "line"))?;
         }
-        let hint = if shown.len() < lines.quotes.len() { "; --why shows more" } else { "" };
-        match lines.count - shown.iter().map(|line| line.count).sum::<u64>() {
+        let mut shown: Vec<_> = groups.iter().take(if all { usize::MAX } else { QUOTED_MAX }).cloned().collect();
+        shown.sort_by_key(|group| (Reverse(group.count), group.place.map_or(usize::MAX, |place| place.position)));
+        shown.iter().try_for_each(|group| self.write_group(group, all, out))?;
+        let hint = if shown.len() < groups.len() { "; --why shows more" } else { "" };
+        match count - lines_of(&shown) {
             0 => Ok(()),
             rest => writeln!(out, "  and {}{hint}", counted(rest, "other line")),
         }
+    }
+
+    fn write_group(&self, group: &Quote, is_whole: bool, out: &mut impl Write) -> io::Result<()> {
+        let count = counted(group.count, if group.is_error { "error" } else { "line" });
+        let servers: Vec<_> = group.servers.iter().map(ToString::to_string).collect();
+        let mut times: Vec<_> = group.place.into_iter().chain(group.last).map(|place| self.time(place)).collect();
+        times.dedup();
+        match group.place {
+            Some(_) => writeln!(out, "  {count} of {}: {}", servers.join(", "), times.join(" to "))?,
+            None => writeln!(out, "  {count} without a known server or time")?,
+        }
+        writeln!(out, "      {}", quote(self.files, group.source, &group.text, is_whole))
     }
 
     /// The time of a line, or its number if it has none.
@@ -96,7 +114,7 @@ impl<'a> Table<'a> {
         match self.files {
             _ if self.trace.has_time(source) => self.trace.clock.text(at_us),
             [_] => format!("line {}", source.line),
-            files => quote(files, source, ""),
+            files => quote(files, source, "", true),
         }
     }
 
@@ -211,7 +229,7 @@ impl<'a> Table<'a> {
             writeln!(out, "{time}, {title}: {cause}")?;
             for reason in row.outage.iter().flat_map(|outage| &outage.reasons) {
                 writeln!(out, "  {}", self.describe(reason))?;
-                writeln!(out, "      {}", quote(self.files, reason.place.source, &reason.text))?;
+                writeln!(out, "      {}", quote(self.files, reason.place.source, &reason.text, all))?;
             }
         }
         Ok(())
@@ -245,6 +263,10 @@ impl<'a> Table<'a> {
         let count = repeats(reason.count.into());
         format!("{} {} {what}{count}", self.time(reason.place), reason.server)
     }
+}
+
+fn lines_of(groups: &[Quote]) -> u64 {
+    groups.iter().map(|group| group.count).sum()
 }
 
 fn repeats(count: u64) -> String {
@@ -298,13 +320,15 @@ fn cause(outage: &Outage) -> String {
     marked(name, outage.cause_inferred)
 }
 
-/// A line as `file:line: text`, shortened and escaped.
-pub(crate) fn quote(files: &[PathBuf], source: Source, text: &str) -> String {
-    let message = message_of_json(text).unwrap_or_else(|| message(text).to_owned());
-    let end = message.char_indices().nth(TEXT_CHARS_MAX).map_or(message.len(), |(end, _)| end);
-    let (shown, rest) = (message[..end].replace('\t', " "), if end < message.len() { "..." } else { "" });
+/// A line as `file:line: text`, escaped. A shortened one loses its middle, because an error ends with its cause.
+pub(crate) fn quote(files: &[PathBuf], source: Source, text: &str, is_whole: bool) -> String {
+    let mut shown = message_of_json(text).unwrap_or_else(|| message(text).to_owned()).replace('\t', " ");
+    let starts: Vec<usize> = shown.char_indices().map(|(at, _)| at).collect();
+    if !is_whole && starts.len() > 2 * END_CHARS + GAP.len() {
+        shown.replace_range(starts[END_CHARS]..starts[starts.len() - END_CHARS], GAP);
+    }
     let colon = if shown.is_empty() { "" } else { ": " };
-    escape(format_args!("{}:{}{colon}{shown}{rest}", files[source.file as usize].display(), source.line))
+    escape(format_args!("{}:{}{colon}{shown}", files[source.file as usize].display(), source.line))
 }
 
 /// The message of a line of JSON, followed by its values as `name=value`.
@@ -314,7 +338,9 @@ fn message_of_json(line: &str) -> Option<String> {
     let mut fields: Map<String, Value> = serde_json::from_str(line).ok()?;
     let plain = |value: Value| if let Value::String(text) = value { text } else { value.to_string() };
     let message = plain(fields.remove("msg").or_else(|| fields.remove("@message"))?);
-    let values = fields.into_iter().filter(|(name, _)| !ROUTINE.contains(&name.trim_start_matches('@')));
+    // The error comes last, where a shortened quote keeps it.
+    let error = fields.remove_entry("error");
+    let values = fields.into_iter().chain(error).filter(|(name, _)| !ROUTINE.contains(&name.trim_start_matches('@')));
     Some(values.fold(message, |text, (name, value)| format!("{text} {name}={}", plain(value))))
 }
 

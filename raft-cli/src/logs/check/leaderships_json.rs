@@ -2,12 +2,13 @@
 
 use raft_core::{ServerId, Term};
 use raft_sim::trace::{
-    Bound, ChangeCause, Clock, Ending, LeadershipTable, Place, ReasonKind, RowKind, TableRow, Trace,
+    Bound, ChangeCause, Clock, Ending, LeadershipTable, Place, Quote, ReasonKind, RowKind, TableRow, Trace,
 };
 use serde::Serialize;
 
 #[derive(Serialize)]
 pub(crate) struct Fields<'a> {
+    warnings: Warnings<'a>,
     leaderships: Vec<Row<'a>>,
     ends_without_leader: Option<Gap<'a>>,
     ends_with_shutdown: bool,
@@ -17,6 +18,20 @@ pub(crate) struct Fields<'a> {
     unordered_servers: &'a [ServerId],
     only_witness: Option<ServerId>,
     clock: ZonedClock,
+}
+
+#[derive(Serialize)]
+struct Warnings<'a> {
+    count: u64,
+    quotes: Vec<TimedQuote<'a>>,
+}
+
+#[derive(Serialize)]
+struct TimedQuote<'a> {
+    #[serde(flatten)]
+    quote: &'a Quote,
+    first_time: Option<String>,
+    last_time: Option<String>,
 }
 
 #[derive(Serialize)]
@@ -86,7 +101,13 @@ impl<'a> Fields<'a> {
     pub(crate) fn new(trace: &'a Trace, table: &'a LeadershipTable) -> Self {
         let of = |kinds: &'static [RowKind]| table.rows.iter().filter(|row| kinds.contains(&row.kind));
         let (row, gap) = (|row| Row::new(trace, row), |row| Gap::new(trace, row));
+        let time = |place: Option<Place>| Some(Moment::new(trace, place?).time);
+        let timed = |quote: &'a Quote| TimedQuote { quote, first_time: time(quote.place), last_time: time(quote.last) };
         Self {
+            warnings: Warnings {
+                count: table.warnings.count,
+                quotes: table.warnings.quotes.iter().map(timed).collect(),
+            },
             leaderships: of(&[RowKind::Elected, RowKind::ElectedEarlier]).filter_map(row).collect(),
             ends_without_leader: of(&[RowKind::End]).find_map(gap),
             ends_with_shutdown: table.ends_with_shutdown,

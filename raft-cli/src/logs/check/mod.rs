@@ -352,7 +352,7 @@ fn write_failures(trace: &Trace, files: &[PathBuf], out: &mut impl Write) -> Res
     }
     for failure in trace.failures.iter().take(LISTED_MAX) {
         let server = failure.server.map(|server| format!("{server}, ")).unwrap_or_default();
-        writeln!(out, "  {server}{}", quote(files, failure.source, &failure.text))?;
+        writeln!(out, "  {server}{}", quote(files, failure.source, &failure.text, true))?;
     }
     if trace.failures.len() > LISTED_MAX {
         writeln!(out, "  --json lists all failures")?;

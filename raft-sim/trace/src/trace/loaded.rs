@@ -4,6 +4,7 @@ use raft_core::ServerId;
 use raft_sim_world::internal::ConfigurationFrom;
 use raft_sim_world::{Conclusion, Linearizability};
 
+use super::convert::notable::Notable;
 use super::events::{EventId, Events};
 use super::statement::Untimed;
 use super::version_2::{Annotation, FullHeader};
@@ -68,6 +69,7 @@ pub struct Trace {
     pub(super) events: Events,
     pub(super) order: Vec<EventId>,
     pub(super) annotations: Vec<(Source, Annotation)>,
+    pub(super) notable: Notable,
 }
 
 impl Trace {
@@ -103,11 +105,11 @@ impl Trace {
     /// The log line of an event, if it has one and [`keep_text`](super::LoadOptions::keep_text) was set.
     #[must_use]
     pub fn text(&self, position: usize) -> Option<&str> {
-        self.annotation(self.event(position)?)?.text.as_deref()
+        self.annotation(self.event(position)?.source)?.text.as_deref()
     }
 
-    fn annotation(&self, event: &Event) -> Option<&Annotation> {
-        let found = self.annotations.binary_search_by_key(&event.source, |&(source, _)| source);
+    pub(super) fn annotation(&self, line: Source) -> Option<&Annotation> {
+        let found = self.annotations.binary_search_by_key(&line, |&(source, _)| source);
         found.ok().map(|at| &self.annotations[at].1)
     }
 
@@ -144,7 +146,7 @@ impl Trace {
     /// The lines of the equivalent `raft_trace`, without line endings. `files` are the names to write in `source`.
     pub fn to_json_lines<'a>(&'a self, files: &'a [String]) -> impl Iterator<Item = String> + 'a {
         let line = move |event: &Event| {
-            let annotation = self.annotation(event);
+            let annotation = self.annotation(event.source);
             let source = match self.format {
                 Format::RaftTrace => annotation.and_then(|annotation| annotation.source.clone()),
                 _ => files.get(event.source.file as usize).map(|file| format!("{file}:{}", event.source.line)),

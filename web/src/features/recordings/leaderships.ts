@@ -5,6 +5,7 @@ import { guard } from 'lit/directives/guard.js';
 import { ref } from 'lit/directives/ref.js';
 import type { UiController } from '../../controller/ui-controller';
 import type { Bound, ChangeReason, LeadershipRow as Row, LeadershipTable, Outage, Place } from '../../engine-data';
+import { messageIn } from '../../engine/recording/log-message';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
 import type { RecordingInfo, RecordingOptions } from '../../engine/recording/types';
 import { LOG } from '../../i18n/en/log-recording';
@@ -67,19 +68,20 @@ export class LeadershipsView {
 
   render(): TemplateResult {
     const words = LOG_TABLE.leaderships;
-    if (this.rows.length === 0)
-      return html`<div class="leaderships"><p>${this.summary()}</p>${this.unused.render()}</div>`;
+    const [above, below] = [this.unused.render('warnings'), this.unused.render('about_leaders', 'skipped')];
+    if (this.rows.length === 0) return html`<div class="leaderships"><p>${this.summary()}</p>${above}${below}</div>`;
     this.follow();
     const toggle = (): void => this.change(() => (this.isOpen = !this.isOpen));
     const count = this.rows.filter(({ kind }) => kind !== 'end' && kind !== 'resumed').length;
     return html`<div class="leaderships" role="group" aria-label=${words.head}>
+      ${above}
       <div class="leaderships-head">
         <button type="button" class="fold" aria-expanded=${this.isOpen ? 'true' : 'false'} @click=${toggle}>${words.count(count)}</button>
         ${guard([this, spokenVersion()], () => this.summary())} ${this.strip.legend()}
       </div>
       ${this.strip.render()}
       ${this.isOpen ? guard([this, this.page, this.current, this.asked, spokenVersion()], () => this.table()) : nothing}
-      ${this.unused.render()}
+      ${below}
     </div>`;
   }
 
@@ -211,7 +213,7 @@ export class LeadershipsView {
     return html`<li>
       ${statedText(kind, server, other ?? 0)} <span class="quiet">${facts.filter(Boolean).join(' · ')}</span>
       <button type="button" class="link" @click=${() => this.showInFile(place)}>${run.sourceLabel(place.source)}</button>
-      <code title=${text}>${run.message(place.source) || text}</code>
+      <code title=${text}>${messageIn(text) || run.message(place.source)}</code>
     </li>`;
   }
 

@@ -1,30 +1,29 @@
-/** Below the table of leaderships: the lines that it does not use, and what was not read. */
+/** Around the table of leaderships: the warnings above it, and below it what was not understood or not read. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import type { UiController } from '../../controller/ui-controller';
 import type { LeadershipTable, Place, QuotedLine, UnusedLines } from '../../engine-data';
 import { messageIn } from '../../engine/recording/log-message';
 import type { RecordedRun } from '../../engine/recording/recorded-run';
 import type { RecordingInfo } from '../../engine/recording/types';
 import { WORDS } from '../../i18n/format';
+import { spokenVersion } from '../../i18n/registry';
 import { LOG_TABLE } from './texts/en';
 
-const LISTS = ['not_recognised', 'other_errors', 'skipped'] as const;
+const LISTS = ['warnings', 'about_leaders', 'skipped'] as const;
 type List = (typeof LISTS)[number];
 
 /** A table this short leaves room for a list, and probably needs it. */
 const FEW_ROWS = 2;
+/** The end of a message, which often names the cause. It stays in sight when the rest is shortened. */
+const END = /(.{1,24})$/su;
 
 interface Places {
   /** The time of a line, or its number if it has none. */
   when(place: Place): string;
   showInFile(place: Place): void;
 }
-
-const positionOf = ({ place }: QuotedLine): number => place?.position ?? Number.MAX_SAFE_INTEGER;
-
-const byPlace = (one: QuotedLine, other: QuotedLine): number =>
-  positionOf(one) - positionOf(other) || one.source.file - other.source.file || one.source.line - other.source.line;
 
 export class UnusedLinesView {
   private readonly info: RecordingInfo;
@@ -37,12 +36,13 @@ export class UnusedLinesView {
     private readonly places: Places,
   ) {
     this.info = run.info();
-    const hasRoom = table.rows.length <= FEW_ROWS && ui.layoutMode === 'full' && run.violations().length === 0;
-    this.open = hasRoom ? LISTS.find((list) => this.count(list) > 0) : undefined;
+    const hasRoom = ui.layoutMode === 'full' && run.violations().length === 0;
+    const first = LISTS.find((list) => this.count(list) > 0);
+    this.open = hasRoom && (first === 'warnings' || table.rows.length <= FEW_ROWS) ? first : undefined;
   }
 
-  render(): TemplateResult | typeof nothing {
-    const lists = LISTS.filter((list) => this.count(list) > 0);
+  render(...wanted: List[]): TemplateResult | typeof nothing {
+    const lists = wanted.filter((list) => this.count(list) > 0);
     if (lists.length === 0) return nothing;
     return html`<div class="unused-lines">${lists.map((list) => [this.fold(list), this.content(list)])}</div>`;
   }
@@ -50,7 +50,7 @@ export class UnusedLinesView {
   private content(list: List): TemplateResult | typeof nothing {
     if (list !== this.open) return nothing;
     return html`<div class="reasons" role="group" tabindex="0" aria-label=${this.title(list)}>
-      ${list === 'skipped' ? this.skipped() : this.quotes(this.table[list])}
+      ${guard([this, list, spokenVersion()], () => (list === 'skipped' ? this.skipped() : this.quotes(this.table[list])))}
     </div>`;
   }
 
@@ -75,19 +75,23 @@ export class UnusedLinesView {
   }
 
   private quotes({ count, quotes }: UnusedLines): TemplateResult {
-    const inOrder = [...quotes].sort(byPlace);
     const rest = quotes.reduce((left, quote) => left - quote.count, count);
-    return html`<ol>${inOrder.map((quote) => this.quote(quote))}</ol>
+    return html`<ol>${quotes.map((quote) => this.quote(quote))}</ol>
       ${rest > 0 ? html`<p class="quiet">${LOG_TABLE.unused.rest(rest)}</p>` : nothing}`;
   }
 
-  private quote({ source, place, server, count, text }: QuotedLine): TemplateResult {
-    const label = this.run.sourceLabel(source);
-    const facts = [place && this.places.when(place), count > 1 && LOG_TABLE.leaderships.repeated(count)];
-    return html`<li>
-      ${server ? html`<b>S${server}</b>` : nothing} <span class="quiet">${facts.filter((fact) => fact && fact !== label).join(' · ')}</span>
-      ${place ? html`<button type="button" class="link" @click=${() => this.places.showInFile(place)}>${label}</button>` : label}
-      <code title=${text}>${messageIn(text)}</code>
-    </li>`;
+  private quote({ source, place, last, servers, count, text }: QuotedLine): TemplateResult {
+    const ends = place && last ? (count > 1 ? [place, last] : [place]) : [];
+    const times = new Set(ends.map((end) => this.places.when(end)));
+    const [start, end] = messageIn(text).split(END);
+    const link = (to: Place): TemplateResult =>
+      html`<button type="button" class="link" @click=${() => this.places.showInFile(to)}>${this.run.sourceLabel(to.source)}</button>`;
+    return html`<li><details>
+      <summary>
+        <b>${count}×</b> <code><span>${start}</span><span>${end}</span></code>
+        <span class="quiet">${servers.map((server) => `S${server} `)}${place ? '· ' : nothing}${[...times].join(' – ')}</span>
+      </summary>
+      ${place ? ends.map(link) : this.run.sourceLabel(source)}
+    </details></li>`;
   }
 }

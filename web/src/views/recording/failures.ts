@@ -23,8 +23,10 @@ export function failureList(
       session.arrive();
       ui.emit('focusTab', 'file');
     };
+    // The end often names the cause, so a long text loses its middle.
+    const shown = (run.isLog ? messageIn(text) : text).replace(/^(.{120}).{4,}(.{120})$/su, '$1 … $2');
     return html`<p class="recorded-failure">
-      <span title=${text}>${server ? `S${server}${WORDS.sign.colon}` : nothing}${run.isLog ? messageIn(text) : text}</span>
+      <span title=${text}>${server ? `S${server}${WORDS.sign.colon}` : nothing}${shown}</span>
       <button type="button" class="link" @click=${show}>${run.sourceLabel(source)}</button>
     </p>`;
   };

@@ -4,6 +4,7 @@ use raft_core::{EntryId, ServerId, Term, Time};
 use raft_sim_world::Property;
 use raft_sim_world::internal::{ConfigurationFrom, EXACT, SERVERS_MAX, index_of};
 
+use super::notable::{Notable, WordingId};
 use super::time::DAY_US;
 use crate::trace::events::{EventId, Events};
 use crate::trace::statement::Untimed;
@@ -29,6 +30,7 @@ pub(super) struct Server {
 pub(crate) struct Builder {
     pub(crate) events: Events,
     pub(crate) annotations: Vec<(Source, Annotation)>,
+    pub(in crate::trace) notable: Notable,
     pub(crate) failures: Vec<RecordedFailure>,
     pub(crate) clock: Clock,
     /// Each with its writer and the first event of its line.
@@ -321,9 +323,9 @@ impl Builder {
     }
 
     /// Keeps a line of a log that becomes no event, if a report should quote it.
-    pub(super) fn keep_unplaced(&mut self, source: Source, text: &str) {
-        if super::notable::is_notable(text) {
-            self.annotations.push((source, Annotation { source: None, text: Some(text.into()) }));
-        }
+    pub(super) fn keep_unplaced(&mut self, source: Source, wording: Option<WordingId>, text: Option<&str>) {
+        let Some(wording) = wording else { return };
+        self.notable.unplaced.push((source, wording));
+        self.annotations.extend(text.map(|text| (source, Annotation { source: None, text: Some(text.into()) })));
     }
 }

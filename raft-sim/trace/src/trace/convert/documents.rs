@@ -3,7 +3,7 @@
 use super::{Format, dialect, log};
 
 /// The string of JSON at the start of `text`, with its quotes, and the rest.
-fn split_string(text: &str) -> Option<(&str, &str)> {
+pub(super) fn split_string(text: &str) -> Option<(&str, &str)> {
     let mut is_escaped = false;
     let length = text.strip_prefix('"')?.bytes().position(|byte| {
         let is_end = byte == b'"' && !is_escaped;

@@ -15,6 +15,7 @@ mod raft_trace;
 mod state_lines;
 mod text;
 mod time;
+mod wording;
 
 use serde::Serialize;
 

@@ -33,6 +33,10 @@ pub struct LeadershipTable {
     pub unordered: Vec<ServerId>,
     /// The only server with lines, if they show an outage. If it was cut off, the others may have had a leader.
     pub only_witness: Option<ServerId>,
+    /// All warnings and errors: at most 1,000 wordings, the most frequent first.
+    pub warnings: UnusedLines,
+    /// The lines of `not_recognised` that are not in `warnings`.
+    pub about_leaders: UnusedLines,
     /// The errors and the lines about leaders that were not understood.
     pub not_recognised: UnusedLines,
     /// The errors that were understood, and that no row quotes.
@@ -144,8 +148,10 @@ impl Trace {
         }
         // Several lines can have one time, so their positions decide.
         rows.sort_by_key(|row| (row.kind == RowKind::End, row.place.position));
-        let (not_recognised, other_errors) = unused::find(self, &rows);
+        let unused::Lists { warnings, about_leaders, not_recognised, other_errors } = unused::find(self, &rows);
         let mut table = LeadershipTable {
+            warnings,
+            about_leaders,
             not_recognised,
             other_errors,
             totals: Totals::of(&rows, self.clock),
@@ -187,8 +193,9 @@ impl LeadershipTable {
 
     /// Passes each line that the table refers to.
     pub(crate) fn for_each_place(&mut self, mut take: impl FnMut(&mut Place)) {
-        let quotes = self.not_recognised.quotes.iter_mut().chain(&mut self.other_errors.quotes);
-        quotes.filter_map(|quote| quote.place.as_mut()).for_each(&mut take);
+        let lists = [&mut self.warnings, &mut self.about_leaders, &mut self.not_recognised, &mut self.other_errors];
+        let quotes = lists.into_iter().flat_map(|list| &mut list.quotes);
+        quotes.flat_map(|quote| quote.place.iter_mut().chain(&mut quote.last)).for_each(&mut take);
         for TableRow { place, outage, cause_line, bounds, .. } in &mut self.rows {
             std::iter::once(place).chain(cause_line).for_each(&mut take);
             for Bound { from, to, .. } in bounds.at_least.iter_mut().chain(&mut bounds.at_most) {

@@ -1,105 +1,133 @@
-//! Chooses the errors and the lines about leaders that the table does not use. One of them may be the deciding line.
+//! Groups the warnings, the errors and the unknown lines about leaders by their wording.
 
+use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use raft_core::ServerId;
 use serde::Serialize;
 
 use super::{Place, TableRow};
-use crate::trace::convert::notable;
-use crate::trace::{Clue, Source, Statement, Trace};
+use crate::trace::convert::notable::{Kind, WordingId};
+use crate::trace::{Source, Trace};
 
 const QUOTES_MAX: usize = 50;
-/// Limits the memory for a log in which every line is different.
-const WORDINGS_MAX: usize = 10_000;
-const TEXT_CHARS_MAX: usize = 2_000;
+const WARNINGS_MAX: usize = 1_000;
 
-/// Lines that the table does not use.
+/// Lines that are quoted beside the table.
 #[derive(Clone, Default, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct UnusedLines {
     /// The number of lines, also of those that no quote stands for.
     pub count: u64,
-    /// At most 50. Errors and other lines take turns, each with the latest first, so any start of the list is a fair choice.
+    /// Except in `warnings`: at most 50, and errors and other lines take turns, each with the latest first.
     pub quotes: Vec<Quote>,
 }
 
-/// The first of the lines that have one wording.
+/// The lines that have one wording. Those without an event have their own quote.
 #[derive(Clone, PartialEq, Eq, Debug, Serialize)]
 #[non_exhaustive]
 pub struct Quote {
-    /// The line.
+    /// The line of the example, which is usually the first.
     pub source: Source,
-    /// Its event, if it has one.
+    /// The event of the first line, if it has one.
     pub place: Option<Place>,
-    /// Its writer, if that is known.
+    /// The event of the last line.
+    pub last: Option<Place>,
+    /// The writer of the first line, if that is known.
     pub server: Option<ServerId>,
-    /// Whether it has the level of an error.
+    /// All writers, in order.
+    pub servers: Vec<ServerId>,
+    /// Whether they have the level of an error.
     pub is_error: bool,
     /// The number of such lines, of all servers.
     pub count: u64,
-    /// Its first 2,000 characters.
+    /// The whole example.
     pub text: String,
 }
 
+/// The fields of [`LeadershipTable`](super::LeadershipTable) with these names.
+pub(super) struct Lists {
+    pub(super) warnings: UnusedLines,
+    pub(super) about_leaders: UnusedLines,
+    pub(super) not_recognised: UnusedLines,
+    pub(super) other_errors: UnusedLines,
+}
+
 #[derive(Default)]
-struct Groups<'a> {
+struct Group<'a> {
     count: u64,
-    by_wording: BTreeMap<Vec<&'a str>, Quote>,
+    first: Option<Place>,
+    last: Option<Place>,
+    servers: BTreeSet<ServerId>,
+    example: Option<(Source, &'a str)>,
+    /// Whether a row quotes one of its lines.
+    is_reason: bool,
 }
 
-impl<'a> Groups<'a> {
-    fn add(&mut self, text: &'a str, source: Source, place: Option<Place>, server: Option<ServerId>) {
+impl<'a> Group<'a> {
+    fn add(&mut self, trace: &'a Trace, source: Source) {
         self.count += 1;
-        let wording = notable::wording(text);
-        if let Some(first) = self.by_wording.get_mut(&wording) {
-            first.count += 1;
-        } else if self.by_wording.len() < WORDINGS_MAX {
-            let (is_error, text) = (notable::is_error(text), text.chars().take(TEXT_CHARS_MAX).collect());
-            self.by_wording.insert(wording, Quote { source, place, server, is_error, count: 1, text });
-        }
+        self.example = self.example.or_else(|| Some((source, trace.annotation(source)?.text.as_deref()?)));
     }
 
-    fn finish(mut self, rows: &'a [TableRow]) -> UnusedLines {
-        for reason in rows.iter().flat_map(|row| &row.outage).flat_map(|outage| &outage.reasons) {
-            self.count -= self.by_wording.remove(&notable::wording(&reason.text)).map_or(0, |shown| shown.count);
-        }
-        let mut all: Vec<Quote> = self.by_wording.into_values().collect();
-        all.sort_unstable_by_key(|quote| (quote.place.map(|place| place.position), quote.source));
-        let (mut errors, mut others): (Vec<_>, Vec<_>) = all.into_iter().partition(|quote| quote.is_error);
-        let in_turns = (0..QUOTES_MAX).flat_map(|_| [errors.pop(), others.pop()]).flatten();
-        UnusedLines { count: self.count, quotes: in_turns.take(QUOTES_MAX).collect() }
+    fn quote(&self, trace: &Trace, wording: WordingId) -> Option<Quote> {
+        let (kind, Some((source, text))) = trace.notable.wording(wording) else { return None };
+        let (source, text) = self.example.unwrap_or((*source, text));
+        Some(Quote {
+            source,
+            place: self.first,
+            last: self.last,
+            server: self.first.and_then(|first| trace.event(first.position)?.server),
+            servers: self.servers.iter().copied().collect(),
+            is_error: kind.is_error,
+            count: self.count,
+            text: text.to_owned(),
+        })
     }
 }
 
-/// The lines that were not recognised, and the recognised errors that no row quotes.
-pub(super) fn find(trace: &Trace, rows: &[TableRow]) -> (UnusedLines, UnusedLines) {
-    if !trace.format.is_log() {
-        return Default::default();
+/// Lines without an event stay apart, so that a group's servers and times hold for all of its lines.
+fn groups<'a>(trace: &'a Trace, rows: &[TableRow]) -> Vec<(WordingId, Group<'a>)> {
+    let reasons = rows.iter().flat_map(|row| &row.outage).flat_map(|outage| &outage.reasons);
+    let reasons: BTreeSet<Source> = reasons.map(|reason| reason.place.source).collect();
+    let [mut placed, mut unplaced]: [BTreeMap<WordingId, Group<'_>>; 2] = Default::default();
+    for (position, (&id, event)) in trace.order.iter().zip(trace.events()).enumerate() {
+        let Some(&Some(wording)) = trace.notable.of_events.get(id as usize) else { continue };
+        let group = placed.entry(wording).or_default();
+        group.add(trace, event.source);
+        group.last = Some(Place { position, at_us: event.at, source: event.source });
+        group.first = group.first.or(group.last);
+        group.servers.extend(event.server);
+        group.is_reason |= reasons.contains(&event.source);
     }
-    let (mut unrecognised, mut errors) = (Groups::default(), Groups::default());
-    let mut stated_lines = BTreeSet::new();
-    for stated in &trace.statements {
-        let Some(event) = trace.event(stated.position).filter(|event| stated_lines.insert(event.source)) else {
-            continue;
-        };
-        if let (Statement::Clue(clue, _), Some(text)) = (stated.statement, trace.text(stated.position))
-            && (clue == Clue::DiskError || notable::is_error(text))
-        {
-            let place = Place { position: stated.position, at_us: event.at, source: event.source };
-            errors.add(text, event.source, Some(place), Some(stated.writer));
-        }
+    for &(source, wording) in &trace.notable.unplaced {
+        unplaced.entry(wording).or_default().add(trace, source);
     }
-    let texts =
-        trace.annotations.iter().filter_map(|(source, annotation)| Some((*source, annotation.text.as_deref()?)));
-    let mut left: BTreeMap<Source, &str> = BTreeMap::new();
-    left.extend(texts.filter(|(source, text)| !stated_lines.contains(source) && notable::is_notable(text)));
-    for (position, event) in trace.events().enumerate().filter(|(_, event)| !event.assumed) {
-        if let Some(text) = left.remove(&event.source) {
-            let place = Place { position, at_us: event.at, source: event.source };
-            unrecognised.add(text, event.source, Some(place), event.server);
-        }
+    placed.into_iter().chain(unplaced).collect()
+}
+
+/// Errors and other lines take turns, so any start of the list is a fair choice.
+fn latest_first(UnusedLines { count, quotes }: UnusedLines) -> UnusedLines {
+    let (mut errors, mut others): (Vec<_>, Vec<_>) = quotes.into_iter().partition(|quote| quote.is_error);
+    let in_turns = (0..QUOTES_MAX).flat_map(|_| [errors.pop(), others.pop()]).flatten();
+    UnusedLines { count, quotes: in_turns.take(QUOTES_MAX).collect() }
+}
+
+pub(super) fn find(trace: &Trace, rows: &[TableRow]) -> Lists {
+    let mut groups = groups(trace, rows);
+    groups.sort_by_key(|(_, group)| group.first.map(|first| first.position));
+    let list = |is_wanted: fn(Kind, &Group<'_>) -> bool| {
+        let wanted = groups.iter().filter(|(wording, group)| is_wanted(trace.notable.wording(*wording).0, group));
+        let quotes = wanted.clone().filter_map(|(wording, group)| group.quote(trace, *wording)).collect();
+        UnusedLines { count: wanted.map(|(_, group)| group.count).sum(), quotes }
+    };
+    let mut warnings = list(|kind, _| kind.is_warning);
+    warnings.quotes.sort_by_key(|quote| Reverse((quote.count, quote.is_error)));
+    warnings.quotes.truncate(WARNINGS_MAX);
+    Lists {
+        warnings,
+        about_leaders: latest_first(list(|kind, group| !kind.is_warning && !group.is_reason)),
+        not_recognised: latest_first(list(|kind, group| kind.is_unrecognised && !group.is_reason)),
+        other_errors: latest_first(list(|kind, group| kind.is_known_error && !group.is_reason)),
     }
-    left.into_iter().for_each(|(source, text)| unrecognised.add(text, source, None, None));
-    (unrecognised.finish(rows), errors.finish(rows))
 }

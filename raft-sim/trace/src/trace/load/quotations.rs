@@ -9,7 +9,7 @@ pub(super) const JSON_REPORT: &str = "this is a report of `raft-sim check --json
 
 /// The starts of the headlines and headings of a report, also those of earlier versions. The command writes them, and
 /// depends on this crate. So its test `each_headline_and_heading_marks_a_saved_report` compares the two.
-const REPORT_STARTS: [&str; 11] = [
+const REPORT_STARTS: [&str; 13] = [
     "The last known leader is S",
     "The log ends without a leader, ",
     "The log does not show the last leader.",
@@ -18,6 +18,8 @@ const REPORT_STARTS: [&str; 11] = [
     "No leader was recognised",
     "No line shows a leader or",
     "* inferred: no ",
+    "Warnings and errors (",
+    "Rarer warnings and errors (",
     "Not recognised (",
     "Other errors (",
     "the input itself records ",

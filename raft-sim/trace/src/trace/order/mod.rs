@@ -348,6 +348,7 @@ impl TraceCheck {
             events: self.events,
             order: self.order,
             annotations: self.input.builder.annotations,
+            notable: self.input.builder.notable,
         })
     }
 }

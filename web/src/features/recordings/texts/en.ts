@@ -118,8 +118,8 @@ export const LOG_TABLE = translatable({
     legend: '= no leader',
   },
   unused: {
-    not_recognised: (count: number) => `Lines not recognised: ${count}`,
-    other_errors: (count: number) => `Other errors: ${count}`,
+    about_leaders: (count: number) => `Lines not recognised: ${count}`,
+    warnings: (count: number) => `Warnings and errors: ${count}`,
     skipped: (count: number) => `Files or lines skipped: ${count}`,
     rest: (count: number) => `Other lines: ${count}. The tab File has them all.`,
   },

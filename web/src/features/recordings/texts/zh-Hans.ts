@@ -109,8 +109,8 @@ export const LOG_TABLE: typeof en.LOG_TABLE = {
     legend: '表示没有领导者',
   },
   unused: {
-    not_recognised: (count) => `未识别的行：${count}`,
-    other_errors: (count) => `其他错误：${count}`,
+    about_leaders: (count) => `未识别的行：${count}`,
+    warnings: (count) => `警告和错误：${count}`,
     skipped: (count) => `跳过的文件或行：${count}`,
     rest: (count) => `另有 ${count} 行，见“文件”标签页。`,
   },

@@ -10,6 +10,7 @@ use super::envelope::{self, Opened};
 use super::line::{Content, Line, NameId, Stream, Timed};
 use super::names::Names;
 use crate::trace::convert::dialect::{self, Parsed};
+use crate::trace::convert::notable::WordingId;
 use crate::trace::convert::time::{self, DAY_US, Stamp};
 use crate::trace::convert::{Builder, notable, text};
 use crate::trace::{ClockKind, Format, Source, Statement};
@@ -34,6 +35,8 @@ struct Context {
     streams: BTreeMap<(String, Option<u64>), u32>,
     /// The origins so far. Before a line without a time, only they tell a prefix from the words of a message.
     origins: BTreeSet<String>,
+    /// The wordings that have an example since the latest start, by stream and Raft group. So each run has its own.
+    examples: BTreeSet<(WordingId, u32, Option<NameId>)>,
 }
 
 pub(in crate::trace::convert) struct Log {
@@ -118,22 +121,31 @@ impl Log {
         if statement.is_some() && self.is_joined(text) {
             self.joined.push(out.source);
         }
+        let group = parsed.group.map(|name| self.names.id(name));
         let Some(stamp) = own.or(opened.stamp).or((statement.is_some() || writer.is_some()).then(Stamp::default))
         else {
-            if notable::has_level(text) && self.keeps_text(text, None, out) {
-                out.keep_unplaced(out.source, text);
+            if notable::has_level(text) {
+                let wording = out.notable.read(out.source, text, &parsed);
+                let is_example = self.is_example(wording, place, group);
+                out.keep_unplaced(out.source, wording, is_example.then_some(text));
             }
             return false;
         };
         if let Some(minutes) = own.and_then(|own| own.zone_minutes) {
             self.zone = Some(self.zone.map_or((Time(stamp.us), minutes), |first| first.min((Time(stamp.us), minutes))));
         }
+        if matches!(statement, Some(Statement::Started(_))) {
+            self.context.examples.clear();
+        }
+        let wording = out.notable.read(out.source, text, &parsed);
+        let is_notable = self.is_example(wording, place, group)
+            || wording.is_some_and(|id| out.notable.wording(id).0.is_unrecognised);
         let content = Content {
             statement,
-            group: parsed.group.map(|name| self.names.id(name)),
+            group,
             own_name,
             cluster,
-            text: self.keeps_text(text, statement, out).then(|| text.into()),
+            text: self.keeps_text(text, statement, is_notable, out).then(|| text.into()),
         };
         self.lines.push(Line {
             source: out.source,
@@ -150,6 +162,7 @@ impl Log {
             begins_process: false,
             hash: hash(text.as_bytes()),
             end_hash: hash(&text.as_bytes()[text.len().saturating_sub(END_BYTES)..]),
+            wording,
             place,
             rank: 0,
             writer: writer.or(self.context.writer),
@@ -198,10 +211,19 @@ impl Log {
         (name.or(early_name), cluster.or(stream.early_cluster.take()))
     }
 
+    fn is_example(&mut self, wording: Option<WordingId>, stream: u32, group: Option<NameId>) -> bool {
+        wording.is_some_and(|wording| self.context.examples.insert((wording, stream, group)))
+    }
+
     /// Reports quote statements and notable lines. Clues can fill a whole log, and must leave memory for the events.
-    fn keeps_text(&mut self, text: &str, statement: Option<Statement<NameId>>, out: &Builder) -> bool {
-        let is_notable = statement.is_none() && notable::is_notable(text);
-        let is_clue = is_notable || matches!(statement, Some(Statement::Clue(..)));
+    fn keeps_text(
+        &mut self,
+        text: &str,
+        statement: Option<Statement<NameId>>,
+        is_notable: bool,
+        out: &Builder,
+    ) -> bool {
+        let is_clue = statement.map_or(is_notable, |statement| matches!(statement, Statement::Clue(..)));
         self.clue_bytes += if is_clue { text.len() as u64 } else { 0 };
         out.keep_text || if is_clue { self.clue_bytes <= out.limits.bytes / 4 } else { statement.is_some() }
     }

@@ -206,6 +206,10 @@ impl Events<'_> {
         if self.out.events.len() == first {
             self.out.note(server);
         }
+        if line.wording.is_some() {
+            self.out.notable.of_events.resize(self.out.events.len() as usize - 1, None);
+            self.out.notable.of_events.push(line.wording);
+        }
         if let Some(text) = line.content.take().and_then(|content| content.text) {
             self.out.annotations.push((line.source, Annotation { source: None, text: Some(text.into()) }));
         }

@@ -84,9 +84,8 @@ pub(super) fn report_unknown(lines: &[Line], what: &str, out: &mut Builder) {
         if line.statement().is_some() {
             let (first, count) = counts.entry(line.source.file).or_insert((line.source, 0_u64));
             (*first, *count) = (line.source.min(*first), *count + 1);
-        } else if let Some(text) = line.content.as_ref().and_then(|content| content.text.as_deref()) {
-            out.keep_unplaced(line.source, text);
         }
+        out.keep_unplaced(line.source, line.wording, line.content.as_ref().and_then(|content| content.text.as_deref()));
     }
     for (source, count) in counts.into_values() {
         let why = format!(

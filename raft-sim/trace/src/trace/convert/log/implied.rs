@@ -92,7 +92,7 @@ fn insert(lines: &mut Vec<Line>, added: Added) {
     let mut added = added.into_iter().peekable();
     let with_added = |(at, line): (usize, Line)| {
         let implied = added.next_if(|&(before, _)| before == at).map(|(_, statement)| {
-            let mut implied = Line { content: None, begins_process: false, ..line.clone() };
+            let mut implied = Line { content: None, wording: None, begins_process: false, ..line.clone() };
             implied.set_statement(Some(statement));
             implied
         });

@@ -3,6 +3,7 @@
 use raft_core::Term;
 
 use crate::trace::convert::dialect;
+use crate::trace::convert::notable::WordingId;
 use crate::trace::{ClockKind, Format, Source, Statement};
 
 /// The number of a name in [`Names`](super::names::Names).
@@ -33,6 +34,7 @@ pub(super) struct Line {
     /// The hashes of its text, and of the end of its text.
     pub(super) hash: u32,
     pub(super) end_hash: u32,
+    pub(super) wording: Option<WordingId>,
     /// First its stream, then its [`Segment`](super::times::Segment).
     pub(super) place: u32,
     /// Its position in the order that the latest step has given to the lines.
