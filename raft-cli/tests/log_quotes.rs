@@ -89,7 +89,8 @@ fn errors_and_lines_about_leaders_that_were_not_understood_are_quoted_once() {
             + &hashicorp("05:02.000", "the leader abdicates")
             + &hashicorp("05:03.000", "selected a header: leader=a")
             + "[ERROR] pump: out of fuel\nI think that the leader is gone\n"
-            + &error("05:04.000", "failed to heartbeat to: peer=b:1 error=EOF"),
+            + &error("05:04.000", "failed to heartbeat to: peer=b:1 error=EOF")
+            + "I0811 07:05:05.000000 7 pods.go:1] Error budget is full\n",
     );
     let quotes = |field: &str| -> Value {
         result[field]["quotes"]
@@ -132,12 +133,13 @@ fn frequent_warnings_stand_before_the_table_and_a_rare_one_below_it() {
     let log = hashicorp_election("00:03", "a:1", 2) + &mismatch("05:01.000", 3).repeat(2) + &rare + &noise;
     folder.write("a.log", &log);
     folder.write("copy.log", &log);
-    folder.write("b.log", hashicorp_election("01:03", "b:1", 3) + &mismatch("05:00.000", 14));
+    let overtaken = hashicorp("05:00.200", "another thread") + &mismatch("05:00.000", 14);
+    folder.write("b.log", hashicorp_election("01:03", "b:1", 3) + &overtaken);
     let text = folder.run("a.log copy.log b.log").out;
     let (above, below) = text.split_once("  without a leader\n").unwrap();
     assert_contains(above, "(44 lines, the most frequent first)\n  3 lines of S1, S2: ");
     assert_contains(above, "07:05:00.000 to 2026-08-11 07:05:01.000\n");
-    assert_contains(above, "b.log:3: raft: previous log term");
+    assert_contains(above, "b.log:4: raft: previous log term");
     assert_contains(below, "clearing log suffix: from=889 to=900");
     let first = &folder.check("a.log b.log")["warnings"]["quotes"][0];
     assert_eq!(json!([first["servers"], first["last_time"]]), json!([[1, 2], "2026-08-11 07:05:01.000"]));

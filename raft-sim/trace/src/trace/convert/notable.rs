@@ -42,6 +42,8 @@ pub(in crate::trace) struct Notable {
     pub(in crate::trace) of_events: Vec<Option<WordingId>>,
     /// The lines that have no event, because their time or their server is unknown.
     pub(in crate::trace) unplaced: Vec<(Source, WordingId)>,
+    /// How much later than its own time a line's event is, to keep its writer's order. Sorted.
+    pub(in crate::trace) delays_us: Vec<(Source, u64)>,
 }
 
 impl Notable {
@@ -78,7 +80,9 @@ impl Kind {
 
 /// A text that starts with the line's first level. A message can quote another one.
 fn level(line: &str) -> Option<&str> {
-    let head = if line.starts_with('{') { "" } else { line };
+    // Kubernetes starts its own lines like `I0102`, and their messages often with "Error".
+    let is_klog = matches!(line.as_bytes(), [b'I' | b'W' | b'E', b'0' | b'1', _, _, _, b' ', ..]);
+    let head = if is_klog || line.starts_with('{') { "" } else { line };
     let mut before = "";
     for (at, word) in head.split_ascii_whitespace().take(PREFIXED_HEAD_WORDS).enumerate() {
         // capnslog writes `W | `.

@@ -9,7 +9,7 @@ use super::origins::Places;
 use super::runs::Boundaries;
 use super::{members, order, starts, writers};
 use crate::trace::convert::Builder;
-use crate::trace::{Clock, Format, LoadError};
+use crate::trace::{Clock, Format, LoadError, Source};
 
 /// The lines of one Raft group, in order by server.
 pub(super) struct Group {
@@ -21,6 +21,7 @@ pub(super) struct Group {
     /// The servers that are named after a file or a prefix.
     pub(super) nameless: BTreeSet<NameId>,
     boundaries: Boundaries,
+    pub(super) delays_us: Vec<(Source, u64)>,
 }
 
 impl Group {
@@ -35,7 +36,7 @@ impl Group {
         if places.format == Format::Hashicorp {
             members::unite(&lines, names);
         }
-        order::within_servers(&mut lines, places);
+        let delays_us = order::within_servers(&mut lines, places);
         if places.format == Format::Hashicorp {
             writers::check_not_merged(&lines, &nameless)?;
         }
@@ -46,7 +47,7 @@ impl Group {
             end - own.len()..end
         };
         let servers = order::by_server(&mut lines).map(range_of).collect();
-        Ok(Self { boundaries: Boundaries::find(&lines), servers, lines, left_out, nameless })
+        Ok(Self { boundaries: Boundaries::find(&lines), servers, lines, left_out, nameless, delays_us })
     }
 
     pub(super) const fn runs(&self) -> usize {

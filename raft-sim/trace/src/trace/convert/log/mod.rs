@@ -100,6 +100,7 @@ impl Converter for Log {
         let mut group = Group::arrange(lines, &places, out.clock, &mut names)?;
         group.report_left_out(out);
         group.keep_run(runs[chosen].number.min(group.runs() - 1));
+        out.notable.delays_us = group.delays_us;
         let mut header = events::convert(group.lines, &group.nameless, format, &mut names, out)?;
         header.base.about.clone_from(&runs[chosen].name);
         out.runs = Some((chosen as u32 + 1, runs.into_iter().map(|run| run.name).collect()));

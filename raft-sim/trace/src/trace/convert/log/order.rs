@@ -8,7 +8,7 @@ use super::line::{Line, Timed};
 use super::origins::Places;
 use super::times::{DISORDER_US, Segment};
 use crate::trace::convert::time::SECOND_US;
-use crate::trace::{Clue, ServerRole, Statement};
+use crate::trace::{Clue, ServerRole, Source, Statement};
 
 /// A collector's copy of a line has a time that differs from the program's by at most this much.
 const COPY_DELAY_US: u64 = 2 * DISORDER_US;
@@ -17,8 +17,8 @@ pub(super) fn by_server(lines: &mut [Line]) -> impl Iterator<Item = &mut [Line]>
     lines.chunk_by_mut(|one, other| one.writer == other.writer)
 }
 
-/// Afterwards the lines are grouped by their writer, and each writer's times rise.
-pub(super) fn within_servers(lines: &mut Vec<Line>, places: &Places<'_>) {
+/// Afterwards the lines are grouped by their writer, and each writer's times rise. Returns the notable lines' delays.
+pub(super) fn within_servers(lines: &mut Vec<Line>, places: &Places<'_>) -> Vec<(Source, u64)> {
     let position = |line: &Line| {
         // Of two segments that start in the same second, the one that ends first is the older file.
         let Segment { start_us, end_us, .. } = places.segments[line.place as usize];
@@ -42,11 +42,14 @@ pub(super) fn within_servers(lines: &mut Vec<Line>, places: &Places<'_>) {
     });
     drop_collected_copies(lines);
     lines.sort_unstable_by_key(|line| (line.writer, position(line)));
+    let mut delays_us = Vec::new();
     for own in by_server(lines) {
-        make_times_rise(own, places);
+        make_times_rise(own, places, &mut delays_us);
         (0..).zip(own.iter_mut()).for_each(|(rank, line)| line.rank = rank);
         own.sort_unstable_by_key(|line| (line.time_us, line.end_hash, line.rank));
     }
+    delays_us.sort_unstable();
+    delays_us
 }
 
 /// Whether `later`, which follows `earlier` in its stream, continues it after the clock was set back.
@@ -103,7 +106,7 @@ fn follows(places: &Places<'_>, earlier: u32, end_us: u64, first: &Line) -> bool
 /// Raises the times that are lower than the one before. Only segments that run side by side stay to be merged.
 ///
 /// For that, `end_hash` becomes the line's [`progress`], which does not fall among the equal times of a segment.
-fn make_times_rise(own: &mut [Line], places: &Places<'_>) {
+fn make_times_rise(own: &mut [Line], places: &Places<'_>, delays_us: &mut Vec<(Source, u64)>) {
     let mut before: Option<(u32, u64, u32)> = None;
     for part in own.chunk_by_mut(|one, other| one.place == other.place) {
         // A collector reads a line after it was written, so its time must not delay the program's next line.
@@ -123,6 +126,9 @@ fn make_times_rise(own: &mut [Line], places: &Places<'_>) {
             let stated = progress(line).unwrap_or(reached);
             reached = if line.time_us > latest_us { stated } else { reached.max(stated) };
             latest_us = latest_us.max(line.time_us);
+            if line.wording.is_some() && line.timed == Timed::Own && line.time_us < latest_us {
+                delays_us.push((line.source, latest_us - line.time_us));
+            }
             (line.time_us, line.end_hash) = (latest_us, reached);
         }
         before = Some((place, before.map_or(latest_us, |(_, end_us, _)| end_us.max(latest_us)), reached));
